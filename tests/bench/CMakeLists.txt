@@ -28,5 +28,5 @@ endif()
 
 if(SWIMSCOPE_BENCH AND TARGET swimscope_gui_app)
   add_executable(window_bench window/window_bench.cpp)
-  target_link_libraries(window_bench PRIVATE swimscope_options swimscope_gui_app swimscope_sim)
+  target_link_libraries(window_bench PRIVATE swimscope_options swimscope_gui_app gui_test_support)
 endif()

@@ -23,6 +23,9 @@ set(desktop_alerts_needs dbus-daemon)
 set(observe_end_to_end_needs serf)
 set(wayland_exit_needs weston)
 
+add_library(gui_test_support STATIC support/simulated_cluster.cpp)
+target_link_libraries(gui_test_support PUBLIC swimscope_gui_bridge swimscope_sim)
+
 # One program per folder, to avoid linking the engine once per file. Each test class runs in its own
 # process, so that it sees no windows of other tests. Widget tests use a real X server if available,
 # because focus and grabs behave differently there.
@@ -82,7 +85,7 @@ foreach(folder models bridge widgets pages lab app)
 endforeach()
 
 if(TARGET gui_bridge_test)
-  target_link_libraries(gui_bridge_test PRIVATE swimscope_sim)
+  target_link_libraries(gui_bridge_test PRIVATE gui_test_support)
   set_tests_properties(gui.bridge.name_churn_day PROPERTIES LABELS "gui;soak;full" COST 200
     TIMEOUT 7200 ENVIRONMENT "QT_QPA_PLATFORM=offscreen;QTEST_FUNCTION_TIMEOUT=7200000")
 endif()
@@ -90,7 +93,7 @@ endif()
 if(TARGET gui_app_test)
   set_property(TEST gui.app.wayland_exit APPEND PROPERTY LABELS full)
   add_dependencies(gui_app_test swimscope)
-  target_link_libraries(gui_app_test PRIVATE swimscope_cli)
+  target_link_libraries(gui_app_test PRIVATE swimscope_cli gui_test_support)
   target_compile_definitions(gui_app_test PRIVATE SWIMSCOPE_GUI_PROGRAM="$<TARGET_FILE:swimscope>")
 endif()
 if(TARGET gui_app_test AND TARGET swimscope_gopeer)
@@ -100,8 +103,8 @@ endif()
 # The random-action test (docs/internals/testing.md). packaging/test runs it with random seeds.
 if(TARGET swimscope_gui_app)
   add_executable(gui_random_actions_test random_actions/main.cpp random_actions/random_user.cpp
-    random_actions/session_factory.cpp)
-  target_link_libraries(gui_random_actions_test PRIVATE swimscope_gui_app swimscope_sim Qt6::Test)
+    random_actions/random_faults.cpp)
+  target_link_libraries(gui_random_actions_test PRIVATE swimscope_gui_app gui_test_support Qt6::Test)
   foreach(seed 1 2 3 4)
     add_test(NAME gui.random_actions.seed_${seed} COMMAND gui_random_actions_test ${seed} 150)
     set_tests_properties(gui.random_actions.seed_${seed} PROPERTIES LABELS gui TIMEOUT 300)

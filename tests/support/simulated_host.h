@@ -129,10 +129,14 @@ public:
         context.history = diagnosis::saveHistory(status(), clocksAt(status().at).wall);
         crashAndStart(downtime, m_settings);
     }
-    /// Kills the session, and starts an unrelated one after `downtime`.
-    void crashAndStart(base::Duration downtime, LiveSettings settings) {
+    /// Kills the session and closes its sockets.
+    void crash() {
         m_isSuspended = true;
         m_engine.reset();
+    }
+    /// Kills the session, and starts an unrelated one after `downtime`.
+    void crashAndStart(base::Duration downtime, LiveSettings settings) {
+        crash();
         m_cluster.runFor(downtime);
         m_isSuspended = false;
         m_armed.reset();

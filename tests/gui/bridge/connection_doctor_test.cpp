@@ -4,7 +4,7 @@
 
 #include "gui/bridge/session_bridge.h"
 #include "gui/models/common/engine_text.h"
-#include "tests/gui/support/addresses.h"
+#include "tests/gui/support/simulated_cluster.h"
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope::gui;
@@ -14,7 +14,9 @@ namespace diagnosis = swimscope::diagnosis;
 class ConnectionDoctorTest : public QObject {
     Q_OBJECT
 
-    static constexpr int kTimeoutMs = 60000;
+    std::unique_ptr<SimulatedCluster> m_cluster;
+
+    static QString refusingAddress() { return SimulatedCluster::spareAddress(1); }
 
     static ConnectionSettings makeSettings(const QStringList& seeds) {
         ConnectionSettings settings;
@@ -24,19 +26,23 @@ class ConnectionDoctorTest : public QObject {
         }
         return settings;
     }
-    static diagnosis::EndpointDiagnoses runCheck(const ConnectionSettings& settings) {
+    diagnosis::EndpointDiagnoses runCheck(const ConnectionSettings& settings) {
         ConnectionDoctor doctor;
+        m_cluster->attach(doctor);
         QSignalSpy finished(&doctor, &ConnectionDoctor::finished);
-        if (!doctor.checkSeeds(settings).isEmpty() ||
-            (finished.isEmpty() && !finished.wait(kTimeoutMs))) {
+        const QString error = doctor.checkSeeds(settings);
+        m_cluster->advance();
+        if (!error.isEmpty() || finished.isEmpty()) {
             return {};
         }
         return finished.first().first().value<diagnosis::EndpointDiagnoses>();
     }
 
 private Q_SLOTS:
+    void init() { m_cluster = std::make_unique<SimulatedCluster>(); }
+
     void reportsRefusedConnectionWithEvidence() {
-        const auto findings = runCheck(makeSettings({closedAddress(1)}));
+        const auto findings = runCheck(makeSettings({refusingAddress()}));
         QCOMPARE(findings.size(), 1u);
         QVERIFY(findings[0].cause == diagnosis::CauseCode::NothingListens);
         QVERIFY(translatePhrase(findings[0].text)
@@ -46,12 +52,14 @@ private Q_SLOTS:
 
     void reportsResultsInSeedOrder() {
         SessionBridge peer;
+        m_cluster->attach(peer);
         ConnectionSettings peerSettings;
-        peerSettings.bind = anyPort(2).toStdString();
+        peerSettings.bind = SimulatedCluster::spareAddress(2).toStdString();
         peerSettings.timing = swimscope::swim::Timing::Local;
         QCOMPARE(peer.start(peerSettings), QString());
-        QTRY_VERIFY_WITH_TIMEOUT(!peer.status().address().isEmpty(), kTimeoutMs);
-        const auto findings = runCheck(makeSettings({closedAddress(1), peer.status().address()}));
+        m_cluster->advance();
+        QVERIFY(!peer.status().address().isEmpty());
+        const auto findings = runCheck(makeSettings({refusingAddress(), peer.status().address()}));
         QCOMPARE(findings.size(), 2u);
         QVERIFY(findings[0].cause == diagnosis::CauseCode::NothingListens);
         QVERIFY(findings[1].isHealthy());
@@ -60,6 +68,7 @@ private Q_SLOTS:
 
     void rejectsInvalidSettings() {
         ConnectionDoctor doctor;
+        m_cluster->attach(doctor);
         QVERIFY(!doctor.checkSeeds(makeSettings({})).isEmpty());
         ConnectionSettings wrong = makeSettings({"127.0.0.1:1"});
         wrong.keys = {swimscope::base::Bytes(7, 'k')};
@@ -69,7 +78,8 @@ private Q_SLOTS:
 
     void rejectsUnapprovedCommand() {
         ConnectionDoctor doctor;
-        ConnectionSettings settings = makeSettings({closedAddress(1)});
+        m_cluster->attach(doctor);
+        ConnectionSettings settings = makeSettings({refusingAddress()});
         settings.source = swimscope::session::ViaSource{"false"};
         QVERIFY(doctor.checkSeeds(settings).contains("not been approved"));
         QVERIFY(!doctor.isBusy());
@@ -77,15 +87,16 @@ private Q_SLOTS:
 
     void emitsNothingAfterCancel() {
         ConnectionDoctor doctor;
+        m_cluster->attach(doctor);
         QSignalSpy finished(&doctor, &ConnectionDoctor::finished);
         QSignalSpy progress(&doctor, &ConnectionDoctor::progress);
-        QCOMPARE(doctor.checkSeeds(makeSettings({closedAddress(1)})), QString());
+        QCOMPARE(doctor.checkSeeds(makeSettings({refusingAddress()})), QString());
         QCOMPARE(progress.count(), 1);
         QVERIFY(doctor.isBusy());
         doctor.cancel();
         QVERIFY(!doctor.isBusy());
         // Run a full second check, which gives the canceled one time to emit a signal.
-        QCOMPARE(runCheck(makeSettings({closedAddress(1)})).size(), 1u);
+        QCOMPARE(runCheck(makeSettings({refusingAddress()})).size(), 1u);
         QVERIFY(finished.isEmpty());
     }
 };

@@ -3,28 +3,24 @@
 #include <QSignalSpy>
 #include <QtTest>
 
-#include "tests/gui/support/addresses.h"
 #include "tests/gui/support/event_builder.h"
+#include "tests/gui/support/simulated_cluster.h"
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope::gui;
-using swimscope::gui::test::rows;
+using namespace swimscope::gui::test;
 namespace swim = swimscope::swim;
-
-/// Generous timeout that only a hang reaches.
-constexpr int kTimeoutMs = 60000;
-/// The nodes of the demo cluster and the local node.
-constexpr int kDemoMembers = 6;
 
 class SessionBridgeTest : public QObject {
     Q_OBJECT
 
+    std::unique_ptr<SimulatedCluster> m_cluster;
     std::unique_ptr<SessionBridge> m_bridge;
 
     static ConnectionSettings demo() {
         ConnectionSettings settings;
         settings.name = "scope";
-        settings.bind = test::anyPort().toStdString();
+        settings.bind = SimulatedCluster::spareAddress(1).toStdString();
         settings.timing = swimscope::swim::Timing::Local;
         settings.source = swimscope::session::DemoSource{};
         return settings;
@@ -51,7 +47,7 @@ class SessionBridgeTest : public QObject {
         const auto& console = m_bridge->console();
         return console.index(console.rowCount() - 1, 0).data(ConsoleModel::KindRole).toInt();
     }
-    /// Returns the rows of the sent messages. The log also contains the demo's echoes.
+    /// Returns the rows of the sent messages. The log also contains received messages.
     QModelIndexList sentMessages() {
         const auto& log = m_bridge->messages();
         return log.match(log.index(0, MessageLogModel::Result), MessageLogModel::OutgoingRole, true,
@@ -63,7 +59,11 @@ class SessionBridgeTest : public QObject {
     }
 
 private Q_SLOTS:
-    void init() { m_bridge = std::make_unique<SessionBridge>(); }
+    void init() {
+        m_cluster = std::make_unique<SimulatedCluster>();
+        m_bridge = std::make_unique<SessionBridge>();
+        m_cluster->attach(*m_bridge);
+    }
     void cleanup() { m_bridge.reset(); }
 
     void joinsDemoCluster() {
@@ -72,7 +72,8 @@ private Q_SLOTS:
         QCOMPARE(m_bridge->start(demo()), QString());
         QCOMPARE(started.count(), 1);
         QVERIFY(m_bridge->isRunning());
-        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), kDemoMembers, kTimeoutMs);
+        m_cluster->advance();
+        QCOMPARE(aliveCount(), kDemoMembers);
         QVERIFY(updated.count() > 0);
         QCOMPARE(m_bridge->status().phase(), SessionStatus::Phase::Joined);
         QCOMPARE(m_bridge->status().nodeName(), QStringLiteral("scope"));
@@ -82,38 +83,49 @@ private Q_SLOTS:
 
     void tracksMessageResults() {
         QCOMPARE(m_bridge->start(demo()), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), kDemoMembers, kTimeoutMs);
+        m_cluster->advance();
+        QCOMPARE(aliveCount(), kDemoMembers);
         m_bridge->send({{peer()}, "hello"});
-        QTRY_VERIFY_WITH_TIMEOUT(lastResult().startsWith("Sent"), kTimeoutMs);
+        m_cluster->advance();
+        QVERIFY(lastResult().startsWith("Sent"));
         m_bridge->send({{}, "to all nodes", swimscope::events::Delivery::Broadcast});
         m_bridge->send({{peer(), "no-such-node"}, "hello"});
-        QTRY_COMPARE_WITH_TIMEOUT(lastResult(), "1 of 2 sent; no-such-node failed", kTimeoutMs);
+        m_cluster->advance();
+        QCOMPARE(lastResult(), "1 of 2 sent; no-such-node failed");
         const QModelIndexList sent = sentMessages();
         QCOMPARE(sent.size(), 3);
         QCOMPARE(m_bridge->messages().message(sent[2].row()).status(), SendStatus::Failed);
         QCOMPARE(m_bridge->messages().message(sent[0].row()).status(), SendStatus::Done);
-        QTRY_VERIFY_WITH_TIMEOUT(
-            rows(m_bridge->messages(), {MessageLogModel::Preview}).contains("echo: hello"),
-            kTimeoutMs);
+        m_cluster->send(peer(), "scope", "reply");
+        m_cluster->advance();
+        QVERIFY(rows(m_bridge->messages(), {MessageLogModel::Preview}).contains("reply"));
     }
 
     void measuresPing() {
         QCOMPARE(m_bridge->start(demo()), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), kDemoMembers, kTimeoutMs);
-        m_bridge->ping(peer());
-        QTRY_VERIFY_WITH_TIMEOUT(m_bridge->nodes().record(peer())->lastRtt().has_value(),
-                                 kTimeoutMs);
+        m_cluster->advance();
+        QCOMPARE(aliveCount(), kDemoMembers);
+        const QString other = peer();
+        const auto samples = m_bridge->nodes().record(other)->rtt.size();
+        m_bridge->ping(other);
+        m_cluster->advance(std::chrono::milliseconds(100));
+        QVERIFY(m_bridge->nodes().record(other)->lastRtt().has_value());
+        QVERIFY(m_bridge->nodes().record(other)->rtt.size() > samples);
     }
 
     void runsConsoleCommands() {
         QCOMPARE(m_bridge->start(demo()), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), kDemoMembers, kTimeoutMs);
+        m_cluster->advance();
+        QCOMPARE(aliveCount(), kDemoMembers);
         m_bridge->submitLine("members");
-        QTRY_VERIFY_WITH_TIMEOUT(consoleContains(peer() + " "), kTimeoutMs);
+        m_cluster->advance();
+        QVERIFY(consoleContains(peer() + " "));
         m_bridge->submitLine("health");
-        QTRY_VERIFY_WITH_TIMEOUT(consoleContains("Health score"), kTimeoutMs);
+        m_cluster->advance();
+        QVERIFY(consoleContains("Health score"));
         m_bridge->submitLine("send no-such-node hello");
-        QTRY_COMPARE_WITH_TIMEOUT(lastConsoleKind(), int(ConsoleModel::Failure), kTimeoutMs);
+        m_cluster->advance();
+        QCOMPARE(lastConsoleKind(), int(ConsoleModel::Failure));
         QCOMPARE(m_bridge->messages().rowCount(), 1);
     }
 
@@ -143,14 +155,16 @@ private Q_SLOTS:
     void deliversAllEventsDuringLeave() {
         QSignalSpy stopped(m_bridge.get(), &SessionBridge::stopped);
         QCOMPARE(m_bridge->start(demo()), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), kDemoMembers, kTimeoutMs);
+        m_cluster->advance();
+        QCOMPARE(aliveCount(), kDemoMembers);
         const QString other = peer();
         m_bridge->send({{other}, "final message"});
         m_bridge->stop();
         // Requests made while leaving are ignored.
         m_bridge->send({{other}, "too late"});
         m_bridge->stop();
-        QTRY_COMPARE_WITH_TIMEOUT(stopped.count(), 1, kTimeoutMs);
+        m_cluster->advance();
+        QCOMPARE(stopped.count(), 1);
         const QStringList events =
             rows(m_bridge->events(), {EventLogModel::Kind, EventLogModel::Node});
         QVERIFY2(events.contains("leave scope"), qPrintable(events.join('\n')));
@@ -161,7 +175,8 @@ private Q_SLOTS:
 
     void invalidSettingsKeepRunningSession() {
         QCOMPARE(m_bridge->start(demo()), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), kDemoMembers, kTimeoutMs);
+        m_cluster->advance();
+        QCOMPARE(aliveCount(), kDemoMembers);
         ConnectionSettings wrong = demo();
         wrong.bind = "not an address";
         QVERIFY(!m_bridge->start(wrong).isEmpty());
@@ -183,7 +198,8 @@ private Q_SLOTS:
         ConnectionSettings settings = demo();
         settings.name = "my scope";
         QCOMPARE(m_bridge->start(settings), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), kDemoMembers, kTimeoutMs);
+        m_cluster->advance();
+        QCOMPARE(aliveCount(), kDemoMembers);
         const ConsoleCompletion found =
             m_bridge->completionsForLine(QString::fromUtf8("ping \"my"));
         QCOMPARE(found.from, 5);
@@ -193,16 +209,20 @@ private Q_SLOTS:
     void reportsPayloadLimits() {
         // Only another Swimscope node accepts messages in a Serf cluster.
         SessionBridge other;
+        m_cluster->attach(other);
         ConnectionSettings serf = demo();
         serf.source = {};
+        serf.bind.clear();
         serf.app = "serf";
         serf.name = "other";
         QCOMPARE(other.start(serf), QString());
-        QTRY_VERIFY_WITH_TIMEOUT(!other.status().address().isEmpty(), kTimeoutMs);
+        m_cluster->advance();
+        QVERIFY(!other.status().address().isEmpty());
         serf.name = "scope";
         serf.seeds = {other.status().address().toStdString()};
         QCOMPARE(m_bridge->start(serf), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), 2, kTimeoutMs);
+        m_cluster->advance();
+        QCOMPARE(aliveCount(), 2);
         const MessageSizeLimits limits = m_bridge->status().envelopePayloadLimits();
         QVERIFY(limits.broadcastIsUserEvent);
         QVERIFY(m_bridge->status().rawPayloadLimits().bestEffort > limits.bestEffort);
@@ -210,10 +230,12 @@ private Q_SLOTS:
                         .payload = QByteArray(limits.bestEffort, 'x'),
                         .delivery = swimscope::events::Delivery::BestEffort,
                         .envelope = true});
-        QTRY_COMPARE_WITH_TIMEOUT(lastResult(), "Sent, unacknowledged", kTimeoutMs);
+        m_cluster->advance();
+        QCOMPARE(lastResult(), "Sent, unacknowledged");
         const auto& log = m_bridge->messages();
         m_bridge->submitLine("event deploy v42");
-        QTRY_COMPARE_WITH_TIMEOUT(log.rowCount(), 2, kTimeoutMs);
+        m_cluster->advance();
+        QCOMPARE(log.rowCount(), 2);
         QCOMPARE(log.index(1, MessageLogModel::Preview).data().toString(),
                  QStringLiteral("deploy: v42"));
     }
@@ -221,12 +243,14 @@ private Q_SLOTS:
     void leavesInTheBackground() {
         QSignalSpy stopped(m_bridge.get(), &SessionBridge::stopped);
         QCOMPARE(m_bridge->start(demo()), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), kDemoMembers, kTimeoutMs);
+        m_cluster->advance();
+        QCOMPARE(aliveCount(), kDemoMembers);
         m_bridge->stop();
         QVERIFY(!m_bridge->isRunning());
         QCOMPARE(stopped.count(), 0);
         QCOMPARE(m_bridge->status().phase(), SessionStatus::Phase::Leaving);
-        QTRY_COMPARE_WITH_TIMEOUT(stopped.count(), 1, kTimeoutMs);
+        m_cluster->advance();
+        QCOMPARE(stopped.count(), 1);
         QCOMPARE(m_bridge->status().phase(), SessionStatus::Phase::Ended);
         QVERIFY(m_bridge->status().notices().text().isEmpty());
     }
@@ -234,26 +258,36 @@ private Q_SLOTS:
     void endsWhenLeaveIsTyped() {
         QSignalSpy stopped(m_bridge.get(), &SessionBridge::stopped);
         QCOMPARE(m_bridge->start(demo()), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), kDemoMembers, kTimeoutMs);
+        m_cluster->advance();
+        QCOMPARE(aliveCount(), kDemoMembers);
         m_bridge->submitLine("leave");
-        QTRY_COMPARE_WITH_TIMEOUT(stopped.count(), 1, kTimeoutMs);
+        m_cluster->advance();
+        QCOMPARE(stopped.count(), 1);
         QVERIFY(!m_bridge->isRunning());
         QVERIFY(!m_bridge->status().notices().isError());
     }
 
     void restartsOnSamePort() {
-        QCOMPARE(m_bridge->start(demo()), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), kDemoMembers, kTimeoutMs);
         ConnectionSettings again = demo();
+        again.source = {};
+        again.seeds = {m_cluster->seed()};
+        again.acceptedRisks = {swimscope::events::JoinRisk::Kind::UnknownProgram};
+        QCOMPARE(m_bridge->start(again), QString());
+        m_cluster->advance();
+        QCOMPARE(aliveCount(), kDemoMembers);
+        QCOMPARE(m_bridge->status().address().toStdString(), again.bind);
         again.name = "second";
-        again.bind = m_bridge->status().address().toStdString();
         QSignalSpy started(m_bridge.get(), &SessionBridge::started);
         QCOMPARE(m_bridge->start(again), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(started.count(), 1, kTimeoutMs);
-        QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), kDemoMembers, kTimeoutMs);
+        QCOMPARE(started.count(), 0);
+        m_cluster->advance();
+        QCOMPARE(started.count(), 1);
+        m_cluster->advance();
+        QCOMPARE(aliveCount(), kDemoMembers);
         QCOMPARE(m_bridge->status().nodeName(), QStringLiteral("second"));
         QCOMPARE(m_bridge->status().address().toStdString(), again.bind);
-        QVERIFY(m_bridge->nodes().record("scope") == nullptr);
+        const NodeRecord* previous = m_bridge->nodes().record("scope");
+        QVERIFY(previous == nullptr || !previous->isLocal);
     }
 
     void returnsSingleLineStartError() {

@@ -4,13 +4,13 @@
 #include <mutex>
 
 #include "gui/bridge/session_bridge.h"
-#include "tests/gui/support/addresses.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/scripted_session.h"
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope::gui;
 using swimscope::gui::test::EventBuilder;
+using swimscope::gui::test::kTimeoutMs;
 using swimscope::gui::test::Script;
 using swimscope::gui::test::ScriptedSession;
 namespace events = swimscope::events;
@@ -21,7 +21,6 @@ namespace swim = swimscope::swim;
 class SessionFloodTest : public QObject {
     Q_OBJECT
 
-    static constexpr int kTimeoutMs = 60000;
     static constexpr int kMessages = 10000;
     static constexpr int kMembers = 2000;
     Script m_script;
@@ -49,7 +48,6 @@ private Q_SLOTS:
             });
         ConnectionSettings settings;
         settings.name = "scope";
-        settings.bind = test::anyPort().toStdString();
         settings.mode = AccessMode::Join;
         settings.seeds = {"127.0.0.1:7946"};
         QCOMPARE(m_bridge->start(settings), QString());
@@ -102,10 +100,11 @@ private Q_SLOTS:
     void newSessionDiscardsBacklog() {
         QSignalSpy updated(m_bridge.get(), &SessionBridge::updated);
         QSignalSpy started(m_bridge.get(), &SessionBridge::started);
-        QTRY_VERIFY_WITH_TIMEOUT(updated.count() > 0, kTimeoutMs);
+        m_bridge->processSessionEvents();
+        QCOMPARE(updated.count(), 1);
+        QVERIFY(messageCount() < kMessages);
         ConnectionSettings next;
         next.name = "second";
-        next.bind = test::anyPort().toStdString();
         next.seeds = {"127.0.0.1:7946"};
         QCOMPARE(m_bridge->start(next), QString());
         QTRY_COMPARE_WITH_TIMEOUT(started.count(), 1, kTimeoutMs);

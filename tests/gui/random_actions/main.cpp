@@ -7,13 +7,12 @@
 #include <cstdlib>
 #include <random>
 
-#include "gui/bridge/connection_doctor.h"
 #include "gui/widgets/style/eliding_proxy_style.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/type_scale.h"
 #include "gui/widgets/wheel_guard.h"
+#include "tests/gui/random_actions/random_faults.h"
 #include "tests/gui/random_actions/random_user.h"
-#include "tests/gui/random_actions/session_factory.h"
 #include "tests/gui/support/window_fixture.h"
 
 namespace {
@@ -44,18 +43,13 @@ void isolate(const QString& folder) {
 }
 
 void runActions(std::uint64_t seed, int steps) {
-    gui::test::SessionFactory sessions(seed);
-    gui::test::WindowFixture fixture(
-        [&sessions](const ConnectionSettings& settings) { return sessions.start(settings); });
+    gui::test::WindowFixture fixture;
+    gui::test::RandomFaults faults(fixture.cluster, seed);
     gui::test::RandomUser user(fixture, seed, steps);
     while (true) {
         fixture.bridge->recorder().setFolder(QDir::current().filePath(QStringLiteral("history")));
-        for (ConnectionDoctor* doctor : fixture.window->findChildren<ConnectionDoctor*>()) {
-            doctor->setSessionFactory(
-                [&sessions](session::LiveSettings settings, const auto&, const auto&) {
-                    return sessions.startSimulated(std::move(settings));
-                });
-        }
+        fixture.bridge->setSessionFactory(
+            [&](const ConnectionSettings& settings) { return faults.startSession(settings); });
         user.run();
         fixture.close();
         if (user.isDone()) {

@@ -5,6 +5,8 @@
 #include <memory>
 #include <string>
 
+#include "tests/gui/support/timeout.h"
+
 namespace swimscope::gui::test {
 
 using TestFactory = std::function<std::unique_ptr<QObject>()>;

@@ -4,9 +4,11 @@
 #include <QSettings>
 #include <QTemporaryDir>
 #include <memory>
+#include <utility>
 
 #include "gui/app/platform/translator.h"
 #include "gui/app/window/main_window.h"
+#include "gui/bridge/connection_doctor.h"
 #include "gui/bridge/session_bridge.h"
 #include "gui/models/connection/key_store.h"
 #include "gui/models/connection/profile_store.h"
@@ -14,39 +16,59 @@
 #include "gui/widgets/banner.h"
 #include "tests/gui/support/addresses.h"
 #include "tests/gui/support/fake_keyring.h"
+#include "tests/gui/support/simulated_cluster.h"
+#include "tests/gui/support/timeout.h"
 
 namespace swimscope::gui::test {
 
-/// Timeout for waits in GUI tests. It is long enough that only a hang reaches it.
-constexpr int kTimeoutMs = 60000;
-/// The nodes of the demo cluster and the local node.
-constexpr int kDemoMembers = 6;
-
 /// Fixture that creates a complete main window with its settings in a temporary directory.
+/// Its sessions run in `cluster`, unless a constructor selects others.
 class WindowFixture {
 public:
-    /// If `sessionFactory` is set, it replaces the engine.
-    explicit WindowFixture(SessionBridge::SessionFactory sessionFactory = {})
-        : factory(std::move(sessionFactory)) {
+    /// Selects real sessions. The test must be in `realtime_tests` in tests/gui/CMakeLists.txt.
+    struct RealTime {};
+    /// Leaves the first call of open() to the test.
+    struct Closed {};
+
+    WindowFixture() : WindowFixture(Closed{}) { open(); }
+    /// Replaces the engine with `factory`.
+    explicit WindowFixture(SessionBridge::SessionFactory factory) : WindowFixture(Closed{}) {
+        m_factory = std::move(factory);
+        open();
+    }
+    explicit WindowFixture(RealTime) : WindowFixture(Closed{}) {
+        if (qEnvironmentVariableIsSet("SWIMSCOPE_FORBID_REALTIME")) {
+            qFatal("Cannot use real sessions: the test is not in realtime_tests");
+        }
+        m_isRealTime = true;
+        open();
+    }
+    explicit WindowFixture(Closed) {
         QCoreApplication::setOrganizationName(QStringLiteral("swimscope"));
         QCoreApplication::setApplicationName(QStringLiteral("swimscope"));
         QSettings::setDefaultFormat(QSettings::IniFormat);
         QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, m_directory.path());
         QSettings().clear();
         translator.setLanguage(QStringLiteral("en"));
-        open();
     }
 
     void open() {
         window.reset();
         bridge = std::make_unique<SessionBridge>();
-        if (factory) {
-            bridge->setSessionFactory(factory);
-        }
         vault = std::make_unique<KeyStore>(std::make_unique<FakeKeyring>(keyring));
         profiles = std::make_unique<ProfileStore>(ProfileStore::defaultDirectory());
         window = std::make_unique<MainWindow>(*bridge, translator, *profiles, *vault,
                                               MainWindow::Persistence::Enabled);
+        if (!m_isRealTime) {
+            cluster.attach(*bridge);
+            for (ConnectionDoctor* doctor : window->findChildren<ConnectionDoctor*>()) {
+                cluster.attach(*doctor);
+            }
+        }
+        if (m_factory) {
+            bridge->setSessionFactory(m_factory);
+            bridge->status().clock().setTimeSource({});
+        }
         window->show();
     }
 
@@ -69,6 +91,16 @@ public:
         window->showView(SideBar::Nodes);
         return error;
     }
+
+    /// Starts a simulated demo cluster, and returns aliveCount() after the join.
+    int joinDemo() {
+        if (!startDemo().isEmpty()) {
+            return 0;
+        }
+        advance();
+        return aliveCount();
+    }
+    void advance(base::Duration duration = kSettleTime) { cluster.advance(duration); }
 
     /// Returns the number of alive nodes, or 0 while the local node is still joining.
     int aliveCount() const {
@@ -102,7 +134,7 @@ public:
     }
     QAction& action(const char* name) const { return find<QAction>(name); }
 
-    const SessionBridge::SessionFactory factory;
+    SimulatedCluster cluster;
     Translator translator;
     /// Persists across close() and open(), like the desktop keyring.
     FakeKeyringStore keyring;
@@ -112,6 +144,8 @@ public:
     std::unique_ptr<MainWindow> window;
 
 private:
+    SessionBridge::SessionFactory m_factory;
+    bool m_isRealTime = false;
     QTemporaryDir m_directory;
 };
 

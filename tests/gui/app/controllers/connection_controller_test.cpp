@@ -12,7 +12,6 @@
 
 #include "gui/pages/connect/connection_dialog.h"
 #include "gui/pages/frame/session_pages.h"
-#include "tests/gui/support/addresses.h"
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/window_fixture.h"
@@ -27,18 +26,21 @@ class ConnectionControllerTest : public QObject {
     std::unique_ptr<WindowFixture> m_fixture;
     std::unique_ptr<SessionBridge> m_peer;
 
+    static QString spareAddress(int number) { return SimulatedCluster::spareAddress(number); }
     static QString key() { return QString::fromLatin1(QByteArray(32, 'k').toBase64()); }
 
     /// Starts an independent node that listens on `address`.
     void startPeer(const QString& address, const QVector<QByteArray>& keys = {}) {
         m_peer = std::make_unique<SessionBridge>();
+        m_fixture->cluster.attach(*m_peer);
         ConnectionSettings peerSettings;
         peerSettings.name = "peer";
         peerSettings.bind = address.toStdString();
         peerSettings.timing = swimscope::swim::Timing::Local;
         peerSettings.keys = toSessionKeys(keys);
         QCOMPARE(m_peer->start(peerSettings), QString());
-        QTRY_VERIFY_WITH_TIMEOUT(!m_peer->status().address().isEmpty(), kTimeoutMs);
+        m_fixture->cluster.drain();
+        QCOMPARE(m_peer->status().address(), address);
     }
 
     /// Opens the connection dialog with the action or button named `open`, calls `act`, and closes
@@ -85,6 +87,9 @@ class ConnectionControllerTest : public QObject {
     Banner& strip() { return m_fixture->find<Banner>("connectionBanner"); }
     QString failureText() { return strip().message().title; }
     bool showsFailure() { return m_fixture->find<QWidget>("retryButton").isVisible(); }
+    bool advanceToFailure() {
+        return m_fixture->cluster.advanceUntil([this] { return showsFailure(); });
+    }
     bool hasRecentClusters() {
         return m_fixture->find<QMenu>("recentMenu").menuAction()->isEnabled();
     }
@@ -94,44 +99,45 @@ class ConnectionControllerTest : public QObject {
         settings.seeds = {address.toStdString()};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
     }
-    void awaitPeer() {
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->isRunning() &&
-                                     m_fixture->bridge->status().metrics().observerCount() > 0,
-                                 kTimeoutMs);
+    void verifyPeerIsPolled() {
+        m_fixture->advance();
+        QVERIFY(m_fixture->bridge->isRunning() &&
+                m_fixture->bridge->status().metrics().observerCount() > 0);
     }
-    void disconnectAndWait() {
+    void disconnectFromPeer() {
         QSignalSpy stopped(m_fixture->bridge.get(), &SessionBridge::stopped);
         m_fixture->action("actionDisconnect").trigger();
-        QVERIFY(stopped.wait(kTimeoutMs));
+        m_fixture->cluster.drain();
+        QCOMPARE(stopped.count(), 1);
     }
 
 private Q_SLOTS:
     void init() { m_fixture = std::make_unique<WindowFixture>(); }
     void cleanup() {
-        m_fixture.reset();
         m_peer.reset();
+        m_fixture.reset();
     }
 
     void asksBeforeJoiningWithTheConsulClientRole() {
-        startPeer(anyPort(11));
+        startPeer(spareAddress(1));
         onNextDialog("connectionDialog", [&](QWidget& widget) {
             auto& dialog = static_cast<ConnectionDialog&>(widget);
             ClusterProfile cluster;
             cluster.settings.mode = AccessMode::Join;
             cluster.settings.seeds = {m_peer->status().address().toStdString()};
-            cluster.settings.bind = anyPort(12).toStdString();
             cluster.settings.tags = {{"role", "node"}};
             dialog.editProfile(cluster);
             press(dialog, "connectButton");
         });
         m_fixture->action("actionConnect").trigger();
-        QTRY_VERIFY_WITH_TIMEOUT(QApplication::activeModalWidget() != nullptr, kTimeoutMs);
+        m_fixture->advance();
+        QVERIFY(QApplication::activeModalWidget() != nullptr);
         QVERIFY2(labelText("joinRisk").contains("serfHealth"), qPrintable(labelText("joinRisk")));
         QCOMPARE(m_peer->nodes().nodeNames(), QStringList{"peer"});
     }
 
     void createsProfileDiagnosesAndConnects() {
-        const QString address = closedAddress(11);
+        const QString address = spareAddress(1);
         withConnectionDialog([&](ConnectionDialog& dialog) {
             type(dialog, "titleEdit", "prod-eu");
             type(dialog, "seedsEdit", address);
@@ -139,7 +145,8 @@ private Q_SLOTS:
             dialog.findChild<QAbstractButton*>("productionBox")->click();
             press(dialog, "saveButton");
         });
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->keyring.entries.size(), 1, kTimeoutMs);
+        m_fixture->cluster.drain();
+        QCOMPARE(m_fixture->keyring.entries.size(), 1);
         QVERIFY(m_fixture->window->close());
         m_fixture->close();
 
@@ -149,18 +156,19 @@ private Q_SLOTS:
         withConnectionDialog([&](ConnectionDialog& dialog) {
             dialog.findChild<QListWidget*>("profileList")->setCurrentRow(1);
             auto* keys = dialog.findChild<QLineEdit*>("keysEdit");
-            QTRY_COMPARE_WITH_TIMEOUT(keys->text(), key(), kTimeoutMs);
+            m_fixture->cluster.drain();
+            QCOMPARE(keys->text(), key());
             press(dialog, "testButton");
             const auto& result = *dialog.findChild<Banner*>();
-            QTRY_COMPARE_WITH_TIMEOUT(result.message().title,
-                                      QStringLiteral("Connection refused at %1.").arg(address),
-                                      kTimeoutMs);
+            m_fixture->advance();
+            QCOMPARE(result.message().title,
+                     QStringLiteral("Connection refused at %1.").arg(address));
             QVERIFY(result.isVisible() && !result.message().details.isEmpty());
         });
 
         QTest::mouseClick(recent.viewport(), Qt::LeftButton, {},
                           recent.visualItemRect(recent.item(0)).center());
-        QTRY_VERIFY_WITH_TIMEOUT(showsFailure(), kTimeoutMs);
+        QVERIFY(advanceToFailure());
         QVERIFY2(failureText().contains(address), qPrintable(failureText()));
         QVERIFY(m_fixture->window->windowTitle().endsWith("prod-eu (production) - Swimscope"));
         QVERIFY(m_fixture->find<QLabel>("productionBadge").isVisible());
@@ -168,45 +176,46 @@ private Q_SLOTS:
 
         startPeer(address, {QByteArray(32, 'k')});
         press(strip(), "retryButton");
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->status().metrics().observerCount() > 0,
-                                 kTimeoutMs);
-        QTRY_VERIFY_WITH_TIMEOUT(!strip().isVisible(), kTimeoutMs);
+        m_fixture->advance();
+        QVERIFY(m_fixture->bridge->status().metrics().observerCount() > 0);
+        QVERIFY(!strip().isVisible());
         QCOMPARE(m_fixture->aliveCount(), 1);
-        QTRY_COMPARE_WITH_TIMEOUT(m_peer->nodes().nodeNames().size(), 1, kTimeoutMs);
+        QCOMPARE(m_peer->nodes().nodeNames().size(), 1);
     }
 
     void diagnosesFailedJoin() {
         ConnectionSettings settings;
         settings.mode = AccessMode::Join;
         settings.name = "scope";
-        settings.bind = anyPort(12).toStdString();
         settings.timing = swimscope::swim::Timing::Local;
-        settings.seeds = {closedAddress(13).toStdString()};
+        settings.seeds = {spareAddress(1).toStdString()};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
-        QTRY_VERIFY_WITH_TIMEOUT(showsFailure(), kTimeoutMs);
+        QVERIFY(advanceToFailure());
         QVERIFY2(failureText().contains("Connection refused"), qPrintable(failureText()));
-        startPeer(closedAddress(13));
+        startPeer(spareAddress(1));
         press(strip(), "retryButton");
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 2, kTimeoutMs);
-        QTRY_VERIFY_WITH_TIMEOUT(!strip().isVisible(), kTimeoutMs);
+        m_fixture->advance();
+        QCOMPARE(m_fixture->aliveCount(), 2);
+        QVERIFY(!strip().isVisible());
     }
 
     void diagnosesAgainOnRequest() {
         ConnectionSettings settings;
         settings.mode = AccessMode::ObserveTcp;
-        settings.seeds = {closedAddress(14).toStdString()};
+        settings.seeds = {spareAddress(1).toStdString()};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
-        QTRY_VERIFY_WITH_TIMEOUT(showsFailure(), kTimeoutMs);
+        QVERIFY(advanceToFailure());
         auto& button = *strip().findChild<QAbstractButton*>("diagnoseButton");
         button.click();
         QVERIFY(!button.isEnabled());
-        QTRY_VERIFY_WITH_TIMEOUT(button.isEnabled(), kTimeoutMs);
+        m_fixture->advance();
+        QVERIFY(button.isEnabled());
         QVERIFY(strip().isVisible());
     }
 
     void wrongAddressIsCorrectedInTheBanner() {
-        observe(closedAddress(18));
-        QTRY_VERIFY_WITH_TIMEOUT(showsFailure(), kTimeoutMs);
+        observe(spareAddress(1));
+        QVERIFY(advanceToFailure());
         for (const char* name : {"headlineBar", "bannerDetails", "overviewExport"}) {
             QVERIFY2(!m_fixture->find<QWidget>(name).isVisible(), name);
         }
@@ -215,23 +224,23 @@ private Q_SLOTS:
         m_fixture->action("actionStartPage").trigger();
         QVERIFY(!m_fixture->bridge->isRunning());
 
-        observe(closedAddress(18));
-        startPeer(closedAddress(19));
-        QTRY_VERIFY_WITH_TIMEOUT(showsFailure(), kTimeoutMs);
+        observe(spareAddress(1));
+        startPeer(spareAddress(2));
+        QVERIFY(advanceToFailure());
         auto& editor = m_fixture->find<QLineEdit>("failureEditor");
-        QCOMPARE(editor.text(), closedAddress(18));
+        QCOMPARE(editor.text(), spareAddress(1));
         editor.selectAll();
-        QTest::keyClicks(&editor, closedAddress(19) + '\r');
-        awaitPeer();
+        QTest::keyClicks(&editor, spareAddress(2) + '\r');
+        verifyPeerIsPolled();
         QVERIFY(!strip().isVisible() && m_fixture->find<QWidget>("overviewExport").isVisible());
         QVERIFY(hasRecentClusters());
     }
 
     void missingKeyIsEnteredOnceInTheBanner() {
         m_fixture->keyring.forcedResult = SecretService::Status::NoService;
-        startPeer(closedAddress(20), {QByteArray(32, 'k')});
-        observe(closedAddress(20));
-        QTRY_VERIFY_WITH_TIMEOUT(showsFailure(), kTimeoutMs);
+        startPeer(spareAddress(1), {QByteArray(32, 'k')});
+        observe(spareAddress(1));
+        QVERIFY(advanceToFailure());
         QVERIFY2(!strip().message().text.contains("--"), qPrintable(strip().message().text));
         QCOMPARE(labelText("statusCluster"), QString());
         auto& editor = m_fixture->find<QLineEdit>("failureEditor");
@@ -249,31 +258,32 @@ private Q_SLOTS:
         QVERIFY(strip().message().text != advice);
         editor.selectAll();
         QTest::keyClicks(&editor, key() + '\r');
-        awaitPeer();
+        verifyPeerIsPolled();
         QCOMPARE(editor.text(), QString());
 
         m_fixture->window->showView(SideBar::Events);
         HistoryModel& history = m_fixture->bridge->history();
-        QTRY_VERIFY_WITH_TIMEOUT(history.info().extent.has_value(), kTimeoutMs);
+        QVERIFY(history.info().extent.has_value());
         history.seek(history.info().extent->from);
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->status().clock().isReplaying(), kTimeoutMs);
-        disconnectAndWait();
+        m_fixture->cluster.drain();
+        QVERIFY(m_fixture->bridge->status().clock().isReplaying());
+        disconnectFromPeer();
         QVERIFY(strip().isVisible());
         QCOMPARE(labelText("statusCluster"), QString());
         press(strip(), "reconnectButton");
-        awaitPeer();
+        verifyPeerIsPolled();
         QCOMPARE(m_fixture->find<SessionPages>("sessionPages").currentIndex(), SideBar::Events);
-        disconnectAndWait();
+        disconnectFromPeer();
         auto& recent = m_fixture->find<QMenu>("recentMenu");
         Q_EMIT recent.aboutToShow();
         recent.actions().first()->trigger();
-        awaitPeer();
+        verifyPeerIsPolled();
     }
 
     void connectActionOpensBlankConnection() {
         withConnectionDialog([](ConnectionDialog& dialog) {
             type(dialog, "titleEdit", "lab");
-            type(dialog, "seedsEdit", closedAddress(15));
+            type(dialog, "seedsEdit", spareAddress(1));
             type(dialog, "keysEdit", key());
             press(dialog, "saveButton");
             dialog.accept();
@@ -296,21 +306,21 @@ private Q_SLOTS:
     }
 
     void startsProfileWithExplicitKeys() {
-        startPeer(closedAddress(16), {QByteArray(32, 'k')});
+        startPeer(spareAddress(1), {QByteArray(32, 'k')});
         ClusterProfile profile;
         profile.name = "lab";
         profile.settings.mode = AccessMode::ObserveTcp;
-        profile.settings.seeds = {closedAddress(16).toStdString()};
+        profile.settings.seeds = {spareAddress(1).toStdString()};
         QCOMPARE(m_fixture->profiles->save(profile), QString());
         profile.settings.keys = {swimscope::base::Bytes(32, 'k')};
         m_fixture->window->startProfile(profile);
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->status().metrics().observerCount() > 0,
-                                 kTimeoutMs);
+        m_fixture->advance();
+        QVERIFY(m_fixture->bridge->status().metrics().observerCount() > 0);
         QVERIFY(m_fixture->keyring.entries.isEmpty());
     }
 
     void promptsForMissingKeyFromEveryEntryPoint() {
-        const QString address = closedAddress(17);
+        const QString address = spareAddress(1);
         startPeer(address, {QByteArray(32, 'k')});
         m_fixture->keyring.forcedResult = SecretService::Status::NoService;
         withConnectionDialog([&](ConnectionDialog& dialog) {
@@ -324,8 +334,10 @@ private Q_SLOTS:
         unsaved.seeds = {address.toStdString()};
         unsaved.keys = {swimscope::base::Bytes(32, 'k')};
         QCOMPARE(m_fixture->window->startSession(unsaved), QString());
-        awaitPeer();
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->window->close(), kTimeoutMs);
+        verifyPeerIsPolled();
+        m_fixture->window->close();
+        m_fixture->cluster.drain();
+        QVERIFY(!m_fixture->window->isVisible());
         m_fixture->close();
         m_fixture->open();
 
@@ -354,8 +366,8 @@ private Q_SLOTS:
                 static_cast<ConnectionDialog&>(dialog).reject();
             });
             open();
-            QTRY_VERIFY2_WITH_TIMEOUT(hint.contains("Enter the key again"), qPrintable(hint),
-                                      kTimeoutMs);
+            m_fixture->cluster.drain();
+            QVERIFY2(hint.contains("Enter the key again"), qPrintable(hint));
             QCOMPARE(focused, QStringLiteral("keysEdit"));
             // The message omits the profile name, because the user can edit the name while it is
             // shown.
@@ -375,8 +387,8 @@ private Q_SLOTS:
             press(dialog, "connectButton");
         });
         fromTheMenu();
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->status().metrics().observerCount() > 0,
-                                 kTimeoutMs);
+        m_fixture->advance();
+        QVERIFY(m_fixture->bridge->status().metrics().observerCount() > 0);
     }
 };
 

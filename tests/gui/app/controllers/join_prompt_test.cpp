@@ -42,7 +42,8 @@ class JoinPromptTest : public QObject {
         m_fixture->close();
         m_fixture->open();
         m_fixture->window->startProfile(*m_fixture->profiles->find(id));
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->status().isJoinRefused(), kTimeoutMs);
+        m_fixture->cluster.drain();
+        QVERIFY(m_fixture->bridge->status().isJoinRefused());
     }
     static bool isAsking() { return QApplication::activeModalWidget() != nullptr; }
     void press(const char* button) { m_fixture->find<QAbstractButton>(button).click(); }
@@ -57,7 +58,8 @@ private Q_SLOTS:
     void cancelSwitchesToObserveAlsoInRecent() {
         QTest::keyClicks(&m_fixture->find<QLineEdit>("welcomeSeed"), "10.0.0.1");
         press("welcomeJoin");
-        QTRY_VERIFY_WITH_TIMEOUT(isAsking(), kTimeoutMs);
+        m_fixture->cluster.drain();
+        QVERIFY(isAsking());
         press("confirmCancel");
         QVERIFY(std::get<session::SetModeCommand>(m_script.commands.at(0)).mode ==
                 AccessMode::Observe);

@@ -31,7 +31,7 @@ class NodeActionsTest : public QObject {
         return QString::fromStdString(tags.contains(key) ? tags.at(key) : "");
     }
     void openDialog() {
-        QTRY_VERIFY_WITH_TIMEOUT(!hasDialog(), kTimeoutMs);
+        QVERIFY(!hasDialog());
         select("scope");
         button("editMetadataButton").click();
         QVERIFY(hasDialog());
@@ -46,8 +46,7 @@ class NodeActionsTest : public QObject {
 private Q_SLOTS:
     void init() {
         m_app = std::make_unique<WindowFixture>();
-        QCOMPARE(m_app->startDemo(), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_app->aliveCount(), kDemoMembers, kTimeoutMs);
+        QCOMPARE(m_app->joinDemo(), kDemoMembers);
     }
     void cleanup() { m_app.reset(); }
 
@@ -55,12 +54,12 @@ private Q_SLOTS:
         const QString peer = m_app->peer();
         select(peer);
         button("pingButton").click();
-        QTRY_VERIFY_WITH_TIMEOUT(label("pingResult").contains("Ack from " + peer + " (RTT "),
-                                 kTimeoutMs);
+        m_app->advance();
+        QVERIFY(label("pingResult").contains("Ack from " + peer + " (RTT "));
         QVERIFY(m_app->bridge->demoCluster()->kill(peer.toStdString()));
         button("pingButton").click();
-        QTRY_VERIFY_WITH_TIMEOUT(label("pingResult").contains("No response from " + peer),
-                                 kTimeoutMs);
+        m_app->advance(std::chrono::seconds(10));
+        QVERIFY(label("pingResult").contains("No response from " + peer));
         select("scope");
         QCOMPARE(label("pingResult"), QString());
         QVERIFY(!button("pingButton").isEnabled() && !button("messageButton").isEnabled());
@@ -71,33 +70,40 @@ private Q_SLOTS:
         select(m_app->peer());
         m_app->window->showView(SideBar::MemberViews);
         m_app->action("actionPing").trigger();
-        QTRY_VERIFY_WITH_TIMEOUT(QToolTip::text().contains("Ack from"), kTimeoutMs);
+        m_app->advance();
+        QVERIFY(QToolTip::text().contains("Ack from"));
     }
 
     void pingsAndFetchesInObserveMode() {
         const QString peer = m_app->peer();
         select(peer);
         m_app->action("actionModeObserve").trigger();
-        QTRY_VERIFY_WITH_TIMEOUT(m_app->bridge->status().isObserving(), kTimeoutMs);
-        QTRY_VERIFY_WITH_TIMEOUT(button("pingButton").isEnabled(), kTimeoutMs);
+        m_app->advance();
+        QVERIFY(m_app->bridge->status().isObserving());
+        QVERIFY(button("pingButton").isEnabled());
         QVERIFY(button("messageButton").isEnabled());
         button("pingButton").click();
-        QTRY_VERIFY_WITH_TIMEOUT(label("pingResult").contains("Ack from " + peer), kTimeoutMs);
+        m_app->advance();
+        QVERIFY(label("pingResult").contains("Ack from " + peer));
         m_app->action("actionFetch").trigger();
-        QTRY_VERIFY_WITH_TIMEOUT(label("statusLocalNode").contains("returned"), kTimeoutMs);
+        m_app->advance();
+        QVERIFY(label("statusLocalNode").contains("returned"));
         QCOMPARE(m_app->bridge->console().rowCount(), 0);
         m_app->action("actionModeTcpOnly").trigger();
-        QTRY_VERIFY_WITH_TIMEOUT(button("pingButton").toolTip().contains("TCP only"), kTimeoutMs);
+        m_app->advance();
+        QVERIFY(button("pingButton").toolTip().contains("TCP only"));
     }
 
     void addsAndRemovesTags() {
         openDialog();
         apply(0, "zone=a\nteam = db\n");
-        QTRY_COMPARE_WITH_TIMEOUT(localTag("team"), "db", kTimeoutMs);
+        m_app->advance();
+        QCOMPARE(localTag("team"), "db");
         openDialog();
         QCOMPARE(editor("metadataText0").toPlainText(), "team=db\nzone=a\n");
         apply(0, "zone=b");
-        QTRY_COMPARE_WITH_TIMEOUT(localTag("zone"), "b", kTimeoutMs);
+        m_app->advance();
+        QCOMPARE(localTag("zone"), "b");
         QCOMPARE(localTag("team"), QString());
     }
 
@@ -105,12 +111,14 @@ private Q_SLOTS:
         const QString json = QStringLiteral("{\"http\":{\"port\":80}}");
         openDialog();
         apply(1, json);
-        QTRY_COMPARE_WITH_TIMEOUT(localTag("http.port"), "80", kTimeoutMs);
+        m_app->advance();
+        QCOMPARE(localTag("http.port"), "80");
         openDialog();
         QVERIFY(m_app->find<QToolButton>("metadataFormat1").isChecked());
         QCOMPARE(editor("metadataText1").toPlainText(), json);
         apply(0, "zone=a");
-        QTRY_COMPARE_WITH_TIMEOUT(localTag("zone"), "a", kTimeoutMs);
+        m_app->advance();
+        QCOMPARE(localTag("zone"), "a");
     }
 
     void rejectsInvalidInput() {
@@ -130,7 +138,8 @@ private Q_SLOTS:
     void showsErrorOfSession() {
         openDialog();
         apply(0, "role=consul");
-        QTRY_VERIFY_WITH_TIMEOUT(label("metadataStatus").contains("as a server"), kTimeoutMs);
+        m_app->advance();
+        QVERIFY(label("metadataStatus").contains("as a server"));
         QVERIFY(button("metadataApply").isEnabled());
     }
 };

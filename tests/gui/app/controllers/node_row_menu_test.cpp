@@ -31,12 +31,12 @@ class NodeRowMenuTest : public QObject {
     SessionPages& pages() { return m_fixture->find<SessionPages>("sessionPages"); }
     void deliver(EventBuilder& builder) {
         m_script.records = builder.take();
-        QTRY_VERIFY_WITH_TIMEOUT(m_script.records.empty(), kTimeoutMs);
+        m_fixture->cluster.drain();
     }
     void showCell(const QString& node, const QString& observer) {
         m_fixture->window->showView(SideBar::MemberViews);
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->memberViews().snapshot().containsNode(node),
-                                 kTimeoutMs);
+        m_fixture->cluster.drain();
+        QVERIFY(m_fixture->bridge->memberViews().snapshot().containsNode(node));
         pages().memberViews().selectCell(node, observer);
     }
     static QMenu& openSubmenu(const QMenu& menu, const QString& text) {
@@ -54,7 +54,7 @@ private Q_SLOTS:
         });
         ConnectionSettings settings;
         settings.mode = AccessMode::Observe;
-        settings.seeds = {closedAddress(31).toStdString()};
+        settings.seeds = {SimulatedCluster::spareAddress(1).toStdString()};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
         m_fixture->window->showView(SideBar::Nodes);
     }

@@ -17,19 +17,23 @@ private Q_SLOTS:
         const SessionStatus& status = fixture.bridge->status();
         QVERIFY(!fixture.action("actionRefresh").isEnabled());
         QCOMPARE(fixture.startDemo(), QString());
-        QTRY_VERIFY_WITH_TIMEOUT(fixture.find<QWidget>("pollingControls").isVisible(), kTimeoutMs);
+        fixture.advance();
+        QVERIFY(fixture.find<QWidget>("pollingControls").isVisible());
         QVERIFY(fixture.action("rateLimitMenu256000").isChecked());
 
         fixture.action("pollIntervalMenu15000").trigger();
         fixture.action("rateLimitMenu64000").trigger();
-        QTRY_VERIFY_WITH_TIMEOUT(status.metrics().pollingState()->rateLimit == 64'000, kTimeoutMs);
+        fixture.advance();
+        QVERIFY(status.metrics().pollingState()->rateLimit == 64'000);
         QCOMPARE(fixture.action("actionRefresh").iconText(), QStringLiteral("Refresh: 15 s"));
 
         fixture.action("actionPausePolling").trigger();
-        QTRY_VERIFY_WITH_TIMEOUT(fixture.find<QWidget>("pollingBanner").isVisible(), kTimeoutMs);
+        fixture.advance();
+        QVERIFY(fixture.find<QWidget>("pollingBanner").isVisible());
         QVERIFY(fixture.bannerMessage("pollingBanner").text.startsWith("Polling is paused."));
         fixture.find<QAbstractButton>("resumePollingButton").click();
-        QTRY_VERIFY_WITH_TIMEOUT(!status.metrics().isPaused(), kTimeoutMs);
+        fixture.advance();
+        QVERIFY(!status.metrics().isPaused());
         QVERIFY(!fixture.action("actionPausePolling").isChecked());
 
         auto skipping = std::make_shared<swimscope::diagnosis::ClusterStatus>();

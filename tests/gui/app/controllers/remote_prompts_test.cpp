@@ -46,7 +46,7 @@ class RemotePromptsTest : public QObject {
 private Q_SLOTS:
     void init() {
         m_files = std::make_unique<QTemporaryDir>();
-        m_fixture = std::make_unique<WindowFixture>();
+        m_fixture = std::make_unique<WindowFixture>(WindowFixture::RealTime{});
     }
     void cleanup() { m_fixture.reset(); }
 

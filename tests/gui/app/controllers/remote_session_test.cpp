@@ -81,11 +81,10 @@ class RemoteSessionTest : public QObject {
         return m_events.add(
             events::ConnectionState{.mode = mode, .kind = kind, .text = base::verbatim(text)});
     }
-    /// Emits the added events and waits until the models have received them.
+    /// Emits the added events and applies them to the models.
     void deliver() {
-        QSignalSpy updated(m_fixture->bridge.get(), &SessionBridge::updated);
         m_script.records = m_events.take();
-        QVERIFY(updated.wait(kTimeoutMs));
+        m_fixture->cluster.drain();
     }
     void establish(AccessMode mode) {
         m_events.started("scope");
@@ -193,7 +192,8 @@ private Q_SLOTS:
         QCOMPARE(text("statusRoute"), "via ssh bastion");
         QSignalSpy stopped(m_fixture->bridge.get(), &SessionBridge::stopped);
         m_fixture->action("actionDisconnect").trigger();
-        QVERIFY(stopped.wait(kTimeoutMs));
+        m_fixture->cluster.drain();
+        QCOMPARE(stopped.count(), 1);
         QVERIFY(!m_script.left);
     }
 
@@ -232,7 +232,8 @@ private Q_SLOTS:
         breakConnection(AccessMode::Join);
         QSignalSpy stopped(m_fixture->bridge.get(), &SessionBridge::stopped);
         m_fixture->action("actionDisconnect").trigger();
-        QVERIFY(stopped.wait(kTimeoutMs));
+        m_fixture->cluster.drain();
+        QCOMPARE(stopped.count(), 1);
         QVERIFY(!m_script.left);
     }
 
@@ -249,6 +250,7 @@ private Q_SLOTS:
             m_events.add(events::SessionEnded{base::verbatim("Permission denied")}).take();
         QTRY_COMPARE_WITH_TIMEOUT(failure, "Permission denied", kTimeoutMs);
         QVERIFY2(focusedText.startsWith("ssh "), qPrintable(focusedText));
+        m_fixture->cluster.drain();
         QCOMPARE(m_fixture->bannerMessage().text, "Permission denied");
         QVERIFY(!isShown("noticeBanner"));
     }

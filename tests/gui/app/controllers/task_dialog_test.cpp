@@ -5,7 +5,6 @@
 #include <QSemaphore>
 
 #include "tests/gui/support/test_program.h"
-#include "tests/gui/support/window_fixture.h"
 
 using namespace swimscope::gui;
 using swimscope::gui::test::kTimeoutMs;

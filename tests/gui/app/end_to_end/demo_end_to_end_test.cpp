@@ -1,8 +1,10 @@
 #include <QApplication>
 #include <QClipboard>
+#include <QDialog>
 #include <QMenu>
 #include <QPushButton>
 #include <QTableView>
+#include <QTimer>
 #include <QToolButton>
 #include <QTreeWidget>
 
@@ -27,6 +29,14 @@ class DemoEndToEndTest : public QObject {
         const NodeTableModel& nodes = bridge().nodes();
         return nodes.index(nodes.findRow(node), NodeTableModel::StateColumn).data().toString();
     }
+    bool isRecordedAsDead(const std::string& node) const {
+        for (const auto& lane : bridge().history().summary()->nodes) {
+            if (lane.name == node && !lane.intervals.empty()) {
+                return lane.intervals.back().state == MemberState::Dead;
+            }
+        }
+        return false;
+    }
     QString joinAddress() const {
         const QString text = m_fixture->bannerMessage("demoBar").text;
         return QRegularExpression("[0-9.]+:[0-9]+").match(text).captured();
@@ -44,12 +54,13 @@ class DemoEndToEndTest : public QObject {
         return senders;
     }
     void startDemo() {
-        QCOMPARE(m_fixture->startDemo(), QString());
+        // The timeouts of the local preset are too short for a loaded machine.
+        QCOMPARE(m_fixture->startDemo(swimscope::swim::Timing::Lan), QString());
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
     }
 
 private Q_SLOTS:
-    void init() { m_fixture = std::make_unique<WindowFixture>(); }
+    void init() { m_fixture = std::make_unique<WindowFixture>(WindowFixture::RealTime{}); }
     void cleanup() { m_fixture.reset(); }
 
     void startsFromTheStartPageAndEndsWithItsSession() {
@@ -79,6 +90,8 @@ private Q_SLOTS:
         button("demoKillButton").click();
         QVERIFY(joinAddress() != firstAddress);
         QTRY_COMPARE_WITH_TIMEOUT(shownState("web-1"), QString("dead"), kTimeoutMs);
+        // Unlike a simulated test, this one leaves the reloading of the history to the bridge.
+        QTRY_VERIFY(isRecordedAsDead("web-1"));
         // Restart does not apply to the selected node, so it acts on the killed one.
         m_fixture->window->selectNode("db-1");
         button("demoRestartButton").click();
@@ -99,8 +112,7 @@ private Q_SLOTS:
     }
 
     void getsOneEchoPerNodeForABroadcast() {
-        QCOMPARE(m_fixture->startDemo(swimscope::swim::Timing::Lan), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
+        startDemo();
         const QStringList nodes{"api-1", "cache-1", "db-1", "web-1", "web-2"};
         button("demoSendButton").click();
         QCOMPARE(m_fixture->find<SideBar>("sideBar").view(), int(SideBar::Messages));
@@ -163,6 +175,34 @@ private Q_SLOTS:
         button("demoRestartButton").click();
         m_fixture->action("actionModeJoin").trigger();
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
+    }
+
+    void copiesDiagnosticsWithTheSessionLogButNoKeys() {
+        const QByteArray key("0123456789abcdef");
+        ConnectionSettings settings;
+        settings.source = swimscope::session::DemoSource{};
+        settings.bind = anyPort().toStdString();
+        settings.mode = AccessMode::Join;
+        settings.keys = toSessionKeys({key});
+        QCOMPARE(m_fixture->window->startSession(settings), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->status().connectionState().kind,
+                                  swimscope::events::ConnectionState::Kind::Joined, kTimeoutMs);
+        QString confirmation;
+        QTimer::singleShot(0, this, [&] {
+            auto* dialog = qobject_cast<QDialog*>(QApplication::activeModalWidget());
+            confirmation = dialog->windowTitle();
+            dialog->reject();
+        });
+        m_fixture->action("actionCopyDiagnostics").trigger();
+        QCOMPARE(confirmation, QStringLiteral("Diagnostics copied"));
+        const QString text = QApplication::clipboard()->text();
+        for (const char* part : {"Swimscope: ", qVersion(), "OS: ", "mode=join", " keys=1 ",
+                                 "Connection state: joined", "session: connection: joined"}) {
+            QVERIFY2(text.contains(part), qPrintable(part + ("\n" + text)));
+        }
+        for (const QByteArray& secret : {key, key.toHex(), key.toBase64()}) {
+            QVERIFY(!text.contains(secret));
+        }
     }
 
     void acceptsAnotherProgramAtTheShownAddress() {

@@ -37,7 +37,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(hasPeerPrinted("started"), kTimeoutMs);
         m_otherPeer.start(program, {"-name", "other", "-bind", ownHost(3), "-join", ownHost(1)});
         QTRY_VERIFY_WITH_TIMEOUT(hasPeerPrinted("other"), kTimeoutMs);
-        m_fixture = std::make_unique<WindowFixture>();
+        m_fixture = std::make_unique<WindowFixture>(WindowFixture::RealTime{});
         ConnectionSettings settings;
         settings.mode = AccessMode::Join;
         settings.name = "scope";

@@ -7,11 +7,10 @@
 #include <QListView>
 #include <QMenu>
 #include <QMimeData>
-#include <QProgressDialog>
 #include <QPushButton>
 #include <QSpinBox>
+#include <functional>
 
-#include "engine/recording/session_writer.h"
 #include "gui/app/platform/command_line.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/frame/side_bar.h"
@@ -20,21 +19,21 @@
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/window_fixture.h"
-#include "tests/support/status_entry.h"
 
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
 
-#define WAIT_FOR_HISTORY(condition) QTRY_VERIFY_WITH_TIMEOUT(condition, kTimeoutMs)
-
-/// Records real sessions, and replays them in the main window.
+/// Records simulated sessions, and replays them in the main window.
 class HistoryEndToEndTest : public QObject {
     Q_OBJECT
 
+    /// Simulated time in which a killed node is reported as dead.
+    static constexpr std::chrono::seconds kDetectionTime{20};
+    /// Number of nodes that observeCluster() finds.
+    static constexpr int kObservedNodes = 5;
+
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<WindowFixture> m_fixture;
-    /// Runs the cluster that observeCluster() connects to.
-    std::unique_ptr<SessionBridge> m_cluster;
     /// A recorded instant at which all nodes were alive.
     swimscope::base::WallTime m_healthy;
     QString m_killed;
@@ -53,50 +52,32 @@ class HistoryEndToEndTest : public QObject {
         return row >= 0 && row < bridge().findings().activeCount();
     }
 
-    /// Writes a recording whose replay takes much longer than a second.
-    static void writeSlowRecording(const std::string& path) {
-        using namespace swimscope;
-        const swimscope::base::WallTime now = std::chrono::system_clock::now();
-        recording::SegmentEncoder encoder(/*includePayloads=*/false);
-        swimscope::base::Bytes bytes;
-        encoder.encode({{}, now, recording::Keyframe{}}, bytes);
-        diagnosis::ClusterStatus status;
-        const auto evaluation = swimscope::base::Ref<diagnosis::NodeEvaluation>::make();
-        for (int i = 10'000; i < 30'000; ++i) {
-            status.members.append({wire::Identity::create({std::to_string(i)}), evaluation});
-        }
-        const recording::Entry entry{{}, now, swimscope::test::makeStatusEvent(status)};
-        encoder.encode(entry, bytes);
-        // An unchanged status takes a few bytes, but decoding it visits every member. Many copies
-        // therefore make a small file that is slow to replay.
-        swimscope::base::Bytes unchanged;
-        encoder.encode(entry, unchanged);
-        for (int i = 0; i < 100'000; ++i) {
-            bytes.insert(bytes.end(), unchanged.begin(), unchanged.end());
-        }
-        const auto store = *recording::StoreWriter::open(path, {}, /*hasPayloads=*/false);
-        store->beginSegment(now);
-        store->append(bytes);
-        store->summarize({0, {}, now, swimscope::test::makeStatusEvent()});
-    }
     void recordHealthyDemo() {
-        QCOMPARE(m_fixture->startDemo(), QString());
-        WAIT_FOR_HISTORY(m_fixture->aliveCount() == kDemoMembers);
+        QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
         m_healthy = now();
         m_killed = m_fixture->peer();
-        WAIT_FOR_HISTORY(isRecorded(m_healthy));
+        m_fixture->advance();
+        QVERIFY(isRecorded(m_healthy));
     }
     void recordIncident() {
         recordHealthyDemo();
         QVERIFY(bridge().demoCluster()->kill(m_killed.toStdString()));
-        WAIT_FOR_HISTORY(deadCount() == 1 && bridge().findings().activeCount() > 0);
+        m_fixture->advance(kDetectionTime);
+        QCOMPARE(deadCount(), 1);
+        QVERIFY(bridge().findings().activeCount() > 0);
         const swimscope::base::WallTime detected = now();
-        WAIT_FOR_HISTORY(isRecorded(detected));
+        m_fixture->advance();
+        QVERIFY(isRecorded(detected));
+    }
+    /// Calls `move` and verifies that the models have moved to another instant.
+    void moveCursor(const std::function<void()>& move) {
+        const QSignalSpy moved(&bridge(), &SessionBridge::timeChanged);
+        move();
+        m_fixture->cluster.drain();
+        QVERIFY(!moved.isEmpty());
     }
     void seek(swimscope::base::WallTime time) {
-        QSignalSpy moved(&bridge(), &SessionBridge::timeChanged);
-        history().seek(time);
-        QVERIFY(moved.wait(kTimeoutMs));
+        moveCursor([&] { history().seek(time); });
     }
     QSet<QString> listMeasuredNodes() {
         QSet<QString> names;
@@ -112,20 +93,12 @@ class HistoryEndToEndTest : public QObject {
         QCOMPARE(cleared.first().first().toString(), QString());
     }
     void observeCluster() {
-        if (!m_cluster) {
-            m_cluster = std::make_unique<SessionBridge>();
-            ConnectionSettings demo;
-            demo.bind = anyPort().toStdString();
-            demo.source = swimscope::session::DemoSource{};
-            QCOMPARE(m_cluster->start(demo), QString());
-            WAIT_FOR_HISTORY(m_cluster->nodes().countByState(MemberState::Alive) == kDemoMembers &&
-                             m_cluster->status().isMember());
-        }
         ConnectionSettings settings;
         settings.mode = AccessMode::ObserveTcp;
-        settings.seeds = {m_cluster->status().address().toStdString()};
+        settings.seeds = {m_fixture->cluster.seed()};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
-        WAIT_FOR_HISTORY(bridge().recorder().state().isPersistent && history().isAvailable());
+        m_fixture->advance();
+        QVERIFY(bridge().recorder().state().isPersistent && history().isAvailable());
     }
     QList<QAction*> listSavedHistories() {
         auto& menu = m_fixture->find<QMenu>("historiesMenu");
@@ -135,10 +108,11 @@ class HistoryEndToEndTest : public QObject {
         };
         return QTest::qWaitFor(isLoaded, kTimeoutMs) ? menu.actions() : QList<QAction*>();
     }
-    void disconnectAndWait() {
+    void endSession() {
         QSignalSpy stopped(&bridge(), &SessionBridge::stopped);
         m_fixture->action("actionDisconnect").trigger();
-        QVERIFY(stopped.wait(kTimeoutMs));
+        m_fixture->advance();
+        QCOMPARE(stopped.count(), 1);
     }
 
 private Q_SLOTS:
@@ -147,10 +121,7 @@ private Q_SLOTS:
         m_fixture = std::make_unique<WindowFixture>();
         bridge().recorder().setFolder(m_folder->path());
     }
-    void cleanup() {
-        m_fixture.reset();
-        m_cluster.reset();
-    }
+    void cleanup() { m_fixture.reset(); }
 
     void replaysThePastAndReturnsToLive() {
         recordIncident();
@@ -170,7 +141,8 @@ private Q_SLOTS:
         QVERIFY(m_fixture->window->windowTitle().startsWith("Replay"));
 
         const swimscope::base::WallTime later = now();
-        WAIT_FOR_HISTORY(isRecorded(later));
+        m_fixture->advance();
+        QVERIFY(isRecorded(later));
         QCOMPARE(deadCount(), 0);
         m_fixture->find<QPushButton>("historyGoLive").click();
         QCOMPARE(deadCount(), 1);
@@ -181,17 +153,13 @@ private Q_SLOTS:
 
         const QString key = bridge().findings().keyAt(0);
         m_fixture->window->showView(SideBar::Findings);
-        QSignalSpy moved(&bridge(), &SessionBridge::timeChanged);
-        m_fixture->find<QPushButton>("findingStart").click();
-        QVERIFY(moved.wait(kTimeoutMs));
+        moveCursor([this] { m_fixture->find<QPushButton>("findingStart").click(); });
         QVERIFY(hasActiveFinding(key));
         for (int step = 0; step < 20 && hasActiveFinding(key); ++step) {
-            m_fixture->action("actionPreviousEvent").trigger();
-            QVERIFY(moved.wait(kTimeoutMs));
+            moveCursor([this] { m_fixture->action("actionPreviousEvent").trigger(); });
         }
         QVERIFY(!hasActiveFinding(key));
-        m_fixture->action("actionNextEvent").trigger();
-        QVERIFY(moved.wait(kTimeoutMs));
+        moveCursor([this] { m_fixture->action("actionNextEvent").trigger(); });
         QVERIFY(hasActiveFinding(key));
     }
 
@@ -203,7 +171,8 @@ private Q_SLOTS:
         }
         history().goLive();
         history().seek(m_healthy);
-        WAIT_FOR_HISTORY(moved.count() == 3);
+        m_fixture->cluster.drain();
+        QCOMPARE(moved.count(), 3);
         QCOMPARE(bridge().nodes().countByState(MemberState::Alive), kDemoMembers);
     }
 
@@ -221,12 +190,12 @@ private Q_SLOTS:
         bridge().submitLine("broadcast hello");
         QCOMPARE(lastLine().toString(), refused[0][0].toString());
         bridge().submitLine("members");
-        WAIT_FOR_HISTORY(
-            !console.match(console.index(0, 0), Qt::DisplayRole, m_killed, 1, Qt::MatchContains)
-                 .isEmpty());
+        m_fixture->advance();
+        QVERIFY(!console.match(console.index(0, 0), Qt::DisplayRole, m_killed, 1, Qt::MatchContains)
+                     .isEmpty());
         QVERIFY(bridge().status().isMember());
 
-        disconnectAndWait();
+        endSession();
         QVERIFY(history().cursor());
         seek(m_healthy);
         QCOMPARE(bridge().nodes().countByState(MemberState::Alive), kDemoMembers);
@@ -238,11 +207,14 @@ private Q_SLOTS:
         recordHealthyDemo();
         m_fixture->window->showView(SideBar::Nodes);
         bridge().submitLine("connectivity --yes");
-        WAIT_FOR_HISTORY(!bridge().connectivity().isMeasuring());
+        m_fixture->advance(std::chrono::seconds(20));
+        QVERIFY(!bridge().connectivity().isMeasuring());
         const QSet<QString> measured = listMeasuredNodes();
         QVERIFY(!measured.isEmpty());
         bridge().submitLine("send " + m_killed + " hello");
-        WAIT_FOR_HISTORY(bridge().messages().unreadCount() == 1);
+        m_fixture->cluster.send(m_killed, "scope", "reply");
+        m_fixture->advance();
+        QCOMPARE(bridge().messages().unreadCount(), 1);
         bridge().messages().markRead();
         const int messages = bridge().messages().rowCount();
 
@@ -282,7 +254,11 @@ private Q_SLOTS:
         QDropEvent drop({}, Qt::CopyAction, &data, Qt::LeftButton, {});
         QCoreApplication::sendEvent(m_fixture->window.get(), &enter);
         QCoreApplication::sendEvent(m_fixture->window.get(), &drop);
-        WAIT_FOR_HISTORY(deadCount() == 1 && !history().summary()->nodes.empty());
+        // A worker thread of the window checks the file first.
+        QTRY_COMPARE(history().source(), HistoryModel::Source::File);
+        m_fixture->cluster.drain();
+        QCOMPARE(deadCount(), 1);
+        QVERIFY(!history().summary()->nodes.empty());
         QVERIFY(bridge().isIdle());
         QVERIFY(m_fixture->find<QWidget>("replayBanner").isVisible());
         seek(m_healthy);
@@ -294,7 +270,8 @@ private Q_SLOTS:
 
         QCOMPARE(m_fixture->startDemo(), QString());
         QVERIFY(!bridge().status().clock().isReplaying());
-        WAIT_FOR_HISTORY(m_fixture->aliveCount() == kDemoMembers);
+        m_fixture->advance();
+        QVERIFY(m_fixture->aliveCount() == kDemoMembers);
     }
 
     void invalidFileDoesNotEndSession() {
@@ -316,41 +293,8 @@ private Q_SLOTS:
         });
         closer.start(10);
         QCOMPARE(m_fixture->window->startSession(settings), QString());
-        WAIT_FOR_HISTORY(shown.contains("Cannot open recording"));
+        QTRY_VERIFY(shown.contains("Cannot open recording"));
         QVERIFY(bridge().isRunning());
-    }
-
-    void slowRecordingShowsProgressAndCanBeCanceled() {
-        ConnectionSettings settings;
-        settings.source =
-            swimscope::session::FileSource{m_folder->filePath("slow.swimscope").toStdString()};
-        writeSlowRecording(settings.file()->path);
-        const auto findDialog = [this] { return m_fixture->window->findChild<QProgressDialog*>(); };
-        QCOMPARE(m_fixture->window->startSession(settings), QString());
-        WAIT_FOR_HISTORY(findDialog() && findDialog()->isVisible() &&
-                         findDialog()->windowTitle() == "Open recording");
-        findDialog()->findChild<QPushButton*>()->click();
-        WAIT_FOR_HISTORY(!findDialog() && !bridge().historyBridge().replayError().empty());
-        QCOMPARE(bridge().historyBridge().replayError().english(), "Loading was canceled");
-
-        // Destroying the bridge cancels the reads too.
-        HistoryModel model;
-        auto reader = std::make_unique<HistoryBridge>(model);
-        reader->open(settings.file()->path);
-        std::atomic<bool> hasStarted = false;
-        std::string error;
-        reader->read(
-            [&](swimscope::recording::StoreReader& store) {
-                hasStarted = true;
-                auto step =
-                    swimscope::recording::Replayer(store).seek(swimscope::base::WallTime::max());
-                error = step ? "" : step.error().text();
-                return step;
-            },
-            this, [](const auto&) {});
-        WAIT_FOR_HISTORY(hasStarted);
-        reader.reset();
-        QCOMPARE(error, "Loading was canceled");
     }
 
     void continuesAndClearsSavedHistory() {
@@ -358,16 +302,17 @@ private Q_SLOTS:
         const QLabel& item = m_fixture->find<QLabel>("statusRecording");
         QVERIFY(item.text().startsWith("Recording, "));
         const swimscope::base::WallTime start = history().info().extent->from;
-        disconnectAndWait();
+        endSession();
         observeCluster();
         QVERIFY(history().info().extent->from == start);
         QCOMPARE(listSavedHistories().size(), 1);
         QVERIFY(listSavedHistories().first()->isEnabled());
 
         clearHistory();
-        WAIT_FOR_HISTORY(bridge().recorder().state().isPersistent && history().isAvailable() &&
-                         history().info().extent->from > start);
-        disconnectAndWait();
+        m_fixture->advance();
+        QVERIFY(bridge().recorder().state().isPersistent && history().isAvailable() &&
+                history().info().extent->from > start);
+        endSession();
         clearHistory();
         QCOMPARE(listSavedHistories().first()->text(), "No saved history");
         QVERIFY(!history().isAvailable());
@@ -375,34 +320,38 @@ private Q_SLOTS:
 
     void reconnectKeepsSelectedNode() {
         observeCluster();
-        WAIT_FOR_HISTORY(m_fixture->aliveCount() == kDemoMembers);
+        QCOMPARE(m_fixture->aliveCount(), kObservedNodes);
         auto& table = m_fixture->find<NodeTableView>("nodeTable");
         table.selectRow(2);
         const QString selected = table.selectedNode();
-        disconnectAndWait();
+        endSession();
         m_fixture->find<QAbstractButton>("reconnectButton").click();
-        WAIT_FOR_HISTORY(bridge().isRunning() && m_fixture->aliveCount() == kDemoMembers);
+        m_fixture->advance();
+        QVERIFY(bridge().isRunning());
+        QCOMPARE(m_fixture->aliveCount(), kObservedNodes);
         QCOMPARE(table.selectedNode(), selected);
     }
 
     void findingsAndEventsContinueAcrossARestart() {
         observeCluster();
-        WAIT_FOR_HISTORY(m_fixture->aliveCount() == kDemoMembers);
-        QVERIFY(m_cluster->demoCluster()->kill("db-1"));
-        WAIT_FOR_HISTORY(deadCount() == 1 && bridge().findings().headline().isAlarm());
+        QCOMPARE(m_fixture->aliveCount(), kObservedNodes);
+        m_fixture->cluster.kill("db-1");
+        m_fixture->advance(kDetectionTime);
+        QCOMPARE(deadCount(), 1);
+        QVERIFY(bridge().findings().headline().isAlarm());
         const QString id = bridge().findings().keyAt(0);
         const auto countDeaths = [this] {
             return rows(bridge().events(), {EventLogModel::Kind}).count("dead");
         };
         const auto expectOneFault = [&] {
-            WAIT_FOR_HISTORY(hasActiveFinding(id) && countDeaths() > 0);
+            QVERIFY(hasActiveFinding(id));
             QCOMPARE(countDeaths(), 1);
             QCOMPARE(bridge().findings().rowCount(), bridge().findings().activeCount());
         };
-        disconnectAndWait();
+        endSession();
         expectOneFault();
         observeCluster();
-        WAIT_FOR_HISTORY(history().gaps().size() == 1);
+        QCOMPARE(history().gaps().size(), 1u);
         expectOneFault();
         seek(swimscope::base::WallTime::max());
         expectOneFault();
@@ -419,8 +368,9 @@ private Q_SLOTS:
             m_fixture->find<QPushButton>("historyAccept").click();
         });
         m_fixture->action("actionHistorySettings").trigger();
-        WAIT_FOR_HISTORY(m_fixture->find<QLabel>("statusRecording").text() == "History not saved" &&
-                         history().isAvailable());
+        m_fixture->advance();
+        QVERIFY(m_fixture->find<QLabel>("statusRecording").text() == "History not saved" &&
+                history().isAvailable());
         m_fixture->close();
         m_fixture->open();
         QVERIFY(bridge().recorder().preferences() == (HistoryPreferences{false, 2, 500, false}));

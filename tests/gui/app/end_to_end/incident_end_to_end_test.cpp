@@ -21,7 +21,10 @@ class IncidentEndToEndTest : public QObject {
         settings.source = swimscope::session::FileSource{
             SWIMSCOPE_RESOURCES "/../tests/vectors/recording_v5.swimscope"};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
-        QTRY_VERIFY_WITH_TIMEOUT(!history().summary()->nodes.empty(), kTimeoutMs);
+        // A worker thread of the window checks the file first.
+        QTRY_COMPARE(history().source(), HistoryModel::Source::File);
+        m_fixture->cluster.drain();
+        QVERIFY(!history().summary()->nodes.empty());
     }
     QString exportReport(const std::function<void()>& trigger) {
         const QTemporaryDir folder;

@@ -157,10 +157,9 @@ private Q_SLOTS:
         test::WindowFixture fixture;
         ConnectionSettings settings;
         settings.name = "scope";
-        settings.bind = test::anyPort().toStdString();
         QCOMPARE(fixture.window->startSession(settings), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.bridge->nodes().nodeNames(), QStringList{"scope"},
-                                  test::kTimeoutMs);
+        fixture.advance();
+        QCOMPARE(fixture.bridge->nodes().nodeNames(), QStringList{"scope"});
         fixture.action("actionLesson3").trigger();
         LabWindow& lab = *fixture.window->lab().window();
         QVERIFY(lab.isVisible());

@@ -74,7 +74,7 @@ private Q_SLOTS:
         for (int number = 1; number <= 3; ++number) {
             startAgent(number);
         }
-        m_fixture = std::make_unique<WindowFixture>();
+        m_fixture = std::make_unique<WindowFixture>(WindowFixture::RealTime{});
     }
 
     void cleanup() {

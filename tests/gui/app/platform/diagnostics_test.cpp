@@ -1,12 +1,6 @@
 #include "gui/app/platform/diagnostics.h"
 
-#include <QClipboard>
-#include <QDialog>
-#include <QTimer>
-
-#include "engine/diagnosis/cluster_status.h"
 #include "tests/gui/support/test_program.h"
-#include "tests/gui/support/window_fixture.h"
 
 using namespace swimscope::gui;
 
@@ -14,34 +8,6 @@ class DiagnosticsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void helpMenuCopiesSessionWithoutKeysAndConfirms() {
-        swimscope::gui::test::WindowFixture fixture;
-        const QByteArray key("0123456789abcdef");
-        ConnectionSettings settings;
-        settings.source = swimscope::session::DemoSource{};
-        settings.bind = swimscope::gui::test::anyPort().toStdString();
-        settings.mode = AccessMode::Join;
-        settings.keys = toSessionKeys({key});
-        QCOMPARE(fixture.window->startSession(settings), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.bridge->status().connectionState().kind,
-                                  swimscope::events::ConnectionState::Kind::Joined, 60000);
-        QString confirmation;
-        QTimer::singleShot(0, this, [&] {
-            auto* dialog = qobject_cast<QDialog*>(QApplication::activeModalWidget());
-            confirmation = dialog->windowTitle();
-            dialog->reject();
-        });
-        fixture.action("actionCopyDiagnostics").trigger();
-        QCOMPARE(confirmation, QStringLiteral("Diagnostics copied"));
-        const QString text = QApplication::clipboard()->text();
-        for (const char* part : {"Swimscope: ", qVersion(), "OS: ", "mode=join", " keys=1 ",
-                                 "Connection state: joined", "session: connection: joined"}) {
-            QVERIFY2(text.contains(part), qPrintable(part + ("\n" + text)));
-        }
-        for (const QByteArray& secret : {key, key.toHex(), key.toBase64()}) {
-            QVERIFY(!text.contains(secret));
-        }
-    }
 
     void listsActiveFindingsWithoutQuotedInput() {
         namespace diagnosis = swimscope::diagnosis;

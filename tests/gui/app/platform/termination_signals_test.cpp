@@ -8,7 +8,6 @@
 #include <sys/resource.h>
 
 #include "tests/gui/support/test_program.h"
-#include "tests/gui/support/window_fixture.h"
 
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;

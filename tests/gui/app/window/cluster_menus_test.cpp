@@ -8,7 +8,6 @@
 #include "gui/app/window/main_window.h"
 #include "gui/pages/connect/connection_dialog.h"
 #include "gui/pages/connect/welcome_page.h"
-#include "tests/gui/support/addresses.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/window_fixture.h"
 
@@ -26,8 +25,7 @@ class ClusterMenusTest : public QObject {
         profile.production = production;
         profile.settings.mode = mode;
         profile.settings.timing = swimscope::swim::Timing::Local;
-        profile.settings.bind = anyPort(41).toStdString();
-        profile.settings.seeds = {closedAddress(42).toStdString()};
+        profile.settings.seeds = {SimulatedCluster::spareAddress(1).toStdString()};
         QCOMPARE(m_fixture->profiles->save(profile), QString());
     }
 
@@ -74,14 +72,16 @@ private Q_SLOTS:
         // A profile that was saved but never used must not appear in the menu of recent clusters.
         QVERIFY(!m_fixture->find<QMenu>("recentMenu").menuAction()->isEnabled());
         choose("savedMenu", 0);
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->isRunning(), kTimeoutMs);
+        m_fixture->cluster.drain();
+        QVERIFY(m_fixture->bridge->isRunning());
         SessionBridge peer;
+        m_fixture->cluster.attach(peer);
         ConnectionSettings settings;
-        settings.bind = closedAddress(42).toStdString();
+        settings.bind = SimulatedCluster::spareAddress(1).toStdString();
         QCOMPARE(peer.start(settings), QString());
         m_fixture->bridge->pollNow();
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->find<QMenu>("recentMenu").menuAction()->isEnabled(),
-                                 kTimeoutMs);
+        m_fixture->advance();
+        QVERIFY(m_fixture->find<QMenu>("recentMenu").menuAction()->isEnabled());
         QCOMPARE(menuEntries("recentMenu"), both.mid(0, 1));
     }
 
@@ -89,15 +89,18 @@ private Q_SLOTS:
         save("blue", AccessMode::ObserveTcp);
         save("prod-eu", AccessMode::Join, true);
         SessionBridge peer;
+        m_fixture->cluster.attach(peer);
         ConnectionSettings settings;
         settings.name = "peer";
-        settings.bind = closedAddress(42).toStdString();
+        settings.bind = SimulatedCluster::spareAddress(1).toStdString();
         QCOMPARE(peer.start(settings), QString());
         choose("savedMenu", 0);
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->isRunning(), kTimeoutMs);
+        m_fixture->cluster.drain();
+        QVERIFY(m_fixture->bridge->isRunning());
         QCOMPARE(m_fixture->bridge->status().connectionState().mode, AccessMode::ObserveTcp);
         choose("savedMenu", 1);
-        QTRY_VERIFY_WITH_TIMEOUT(QApplication::activeModalWidget() != nullptr, kTimeoutMs);
+        m_fixture->advance();
+        QVERIFY(QApplication::activeModalWidget() != nullptr);
         QCOMPARE(peer.nodes().nodeNames(), QStringList{"peer"});
     }
 
@@ -119,8 +122,7 @@ private Q_SLOTS:
 
     void startPageLeavesGracefully() {
         QVERIFY(onStartPage());
-        QCOMPARE(m_fixture->startDemo(), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
+        QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
         QVERIFY(!onStartPage());
         auto& start = m_fixture->action("actionStartPage");
         answerDialog("confirmCancel", [&start] { start.trigger(); });
@@ -129,8 +131,8 @@ private Q_SLOTS:
         answerDialog("confirmDo", [&start] { start.trigger(); });
         QVERIFY(onStartPage());
         QCOMPARE(m_fixture->bridge->status().phase(), SessionStatus::Phase::Leaving);
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->status().phase(), SessionStatus::Phase::Ended,
-                                  kTimeoutMs);
+        m_fixture->advance();
+        QCOMPARE(m_fixture->bridge->status().phase(), SessionStatus::Phase::Ended);
         QVERIFY(onStartPage());
         QVERIFY(!start.isEnabled());
     }

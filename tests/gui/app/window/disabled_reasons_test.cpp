@@ -5,7 +5,6 @@
 #include "gui/app/window/main_window.h"
 #include "gui/pages/connect/connection_dialog.h"
 #include "gui/pages/frame/side_bar.h"
-#include "tests/gui/support/addresses.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/window_fixture.h"
 
@@ -76,12 +75,12 @@ private Q_SLOTS:
     void duringAndAfterObserveSession() {
         ConnectionSettings settings;
         settings.mode = AccessMode::ObserveTcp;
-        settings.seeds = {closedAddress(31).toStdString()};
+        settings.seeds = {SimulatedCluster::spareAddress(1).toStdString()};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
         checkEveryPage();
         m_fixture->bridge->stop();
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->status().phase(), SessionStatus::Phase::Ended,
-                                  kTimeoutMs);
+        m_fixture->cluster.drain();
+        QCOMPARE(m_fixture->bridge->status().phase(), SessionStatus::Phase::Ended);
         checkEveryPage();
     }
 
@@ -92,8 +91,7 @@ private Q_SLOTS:
     }
 
     void inTheDemo() {
-        QCOMPARE(m_fixture->startDemo(), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
+        QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
         for (const QString& node : {m_fixture->peer(), m_fixture->bridge->status().nodeName()}) {
             m_fixture->window->selectNode(node);
             checkEveryPage();

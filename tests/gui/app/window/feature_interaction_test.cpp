@@ -27,10 +27,6 @@ class FeatureInteractionTest : public QObject {
 
     MainWindow& window() { return *m_fixture->window; }
     SessionPages& pages() { return m_fixture->find<SessionPages>("sessionPages"); }
-    void openDemo() {
-        QCOMPARE(m_fixture->startDemo(), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
-    }
     static QStringList listSelectedNodes(const NodeTableView& table) {
         QStringList names;
         for (const QModelIndex& row : table.selectionModel()->selectedRows()) {
@@ -64,25 +60,25 @@ private Q_SLOTS:
 
     void detailsLeaveRoomForTheMetadataAndTheTimeBar() {
         window().resize(1280, 800);
-        openDemo();
+        QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
         auto& table = m_fixture->find<NodeTableView>("nodeTable");
         table.selectRow(m_fixture->bridge->nodes().findRow(m_fixture->peer()));
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->find<QWidget>("rttChart").isVisible() &&
-                                     m_fixture->find<QWidget>("reportedBy").isVisible(),
-                                 kTimeoutMs);
+        m_fixture->advance();
+        QVERIFY(m_fixture->find<QWidget>("rttChart").isVisible() &&
+                m_fixture->find<QWidget>("reportedBy").isVisible());
         QTRY_VERIFY(!m_fixture->find<QWidget>("metaValue").visibleRegion().isEmpty());
         window().resize(1024, 600);
         QTRY_COMPARE(window().width(), 1024);
         m_fixture->find<QWidget>("detailsDock").show();
         QVERIFY2(m_fixture->find<QWidget>("historyBar").isHidden(), "The pages are live");
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->action("actionPlay").isEnabled(), kTimeoutMs);
+        QVERIFY(m_fixture->action("actionPlay").isEnabled());
         m_fixture->action("actionPlay").trigger();
         QTRY_VERIFY(m_fixture->find<QWidget>("historySlider").width() >= 220);
     }
 
     void showsTheSliderHandleAtEveryZoom() {
-        openDemo();
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->history().isAvailable(), kTimeoutMs);
+        QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
+        QVERIFY(m_fixture->bridge->history().isAvailable());
         auto& slider = m_fixture->find<TimeSlider>("historySlider");
         const auto measureHandle = [&slider] {
             return countPixels(grabImage(slider), theme().accent);
@@ -95,7 +91,7 @@ private Q_SLOTS:
     }
 
     void keepsSeveralSelectedNodesWhenTheOrderChanges() {
-        openDemo();
+        QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
         auto& table = m_fixture->find<NodeTableView>("nodeTable");
         table.sortByColumn(NodeTableModel::Name, Qt::AscendingOrder);
         const auto click = [&table](int row, Qt::KeyboardModifier modifier) {
@@ -114,28 +110,31 @@ private Q_SLOTS:
     }
 
     void keepsAFilteredOutNodeWhenTheTableGetsTheFocus() {
-        openDemo();
+        QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
         auto& table = m_fixture->find<NodeTableView>("nodeTable");
         window().selectNode("api-1");
         m_fixture->action("actionFind").trigger();
         QTest::keyClicks(window().focusWidget(), "cache");
-        QTRY_COMPARE_WITH_TIMEOUT(table.model()->rowCount(), 1, kTimeoutMs);
+        m_fixture->cluster.drain();
+        QCOMPARE(table.model()->rowCount(), 1);
         QFocusEvent menuClosed(QEvent::FocusIn, Qt::PopupFocusReason);
         QCoreApplication::sendEvent(&table, &menuClosed);
         QCOMPARE(m_fixture->find<QLabel>("nodeName").text(), QString("api-1"));
     }
 
     void dropsTheSelectedCellOfAHiddenMatrix() {
-        openDemo();
+        QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
         window().showView(SideBar::Connectivity);
         m_fixture->bridge->submitLine("connectivity");
         auto& matrix = m_fixture->find<MatrixView>("linksMatrix");
-        QTRY_VERIFY_WITH_TIMEOUT(matrix.rows() >= 2, kTimeoutMs);
+        m_fixture->advance();
+        QVERIFY(matrix.rows() >= 2);
         pages().connectivity().selectPair(matrix.rowName(0), matrix.rowName(1));
         QCOMPARE(matrix.selectedColumn(), 1);
         window().showView(SideBar::Nodes);
         QCOMPARE(m_fixture->startDemo(), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(matrix.selectedColumn(), -1, kTimeoutMs);
+        m_fixture->advance();
+        QCOMPARE(matrix.selectedColumn(), -1);
     }
 
     void drawsNoIconInAnEmptyArea() {

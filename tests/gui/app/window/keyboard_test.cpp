@@ -63,7 +63,7 @@ class KeyboardTest : public QObject {
     /// Tabs once through all controls of `root` and returns the violations found.
     static QStringList checkTabChain(const QString& context, QWidget& root) {
         root.activateWindow();
-        if (!QTest::qWaitForWindowActive(&root)) {
+        if (!QTest::qWaitForWindowActive(&root, kTimeoutMs)) {
             return {context + ": is not active"};
         }
         processEvents();
@@ -151,8 +151,7 @@ private Q_SLOTS:
     void reachesTheWelcomeScreen() { verifyNoViolations(checkTabChain("start page", window())); }
 
     void reachesTheDemoBar() {
-        QCOMPARE(m_fixture->startDemo(), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
+        QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
         m_fixture->window->selectNode("db-1");
         verifyNoViolations(checkTabChain("demo", window()));
     }

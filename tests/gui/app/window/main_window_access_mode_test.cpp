@@ -9,7 +9,6 @@
 #include "gui/pages/frame/side_bar.h"
 #include "gui/pages/frame/status_line.h"
 #include "gui/widgets/confirm_dialog.h"
-#include "tests/gui/support/addresses.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/member_view_builder.h"
 #include "tests/gui/support/test_program.h"
@@ -39,15 +38,14 @@ class MainWindowAccessModeTest : public QObject {
         profile.production = production;
         profile.settings.mode = AccessMode::Join;
         profile.settings.name = "scope";
-        profile.settings.bind = anyPort(21).toStdString();
         profile.settings.timing = swimscope::swim::Timing::Local;
         m_fixture->profiles->save(profile);
         return profile;
     }
     void startWithoutPeers(bool production) {
         m_fixture->window->startProfile(saveJoinProfile(production));
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->status().phase(), SessionStatus::Phase::Joined,
-                                  kTimeoutMs);
+        m_fixture->advance();
+        QCOMPARE(m_fixture->bridge->status().phase(), SessionStatus::Phase::Joined);
     }
 
     Kind kind() const { return m_fixture->bridge->status().connectionState().kind; }
@@ -55,20 +53,21 @@ class MainWindowAccessModeTest : public QObject {
     void startPeer(const QStringList& seeds) {
         ConnectionSettings peerSettings;
         peerSettings.name = "peer";
-        peerSettings.bind = anyPort(24).toStdString();
         peerSettings.timing = swimscope::swim::Timing::Local;
         for (const QString& seed : seeds) {
             peerSettings.seeds.push_back(seed.toStdString());
         }
         m_peer = std::make_unique<SessionBridge>();
+        m_fixture->cluster.attach(*m_peer);
         QCOMPARE(m_peer->start(peerSettings), QString());
-        QTRY_VERIFY_WITH_TIMEOUT(!m_peer->status().address().isEmpty(), kTimeoutMs);
+        m_fixture->advance();
+        QVERIFY(!m_peer->status().address().isEmpty());
     }
     void startWithPeer(bool production) {
         startWithoutPeers(production);
         startPeer({m_fixture->bridge->status().address()});
-        QTRY_COMPARE_WITH_TIMEOUT(kind(), Kind::Joined, kTimeoutMs);
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 2, kTimeoutMs);
+        QCOMPARE(kind(), Kind::Joined);
+        QCOMPARE(m_fixture->aliveCount(), 2);
     }
     void type(const char* line) {
         m_fixture->window->setConsoleVisible(true);
@@ -80,8 +79,8 @@ class MainWindowAccessModeTest : public QObject {
 private Q_SLOTS:
     void init() { m_fixture = std::make_unique<WindowFixture>(); }
     void cleanup() {
-        m_fixture.reset();
         m_peer.reset();
+        m_fixture.reset();
     }
 
     void observesFromWelcomeScreen() {
@@ -91,7 +90,7 @@ private Q_SLOTS:
         QVERIFY(!m_fixture->bridge->isRunning());
         QVERIFY(m_fixture->find<QLabel>("welcomeProblem").isVisible());
         seed.clear();
-        QTest::keyClicks(&seed, closedAddress(22));
+        QTest::keyClicks(&seed, SimulatedCluster::spareAddress(1));
         QTest::keyClick(&seed, Qt::Key_Return);
         QVERIFY(m_fixture->bridge->isRunning());
         QVERIFY(m_fixture->find<QAbstractButton>("modeSwitch0").isChecked());
@@ -104,23 +103,25 @@ private Q_SLOTS:
         profile.settings.seeds = {m_peer->status().address().toStdString()};
         m_fixture->profiles->save(profile);
         m_fixture->window->startProfile(profile);
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 1, kTimeoutMs);
+        m_fixture->advance();
+        QCOMPARE(m_fixture->aliveCount(), 1);
         type("send peer locked");
         onNextDialog([](QWidget& dialog) { press(dialog, "confirmDo"); });
         press(*m_fixture->window, "unlockButton");
         type("send peer unlocked");
-        QTRY_COMPARE_WITH_TIMEOUT(rows(m_peer->messages(), {MessageLogModel::Preview}),
-                                  QStringList{"unlocked"}, kTimeoutMs);
+        m_fixture->advance();
+        QCOMPARE(rows(m_peer->messages(), {MessageLogModel::Preview}), QStringList{"unlocked"});
         QVERIFY(m_peer->nodes().record("scope") == nullptr);
     }
 
     void disablesMeasurementForTcpOnlyCluster() {
         ConnectionSettings settings;
         settings.mode = AccessMode::ObserveTcp;
-        settings.seeds = {closedAddress(22).toStdString()};
+        settings.seeds = {SimulatedCluster::spareAddress(1).toStdString()};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
         const auto& measure = m_fixture->find<QPushButton>("measureLinks");
-        QTRY_VERIFY_WITH_TIMEOUT(measure.isEnabled(), kTimeoutMs);
+        m_fixture->advance();
+        QVERIFY(measure.isEnabled());
         EventBuilder events;
         auto view = *MemberViewBuilder("loki-1").add("loki-1").build(events.instant());
         view.tcpOnly = true;
@@ -136,7 +137,8 @@ private Q_SLOTS:
         startWithoutPeers(false);
         m_fixture->action("actionModeTcpOnly").trigger();
         m_fixture->action("actionModeObserve").trigger();
-        QTRY_COMPARE_WITH_TIMEOUT(level(), AccessMode::Observe, kTimeoutMs);
+        m_fixture->advance();
+        QCOMPARE(level(), AccessMode::Observe);
     }
 
     void cancelsJoinBeforeModeIsReported() {
@@ -144,16 +146,16 @@ private Q_SLOTS:
         ConnectionSettings settings;
         settings.mode = AccessMode::ObserveTcp;
         settings.name = "scope";
-        settings.bind = anyPort(23).toStdString();
         settings.timing = swimscope::swim::Timing::Local;
-        settings.seeds = {closedAddress(22).toStdString()};
+        settings.seeds = {SimulatedCluster::spareAddress(1).toStdString()};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
         m_fixture->action("actionModeJoin").trigger();
         QCOMPARE(level(), AccessMode::ObserveTcp);
         const QSignalSpy results(m_fixture->bridge.get(), &SessionBridge::commandFinished);
         m_fixture->action("actionModeTcpOnly").trigger();
-        QTRY_COMPARE_WITH_TIMEOUT(results.count(), 2, kTimeoutMs);
-        QTRY_COMPARE_WITH_TIMEOUT(level(), AccessMode::ObserveTcp, kTimeoutMs);
+        m_fixture->advance();
+        QCOMPARE(results.count(), 2);
+        QCOMPARE(level(), AccessMode::ObserveTcp);
     }
 
     /// The join is refused because peers cannot ping the advertised address.
@@ -162,21 +164,19 @@ private Q_SLOTS:
         ConnectionSettings settings;
         settings.mode = AccessMode::Join;
         settings.name = "scope";
-        settings.bind = anyPort(23).toStdString();
-        settings.advertise = closedAddress(25).toStdString();
+        settings.advertise = SimulatedCluster::spareAddress(2).toStdString();
         settings.timing = swimscope::swim::Timing::Local;
         settings.seeds = {m_peer->status().address().toStdString()};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(kind(), Kind::Refused, kTimeoutMs);
+        m_fixture->advance(std::chrono::seconds(15));
+        QCOMPARE(kind(), Kind::Refused);
         QVERIFY(m_peer->nodes().record("scope") == nullptr);
         QCOMPARE(m_fixture->bannerMessage().title, QStringLiteral("Not joined"));
         QVERIFY(m_fixture->bannerMessage().text.endsWith("until the join is confirmed."));
         QVERIFY(!m_fixture->find<QAbstractButton>("modeSwitch1").isChecked());
         QVERIFY(!m_fixture->action("actionModeJoin").isChecked());
         const HistoryModel& history = m_fixture->bridge->history();
-        QTRY_VERIFY_WITH_TIMEOUT(
-            history.summary()->nodes.size() == 1 && history.summary()->nodes[0].name == "peer",
-            kTimeoutMs);
+        QVERIFY(history.summary()->nodes.size() == 1 && history.summary()->nodes[0].name == "peer");
         QCOMPARE(m_fixture->find<QLabel>("statusLocalNode").text(),
                  QStringLiteral("Not a cluster member"));
         QVERIFY(m_fixture->find<QLabel>("joinRisk")
@@ -185,12 +185,13 @@ private Q_SLOTS:
         QVERIFY(!m_fixture->find<QPushButton>("confirmDo").isEnabled());
         press(*m_fixture->window, "joinOverride");
         press(*m_fixture->window, "confirmDo");
-        QTRY_VERIFY_WITH_TIMEOUT(m_peer->nodes().record("scope") != nullptr, kTimeoutMs);
+        m_fixture->advance();
+        QVERIFY(m_peer->nodes().record("scope") != nullptr);
     }
 
     void blocksBroadcastWithoutPeers() {
         startWithoutPeers(false);
-        QTRY_COMPARE_WITH_TIMEOUT(kind(), Kind::Alone, kTimeoutMs);
+        QCOMPARE(kind(), Kind::Alone);
         m_fixture->window->showView(SideBar::Messages);
         m_fixture->find<QAbstractButton>("how2").click();
         const auto& send = m_fixture->find<QPushButton>("sendButton");
@@ -218,27 +219,30 @@ private Q_SLOTS:
         press(*m_fixture->window, "unlockButton");
         QVERIFY(pill.isChecked());
         type(qPrintable("send " + m_fixture->peer() + " hi"));
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->messages().rowCount(), 1, kTimeoutMs);
+        m_fixture->advance();
+        QCOMPARE(m_fixture->bridge->messages().rowCount(), 1);
     }
 
     void consoleJoinOfProductionRequiresTheName() {
         startWithPeer(true);
         type("mode observe");
         const SessionStatus& status = m_fixture->bridge->status();
-        QTRY_VERIFY_WITH_TIMEOUT(status.isObserving(), kTimeoutMs);
+        m_fixture->advance();
+        QVERIFY(status.isObserving());
         type(qPrintable("join " + m_peer->status().address()));
-        QTRY_VERIFY_WITH_TIMEOUT(QApplication::activeModalWidget() != nullptr, kTimeoutMs);
+        QVERIFY(m_fixture->cluster.advanceUntil(
+            [] { return QApplication::activeModalWidget() != nullptr; }));
         QVERIFY(!m_fixture->find<QPushButton>("confirmDo").isEnabled());
         m_fixture->find<QLineEdit>("confirmTyped").setText("prod-eu");
         press(*m_fixture->window, "confirmDo");
-        QTRY_COMPARE_WITH_TIMEOUT(kind(), Kind::Joined, kTimeoutMs);
+        m_fixture->advance();
+        QCOMPARE(kind(), Kind::Joined);
     }
 
     void showsEachStateOfTenKillsInTheTableAndTheLane() {
         using swimscope::diagnosis::MemberState;
-        QCOMPARE(m_fixture->startDemo(), QString());
+        QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
         SessionBridge& bridge = *m_fixture->bridge;
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
         QStringList victims = bridge.nodes().nodeNames();
         victims.removeAll("scope");
         for (const QString& name : victims + victims) {
@@ -255,15 +259,16 @@ private Q_SLOTS:
                 return states.last(qMin(states.size(), qsizetype(3)));
             };
             QVERIFY(bridge.demoCluster()->kill(name.toStdString()));
-            QTRY_COMPARE_WITH_TIMEOUT(bridge.nodes().record(name)->state(), MemberState::Suspect,
-                                      kTimeoutMs);
-            QTRY_COMPARE_WITH_TIMEOUT(bridge.nodes().record(name)->state(), MemberState::Dead,
-                                      kTimeoutMs);
-            QTRY_COMPARE_WITH_TIMEOUT(
-                listLaneStates(),
-                (QList{MemberState::Alive, MemberState::Suspect, MemberState::Dead}), kTimeoutMs);
+            const auto state = [&] { return bridge.nodes().record(name)->state(); };
+            QVERIFY(m_fixture->cluster.advanceUntil([&] { return state() != MemberState::Alive; }));
+            QCOMPARE(state(), MemberState::Suspect);
+            m_fixture->advance(std::chrono::seconds(10));
+            QCOMPARE(state(), MemberState::Dead);
+            QCOMPARE(listLaneStates(),
+                     (QList{MemberState::Alive, MemberState::Suspect, MemberState::Dead}));
             QVERIFY(bridge.demoCluster()->restart(name.toStdString()));
-            QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
+            m_fixture->advance();
+            QCOMPARE(m_fixture->aliveCount(), kDemoMembers);
         }
     }
 
@@ -284,7 +289,8 @@ private Q_SLOTS:
         startWithPeer(false);
         QVERIFY(!m_fixture->find<QToolButton>("sendingPill").isVisible());
         type("broadcast hello");
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->messages().rowCount() > 0, kTimeoutMs);
+        m_fixture->advance();
+        QVERIFY(m_fixture->bridge->messages().rowCount() > 0);
     }
 };
 

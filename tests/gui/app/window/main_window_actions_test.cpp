@@ -18,7 +18,6 @@
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/tables/column_fitter.h"
-#include "tests/gui/support/addresses.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/member_view_builder.h"
@@ -44,9 +43,8 @@ private Q_SLOTS:
 
     void nodeTableAndRowMenuOpenDetails() {
         m_fixture->window->resize(1280, 800);
-        QCOMPARE(m_fixture->startDemo(), QString());
+        QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
         QAction& details = m_fixture->action("actionDetails");
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
         QVERIFY2(!details.isChecked(), "No node is selected yet");
         m_fixture->find<NodeTableView>("nodeTable").selectRow(0);
         QVERIFY(details.isChecked());
@@ -77,8 +75,8 @@ private Q_SLOTS:
         // shrunk when its geometry is restored.
         m_fixture->window->resize(780, 600);
         m_fixture->bridge->stop();
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->status().phase(), SessionStatus::Phase::Ended,
-                                  kTimeoutMs);
+        m_fixture->advance();
+        QCOMPARE(m_fixture->bridge->status().phase(), SessionStatus::Phase::Ended);
         QVERIFY(m_fixture->window->close());
         m_fixture->close();
         QCOMPARE(QSettings().value("theme").toString(), QStringLiteral("dark"));
@@ -95,30 +93,31 @@ private Q_SLOTS:
     void neverWritesKeysToTheSettings() {
         ConnectionSettings settings;
         settings.keys = {swimscope::base::Bytes(32, 'k')};
-        settings.bind = closedAddress(51).toStdString();
+        settings.bind = SimulatedCluster::spareAddress(1).toStdString();
         SessionBridge peer;
+        m_fixture->cluster.attach(peer);
         QCOMPARE(peer.start(settings), QString());
         settings.mode = AccessMode::ObserveTcp;
         settings.seeds = {std::exchange(settings.bind, {})};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->status().hasReachedCluster(), kTimeoutMs);
+        m_fixture->advance();
+        QVERIFY(m_fixture->bridge->status().hasReachedCluster());
         m_fixture->bridge->stop();
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->status().phase(), SessionStatus::Phase::Ended,
-                                  kTimeoutMs);
+        m_fixture->advance();
+        QCOMPARE(m_fixture->bridge->status().phase(), SessionStatus::Phase::Ended);
         m_fixture->window->close();
         QSettings stored;
         stored.sync();
         QFile file(stored.fileName());
         QVERIFY(file.open(QIODevice::ReadOnly));
         const QByteArray bytes = file.readAll();
-        QVERIFY(bytes.contains(closedAddress(51).toLatin1()));
+        QVERIFY(bytes.contains(SimulatedCluster::spareAddress(1).toLatin1()));
         QVERIFY(!bytes.contains(QByteArray(32, 'k')));
         QVERIFY(!bytes.contains(QByteArray(32, 'k').toBase64()));
     }
 
     void repeatedCloseWaitsForLeave() {
-        QCOMPARE(m_fixture->startDemo(), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
+        QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
         auto* leaveTicker = m_fixture->window->findChild<QTimer*>("leaveTicker");
         QVERIFY(leaveTicker != nullptr);
         m_fixture->window->close();
@@ -127,21 +126,21 @@ private Q_SLOTS:
         QMetaObject::invokeMethod(leaveTicker, "timeout");
         m_fixture->window->close();
         QVERIFY(m_fixture->window->isVisible());
-        QTRY_VERIFY_WITH_TIMEOUT(!m_fixture->window->isVisible(), kTimeoutMs);
+        m_fixture->advance();
+        QVERIFY(!m_fixture->window->isVisible());
     }
 
     void leavesGracefullyBeforeClosing() {
-        QCOMPARE(m_fixture->startDemo(), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
+        QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
         m_fixture->window->close();
         QVERIFY(m_fixture->window->isVisible());
         QCOMPARE(m_fixture->bridge->status().phase(), SessionStatus::Phase::Leaving);
-        QTRY_VERIFY_WITH_TIMEOUT(!m_fixture->window->isVisible(), kTimeoutMs);
+        m_fixture->advance();
+        QVERIFY(!m_fixture->window->isVisible());
     }
 
     void copiesRowsAndJoinAddress() {
-        QCOMPARE(m_fixture->startDemo(), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
+        QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
         m_fixture->window->selectNode(m_fixture->peer());
         m_fixture->action("actionCopyRows").trigger();
         QVERIFY(QApplication::clipboard()->text().contains(m_fixture->peer()));
@@ -153,8 +152,7 @@ private Q_SLOTS:
 
     void exportsVisibleRows() {
         QVERIFY(!m_fixture->action("actionExportRows").isEnabled());
-        QCOMPARE(m_fixture->startDemo(), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
+        QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
         m_fixture->find<NodesPage>("nodesView").setFilter("name:" + m_fixture->peer());
         const QTemporaryDir directory;
         const QString path = directory.filePath("peers.json");
@@ -165,6 +163,7 @@ private Q_SLOTS:
             QMetaObject::invokeMethod(dialog, "accept");
         });
         m_fixture->action("actionExportRows").trigger();
+        // The file is renamed to this path when it is complete.
         QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(path), kTimeoutMs);
         QFile file(path);
         QVERIFY(file.open(QIODevice::ReadOnly));
@@ -200,8 +199,7 @@ private Q_SLOTS:
     }
 
     void showsANodeThatTheFilterHides() {
-        QCOMPARE(m_fixture->startDemo(), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
+        QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
         m_fixture->find<NodesPage>("nodesView").setFilter("name:no-such-node");
         QCOMPARE(m_fixture->bridge->nodes().rowCount(), 0);
         m_fixture->window->selectNode(m_fixture->peer());
@@ -222,7 +220,8 @@ private Q_SLOTS:
         };
         SessionBridge& bridge = *m_fixture->bridge;
         QCOMPARE(m_fixture->startDemo(), QString());
-        QTRY_VERIFY_WITH_TIMEOUT(bridge.history().isAvailable(), kTimeoutMs);
+        m_fixture->advance();
+        QVERIFY(bridge.history().isAvailable());
         // The name does not reveal the type of the file.
         bridge.historyBridge().read(
             [file = directory.filePath("incident").toStdString(),
@@ -235,8 +234,7 @@ private Q_SLOTS:
     }
 
     void stepsThroughTheNodes() {
-        QCOMPARE(m_fixture->startDemo(), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
+        QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
         auto& table = m_fixture->find<NodeTableView>("nodeTable");
         auto& nodes = m_fixture->bridge->nodes();
         const auto nameAt = [&](int row) {

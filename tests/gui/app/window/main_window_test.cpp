@@ -33,7 +33,7 @@ private Q_SLOTS:
     void init() {
         m_fixture = std::make_unique<WindowFixture>();
         window().activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(&window()));
+        QVERIFY(QTest::qWaitForWindowActive(&window(), kTimeoutMs));
     }
     void cleanup() { m_fixture.reset(); }
 
@@ -48,14 +48,13 @@ private Q_SLOTS:
         window().showView(SideBar::Events);
         ConnectionSettings settings;
         settings.mode = AccessMode::ObserveTcp;
-        settings.seeds = {closedAddress(173).toStdString()};
+        settings.seeds = {SimulatedCluster::spareAddress(1).toStdString()};
         QCOMPARE(window().startSession(settings), QString());
         QCOMPARE(view(), int(SideBar::Overview));
     }
 
     void showsALiveDemo() {
-        QCOMPARE(m_fixture->startDemo(), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
+        QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
         auto& table = m_fixture->find<NodeTableView>("nodeTable");
         QVERIFY(table.isVisible());
         QCOMPARE(table.model()->rowCount(), kDemoMembers);

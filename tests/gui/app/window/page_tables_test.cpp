@@ -34,8 +34,7 @@ class PageTablesTest : public QObject {
     void show(SideBar::View page) { m_fixture->window->showView(page); }
     void deliver(EventBuilder& builder) {
         m_script.records = builder.take();
-        QTRY_VERIFY_WITH_TIMEOUT(m_script.records.empty(), kTimeoutMs);
-        m_fixture->bridge->memberViews().startPendingBuild();
+        m_fixture->cluster.drain();
     }
     void setFilter(const QString& text) { pages().currentPage().traits().filterBar->setText(text); }
     qsizetype visibleRowCount() {
@@ -124,7 +123,7 @@ private Q_SLOTS:
         }
         deliver(m_events);
         m_fixture->window->activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(m_fixture->window.get()));
+        QVERIFY(QTest::qWaitForWindowActive(m_fixture->window.get(), kTimeoutMs));
         for (const std::string& raw : names) {
             const QString name = TextFormat::nodeName(raw);
             QCOMPARE(TextFormat::unescapeNodeName(name), raw);

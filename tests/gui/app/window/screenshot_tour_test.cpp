@@ -16,11 +16,14 @@ private Q_SLOTS:
     void capturesEveryPageAndWritesSummary() {
         WindowFixture fixture;
         QTemporaryDir directory;
-        QCOMPARE(fixture.startDemo(), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.aliveCount(), kDemoMembers, kTimeoutMs);
+        QCOMPARE(fixture.joinDemo(), kDemoMembers);
         ScreenshotTour::captureWelcomeScreen(*fixture.window, directory.filePath("shots"));
         ScreenshotTour tour(*fixture.window, *fixture.bridge, directory.filePath("shots"), 1);
         tour.start();
+        // The tour kills a node on a wall-clock timer, and then waits for the suspicion.
+        QTRY_VERIFY(fixture.bridge->demoCluster()->nodes().back().state ==
+                    swimscope::session::DemoNode::State::Killed);
+        fixture.advance(std::chrono::seconds(5));
         const QDir shots(directory.filePath("shots"));
         QTRY_VERIFY_WITH_TIMEOUT(shots.exists("summary.txt"), kTimeoutMs);
         for (const char* name : {"overview", "nodes", "state", "events", "messages", "packets",
@@ -30,39 +33,42 @@ private Q_SLOTS:
                 QVERIFY2(image.width() > 400, name);
             }
         }
-        QTRY_VERIFY_WITH_TIMEOUT(!fixture.window->isVisible(), kTimeoutMs);
+        fixture.advance();
+        QVERIFY(!fixture.window->isVisible());
     }
 
     void sendsNothingToRealCluster() {
+        WindowFixture fixture;
         SessionBridge peer;
+        fixture.cluster.attach(peer);
         ConnectionSettings peerSettings;
         peerSettings.name = "peer";
-        peerSettings.bind = anyPort().toStdString();
         peerSettings.timing = swimscope::swim::Timing::Local;
         QCOMPARE(peer.start(peerSettings), QString());
-        QTRY_VERIFY_WITH_TIMEOUT(!peer.status().address().isEmpty(), kTimeoutMs);
+        fixture.advance();
+        QVERIFY(!peer.status().address().isEmpty());
 
-        WindowFixture fixture;
         ConnectionSettings localSettings = peerSettings;
         localSettings.name = "scope";
         localSettings.seeds = {peer.status().address().toStdString()};
         QCOMPARE(fixture.window->startSession(localSettings), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.aliveCount(), 2, kTimeoutMs);
+        fixture.advance();
+        QCOMPARE(fixture.aliveCount(), 2);
         QTemporaryDir directory;
         ScreenshotTour tour(*fixture.window, *fixture.bridge, directory.filePath("shots"), 1);
         tour.start();
         const QDir shots(directory.filePath("shots"));
         QTRY_VERIFY_WITH_TIMEOUT(shots.exists("summary.txt"), kTimeoutMs);
+        fixture.advance();
         QCOMPARE(fixture.bridge->messages().rowCount(), 0);
         QCOMPARE(peer.messages().rowCount(), 0);
     }
 
     void summarizesSession() {
         WindowFixture fixture;
-        QCOMPARE(fixture.startDemo(), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.aliveCount(), kDemoMembers, kTimeoutMs);
+        QCOMPARE(fixture.joinDemo(), kDemoMembers);
         const QString summary = ScreenshotTour::summary(*fixture.bridge);
-        QVERIFY(summary.contains("scope at " + ownHost(1) + ":"));
+        QVERIFY(summary.contains("scope at 10.0.2.1:7946"));
         QVERIFY(summary.contains("6 alive, 0 suspect, 0 dead, 0 left"));
         QVERIFY(summary.contains(fixture.peer()));
     }
@@ -70,4 +76,3 @@ private Q_SLOTS:
 
 SWIMSCOPE_GUI_TEST(ScreenshotTourTest)
 #include "screenshot_tour_test.moc"
-#include "tests/gui/support/addresses.h"

@@ -276,8 +276,7 @@ private Q_SLOTS:
         m_violations.clear();
         m_tooltips = longer ? Tooltips::AllowedForShortText : Tooltips::Allowed;
         m_screen = screen;
-        m_fixture = std::make_unique<WindowFixture>();
-        m_fixture->close();
+        m_fixture = std::make_unique<WindowFixture>(WindowFixture::Closed{});
         m_fixture->translator.setLanguage(language);
         m_language = std::make_unique<TestLanguage>(
             language, longer ? TestLanguage::Longer : TestLanguage::AsTranslated);

@@ -17,22 +17,23 @@ class WindowListTest : public QObject {
 
 private Q_SLOTS:
     void keepsTheFirstClusterWhileASecondWindowOpensAndCloses() {
-        WindowFixture cluster;
-        QCOMPARE(cluster.startDemo(), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(cluster.aliveCount(), kDemoMembers, kTimeoutMs);
-        WindowList windows({cluster.translator,
-                            *cluster.profiles,
-                            *cluster.vault,
+        WindowFixture fixture;
+        WindowList windows({fixture.translator,
+                            *fixture.profiles,
+                            *fixture.vault,
                             {},
                             MainWindow::Persistence::Disabled});
+        connect(&windows, &WindowList::windowAdded, this,
+                [&](WindowList::Entry& entry) { fixture.cluster.attach(entry.bridge); });
         const QSignalSpy allClosed(&windows, &WindowList::lastWindowClosed);
         WindowList::Entry& first = windows.add();
         first.window.show();
         ConnectionSettings settings;
         settings.mode = AccessMode::ObserveTcp;
-        settings.seeds = {cluster.bridge->status().address().toStdString()};
+        settings.seeds = {fixture.cluster.seed()};
         QCOMPARE(first.window.startSession(settings), QString());
-        QTRY_VERIFY_WITH_TIMEOUT(first.bridge.status().hasReachedCluster(), kTimeoutMs);
+        fixture.advance();
+        QVERIFY(first.bridge.status().hasReachedCluster());
         const QSignalSpy restarted(&first.bridge, &SessionBridge::started);
 
         QTimer::singleShot(0, this, [] {
@@ -40,22 +41,24 @@ private Q_SLOTS:
                 ->findChild<QPushButton*>("confirmAlternative")
                 ->click();
         });
-        settings.seeds = {closedAddress(3).toStdString()};
+        settings.seeds = {SimulatedCluster::spareAddress(1).toStdString()};
         QCOMPARE(first.window.startSession(settings), QString());
         QWidgetList others = QApplication::topLevelWidgets();
         others.removeIf([&](QWidget* widget) {
             return !qobject_cast<MainWindow*>(widget) || widget == &first.window ||
-                   widget == cluster.window.get();
+                   widget == fixture.window.get();
         });
         QCOMPARE(others.size(), 1);
         const QPointer second = others.first();
         QVERIFY(second->isVisible());
 
         second->close();
-        QTRY_VERIFY_WITH_TIMEOUT(second.isNull(), kTimeoutMs);
+        fixture.advance();
+        QVERIFY(second.isNull());
         QVERIFY(first.bridge.isRunning() && restarted.isEmpty() && allClosed.isEmpty());
         windows.closeAll();
-        QTRY_VERIFY_WITH_TIMEOUT(!allClosed.isEmpty(), kTimeoutMs);
+        fixture.advance();
+        QVERIFY(!allClosed.isEmpty());
     }
 };
 

@@ -35,7 +35,8 @@ private Q_SLOTS:
     void shortcutsWorkInTextFields() {
         auto& field = m_fixture.find<QLineEdit>("welcomeSeed");
         m_fixture.window->activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(m_fixture.window.get()));
+        QVERIFY(
+            QTest::qWaitForWindowActive(m_fixture.window.get(), swimscope::gui::test::kTimeoutMs));
         field.setFocus();
         field.setText("db");
         field.setCursorPosition(0);
