@@ -42,7 +42,6 @@ private Q_SLOTS:
         settings.mode = AccessMode::Join;
         settings.name = "scope";
         settings.bind = anyPort(2).toStdString();
-        settings.timing = swimscope::swim::Timing::Local;
         settings.seeds = {QString(ownHost(1) + ":7946").toStdString()};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 3, kTimeoutMs);
@@ -82,7 +81,7 @@ private Q_SLOTS:
         const ClusterHeadline& headline = m_fixture->bridge->findings().headline();
         auto& button = m_fixture->find<QPushButton>("headlineAcknowledge");
         m_peer.kill();
-        QTRY_VERIFY_WITH_TIMEOUT(button.isVisible(), kTimeoutMs);
+        QTRY_VERIFY(peerRecord().state() == MemberState::Dead && button.isVisible());
         button.click();
         QTRY_VERIFY_WITH_TIMEOUT(peerRecord().isAcknowledged(), kTimeoutMs);
         QCOMPARE(peerRecord().state(), MemberState::Dead);

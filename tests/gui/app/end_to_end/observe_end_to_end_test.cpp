@@ -17,12 +17,13 @@
 #include "gui/pages/frame/side_bar.h"
 #include "gui/pages/member_views/member_views_matrix.h"
 #include "gui/pages/member_views/member_views_page.h"
+#include "tests/gui/support/addresses.h"
+#include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/window_fixture.h"
 
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
-namespace swim = swimscope::swim;
 
 /// Observes three real Serf agents through the GUI as an operator would, using only dialogs, input
 /// events and visible text.
@@ -37,8 +38,7 @@ class ObserveEndToEndTest : public QObject {
         agent->setProcessChannelMode(QProcess::MergedChannels);
         QStringList arguments{QStringLiteral("agent"), QStringLiteral("-node=s%1").arg(number),
                               QStringLiteral("-bind=%1:7946").arg(ownHost(number)),
-                              QStringLiteral("-rpc-addr=%1:7373").arg(ownHost(number)),
-                              QStringLiteral("-profile=local")};
+                              QStringLiteral("-rpc-addr=%1:7373").arg(ownHost(number))};
         if (number > 1) {
             arguments << QStringLiteral("-join=%1:7946").arg(ownHost(1));
         }
@@ -101,7 +101,9 @@ private Q_SLOTS:
                  qPrintable(summary));
 
         m_agents.back()->kill();
-        QTRY_COMPARE_WITH_TIMEOUT(countOf(MemberState::Suspect), 1, kTimeoutMs);
+        // The log keeps the suspicion, which can end between two updates of the table.
+        QTRY_VERIFY(rows(m_fixture->bridge->events(), {EventLogModel::Kind, EventLogModel::Node})
+                        .contains("suspect s3"));
         QTRY_COMPARE_WITH_TIMEOUT(countOf(MemberState::Dead), 1, kTimeoutMs);
 
         m_fixture->window->showView(SideBar::MemberViews);
@@ -131,7 +133,6 @@ private Q_SLOTS:
         settings.mode = AccessMode::Join;
         settings.name = "scope";
         settings.bind = anyPort(4).toStdString();
-        settings.timing = swimscope::swim::Timing::Local;
         settings.seeds = {ownHost(1).toStdString()};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 4, kTimeoutMs);
@@ -163,10 +164,10 @@ private Q_SLOTS:
         QVERIFY(!measure("confirmDo").isEmpty());
         QTRY_COMPARE_WITH_TIMEOUT(int(m_fixture->bridge->connectivity().measuredPairCount()), 6,
                                   kTimeoutMs);
+        QTRY_VERIFY(!m_fixture->bridge->connectivity().isMeasuring());
         QCOMPARE(measure("confirmCancel"), QString());
     }
 };
 
 SWIMSCOPE_GUI_TEST(ObserveEndToEndTest)
 #include "observe_end_to_end_test.moc"
-#include "tests/gui/support/addresses.h"
