@@ -1,4 +1,5 @@
 #include <QApplication>
+#include <QDir>
 #include <QDirIterator>
 #include <QLabel>
 #include <QLineEdit>
@@ -45,7 +46,8 @@ class RemotePromptsTest : public QObject {
 
 private Q_SLOTS:
     void init() {
-        m_files = std::make_unique<QTemporaryDir>();
+        // The space verifies that the scripts quote their paths.
+        m_files = std::make_unique<QTemporaryDir>(QDir::temp().filePath("remote prompts"));
         m_fixture = std::make_unique<WindowFixture>(WindowFixture::RealTime{});
     }
     void cleanup() { m_fixture.reset(); }
@@ -96,9 +98,9 @@ private Q_SLOTS:
         // The first call runs an engine. Later calls show a prompt, which the test ends.
         QFile script(m_files->filePath("ssh"));
         QVERIFY(script.open(QIODevice::WriteOnly));
-        script.write(QString(R"(cd %1; echo $$ >pid
-            mkdir first 2>/dev/null && exec env PATH=$(dirname %2):$PATH "$@"
-            exec -a "$SSH_ASKPASS" %2 Password:)")
+        script.write(QString(R"sh(cd "%1"; echo $$ >pid
+            mkdir first 2>/dev/null && exec env PATH="$(dirname "%2"):$PATH" "$@"
+            exec -a "$SSH_ASKPASS" "%2" Password:)sh")
                          .arg(m_files->path(), SWIMSCOPE_GUI_PROGRAM)
                          .toUtf8());
         script.close();
@@ -107,7 +109,8 @@ private Q_SLOTS:
         };
         ConnectionSettings settings = makeDefaultProfile().settings;
         settings.seeds = {"127.0.0.1:1"};
-        settings.source = swimscope::session::ViaSource{"bash " + script.fileName().toStdString()};
+        settings.source =
+            swimscope::session::ViaSource{"bash \"" + script.fileName().toStdString() + '"'};
         settings.approveCommand();
         QCOMPARE(m_fixture->window->startSession(settings), QString());
         QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->status().remote().isConnected(), kTimeoutMs);
