@@ -86,7 +86,7 @@ class FreeLabTest : public QObject {
     void checkComparison() {
         ProtocolComparisonDialog dialog(m_lab->playback(), &m_lab->window);
         const auto& table = *dialog.findChild<QTableWidget*>();
-        QTRY_VERIFY_WITH_TIMEOUT(table.item(0, 0), 60'000);
+        QTRY_VERIFY(table.item(0, 0));
         const int column = static_cast<int>(cluster().options().protocol);
         const auto count = [&](int row) {
             return QLocale().toULongLong(table.item(row, column)->text());
@@ -215,7 +215,7 @@ private Q_SLOTS:
         ProtocolComparisonDialog dialog(m_lab->playback(), &m_lab->window);
         dialog.show();
         const auto& table = *dialog.findChild<QTableWidget*>();
-        QTRY_VERIFY_WITH_TIMEOUT(table.item(0, 0), 60'000);
+        QTRY_VERIFY(table.item(0, 0));
         const QTableWidgetItem* last = table.item(table.rowCount() - 1, table.columnCount() - 1);
         QTRY_VERIFY(table.viewport()->rect().contains(table.visualItemRect(last)));
     }
@@ -330,7 +330,7 @@ private Q_SLOTS:
     void playsAndPauses() {
         m_lab->choose("labSpeed", 3);
         m_lab->click("labPlay");
-        QTRY_VERIFY_WITH_TIMEOUT(cluster().now() > base::Instant(5s), 60'000);
+        QTRY_VERIFY(cluster().now() > base::Instant(5s));
         m_lab->click("labPlay");
         QVERIFY(!m_lab->playback().isPlaying());
     }

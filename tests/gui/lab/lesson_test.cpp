@@ -34,7 +34,7 @@ private Q_SLOTS:
     void arrowAndPageKeysActAtOnce() {
         QCOMPARE(m_lab->window.openLesson(0), QString());
         m_lab->window.activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(&m_lab->window));
+        QVERIFY(QTest::qWaitForWindowActive(&m_lab->window, swimscope::gui::test::kTimeoutMs));
         for (const auto& [next, back] :
              {std::pair(Qt::Key_Right, Qt::Key_Left), {Qt::Key_PageDown, Qt::Key_PageUp}}) {
             QTest::keyClick(&m_lab->window, next);
@@ -53,7 +53,7 @@ private Q_SLOTS:
     void extraKeyPressDoesNotChangeTheExercise() {
         QCOMPARE(m_lab->window.openLesson(2), QString());
         m_lab->window.activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(&m_lab->window));
+        QVERIFY(QTest::qWaitForWindowActive(&m_lab->window, swimscope::gui::test::kTimeoutMs));
         for (int presses = 0; presses < 30; ++presses) {
             QTest::keyClick(QApplication::focusWidget(), Qt::Key_Right);
         }
@@ -124,7 +124,7 @@ private Q_SLOTS:
         QVERIFY(window.openLesson(index).startsWith("line 1: "));
         QCOMPARE(writeFile(folder.filePath("mine.demo"), "title Mine\nnodes 3\ncaption : Hello"),
                  QString());
-        QTRY_VERIFY_WITH_TIMEOUT(library.formatEntry(index).contains("Mine"), 60'000);
+        QTRY_VERIFY(library.formatEntry(index).contains("Mine"));
         QCOMPARE(window.openLesson(index), QString());
     }
 

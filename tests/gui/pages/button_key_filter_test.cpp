@@ -25,7 +25,7 @@ class ButtonKeyFilterTest : public QObject {
     static void open(QWidget& window) {
         window.show();
         window.activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(&window));
+        QVERIFY(QTest::qWaitForWindowActive(&window, swimscope::gui::test::kTimeoutMs));
     }
     static void press(Qt::Key key) { QTest::keyClick(QApplication::focusWidget(), key); }
     static QString focused() { return QApplication::focusWidget()->objectName(); }

@@ -63,7 +63,7 @@ private Q_SLOTS:
         m_window->pages.setCurrentIndex(SideBar::Nodes);
         m_window->pages.show();
         m_window->pages.activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(&m_window->pages));
+        QVERIFY(QTest::qWaitForWindowActive(&m_window->pages, kTimeoutMs));
     }
     void cleanup() { m_window.reset(); }
 

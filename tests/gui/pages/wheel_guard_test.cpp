@@ -46,7 +46,7 @@ private Q_SLOTS:
         dialog.resize(dialog.width(), 300);
         dialog.show();
         dialog.activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(&dialog));
+        QVERIFY(QTest::qWaitForWindowActive(&dialog, kTimeoutMs));
         dialog.findChild<QPushButton*>("advancedButton")->click();
         auto& scroll = *dialog.findChild<QScrollArea*>("connectionScroll");
         QTRY_VERIFY(scroll.verticalScrollBar()->maximum() > 200);
@@ -85,7 +85,7 @@ private Q_SLOTS:
         scroll.resize(240, 200);
         scroll.show();
         scroll.activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(&scroll));
+        QVERIFY(QTest::qWaitForWindowActive(&scroll, kTimeoutMs));
         button->setFocus();
         for (QWidget* field : std::initializer_list<QWidget*>{number, slider}) {
             scroll.verticalScrollBar()->setValue(0);

@@ -18,7 +18,7 @@ class KeyStoreTest : public QObject {
     static Keys fetch(KeyStore& store, const QString& profile) {
         QSignalSpy fetched(&store, &KeyStore::fetched);
         store.fetch(profile);
-        if (fetched.isEmpty() && !fetched.wait(30000)) {
+        if (fetched.isEmpty() && !fetched.wait(kTimeoutMs)) {
             return {"timed out"};
         }
         return fetched.first().at(1).value<Keys>();
@@ -94,7 +94,7 @@ private Q_SLOTS:
         KeyStore store(makeKeyring());
         QSignalSpy warned(&store, &KeyStore::warningChanged);
         store.store("swimscope-test", {QByteArray(16, 'k')});
-        QTRY_VERIFY_WITH_TIMEOUT(!warned.isEmpty(), 30000);
+        QTRY_VERIFY(!warned.isEmpty());
         QCOMPARE(store.warning(),
                  KeyStore::tr(
                      "No system keyring is available. The key is kept in memory until you quit."));

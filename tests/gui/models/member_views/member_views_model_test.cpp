@@ -186,7 +186,7 @@ private Q_SLOTS:
         EventBuilder events;
         addPollRound(events, partitionedCluster());
         model.apply(events.take());
-        QTRY_COMPARE_WITH_TIMEOUT(model.columnCount(), 5, 30000);
+        QTRY_COMPARE(model.columnCount(), 5);
         model.clear();
         QCOMPARE(model.columnCount(), 0);
         QVERIFY(model.snapshot().groups.empty());

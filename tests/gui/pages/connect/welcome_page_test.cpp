@@ -92,7 +92,7 @@ private Q_SLOTS:
             const auto* more = m_view->findChild<QPushButton*>("welcomeMore");
             QVERIFY(!list->geometry().intersects(more->geometry()));
             const QWidget* row = list->itemWidget(list->item(0));
-            QTRY_VERIFY_WITH_TIMEOUT(list->viewport()->rect().contains(row->geometry()), 30'000);
+            QTRY_VERIFY(list->viewport()->rect().contains(row->geometry()));
             QVERIFY(more->parentWidget()->rect().contains(more->geometry()));
             QCOMPARE(findTruncatedText(*m_view, Tooltips::NotAllowed).filter("is cut").join('\n'),
                      QString());
@@ -106,7 +106,7 @@ private Q_SLOTS:
         m_view->setRecentClusters({recent, recent}, 0);
         auto* list = m_view->findChild<QListWidget*>("recentList");
         m_view->activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(m_view.get()));
+        QVERIFY(QTest::qWaitForWindowActive(m_view.get(), kTimeoutMs));
         const QImage before = grabImage(*list);
         list->setFocus(Qt::TabFocusReason);
         QTRY_VERIFY(list->hasFocus());

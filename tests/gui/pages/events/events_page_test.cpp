@@ -40,7 +40,7 @@ private Q_SLOTS:
         m_view = std::make_unique<EventsPage>(*m_model);
         m_view->resize(900, 300);
         m_view->show();
-        QVERIFY(QTest::qWaitForWindowExposed(m_view.get()));
+        QVERIFY(QTest::qWaitForWindowExposed(m_view.get(), kTimeoutMs));
     }
 
     void scrollsToNewEvents() {

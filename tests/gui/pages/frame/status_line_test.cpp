@@ -45,7 +45,7 @@ private Q_SLOTS:
         makeRowLayout(&window, {line});
         window.resize(600, 50);
         window.show();
-        QVERIFY(QTest::qWaitForWindowExposed(&window));
+        QVERIFY(QTest::qWaitForWindowExposed(&window, kTimeoutMs));
         QCoreApplication::processEvents();
         onWidgetEvents(window, {QEvent::LayoutRequest}, [&layouts] { ++layouts; });
         const QLabel& text = *line->findChild<QLabel*>("statusLocalNode");
