@@ -121,3 +121,18 @@ if(TARGET gui_app_test)
   set_tests_properties(gui.app.text_clipping gui.app.text_clipping_dense
     gui.noto.app.text_clipping PROPERTIES COST 100 TIMEOUT 900)
 endif()
+
+# The tests that use real sockets or child processes, or wait for a wall-clock timer. WindowFixture
+# refuses real sessions to all other tests.
+set(realtime_tests demo_end_to_end desktop_alerts free_lab go_cluster_end_to_end member_views_model
+  observe_end_to_end random_actions remote_prompts remote_session screenshot_tour session_flood
+  slow_recording state_page task_dialog wayland_exit)
+list(JOIN realtime_tests "|" realtime_names)
+get_directory_property(gui_tests TESTS)
+foreach(test ${gui_tests})
+  if(test MATCHES "[.](${realtime_names})([.]|$)")
+    set_property(TEST ${test} APPEND PROPERTY LABELS realtime)
+  else()
+    set_property(TEST ${test} APPEND PROPERTY ENVIRONMENT SWIMSCOPE_FORBID_REALTIME=1)
+  endif()
+endforeach()
