@@ -1,14 +1,23 @@
 #include "engine/base/duration_parser.h"
 
+#include <chrono>
 #include <utility>
 
 namespace swimscope::base {
 
-std::optional<std::uint64_t> parseBillionths(std::string_view text) {
-    constexpr std::uint64_t kLargest = 10'000'000;
+namespace {
+
+constexpr std::uint64_t kBillionthsPerUnit = 1'000'000'000;
+
+struct Decimal {
     std::uint64_t whole = 0;
-    std::uint64_t part = 0;
-    std::uint64_t unit = 1'000'000'000;
+    std::uint64_t billionths = 0;
+};
+
+/// Returns nullopt if `text` is malformed or its integer part exceeds `maxWhole`.
+std::optional<Decimal> parseDecimal(std::string_view text, std::uint64_t maxWhole) {
+    Decimal number;
+    std::uint64_t unit = kBillionthsPerUnit;
     bool point = false;
     bool digits = false;
     for (const char c : text) {
@@ -18,48 +27,53 @@ std::optional<std::uint64_t> parseBillionths(std::string_view text) {
             return std::nullopt;
         } else if (point) {
             unit /= 10;
-            part += unit * static_cast<std::uint64_t>(c - '0');
+            number.billionths += unit * static_cast<std::uint64_t>(c - '0');
             digits = true;
         } else {
-            whole = whole * 10 + static_cast<std::uint64_t>(c - '0');
+            number.whole = number.whole * 10 + static_cast<std::uint64_t>(c - '0');
             digits = true;
-            if (whole > kLargest) {
+            if (number.whole > maxWhole) {
                 return std::nullopt;
             }
         }
     }
-    if (!digits) {
+    return digits ? std::optional(number) : std::nullopt;
+}
+
+}  // namespace
+
+std::optional<std::uint64_t> parseBillionths(std::string_view text) {
+    constexpr std::uint64_t kLargest = 10'000'000;
+    const auto number = parseDecimal(text, kLargest);
+    if (!number) {
         return std::nullopt;
     }
-    return whole * 1'000'000'000 + part;
+    return number->whole * kBillionthsPerUnit + number->billionths;
 }
 
 std::optional<Duration> parseDuration(std::string_view text) {
     if (text == "0") {
         return Duration{};
     }
-    constexpr std::pair<std::string_view, std::int64_t> kUnits[] = {
+    constexpr Duration kLongest = std::chrono::hours(1000);
+    constexpr std::pair<std::string_view, std::uint64_t> kUnits[] = {
         {"ms", 1'000'000},    {"us", 1'000},         {"ns", 1},
         {"s", 1'000'000'000}, {"m", 60'000'000'000}, {"h", 3'600'000'000'000},
     };
-    for (const auto& [unit, nanoseconds] : kUnits) {
+    for (const auto& [unit, scale] : kUnits) {
         if (!text.ends_with(unit)) {
             continue;
         }
-        const auto amount = parseBillionths(text.substr(0, text.size() - unit.size()));
+        const auto amount = parseDecimal(text.substr(0, text.size() - unit.size()),
+                                         static_cast<std::uint64_t>(kLongest.count()) / scale);
         if (!amount) {
             return std::nullopt;
         }
-        constexpr std::uint64_t kBillion = 1'000'000'000;
-        const auto scale = static_cast<std::uint64_t>(nanoseconds);
-        if (*amount / kBillion > 3'600'000'000'000'000 / scale) {
-            return std::nullopt;
-        }
-        const std::uint64_t whole = *amount / kBillion * scale;
-        const std::uint64_t fraction = *amount % kBillion;
-        const std::uint64_t part =
-            scale >= kBillion ? fraction * (scale / kBillion) : fraction * scale / kBillion;
-        return Duration(static_cast<std::int64_t>(whole + part));
+        const std::uint64_t part = scale >= kBillionthsPerUnit
+                                       ? amount->billionths * (scale / kBillionthsPerUnit)
+                                       : amount->billionths * scale / kBillionthsPerUnit;
+        const Duration duration(static_cast<std::int64_t>(amount->whole * scale + part));
+        return duration <= kLongest ? std::optional(duration) : std::nullopt;
     }
     return std::nullopt;
 }

@@ -1,7 +1,8 @@
 #include "engine/sim/script/fault_text.h"
 
-#include <cstdio>
 #include <utility>
+
+#include "engine/base/format.h"
 
 namespace swimscope::sim {
 
@@ -257,10 +258,14 @@ Faults readOtherFault(std::string_view keyword, TokenReader& reader) {
     return {};
 }
 
+/// Writes the nine decimals that parseProbability() reads, in every locale and without an exponent.
 std::string formatPercent(double share) {
-    char text[32];
-    std::snprintf(text, sizeof text, "%.9g%%", share * 100);
-    return text;
+    std::string text = base::formatFixed(share * 100, 9);
+    text.erase(text.find_last_not_of('0') + 1);
+    if (text.ends_with('.')) {
+        text.pop_back();
+    }
+    return text + "%";
 }
 
 struct FaultWriter {

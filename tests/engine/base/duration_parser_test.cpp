@@ -23,5 +23,15 @@ TEST(DurationParser, ParsesDurations) {
     }
 }
 
+TEST(DurationParser, HasTheSameRangeInEveryUnit) {
+    for (const char* longest :
+         {"1000h", "60000m", "3600000s", "3600000000ms", "3600000000000us", "3600000000000000ns"}) {
+        EXPECT_EQ(parseDuration(longest), 1000h) << longest;
+    }
+    for (const char* wrong : {"1000.5h", "3600000000000001ns", "18446744073709551617ns"}) {
+        EXPECT_FALSE(parseDuration(wrong)) << wrong;
+    }
+}
+
 }  // namespace
 }  // namespace swimscope::base

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "engine/base/random.h"
 #include "engine/lab/limits.h"
 #include "engine/lab/run/comparison.h"
 #include "engine/lab/run/pacing.h"
@@ -55,6 +56,52 @@ TEST(LabRun, SavedRunReplaysHoweverItWasAdvanced) {
     EXPECT_EQ(base::english(again.problems()), std::vector<std::string>());
     EXPECT_EQ(again.cluster().size(), 7u);
     EXPECT_EQ(writeRun(again), writeRun(run));
+}
+
+/// Returns one of the actions that the free lab offers.
+sim::Fault drawLabAction(base::Random& random, std::size_t nodes) {
+    const auto host = static_cast<HostId>(1 + random.nextBelow(nodes));
+    const auto peer = static_cast<HostId>(1 + random.nextBelow(nodes));
+    const auto latency = sim::Latency::constant(base::Duration(random.nextBelow(3'000'000'000)));
+    const base::Bytes text = base::toBytes("hi " + std::to_string(random.next()));
+    const sim::Fault faults[] = {
+        sim::Kill{host},
+        sim::Restart{host},
+        sim::Pause{host},
+        sim::Resume{host},
+        sim::LeaveGracefully{host},
+        sim::Slow{host, latency},
+        sim::JoinHosts{host, {peer}},
+        sim::Cut{host, peer},
+        sim::RestoreLink{host, peer},
+        sim::Partition{{{host}}},
+        sim::Heal{},
+        sim::SetLoss{{host}, static_cast<double>(random.nextBelow(1001)) / 1000},
+        sim::SetLatency{{host}, latency},
+        sim::AddHost{},
+        sim::BroadcastText{host, text},
+        sim::SendText{host, peer, text, /*reliable=*/host < peer},
+    };
+    return faults[random.nextBelow(std::size(faults))];
+}
+
+TEST(LabRun, RandomRunsReplayFromTheirFiles) {
+    for (std::uint64_t seed = 1; seed <= 30; ++seed) {
+        SCOPED_TRACE("seed " + std::to_string(seed));
+        base::Random random(seed);
+        const Lesson lesson = mustReadLesson(kSmallLab, {2 + random.nextBelow(6), random.next()});
+        lab::Run run(lesson, sim::kProtocols[random.nextBelow(std::size(sim::kProtocols))]);
+        for (int i = 0; i < 10; ++i) {
+            // A run omits an action that does not fit the state of its node.
+            static_cast<void>(run.apply(drawLabAction(random, run.cluster().size())));
+            run.advance(run.now() + base::Duration(random.nextBelow(4'000'000'000)));
+        }
+        const auto saved = readRun(writeRun(run));
+        ASSERT_TRUE(saved) << saved.error();
+        lab::Run again(saved->lesson, saved->protocol, saved->actions);
+        again.advance(saved->end);
+        EXPECT_EQ(writeRun(again), writeRun(run));
+    }
 }
 
 TEST(LabRun, SavedRunErrorsIncludeLineNumber) {

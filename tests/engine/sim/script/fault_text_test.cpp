@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "engine/base/random.h"
 #include "engine/sim/cluster/cluster.h"
 
 namespace swimscope::sim {
@@ -67,6 +68,52 @@ TEST(FaultText, RoundTripsEveryFault) {
              "key remove n-0001 00112233445566778899aabbccddeeff",
          }) {
         EXPECT_EQ(roundTrip(line), line);
+    }
+}
+
+/// Returns a number up to `max` with a random count of digits and of trailing zeros.
+std::uint64_t drawMagnitude(base::Random& random, std::uint64_t max) {
+    std::uint64_t number = random.nextBelow((max >> random.nextBelow(50)) + 1);
+    for (std::uint64_t unit = 10; unit <= number && random.nextBelow(4) > 0; unit *= 10) {
+        number -= number % unit;
+    }
+    return number;
+}
+
+template <typename Type>
+Type writeAndRead(const Type& fault) {
+    const std::string line = formatFault(fault, defaultHostName);
+    const HostNames names(9);
+    TokenReader reader(line, names);
+    const std::vector<Fault> faults = readFaults(reader);
+    EXPECT_FALSE(reader.error()) << line;
+    return std::get<Type>(faults.at(0));
+}
+
+TEST(FaultText, RoundTripsRandomValues) {
+    for (std::uint64_t seed = 1; seed <= 2000 && !HasFailure(); ++seed) {
+        SCOPED_TRACE("seed " + std::to_string(seed));
+        base::Random random(seed);
+        const auto drawDuration = [&random] {
+            return base::Duration(drawMagnitude(random, base::Duration(1000h).count()));
+        };
+        const double share = static_cast<double>(drawMagnitude(random, 100'000'000'000)) / 1e11;
+        const SetReorder reorder{{}, share, drawDuration()};
+        EXPECT_EQ(writeAndRead(reorder).probability, share);
+        EXPECT_EQ(writeAndRead(reorder).maxDelay, reorder.maxDelay);
+        const SetRateLimit limit{{}, drawMagnitude(random, UINT64_MAX - 1)};
+        EXPECT_EQ(writeAndRead(limit).bytesPerSecond, limit.bytesPerSecond);
+        const base::Duration delay = drawDuration();
+        const auto sigma = static_cast<std::uint32_t>(random.nextBelow(101));
+        for (const Latency& latency :
+             {Latency::constant(delay), Latency::uniform(delay, drawDuration()),
+              Latency::lognormal(delay, sigma)}) {
+            const Latency read = writeAndRead(Slow{1, latency}).delay;
+            EXPECT_EQ(read.shape(), latency.shape());
+            EXPECT_EQ(read.low(), latency.low());
+            EXPECT_EQ(read.high(), latency.high());
+            EXPECT_EQ(read.sigmaPercent(), latency.sigmaPercent());
+        }
     }
 }
 
