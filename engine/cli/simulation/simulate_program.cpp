@@ -43,7 +43,7 @@ base::Result<lab::Lesson> loadScript(const SimulateOptions& options) {
     }
     auto lesson = lab::readLesson(*text, {options.nodes, options.seed});
     if (!lesson) {
-        return base::Error{base::verbatim(options.script + ", " + lesson.error())};
+        return base::Error{base::phrase("{0}, {1}", options.script, lesson.error())};
     }
     return lesson;
 }
@@ -120,7 +120,7 @@ base::Result<lab::SavedRun> loadSavedRun(const std::string& path) {
     }
     auto run = lab::readRun(*text);
     if (!run) {
-        return base::Error{base::verbatim(path + ", " + run.error())};
+        return base::Error{base::phrase("{0}, {1}", path, run.error())};
     }
     return run;
 }

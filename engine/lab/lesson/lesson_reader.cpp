@@ -252,7 +252,13 @@ private:
 
 }  // namespace
 
+std::string_view skipByteOrderMark(std::string_view text) {
+    constexpr std::string_view kMark = "\xef\xbb\xbf";
+    return text.starts_with(kMark) ? text.substr(kMark.size()) : text;
+}
+
 base::Result<Lesson> readLesson(std::string_view text, const sim::ScriptOverrides& overrides) {
+    text = skipByteOrderMark(text);
     Lesson lesson;
     LessonParser parser(lesson);
     auto script = sim::readScript(text, overrides, std::bind_front(&LessonParser::read, &parser));

@@ -11,4 +11,7 @@ namespace swimscope::lab {
 /// Error messages start with "line N: ".
 base::Result<Lesson> readLesson(std::string_view text, const sim::ScriptOverrides& overrides = {});
 
+/// Returns `text` without the UTF-8 byte order mark that Windows editors add to a file.
+std::string_view skipByteOrderMark(std::string_view text);
+
 }  // namespace swimscope::lab

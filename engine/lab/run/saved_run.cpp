@@ -171,11 +171,11 @@ std::string writeRun(const Run& run) {
 }
 
 bool isSavedRun(std::string_view text) {
-    return text.starts_with(kRunPrefix);
+    return skipByteOrderMark(text).starts_with(kRunPrefix);
 }
 
 base::Result<SavedRun> readRun(std::string_view text) {
-    return RunReader(text).read();
+    return RunReader(skipByteOrderMark(text)).read();
 }
 
 }  // namespace swimscope::lab

@@ -28,8 +28,9 @@ LibraryLesson readLessonFile(const QFileInfo& info) {
     LibraryLesson entry;
     QFile file(info.filePath());
     if (file.open(QIODevice::ReadOnly)) {
-        entry.lesson.source =
-            file.read(std::min<qint64>(file.size(), lab::kMaxFileBytes)).toStdString();
+        // A saved run contains the source and must be valid UTF-8, so invalid bytes are replaced.
+        const QByteArray bytes = file.read(std::min<qint64>(file.size(), lab::kMaxFileBytes));
+        entry.lesson.source = QString::fromUtf8(bytes).toStdString();
     }
     if (auto lesson = lab::readLesson(entry.lesson.source)) {
         entry.lesson = *std::move(lesson);

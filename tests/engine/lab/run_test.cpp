@@ -104,6 +104,15 @@ TEST(LabRun, RandomRunsReplayFromTheirFiles) {
     }
 }
 
+TEST(LabRun, ReadsFilesWithAByteOrderMark) {
+    const std::string mark = "\xef\xbb\xbf";
+    const Lesson lesson = mustReadLesson(mark + std::string(kSmallLab));
+    EXPECT_EQ(lesson.source, kSmallLab);
+    const std::string file = mark + writeRun(lab::Run(lesson, Protocol::Swim));
+    EXPECT_TRUE(isSavedRun(file));
+    EXPECT_TRUE(readRun(file));
+}
+
 TEST(LabRun, SavedRunErrorsIncludeLineNumber) {
     const auto read = [](const std::string& text) { return readRun(text).error().text(); };
     const std::string first = "swimscope run 2\n";

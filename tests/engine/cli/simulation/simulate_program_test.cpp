@@ -57,6 +57,15 @@ TEST(SimulateProgram, PrintsResult) {
     }
 }
 
+TEST(SimulateProgram, EscapesAnErrorInAScriptOnce) {
+    SimulateOptions options;
+    options.script = testing::TempDir() + "swimscope-invisible-" + std::to_string(::getpid());
+    std::ofstream(options.script) << "no\u200bdes 3\n";
+    const std::string errors = simulate(options).errors;
+    std::remove(options.script.c_str());
+    EXPECT_NE(errors.find(R"(line 1: unknown keyword "no\xe2\x80\x8bdes")"), errors.npos) << errors;
+}
+
 std::string extractHash(const std::string& output) {
     return output.substr(output.rfind("hash"));
 }
