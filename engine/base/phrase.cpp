@@ -11,7 +11,7 @@ namespace swimscope::base {
 namespace {
 
 bool isSameText(const char* a, const char* b) {
-    return a == b || (a != nullptr && b != nullptr && std::strcmp(a, b) == 0);
+    return a == b || std::strcmp(a, b) == 0;
 }
 
 /// Returns whether `text` is printable and contains exactly the first `count` placeholders.
@@ -73,8 +73,9 @@ Argument ArgumentView::toArgument() const {
 }
 
 struct Phrase::Data {
-    const char* singular = nullptr;
-    const char* pluralForm = nullptr;
+    /// Never null, so that an empty phrase needs no special handling.
+    const char* singular = "";
+    const char* pluralForm = singular;
     std::uint64_t count = 0;
     std::vector<Argument> arguments;
     /// Storage of the singular and plural templates of a restored phrase.
@@ -157,7 +158,7 @@ const std::vector<Argument>& Phrase::arguments() const {
 
 std::string Phrase::english() const {
     std::string result;
-    for (const char* at = empty() ? "" : englishTemplate(); *at != '\0'; ++at) {
+    for (const char* at = englishTemplate(); *at != '\0'; ++at) {
         if (*at != '{') {
             result += *at;
             continue;

@@ -23,6 +23,9 @@ TEST(Phrase, SubstitutesArguments) {
 TEST(Phrase, IsEmptyByDefault) {
     EXPECT_TRUE(Phrase().empty());
     EXPECT_EQ(Phrase().english(), "");
+    EXPECT_STREQ(Phrase().key(), "");
+    EXPECT_STREQ(Phrase().englishTemplate(), "");
+    EXPECT_FALSE(Phrase().isPlural());
     EXPECT_TRUE(verbatim("").empty());
 }
 
