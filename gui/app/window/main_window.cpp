@@ -19,12 +19,14 @@
 #include "gui/app/controllers/task_dialog.h"
 #include "gui/app/platform/desktop_alerts.h"
 #include "gui/app/platform/diagnostics.h"
+#include "gui/app/window/closing_window.h"
 #include "gui/app/window/cluster_menus.h"
 #include "gui/app/window/help_dialogs.h"
 #include "gui/app/window/help_window.h"
 #include "gui/app/window/main_tool_bar.h"
 #include "gui/bridge/session_bridge.h"
 #include "gui/bridge/settings_mapping.h"
+#include "gui/lab/lab_window.h"
 #include "gui/pages/connect/connection_fields.h"
 #include "gui/pages/connect/welcome_page.h"
 #include "gui/pages/connectivity/connectivity_page.h"
@@ -352,9 +354,15 @@ void MainWindow::tick() {
 }
 
 void MainWindow::closeEvent(QCloseEvent* event) {
+    markAsClosing(*this);
     event->setAccepted(m_shutdown.requestClose());
     if (!event->isAccepted()) {
         return;
+    }
+    // The lab window is not a child, but it is destroyed with this window.
+    if (LabWindow* lab = m_lab.window()) {
+        markAsClosing(*lab);
+        lab->close();
     }
     if (m_persistence == Persistence::Enabled) {
         m_appearance.save(m_layout, m_widgets.pages->nodes(), m_bridge.console());

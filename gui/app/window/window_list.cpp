@@ -1,9 +1,13 @@
 #include "gui/app/window/window_list.h"
 
+#include <QThread>
+#include <QTimer>
 #include <algorithm>
 
 namespace swimscope::gui {
 namespace {
+
+constexpr int kRemovalRetryMs = 100;
 
 SessionBridge& setHistoryFolder(SessionBridge& bridge, const QString& folder) {
     bridge.recorder().setFolder(folder);
@@ -29,10 +33,7 @@ WindowList::Entry& WindowList::add() {
             Q_EMIT lastWindowClosed();
             return;
         }
-        // A deferred deletion waits until the event loops of open dialogs have returned.
-        auto* deferred = new QObject(this);
-        connect(deferred, &QObject::destroyed, this, &WindowList::removeClosedWindows);
-        deferred->deleteLater();
+        scheduleRemoval();
     });
     Q_EMIT windowAdded(entry);
     return entry;
@@ -54,7 +55,19 @@ void WindowList::closeAll() {
     }
 }
 
+void WindowList::scheduleRemoval() {
+    // Unlike a queued call, a deferred deletion does not run in a processEvents() of the caller.
+    auto* deferred = new QObject(this);
+    connect(deferred, &QObject::destroyed, this, &WindowList::removeClosedWindows);
+    deferred->deleteLater();
+}
+
 void WindowList::removeClosedWindows() {
+    // Below a nested event loop, the stack can contain dialogs and functions of a closed window.
+    if (QThread::currentThread()->loopLevel() > 1) {
+        QTimer::singleShot(kRemovalRetryMs, this, &WindowList::scheduleRemoval);
+        return;
+    }
     if (!std::ranges::all_of(m_entries, &Entry::isClosed)) {
         m_entries.remove_if([](const Entry& entry) { return entry.isClosed; });
     }

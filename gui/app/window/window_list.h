@@ -46,6 +46,7 @@ Q_SIGNALS:
 
 private:
     void openCluster(const ClusterProfile& cluster);
+    void scheduleRemoval();
     void removeClosedWindows();
 
     const Services m_services;
