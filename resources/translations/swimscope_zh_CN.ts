@@ -12615,8 +12615,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>语言将在下次启动时更改。</translation>
         </message>
         <message>
-            <source>Restarting now closes the current cluster, recording or lab.</source>
-            <translation>立即重启会关闭当前的集群、录制或实验室。</translation>
+            <source>Restarting now closes all windows, with their clusters, recordings and labs.</source>
+            <translation>立即重启会关闭所有窗口及其中的集群、录制和实验室。</translation>
         </message>
         <message>
             <source>Restart now</source>

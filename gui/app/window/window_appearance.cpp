@@ -96,7 +96,8 @@ void WindowAppearance::chooseLanguage(const QString& code) {
     const Confirmation restart{
         .title = tr("Restart Swimscope?"),
         .message = tr("The language changes at the next start."),
-        .detail = tr("Restarting now closes the current cluster, recording or lab."),
+        .detail =
+            tr("Restarting now closes all windows, with their clusters, recordings and labs."),
         .confirmLabel = tr("Restart now"),
         .requiredInput = {},
         .cancelLabel = tr("Later")};
