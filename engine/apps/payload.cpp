@@ -14,7 +14,11 @@ namespace {
 using Format = DecodedPayload::Format;
 
 constexpr std::size_t kMaxJsonDepth = 1024;
-/// A table previews many payloads, so it decodes only those up to this size.
+/// Recognizing a format requires decoding the whole payload. A table previews many payloads, so the
+/// decoded size is proportional to the length of the line. Every preview covers a normal UDP
+/// packet.
+constexpr std::size_t kPreviewedBytesPerChar = 16;
+constexpr std::size_t kMinPreviewedBytes = 2048;
 constexpr std::size_t kMaxPreviewedBytes = 16'384;
 /// Fewer printable bytes in a row are common in any binary data.
 constexpr std::size_t kMinTextRun = 4;
@@ -142,8 +146,10 @@ base::Phrase previewPayload(base::BytesView bytes, std::size_t maxChars) {
     if (containsKeys(bytes)) {
         return nameFormat(Format::Keys);
     }
+    const std::size_t maxBytes =
+        std::clamp(maxChars * kPreviewedBytesPerChar, kMinPreviewedBytes, kMaxPreviewedBytes);
     const DecodedPayload decoded =
-        bytes.size() <= kMaxPreviewedBytes ? decodePayload(bytes) : DecodedPayload();
+        bytes.size() <= maxBytes ? decodePayload(bytes) : DecodedPayload();
     if (decoded.format == Format::Binary) {
         return formatBinary(bytes, maxChars);
     }

@@ -15,6 +15,8 @@ namespace {
 using events::EventDescription;
 
 constexpr int kEventPreviewChars = 120;
+/// Exceeds the size that a preview of that length decodes, so truncation does not change the text.
+constexpr std::size_t kMaxEventPayloadBytes = 2100;
 
 EventLogModel::Group toLogGroup(EventDescription::Category category) {
     switch (category) {
@@ -30,7 +32,8 @@ EventLogModel::Group toLogGroup(EventDescription::Category category) {
 }
 
 /// The status line shows the connection state and the poller's traffic. A failed poll is expected
-/// if the node is dead or has left. A restored finding already has its line in the history.
+/// if the node is dead or has left. A restored finding already has its line in the history. The
+/// diagnosis reports a metadata update with the old and new values.
 bool isOmittedFromLog(const events::SessionEvent& event) {
     const auto* pollerEvent = std::get_if<poller::PollerEvent>(&event);
     const auto* failure = std::get_if<poller::FetchFailed>(pollerEvent);
@@ -40,6 +43,7 @@ bool isOmittedFromLog(const events::SessionEvent& event) {
            std::holds_alternative<events::SessionStarted>(event) ||
            std::holds_alternative<events::SessionEnded>(event) ||
            std::get_if<apps::QueryResponse>(std::get_if<apps::AppEvent>(&event)) != nullptr ||
+           std::get_if<swim::NodeUpdated>(std::get_if<swim::Event>(&event)) != nullptr ||
            std::get_if<poller::InputRejected>(pollerEvent) != nullptr ||
            (finding != nullptr && finding->kind == diagnosis::FindingEvent::Kind::Restored) ||
            (failure != nullptr && failure->presumedDown);
@@ -48,15 +52,29 @@ bool isOmittedFromLog(const events::SessionEvent& event) {
 }  // namespace
 
 std::size_t EventLine::memoryUsage() const {
-    const qsizetype chars = kind.size() + 2 * (node.size() + detail.size()) + source.size();
-    return sizeof(EventLine) + static_cast<std::size_t>(chars) * sizeof(QChar);
+    const qsizetype preview = payload.isEmpty() ? 0 : kEventPreviewChars;
+    const qsizetype chars =
+        kind.size() + 2 * (node.size() + detail.size() + preview) + source.size();
+    return sizeof(EventLine) + static_cast<std::size_t>(chars) * sizeof(QChar) +
+           static_cast<std::size_t>(payload.size());
+}
+
+QString EventLine::detailText() const {
+    if (payload.isEmpty()) {
+        return detail;
+    }
+    if (m_preview.isEmpty()) {
+        m_preview = TextFormat::preview(toBytesView(payload), kEventPreviewChars);
+    }
+    return tr("%1: %2").arg(detail, m_preview);
 }
 
 QString EventLine::detailWithCount() const {
-    return repeatCount < 2
-               ? detail
-               : tr("%1 (%2 times, last at %3)")
-                     .arg(detail, TextFormat::number(repeatCount), TextFormat::timeOfDay(lastAt));
+    if (repeatCount < 2) {
+        return detailText();
+    }
+    return tr("%1 (%2 times, last at %3)")
+        .arg(detailText(), TextFormat::number(repeatCount), TextFormat::timeOfDay(lastAt));
 }
 
 void EventLine::convertToOverflowLine() {
@@ -67,8 +85,11 @@ void EventLine::convertToOverflowLine() {
 }
 
 std::optional<EventLine> makeEventLine(const events::EventRecord& report, const QString& reporter) {
+    if (isOmittedFromLog(report.event)) {
+        return std::nullopt;
+    }
     const auto event = events::describeEvent(report, TextFormat::unescapeNodeName(reporter));
-    if (!event || isOmittedFromLog(report.event)) {
+    if (!event) {
         return std::nullopt;
     }
     EventLine line;
@@ -87,11 +108,9 @@ std::optional<EventLine> makeEventLine(const events::EventRecord& report, const 
     const auto* change = std::get_if<diagnosis::Change>(&report.event);
     line.detail =
         change != nullptr ? translateCapitalized(event->text()) : translatePhrase(event->text());
-    const QString content = event->payload
-                                ? TextFormat::preview(*event->payload, kEventPreviewChars)
-                                : QString::fromStdString(event->content);
-    if (!content.isEmpty()) {
-        line.detail = EventLine::tr("%1: %2").arg(line.detail, content);
+    if (event->payload) {
+        line.payload = QByteArray::fromStdString(
+            base::truncateText(base::asText(*event->payload), kMaxEventPayloadBytes));
     }
     if (!event->node.empty()) {
         line.nodeNames << TextFormat::nodeName(event->node);

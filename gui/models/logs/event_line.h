@@ -1,5 +1,6 @@
 #pragma once
 
+#include <QByteArray>
 #include <QCoreApplication>
 #include <QStringList>
 #include <optional>
@@ -22,6 +23,7 @@ public:
     QString kind;
     /// `nodeNames`, separated by commas.
     QString node;
+    /// Without the payload; see detailText().
     QString detail;
     QString source;
     /// The nodes that the event concerns. A finding can name several.
@@ -41,14 +43,22 @@ public:
     int repeatCount = 1;
     /// Time of the last repetition, in milliseconds since the epoch.
     qint64 lastAt = 0;
+    /// The start of the payload of a message.
+    QByteArray payload;
 
     /// Returns the approximate size of the line in memory, in bytes.
     std::size_t memoryUsage() const;
+    /// Returns `detail` and a preview of the payload. The first call decodes the payload, so a line
+    /// that is neither displayed nor searched costs no decoding.
+    QString detailText() const;
     /// Returns the detail text, followed by the repeat count if the event was repeated.
     QString detailWithCount() const;
     /// Turns this line into a generic "rejected" line. When packets are rejected from too many
     /// different sources, the additional rejections are all counted in this one line.
     void convertToOverflowLine();
+
+private:
+    mutable QString m_preview;
 };
 
 /// Converts an event to a log line. `reporter` is the name of the node that reported the event. It

@@ -98,7 +98,7 @@ std::vector<ExportField<EventLine>> eventFields() {
          [](const EventLine& line) {
              return line.state ? QVariant(swim::stateName(*line.state)) : QVariant();
          }},
-        {"text", [](const EventLine& line) { return line.detail; }},
+        {"text", [](const EventLine& line) { return line.detailText(); }},
         {"source", [](const EventLine& line) { return line.source; }},
         {"count",
          [](const EventLine& line) {
@@ -153,7 +153,7 @@ QVariant EventLogModel::data(const QModelIndex& index, int role) const {
             if (index.column() == Time) {
                 return TextFormat::dateAndTime(line.at);
             }
-            return TextFormat::toolTip(index.column() == Node ? line.node : line.detail);
+            return TextFormat::toolTip(index.column() == Node ? line.node : line.detailText());
         case FilterRole:
             return makeCellTerm(line, index.column());
         case Qt::DisplayRole:
@@ -174,7 +174,7 @@ QString EventLogModel::cellText(const EventLine& line, int column) const {
         case Node:
             return line.node;
         case Detail:
-            return line.detail;
+            return line.detailText();
         default:
             return line.source;
     }
@@ -279,10 +279,6 @@ void EventLogModel::setHistory(const HistoryModel& history) {
 }
 
 bool EventLogModel::isDuplicate(const events::EventRecord& report, const EventLine& line) {
-    // The diagnosis reports the same update with the old and new values.
-    if (eventAs<swim::NodeUpdated>(report) != nullptr) {
-        return true;
-    }
     if (!line.state) {
         return false;
     }
@@ -405,7 +401,7 @@ bool EventLogModel::matches(const EventLine& line) const {
     }
     return m_filter.matches([&](const FilterTerm& term) {
         if (term.field == FilterTerm::kFreeText) {
-            return term.matchesAny({line.detail, line.node, line.kind, line.source}) ||
+            return term.matchesAny({line.detailText(), line.node, line.kind, line.source}) ||
                    term.matchesText(cellText(line, Time));
         }
         return term.field == Node ? term.matchesAny(line.nodeNames)

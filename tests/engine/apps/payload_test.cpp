@@ -61,6 +61,13 @@ TEST(Payload, BinaryPreviewShowsEmbeddedText) {
     EXPECT_EQ(previewHex("ffff 4d657461 ff"), "ff ff 4d 65 74 61 ff |..Meta.|");
 }
 
+TEST(Payload, ShortPreviewDoesNotDecodeALargePayload) {
+    base::Bytes array = parseHex("dc1000");
+    array.resize(array.size() + 0x1000);
+    EXPECT_TRUE(previewPayload(array, 200).english().starts_with("dc 10 00 00"));
+    EXPECT_TRUE(previewPayload(array, 1000).english().starts_with("msgpack: [0,0"));
+}
+
 TEST(Payload, NeverShowsKeys) {
     SerfQuery query;
     query.name = "_serf_install-key";

@@ -2,6 +2,7 @@
 
 #include <QtTest>
 
+#include "gui/models/common/text_format.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/support/diagnosis_builder.h"
@@ -29,7 +30,7 @@ class EventLineTest : public QObject {
         if (!result) {
             return QStringLiteral("no line");
         }
-        return QStringList{result->kind, result->node, result->detail, result->source,
+        return QStringList{result->kind, result->node, result->detailText(), result->source,
                            QString::number(static_cast<int>(result->severity))}
             .join(QStringLiteral(" / "));
     }
@@ -56,8 +57,7 @@ private Q_SLOTS:
                  QStringLiteral("dead / web-1 / Declared dead by db-1 / gossip from db-1 / 2"));
         QCOMPARE(line(EventBuilder().left("web-1")),
                  QStringLiteral("leave / web-1 / Left gracefully / local node / 0"));
-        QCOMPARE(line(EventBuilder().updated("web-1", "hello")),
-                 QStringLiteral("update / web-1 / Metadata updated: hello / local node / 0"));
+        QCOMPARE(line(EventBuilder().updated("web-1", "hello")), QStringLiteral("no line"));
         QCOMPARE(line(EventBuilder().reaped("web-1")),
                  QStringLiteral(
                      "reap / web-1 / Reaped from the local node's member list / local node / 0"));
@@ -131,7 +131,6 @@ private Q_SLOTS:
     void setsStateOnlyForStateChanges() {
         QCOMPARE(makeEventLine(EventBuilder().died("a").take().front(), {})->state.value(),
                  swim::State::Dead);
-        QVERIFY(!makeEventLine(EventBuilder().updated("a", "x").take().front(), {})->state);
         QVERIFY(!makeEventLine(EventBuilder().probeFailed("a").take().front(), {})->state);
     }
 
@@ -188,6 +187,19 @@ private Q_SLOTS:
                  QStringLiteral("user event /  / deploy: v42 / gossip / 0"));
         QCOMPARE(line(EventBuilder().status("a", "failed")),
                  QStringLiteral("status / a / Serf status: failed / Serf / 1"));
+    }
+
+    void previewsTheStartOfAPayloadOnDemand() {
+        for (const std::size_t size : {100, 2048, 2049, 2100, 2101, 60'000}) {
+            std::string array(size, '\0');
+            array[0] = '\xdc';
+            array[1] = static_cast<char>((size - 3) >> 8);
+            array[2] = static_cast<char>(size - 3);
+            const auto logged = makeEventLine(EventBuilder().userEvent("a", array).take()[0], {});
+            QCOMPARE(logged->detail, QStringLiteral("a"));
+            QCOMPARE(logged->detailText(), "a: " + TextFormat::preview(base::asBytes(array), 120));
+            QVERIFY(logged->memoryUsage() < 4000);
+        }
     }
 
     void logsOnlyFailedCommands() {
