@@ -88,12 +88,21 @@ std::string formatAddress(base::BytesView ip, std::uint16_t port) {
     return address ? base::Endpoint{*address, port}.toString() : base::toHex(ip);
 }
 
-/// Reads one message for the summary and, if a field is given, for the tree.
+/// What the messages of one tree share. The limits apply to the whole packet, because compression
+/// lets a small packet contain a thousand large messages.
+struct TreeContext {
+    std::string_view productId;
+    /// Remaining numbers of push/pull entries, of payload values and of payload bytes to decode.
+    std::size_t entries = kMaxListedItems;
+    std::size_t values = 8 * kMaxListedItems;
+    std::size_t payloadBytes = kMaxPartBytes;
+};
+
+/// Reads one message for the summary and, if a field and its context are given, for the tree.
 class MessageReader {
 public:
-    MessageReader(const Part& part, bool isTcp, Field* field = nullptr,
-                  std::string_view productId = {})
-        : m_field(field), m_productId(productId) {
+    MessageReader(const Part& part, bool isTcp, Field* field = nullptr, TreeContext* tree = nullptr)
+        : m_field(field), m_tree(tree) {
         const base::BytesView body = readBody(part);
         switch (readType(part)) {
             case Type::Ping:
@@ -224,9 +233,8 @@ private:
     void addValues(const json::Value& container, Field& parent, std::size_t depth);
 
     Field* m_field;
-    const std::string_view m_productId;
+    TreeContext* const m_tree;
     wire::Scratch m_scratch;
-    std::size_t m_valueCount = 0;
 };
 
 void MessageReader::readUser(const Part& part, bool isTcp) {
@@ -237,8 +245,8 @@ void MessageReader::readUser(const Part& part, bool isTcp) {
     const std::uint64_t size = measureUserPayload(part, isTcp);
     detail = phrase("({0})", base::formatSize(size));
     const base::BytesView payload = readUserPayload(part, isTcp);
-    addPayload("Payload", payload, m_productId);
     if (m_field && !payload.empty()) {
+        addPayload("Payload", payload, m_tree->productId);
         m_field->children.back().size = size;
     }
 }
@@ -255,7 +263,7 @@ void MessageReader::readPushPull(base::BytesView body) {
     add("UserStateLen", std::to_string(header.userStateLen));
     add("Join", header.join ? "true" : "false");
     Field* const message = m_field;
-    for (std::size_t i = 0; message && i < kMaxListedItems; ++i) {
+    for (; message && m_tree->entries > 0; --m_tree->entries) {
         const std::optional<wire::PushNodeState> entry = reader.next();
         if (!entry) {
             break;
@@ -278,24 +286,28 @@ void MessageReader::addPayload(const char* name, base::BytesView bytes,
     if (!m_field || bytes.empty()) {
         return;
     }
-    const apps::DecodedPayload payload = events::decodeMessage(bytes, productId);
     Field& field = m_field->children.emplace_back(
-        Field{verbatim(name),
-              payload.isStructured() ? payload.describeFormat()
-                                     : apps::previewPayload(bytes, kMaxValueChars),
-              base::toBytes(bytes), bytes.size()});
-    if (apps::isTagMap(bytes) && payload.isStructured()) {
-        field.value = phrase("Serf tags");
+        Field{verbatim(name), base::formatSize(bytes.size()), base::toBytes(bytes), bytes.size()});
+    if (bytes.size() > m_tree->payloadBytes) {
+        return;
     }
+    m_tree->payloadBytes -= bytes.size();
+    const apps::DecodedPayload payload = events::decodeMessage(bytes, productId);
+    if (!payload.isStructured()) {
+        field.value = apps::previewPayload(bytes, kMaxValueChars);
+        return;
+    }
+    field.value = apps::isTagMap(bytes) ? phrase("Serf tags") : payload.describeFormat();
     addValues(payload.value, field, 0);
 }
 
 void MessageReader::addValues(const json::Value& container, Field& parent, std::size_t depth) {
     for (std::size_t i = 0; i < container.children.size(); ++i) {
-        if (++m_valueCount > kMaxListedItems * 8 || depth > kMaxTreeDepth) {
+        if (m_tree->values == 0 || depth > kMaxTreeDepth) {
             parent.children.push_back({phrase("{0} more", container.children.size() - i)});
             return;
         }
+        --m_tree->values;
         const json::Value& value = container.children[i];
         Field& field = parent.children.emplace_back(Field{verbatim(
             container.type == json::Type::Object ? base::truncateText(value.key, kMaxValueChars)
@@ -323,12 +335,12 @@ Phrase describeLayer(const Part& part) {
     return part.kind == Kind::Checksum ? phrase("CRC-32, correct") : size;
 }
 
-Field describePart(const Part& part, bool isTcp, std::string_view productId) {
+Field describePart(const Part& part, bool isTcp, TreeContext& tree) {
     Field field{nameLayer(part.kind), part.error,         part.bytes, part.size,
                 part.isWithheld,      !part.error.empty()};
     if (isValidMessage(part)) {
         field.name = verbatim(std::string(nameType(readType(part))));
-        field.value = MessageReader(part, isTcp, &field, productId).detail;
+        field.value = MessageReader(part, isTcp, &field, &tree).detail;
     } else if (!field.isError) {
         field.value = describeLayer(part);
     }
@@ -392,9 +404,10 @@ std::vector<base::BytesView> listUserPayloads(const Packet& packet) {
 
 Field describe(const Packet& packet, std::string_view productId) {
     Field root{nameLayer(Kind::Packet)};
+    TreeContext tree{productId};
     std::vector<Field*> open;
     for (const Part& part : packet.parts) {
-        Field field = describePart(part, packet.isTcp, productId);
+        Field field = describePart(part, packet.isTcp, tree);
         if (open.empty()) {
             root = std::move(field);
             open.push_back(&root);

@@ -17,6 +17,8 @@ namespace {
 enum PacketField { TypeField = PacketLogModel::ColumnCount, MentionedNodeField, SeqNoField };
 
 constexpr int kSearchedPayloadChars = 2000;
+/// Maximum number of payload bytes of one packet that a search decodes.
+constexpr std::size_t kMaxSearchDecodedBytes = 4096;
 /// An ack follows its ping within the probe interval, so it is not searched further away.
 constexpr std::size_t kMaxCounterpartDistance = 10'000;
 
@@ -79,13 +81,25 @@ QString makePacketTerm(const LoggedPacket& logged, int column) {
     }
 }
 
+/// Searches the payloads beyond the decoding limit as raw text, which contains their strings.
+bool matchesPayloads(const capture::Packet& packet, const FilterTerm& term) {
+    std::size_t total = 0;
+    for (const base::BytesView payload : capture::listUserPayloads(packet)) {
+        total += payload.size();
+        const QString text = total <= kMaxSearchDecodedBytes
+                                 ? TextFormat::preview(payload, kSearchedPayloadChars)
+                                 : QString::fromUtf8(toByteArray(payload));
+        if (term.matchesText(text)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool matchesFreeText(const LoggedPacket& logged, const FilterTerm& term) {
     return term.matchesAny({logged.peerName, peerAddress(logged.packet),
                             translatePhrase(logged.summary.text)}) ||
-           std::ranges::any_of(
-               capture::listUserPayloads(logged.packet), [&term](base::BytesView payload) {
-                   return term.matchesText(TextFormat::preview(payload, kSearchedPayloadChars));
-               });
+           matchesPayloads(logged.packet, term);
 }
 
 bool matchesPacket(const LoggedPacket& logged, const FilterTerm& term) {

@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/apps/serf/serf_codec.h"
+#include "engine/capture/limits.h"
 #include "engine/capture/packet_description.h"
 #include "engine/wire/packet_codec.h"
 #include "engine/wire/stream_codec.h"
@@ -124,6 +125,27 @@ TEST(Dissector, ReadsAPushPullAndATruncatedOne) {
         .isTcp = true,
         .parts = dissectStream(base::BytesView(bytes).first(50), StreamSide::Acceptor, {})};
     EXPECT_THAT(summarize(cut).text.english(), HasSubstr("closed before the message was complete"));
+}
+
+std::size_t countFields(const Field& field) {
+    std::size_t count = 1;
+    for (const Field& child : field.children) {
+        count += countFields(child);
+    }
+    return count;
+}
+
+TEST(Dissector, MessagesShareTheLimitsOfTheTree) {
+    base::Bytes array{0xdc, 0x3e, 0x80};
+    array.resize(array.size() + 16'000);
+    const base::Bytes user = makeUserMessage(array);
+    const std::vector<base::BytesView> messages(12, user);
+    const Field tree = describe(dissect(wire::encodePacket(messages, {}, {.compress = true}), {}));
+    EXPECT_LT(countFields(tree), 9 * kMaxListedItems);
+    const std::vector<Field>& parts = tree.children.at(0).children.at(0).children;
+    EXPECT_EQ(parts.at(0).children.at(0).value.english(), "msgpack");
+    EXPECT_TRUE(parts.at(5).children.at(0).children.empty());
+    EXPECT_EQ(parts.at(5).children.at(0).bytes, array);
 }
 
 TEST(Dissector, PingAndAckHaveTheSameProbeId) {
