@@ -190,6 +190,26 @@ QByteArray digestJoinTarget(const ConnectionSettings& settings) {
     return QCryptographicHash::hash(profileToJson(target), QCryptographicHash::Sha256);
 }
 
+/// Returns an error message unless the file of `profile` would load with the same settings. For
+/// example, JSON cannot store metadata that is not valid UTF-8.
+QString checkRoundTrip(const ClusterProfile& profile) {
+    const QByteArray text = profileToJson(profile);
+    if (text.size() > kMaxFileBytes) {
+        return ProfileStore::tr("file is too large");
+    }
+    QString error;
+    const ClusterProfile loaded = profileFromJson(text, error);
+    if (!error.isEmpty()) {
+        return error;
+    }
+    for (const auto& [key, texts] : session::listSettings(profile.settings, kProfileRoute)) {
+        if (session::findSetting(key)->codec.format(loaded.settings) != texts) {
+            return describeInvalidField(key);
+        }
+    }
+    return {};
+}
+
 bool isSameName(const QString& a, const QString& b) {
     return a.compare(b, Qt::CaseInsensitive) == 0;
 }
@@ -378,8 +398,7 @@ QString ProfileStore::save(ClusterProfile& profile) {
     if (profile.settings.isDemo()) {
         profile.settings.source = session::DirectSource{};
     }
-    QString error;
-    profileFromJson(profileToJson(profile), error);
+    QString error = checkRoundTrip(profile);
     if (!error.isEmpty()) {
         return error;
     }

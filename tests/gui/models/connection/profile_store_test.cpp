@@ -6,6 +6,7 @@
 #include <QTemporaryDir>
 
 #include "tests/gui/support/test_program.h"
+#include "tests/support/random_settings.h"
 
 using namespace swimscope::gui;
 
@@ -143,7 +144,36 @@ private Q_SLOTS:
         ClusterProfile profile = makeFullProfile();
         profile.settings.source = swimscope::session::KubeSource{"no target"};
         QVERIFY(store.save(profile).contains("Invalid Kubernetes target"));
+        profile = makeFullProfile();
+        profile.settings.label.assign(300'000, 'a');
+        QVERIFY(store.save(profile).contains("too large"));
         QVERIFY(store.profiles().isEmpty() && store.loadErrors().isEmpty());
+    }
+
+    void roundTripsRandomSettings() {
+        namespace base = swimscope::base;
+        namespace session = swimscope::session;
+        ProfileStore store(m_directory->path());
+        QString id;
+        for (std::uint64_t seed = 1; seed <= 200; ++seed) {
+            const QByteArray trace = "seed " + QByteArray::number(qulonglong{seed}) + ' ';
+            base::Random random(seed);
+            ClusterProfile profile = makeDefaultProfile();
+            profile.id = id;
+            profile.name = "random";
+            swimscope::test::randomizeSettings(profile.settings, session::SettingRoute::Profile,
+                                               random);
+            const session::LiveSettings expected = profile.settings;
+            if (const QString error = store.save(profile); !error.isEmpty()) {
+                // Only text that is not valid UTF-8 may be refused.
+                QVERIFY2(profileToJson(profile).contains("xff"), trace + error.toUtf8());
+                continue;
+            }
+            id = profile.id;
+            QVERIFY2(store.find(id) != nullptr, trace);
+            const session::LiveSettings& loaded = store.find(id)->settings;
+            QVERIFY2(loaded == expected, trace + profileToJson(profile));
+        }
     }
 
     void readsTheFormatOfTheLastRelease() {
