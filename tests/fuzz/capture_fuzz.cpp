@@ -2,6 +2,7 @@
 #include "engine/capture/dissector.h"
 #include "engine/capture/limits.h"
 #include "engine/capture/packet_description.h"
+#include "tests/fuzz/front_ends.h"
 #include "tests/fuzz/fuzz_security.h"
 
 namespace swimscope::fuzz {
@@ -15,10 +16,8 @@ void describeParts(std::vector<capture::Part> parts, bool isTcp) {
     }
     require(!parts.empty() && total <= capture::kMaxPacketBytes);
     const capture::Packet packet{.isTcp = isTcp, .parts = std::move(parts)};
-    touch(capture::summarize(packet).text.english());
-    for (const char* product : {"", "serf"}) {
-        touch(capture::describe(packet, product).value.english());
-    }
+    touch(capture::describe(packet).value.english());
+    displayPackets({{packet}});
 }
 
 void decodeAsPayload(base::BytesView bytes) {

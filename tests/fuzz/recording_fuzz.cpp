@@ -1,11 +1,13 @@
 #include "engine/recording/codec/text_codec.h"
+#include "tests/fuzz/front_ends.h"
 #include "tests/support/segment_replay.h"
 
-/// Fuzzes the decoders of a recording, and the analyzer with the inputs that they accept.
+/// Fuzzes the decoders of a recording, and the analyzer and the front ends with what they accept.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     using namespace swimscope;
     const base::BytesView bytes(data, size);
     test::replaySegment(bytes);
+    fuzz::displaySegment(bytes);
     if (const auto phrase = recording::decodePhrase(bytes)) {
         phrase->english();
     }

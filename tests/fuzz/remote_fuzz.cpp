@@ -2,6 +2,7 @@
 #include "engine/session/remote/stream_follower.h"
 #include "engine/session/sent_message.h"
 #include "engine/session/settings.h"
+#include "tests/fuzz/front_ends.h"
 
 namespace {
 
@@ -17,6 +18,7 @@ void follow(base::BytesView block, bool isAttached) {
         (void)follower.applyBlock(block, now);
         follower.endConnection();
     }
+    fuzz::displayEvents(follower.takeEvents());
 }
 
 /// Does what a server or a client does with a message before any network access.
@@ -30,6 +32,8 @@ void handle(const Message& message) {
         follow(base::asBytes(block->data), /*isAttached=*/false);
     } else if (const auto* refusal = std::get_if<Refusal>(&message)) {
         refusal->reason.english();
+    } else if (const auto* batch = std::get_if<capture::PacketBatch>(&message)) {
+        fuzz::displayPackets(*batch);
     }
 }
 

@@ -2,6 +2,7 @@
 
 #include <chrono>
 #include <memory>
+#include <set>
 #include <string>
 #include <tuple>
 #include <type_traits>
@@ -96,7 +97,10 @@ inline constexpr bool kIsInstanceOf<Template<Arguments...>, Template> = true;
 /// Generates valid values. Texts and instants ascend, so lists of them are sorted.
 class ValueGenerator {
 public:
-    explicit ValueGenerator(std::uint64_t seed) : m_random(seed) {}
+    /// `defaultShare` is the probability that a field keeps its default, which can violate the
+    /// invariants that the engine maintains.
+    explicit ValueGenerator(std::uint64_t seed, double defaultShare = 0)
+        : m_random(seed), m_defaultShare(defaultShare) {}
 
     template <typename T>
     T make() {
@@ -135,7 +139,7 @@ private:
             value = T(m_time += make<base::Duration>());
         } else if constexpr (kIsInstanceOf<T, std::optional>) {
             value = m_random.nextBelow(4) > 0 ? T(make<typename T::value_type>()) : T();
-        } else if constexpr (kIsInstanceOf<T, std::vector>) {
+        } else if constexpr (kIsInstanceOf<T, std::vector> || kIsInstanceOf<T, std::set>) {
             value = {make<typename T::value_type>(), make<typename T::value_type>()};
         } else if constexpr (kIsInstanceOf<T, std::shared_ptr>) {
             using Element = std::remove_const_t<typename T::element_type>;
@@ -143,10 +147,19 @@ private:
         } else if constexpr (kIsInstanceOf<T, base::Shared>) {
             value = make<std::remove_cvref_t<decltype(*value)>>();
         } else {
-            std::apply([this](auto&... fields) { (this->fill(fields), ...); }, tieFields(value));
+            std::apply([this](auto&... fields) { (this->fillField(fields), ...); },
+                       tieFields(value));
             repair(value);
         }
     }
+    template <typename T>
+    void fillField(T& field) {
+        if (m_defaultShare == 0 || m_random.nextDouble() >= m_defaultShare) {
+            fill(field);
+        }
+    }
+    /// No decoder returns a null identity.
+    void fillField(wire::IdentityRef& identity) { fill(identity); }
     /// A view has either its decoded state, its opaque state, or the size and digest of that state.
     void fill(poller::MemberView& view) {
         fill<poller::MemberView>(view);
@@ -209,7 +222,9 @@ private:
     template <typename T>
     static void repair(T&) {}
     static void repair(poller::EndpointCheckResult& result) {
-        result.responses[0].request.kind = poller::CheckKind::AsConfigured;
+        if (!result.responses.empty()) {
+            result.responses[0].request.kind = poller::CheckKind::AsConfigured;
+        }
     }
     static void repair(diagnosis::FindingStage& stage) { stage.offset = abs(stage.offset); }
     static void repair(diagnosis::Finding& finding) {
@@ -222,6 +237,7 @@ private:
     static void repair(swim::PushPullDone& event) { event.join = true; }
 
     base::Random m_random;
+    const double m_defaultShare;
     base::Duration m_time{};
     int m_textNumber = 100'000;
 };
