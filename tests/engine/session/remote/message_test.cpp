@@ -6,6 +6,8 @@
 #include <gtest/gtest.h>
 
 #include "engine/session/remote/message_codec.h"
+#include "tests/support/random_settings.h"
+#include "tests/support/random_values.h"
 
 namespace swimscope::session::remote {
 namespace {
@@ -99,6 +101,54 @@ TEST(RemoteMessage, KeepsValues) {
     const SetPollingCommand polling = transmitCommand(SetPollingCommand{.paused = false});
     EXPECT_EQ(polling.paused, false);
     EXPECT_FALSE(polling.interval);
+}
+
+template <typename Type>
+void expectTransmitted(const Type& message) {
+    EXPECT_EQ(test::dumpFields(transmit(message)), test::dumpFields(message));
+}
+
+TEST(RemoteMessage, RoundTripsEveryFieldWithRandomValues) {
+    for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+        SCOPED_TRACE("seed " + std::to_string(seed));
+        test::ValueGenerator values(seed);
+        values.makeAlternatives<SessionCommand>([&]<typename Command>(Command command) {
+            if constexpr (std::is_same_v<Command, poller::AddFormerMember>) {
+                // Only the engine itself guesses addresses.
+                command.isGuess = false;
+            }
+            expectTransmitted(CommandRequest{values.make<swim::CommandId>(), command});
+        });
+        expectTransmitted(values.make<StateReport>());
+        expectTransmitted(values.make<HistoryChunk>());
+        expectTransmitted(values.make<EntryBlock>());
+        expectTransmitted(values.make<KeyList>());
+        expectTransmitted(values.make<CaptureRequest>());
+        expectTransmitted(values.make<Refusal>());
+        auto attach = values.make<AttachRequest>();
+        attach.settings.via.clear();
+        expectTransmitted(attach);
+        auto batch = values.make<capture::PacketBatch>();
+        for (capture::Packet& packet : batch.packets) {
+            // The client numbers the packets.
+            packet.number = 0;
+        }
+        expectTransmitted(batch);
+    }
+}
+
+TEST(RemoteMessage, RoundTripsRandomSettings) {
+    for (std::uint64_t seed = 1; seed <= 300 && !HasFailure(); ++seed) {
+        SCOPED_TRACE("seed " + std::to_string(seed));
+        base::Random random(seed);
+        StartRequest start;
+        start.settings.source = ViaSource{};
+        test::randomizeSettings(start.settings, SettingRoute::Remote, random);
+        const auto decoded = decodeFrame(encodeFrame(start));
+        ASSERT_TRUE(decoded) << decoded.error();
+        start.settings.source = DirectSource{};
+        EXPECT_TRUE(std::get<StartRequest>(*decoded).settings == start.settings);
+    }
 }
 
 TEST(RemoteMessage, HasFixedEncoding) {
