@@ -9,7 +9,10 @@ namespace swimscope::gui {
 /// if the user pastes from an empty clipboard.
 class TextEditor final : public QPlainTextEdit {
 public:
-    using QPlainTextEdit::QPlainTextEdit;
+    explicit TextEditor(QWidget* parent = nullptr) : QPlainTextEdit(parent) {
+        // Wrapping at word boundaries takes quadratic time in a long line without spaces.
+        setWordWrapMode(QTextOption::WrapAnywhere);
+    }
 
 protected:
     void insertFromMimeData(const QMimeData* source) override {

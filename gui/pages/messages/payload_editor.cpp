@@ -1,5 +1,6 @@
 #include "gui/pages/messages/payload_editor.h"
 
+#include <QByteArrayList>
 #include <QFileInfo>
 #include <QLabel>
 #include <QToolButton>
@@ -17,6 +18,16 @@ namespace {
 constexpr int kMinEditorHeight = 28;
 /// memberlist's limit for a TCP message.
 constexpr qint64 kMaxPayloadFileBytes = 20 << 20;
+
+/// Returns short lines, because each keystroke lays out its whole line again.
+QString formatHexLines(const QByteArray& bytes) {
+    constexpr qsizetype kBytesPerLine = 16;
+    QByteArrayList lines;
+    for (qsizetype offset = 0; offset < bytes.size(); offset += kBytesPerLine) {
+        lines << bytes.mid(offset, kBytesPerLine).toHex(' ');
+    }
+    return QString::fromLatin1(lines.join('\n'));
+}
 
 }  // namespace
 
@@ -123,14 +134,16 @@ std::optional<QByteArray> PayloadEditor::payload() const {
 }
 
 void PayloadEditor::setPayload(const QByteArray& bytes) {
-    m_format[Text]->setChecked(true);
-    m_text->setPlainText(QString::fromUtf8(bytes));
-    // Switch to hex if the bytes are not printable or the editor altered them. The editor
-    // normalizes line endings, which would change the payload.
-    if (!base::isPrintableUtf8(toBytesView(bytes)) || payload() != bytes) {
-        m_format[Hex]->setChecked(true);
-        m_text->setPlainText(QString::fromLatin1(bytes.toHex(' ')));
+    if (base::isPrintableUtf8(toBytesView(bytes))) {
+        m_format[Text]->setChecked(true);
+        m_text->setPlainText(QString::fromUtf8(bytes));
+        // The editor normalizes line endings. Only hex preserves such a payload.
+        if (payload() == bytes) {
+            return;
+        }
     }
+    m_format[Hex]->setChecked(true);
+    m_text->setPlainText(formatHexLines(bytes));
 }
 
 void PayloadEditor::setError(const QString& text, bool highlighted) {
