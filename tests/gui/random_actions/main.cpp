@@ -7,6 +7,12 @@
 #include <cstdlib>
 #include <random>
 
+#include "engine/base/text_file.h"
+#include "engine/lab/limits.h"
+#include "engine/lab/run/saved_run.h"
+#include "gui/app/window/window_list.h"
+#include "gui/bridge/settings_mapping.h"
+#include "gui/models/common/engine_text.h"
 #include "gui/widgets/style/eliding_proxy_style.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/type_scale.h"
@@ -42,20 +48,60 @@ void isolate(const QString& folder) {
     qunsetenv("QT_QPA_PLATFORMTHEME");
 }
 
-void runActions(std::uint64_t seed, int steps) {
-    gui::test::WindowFixture fixture;
-    gui::test::RandomFaults faults(fixture.cluster, seed);
-    gui::test::RandomUser user(fixture, seed, steps);
-    while (true) {
-        fixture.bridge->recorder().setFolder(QDir::current().filePath(QStringLiteral("history")));
-        fixture.bridge->setSessionFactory(
-            [&](const ConnectionSettings& settings) { return faults.startSession(settings); });
-        user.run();
-        fixture.close();
-        if (user.isDone()) {
-            return;
+/// Returns an error message if `file` has one of Swimscope's formats but cannot be read.
+QString reopenFile(const QFileInfo& file) {
+    if (file.suffix() == QLatin1String("swimscope")) {
+        return checkRecordingFile(file.filePath());
+    }
+    const auto text = base::readFile(file.filePath().toStdString(), lab::kMaxFileBytes);
+    QString error;
+    if (text && file.suffix() == QLatin1String("run")) {
+        const auto run = lab::readRun(*text);
+        error = run ? QString() : translatePhrase(run.error());
+    } else if (text && text->find("swimscopeProfile") != std::string::npos) {
+        profileFromJson(QByteArray::fromStdString(*text), error);
+    }
+    return error;
+}
+
+void reopenSavedFiles() {
+    for (const QFileInfo& file : QDir::current().entryInfoList(QDir::Files)) {
+        if (const QString error = reopenFile(file); !error.isEmpty()) {
+            qFatal("Cannot reopen %s: %s", qUtf8Printable(file.fileName()), qUtf8Printable(error));
         }
-        fixture.open();
+    }
+    const ProfileStore profiles(ProfileStore::defaultDirectory());
+    if (!profiles.loadErrors().isEmpty()) {
+        qFatal("%s", qUtf8Printable(profiles.loadErrors().first()));
+    }
+}
+
+/// Simulates one run of the program.
+void launch(gui::test::WindowFixture& fixture, gui::test::RandomFaults& faults,
+            gui::test::RandomUser& user) {
+    KeyStore keys(std::make_unique<gui::test::FakeKeyring>(fixture.keyring));
+    ProfileStore profiles(ProfileStore::defaultDirectory());
+    WindowList windows({fixture.translator, profiles, keys,
+                        QDir::current().filePath(QStringLiteral("history")),
+                        MainWindow::Persistence::Enabled});
+    QObject::connect(&windows, &WindowList::windowAdded, [&](WindowList::Entry& entry) {
+        fixture.cluster.attach(entry.bridge);
+        for (ConnectionDoctor* doctor : entry.window.findChildren<ConnectionDoctor*>()) {
+            fixture.cluster.attach(*doctor);
+        }
+        entry.bridge.setSessionFactory(
+            [&](const ConnectionSettings& settings) { return faults.startSession(settings); });
+    });
+    user.run(windows);
+}
+
+void runActions(std::uint64_t seed, int steps) {
+    gui::test::WindowFixture fixture(gui::test::WindowFixture::Closed{});
+    gui::test::RandomFaults faults(fixture.cluster, seed);
+    gui::test::RandomUser user(seed, steps);
+    while (!user.isDone()) {
+        launch(fixture, faults, user);
+        reopenSavedFiles();
     }
 }
 

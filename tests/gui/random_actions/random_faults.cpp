@@ -18,12 +18,15 @@ RandomFaults::RandomFaults(SimulatedCluster& cluster, std::uint64_t seed)
 
 SimulatedCluster::SessionResult RandomFaults::startSession(ConnectionSettings settings) {
     m_isUnplugged = false;
-    if (!settings.isDemo()) {
+    // A new network would freeze the sessions of the other windows.
+    if (!settings.isDemo() && !m_cluster.hasSession()) {
         m_cluster.reset({.nodes = 1 + m_random.nextBelow(9),
                          .seed = m_random.next(),
                          .timing = swim::Timing::Lan,
                          .keys = settings.keys,
                          .isSerf = m_random.nextBelow(2) == 0});
+    }
+    if (!settings.isDemo()) {
         settings.seeds = {m_cluster.seed()};
     }
     return m_cluster.startSession(settings);

@@ -13,8 +13,8 @@ class RandomFaults {
 public:
     RandomFaults(SimulatedCluster& cluster, std::uint64_t seed);
 
-    /// Starts a session with a new random cluster, whatever the seeds of `settings` are. A demo
-    /// session keeps the demo's nodes.
+    /// Starts a session with a new random cluster, whatever the seeds of `settings` are. Sessions
+    /// that overlap share the cluster. A demo session keeps the demo's nodes.
     SimulatedCluster::SessionResult startSession(ConnectionSettings settings);
 
 private:

@@ -19,8 +19,8 @@
 #include <QTimer>
 #include <cstdio>
 
+#include "gui/lab/lab_window.h"
 #include "gui/widgets/style/zoom.h"
-#include "tests/gui/support/window_fixture.h"
 
 namespace swimscope::gui::test {
 namespace {
@@ -28,6 +28,7 @@ namespace {
 /// Time between input events, in which the window paints and fetches the session's events.
 constexpr int kInputIntervalMs = 4;
 constexpr int kInspectedPoints = 6;
+constexpr int kMaxWindows = 3;
 constexpr const char* kUrlSchemes[] = {"file", "http", "https", "mailto"};
 
 bool isInteractive(const QWidget& widget) {
@@ -45,8 +46,7 @@ QList<QAction*> listUsableActions(const QWidget& menu) {
 
 }  // namespace
 
-RandomUser::RandomUser(WindowFixture& fixture, std::uint64_t seed, int steps)
-    : m_fixture(fixture), m_random(seed), m_steps(steps) {
+RandomUser::RandomUser(std::uint64_t seed, int steps) : m_random(seed), m_steps(steps) {
     for (const char* scheme : kUrlSchemes) {
         QDesktopServices::setUrlHandler(QLatin1String(scheme), this, "ignoreUrl");
     }
@@ -59,10 +59,15 @@ RandomUser::~RandomUser() {
     }
 }
 
-void RandomUser::run() {
+void RandomUser::run(WindowList& windows) {
     log(QStringLiteral("launch"));
     m_input.clear();
-    QObject::connect(m_fixture.window.get(), &MainWindow::closed, &QCoreApplication::quit);
+    m_list = &windows;
+    connect(&windows, &WindowList::windowAdded, this,
+            [this](WindowList::Entry& entry) { m_windows.append({&entry.window, &entry.bridge}); });
+    connect(&windows, &WindowList::restartRequested, &windows, &WindowList::closeAll);
+    connect(&windows, &WindowList::lastWindowClosed, &QCoreApplication::quit);
+    windows.add().window.show();
     QApplication::exec();
 }
 
@@ -71,10 +76,10 @@ int RandomUser::draw(qsizetype bound) {
 }
 
 QString RandomUser::drawText() {
-    const QString node = draw(m_fixture.bridge->nodes().nodeNames() + QStringList{"none"});
+    const QString node = draw(m_current.bridge->nodes().nodeNames() + QStringList{"none"});
     if (draw(2) == 0) {
         const QString command =
-            draw(m_fixture.bridge->completionsForLine({}).candidates + QStringList{"help"});
+            draw(m_current.bridge->completionsForLine({}).candidates + QStringList{"help"});
         return draw(QStringList{command, command + ' ' + node, command + ' ' + node + " text"});
     }
     return draw(QStringList{node, "", " ", "0", "3", "-1", "99999999999", "127.0.0.1:1", "a=b",
@@ -140,8 +145,11 @@ void RandomUser::chooseAction() {
     ++m_step;
     QWidget* popup = QApplication::activePopupWidget();
     QWidget* modal = QApplication::activeModalWidget();
-    if (isDone()) {
-        (popup ? popup : modal ? modal : m_fixture.window.get())->close();
+    if (isDone() || !selectWindow()) {
+        m_list->closeAll();
+    } else if (draw(50) == 0) {
+        // A termination signal or the end of a leave also closes a window that has a dialog.
+        openOrCloseWindow();
     } else if (popup != nullptr) {
         if (draw(5) == 0) {
             log(QStringLiteral("close"), popup);
@@ -160,13 +168,53 @@ void RandomUser::chooseAction() {
     }
 }
 
+bool RandomUser::selectWindow() {
+    m_windows.removeIf(
+        [](const Window& each) { return !each.widget || !each.widget->isVisible(); });
+    if (m_windows.isEmpty()) {
+        return false;
+    }
+    if (!m_current.widget || !m_current.widget->isVisible() || draw(10) == 0) {
+        m_current = draw(m_windows);
+    }
+    return true;
+}
+
+void RandomUser::openOrCloseWindow() {
+    if (m_windows.size() > draw(kMaxWindows - 1) + 1) {
+        log(QStringLiteral("close"), m_current.widget);
+        m_current.widget->close();
+    } else {
+        log(QStringLiteral("open a window"));
+        m_list->add().window.show();
+    }
+}
+
+void RandomUser::operateLab(QMainWindow& lab) {
+    const int choice = draw(10);
+    if (choice < 2) {
+        queueKey(lab, Qt::CTRL | Qt::Key_S);
+    } else if (choice < 4) {
+        triggerMenuAction(lab);
+    } else {
+        operateWidget(lab);
+    }
+}
+
 void RandomUser::operateWindow() {
-    QWidget& window = *m_fixture.window;
+    MainWindow& window = *m_current.widget;
+    if (LabWindow* lab = window.lab().window(); lab && lab->isVisible() && draw(2) == 0) {
+        operateLab(*lab);
+        return;
+    }
     const int choice = draw(100);
-    if (choice < (m_fixture.bridge->isRunning() ? 1 : 8)) {
+    if (!window.isEnabled()) {
+        // Only this input passes through the window system.
+        queueKey(window, Qt::CTRL | Qt::Key_K);
+    } else if (choice < (m_current.bridge->isRunning() ? 1 : 8)) {
         startSession();
     } else if (choice < 22) {
-        triggerMenuAction();
+        triggerMenuAction(window);
     } else if (choice < 30) {
         queueKey(window, Qt::CTRL | static_cast<Qt::Key>(Qt::Key_1 + draw(9)));
     } else if (choice < 32) {
@@ -209,7 +257,9 @@ void RandomUser::operateWidget(QWidget& window) {
 /// Never sends random input, with which the dialog could change files in any folder.
 void RandomUser::answerFileDialog(QFileDialog& dialog) {
     QString path = QDir::current().filePath(QStringLiteral("file%1").arg(m_step));
-    if (dialog.acceptMode() == QFileDialog::AcceptOpen) {
+    if (dialog.fileMode() == QFileDialog::Directory) {
+        path.clear();
+    } else if (dialog.acceptMode() == QFileDialog::AcceptOpen) {
         // Usually opens a file of the expected type. A filter has the form "Name (*.a *.b)".
         const QString filter = draw(4) == 0 ? QStringLiteral("(*)") : dialog.selectedNameFilter();
         const QStringList patterns = filter.section('(', -1).chopped(1).split(' ');
@@ -247,8 +297,8 @@ void RandomUser::closeDialog(QWidget& dialog) {
     buttons.last()->click();
 }
 
-void RandomUser::triggerMenuAction() {
-    for (QWidget* menu = m_fixture.window->menuBar();;) {
+void RandomUser::triggerMenuAction(QMainWindow& window) {
+    for (QWidget* menu = window.menuBar();;) {
         const QList<QAction*> actions = listUsableActions(*menu);
         if (actions.isEmpty()) {
             return;
@@ -275,7 +325,7 @@ void RandomUser::startSession() {
         settings.seeds = {"10.0.0.1"};
     }
     log(QStringLiteral("start ") + kind);
-    m_fixture.window->startSession(settings);
+    m_current.widget->startSession(settings);
 }
 
 void RandomUser::useMouse(QWidget& widget) {

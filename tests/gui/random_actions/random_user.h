@@ -4,37 +4,44 @@
 #include <QList>
 #include <QObject>
 #include <QPoint>
+#include <QPointer>
 #include <QUrl>
 #include <deque>
 #include <functional>
 
 #include "engine/base/random.h"
+#include "gui/app/window/window_list.h"
 
 class QFileDialog;
 class QWidget;
 
 namespace swimscope::gui::test {
 
-class WindowFixture;
-
-/// Operates the main window at random and prints each action. It finds menus, dialogs and widgets
+/// Operates the windows at random and prints each action. It finds menus, dialogs and widgets
 /// at run time, and its input passes through the window system, so modality, focus and grabs apply.
 /// Files are saved to and opened from the current directory only.
 class RandomUser final : public QObject {
     Q_OBJECT
 
 public:
-    RandomUser(WindowFixture& fixture, std::uint64_t seed, int steps);
+    RandomUser(std::uint64_t seed, int steps);
     ~RandomUser() override;
 
-    /// Runs the event loop until the application quits. The last step closes the window.
-    void run();
+    /// Opens a window in `windows`, and runs the event loop until all windows have closed. The last
+    /// step closes them.
+    void run(WindowList& windows);
     bool isDone() const { return m_step >= m_steps; }
 
 private Q_SLOTS:
     void ignoreUrl(const QUrl&) {}
 
 private:
+    struct Window {
+        QPointer<MainWindow> widget;
+        /// Valid as long as `widget` is.
+        SessionBridge* bridge = nullptr;
+    };
+
     int draw(qsizetype bound);
     template <typename T>
     T draw(const QList<T>& items) {
@@ -48,11 +55,15 @@ private:
 
     void tick();
     void chooseAction();
+    /// Keeps the current window or selects another one. Returns false if none is visible.
+    bool selectWindow();
+    void openOrCloseWindow();
+    void operateLab(QMainWindow& lab);
     void operateWindow();
     void operateWidget(QWidget& window);
     void answerFileDialog(QFileDialog& dialog);
     void closeDialog(QWidget& dialog);
-    void triggerMenuAction();
+    void triggerMenuAction(QMainWindow& window);
     void startSession();
     void useMouse(QWidget& widget);
     void useKeyboard(QWidget& window);
@@ -61,7 +72,10 @@ private:
     void readAccessibleText(QWidget& widget);
     void queueKey(QWidget& window, QKeyCombination key, const QString& text = {});
 
-    WindowFixture& m_fixture;
+    WindowList* m_list = nullptr;
+    /// Includes the windows that are leaving their cluster, which must ignore the input.
+    QList<Window> m_windows;
+    Window m_current;
     base::Random m_random;
     const int m_steps;
     int m_step = 0;
