@@ -33,6 +33,13 @@ struct QueryContext {
     std::vector<std::string> expectedNodes{};
 };
 
+/// The values of Serf's three Lamport clocks (protocol.md 8.3).
+struct LamportTimes {
+    std::uint64_t member = 0;
+    std::uint64_t event = 0;
+    std::uint64_t query = 0;
+};
+
 /// Application layer on top of memberlist. It is either Serf or "plain", which works with any
 /// memberlist program and adds only Swimscope's own message wrapper. Implements the node's delegate
 /// and processes its events. The caller supplies the time and the thread.
@@ -76,6 +83,9 @@ public:
     /// Replaces the tags with metadata that is sent unchanged. Empty metadata restores the default.
     /// Returns an error above kMaxMetaBytes.
     virtual base::Status setMeta(base::BytesView meta) = 0;
+
+    /// Returns zeros if the protocol has no Lamport clocks.
+    virtual LamportTimes lamportTimes() const { return {}; }
 
     /// Gives the protocol read access to the local node's keyring for answering key queries. The
     /// keyring must stay valid while in use. Not called if there is no local node.
@@ -132,6 +142,8 @@ struct AppOptions {
     std::optional<base::Bytes> ackPayload = std::nullopt;
     /// Delegate protocol version of the plain protocol.
     std::uint8_t delegateVersion = 0;
+    /// The times at which the Serf protocol continues the clocks of a node that it replaces.
+    LamportTimes lamportTimes = {};
 };
 
 std::unique_ptr<AppProtocol> makePlainProtocol(AppOptions options);

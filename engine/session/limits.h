@@ -92,6 +92,9 @@ inline constexpr base::Duration kSeedCheckValidity = std::chrono::seconds(8);
 /// A local node without peers starts over if only nodes of another cluster respond for this long,
 /// as after a restart of all nodes under new names.
 inline constexpr base::Duration kClusterReplacedTime = std::chrono::seconds(8);
+/// The session ticks every second, so a longer gap than this means that this host was suspended or
+/// the process was stopped.
+inline constexpr base::Duration kSuspendGap = std::chrono::seconds(10);
 /// Number of current and former nodes by which the local node recognizes its cluster.
 inline constexpr std::size_t kMaxKnownNodes = 131'072;
 /// The local node counts as isolated if it has several peers and receives nothing from them for

@@ -18,6 +18,8 @@ namespace swimscope::swim {
 /// one seed responds.
 struct Join {
     std::vector<std::string> seeds;
+    /// If true, the push/pulls bypass Options::peerFilter, so they can merge two clusters.
+    bool allowsMerge = false;
 };
 /// Leaves the cluster gracefully. Completes when the broadcast reaches its retransmit limit or
 /// `timeout` expires. A zero timeout waits indefinitely.

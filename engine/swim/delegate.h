@@ -47,6 +47,9 @@ public:
         static_cast<void>(join);
         return {};
     }
+    /// Returns the part of localState() that concerns only the local node. Replaces localState() in
+    /// the push/pulls that the node starts, if Options::peerFilter withholds the member list.
+    virtual base::Bytes ownState() { return {}; }
     /// Merges the application state of a peer. `state` is valid only during the call.
     virtual void mergeRemoteState(base::BytesView state, bool join) {
         static_cast<void>(state);

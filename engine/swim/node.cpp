@@ -43,6 +43,9 @@ public:
     template <typename Handle>
     void handleInput(base::Instant now, Handle handle) {
         core.now = now;
+        if (core.options.peerFilter) {
+            core.options.peerFilter->setTime(now);
+        }
         handle();
         gossip.updateSchedule();
     }
@@ -80,10 +83,11 @@ void Node::Impl::start(base::Instant now) {
     core.now = now;
     const base::Bytes meta = core.loadLocalMeta();
     const auto vsn = core.options.versions.bytes();
-    updater.handleAlive(
-        AliveUpdate{++core.incarnation, core.options.name, core.options.advertise.ip,
-                    core.options.advertise.port, meta, vsn, /*bootstrap=*/true},
-        core.options.advertise);
+    // Peers ignore incarnation 0, which follows a wraparound.
+    core.incarnation = std::max<std::uint32_t>(core.options.previousIncarnation + 1, 1);
+    updater.handleAlive(AliveUpdate{core.incarnation, core.options.name, core.options.advertise.ip,
+                                    core.options.advertise.port, meta, vsn, /*bootstrap=*/true},
+                        core.options.advertise);
     startTimers();
 }
 

@@ -81,6 +81,12 @@ struct NodeCore {
     bool canGossipWith(const base::Endpoint& peer) const {
         return !options.peerFilter || options.peerFilter->canGossipWith(peer);
     }
+    bool canGossipWithRow(Slot row) const {
+        return !options.peerFilter || canGossipWith(table.identity(row).address());
+    }
+    bool withholdsMemberList() const {
+        return options.peerFilter && options.peerFilter->withholdsMemberList();
+    }
     bool canAnswer(const wire::Ping& ping) const {
         return ping.sourceNode.empty() || !options.peerFilter ||
                options.peerFilter->isAnsweringProbes();

@@ -63,6 +63,9 @@ struct Options {
     std::shared_ptr<io::ContactPolicy> contacts;
     /// Restricts the peers that the node accepts. If null, it accepts any peer, as memberlist does.
     std::shared_ptr<PeerFilter> peerFilter;
+    /// The last incarnation of a node that this one replaces, or 0. The node starts above it, so
+    /// that peers accept its first alive message. This is an extension to memberlist.
+    std::uint32_t previousIncarnation = 0;
     /// If true, nothing is sent to an address without a node name (protocol.md 6.1).
     bool requireNodeNames = false;
     /// Reports joining peers as NodeJoinBatch instead of NodeJoined events. This is an extension to

@@ -257,7 +257,7 @@ void PacketHandler::processAlive(const wire::Alive& alive, Slot row) {
                          alive.node, ip->toString()));
     }
     if (row == MemberTable::kNone && m_core.options.peerFilter &&
-        !m_core.options.peerFilter->canAddNode(m_core.source, alive.node,
+        !m_core.options.peerFilter->canAddNode(m_core.source,
                                                {*ip, m_core.effectivePort(alive.port)})) {
         return;
     }

@@ -6,6 +6,7 @@
 
 #include "engine/base/address.h"
 #include "engine/base/phrase.h"
+#include "engine/base/time.h"
 #include "engine/wire/message.h"
 
 namespace swimscope::swim {
@@ -17,25 +18,34 @@ class PeerFilter {
 public:
     virtual ~PeerFilter() = default;
 
+    /// Reports the time of an input, before the node handles that input.
+    virtual void setTime(base::Instant now) = 0;
+    /// Returns true if each push/pull that the node starts carries only its own entry and
+    /// Delegate::ownState(). A leave then merges no reply, and carries no other membership update.
+    virtual bool withholdsMemberList() const = 0;
     /// Returns false to ignore the pings of members, which carry the sender's name.
     virtual bool isAnsweringProbes() const = 0;
     /// Returns true if the node may accept alive, suspect and dead messages from `peer`, and may
-    /// piggyback broadcasts on packets to it.
+    /// send broadcasts, indirect probes and periodic push/pulls to it.
     virtual bool canGossipWith(const base::Endpoint& peer) const = 0;
-    /// Returns true if an alive message from `source` may add the node `name` at `address`.
-    virtual bool canAddNode(const base::Endpoint& source, std::string_view name,
-                            const base::Endpoint& address) const = 0;
+    /// Returns true if an alive message from `source` may add an unknown node at `address`.
+    virtual bool canAddNode(const base::Endpoint& source, const base::Endpoint& address) const = 0;
     /// Returns true if a UDP user message may be passed to the application.
     virtual bool canDeliver(const base::Endpoint& source, base::BytesView message) const = 0;
     /// Returns the reason to refuse an inbound push/pull, or nullopt to reply and merge.
-    virtual std::optional<base::Phrase> checkPushPull(std::span<const wire::PushNodeState> rows,
-                                                      base::BytesView userState) const = 0;
+    virtual std::optional<base::Phrase> checkRequest(std::span<const wire::PushNodeState> rows,
+                                                     base::BytesView userState) = 0;
+    /// Returns the reason to discard the reply of `peer` to a push/pull, or nullopt to merge it.
+    /// Called only if withholdsMemberList() applied to the request.
+    virtual std::optional<base::Phrase> checkReply(const base::Endpoint& peer,
+                                                   std::span<const wire::PushNodeState> rows,
+                                                   base::BytesView userState) = 0;
 
     /// Reports a ping from `source` whose sender has identified itself by name and address.
     virtual void handlePing(const base::Endpoint& source, std::string_view name,
                             const base::Endpoint& advertised) = 0;
-    /// Reports that the ack for the node's current probe came from `source`.
-    virtual void handleAck(const base::Endpoint& source) = 0;
+    /// Reports that the ack for a direct ping to the member at `target` came from `source`.
+    virtual void handleAck(const base::Endpoint& source, const base::Endpoint& target) = 0;
 };
 
 }  // namespace swimscope::swim

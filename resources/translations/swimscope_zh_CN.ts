@@ -7643,6 +7643,10 @@
             <source>Pod {0} gets no response from {1}</source>
             <translation>Pod {0} 未收到 {1} 的响应</translation>
         </message>
+        <message>
+            <source>its member list has no live member of the local node&apos;s cluster</source>
+            <translation>其成员表中没有本地节点所在集群的存活成员</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>

@@ -121,7 +121,7 @@ class PartitionTest(Case):
                      NO_MERGE_SECONDS)
         self.assert_no_failure_within_groups()
         joined = time.monotonic()
-        local.execute(f"join {self.groups[1][1].address}")
+        local.execute(f"join --merge {self.groups[1][1].address}")
         wait_converged(self.all_nodes, self.names(self.all_nodes), TIMEOUT)
         self.record(
             f"still partitioned {NO_MERGE_SECONDS} s after the network was restored, converged "

@@ -24,6 +24,8 @@ public:
 
     void writeState(SerfPushPull& state);
     void mergeState(const SerfPushPull& state);
+    std::uint64_t lamportTime() const { return m_clock.now(); }
+    void mergeLamportTime(std::uint64_t peerTime) { m_clock.advanceTo(peerTime); }
 
     // See AppProtocol.
     bool beginLeave(base::Instant now, bool hasReachablePeers);

@@ -50,6 +50,13 @@ SerfProtocol::SerfProtocol(AppOptions options)
     // checking tags().
     (void)setTags(std::move(options.tags));
     m_rawMeta = std::move(options.meta);
+    m_intents.mergeLamportTime(options.lamportTimes.member);
+    m_eventClock.advanceTo(options.lamportTimes.event);
+    m_queries.mergeLamportTime(options.lamportTimes.query);
+}
+
+LamportTimes SerfProtocol::lamportTimes() const {
+    return {m_intents.lamportTime(), m_eventClock.now(), m_queries.lamportTime()};
 }
 
 void SerfProtocol::handleEvent(base::Instant now, const swim::Event& event, AppOutput& out) {
@@ -246,11 +253,24 @@ void SerfProtocol::broadcasts(std::size_t overhead, std::size_t limit,
     m_intents.checkLeaveBroadcast();
 }
 
-base::Bytes SerfProtocol::localState(bool) {
+SerfPushPull SerfProtocol::makeState() {
     SerfPushPull state;
     state.eventLTime = m_eventClock.now();
     state.queryLTime = m_queries.lamportTime();
     m_intents.writeState(state);
+    return state;
+}
+
+base::Bytes SerfProtocol::localState(bool) {
+    return encode(makeState());
+}
+
+base::Bytes SerfProtocol::ownState() {
+    SerfPushPull state = makeState();
+    std::erase_if(state.statusLTimes,
+                  [this](const auto& entry) { return entry.first != m_nodeName; });
+    std::erase_if(state.leftMembers,
+                  [this](const std::string& name) { return name != m_nodeName; });
     return encode(state);
 }
 

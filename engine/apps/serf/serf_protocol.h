@@ -43,6 +43,7 @@ public:
     base::Status setTags(Tags tags) override;
     Tags tags() const override { return m_tags.configured; }
     base::Status setMeta(base::BytesView meta) override;
+    LamportTimes lamportTimes() const override;
     void setKeyring(const wire::Keyring& ring) override { m_queries.setKeyring(ring); }
     bool beginLeave(base::Instant now, bool hasReachablePeers) override {
         return m_intents.beginLeave(now, hasReachablePeers);
@@ -56,6 +57,7 @@ public:
                     std::vector<base::Bytes>& out) override;
     bool hasBroadcasts() const override { return !m_broadcasts.empty(); }
     base::Bytes localState(bool join) override;
+    base::Bytes ownState() override;
     void mergeRemoteState(base::BytesView state, bool join) override;
     std::optional<base::Bytes> ackPayload() override;
 
@@ -68,6 +70,7 @@ private:
     /// Records a user event. Returns true if it is new.
     bool recordUserEvent(const SerfUserEvent& event);
     void flushDeferredOutput(AppOutput& out);
+    SerfPushPull makeState();
 
     std::string m_nodeName;
     LocalTags m_tags;

@@ -51,6 +51,10 @@ std::optional<Elections> Product::readElections(const poller::DecodedState&) con
     return std::nullopt;
 }
 
+std::vector<std::string_view> Product::listMemberNames(const poller::DecodedState&) const {
+    return {};
+}
+
 std::optional<std::uint64_t> Product::findLookupClock(const poller::DecodedState&,
                                                       std::string_view) const {
     return std::nullopt;

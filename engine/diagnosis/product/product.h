@@ -82,6 +82,9 @@ public:
     /// in any status, returns the agent's query clock.
     virtual std::optional<std::uint64_t> findLookupClock(const poller::DecodedState& state,
                                                          std::string_view node) const;
+    /// Returns the names of the current and former members that the state records. The views refer
+    /// to `state`.
+    virtual std::vector<std::string_view> listMemberNames(const poller::DecodedState& state) const;
 
     // The local node
 

@@ -80,6 +80,15 @@ std::optional<std::uint64_t> SerfProduct::findLookupClock(const poller::DecodedS
     return readSerfClock(state, "query");
 }
 
+std::vector<std::string_view> SerfProduct::listMemberNames(
+    const poller::DecodedState& state) const {
+    std::vector<std::string_view> names;
+    for (const poller::StateRecord member : state.records(kSerfStatusTable)) {
+        names.push_back(member.key);
+    }
+    return names;
+}
+
 std::unique_ptr<apps::AppProtocol> SerfProduct::makeProtocol(apps::AppOptions options) const {
     return apps::makeSerfProtocol(std::move(options));
 }

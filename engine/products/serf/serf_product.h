@@ -22,6 +22,7 @@ public:
     std::string formatJoin(std::string_view address) const override;
     std::optional<std::uint64_t> findLookupClock(const poller::DecodedState& state,
                                                  std::string_view node) const override;
+    std::vector<std::string_view> listMemberNames(const poller::DecodedState& state) const override;
     std::unique_ptr<apps::AppProtocol> makeProtocol(apps::AppOptions options) const override;
 
 protected:

@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "engine/session/limits.h"
+
 namespace swimscope::session {
 
 namespace {
@@ -9,15 +11,12 @@ namespace {
 /// Smallest difference between clocks that counts as a jump. Smaller differences are noise, because
 /// the clocks are read one after another and NTP adjusts their rate.
 constexpr base::Duration kMinJump = std::chrono::seconds(1);
-/// The clocks are read every second, so a gap this long means that this host was suspended or
-/// the process was stopped.
-constexpr base::Duration kMaxGap = std::chrono::seconds(10);
 
 }  // namespace
 
 bool ClockJumpDetector::detectSuspend(const ClockReading& now) {
     const ClockReading before = std::exchange(m_suspendReference, now);
-    return now.steady - before.steady > kMaxGap;
+    return now.steady - before.steady > kSuspendGap;
 }
 
 bool ClockJumpDetector::detectWallClockJump(const ClockReading& now) {

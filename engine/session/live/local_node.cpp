@@ -112,6 +112,11 @@ base::Status LocalNode::createNode(std::vector<base::Endpoint> listen) {
     apps::AppOptions appOptions = makeAppOptions(settings, setup);
     appOptions.retransmitMult = options->retransmitMult;
     appOptions.seed = m_environment.drawSeed();
+    if (m_node && m_machine.hadPeers()) {
+        // Peers ignore a message that is not newer than those of the previous node.
+        options->previousIncarnation = node().timerSnapshot().incarnation;
+        appOptions.lamportTimes = m_node->protocol().lamportTimes();
+    }
     auto protocol = products::all().find(setup.app).makeProtocol(std::move(appOptions));
     // The tags are larger in JSON than in the formats that checkSettings() has tried.
     if (base::Status status =
@@ -439,6 +444,7 @@ void LocalNode::tick(base::Instant now) {
 }
 
 base::Duration LocalNode::prepareNextTick(base::Instant now) {
+    m_machine.confirmAwake(now);
     const auto probe = node().timerSnapshot().nextProbe;
     if (!probe || node().options().probeInterval % kTickInterval != base::Duration::zero()) {
         return kTickInterval;

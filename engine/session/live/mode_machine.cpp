@@ -131,7 +131,7 @@ void ModeMachine::join(base::Instant now, swim::CommandId id, JoinCommand comman
     } else if (m_config.settings.autoStart) {
         m_node->apply(now, join::JoinVia{id, std::move(command)});
     } else {
-        m_node->submit(now, id, swim::Join{std::move(command.seeds)});
+        m_node->submit(now, id, swim::Join{std::move(command.seeds), /*allowsMerge=*/true});
     }
 }
 
@@ -213,6 +213,7 @@ void ModeMachine::expire(base::Instant now) {
         destroyNode(now);
         // All consent was given for the previous cluster.
         m_config.settings.acceptedRisks.clear();
+        *m_formerMembers = {};
         if (!enterJoinMode(now, std::nullopt)) {
             enterObserveMode(now, AccessMode::Observe);
         }
@@ -240,6 +241,7 @@ void ModeMachine::finishDraining(base::Instant now, std::optional<AccessMode> ne
 }
 
 base::Status ModeMachine::createNode(JoinOptions options) {
+    options.formerMembers = m_formerMembers;
     auto node = std::make_unique<LocalNode>(m_config, m_environment, m_monitor, m_outbox, options);
     base::Status status = node->bind();
     if (status) {

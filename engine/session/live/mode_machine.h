@@ -97,6 +97,8 @@ private:
     EventOutbox& m_outbox;
     std::variant<Observing, Joining, Leaving, Draining, Ended> m_state;
     std::unique_ptr<LocalNode> m_node;
+    /// Outlives the local node, so that a later one returns to the same cluster.
+    std::shared_ptr<KnownNodes> m_formerMembers = std::make_shared<KnownNodes>();
 };
 
 }  // namespace swimscope::session

@@ -248,6 +248,14 @@ void BroadcastQueue::takeForTransmit(std::size_t overhead, std::size_t limit,
     }
 }
 
+void BroadcastQueue::cancel(Subject subject) {
+    if (subject < m_bySubject.size() && m_bySubject[subject] != 0) {
+        const std::uint32_t slot = m_bySubject[subject] - 1;
+        erase(slot);
+        retireEntry(slot, /*replaced=*/true);
+    }
+}
+
 void BroadcastQueue::dropOversized(std::size_t length) {
     if (m_longest <= length) {
         return;

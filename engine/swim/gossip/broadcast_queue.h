@@ -51,6 +51,8 @@ public:
     /// Like queue(), but stores only the length and calls the Encoder for each transmission, to
     /// save memory. The Encoder's output for the subject must not change while the entry is queued.
     void queueLazy(Subject subject, std::size_t length, Ticket ticket = 0);
+    /// Drops the broadcast about a node (`subject`), if one is queued.
+    void cancel(Subject subject);
     /// Frees the ID of a node (`subject`) for reuse by another node. A queued broadcast about the
     /// old node remains but can no longer be replaced.
     void releaseSubject(Subject subject);

@@ -91,10 +91,24 @@ void Gossip::send(const base::Endpoint& to, std::span<const base::BytesView> mes
     }
 }
 
+void Gossip::dropMembershipUpdates() {
+    m_queue.cancel(kRefutationSubject);
+    m_core.table.forEach([this](Slot row) {
+        const bool isOwnLeave = row == m_core.self && m_core.hasLeft;
+        if (!isOwnLeave) {
+            m_queue.cancel(subjectForRow(row));
+        }
+    });
+}
+
 void Gossip::appendBroadcasts(const base::Endpoint& to, std::size_t packetCapacity,
                               std::size_t maxCount) {
     std::vector<base::BytesView>& messages = m_core.buffers.messages;
     const std::size_t before = messages.size();
+    const bool isLeaving = m_core.hasLeft || !m_restrictedTargets.empty();
+    if (isLeaving && m_core.withholdsMemberList()) {
+        dropMembershipUpdates();
+    }
     constexpr std::size_t kOverhead = wire::kCompoundPartOverhead;
     m_queue.takeForTransmit(kOverhead, packetCapacity,
                             retransmitLimit(m_core.options.retransmitMult, m_core.table.size()),
@@ -142,7 +156,8 @@ std::size_t Gossip::packetCapacity() const {
 
 bool Gossip::hasPendingBroadcasts() const {
     // Without peers, broadcasts stay queued and no timer is needed.
-    return m_core.options.gossipInterval > base::Duration{} && m_core.table.size() > 1 &&
+    const bool hasTargets = m_core.table.size() > 1 || !m_restrictedTargets.empty();
+    return m_core.options.gossipInterval > base::Duration{} && hasTargets &&
            (!m_queue.empty() || m_core.delegate.hasBroadcasts());
 }
 
@@ -172,7 +187,7 @@ void Gossip::runRound() {
         return runRestrictedRound();
     }
     const auto isEligible = [this](Slot row) {
-        if (row == m_core.self || !m_core.canContactRow(row)) {
+        if (row == m_core.self || !m_core.canContactRow(row) || !m_core.canGossipWithRow(row)) {
             return false;
         }
         switch (m_core.table.state(row)) {

@@ -80,6 +80,8 @@ private:
     static Slot rowForSubject(Subject subject) { return subject - 1; }
     void writeAlive(Slot row, base::Bytes& out) const;
     void sendDatagram(const base::Endpoint& to, base::Bytes bytes);
+    /// Drops the queued alive, suspect and dead messages, except for the local node's leave.
+    void dropMembershipUpdates();
     /// Selects the broadcasts for a packet to `to` that fit in `packetCapacity` bytes, and appends
     /// them to the node's reusable message buffer.
     void appendBroadcasts(const base::Endpoint& to, std::size_t packetCapacity,

@@ -88,7 +88,7 @@ void Prober::probeIndirectly() {
     const auto canRelay = [this, row](Slot other) {
         return m_core.table.state(other) == State::Alive && other != row && other != m_core.self &&
                isSendable(destinationAddress(m_core.table.identity(other))) &&
-               m_core.canContactRow(other);
+               m_core.canContactRow(other) && m_core.canGossipWithRow(other);
     };
     const Identity& target = m_core.table.identity(row);
     for (const Slot slot :
@@ -230,8 +230,9 @@ void Prober::handleRelayTimeout(std::uint32_t seqNo) {
 void Prober::handleAck(std::uint32_t seqNo, base::BytesView payload) {
     if (m_probe && m_probe->seqNo() == seqNo) {
         m_core.recordResponder();
-        if (m_core.options.peerFilter) {
-            m_core.options.peerFilter->handleAck(m_core.source);
+        // In a later step, the source may be the member that relayed the ping.
+        if (m_core.options.peerFilter && m_probe->step() == Probe::Step::Direct) {
+            m_core.options.peerFilter->handleAck(m_core.source, m_target);
         }
         return handleProbeAck(payload);
     }

@@ -45,6 +45,10 @@ public:
         m_node = std::string(node);
         return std::move(*this);
     }
+    /// Returns true for an outbound push/pull that carries only the local node's entry. See
+    /// PeerFilter::withholdsMemberList().
+    bool isFiltered() const { return m_isFiltered; }
+    void setFiltered(bool isFiltered) { m_isFiltered = isFiltered; }
     std::size_t length() const { return m_length; }
     const base::Bytes& request() const { return m_request; }
     wire::StreamDecoder& decoder() { return *m_decoder; }
@@ -85,6 +89,7 @@ private:
     base::Bytes m_request;
     base::Instant m_startedAt{};
     bool m_opened = false;
+    bool m_isFiltered = false;
     base::Instant m_lastDataAt{};
     bool m_isInboundPushPull = false;
 };

@@ -27,10 +27,11 @@ PushPullSize measurePushPull(const TableState& state) {
 }  // namespace
 
 io::ExchangeId ExchangeManager::pushPull(const base::Endpoint& to, std::uint64_t join,
-                                         std::string_view node) {
+                                         std::string_view node, bool allowsMerge) {
     const auto id = nextId();
-    open(Exchange::pushPull(id, to, join, m_core.security).withPeerName(node),
-         m_core.options.tcpTimeout);
+    Exchange exchange = Exchange::pushPull(id, to, join, m_core.security).withPeerName(node);
+    exchange.setFiltered(!allowsMerge && m_core.withholdsMemberList());
+    open(std::move(exchange), m_core.options.tcpTimeout);
     return id;
 }
 
@@ -145,7 +146,14 @@ void ExchangeManager::handleOpened(io::ExchangeId id) {
     }
     if (exchange->kind() == Exchange::Kind::PushPull) {
         const bool join = exchange->joinId() != 0;
-        return m_state.canExchangeTables() ? sendTable(id, join) : writeState(*exchange, join);
+        if (exchange->isFiltered()) {
+            encodeAndSend(*exchange, m_state.encodeOwnState(join));
+        } else if (m_state.canExchangeTables()) {
+            sendTable(id, join);
+        } else {
+            writeState(*exchange, join);
+        }
+        return;
     }
     encodeAndSend(*exchange, exchange->request());
 }
@@ -286,7 +294,7 @@ void ExchangeManager::handleResponse(Exchange& exchange) {
         }
     } else if (const auto* answer = std::get_if<wire::PushPull>(&message);
                answer != nullptr && exchange.kind() == Exchange::Kind::PushPull) {
-        mergeResponse(exchange, *answer, measurePushPull(exchange, *answer));
+        handlePushPullReply(exchange, *answer);
     } else {
         failOutbound(exchange,
                      base::phrase("unexpected response from {0}", exchange.peer().toString()));
@@ -294,6 +302,23 @@ void ExchangeManager::handleResponse(Exchange& exchange) {
     // If this exchange belongs to a join, the calls above may have opened a new exchange with the
     // next seed. Close only the current exchange.
     close(id);
+}
+
+void ExchangeManager::handlePushPullReply(Exchange& exchange, const wire::PushPull& reply) {
+    const PushPullSize size = measurePushPull(exchange, reply);
+    if (!exchange.isFiltered()) {
+        mergeResponse(exchange, reply, size);
+    } else if (m_core.hasLeft && exchange.joinId() == 0) {
+        // The reply only confirms that the peer has received the leave.
+        m_core.emit(PushPullDone{exchange.peer(), /*initiated=*/true, /*join=*/false, size.nodes,
+                                 size.userState});
+    } else if (const auto refusal = m_core.options.peerFilter->checkReply(
+                   exchange.peer(), reply.nodes.all(), reply.userState)) {
+        failOutbound(exchange, base::phrase("push/pull with {0} rejected: {1}",
+                                            exchange.peer().toString(), *refusal));
+    } else {
+        mergeResponse(exchange, reply, size);
+    }
 }
 
 void ExchangeManager::handleDecodeFailure(Exchange& exchange) {

@@ -30,8 +30,9 @@ public:
         : m_core(core), m_state(state), m_listener(listener) {}
 
     /// Starts a push/pull. `join` is the ID of the join that it belongs to, or 0 for a periodic
-    /// one.
-    io::ExchangeId pushPull(const base::Endpoint& to, std::uint64_t join, std::string_view node);
+    /// one. See Join::allowsMerge for the last parameter.
+    io::ExchangeId pushPull(const base::Endpoint& to, std::uint64_t join, std::string_view node,
+                            bool allowsMerge = false);
     io::ExchangeId ping(const base::Endpoint& to, std::uint32_t seqNo, std::string_view node,
                         base::Bytes request, base::Duration timeout);
     void sendMessage(const base::Endpoint& to, const std::string& node, CommandId command,
@@ -64,6 +65,7 @@ private:
     bool admitPushPull(Exchange& exchange);
     void handleRequest(Exchange& exchange);
     void handleResponse(Exchange& exchange);
+    void handlePushPullReply(Exchange& exchange, const wire::PushPull& reply);
     /// mergeRequest() merges the remote state of an inbound push/pull, and mergeResponse() that of
     /// an outbound one. `State` is a type that StateExchange::merge() accepts.
     template <typename State>

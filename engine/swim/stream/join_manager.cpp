@@ -15,7 +15,7 @@ void JoinManager::start(CommandId id, Join command) {
     const std::uint64_t join = ++m_lastJoinId;
     JoinSequence sequence(std::move(command.seeds), m_core.options.bindPort,
                           m_core.options.advertise, m_core.options.requireNodeNames);
-    m_active.emplace(join, ActiveJoin{id, std::move(sequence), m_core.now});
+    m_active.emplace(join, ActiveJoin{id, std::move(sequence), m_core.now, command.allowsMerge});
     advance(join);
 }
 
@@ -59,7 +59,7 @@ void JoinManager::advance(std::uint64_t join) {
     }
     const JoinSequence::Step step = found->second.sequence.next();
     if (const auto* dial = std::get_if<JoinSequence::Dial>(&step)) {
-        m_exchanges.pushPull(dial->to, join, dial->node);
+        m_exchanges.pushPull(dial->to, join, dial->node, found->second.allowsMerge);
         return;
     }
     if (const auto* lookup = std::get_if<JoinSequence::Lookup>(&step)) {

@@ -28,6 +28,7 @@ private:
         CommandId command = 0;
         JoinSequence sequence;
         base::Instant startedAt{};
+        bool allowsMerge = false;
     };
 
     void advance(std::uint64_t join);

@@ -46,7 +46,7 @@ std::vector<Slot> PushPullScheduler::choosePeers(std::size_t count) {
     return m_core.table.pickRandomRows(count, m_core.random, [this](Slot row) {
         return m_core.table.state(row) == State::Alive && row != m_core.self &&
                isSendable(destinationAddress(m_core.table.identity(row))) &&
-               m_core.canContactRow(row);
+               m_core.canContactRow(row) && m_core.canGossipWithRow(row);
     });
 }
 

@@ -57,11 +57,19 @@ const base::Bytes& StateExchange::encodeLocalState(bool join) const {
     return last.bytes;
 }
 
+base::Bytes StateExchange::encodeOwnState(bool join) const {
+    std::vector<wire::PushNodeState> rows;
+    if (m_core.self != MemberTable::kNone) {
+        rows.push_back(toWireState(m_core.table.view(m_core.self)));
+    }
+    return wire::encodePushPull(join, rows, m_core.delegate.ownState());
+}
+
 std::optional<base::Phrase> StateExchange::findRefusal(const wire::PushPull& request) const {
     if (!m_core.options.peerFilter) {
         return std::nullopt;
     }
-    return m_core.options.peerFilter->checkPushPull(request.nodes.all(), request.userState);
+    return m_core.options.peerFilter->checkRequest(request.nodes.all(), request.userState);
 }
 
 base::Status StateExchange::merge(const wire::PushPull& remote, bool join,

@@ -31,6 +31,8 @@ public:
     /// Returns the encoded member table and application state, compressed if enabled. The result is
     /// cached until either changes.
     const base::Bytes& encodeLocalState(bool join) const;
+    /// Returns an uncompressed push/pull with only the local node's entry and Delegate::ownState().
+    base::Bytes encodeOwnState(bool join) const;
 
     /// Returns the reason why Options::peerFilter refuses a request, if it does.
     std::optional<base::Phrase> findRefusal(const wire::PushPull& request) const;

@@ -1,11 +1,15 @@
 #include "engine/session/live/join/cluster_filter.h"
 
 #include <algorithm>
+#include <tuple>
+#include <unordered_set>
+#include <utility>
 
 #include "engine/apps/envelope/envelope.h"
 #include "engine/apps/member_role.h"
 #include "engine/apps/message_kind.h"
 #include "engine/apps/serf/serf_state_codec.h"
+#include "engine/products/products.h"
 #include "engine/session/limits.h"
 #include "engine/session/live/join/seed_cluster_check.h"
 
@@ -17,17 +21,190 @@ base::Endpoint toUnmapped(const base::Endpoint& address) {
     return {address.ip.unmapped(), address.port};
 }
 
-bool isNamedInSerfState(base::BytesView userState, const std::string& name) {
-    const auto serf = apps::decodeSerfPushPull(userState);
-    return serf && serf->statusLTimes.contains(name);
+bool hasLiveApplicationNode(std::span<const ListedNode> list) {
+    return std::ranges::any_of(list, &ListedNode::isLiveApplicationNode);
 }
 
 }  // namespace
 
-ClusterFilter::ClusterFilter(const LiveSettings& settings)
+ClusterFilter::ClusterFilter(const LiveSettings& settings,
+                             std::shared_ptr<KnownNodes> formerMembers)
     : m_settings(settings),
       m_acceptsAnyPeer(settings.seeds.empty() || settings.allowMerge),
-      m_seeds(seedAddresses(settings.seeds)) {}
+      m_formerMembers(std::move(formerMembers)) {}
+
+void ClusterFilter::discardMembers() {
+    m_isOutdated = true;
+    m_isSearching = true;
+    m_lastMatch.reset();
+    // The polls of a node that had members were compared with those members.
+    if (std::exchange(m_members, {}).hasApplicationNode()) {
+        m_polls.clear();
+    }
+}
+
+void ClusterFilter::handleNodeStart(base::Instant now) {
+    // The previous node may have reported members since discardMembers().
+    discardMembers();
+    m_isOutdated = false;
+    renew(now);
+}
+
+void ClusterFilter::renew(base::Instant now) {
+    m_now = now;
+    m_renewedAt = now;
+    m_isSearching = !m_members.hasApplicationNode();
+}
+
+bool ClusterFilter::isOpen() const {
+    if (m_acceptsAnyPeer) {
+        return m_isActive;
+    }
+    return m_isActive && !m_isOutdated && m_now - m_renewedAt <= kSuspendGap;
+}
+
+void ClusterFilter::handleNodeEvent(const swim::Event& event) {
+    if (const auto* joined = std::get_if<swim::NodeJoined>(&event)) {
+        addMember(joined->member);
+    } else if (const auto* batch = std::get_if<swim::NodeJoinBatch>(&event)) {
+        for (const swim::Member& member : batch->members) {
+            addMember(member);
+        }
+    } else if (const auto* died = std::get_if<swim::NodeDied>(&event)) {
+        removeMember(died->member);
+    } else if (const auto* left = std::get_if<swim::NodeLeft>(&event)) {
+        removeMember(left->member);
+    }
+}
+
+void ClusterFilter::addMember(const swim::Member& member) {
+    if (member.name() == m_settings.name) {
+        m_address = member.identity->address();
+        return;
+    }
+    const ListedNode node{member.name(), member.identity->address(), /*isLive=*/true,
+                          apps::isSwimscope(member.identity->meta())};
+    m_members.add(node);
+    m_formerMembers->add(node);
+    m_foreignOnly.reset();
+    m_lastMatch.reset();
+}
+
+void ClusterFilter::removeMember(const swim::Member& member) {
+    m_members.remove(member.name(), member.identity->address());
+    m_polls.erase(toUnmapped(member.identity->address()));
+    m_lastMatch.reset();
+}
+
+ClusterFilter::PeerList ClusterFilter::readList(const poller::MemberView& view) const {
+    PeerList list;
+    list.peers = listPeers(view, m_settings.name);
+    if (const poller::ViewRow* own = view.find(m_settings.name)) {
+        list.namesLocalNode = true;
+        list.listsLocalNodeAsLive = wire::isLiveState(own->state);
+    }
+    if (!isSearching()) {
+        return list;
+    }
+    if (const poller::DecodedStateRef state = products::all().detectState(view)) {
+        addSerfNames(list, products::all().findProduct(state).listMemberNames(*state));
+    }
+    return list;
+}
+
+ClusterFilter::PeerList ClusterFilter::readList(std::span<const wire::PushNodeState> rows,
+                                                base::BytesView userState) const {
+    PeerList list;
+    list.peers = listPeers(rows, m_settings.name);
+    for (const wire::PushNodeState& row : rows) {
+        if (row.name == m_settings.name) {
+            list.namesLocalNode = true;
+            list.listsLocalNodeAsLive = wire::isLiveState(wire::parseNodeState(row.state));
+        }
+    }
+    // The Serf state of a large cluster is expensive to decode, and rarely decides.
+    if (hasTrustedMember(list)) {
+        return list;
+    }
+    if (const auto serf = apps::decodeSerfPushPull(userState)) {
+        std::vector<std::string_view> names;
+        for (const auto& [name, ltime] : serf->statusLTimes) {
+            names.push_back(name);
+        }
+        addSerfNames(list, names);
+    }
+    return list;
+}
+
+void ClusterFilter::addSerfNames(PeerList& list, std::span<const std::string_view> names) const {
+    // The state has no addresses, so it must not count for a node whose address the list shows.
+    std::unordered_set<std::string_view> listed;
+    for (const ListedNode& peer : list.peers) {
+        listed.insert(peer.name);
+    }
+    for (const std::string_view name : names) {
+        if (name == m_settings.name) {
+            list.namesLocalNode = true;
+        } else if (!listed.contains(name)) {
+            list.reapedNames.emplace_back(name);
+        }
+    }
+}
+
+bool ClusterFilter::hasTrustedMember(const PeerList& list) const {
+    const auto isTrusted = [this](const ListedNode& node) {
+        return m_members.isTrusted(node.name, node.address);
+    };
+    // A Swimscope member may list the first application node before the gossip about it arrives.
+    if (!m_members.hasApplicationNode() && list.listsLocalNodeAsLive) {
+        return std::ranges::any_of(list.peers, isTrusted);
+    }
+    return std::ranges::any_of(selectIdentifyingNodes(list.peers), isTrusted);
+}
+
+bool ClusterFilter::namesFormerMember(const PeerList& list) const {
+    const auto isFormerName = [this](const std::string& name) {
+        return m_formerMembers->containsName(name);
+    };
+    return m_formerMembers->isNamedIn(list.peers) || m_formerMembers->countShared(list.peers) > 0 ||
+           std::ranges::any_of(list.reapedNames, isFormerName);
+}
+
+bool ClusterFilter::matches(const PeerList& list) const {
+    return hasTrustedMember(list) || (isSearching() && namesFormerMember(list));
+}
+
+bool ClusterFilter::admit(const PeerList& list) {
+    // A list with only the local node's name arrives if the node is among its own seeds.
+    if (list.peers.empty()) {
+        return true;
+    }
+    if (!matches(list)) {
+        return false;
+    }
+    // The next push/pull may arrive before the events of this one.
+    if (hasLiveApplicationNode(list.peers)) {
+        m_isSearching = false;
+    }
+    return true;
+}
+
+std::optional<ClusterFilter::Rank> ClusterFilter::rankView(const poller::MemberView& view) {
+    if (m_lastMatch && m_lastMatch->first == view.rows) {
+        return m_lastMatch->second;
+    }
+    const PeerList list = readList(view);
+    if (m_formerMembers->isEmpty()) {
+        m_formerMembers->add(selectIdentifyingNodes(list.peers));
+    }
+    if (!matches(list)) {
+        return std::nullopt;
+    }
+    const Rank rank{hasLiveApplicationNode(list.peers), list.namesLocalNode,
+                    m_formerMembers->countShared(list.peers)};
+    m_lastMatch = {view.rows, rank};
+    return rank;
+}
 
 void ClusterFilter::handleView(const poller::MemberView& view) {
     if (m_polls.size() >= kMaxKnownNodes) {
@@ -36,87 +213,68 @@ void ClusterFilter::handleView(const poller::MemberView& view) {
     const poller::ViewRow* own = view.find(m_settings.name);
     const bool isLocalNode = view.observer == m_settings.name && own &&
                              own->identity->address().isSameAddress(m_address);
-    const bool isNew = !isLocalNode && view.rows != m_lastRows;
-    const Poll poll{view.receivedAt, isNew && isForeign(view), isLocalNode};
-    m_polls[toUnmapped(view.address)] = poll;
-    if (poll.isForeign) {
-        m_foreignOnly = {m_foreignOnly ? m_foreignOnly->first : poll.at, poll.at};
-    } else if (!isLocalNode) {
+    if (isLocalNode) {
+        // The lowest rank lets a node that is its own only seed report that.
+        m_polls[toUnmapped(view.address)] = {view.receivedAt, Rank{}};
+        return;
+    }
+    const std::optional<Rank> rank = rankView(view);
+    m_polls[toUnmapped(view.address)] = {view.receivedAt, rank};
+    m_members.setWithdrawn(view.address, !rank);
+    if (rank || !isSearching()) {
         m_foreignOnly.reset();
-    }
-    if (isNew && !poll.isForeign) {
-        m_known.add(listPeers(view, m_settings.name));
-        m_lastRows = view.rows;
-    }
-}
-
-void ClusterFilter::handleNodeEvent(const swim::Event& event) {
-    std::span<const swim::Member> members;
-    if (const auto* joined = std::get_if<swim::NodeJoined>(&event)) {
-        members = {&joined->member, 1};
-    } else if (const auto* batch = std::get_if<swim::NodeJoinBatch>(&event)) {
-        members = batch->members;
-    }
-    for (const swim::Member& member : members) {
-        const base::Endpoint address = member.identity->address();
-        if (member.name() == m_settings.name) {
-            m_address = address;
-            continue;
-        }
-        m_known.add(member.name(), address);
-        if (isForeignAddress(address)) {
-            m_polls.erase(toUnmapped(address));
-        }
+    } else if (m_foreignOnly) {
+        m_foreignOnly->second = view.receivedAt;
+    } else {
+        m_foreignOnly = {view.receivedAt, view.receivedAt};
     }
 }
 
 bool ClusterFilter::isForeign(const poller::MemberView& view) const {
-    if (!m_known.hasNodes() || m_known.sharesNodeWith(listPeers(view, m_settings.name))) {
-        return false;
+    return !m_formerMembers->isEmpty() && !matches(readList(view));
+}
+
+bool ClusterFilter::isInCluster(std::string_view name, const base::Endpoint& address) const {
+    if (m_members.isTrusted(name, address)) {
+        return true;
     }
-    // A known Swimscope node may list the cluster's first other node before the gossip arrives.
-    const poller::ViewRow* own = view.find(m_settings.name);
-    const bool listsLocalNode = own && wire::isLiveState(own->state);
-    return !(listsLocalNode && m_known.contains(view.observer, view.address));
-}
-
-bool ClusterFilter::isForeignAddress(const base::Endpoint& address) const {
     const auto poll = m_polls.find(toUnmapped(address));
-    return poll != m_polls.end() && poll->second.isForeign;
+    const bool hadForeignList = poll != m_polls.end() && !poll->second.rank;
+    return isSearching() && m_formerMembers->contains(name, address) && !hadForeignList;
 }
 
-bool ClusterFilter::isTrustedSeed(const base::Endpoint& address) const {
-    return m_seeds.contains(toUnmapped(address)) && !isForeignAddress(address);
-}
-
-bool ClusterFilter::isKnown(std::string_view name, const base::Endpoint& address) const {
-    return m_known.contains(name, address) && !isForeignAddress(address);
-}
-
-std::vector<std::string> ClusterFilter::selectSeeds(const std::vector<std::string>& seeds,
-                                                    base::Instant since) const {
-    const auto isChecked = [since](const Poll& poll) {
-        return !poll.isForeign && poll.at >= since;
-    };
-    std::vector<std::string> selected;
-    std::size_t substitutes = 0;
+std::optional<ClusterFilter::SeedChoice> ClusterFilter::selectSeed(
+    const std::vector<std::string>& seeds, base::Instant since) const {
+    std::map<base::Endpoint, std::string> seedsByAddress;
+    bool areAllSeedsPolled = true;
     for (const std::string& seed : seeds) {
         const std::set<base::Endpoint> address = seedAddresses({seed});
-        if (address.empty()) {
-            substitutes = kMaxSeedsChecked;
-        } else if (const auto poll = m_polls.find(*address.begin());
-                   poll != m_polls.end() && isChecked(poll->second)) {
-            selected.push_back(seed);
+        // A host name has no known address.
+        const auto poll = address.empty() ? m_polls.end() : m_polls.find(*address.begin());
+        if (poll != m_polls.end() && poll->second.at >= since) {
+            seedsByAddress.emplace(poll->first, seed);
+        } else {
+            areAllSeedsPolled = false;
         }
     }
-    for (auto poll = m_polls.begin(); poll != m_polls.end() && selected.size() < substitutes;
-         ++poll) {
-        if (isChecked(poll->second) && !poll->second.isLocalNode &&
-            !containsAddress(selected, poll->first)) {
-            selected.push_back(poll->first.toString());
+
+    std::optional<std::tuple<Rank, bool, base::Instant, base::Endpoint>> best;
+    for (const auto& [address, poll] : m_polls) {
+        const bool isSeed = seedsByAddress.contains(address);
+        const bool isCandidate = poll.rank && poll.at >= since && (isSeed || poll.rank != Rank{});
+        if (isCandidate) {
+            best = std::max(best, {{*poll.rank, isSeed, poll.at, address}});
         }
     }
-    return selected;
+    if (!best) {
+        return std::nullopt;
+    }
+
+    const auto& [rank, isSeed, polledAt, address] = *best;
+    const bool hasMostFormerMembers = 2 * rank.formerMemberCount > m_formerMembers->size();
+    const bool isOwnCluster = rank.hasApplicationNode && rank.namesLocalNode;
+    return SeedChoice{isSeed ? seedsByAddress.at(address) : address.toString(),
+                      areAllSeedsPolled || hasMostFormerMembers || isOwnCluster};
 }
 
 bool ClusterFilter::isClusterReplaced() const {
@@ -124,13 +282,12 @@ bool ClusterFilter::isClusterReplaced() const {
 }
 
 bool ClusterFilter::canGossipWith(const base::Endpoint& peer) const {
-    return m_isActive &&
-           (m_acceptsAnyPeer || (m_known.containsAddress(peer) && !isForeignAddress(peer)));
+    return isOpen() && (m_acceptsAnyPeer || m_members.isTrustedAddress(peer));
 }
 
-bool ClusterFilter::canAddNode(const base::Endpoint& source, std::string_view name,
-                               const base::Endpoint& address) const {
-    return m_acceptsAnyPeer || !source.isSameAddress(address) || isKnown(name, address);
+bool ClusterFilter::canAddNode(const base::Endpoint& source, const base::Endpoint& address) const {
+    // An unknown node that announces itself from a member's address has replaced that member.
+    return m_acceptsAnyPeer || !source.isSameAddress(address);
 }
 
 bool ClusterFilter::canDeliver(const base::Endpoint& source, base::BytesView message) const {
@@ -145,47 +302,46 @@ bool ClusterFilter::canDeliver(const base::Endpoint& source, base::BytesView mes
            message[0] == static_cast<std::uint8_t>(apps::SerfType::QueryResponse);
 }
 
-std::optional<base::Phrase> ClusterFilter::checkPushPull(std::span<const wire::PushNodeState> rows,
-                                                         base::BytesView userState) const {
-    if (rows.empty() && userState.empty()) {
+std::optional<base::Phrase> ClusterFilter::checkRequest(std::span<const wire::PushNodeState> rows,
+                                                        base::BytesView userState) {
+    const bool isPoll = rows.empty() && userState.empty();
+    if (isPoll) {
         return std::nullopt;
     }
-    if (!m_isActive) {
+    if (!isOpen()) {
         return base::phrase("this Swimscope node has not joined a cluster yet");
     }
     if (m_acceptsAnyPeer) {
         return std::nullopt;
     }
-    std::vector<ListedNode> peers;
-    for (const wire::PushNodeState& row : rows) {
-        if (row.name != m_settings.name) {
-            const auto ip = base::IpAddress::fromBytes(row.addr).value_or(base::IpAddress());
-            peers.push_back({row.name,
-                             {ip, row.port},
-                             wire::isLiveState(wire::parseNodeState(row.state)),
-                             apps::isSwimscope(row.meta)});
-        }
-    }
-    const auto isLiveSeed = [this](const ListedNode& node) {
-        return node.isLive && isTrustedSeed(node.address);
-    };
-    // A list with only the local node's name arrives if the node is among its own seeds.
-    if (peers.empty() || m_known.sharesNodeWith(peers) || std::ranges::any_of(peers, isLiveSeed)) {
-        return std::nullopt;
-    }
-    const bool listsLocalNode = peers.size() < rows.size();
-    if (std::ranges::count(peers, true, &ListedNode::isLive) == 1 && !listsLocalNode &&
-        !isNamedInSerfState(userState, m_settings.name)) {
+    const PeerList list = readList(rows, userState);
+    const bool isSingleNewNode =
+        std::ranges::count(list.peers, true, &ListedNode::isLive) == 1 && !list.namesLocalNode;
+    if (admit(list) || isSingleNewNode) {
         return std::nullopt;
     }
     return base::phrase("this Swimscope node is a member of another cluster");
 }
 
+std::optional<base::Phrase> ClusterFilter::checkReply(const base::Endpoint& peer,
+                                                      std::span<const wire::PushNodeState> rows,
+                                                      base::BytesView userState) {
+    if (isOpen() && admit(readList(rows, userState))) {
+        return std::nullopt;
+    }
+    m_members.setWithdrawn(peer, true);
+    return base::phrase("its member list has no live member of the local node's cluster");
+}
+
 void ClusterFilter::handlePing(const base::Endpoint& source, std::string_view name,
                                const base::Endpoint& advertised) {
-    if (isKnown(name, advertised) || isTrustedSeed(advertised)) {
-        m_known.addSource(source);
+    if (m_members.isTrusted(name, advertised)) {
+        m_members.addSource(source, advertised);
     }
+}
+
+void ClusterFilter::handleAck(const base::Endpoint& source, const base::Endpoint& target) {
+    m_members.addSource(source, target);
 }
 
 }  // namespace swimscope::session

@@ -49,6 +49,11 @@ void JoinGate::handleView(base::Instant now, const poller::MemberViewRef& view,
         return;
     }
     m_seedClusters.handleView(now, *view, m_config.settings.name);
+    if (m_firstViewDeadline && m_filter.isForeign(*view)) {
+        // The session has been a member before. Wait for that cluster, or for its replacement.
+        m_firstViewDeadline = base::Instant::max();
+        return;
+    }
     // A later list may come from another cluster, which the merge check reports.
     if (std::exchange(m_firstViewDeadline, std::nullopt)) {
         useView(now, view);
@@ -250,7 +255,8 @@ bool JoinGate::resumeCommand(base::Instant now, WaitingCommand& command, bool ha
         return !command.join.allowMerge &&
                !std::ranges::includes(command.checkedSeeds, seedAddresses({seed}));
     });
-    m_actions.emplace_back(NodeCommand{swim::Join{std::move(command.join.seeds)}, command.id});
+    m_actions.emplace_back(NodeCommand{
+        swim::Join{std::move(command.join.seeds), command.join.allowMerge}, command.id});
     return true;
 }
 

@@ -5,6 +5,7 @@
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/session/limits.h"
 #include "engine/swim/limits.h"
+#include "engine/swim/membership/member_table.h"
 
 namespace swimscope::session {
 
@@ -24,7 +25,7 @@ JoinMachine::JoinMachine(const SessionConfig& config, const Environment& environ
                          JoinOptions options)
     : m_config(config),
       m_options(options),
-      m_filter(std::make_shared<ClusterFilter>(config.settings)),
+      m_filter(std::make_shared<ClusterFilter>(config.settings, options.formerMembers)),
       m_address(config, environment),
       m_gate(config, *m_filter, m_actions),
       m_seeds(config.settings.seeds, *m_filter, m_actions),
@@ -60,6 +61,7 @@ void JoinMachine::setBound(const base::Endpoint& bound) {
 void JoinMachine::start(const JoinContext& context) {
     m_silence.handleRestart(context.now);
     m_peers.handleRestart();
+    m_filter->handleNodeStart(context.now);
     m_nodeSetup = setup();
     if (in<join::Restarting>()) {
         // Without a member list, there is no node to ask for a reverse probe.
@@ -87,6 +89,8 @@ void JoinMachine::apply(const JoinContext& context, join::Input input) {
         tick(context);
     } else if (const auto* request = std::get_if<join::Leave>(&input)) {
         leave(context, request->id);
+    } else if (std::holds_alternative<join::Resumed>(input)) {
+        handleResume(context);
     } else if (in<join::Leaving>() || in<join::Left>()) {
         if (const auto* late = std::get_if<join::JoinVia>(&input)) {
             m_actions.emplace_back(makeFailure(late->id, describeLeave(in<join::Left>())));
@@ -124,8 +128,6 @@ void JoinMachine::apply(const JoinContext& context, join::Input input) {
         enterNext(context);
     } else if (std::holds_alternative<join::SelfConnected>(input)) {
         m_seeds.handleSelfConnection();
-    } else if (std::holds_alternative<join::Resumed>(input) && isRunning()) {
-        enterNext(context);
     }
 }
 
@@ -225,8 +227,32 @@ void JoinMachine::enterNext(const JoinContext& context) {
 
 void JoinMachine::restart(std::uint16_t port, bool keepsLostAddress) {
     m_seeds.stop();
+    m_filter->discardMembers();
     m_state =
         join::Restarting{m_udp == UdpCheck::Failed ? std::uint16_t{0} : port, keepsLostAddress};
+}
+
+bool JoinMachine::hasMembersToDiscard(const JoinContext& context) const {
+    return m_filter->withholdsMemberList() && context.node.table().size() > 1;
+}
+
+void JoinMachine::restartWithoutMembers() {
+    // The node has been a member, so it needs no check of inbound UDP. No peer could answer one.
+    if (m_udp == UdpCheck::NotDue) {
+        m_udp = UdpCheck::Passed;
+    }
+    restart(m_address.bound().port, /*keepsLostAddress=*/true);
+}
+
+void JoinMachine::handleResume(const JoinContext& context) {
+    const bool mustDiscard = hasMembersToDiscard(context);
+    if (isRunning() && mustDiscard) {
+        restartWithoutMembers();
+    } else if (isRunning()) {
+        enterNext(context);
+    } else if (mustDiscard) {
+        m_filter->discardMembers();
+    }
 }
 
 void JoinMachine::withdraw() {
@@ -303,7 +329,7 @@ void JoinMachine::handleView(const JoinContext& context, const poller::MemberVie
         return;
     }
     m_silence.handlePoll(context.now);
-    if (m_detectedApp.empty()) {
+    if (m_detectedApp.empty() && !m_filter->isForeign(view)) {
         detectApp(context, view);
     }
     proceed(context);
@@ -409,6 +435,10 @@ void JoinMachine::tick(const JoinContext& context) {
         }
         return;
     }
+    if (context.node.liveCount() == 1 && hasMembersToDiscard(context)) {
+        restartWithoutMembers();
+        return;
+    }
     m_peers.verifyListing(
         context, m_connection.state().kind == ConnectionKind::Joining && inputs.livePeers > 0);
     tickState(context, inputs.livePeers > 0);
@@ -416,6 +446,8 @@ void JoinMachine::tick(const JoinContext& context) {
 
 void JoinMachine::tickState(const JoinContext& context, bool hasLivePeers) {
     const bool mustRejoin = !hasLivePeers && hasSeeds() && !m_seeds.isActive();
+    const bool isClusterReplaced =
+        context.node.liveCount() == 1 && !m_seeds.seeds().empty() && m_filter->isClusterReplaced();
     if (const auto* checking = in<join::CheckingUdp>()) {
         if (context.now >= checking->deadline) {
             m_udp = UdpCheck::Failed;
@@ -438,8 +470,7 @@ void JoinMachine::tickState(const JoinContext& context, bool hasLivePeers) {
         } else if (mustRejoin) {
             enterNext(context);
         }
-    } else if (in<join::Announced>() && context.node.liveCount() == 1 && !m_seeds.seeds().empty() &&
-               m_filter->isClusterReplaced()) {
+    } else if ((in<join::Preparing>() || in<join::Announced>()) && isClusterReplaced) {
         m_state = join::ClusterReplaced{};
     } else if (mustRejoin || m_address.findReplacement()) {
         enterNext(context);
@@ -470,9 +501,14 @@ void JoinMachine::leave(const JoinContext& context, swim::CommandId id) {
     for (const diagnosis::MemberStatus& member : context.status.members) {
         if (mayBeListed && command.priorityPeers.size() < kMaxLastKnownPeers &&
             isRespondingPeer(member, context) &&
-            m_filter->isKnown(member.name(), member.address())) {
+            m_filter->isInCluster(member.name(), member.address())) {
             command.priorityPeers.push_back(member.address());
         }
+    }
+    // After a suspend, no poll is recent, and the filter lets the node select no peer by itself.
+    if (mayBeListed && hasLivePeers && command.priorityPeers.empty()) {
+        const std::set<base::Endpoint> peers = seedAddresses(m_peers.lastKnown());
+        command.priorityPeers.assign(peers.begin(), peers.end());
     }
     // Notify remote peers first. A peer on this host acknowledges the leave even when the network
     // is down, so its acknowledgment does not show that the leave reached the cluster.

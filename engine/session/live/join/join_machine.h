@@ -105,6 +105,8 @@ struct JoinOptions {
     bool allowsMerge = false;
     /// True if the node replaces a member after a name conflict, so it rejoins even without seeds.
     bool isRenamed = false;
+    /// The nodes that have been members in this session. ModeMachine sets this field.
+    std::shared_ptr<KnownNodes> formerMembers = nullptr;
 };
 
 /// Decides when the local node joins, restarts and leaves. Performs no I/O. After each input, the
@@ -125,6 +127,7 @@ struct JoinOptions {
 /// | State       | Input or condition                                 | New state          |
 /// |-------------|----------------------------------------------------|--------------------|
 /// | Preparing   | start(), member list, ack, Tick                    | next               |
+/// | Preparing   | only another cluster responds                      | ClusterReplaced    |
 /// | CheckingUdp | reverse probe                                      | next               |
 /// | CheckingUdp | deadline, with live peers                          | Withdrawing        |
 /// | CheckingUdp | deadline, without live peers                       | Restarting         |
@@ -137,7 +140,8 @@ struct JoinOptions {
 /// | Withdrawing | leave sent                                         | Restarting         |
 /// | Restarting  | start()                                            | next               |
 /// | running     | Accept, without live peers                         | Restarting         |
-/// | running     | Retry, Resumed                                     | next               |
+/// | running     | Retry, or Resumed with nothing to discard          | next               |
+/// | running     | Resumed, or all peers are dead (see ClusterFilter) | Restarting         |
 /// | running     | first member list, with the "auto" application     | next               |
 /// | running     | first member list needs another IP family          | Restarting         |
 /// | running     | the join plan requires another NodeSetup           | Restarting         |
@@ -161,6 +165,8 @@ public:
     void start(const JoinContext& context);
     void apply(const JoinContext& context, join::Input input);
     void handleNodeEvent(const JoinContext& context, const swim::Event& event);
+    /// Call this every second, after Resumed if that applies. Unlike Tick, it is never skipped.
+    void confirmAwake(base::Instant now) { m_filter->renew(now); }
     void expire(const JoinContext& context);
     /// Returns when expire() must be called. Tick checks the deadlines of the running states.
     std::optional<base::Instant> deadline() const;
@@ -177,6 +183,7 @@ public:
     /// Returns the parameters and the filter for the next node.
     NodeSetup setup() const { return m_gate.setup().value_or(makeDefaultSetup(m_config.settings)); }
     std::shared_ptr<swim::PeerFilter> filter() const { return m_filter; }
+    bool hadPeers() const { return m_peers.hadPeers(); }
     /// Returns true until the first join has a plan that needs no further consent.
     bool isPlanning() const { return !m_gate.setup() && !m_gate.isOpen(); }
     /// Returns the plan that waits for join::Accept, or null.
@@ -202,6 +209,10 @@ private:
     /// Continues the first join and the waiting commands after the gate has received an input.
     void proceed(const JoinContext& context);
     void restart(std::uint16_t port, bool keepsLostAddress);
+    /// Returns true if the node has entries of peers that a rejoin could pass to another cluster.
+    bool hasMembersToDiscard(const JoinContext& context) const;
+    void restartWithoutMembers();
+    void handleResume(const JoinContext& context);
     void withdraw();
     void passUdpCheck(const JoinContext& context, UdpCheck result);
     void accept(const JoinContext& context, swim::CommandId id);

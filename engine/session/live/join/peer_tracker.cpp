@@ -132,7 +132,7 @@ std::vector<std::string> PeerTracker::detectRemoval(const JoinContext& context,
     for (std::size_t i = 0; i < views.observers().size(); ++i) {
         const diagnosis::MemberStatus* peer = context.status.find(views.observers()[i]);
         if (!views.isResponding(i) || !peer || peer->name() == name || peer->isSwimscopeNode() ||
-            !filter.isKnown(peer->name(), peer->address())) {
+            !filter.isInCluster(peer->name(), peer->address())) {
             continue;
         }
         if (own && views.row(*own, i)) {

@@ -42,9 +42,9 @@ public:
     /// Polls early while `isAwaitingListing`, instead of waiting for the next round. If peers list
     /// the local node's name at a different address, checks whether a node responds there.
     void verifyListing(const JoinContext& context, bool isAwaitingListing);
-    /// Returns the addresses of known nodes through which to rejoin, once, when all of them have
-    /// dropped the local node's entry. This happens if the cluster restarts. The local node may
-    /// still have live peers, because probes succeed again or because of other Swimscope nodes.
+    /// Returns the addresses of the cluster's nodes through which to rejoin, once, when all of them
+    /// have dropped the local node's entry. This happens if the cluster restarts. The local node
+    /// may still have live peers, because probes succeed again or because of other Swimscope nodes.
     std::vector<std::string> detectRemoval(const JoinContext& context, const ClusterFilter& filter);
 
 private:

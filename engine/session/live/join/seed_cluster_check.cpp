@@ -30,12 +30,8 @@ base::Endpoint unmapped(const base::Endpoint& address) {
     return {address.ip.unmapped(), address.port};
 }
 
-/// Dead entries count too, because the groups of a partition list each other as dead.
 bool isSameCluster(const KnownNodes& known, const std::vector<ListedNode>& peers) {
-    return known.sharesNodeWith(peers) ||
-           std::ranges::any_of(peers, [&known](const ListedNode& node) {
-               return !node.isSwimscope && known.contains(node.name, node.address);
-           });
+    return known.countShared(peers) > 0 || known.isNamedIn(peers);
 }
 
 }  // namespace
@@ -56,10 +52,10 @@ void SeedClusterCheck::handleView(base::Instant now, const poller::MemberView& v
     }
     const std::vector<ListedNode> peers = listPeers(view, self);
     m_pending.erase(unmapped(view.address));
-    if (!m_firstNodes.hasNodes()) {
+    if (m_firstNodes.isEmpty()) {
         m_deadline = now + kPreJoinPollTimeout;
     }
-    if (!m_firstNodes.hasNodes() || view.address == m_firstAddress) {
+    if (m_firstNodes.isEmpty() || view.address == m_firstAddress) {
         m_firstAddress = view.address;
         m_firstNodes = {};
         m_firstNodes.add(peers);

@@ -47,12 +47,29 @@ void SeedJoiner::expire(base::Instant now) {
     if (!m_nextAttempt || now < *m_nextAttempt) {
         return;
     }
-    if (isActive() && !std::exchange(m_awaitsPoll, false)) {
+    if (isActive() && !m_awaitsPoll) {
         contact(now);
-        return;
+    } else {
+        finishPolling(now);
     }
-    m_actions.emplace_back(PollNow{});
-    scheduleRetry(now, base::phrase("No seed has returned a member list"));
+}
+
+void SeedJoiner::finishPolling(base::Instant now) {
+    const bool wasContacting = std::exchange(m_awaitsPoll, false);
+    const auto choice = wasContacting ? selectSeed(now) : std::nullopt;
+    if (!choice) {
+        m_actions.emplace_back(PollNow{});
+        scheduleRetry(now, base::phrase("No seed has returned a member list"));
+    } else if (m_hadMatch) {
+        join({choice->seed});
+    } else {
+        // The network may have returned during the wait, after the better seeds were polled.
+        contact(now);
+    }
+}
+
+std::optional<ClusterFilter::SeedChoice> SeedJoiner::selectSeed(base::Instant now) const {
+    return m_filter.selectSeed(m_targets, std::max(now - kSeedCheckValidity, m_failedAt));
 }
 
 void SeedJoiner::contact(base::Instant now) {
@@ -60,6 +77,7 @@ void SeedJoiner::contact(base::Instant now) {
         return join(m_targets);
     }
     m_awaitsPoll = true;
+    m_hadMatch = selectSeed(now).has_value();
     m_nextAttempt = now + kPreJoinPollTimeout;
     handlePoll(now);
     if (m_awaitsPoll || hasFailed()) {
@@ -75,9 +93,8 @@ void SeedJoiner::handlePoll(base::Instant now) {
     if (!m_awaitsPoll) {
         return;
     }
-    if (auto checked = m_filter.selectSeeds(m_targets, now - kSeedCheckValidity);
-        !checked.empty()) {
-        join(std::move(checked));
+    if (const auto choice = selectSeed(now); choice && choice->isFinal) {
+        join({choice->seed});
     }
 }
 
@@ -85,7 +102,7 @@ void SeedJoiner::join(std::vector<std::string> targets) {
     m_awaitsPoll = false;
     m_nextAttempt.reset();
     m_hasDialedSelf = false;
-    m_actions.emplace_back(NodeCommand{swim::Join{std::move(targets)}, kSeedJoinId});
+    m_actions.emplace_back(NodeCommand{swim::Join{std::move(targets), m_allowsMerge}, kSeedJoinId});
 }
 
 void SeedJoiner::handleResult(const JoinContext& context, const swim::CommandResult& result) {
@@ -98,6 +115,7 @@ void SeedJoiner::handleResult(const JoinContext& context, const swim::CommandRes
         m_actions.emplace_back(SessionNotice{SessionNotice::Severity::Info, result.text});
         return;
     }
+    m_failedAt = context.now;
     scheduleRetry(context.now,
                   result.ok ? base::phrase("Cannot join any seed: {0}",
                                            base::phrase("the address belongs to the local node"))

@@ -18,8 +18,8 @@ public:
         : m_seeds(std::move(seeds)), m_filter(filter), m_actions(actions) {}
 
     const std::vector<std::string>& seeds() const { return m_seeds; }
-    /// Contacts the seeds and `peers` now, unless there are none. Without `allowsMerge`, only the
-    /// addresses that the filter selects are joined, and the others are polled first.
+    /// Contacts the seeds and `peers` now, unless there are none. Without `allowsMerge`, they are
+    /// polled first, and the node joins only through the one address that the filter selects.
     void start(base::Instant now, const std::vector<std::string>& peers, bool allowsMerge);
     /// Continues an attempt that waits for a member list. Call this after the filter has a new one.
     void handlePoll(base::Instant now);
@@ -56,6 +56,8 @@ public:
 
 private:
     void contact(base::Instant now);
+    void finishPolling(base::Instant now);
+    std::optional<ClusterFilter::SeedChoice> selectSeed(base::Instant now) const;
     void join(std::vector<std::string> targets);
     void scheduleRetry(base::Instant now, base::LocalizedText failure);
 
@@ -68,6 +70,10 @@ private:
     bool m_allowsMerge = false;
     /// True if `m_nextAttempt` is the end of the wait for a member list.
     bool m_awaitsPoll = false;
+    /// True if a list matched when that wait began, so the network was up during the whole wait.
+    bool m_hadMatch = false;
+    /// When the last join failed. Its seed needs a new poll, so that another one can be selected.
+    base::Instant m_failedAt{};
     bool m_hasDialedSelf = false;
     std::size_t m_pendingChecks = 0;
     diagnosis::EndpointDiagnoses m_diagnoses;

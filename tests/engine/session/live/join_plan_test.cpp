@@ -289,7 +289,7 @@ TEST(ClusterFilter, AdmitsAClusterOnlyWithoutSeedsOrWithMerge) {
     }
 }
 
-TEST(ClusterFilter, LetsAReapedPartitionHealThroughTheLocalNode) {
+TEST(ClusterFilter, LeavesTheHealingOfAPartitionToTheCluster) {
     Laptop laptop;
     laptop.join();
     ASSERT_TRUE(laptop.cluster.apply(sim::Partition{{{1, 2}, {3, 4}}}));
@@ -299,23 +299,34 @@ TEST(ClusterFilter, LetsAReapedPartitionHealThroughTheLocalNode) {
     ASSERT_TRUE(laptop.cluster.apply(sim::Heal{}));
     laptop.host.separateLocalNode({});
     laptop.cluster.sendCommand(3, swim::Join{{"10.9.0.1"}});
-    EXPECT_TRUE(laptop.await([&] { return laptop.cluster.node(1)->liveCount() == 5; }));
+    laptop.cluster.runFor(2min);
+    EXPECT_EQ(laptop.cluster.node(1)->liveCount(), 3u);
+    EXPECT_EQ(laptop.cluster.node(3)->liveCount(), 2u);
+
+    ASSERT_TRUE(laptop.cluster.apply(sim::JoinHosts{3, {1}}));
+    EXPECT_TRUE(laptop.await([&] { return laptop.isJoined(); }, 2min));
 }
 
 TEST(ClusterFilter, LearnsTheSourceAddressOfANodeBehindNat) {
     LiveSettings settings;
     settings.seeds = {"10.0.0.1"};
-    ClusterFilter filter(settings);
+    ClusterFilter filter(settings, std::make_shared<KnownNodes>());
     filter.activate();
+    swim::Member member;
+    member.identity =
+        swim::Identity::create({"n1", *base::Endpoint::parse("10.0.0.1:7946"), {}, {}});
+    filter.handleNodeEvent(swim::NodeJoined{member});
     const base::Endpoint source = *base::Endpoint::parse("192.0.2.1:30000");
     const base::Bytes event = apps::encode(apps::SerfUserEvent{});
     filter.handlePing(source, "n1", *base::Endpoint::parse("10.0.0.2:7946"));
     EXPECT_FALSE(filter.canGossipWith(source));
     EXPECT_FALSE(filter.canDeliver(source, event));
     EXPECT_TRUE(filter.canDeliver(source, base::asBytes("hello")));
-    filter.handlePing(source, "n1", *base::Endpoint::parse("10.0.0.1:7946"));
+    filter.handlePing(source, "n1", member.identity->address());
     EXPECT_TRUE(filter.canGossipWith(source));
     EXPECT_TRUE(filter.canDeliver(source, event));
+    filter.handleNodeEvent(swim::NodeLeft{member});
+    EXPECT_FALSE(filter.canGossipWith(source));
 }
 
 }  // namespace

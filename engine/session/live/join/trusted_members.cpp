@@ -1,0 +1,66 @@
+#include "engine/session/live/join/trusted_members.h"
+
+#include "engine/session/limits.h"
+
+namespace swimscope::session {
+
+void TrustedMembers::add(const ListedNode& node) {
+    if (!m_members.emplace(hashNode(node.name, node.address), node.isSwimscope).second) {
+        return;
+    }
+    Address& address = m_addresses[hashAddress(node.address)];
+    ++address.memberCount;
+    address.isWithdrawn = false;
+    m_sources.erase(hashAddress(node.address));
+    if (!node.isSwimscope) {
+        ++m_applicationNodeCount;
+    }
+}
+
+void TrustedMembers::remove(std::string_view name, const base::Endpoint& address) {
+    const auto member = m_members.extract(hashNode(name, address));
+    if (!member) {
+        return;
+    }
+    const bool isSwimscope = member.mapped();
+    if (!isSwimscope) {
+        --m_applicationNodeCount;
+    }
+    const auto entry = m_addresses.find(hashAddress(address));
+    if (entry != m_addresses.end() && --entry->second.memberCount == 0) {
+        m_addresses.erase(entry);
+    }
+}
+
+void TrustedMembers::setWithdrawn(const base::Endpoint& address, bool isWithdrawn) {
+    if (const auto entry = m_addresses.find(hashAddress(address)); entry != m_addresses.end()) {
+        entry->second.isWithdrawn = isWithdrawn;
+    }
+}
+
+void TrustedMembers::addSource(const base::Endpoint& source, const base::Endpoint& advertised) {
+    if (m_addresses.contains(hashAddress(source))) {
+        return;
+    }
+    if (m_sources.size() >= kMaxKnownNodes) {
+        m_sources.clear();
+    }
+    m_sources[hashAddress(source)] = hashAddress(advertised);
+}
+
+bool TrustedMembers::isTrusted(std::string_view name, const base::Endpoint& address) const {
+    return m_members.contains(hashNode(name, address)) && isTrustedKey(hashAddress(address));
+}
+
+bool TrustedMembers::isTrustedAddress(const base::Endpoint& address) const {
+    const std::size_t key = hashAddress(address);
+    const auto source = m_sources.find(key);
+    return isTrustedKey(source == m_sources.end() ? key : source->second);
+}
+
+bool TrustedMembers::isTrustedKey(std::size_t addressHash) const {
+    const auto entry = m_addresses.find(addressHash);
+    return entry != m_addresses.end() && !entry->second.isWithdrawn;
+}
+
+}  // namespace swimscope::session

@@ -1,0 +1,318 @@
+// Clusters that stay apart without Swimscope stay apart with it.
+
+#include <cstdlib>
+#include <iostream>
+
+#include <gtest/gtest.h>
+
+#include "tests/engine/session/live/two_clusters.h"
+
+namespace swimscope::session {
+namespace {
+
+/// The cluster 'a' on the hosts 1 to 3 with the laptop, and 'b' on the hosts 4 and 5. The parameter
+/// is true for Serf.
+class ClusterSeparation : public testing::TestWithParam<bool> {
+protected:
+    void SetUp() override {
+        world.startRange(1, 3, 'a');
+        world.startRange(4, 5, 'b');
+        laptop.start();
+        ASSERT_TRUE(world.awaitLaptopInA());
+    }
+    void TearDown() override {
+        laptop.cluster.runFor(1min);
+        EXPECT_TRUE(world.areApart());
+        EXPECT_FALSE(world.hasBListedLaptop()) << laptop.transcript();
+        for (const ClusterAgent& agent : world.agents) {
+            EXPECT_LE(agent.maxEntriesFromLaptop, 1u) << agent.name;
+        }
+    }
+
+    /// Moves the seed to 'b' with its name and address. The move is complete after 100 s.
+    void scheduleMoveOfSeed() {
+        world.find(1)->leave();
+        laptop.cluster.scheduleAt(laptop.cluster.now() + 90s, [this] { world.start(1, 'b'); });
+    }
+
+    TwoClusters world{GetParam()};
+    Laptop& laptop = world.laptop;
+};
+
+TEST_P(ClusterSeparation, LeavesOnlyItsClusterAfterANodeHasMoved) {
+    scheduleMoveOfSeed();
+    laptop.cluster.runFor(3min);
+    EXPECT_EQ(laptop.logOut(), "Left the cluster.");
+    EXPECT_EQ(world.find(2)->node->find("laptop")->state, swim::State::Left);
+}
+
+TEST_P(ClusterSeparation, ReturnsAfterANodeHasMovedDuringASuspend) {
+    laptop.cluster.scheduleAt(laptop.cluster.now() + 1s, [this] { scheduleMoveOfSeed(); });
+    laptop.host.suspend(2min, laptopIp(0));
+    EXPECT_TRUE(world.awaitLaptopInA());
+}
+
+TEST_P(ClusterSeparation, ReturnsAfterANodeHasMovedDuringAnOutage) {
+    laptop.host.setCutOff(true);
+    scheduleMoveOfSeed();
+    laptop.cluster.runFor(2min);
+    laptop.host.setCutOff(false);
+    EXPECT_TRUE(world.awaitLaptopInA());
+}
+
+TEST_P(ClusterSeparation, ReturnsAfterANodeHasMovedInObserveMode) {
+    ASSERT_TRUE(laptop.execute(SetModeCommand{AccessMode::Observe}).ok);
+    scheduleMoveOfSeed();
+    laptop.cluster.runFor(3min);
+    ASSERT_TRUE(laptop.execute(SetModeCommand{AccessMode::Join}).ok);
+    EXPECT_TRUE(world.awaitLaptopInA());
+}
+
+TEST_P(ClusterSeparation, QuitsRightAfterASuspendWithoutItsOldMemberList) {
+    scheduleMoveOfSeed();
+    laptop.host.suspend(2min, laptopIp(0));
+    EXPECT_EQ(laptop.logOut(), "Left the cluster.") << laptop.transcript();
+}
+
+TEST_P(ClusterSeparation, ReturnsAfterAFullRestart) {
+    for (const base::Duration downtime : {1s, 20s, 300s}) {
+        for (ClusterAgent* agent : world.running('a')) {
+            agent->stop();
+        }
+        laptop.cluster.runFor(downtime);
+        world.startRange(1, 3, 'a');
+        ASSERT_TRUE(world.awaitLaptopInA());
+    }
+}
+
+TEST_P(ClusterSeparation, StaysDuringARollingReplacement) {
+    for (int host = 1; host <= 3; ++host) {
+        world.start(10 + host, 'a');
+        laptop.cluster.runFor(1700ms);
+        world.find(host)->leave();
+        laptop.cluster.runFor(2300ms);
+    }
+    laptop.cluster.runFor(2min);
+    EXPECT_TRUE(world.awaitLaptopInA());
+}
+
+TEST_P(ClusterSeparation, StaysDuringAFastScaleUp) {
+    for (int host = 10; host < 47; ++host) {
+        world.start(host, 'a');
+        laptop.cluster.runFor(30ms);
+    }
+    laptop.cluster.runFor(1min);
+    EXPECT_TRUE(world.awaitLaptopInA());
+    EXPECT_EQ(laptop.host.status().counts.alive, 41u);
+}
+
+TEST_P(ClusterSeparation, LetsANewNodeJoinThroughTheLocalNode) {
+    ClusterAgent& agent = world.agents.emplace_back(laptop.cluster, "new", 9, 'a', GetParam(), 9);
+    agent.join({laptopIp(0), kDefaultPort});
+    EXPECT_TRUE(laptop.await([&] { return world.find(2)->listsAsAlive("new"); }));
+}
+
+TEST_P(ClusterSeparation, KeepsItsIncarnationWhenItDiscardsTheMemberList) {
+    for (const char* rack : {"1", "2", "3"}) {
+        ASSERT_TRUE(laptop.execute(SetTagsCommand{{{"rack", rack}}}).ok);
+    }
+    const std::uint32_t before = world.find(1)->node->find("laptop")->incarnation;
+    laptop.host.suspend(5min, laptopIp(0));
+    ASSERT_TRUE(world.awaitLaptopInA());
+    EXPECT_GT(world.find(1)->node->find("laptop")->incarnation, before);
+}
+
+INSTANTIATE_TEST_SUITE_P(PlainAndSerf, ClusterSeparation, testing::Bool());
+
+TEST(MergeOption, LetsARejoinMergeTheClusters) {
+    TwoClusters world(/*isSerf=*/false);
+    Laptop& laptop = world.laptop;
+    world.startRange(1, 3, 'a');
+    world.startRange(4, 5, 'b');
+    laptop.settings.allowMerge = true;
+    laptop.start();
+    ASSERT_TRUE(world.awaitLaptopInA());
+    laptop.cluster.runFor(10s);
+    laptop.host.setCutOff(true);
+    world.find(1)->leave();
+    laptop.cluster.runFor(90s);
+    world.start(1, 'b');
+    laptop.host.setCutOff(false);
+    laptop.cluster.runFor(2min);
+    EXPECT_FALSE(world.areApart());
+}
+
+TEST(SerfRejoin, AcceptsTheRedialOfAgentsThatReplacedAllMembersDuringAnOutage) {
+    TwoClusters world(/*isSerf=*/true);
+    Laptop& laptop = world.laptop;
+    world.startRange(1, 3, 'a');
+    laptop.start();
+    ASSERT_TRUE(world.awaitLaptopInA());
+    laptop.host.setCutOff(true);
+    world.startRange(4, 6, 'a');
+    for (int host = 1; host <= 3; ++host) {
+        world.find(host)->leave();
+        laptop.cluster.runFor(5s);
+    }
+    laptop.cluster.runFor(3min);
+    ASSERT_EQ(world.find(4)->node->table().size(), 3u) << "only the Serf state has the old names";
+    laptop.host.setCutOff(false);
+    EXPECT_TRUE(world.awaitLaptopInA());
+    EXPECT_FALSE(laptop.hasReported("another cluster")) << laptop.transcript();
+}
+
+TEST(SerfRejoin, SendsOnlyItsOwnStatusAndKeepsItsClocks) {
+    TwoClusters world(/*isSerf=*/true);
+    Laptop& laptop = world.laptop;
+    world.startRange(1, 2, 'a');
+    world.find(2)->agent->addUserEvents(70);
+    world.find(1)->agent->addUserEvents(70);
+    laptop.start();
+    ASSERT_TRUE(world.awaitLaptopInA());
+    world.find(2)->leave();
+    laptop.cluster.runFor(1min);
+    world.find(1)->stop();
+    laptop.cluster.runFor(1min);
+
+    ClusterAgent& restarted = world.start(1, 'a');
+    ASSERT_TRUE(laptop.await([&] { return restarted.hasListedLaptop; }));
+    EXPECT_GT(restarted.lastSerfState.eventLTime, 70u);
+    EXPECT_TRUE(restarted.lastSerfState.leftMembers.empty());
+    EXPECT_EQ(restarted.lastSerfState.statusLTimes.count("n2"), 0u);
+}
+
+/// Moves, replaces and restarts agents at random, while the laptop has random faults and commands.
+class RandomSeparation : public testing::TestWithParam<std::uint64_t> {
+protected:
+    static constexpr int kHostCount = 9;
+    /// After this time, no node of its old cluster gossips to a stopped agent.
+    static constexpr base::Duration kGossipTime = 90s;
+
+    void SetUp() override {
+        std::cout << "repeat with SWIMSCOPE_SEED=" << GetParam() << "\n";
+        world.startRange(1, 5, 'a');
+        world.startRange(6, 7, 'b');
+    }
+
+    /// Changes a random host every few seconds. The agents on `keptHosts` keep running.
+    void startChurn(std::set<int> keptHosts) {
+        world.repeat(11s, [this, keptHosts] {
+            const int host = 1 + static_cast<int>(random.nextBelow(kHostCount));
+            if (isChurning && !keptHosts.contains(host)) {
+                changeHost(host);
+            }
+        });
+    }
+    void changeHost(int host) {
+        ClusterAgent* last = world.find(host);
+        if (last != nullptr && last->isRunning()) {
+            stopAgent(*last);
+            return;
+        }
+        const bool isFree =
+            !last || (last->stoppedAt && laptop.cluster.now() >= *last->stoppedAt + kGossipTime);
+        if (isFree) {
+            const char cluster = random.nextBelow(2) == 0 ? 'a' : 'b';
+            const bool keepsName = random.nextBelow(3) > 0;
+            world.start(host, cluster, keepsName ? "" : "x" + std::to_string(world.agents.size()));
+        }
+    }
+    void stopAgent(ClusterAgent& agent) {
+        // Serf redials a crashed agent, and would merge the clusters by itself after a move.
+        if (isSerf || random.nextBelow(2) == 0) {
+            agent.leave();
+        } else {
+            agent.stop();
+        }
+    }
+
+    /// Returns up to about four minutes. Short times are likely, so that inputs hit transient
+    /// states.
+    base::Duration drawTime() {
+        const std::uint64_t limit = std::uint64_t{1} << (8 + random.nextBelow(11));
+        return std::chrono::milliseconds(random.nextBelow(limit));
+    }
+    void disturbLaptop() {
+        SimulatedHost& host = laptop.host;
+        switch (random.nextBelow(5)) {
+            case 0:
+                host.setCutOff(true);
+                laptop.cluster.runFor(drawTime());
+                host.setCutOff(false);
+                break;
+            case 1:
+                host.setAddress(std::nullopt);
+                laptop.cluster.runFor(drawTime());
+                host.setAddress(laptopIp(0));
+                break;
+            case 2:
+                host.suspend(drawTime(), laptopIp(0));
+                break;
+            case 3:
+                host.submit(SetModeCommand{AccessMode::Observe});
+                laptop.cluster.runFor(drawTime());
+                host.submit(SetModeCommand{AccessMode::Join});
+                break;
+            default:
+                host.submit(SetTagsCommand{{{"step", std::to_string(random.nextBelow(100))}}});
+        }
+        laptop.cluster.runFor(drawTime());
+    }
+
+    const bool isSerf = GetParam() % 2 == 0;
+    base::Random random{GetParam()};
+    TwoClusters world{isSerf, GetParam()};
+    Laptop& laptop = world.laptop;
+    bool isChurning = true;
+};
+
+TEST_P(RandomSeparation, ClustersStayApartWithoutSwimscope) {
+    startChurn({});
+    laptop.cluster.runFor(20min);
+    EXPECT_TRUE(world.areApart());
+}
+
+TEST_P(RandomSeparation, ClustersStayApartWithSwimscope) {
+    laptop.start();
+    startChurn({});
+    for (int step = 0; step < 25; ++step) {
+        disturbLaptop();
+        if (random.nextBelow(4) == 0) {
+            laptop.host.submit(AcceptJoinCommand{});
+        } else if (random.nextBelow(6) == 0) {
+            laptop.logOut();
+            laptop.host.crashAndStart(drawTime(), laptop.settings);
+        }
+        ASSERT_TRUE(world.areApart());
+    }
+    laptop.logOut();
+    laptop.cluster.runFor(1min);
+    EXPECT_TRUE(world.areApart());
+}
+
+TEST_P(RandomSeparation, LocalNodeReturnsToItsCluster) {
+    laptop.start();
+    ASSERT_TRUE(world.awaitLaptopInA());
+    // Only the seed and one other host can move to the other cluster.
+    startChurn({3, 4, 5, 6, 7, 8, 9});
+    for (int step = 0; step < 25; ++step) {
+        disturbLaptop();
+    }
+    isChurning = false;
+    laptop.cluster.runFor(1min);
+    EXPECT_TRUE(world.awaitLaptopInA(3min));
+    EXPECT_FALSE(world.hasBListedLaptop()) << laptop.transcript();
+    EXPECT_TRUE(world.areApart());
+}
+
+/// Returns the seeds 1 to 8, or only SWIMSCOPE_SEED if it is set.
+auto separationSeeds() {
+    const char* chosen = std::getenv("SWIMSCOPE_SEED");
+    const std::uint64_t first = chosen ? std::strtoull(chosen, nullptr, 10) : 1;
+    return testing::Range(first, first + (chosen ? 1 : 8));
+}
+
+INSTANTIATE_TEST_SUITE_P(Seeds, RandomSeparation, separationSeeds());
+
+}  // namespace
+}  // namespace swimscope::session
