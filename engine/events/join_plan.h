@@ -49,10 +49,18 @@ struct JoinPlan {
     std::uint8_t protocolVersion = 0;
     std::uint8_t delegateVersion = 0;
     std::vector<JoinRisk> risks;
+    /// A live node of the cluster's program and its metadata, for comparison with `meta`. Both are
+    /// empty if no such node has metadata. Untrusted.
+    std::string peerName = {};
+    base::Bytes peerMeta = {};
 
     bool needsConsent() const { return std::ranges::any_of(risks, &JoinRisk::needsConsent); }
     bool hasRisk(JoinRisk::Kind kind) const {
         return std::ranges::count(risks, kind, &JoinRisk::kind) > 0;
+    }
+    /// Returns true if the join may damage the program's own state, which a leave does not repair.
+    bool canDamageProgram() const {
+        return hasRisk(JoinRisk::Kind::UnknownProgram) || hasRisk(JoinRisk::Kind::Application);
     }
     /// Returns the kinds of the risks that need consent.
     JoinRiskKinds openRisks() const {

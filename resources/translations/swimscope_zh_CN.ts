@@ -6686,10 +6686,6 @@
             <translation>该程序可能会向本地节点分配任务。</translation>
         </message>
         <message>
-            <source>The program may fail to parse the local node&apos;s metadata.</source>
-            <translation>该程序可能无法解析本地节点的元数据。</translation>
-        </message>
-        <message>
             <source>The program loses broadcasts unless it re-queues them.</source>
             <translation>如果该程序不将收到的广播重新入队，部分广播会丢失。</translation>
         </message>
@@ -7646,6 +7642,22 @@
         <message>
             <source>its member list has no live member of the local node&apos;s cluster</source>
             <translation>其成员表中没有本地节点所在集群的存活成员</translation>
+        </message>
+        <message>
+            <source>All nodes have an address in their tags, but the local node lacks {0}. The program may add each member to Raft or send requests to it (CLI: --tag).</source>
+            <translation>所有节点的标签中都有地址，但本地节点缺少 {0}。该程序可能会把每个成员加入 Raft，或向其发送请求。</translation>
+        </message>
+        <message>
+            <source>The program may read missing metadata fields as zero or empty. Swimscope has no value for {0} (CLI: --meta).</source>
+            <translation>该程序可能会把缺失的元数据字段当作零值或空值。Swimscope 没有 {0} 的值。</translation>
+        </message>
+        <message>
+            <source>The program may fail to parse the local node&apos;s metadata, because its own nodes use another format.</source>
+            <translation>该程序的节点使用另一种格式，可能无法解析本地节点的元数据。</translation>
+        </message>
+        <message>
+            <source>Damage to the program can remain after the local node leaves.</source>
+            <translation>即使本地节点离开，对该程序造成的损害也可能持续存在。</translation>
         </message>
     </context>
     <context>

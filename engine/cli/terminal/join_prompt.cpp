@@ -2,7 +2,9 @@
 
 #include <utility>
 
+#include "engine/apps/display_tags.h"
 #include "engine/platform/terminal.h"
+#include "engine/session/settings.h"
 
 namespace swimscope::cli {
 
@@ -16,18 +18,43 @@ std::string formatPlanBytes(base::BytesView bytes) {
                                         : base::toHex(bytes) + " (hex)";
 }
 
+/// Shows the fields of a binary format, such as msgpack or Serf's tag map, as "k=v k=v".
+std::string formatPlanMetadata(base::BytesView meta) {
+    const apps::Tags fields = apps::readDisplayTags(meta);
+    if (fields.empty() || base::isPrintableUtf8(meta)) {
+        return formatPlanBytes(meta);
+    }
+    std::string text;
+    for (const auto& [key, value] : fields) {
+        text += key + "=" + value + " ";
+    }
+    return base::printable(text) + "(decoded)";
+}
+
 std::string formatJoinPlan(const events::JoinPlan& plan) {
+    const bool isUnknown = plan.hasRisk(events::JoinRisk::Kind::UnknownProgram);
+    const bool hasRawPayloads = isUnknown && !session::usesSerfProtocol(plan.app);
     std::string text = "\nJoin plan\n  Name         " + base::printable(plan.name) + "\n";
-    if (plan.hasRisk(events::JoinRisk::Kind::UnknownProgram)) {
-        text += "  Metadata     " + formatPlanBytes(plan.meta) + "\n";
+    if (isUnknown) {
+        text += "  Metadata     " + formatPlanMetadata(plan.meta) + "\n";
+    }
+    if (hasRawPayloads) {
         text += "  Ack payload  " + formatPlanBytes(plan.ackPayload) + "\n";
     }
     text += "  Versions     protocol " + std::to_string(plan.protocolVersion) + ", delegate " +
-            std::to_string(plan.delegateVersion) + "\nRisks\n";
+            std::to_string(plan.delegateVersion) + "\n";
+    if (isUnknown && !plan.peerMeta.empty()) {
+        text += "Peer " + base::printable(plan.peerName) + "\n";
+        text += "  Metadata     " + formatPlanMetadata(plan.peerMeta) + "\n";
+    }
+    text += "Risks\n";
     for (const events::JoinRisk& risk : plan.risks) {
         text += "  " + base::printable(risk.text.english()) + "\n";
     }
-    if (plan.hasRisk(events::JoinRisk::Kind::UnknownProgram)) {
+    if (plan.canDamageProgram()) {
+        text += "Damage to the program can remain after the local node leaves.\n";
+    }
+    if (hasRawPayloads) {
         text +=
             "Set other payloads with --meta and --ack-payload. The send command needs no join.\n";
     }

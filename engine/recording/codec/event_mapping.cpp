@@ -65,6 +65,8 @@ void map(Mapper& mapper, pb::JoinPlan& pb, events::JoinPlan& value) {
     PB_FIELD(protocol_version, protocolVersion);
     PB_FIELD(delegate_version, delegateVersion);
     PB_REPEATED_MESSAGE(risks, risks);
+    PB_FIELD(peer_name, peerName);
+    PB_FIELD(peer_meta, peerMeta);
     constexpr std::size_t kMaxRisks = 16;
     mapper.require(value.risks.size() <= kMaxRisks);
 }

@@ -1,7 +1,6 @@
 #include "engine/session/demo/demo_cluster.h"
 
 #include <algorithm>
-#include <array>
 #include <future>
 #include <initializer_list>
 #include <stdexcept>
@@ -11,6 +10,7 @@
 #include "engine/platform/process.h"
 #include "engine/session/demo/demo_echo.h"
 #include "engine/session/demo/demo_host.h"
+#include "engine/session/demo/demo_identity.h"
 #include "engine/session/demo/example_programs.h"
 #include "engine/session/limits.h"
 #include "engine/session/settings.h"
@@ -18,21 +18,6 @@
 namespace swimscope::session {
 
 namespace {
-
-struct DemoIdentity {
-    const char* name;
-    const char* role;
-    const char* zone;
-    const char* version;
-};
-
-constexpr auto kDemoIdentities = std::to_array<DemoIdentity>({
-    {"web-1", "web", "us-east-1a", "2.4.1"},
-    {"web-2", "web", "us-east-1b", "2.4.1"},
-    {"api-1", "api", "us-east-1a", "1.18.0"},
-    {"db-1", "db", "us-east-1c", "16.3"},
-    {"cache-1", "cache", "us-east-1b", "7.2.5"},
-});
 
 base::Status listenOnFreePort(DemoHost& host) {
     const base::IpAddress loopback = base::IpAddress::v4(127, 0, 0, 1);
@@ -88,10 +73,7 @@ struct DemoNetwork {
 
 base::Status DemoNetwork::startHosts() {
     for (const DemoIdentity& identity : kDemoIdentities) {
-        DemoHost::Config config{
-            options,
-            settings,
-            {{"role", identity.role}, {"zone", identity.zone}, {"version", identity.version}}};
+        DemoHost::Config config{options, settings, identity.tags()};
         config.options.name = identity.name;
         const auto onMessage = [this, name = identity.name](apps::AppMessage message) {
             loop.post([this, name, message = std::move(message)] { echoMessage(name, message); });

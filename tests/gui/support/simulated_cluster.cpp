@@ -368,7 +368,7 @@ SimulatedCluster::SessionResult SimulatedCluster::startSession(const ConnectionS
 SimulatedCluster::SessionResult SimulatedCluster::startSession(
     session::LiveSettings settings, std::shared_ptr<capture::PacketQueue> packets) {
     if (settings.isDemo()) {
-        // The real demo runs on loopback, where a join needs no consent.
+        // A join recognizes the real demo by its nodes on loopback, and needs no consent.
         settings.acceptedRisks.insert(events::JoinRisk::Kind::UnknownProgram);
     }
     settings.source = {};

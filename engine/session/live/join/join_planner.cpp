@@ -1,9 +1,14 @@
 #include "engine/session/live/join/join_planner.h"
 
 #include <algorithm>
+#include <set>
+#include <utility>
+#include <vector>
 
+#include "engine/apps/display_tags.h"
 #include "engine/apps/member_role.h"
 #include "engine/products/products.h"
+#include "engine/session/demo/demo_identity.h"
 #include "engine/wire/limits.h"
 
 namespace swimscope::session {
@@ -14,6 +19,10 @@ using apps::PayloadFormat;
 using RiskKind = events::JoinRisk::Kind;
 using ProgramRows = std::vector<poller::ViewRow>;
 
+/// A smaller number after a colon is more likely a version or a time, as in "redis:7" or "02:30".
+constexpr std::uint16_t kMinServicePort = 80;
+constexpr std::size_t kMaxNamedFields = 8;
+
 /// Returns the rows of the nodes that run the cluster's program, sorted by name.
 ProgramRows listProgramNodes(const poller::MemberView& view, const std::string& self) {
     ProgramRows rows = view.rows;
@@ -21,6 +30,18 @@ ProgramRows listProgramNodes(const poller::MemberView& view, const std::string& 
         return row.name() == self || apps::isSwimscope(row.identity->meta());
     });
     return rows;
+}
+
+bool isOnLoopback(const poller::ViewRow& row) {
+    return row.identity->address().ip.isLoopback();
+}
+
+bool hasMetadata(const poller::ViewRow& row) {
+    return !row.identity->meta().empty();
+}
+
+bool isDemoNode(const poller::ViewRow& row) {
+    return isOnLoopback(row) && hasDemoIdentity(row.name(), row.identity->meta());
 }
 
 bool isStructured(PayloadFormat format) {
@@ -99,39 +120,137 @@ std::optional<base::Phrase> describeApplicationRisk(const LiveSettings& settings
                                     : products::all().describeJoinRestriction(view.rows);
 }
 
-std::vector<base::Phrase> describeProgramRisks(const LiveSettings& settings, const JoinFacts& facts,
-                                               const ProgramRows& rows) {
-    std::vector risks{base::phrase("The program may assign work to the local node."),
-                      base::phrase("The program may fail to parse the local node's metadata."),
-                      base::phrase("The program loses broadcasts unless it re-queues them.")};
-    if (findMetaFormat(rows) == PayloadFormat::Unknown && !settings.meta) {
-        risks[1] = base::phrase(
+bool isAddressTag(std::string_view key, std::string_view value) {
+    if (key.find("addr") != std::string_view::npos || value.find("://") != std::string_view::npos) {
+        return true;
+    }
+    const base::HostPort parts = base::splitHostPort(value);
+    if (parts.port) {
+        return base::parsePort(*parts.port).value_or(0) >= kMinServicePort;
+    }
+    return base::IpAddress::parse(parts.host).has_value();
+}
+
+/// Returns the Serf tags in which all `peers` have an address, and which `meta` lacks. Consul and
+/// Nomad have none, because the effects of their tags are known.
+std::vector<std::string> findMissingAddressTags(const ProgramRows& peers, base::BytesView meta) {
+    if (peers.empty() || products::all().describeMember(peers.front().identity->meta()).isAgent) {
+        return {};
+    }
+    apps::Tags common = apps::readTagsAsSerf(peers.front().identity->meta());
+    for (const poller::ViewRow& peer : peers) {
+        const apps::Tags tags = apps::readTagsAsSerf(peer.identity->meta());
+        std::erase_if(common, [&tags](const auto& tag) {
+            const auto found = tags.find(tag.first);
+            return found == tags.end() || !isAddressTag(found->first, found->second);
+        });
+    }
+    const apps::Tags own = apps::readTagsAsSerf(meta);
+    std::vector<std::string> missing;
+    for (const auto& [key, value] : common) {
+        if (!own.contains(key)) {
+            missing.push_back(key);
+        }
+    }
+    return missing;
+}
+
+std::optional<base::Phrase> describeAddressTagRisk(const poller::MemberView& view,
+                                                   const ProgramRows& peers, base::BytesView meta) {
+    if (!detectProduct(view).traits().usesSerfProtocol()) {
+        return std::nullopt;
+    }
+    const std::vector<std::string> missing = findMissingAddressTags(peers, meta);
+    if (missing.empty()) {
+        return std::nullopt;
+    }
+    return base::phrase(
+        "All nodes have an address in their tags, but the local node lacks {0}. The program may "
+        "add each member to Raft or send requests to it (CLI: --tag).",
+        base::formatList(missing, kMaxNamedFields));
+}
+
+std::optional<base::Phrase> describeMissingFields(const events::JoinPlan& plan) {
+    const apps::Tags own = apps::readDisplayTags(plan.meta);
+    std::vector<std::string> missing;
+    for (const auto& [key, value] : apps::readDisplayTags(plan.peerMeta)) {
+        if (!own.contains(key)) {
+            missing.push_back(key);
+        }
+    }
+    if (missing.empty()) {
+        return std::nullopt;
+    }
+    return base::phrase(
+        "The program may read missing metadata fields as zero or empty. Swimscope has no value for "
+        "{0} (CLI: --meta).",
+        base::formatList(missing, kMaxNamedFields));
+}
+
+std::optional<base::Phrase> describeMetaFormatRisk(const LiveSettings& settings,
+                                                   const ProgramRows& peers, base::BytesView meta) {
+    const PayloadFormat format = findMetaFormat(peers);
+    if (format == PayloadFormat::Unknown && !settings.meta) {
+        return base::phrase(
             "The program may fail to parse the local node's metadata, because it uses an unknown "
             "format (CLI: --meta).");
     }
+    if (format != PayloadFormat::Empty && format != apps::detectPayloadFormat(meta)) {
+        return base::phrase(
+            "The program may fail to parse the local node's metadata, because its own nodes use "
+            "another format.");
+    }
+    return std::nullopt;
+}
+
+std::optional<base::Phrase> describeSharedIpRisk(const ProgramRows& peers,
+                                                 const base::IpAddress& ip) {
+    std::set<base::IpAddress> used;
+    std::optional<base::Phrase> risk;
+    for (const poller::ViewRow& peer : peers) {
+        const base::IpAddress peerIp = peer.identity->address().ip.unmapped();
+        if (!used.insert(peerIp).second) {
+            // The program's own nodes share an address, so the address cannot identify them.
+            return std::nullopt;
+        }
+        if (peerIp == ip.unmapped()) {
+            risk = base::phrase(
+                "The local node shares the IP address {0} with {1}. A program that identifies "
+                "peers by IP address may remove the wrong peer when Swimscope leaves.",
+                ip.toString(), std::string(peer.name()));
+        }
+    }
+    return risk;
+}
+
+/// Returns the risks that apply to a plain memberlist program with the live nodes `peers`.
+std::vector<base::Phrase> describeProgramRisks(const LiveSettings& settings, const JoinFacts& facts,
+                                               const ProgramRows& peers,
+                                               const events::JoinPlan& plan) {
+    std::vector risks{base::phrase("The program may assign work to the local node.")};
+    const auto add = [&risks](std::optional<base::Phrase> risk) {
+        if (risk) {
+            risks.push_back(*std::move(risk));
+        }
+    };
+    add(describeMissingFields(plan));
+    add(describeMetaFormatRisk(settings, peers, plan.meta));
     if (facts.ackFormat == PayloadFormat::Unknown && !settings.ackPayload) {
-        risks.push_back(
+        add(
             base::phrase("The program may fail to parse the local node's ack payload, because it "
                          "uses an unknown format (CLI: --ack-payload)."));
     }
-    std::vector<std::string> neighbors;
-    for (const poller::ViewRow& row : rows) {
-        if (wire::isLiveState(row.state) &&
-            row.identity->address().ip.unmapped() == facts.address.ip.unmapped()) {
-            neighbors.emplace_back(row.name());
-        }
+    // The broadcasts of a single node have no other recipient.
+    if (peers.size() != 1) {
+        add(base::phrase("The program loses broadcasts unless it re-queues them."));
     }
-    if (!neighbors.empty()) {
-        risks.push_back(base::phrase(
-            "The local node shares the IP address {0} with {1}. A program that identifies peers by "
-            "IP address may remove the wrong peer when Swimscope leaves.",
-            facts.address.ip.toString(), base::formatList(neighbors)));
-    }
+    add(describeSharedIpRisk(peers, facts.address.ip));
     return risks;
 }
 
+/// Lists the risks of `plan` for a cluster whose program has the live nodes `peers`.
 std::vector<events::JoinRisk> listRisks(const SessionConfig& config, const JoinFacts& facts,
-                                        const ProgramRows& rows) {
+                                        const ProgramRows& peers, const events::JoinPlan& plan) {
     const LiveSettings& settings = config.settings;
     std::vector<events::JoinRisk> risks;
     const auto add = [&](RiskKind kind, std::optional<base::Phrase> text, bool asks = true) {
@@ -140,14 +259,12 @@ std::vector<events::JoinRisk> listRisks(const SessionConfig& config, const JoinF
                 {kind, *std::move(text), asks && !settings.acceptedRisks.contains(kind)});
         }
     };
-    const auto isLoopback = [](const poller::ViewRow& row) {
-        return row.identity->address().ip.isLoopback();
-    };
-    const bool isLocal = !config.isRemote && (facts.view ? std::ranges::all_of(rows, isLoopback)
-                                                         : facts.address.ip.isLoopback());
+    const bool isLoopback =
+        peers.empty() ? facts.address.ip.isLoopback() : std::ranges::all_of(peers, isOnLoopback);
+    const bool isLocal = isLoopback && !config.isRemote;
     const bool isUnknown = !facts.view || isUnknownProgram(*facts.view, settings.name);
     if (settings.joinConfirmation != JoinConfirmation::Risks) {
-        const bool isProduct = !isUnknown && !isLocal && !rows.empty();
+        const bool isProduct = !isUnknown && !isLocal && !peers.empty();
         if (isProduct || settings.joinConfirmation == JoinConfirmation::Always) {
             add(RiskKind::Membership,
                 base::phrase(
@@ -156,9 +273,13 @@ std::vector<events::JoinRisk> listRisks(const SessionConfig& config, const JoinF
         add(RiskKind::Membership, isUnknown ? std::nullopt : describeTagRisk(settings));
     }
     if (isUnknown) {
-        for (base::Phrase& text : describeProgramRisks(settings, facts, rows)) {
-            add(RiskKind::UnknownProgram, std::move(text), /*asks=*/!isLocal);
+        const bool hasPayloads =
+            std::ranges::any_of(peers, hasMetadata) || facts.ackFormat != PayloadFormat::Empty;
+        for (base::Phrase& text : describeProgramRisks(settings, facts, peers, plan)) {
+            add(RiskKind::UnknownProgram, std::move(text), /*asks=*/!isLocal || hasPayloads);
         }
+    } else {
+        add(RiskKind::UnknownProgram, describeAddressTagRisk(*facts.view, peers, plan.meta));
     }
     if (facts.view) {
         add(RiskKind::Application, describeApplicationRisk(settings, *facts.view));
@@ -197,8 +318,11 @@ const diagnosis::Product& detectProduct(const poller::MemberView& view) {
 }
 
 bool isUnknownProgram(const poller::MemberView& view, const std::string& self) {
-    return !detectProduct(view).traits().join.areEffectsKnown &&
-           !listProgramNodes(view, self).empty();
+    if (detectProduct(view).traits().join.areEffectsKnown) {
+        return false;
+    }
+    const ProgramRows rows = listProgramNodes(view, self);
+    return !rows.empty() && std::ranges::none_of(rows, isDemoNode);
 }
 
 PlannedJoin planJoin(const SessionConfig& config, const JoinFacts& facts) {
@@ -212,10 +336,20 @@ PlannedJoin planJoin(const SessionConfig& config, const JoinFacts& facts) {
     const auto protocol =
         products::all().find(setup.app).makeProtocol(makeAppOptions(settings, setup));
     const auto ackPayload = usesSerfProtocol(setup.app) ? std::nullopt : protocol->ackPayload();
-    return {{setup.name, setup.app, protocol->nodeMeta(wire::kMaxMeta),
-             ackPayload.value_or(base::Bytes()), setup.protocolVersion, protocol->delegateVersion(),
-             listRisks(config, facts, rows)},
-            setup};
+    events::JoinPlan plan{.name = setup.name,
+                          .app = setup.app,
+                          .meta = protocol->nodeMeta(wire::kMaxMeta),
+                          .ackPayload = ackPayload.value_or(base::Bytes()),
+                          .protocolVersion = setup.protocolVersion,
+                          .delegateVersion = protocol->delegateVersion(),
+                          .risks = {}};
+    std::erase_if(rows, [](const poller::ViewRow& row) { return !wire::isLiveState(row.state); });
+    if (const auto peer = std::ranges::find_if(rows, hasMetadata); peer != rows.end()) {
+        plan.peerName = peer->name();
+        plan.peerMeta = base::toBytes(peer->identity->meta());
+    }
+    plan.risks = listRisks(config, facts, rows, plan);
+    return {std::move(plan), std::move(setup)};
 }
 
 base::Phrase describeOpenRisks(const events::JoinPlan& plan) {
@@ -233,13 +367,14 @@ base::Phrase describeOpenRisks(const events::JoinPlan& plan) {
         }
     }
     if (kinds.contains(RiskKind::UnknownProgram) || kinds.contains(RiskKind::Application)) {
+        append(base::phrase("Damage to the program can remain after the local node leaves."));
         append(base::phrase(
             "Swimscope is observing until the join is confirmed (CLI: \"accept\" or --force)."));
     } else {
         append(
             base::phrase("Swimscope is observing until the join is confirmed (CLI: \"accept\")."));
     }
-    if (kinds.contains(RiskKind::UnknownProgram)) {
+    if (kinds.contains(RiskKind::UnknownProgram) && !usesSerfProtocol(plan.app)) {
         append(base::phrase("Direct messages need no join (CLI: swimscope-node send)."));
     }
     return text;

@@ -50,8 +50,11 @@ struct PlannedJoin {
 /// - A plain program passes the metadata and the ack payload of every peer to its own parser. The
 ///   local node therefore uses the peers' formats. If only one of the two is JSON or msgpack and
 ///   the other is empty, it uses that format for both.
-/// - No guess is safe for every program, so an unknown program needs consent. A cluster that runs
-///   entirely on this host's loopback interface is the user's own experiment, and needs none.
+/// - No guess is safe for every program, so an unknown program needs consent. The exception is a
+///   cluster on this host's loopback interface whose nodes have neither metadata nor an ack
+///   payload, because such a program has nothing to misread.
+/// - A Serf cluster counts as an unknown program if all nodes have a tag with an address that the
+///   local node lacks. A program that embeds Serf connects to each member at such an address.
 /// - memberlist rejects a node whose versions are outside any peer's range (protocol.md 4.9).
 /// - A product adds the risks and conditions of its diagnosis::JoinPolicy.
 PlannedJoin planJoin(const SessionConfig& config, const JoinFacts& facts);
@@ -60,7 +63,7 @@ PlannedJoin planJoin(const SessionConfig& config, const JoinFacts& facts);
 const diagnosis::Product& detectProduct(const poller::MemberView& view);
 
 /// Returns true if `view` lists nodes other than Swimscope's, and the effects of a join on their
-/// program are unknown.
+/// program are unknown. The effects on the demo cluster are known.
 bool isUnknownProgram(const poller::MemberView& view, const std::string& self);
 /// Returns the risks that need consent, followed by advice.
 base::Phrase describeOpenRisks(const events::JoinPlan& plan);

@@ -2,6 +2,9 @@
 
 #include "engine/apps/serf/serf_codec.h"
 #include "engine/apps/serf/serf_state_codec.h"
+#include "engine/apps/tags.h"
+#include "engine/session/demo/demo_identity.h"
+#include "engine/session/live/join/join_planner.h"
 #include "tests/engine/session/live/laptop.h"
 
 namespace swimscope::session {
@@ -29,7 +32,11 @@ TEST(JoinPlan, EveryWayOfJoiningAnUnknownProgramWaitsForConsent) {
             laptop.cluster.runFor(30s);
         }
         EXPECT_TRUE(program.peerNames.empty());
-        ASSERT_EQ(laptop.state().plan->risks.size(), 3u) << laptop.transcript();
+        ASSERT_EQ(laptop.state().plan->risks.size(), 2u) << laptop.transcript();
+        EXPECT_EQ(laptop.state().plan->peerName, "program");
+        EXPECT_EQ(laptop.state().plan->peerMeta, program.meta);
+        EXPECT_TRUE(laptop.hasReported("no value for grpc"));
+        EXPECT_TRUE(laptop.hasReported("can remain after the local node leaves"));
         EXPECT_EQ(base::asText(laptop.state().plan->meta), "{       }");
         EXPECT_TRUE(laptop.hasReported("--force") && laptop.hasReported("swimscope-node send"));
 
@@ -84,25 +91,118 @@ TEST(JoinPlan, DoesNotShowAFormerLocalNodeAsAliveBeforeTheConsent) {
     EXPECT_EQ(laptop.state().kind, StateKind::Refused);
 }
 
-TEST(JoinPlan, AsksUnlessTheNodesAreSwimscopeOrOnThisLoopback) {
-    const auto plan = [](const char* address, std::string_view meta, bool isRemote) {
-        SessionConfig config;
-        config.isRemote = isRemote;
-        auto view = std::make_shared<poller::MemberView>();
+struct PlannedPeer {
+    std::string address;
+    std::string meta = {};
+    std::string name = "n1";
+};
+
+/// Plans a join at 10.0.0.9 of a plain memberlist cluster. `peers` must be sorted by name.
+events::JoinPlan planFor(const std::vector<PlannedPeer>& peers, const SessionConfig& config = {},
+                         apps::PayloadFormat ackFormat = apps::PayloadFormat::Empty) {
+    auto view = std::make_shared<poller::MemberView>();
+    for (const PlannedPeer& peer : peers) {
         view->rows.edit().push_back(
-            {wire::Identity::create("n1", *base::Endpoint::parse(address), base::asBytes(meta), {}),
+            {wire::Identity::create(peer.name, *base::Endpoint::parse(peer.address),
+                                    base::asBytes(peer.meta), {}),
              1, wire::NodeState::Alive});
-        return planJoin(config, {.view = view, .address = *base::Endpoint::parse("10.0.0.9:1")})
-            .plan;
-    };
-    EXPECT_FALSE(plan("127.0.0.1:1", "", /*isRemote=*/false).needsConsent());
-    EXPECT_TRUE(plan("127.0.0.1:1", "", /*isRemote=*/true).needsConsent());
-    EXPECT_TRUE(plan("10.0.0.1:1", "", /*isRemote=*/false).needsConsent());
-    EXPECT_FALSE(plan("10.0.0.1:1", "swimscope=1", /*isRemote=*/true).needsConsent());
-    EXPECT_TRUE(plan("10.0.0.9:2", "", /*isRemote=*/true)
-                    .risks.back()
-                    .text.english()
-                    .starts_with("The local node shares the IP address 10.0.0.9 with n1."));
+    }
+    const base::Endpoint address = *base::Endpoint::parse("10.0.0.9:1");
+    return planJoin(config, {.view = view, .ackFormat = ackFormat, .address = address}).plan;
+}
+
+bool listsRisk(const events::JoinPlan& plan, std::string_view text) {
+    return std::ranges::any_of(plan.risks, [text](const events::JoinRisk& risk) {
+        return risk.text.english().find(text) != std::string::npos;
+    });
+}
+
+TEST(JoinPlan, ExemptsLoopbackOnlyWithoutMetadataAndAckPayload) {
+    SessionConfig remote;
+    remote.isRemote = true;
+    EXPECT_FALSE(planFor({{"127.0.0.1:1"}}).needsConsent());
+    EXPECT_FALSE(planFor({{"127.0.0.1:1"}, {"127.0.0.1:2", "swimscope=1", "n2"}}).needsConsent());
+    EXPECT_TRUE(planFor({{"127.0.0.1:1"}}, remote).needsConsent());
+    EXPECT_TRUE(planFor({{"127.0.0.1:1"}, {"10.0.0.1:1", "", "n2"}}).needsConsent());
+    for (const std::string meta : {"{}", R"({"id": 1})", "zone=a", "\x81\xa1z\x01", "\x08\x01"}) {
+        EXPECT_TRUE(planFor({{"127.0.0.1:1"}, {"127.0.0.1:2", meta, "n2"}}).needsConsent()) << meta;
+    }
+    for (const auto ack : {apps::PayloadFormat::Json, apps::PayloadFormat::Unknown}) {
+        EXPECT_TRUE(planFor({{"127.0.0.1:1"}}, {}, ack).needsConsent());
+    }
+}
+
+TEST(JoinPlan, AsksNothingAboutSwimscopeNodesOrTheDemo) {
+    EXPECT_TRUE(planFor({{"10.0.0.1:1", "swimscope=1 zone=a"}}).risks.empty());
+    SessionConfig config;
+    config.settings.joinConfirmation = JoinConfirmation::Products;
+    for (const DemoIdentity& identity : kDemoIdentities) {
+        const std::string meta(base::asText(*apps::encodeTagText(identity.tags())));
+        const PlannedPeer example{"127.0.0.1:2", "language=go", "zz"};
+        EXPECT_TRUE(planFor({{"127.0.0.1:1", meta, identity.name}, example}, config).risks.empty());
+        EXPECT_TRUE(planFor({{"127.0.0.1:1", meta + " id=1", identity.name}}).needsConsent());
+        EXPECT_TRUE(planFor({{"10.0.0.1:1", meta, identity.name}}).needsConsent());
+    }
+}
+
+TEST(JoinPlan, ListsOnlyTheRisksThatApply) {
+    const PlannedPeer json{"10.0.0.1:1", R"({"id": 1, "net": {"port": 2}})"};
+    EXPECT_EQ(planFor({{"10.0.0.1:1"}}).risks.size(), 1u);
+    EXPECT_TRUE(listsRisk(planFor({json}), "no value for id and net.port "));
+    EXPECT_TRUE(listsRisk(planFor({{"10.0.0.1:1", "\x81\xa1z\x01"}}), "no value for z "));
+    EXPECT_FALSE(listsRisk(planFor({json}), "fail to parse"));
+
+    SessionConfig config;
+    config.settings.meta = base::toBytes(R"({"id": 7})");
+    EXPECT_TRUE(listsRisk(planFor({json}, config), "no value for net.port "));
+    config.settings.meta = base::toBytes("id=7 net.port=8");
+    EXPECT_FALSE(listsRisk(planFor({json}, config), "no value for"));
+    EXPECT_TRUE(listsRisk(planFor({json}, config), "another format"));
+
+    const PlannedPeer neighbor{"10.0.0.9:2", "", "n2"};
+    EXPECT_TRUE(listsRisk(planFor({json, neighbor}), "loses broadcasts"));
+    EXPECT_TRUE(listsRisk(planFor({json, neighbor}), "shares the IP address 10.0.0.9 with n2."));
+    EXPECT_FALSE(listsRisk(planFor({json, neighbor, {"10.0.0.9:3", "", "n3"}}), "shares the IP"));
+}
+
+TEST(JoinPlan, AsksIfAllSerfNodesHaveAnAddressTagThatTheLocalNodeLacks) {
+    const apps::Tags consul{
+        {"role", "node"}, {"dc", "a"},    {"vsn", "2"}, {"vsn_min", "2"},
+        {"vsn_max", "3"}, {"build", "1"}, {"id", "x"},  {"rpc_addr", "10.0.0.1:8300"}};
+    const struct {
+        apps::Tags peers;
+        bool asks;
+        apps::Tags own = {};
+        sim::HostId untaggedHost = sim::kNoHost;
+    } cases[] = {{{{"rpc_addr", "127.0.0.1:8400"}}, true},
+                 {{{"raft", "db-0.db.svc:7000"}, {"zone", "a"}}, true},
+                 {{{"api", "http://db-0/v1"}}, true},
+                 {{{"ip", "fd00::1"}}, true},
+                 {{{"advertise_addr", "db-0"}}, true},
+                 {{{"rpc_addr", ":8400"}}, true, {{"zone", "a"}}},
+                 {{{"rpc_addr", ":8400"}}, false, {{"rpc_addr", ":1"}}},
+                 {{{"rpc_addr", ":8400"}}, false, {}, 3},
+                 {{{"image", "redis:7"}, {"backup", "02:30"}, {"version", "1.2.3"}}, false},
+                 {consul, false}};
+    for (const auto& entry : cases) {
+        SCOPED_TRACE(entry.peers.begin()->first);
+        sim::ClusterOptions options = serfCluster();
+        options.meta = [&entry](sim::HostId id) {
+            return apps::encodeTagMap(id == entry.untaggedHost ? apps::Tags() : entry.peers);
+        };
+        Laptop laptop(options);
+        laptop.settings.acceptedRisks.clear();
+        laptop.settings.tags = entry.own;
+        laptop.start();
+        if (entry.asks) {
+            ASSERT_TRUE(laptop.awaitState(StateKind::Refused)) << laptop.transcript();
+            EXPECT_EQ(laptop.host.nodeConnections, 0u);
+            EXPECT_TRUE(laptop.hasReported("lacks " + entry.peers.begin()->first + "."));
+            EXPECT_FALSE(laptop.hasReported("swimscope-node send"));
+            EXPECT_TRUE(laptop.execute(AcceptJoinCommand{}).ok);
+        }
+        EXPECT_TRUE(laptop.awaitState(StateKind::Joined)) << laptop.transcript();
+    }
 }
 
 TEST(JoinPlan, ConfirmsSerfWithoutTheRisksOfAProgram) {

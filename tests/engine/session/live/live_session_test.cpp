@@ -124,6 +124,7 @@ TEST(LiveSession, ConfirmsJoinBeforeNextPollRound) {
 LiveSettings agent(const std::string& name) {
     LiveSettings settings = memberSettings(name);
     settings.meta = base::toBytes("agent");
+    settings.acceptedRisks = {events::JoinRisk::Kind::UnknownProgram};
     return settings;
 }
 
@@ -185,6 +186,7 @@ TEST(LiveSession, AddsASuffixWhenTheDefaultNameIsInUse) {
     ASSERT_TRUE(seed.execute(JoinCommand{{addressOf(holder)}}).ok);
     LiveSettings settings = memberSettings("");
     settings.seeds = {addressOf(seed)};
+    settings.acceptedRisks = {events::JoinRisk::Kind::UnknownProgram};
     SessionHarness joiner(settings);
     EXPECT_TRUE(holder.awaitNode<swim::NodeJoined>(host + "-2"));
     EXPECT_TRUE(awaitState(joiner, Kind::Joined));

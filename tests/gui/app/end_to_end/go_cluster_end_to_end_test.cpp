@@ -19,7 +19,7 @@ class GoClusterEndToEndTest : public QObject {
 
     std::unique_ptr<WindowFixture> m_fixture;
     QProcess m_peer;
-    /// Keeps the cluster reachable after m_peer is killed.
+    /// The seed, which keeps the cluster reachable after m_peer is killed.
     QProcess m_otherPeer;
     QByteArray m_peerOutput;
 
@@ -42,7 +42,9 @@ private Q_SLOTS:
         settings.mode = AccessMode::Join;
         settings.name = "scope";
         settings.bind = anyPort(2).toStdString();
-        settings.seeds = {QString(ownHost(1) + ":7946").toStdString()};
+        // A seed that stops right after the join would end Join mode.
+        settings.seeds = {QString(ownHost(3) + ":7946").toStdString()};
+        settings.joinConsent.emplace();
         QCOMPARE(m_fixture->window->startSession(settings), QString());
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 3, kTimeoutMs);
     }
