@@ -55,7 +55,9 @@ struct SessionNotice {
     enum class Severity : std::uint8_t { Info, Warning, Error };
     Severity severity = Severity::Info;
     base::LocalizedText text;
-    /// If true, the warning applies until the session ends, even after a successful join.
+    /// If true, a warning applies until the session ends, even after a successful join. A
+    /// persistent error reports that the session has aborted Join mode to protect the cluster, and
+    /// applies until the next join.
     bool persistent = false;
 };
 /// Metrics of the local node. Emitted about once per second while they change, and in response to

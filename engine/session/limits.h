@@ -108,6 +108,15 @@ inline constexpr base::Duration kReverseProbeInterval = std::chrono::seconds(1);
 /// Initial delay between a join and the poll that checks whether peers list the local node. The
 /// delay doubles until a peer lists the node.
 inline constexpr base::Duration kListingPollDelay = std::chrono::milliseconds(700);
+/// Time after a join in which a peer's closed port may be a crash that the join has caused.
+inline constexpr base::Duration kJoinCrashWindow = std::chrono::seconds(10);
+/// Maximum number of peers that are watched for such a crash, and that are polled for it at a time.
+inline constexpr std::size_t kMaxWatchedPeers = 64;
+inline constexpr std::size_t kMaxCrashPolls = 3;
+/// Delay between a join and the first of those polls.
+inline constexpr base::Duration kFirstCrashPollDelay = std::chrono::milliseconds(100);
+/// Time for which a closed port may still turn out to be a graceful leave.
+inline constexpr base::Duration kCrashEvaluationDelay = std::chrono::milliseconds(500);
 /// Time to wait for a peer to acknowledge the leave.
 inline constexpr base::Duration kLeaveAckTimeout = std::chrono::seconds(2);
 /// Maximum number of last known live peers. They serve as additional seeds when the local node is

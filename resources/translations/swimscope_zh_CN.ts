@@ -7659,6 +7659,10 @@
             <source>Damage to the program can remain after the local node leaves.</source>
             <translation>即使本地节点离开，对该程序造成的损害也可能持续存在。</translation>
         </message>
+        <message>
+            <source>The join probably crashed {0}, which stopped listening within seconds. Swimscope switched to Observe mode and will not rejoin by itself. Check the program&apos;s log for an error about the local node&apos;s metadata or ack payload.</source>
+            <translation>{0} 在加入后几秒内停止监听，很可能是这次加入导致了崩溃。Swimscope 已切换到观察模式，不会自动重新加入。请检查该程序的日志中是否有关于本地节点元数据或应答载荷的错误。</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>

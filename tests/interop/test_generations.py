@@ -5,7 +5,7 @@ import os
 import time
 
 from support.bounds import dead_within
-from support.harness import Case, wait_until
+from support.harness import Case, assert_stays, wait_until
 from support.peers import GoPeer, SerfAgent, SwimscopeNode, wait_converged
 
 
@@ -92,6 +92,8 @@ class GenerationsTest(Case):
         old, new, o1, o2 = self.cluster()
         bound = dead_within("local", 4)
         survivors = [old, new, o1, o2]
+        # A seed that stops within 10 seconds of a join counts as crashed by that join.
+        assert_stays(lambda: o1.no_problems() and o2.no_problems(), "no failure", seconds=10)
         for victim in (old, o2):
             killed = victim.kill()
             survivors.remove(victim)

@@ -69,6 +69,8 @@ public:
     }
     bool isStarted() const { return m_engine != nullptr; }
     bool hasEnded() const { return m_engine->hasEnded(); }
+    /// Returns the state from which a remote session would continue after a reconnection.
+    SessionState sessionState() const { return m_engine->state(); }
     /// Passes an input to the session's analyzer.
     void apply(const diagnosis::Input& input) {
         run([&] { m_engine->analyzer().apply(now(), input); });

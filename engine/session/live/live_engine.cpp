@@ -61,6 +61,7 @@ void LiveEngine::drain(base::Instant now) {
     do {
         ClusterMonitor::Output output = m_monitor.drain(now);
         m_keys.handlePolls(now, output);
+        m_modes.handlePolls(now, output.inputs);
         if (LocalNode* node = m_modes.localNode()) {
             node->injectGossip(now, output.gossip);
             for (join::Input& input : output.inputs) {

@@ -62,11 +62,12 @@ base::Phrase formatQueryResult(const apps::QueryFinished& query) {
 }  // namespace
 
 LocalNode::LocalNode(SessionConfig& config, Environment& environment, ClusterMonitor& monitor,
-                     EventOutbox& outbox, JoinOptions options)
+                     EventOutbox& outbox, JoinCrashDetector& crashes, JoinOptions options)
     : m_config(config),
       m_environment(environment),
       m_monitor(monitor),
       m_outbox(outbox),
+      m_crashes(crashes),
       m_machine(config, environment, options) {}
 
 base::Status LocalNode::createNode(std::vector<base::Endpoint> listen) {
@@ -360,6 +361,9 @@ void LocalNode::handleAppEvent(base::Instant now, apps::AppEvent event) {
 void LocalNode::handleNodeEvent(base::Instant now, swim::Event event, bool isDeferred) {
     m_machine.handleNodeEvent(context(now), event);
     warn(m_warnings.onEvent(event));
+    if (m_machine.isProgramUnknown()) {
+        m_crashes.handleNodeEvent(now, event);
+    }
     if (isMembershipEvent(event)) {
         m_monitor.polls().widen();
         m_view.handleChange(now, node().table());

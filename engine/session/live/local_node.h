@@ -7,6 +7,7 @@
 #include <span>
 
 #include "engine/apps/app_node.h"
+#include "engine/session/live/join/join_crash_detector.h"
 #include "engine/session/live/join/join_machine.h"
 #include "engine/session/live/local_member_view.h"
 #include "engine/session/live/monitor/cluster_monitor.h"
@@ -21,7 +22,7 @@ public:
     /// All references must outlive the object. The node's current keys, verification flags and
     /// seeds are stored in `config`, and a restart uses the settings that are then in it.
     LocalNode(SessionConfig& config, Environment& environment, ClusterMonitor& monitor,
-              EventOutbox& outbox, JoinOptions options);
+              EventOutbox& outbox, JoinCrashDetector& crashes, JoinOptions options);
 
     /// Binds the sockets and creates the node. Must succeed before any other call.
     base::Status bind() { return createNode(m_config.listen); }
@@ -77,6 +78,7 @@ private:
     Environment& m_environment;
     ClusterMonitor& m_monitor;
     EventOutbox& m_outbox;
+    JoinCrashDetector& m_crashes;
     JoinMachine m_machine;
     std::unique_ptr<apps::AppNode> m_node;
     std::unique_ptr<Transport> m_transport;

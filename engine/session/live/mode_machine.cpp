@@ -1,5 +1,6 @@
 #include "engine/session/live/mode_machine.h"
 
+#include <algorithm>
 #include <string_view>
 #include <unordered_set>
 #include <utility>
@@ -174,6 +175,36 @@ void ModeMachine::tick(base::Instant now) {
     }
 }
 
+void ModeMachine::handlePolls(base::Instant now, const std::vector<join::Input>& inputs) {
+    for (const join::Input& input : inputs) {
+        if (const auto* view = std::get_if<poller::MemberViewRef>(&input)) {
+            m_crashes.handleView(now, **view, m_config.settings.name);
+        } else if (const auto* failure = std::get_if<poller::FetchFailed>(&input)) {
+            m_crashes.handleFailure(now, *failure);
+        }
+    }
+}
+
+void ModeMachine::checkForCrashes(base::Instant now) {
+    for (const base::Endpoint& peer : m_crashes.takeDuePolls(now)) {
+        m_monitor.submitInternal(poller::FetchMembers{peer.toString()});
+    }
+    const std::vector<std::string> crashed = m_crashes.takeCrashedPeers(now, m_monitor.status());
+    if (crashed.empty()) {
+        return;
+    }
+    m_outbox.report(SessionNotice{
+        SessionNotice::Severity::Error,
+        base::phrase("The join probably crashed {0}, which stopped listening within seconds. "
+                     "Swimscope switched to Observe mode and will not rejoin by itself. Check the "
+                     "program's log for an error about the local node's metadata or ack payload.",
+                     base::formatList(crashed)),
+        /*persistent=*/true});
+    // The next join shows its plan again, so that the user can correct the payloads.
+    m_config.settings.acceptedRisks.erase(events::JoinRisk::Kind::UnknownProgram);
+    setMode(now, kInternalIds, AccessMode::Observe);
+}
+
 std::optional<base::Instant> ModeMachine::deadline() const {
     if (const auto* draining = std::get_if<Draining>(&m_state)) {
         return draining->nextCheck;
@@ -185,12 +216,24 @@ std::optional<base::Instant> ModeMachine::deadline() const {
     // The join machine cannot advance from these states by itself, so expire() is due at once.
     const bool isDue = machine.in<join::Restarting>() || machine.in<join::Left>() ||
                        machine.in<join::NameConflict>() || machine.in<join::ClusterReplaced>();
-    return isDue ? base::Instant{} : m_node->deadline();
+    if (isDue) {
+        return base::Instant{};
+    }
+    const auto node = m_node->deadline();
+    const auto crashes =
+        std::holds_alternative<Joining>(m_state) ? m_crashes.deadline() : std::nullopt;
+    if (node && crashes) {
+        return std::min(node, crashes);
+    }
+    return node ? node : crashes;
 }
 
 void ModeMachine::expire(base::Instant now) {
     if (!m_node || hasEnded()) {
         return;
+    }
+    if (std::holds_alternative<Joining>(m_state)) {
+        checkForCrashes(now);
     }
     if (auto* draining = std::get_if<Draining>(&m_state)) {
         draining->nextCheck = now + kExitPoll;
@@ -242,7 +285,8 @@ void ModeMachine::finishDraining(base::Instant now, std::optional<AccessMode> ne
 
 base::Status ModeMachine::createNode(JoinOptions options) {
     options.formerMembers = m_formerMembers;
-    auto node = std::make_unique<LocalNode>(m_config, m_environment, m_monitor, m_outbox, options);
+    auto node = std::make_unique<LocalNode>(m_config, m_environment, m_monitor, m_outbox, m_crashes,
+                                            options);
     base::Status status = node->bind();
     if (status) {
         m_node = std::move(node);
@@ -254,6 +298,7 @@ base::Status ModeMachine::createNode(JoinOptions options) {
 void ModeMachine::destroyNode(base::Instant now) {
     m_node->cancelCommands();
     m_monitor.detachLocalNode(now);
+    m_crashes.cancel();
     m_node.reset();
 }
 

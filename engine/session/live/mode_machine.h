@@ -4,7 +4,9 @@
 #include <optional>
 #include <string>
 #include <variant>
+#include <vector>
 
+#include "engine/session/live/join/join_crash_detector.h"
 #include "engine/session/live/local_node.h"
 
 namespace swimscope::session {
@@ -21,6 +23,7 @@ namespace swimscope::session {
 /// | Joining   | name conflict over a name that the user chose   | Observing            |
 /// | Joining   | a restart cannot bind its sockets               | Observing            |
 /// | Joining   | an Observe mode is selected, leave(), finish()  | Leaving              |
+/// | Joining   | the join has crashed peers (JoinCrashDetector)  | Leaving, to Observe  |
 /// | Leaving   | the node has left                               | Draining             |
 /// | Draining  | the node's TCP streams are closed, or deadline  | `next`, or Ended     |
 ///
@@ -42,6 +45,8 @@ public:
     /// Leaves the cluster if necessary and ends the session.
     void finish(base::Instant now);
     void tick(base::Instant now);
+    /// Handles what the poller has received, in any mode.
+    void handlePolls(base::Instant now, const std::vector<join::Input>& inputs);
     /// Only this function destroys a node, so that a transport is never destroyed while it is
     /// delivering input.
     void expire(base::Instant now);
@@ -84,6 +89,8 @@ private:
                                JoinOptions options = {});
     void enterObserveMode(base::Instant now, AccessMode mode);
     void reportObserving(base::Instant now);
+    /// Polls the peers after a join, and switches to Observe mode if the join has crashed them.
+    void checkForCrashes(base::Instant now);
     void resolveNameConflict(base::Instant now, join::NameConflict conflict);
     /// Replaces a default name that is in use. Fails if the user chose the name.
     base::Status pickFreeName(const base::Endpoint& owner);
@@ -96,6 +103,7 @@ private:
     ClusterMonitor& m_monitor;
     EventOutbox& m_outbox;
     std::variant<Observing, Joining, Leaving, Draining, Ended> m_state;
+    JoinCrashDetector m_crashes;
     std::unique_ptr<LocalNode> m_node;
     /// Outlives the local node, so that a later one returns to the same cluster.
     std::shared_ptr<KnownNodes> m_formerMembers = std::make_shared<KnownNodes>();

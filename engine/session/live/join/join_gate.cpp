@@ -120,6 +120,8 @@ void JoinGate::updatePlan(base::Instant now, const base::Endpoint& advertised, b
     PlannedJoin planned = planJoin(m_config, m_facts);
     if (!planned.plan.needsConsent()) {
         m_setup = std::move(planned.setup);
+        m_isProgramUnknown =
+            m_facts.view && planned.plan.hasRisk(events::JoinRisk::Kind::UnknownProgram);
     }
     m_plan = std::move(planned.plan);
 }

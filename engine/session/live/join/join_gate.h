@@ -44,6 +44,8 @@ public:
     const events::JoinPlan* pendingPlan() const;
     /// Returns the setup of the last plan that needed no further consent.
     const std::optional<NodeSetup>& setup() const { return m_setup; }
+    /// Returns true if the plan of setup() is for the nodes of an unknown program.
+    bool isProgramUnknown() const { return m_isProgramUnknown; }
     /// Returns true if the first join may start. The gate then stays open.
     bool tryOpen();
     bool isOpen() const { return m_isOpen; }
@@ -101,6 +103,7 @@ private:
     /// Empty while the checks run, and while no join is waiting.
     std::optional<events::JoinPlan> m_plan;
     std::optional<NodeSetup> m_setup;
+    bool m_isProgramUnknown = false;
     bool m_isOpen = false;
     std::vector<WaitingCommand> m_commands;
     std::optional<RefusedCommand> m_refused;

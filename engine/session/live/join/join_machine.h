@@ -188,6 +188,7 @@ public:
     bool isPlanning() const { return !m_gate.setup() && !m_gate.isOpen(); }
     /// Returns the plan that waits for join::Accept, or null.
     const events::JoinPlan* pendingPlan() const;
+    bool isProgramUnknown() const { return m_gate.isProgramUnknown(); }
     /// Returns the cluster's application, as a value of `--app`.
     /// Empty before the first member list.
     const std::string& detectedApp() const { return m_detectedApp; }

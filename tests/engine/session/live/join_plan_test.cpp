@@ -294,6 +294,7 @@ TEST(ClusterFilter, IgnoresAnotherClusterAtTheAddressOfAFormerSeed) {
         Program other("", "");
         Laptop laptop;
         laptop.join();
+        laptop.cluster.runFor(kJoinCrashWindow);
         other.address = laptop.cluster.addressOf(1);
         for (sim::HostId id = 1; id <= (way == "replacement" ? 4 : 1); ++id) {
             ASSERT_TRUE(laptop.cluster.apply(sim::Kill{id}));

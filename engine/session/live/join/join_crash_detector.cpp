@@ -1,0 +1,155 @@
+#include "engine/session/live/join/join_crash_detector.h"
+
+#include <algorithm>
+#include <variant>
+
+#include "engine/apps/member_role.h"
+#include "engine/diagnosis/cluster_status.h"
+#include "engine/session/limits.h"
+
+namespace swimscope::session {
+
+namespace {
+
+/// Factor by which the time between the join and the next poll grows.
+constexpr int kCrashPollGrowth = 4;
+
+}  // namespace
+
+JoinCrashDetector::Peer* JoinCrashDetector::findPeer(const base::Endpoint& address) {
+    const auto found = std::ranges::find_if(
+        m_peers, [&address](const Peer& peer) { return peer.address.isSameAddress(address); });
+    return found == m_peers.end() ? nullptr : &*found;
+}
+
+void JoinCrashDetector::expireWindow(base::Instant now) {
+    if (m_joinedAt && now > *m_joinedAt + kJoinCrashWindow && !m_nextEvaluation) {
+        cancel();
+    }
+}
+
+void JoinCrashDetector::handleView(base::Instant now, const poller::MemberView& view,
+                                   const std::string& self) {
+    const poller::ViewRow* sender = view.find(view.observer);
+    if (view.observer == self || (sender && apps::isSwimscope(sender->identity->meta()))) {
+        return;
+    }
+    expireWindow(now);
+    if (!m_joinedAt) {
+        // After a restart of the whole cluster, the first node lists none of the stopped ones.
+        std::erase_if(m_peers, [&view](const Peer& peer) {
+            const poller::ViewRow* row = view.find(peer.name);
+            return !row || row->state != wire::NodeState::Alive;
+        });
+    }
+    const std::string name = view.observer.empty() ? view.address.toString() : view.observer;
+    if (Peer* known = findPeer(view.address)) {
+        known->name = name;
+        known->respondedAt = now;
+    } else if (m_peers.size() < kMaxWatchedPeers) {
+        m_peers.push_back({view.address, name, now});
+    } else if (!m_joinedAt) {
+        *std::ranges::min_element(m_peers, {}, &Peer::respondedAt) = {view.address, name, now};
+    }
+}
+
+void JoinCrashDetector::handleFailure(base::Instant now, const poller::FetchFailed& failure) {
+    expireWindow(now);
+    if (!m_joinedAt) {
+        std::erase_if(m_peers, [&failure](const Peer& peer) {
+            return peer.address.isSameAddress(failure.address);
+        });
+        return;
+    }
+    Peer* peer = findPeer(failure.address);
+    if (peer && !peer->isClosed && failure.error == poller::FetchError::Refused) {
+        peer->isClosed = true;
+        m_nextEvaluation = m_nextEvaluation.value_or(now + kCrashEvaluationDelay);
+    }
+}
+
+void JoinCrashDetector::handleNodeEvent(base::Instant now, const swim::Event& event) {
+    const auto* exchange = std::get_if<swim::PushPullDone>(&event);
+    if (!exchange || !exchange->initiated || !exchange->join) {
+        return;
+    }
+    expireWindow(now);
+    if (Peer* peer = findPeer(exchange->peer)) {
+        peer->isContacted = true;
+        peer->respondedAt = now;
+    }
+    if (!m_joinedAt) {
+        std::erase_if(m_peers, [now](const Peer& peer) {
+            return now > peer.respondedAt + kSeedCheckValidity;
+        });
+    }
+    m_joinedAt = now;
+    m_nextPoll = now + kFirstCrashPollDelay;
+}
+
+void JoinCrashDetector::cancel() {
+    std::erase_if(m_peers, [](const Peer& peer) { return peer.isClosed; });
+    for (Peer& peer : m_peers) {
+        peer.isContacted = false;
+    }
+    m_joinedAt.reset();
+    m_nextPoll.reset();
+    m_nextEvaluation.reset();
+}
+
+std::optional<base::Instant> JoinCrashDetector::deadline() const {
+    if (m_nextPoll && m_nextEvaluation) {
+        return std::min(m_nextPoll, m_nextEvaluation);
+    }
+    return m_nextPoll ? m_nextPoll : m_nextEvaluation;
+}
+
+std::vector<base::Endpoint> JoinCrashDetector::takeDuePolls(base::Instant now) {
+    if (!m_nextPoll || now < *m_nextPoll) {
+        return {};
+    }
+    m_nextPoll = *m_joinedAt + kCrashPollGrowth * (now - *m_joinedAt);
+    if (*m_nextPoll > *m_joinedAt + kJoinCrashWindow) {
+        m_nextPoll.reset();
+    }
+    std::vector<base::Endpoint> addresses;
+    for (const Peer& peer : m_peers) {
+        if (peer.isContacted && !peer.isClosed && addresses.size() < kMaxCrashPolls) {
+            addresses.push_back(peer.address);
+        }
+    }
+    return addresses;
+}
+
+std::vector<std::string> JoinCrashDetector::takeCrashedPeers(
+    base::Instant now, const diagnosis::ClusterStatus& status) {
+    if (!m_nextEvaluation || now < *m_nextEvaluation) {
+        return {};
+    }
+    m_nextEvaluation.reset();
+    std::vector<std::string> crashed;
+    bool hasContactCrashed = false;
+    bool hasContactSurvived = false;
+    for (const Peer& peer : m_peers) {
+        const diagnosis::MemberStatus* member = status.find(peer.name);
+        if (member && member->verdict() == diagnosis::Verdict::Left) {
+            continue;
+        }
+        if (peer.isClosed) {
+            crashed.push_back(peer.name);
+            hasContactCrashed = hasContactCrashed || peer.isContacted;
+        } else {
+            hasContactSurvived = hasContactSurvived || peer.isContacted;
+        }
+    }
+    const bool haveContactsCrashed = hasContactCrashed && !hasContactSurvived;
+    const bool haveManyCrashed = crashed.size() > 1 && 4 * crashed.size() >= m_peers.size();
+    if (!haveContactsCrashed && !haveManyCrashed) {
+        return {};
+    }
+    cancel();
+    std::ranges::sort(crashed);
+    return crashed;
+}
+
+}  // namespace swimscope::session

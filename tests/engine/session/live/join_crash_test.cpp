@@ -1,0 +1,194 @@
+// Checks the fallback to Observe mode after a join has crashed nodes of an unknown program.
+
+#include <set>
+#include <string>
+#include <utility>
+
+#include "engine/poller/options.h"
+#include "tests/engine/session/live/laptop.h"
+
+namespace swimscope::session {
+namespace {
+
+/// A laptop whose cluster has nodes that crash as soon as they list the local node.
+struct CrashingCluster : Laptop {
+    using Laptop::Laptop;
+
+    bool listsLaptop(sim::HostId id) const {
+        const swim::Node* node = cluster.node(id);
+        const swim::Slot row = node ? node->table().find("laptop") : swim::MemberTable::kNone;
+        return row != swim::MemberTable::kNone && node->table().state(row) == swim::State::Alive;
+    }
+    /// Runs the simulation. A supervisor restarts each crashed node after `restartDelay`.
+    void run(base::Duration duration, base::Duration restartDelay = 1h) {
+        for (const base::Instant end = cluster.now() + duration; cluster.now() < end;) {
+            for (const sim::HostId id : strictHosts) {
+                if (listsLaptop(id)) {
+                    ++crashes;
+                    kill(id);
+                    cluster.scheduleAt(cluster.now() + restartDelay,
+                                       [this, id] { (void)cluster.apply(sim::Restart{id}); });
+                }
+            }
+            cluster.runFor(10ms);
+        }
+    }
+    void kill(sim::HostId id) { ASSERT_TRUE(cluster.apply(sim::Kill{id})); }
+    bool hasFallenBack() const {
+        return state().kind == StateKind::Observing && !host.hasLocalNode() &&
+               hasReported("The join probably crashed");
+    }
+
+    std::set<sim::HostId> strictHosts;
+    int crashes = 0;
+};
+
+sim::ClusterOptions clusterOfSize(std::size_t nodes) {
+    sim::ClusterOptions options = smallCluster();
+    options.nodes = nodes;
+    return options;
+}
+
+TEST(JoinCrash, FallsBackIfTheContactedPeerOrSeveralPeersCrash) {
+    using Hosts = std::set<sim::HostId>;
+    for (const Hosts& strict : {Hosts{1}, Hosts{1, 2, 3, 4}, Hosts{2, 4}}) {
+        SCOPED_TRACE(testing::PrintToString(strict));
+        CrashingCluster laptop;
+        laptop.strictHosts = strict;
+        laptop.start();
+        laptop.run(20s);
+        EXPECT_TRUE(laptop.hasFallenBack()) << laptop.transcript();
+        EXPECT_TRUE(laptop.hasReported("crashed " + sim::defaultHostName(*strict.begin())));
+        EXPECT_EQ(laptop.countListing(swim::State::Left), 4 - strict.size());
+    }
+}
+
+TEST(JoinCrash, DoesNotCrashTheRestartedProgramAgain) {
+    for (const base::Duration restartDelay : {300ms, 700ms, 2000ms, 8000ms, 60000ms}) {
+        for (const std::string way : {"start", "mode join", "join command"}) {
+            SCOPED_TRACE(way + ", " + std::to_string(restartDelay / 1ms));
+            CrashingCluster laptop(clusterOfSize(1));
+            laptop.strictHosts = {1};
+            if (way == "mode join") {
+                laptop.settings.mode = AccessMode::Observe;
+                laptop.start();
+                laptop.run(30s);
+                laptop.host.submit(SetModeCommand{AccessMode::Join});
+            } else if (way == "join command") {
+                const auto seeds = std::exchange(laptop.settings.seeds, {});
+                laptop.start();
+                laptop.host.submit(JoinCommand{seeds});
+            } else {
+                laptop.start();
+            }
+            laptop.run(2min, restartDelay);
+            // A restart within the minimum time between two polls can hide the first crash.
+            EXPECT_LE(laptop.crashes, restartDelay < poller::PollerOptions().minInterval ? 2 : 1);
+            EXPECT_TRUE(laptop.hasFallenBack()) << laptop.transcript();
+        }
+    }
+}
+
+TEST(JoinCrash, DetectsACrashSecondsAfterTheJoinAndAfterARejoin) {
+    CrashingCluster late(clusterOfSize(1));
+    late.join();
+    late.run(4s);
+    late.kill(1);
+    late.run(15s);
+    EXPECT_TRUE(late.hasFallenBack()) << late.transcript();
+
+    CrashingCluster upgraded(clusterOfSize(1));
+    upgraded.join();
+    upgraded.run(1min);
+    upgraded.kill(1);
+    upgraded.strictHosts = {1};
+    ASSERT_TRUE(upgraded.cluster.apply(sim::Restart{1}));
+    upgraded.run(2min, /*restartDelay=*/5s);
+    EXPECT_EQ(upgraded.crashes, 1);
+    EXPECT_TRUE(upgraded.hasFallenBack()) << upgraded.transcript();
+}
+
+TEST(JoinCrash, AsksBeforeTheNextJoinAlsoAfterARemoteReconnection) {
+    CrashingCluster laptop(clusterOfSize(1));
+    laptop.host.isRemote = true;
+    laptop.strictHosts = {1};
+    laptop.start();
+    laptop.run(20s, /*restartDelay=*/5s);
+    laptop.host.sessionState().applyTo(laptop.settings);
+    laptop.host.crashAndStart(1s, laptop.settings);
+    laptop.run(20s);
+    EXPECT_EQ(laptop.state().kind, StateKind::Observing);
+    laptop.execute(SetModeCommand{AccessMode::Join});
+    laptop.run(20s);
+    EXPECT_EQ(laptop.state().plan->openRisks(), std::set{Risk::UnknownProgram});
+    EXPECT_EQ(laptop.crashes, 1);
+
+    laptop.strictHosts.clear();
+    EXPECT_TRUE(laptop.execute(AcceptJoinCommand{.meta = base::toBytes("{}")}).ok);
+    laptop.run(30s);
+    EXPECT_TRUE(laptop.listsLaptop(1)) << laptop.transcript();
+}
+
+TEST(JoinCrash, DoesNotBlameTheJoinForOtherFailures) {
+    for (const std::string fault : {"other peer", "leaves", "outage", "earlier", "Serf"}) {
+        SCOPED_TRACE(fault);
+        CrashingCluster laptop(fault == "Serf" ? serfCluster() : smallCluster());
+        if (fault == "earlier") {
+            laptop.settings.mode = AccessMode::Observe;
+            laptop.start();
+            laptop.run(20s);
+            laptop.kill(2);
+            laptop.kill(3);
+            laptop.run(6s);
+            laptop.execute(SetModeCommand{AccessMode::Join});
+        } else {
+            laptop.join();
+        }
+        if (fault == "other peer") {
+            laptop.kill(3);
+        } else if (fault == "leaves") {
+            ASSERT_TRUE(laptop.cluster.apply(sim::LeaveGracefully{1}));
+            ASSERT_TRUE(laptop.cluster.apply(sim::LeaveGracefully{2}));
+        } else if (fault == "outage") {
+            laptop.host.setCutOff(true);
+            laptop.run(20s);
+            laptop.host.setCutOff(false);
+        } else if (fault == "Serf") {
+            laptop.kill(1);
+            laptop.kill(2);
+        }
+        laptop.run(1min);
+        EXPECT_EQ(laptop.state().kind, StateKind::Joined) << laptop.transcript();
+    }
+}
+
+TEST(JoinCrash, ToleratesTheChurnOfALargerCluster) {
+    CrashingCluster laptop(clusterOfSize(20));
+    laptop.join();
+    for (const sim::HostId id : {5u, 9u, 14u}) {
+        laptop.kill(id);
+    }
+    laptop.run(30s);
+    EXPECT_EQ(laptop.state().kind, StateKind::Joined) << laptop.transcript();
+}
+
+TEST(JoinCrash, RejoinsAClusterThatStopsLongAfterTheJoin) {
+    for (const sim::HostId nodes : {1u, 3u}) {
+        for (int seconds = 0; seconds < 10; ++seconds) {
+            SCOPED_TRACE(std::to_string(nodes) + " nodes, " + std::to_string(seconds));
+            CrashingCluster laptop(clusterOfSize(nodes));
+            laptop.join();
+            laptop.run(kJoinCrashWindow + std::chrono::seconds(seconds));
+            for (sim::HostId id = 1; id <= nodes; ++id) {
+                laptop.kill(id);
+            }
+            laptop.run(std::chrono::seconds(seconds));
+            ASSERT_TRUE(laptop.cluster.apply(sim::Restart{1}));
+            laptop.run(1min);
+            EXPECT_TRUE(laptop.listsLaptop(1)) << laptop.transcript();
+        }
+    }
+}
+
+}  // namespace
+}  // namespace swimscope::session
