@@ -78,8 +78,8 @@ ConfirmDialog::ConfirmDialog(const Confirmation& question, QWidget* parent)
     if (!question.cancelLabel.isEmpty()) {
         cancel->setText(question.cancelLabel);
     }
-    m_confirmButton = makeButton(this, QStringLiteral("confirmDo"),
-                                 question.asksForSecret ? "primary" : "danger");
+    const bool isRed = question.isDangerous && !question.asksForSecret;
+    m_confirmButton = makeButton(this, QStringLiteral("confirmDo"), isRed ? "danger" : "primary");
     m_confirmButton->setText(question.confirmLabel);
     m_confirmButton->setVisible(!question.confirmLabel.isEmpty());
     if (!question.requiredInput.isEmpty()) {

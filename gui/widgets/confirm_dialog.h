@@ -30,6 +30,8 @@ struct Confirmation {
     /// Label of a harmless alternative, which becomes the default. It ends the dialog with
     /// ConfirmDialog::kAlternativeResult.
     QString alternativeLabel = {};
+    /// If true, the confirm button is red, unless the dialog asks for a password.
+    bool isDangerous = true;
 };
 
 /// Asks the user to confirm an irreversible action or to enter a password, or reports an error.

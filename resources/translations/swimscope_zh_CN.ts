@@ -13338,6 +13338,10 @@ Samples: %4 (latest %5 ago)</source>
             <source>The spaces mark a Swimscope node without adding a JSON field.</source>
             <translation>这些空格用于标识 Swimscope 节点，而无需添加 JSON 字段。</translation>
         </message>
+        <message>
+            <source>Damage to the program can remain after the local node leaves.</source>
+            <translation>即使本地节点离开，对该程序造成的损害也可能持续存在。</translation>
+        </message>
     </context>
     <context>
         <name>SessionStatus</name>
@@ -14576,6 +14580,33 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Findings in this time range</source>
             <translation>此时间范围内的诊断</translation>
+        </message>
+    </context>
+    <context>
+        <name>MetadataComparison</name>
+        <message>
+            <source>Empty</source>
+            <translation>空</translation>
+        </message>
+        <message>
+            <source>Metadata</source>
+            <translation>元数据</translation>
+        </message>
+        <message>
+            <source>Metadata field</source>
+            <translation>元数据字段</translation>
+        </message>
+        <message>
+            <source>Local node</source>
+            <translation>本地节点</translation>
+        </message>
+        <message>
+            <source>Whole value</source>
+            <translation>完整内容</translation>
+        </message>
+        <message>
+            <source>Missing</source>
+            <translation>缺失</translation>
         </message>
     </context>
 </TS>

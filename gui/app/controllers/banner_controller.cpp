@@ -55,6 +55,7 @@ BannerController::BannerController(SessionBridge& bridge, ConnectionController& 
     connect(m_edit, &QAction::triggered, &connections,
             &ConnectionController::editCurrentConnection);
     connect(&m_status, &SessionStatus::changed, this, &BannerController::refresh);
+    connect(&connections.joinPrompt(), &JoinPrompt::openChanged, this, &BannerController::refresh);
     connect(&connections, &ConnectionController::diagnosingChanged, this,
             &BannerController::refresh);
     refresh();
@@ -184,6 +185,11 @@ void BannerController::refresh() {
         message.severity = Banner::Severity::Error;
         message.text =
             m_status.hasReachedCluster() ? message.text + QLatin1Char('\n') + notice : notice;
+        notice.clear();
+    }
+    // The banners would repeat the risks that the dialog lists.
+    if (m_connections.joinPrompt().isOpen()) {
+        message = {};
         notice.clear();
     }
     m_connection->setMessage(message);

@@ -37,6 +37,7 @@ public:
     /// Returns the details of the current cluster that confirmation dialogs show.
     ConfirmationContext confirmationContext() const;
     const RecentClusters& recents() const { return m_recents; }
+    const JoinPrompt& joinPrompt() const { return m_joinPrompt; }
 
     /// Starts a session. Returns an error message on failure, in which case a running session
     /// continues. A command that needs approval is such a failure. While another cluster is

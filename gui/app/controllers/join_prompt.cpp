@@ -34,6 +34,7 @@ void JoinPrompt::update() {
     if (m_dialog && plan != m_plan) {
         m_dialog->disconnect(this);
         std::exchange(m_dialog, nullptr)->close();
+        Q_EMIT openChanged();
     }
     if (std::exchange(m_plan, plan) == plan || !plan.needsConsent() || !m_isRequested) {
         return;
@@ -46,8 +47,10 @@ void JoinPrompt::update() {
         m_isRequested = false;
         Q_EMIT declined();
     });
+    connect(m_dialog, &QDialog::finished, this, &JoinPrompt::openChanged);
     m_dialog->setModal(true);
     m_dialog->show();
+    Q_EMIT openChanged();
 }
 
 void JoinPrompt::accept() {

@@ -21,11 +21,13 @@ public:
 
     /// Shows the waiting plan, or else the next one that precedes the join.
     void request();
+    bool isOpen() const { return m_dialog && m_dialog->isVisible(); }
 
 Q_SIGNALS:
     /// The user has agreed to join an unknown program.
     void consented(const JoinConsent& edits);
     void declined();
+    void openChanged();
 
 private:
     void update();

@@ -8,8 +8,10 @@
 
 #include "engine/apps/json_marker.h"
 #include "engine/apps/limits.h"
+#include "engine/products/products.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
+#include "gui/pages/connect/metadata_comparison.h"
 #include "gui/pages/messages/payload_editor.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
@@ -22,15 +24,26 @@ using JoinRiskKind = events::JoinRisk::Kind;
 
 constexpr int kJoinFormWidth = 480;
 
+/// Returns true if the user can edit the payloads. Serf defines the format of both.
+bool hasRawPayloads(const events::JoinPlan& plan) {
+    return plan.hasRisk(JoinRiskKind::UnknownProgram) &&
+           !products::all().find(plan.app).traits().usesSerfProtocol();
+}
+
 Confirmation makeJoinQuestion(const events::JoinPlan& plan, const QString& cluster,
                               bool isProduction) {
-    return {JoinDialog::tr("Join cluster"),
-            JoinDialog::tr("Join %1 as a cluster member?").arg(cluster),
-            plan.hasRisk(JoinRiskKind::UnknownProgram)
-                ? JoinDialog::tr("The cluster runs an unknown program. Observing it and sending "
-                                 "direct messages need no join.")
-                : QString(),
-            JoinDialog::tr("Join"), isProduction ? cluster : QString()};
+    Confirmation question;
+    question.title = JoinDialog::tr("Join cluster");
+    question.message = JoinDialog::tr("Join %1 as a cluster member?").arg(cluster);
+    if (hasRawPayloads(plan)) {
+        question.detail = JoinDialog::tr(
+            "The cluster runs an unknown program. Observing it and sending direct messages need no "
+            "join.");
+    }
+    question.confirmLabel = JoinDialog::tr("Join");
+    question.requiredInput = isProduction ? cluster : QString();
+    question.isDangerous = isProduction;
+    return question;
 }
 
 /// Returns an empty string if the Join button alone accepts the risk.
@@ -74,7 +87,8 @@ JoinDialog::JoinDialog(const events::JoinPlan& plan, const QString& cluster, boo
     QLabel* name = makeParagraph(form, QStringLiteral("joinName"));
     name->setText(TextFormat::nodeName(plan.name));
     addPlanRow(*grid, tr("Node name"), name);
-    if (plan.hasRisk(JoinRiskKind::UnknownProgram)) {
+    m_meta.planned = plan.meta;
+    if (hasRawPayloads(plan)) {
         QLabel* versions = makeLabel(form, QStringLiteral("joinVersions"));
         versions->setText(
             tr("Protocol %1, delegate %2").arg(plan.protocolVersion).arg(plan.delegateVersion));
@@ -84,7 +98,19 @@ JoinDialog::JoinDialog(const events::JoinPlan& plan, const QString& cluster, boo
             addField(*grid, form, QStringLiteral("joinAck"), tr("Ack payload"), plan.ackPayload);
     }
     m_error = makeParagraph(form, QStringLiteral("joinError"), FontRole::Small, "error");
-    makeColumnLayout(form, {makeRiskList(plan, form), grid, m_error}, {.spacing = 12});
+    QVBoxLayout* column = makeColumnLayout(form, {makeRiskList(plan, form)}, {.spacing = 12});
+    if (plan.canDamageProgram()) {
+        QLabel* damage = makeParagraph(form, QStringLiteral("joinDamage"), FontRole::BodyStrong);
+        damage->setText(tr("Damage to the program can remain after the local node leaves."));
+        column->addWidget(damage);
+    }
+    if (plan.hasRisk(JoinRiskKind::UnknownProgram) && !plan.peerMeta.empty()) {
+        m_comparison =
+            new MetadataComparison(TextFormat::nodeName(plan.peerName), plan.peerMeta, form);
+        column->addWidget(m_comparison);
+    }
+    column->addLayout(grid);
+    column->addWidget(m_error);
     addForm(form);
     // By default, Qt limits a new window to two thirds of the screen and would squeeze the rows.
     layout()->setSizeConstraint(QLayout::SetFixedSize);
@@ -165,6 +191,9 @@ JoinConsent JoinDialog::edits() const {
 }
 
 void JoinDialog::validate() {
+    if (const auto meta = m_meta.value(); meta && m_comparison) {
+        m_comparison->setLocalMetadata(*meta);
+    }
     QString error;
     for (const auto& bytes : {m_meta.value(), m_ackPayload.value()}) {
         if (!bytes) {

@@ -11,13 +11,16 @@ class QLabel;
 
 namespace swimscope::gui {
 
-/// Shows a join plan and asks for consent. The payloads for an unknown program are editable. Each
-/// risk that Swimscope refuses by default has a check box, which the user must select.
+class MetadataComparison;
+
+/// Shows a join plan and asks for consent. For an unknown program, the dialog compares the metadata
+/// with a peer's, and the payloads are editable. Each risk that Swimscope refuses by default has a
+/// check box, which the user must select.
 class JoinDialog final : public ConfirmDialog {
     Q_OBJECT
 
 public:
-    /// For a production cluster, the user must type the name `cluster`.
+    /// For a production cluster, the Join button is red, and the user must type the name `cluster`.
     JoinDialog(const events::JoinPlan& plan, const QString& cluster, bool isProduction,
                QWidget* parent);
 
@@ -44,6 +47,8 @@ private:
 
     BytesField m_meta;
     BytesField m_ackPayload;
+    /// Null unless a node of an unknown program has metadata.
+    MetadataComparison* m_comparison = nullptr;
     QList<QCheckBox*> m_overrides;
     QLabel* m_error;
 };

@@ -171,8 +171,7 @@ private Q_SLOTS:
         m_fixture->advance(std::chrono::seconds(15));
         QCOMPARE(kind(), Kind::Refused);
         QVERIFY(m_peer->nodes().record("scope") == nullptr);
-        QCOMPARE(m_fixture->bannerMessage().title, QStringLiteral("Not joined"));
-        QVERIFY(m_fixture->bannerMessage().text.endsWith("until the join is confirmed."));
+        QVERIFY(!m_fixture->find<Banner>("connectionBanner").isVisible());
         QVERIFY(!m_fixture->find<QAbstractButton>("modeSwitch1").isChecked());
         QVERIFY(!m_fixture->action("actionModeJoin").isChecked());
         const HistoryModel& history = m_fixture->bridge->history();

@@ -1,0 +1,28 @@
+#pragma once
+
+#include <QString>
+#include <QStringList>
+#include <QTableWidget>
+
+#include "engine/base/bytes.h"
+
+namespace swimscope::gui {
+
+/// Shows the decoded metadata of a peer beside that of the local node, and marks the fields that
+/// the local node lacks. Metadata without named fields takes one row.
+class MetadataComparison final : public QTableWidget {
+    Q_OBJECT
+
+public:
+    /// `peerName` is a display name.
+    MetadataComparison(const QString& peerName, base::Bytes peerMeta, QWidget* parent);
+
+    void setLocalMetadata(base::BytesView meta);
+
+private:
+    void addRow(const QStringList& texts);
+
+    const base::Bytes m_peerMeta;
+};
+
+}  // namespace swimscope::gui

@@ -1,0 +1,86 @@
+#include "gui/pages/connect/join_dialog.h"
+
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QTableWidget>
+#include <string_view>
+
+#include "engine/apps/tags.h"
+#include "tests/gui/support/test_program.h"
+
+namespace swimscope::gui::test {
+
+class JoinDialogTest : public QObject {
+    Q_OBJECT
+
+    static events::JoinPlan makePlan(std::string_view peerMeta) {
+        events::JoinPlan plan;
+        plan.name = "scope";
+        plan.app = "plain";
+        plan.meta = base::toBytes("{}");
+        plan.risks = {{events::JoinRisk::Kind::UnknownProgram, base::verbatim("risk")}};
+        plan.peerName = "n1";
+        plan.peerMeta = base::toBytes(peerMeta);
+        return plan;
+    }
+    static QStringList readComparison(const JoinDialog& dialog) {
+        const auto* table = dialog.findChild<QTableWidget*>("joinComparison");
+        QStringList rows;
+        for (int row = 0; table != nullptr && row < table->rowCount(); ++row) {
+            rows << table->item(row, 0)->text() + '|' + table->item(row, 1)->text() + '|' +
+                        table->item(row, 2)->text();
+        }
+        return rows;
+    }
+
+private Q_SLOTS:
+    void marksTheMissingFieldsWhileTheUserEdits() {
+        JoinDialog dialog(makePlan("\x82\xa2id\x07\xa4role\xa2"
+                                   "db"),
+                          "kv", false, nullptr);
+        QCOMPARE(readComparison(dialog), (QStringList{"id|7|Missing", "role|db|Missing"}));
+        dialog.findChild<QLineEdit*>("joinMeta")->setText(R"({"role": "monitor"})");
+        QCOMPARE(readComparison(dialog), (QStringList{"id|7|Missing", "role|db|monitor"}));
+        QVERIFY(dialog.findChild<QLabel*>("joinDamage") != nullptr);
+    }
+
+    void comparesMetadataWithoutFieldsAsAWhole() {
+        QCOMPARE(readComparison(JoinDialog(makePlan("primary"), "kv", false, nullptr)),
+                 QStringList{"Whole value|primary|{}"});
+        QCOMPARE(readComparison(JoinDialog(makePlan(""), "kv", false, nullptr)), QStringList());
+    }
+
+    void comparesSerfTagsWithoutOfferingRawPayloads() {
+        events::JoinPlan plan = makePlan("");
+        plan.app = "serf";
+        plan.meta = apps::encodeTagMap({{"zone", "b"}});
+        plan.peerMeta = apps::encodeTagMap({{"rpc_addr", ":8400"}, {"zone", "a"}});
+        const JoinDialog dialog(plan, "log", false, nullptr);
+        QCOMPARE(readComparison(dialog), (QStringList{"rpc_addr|:8400|Missing", "zone|a|b"}));
+        QVERIFY(dialog.findChild<QLineEdit*>("joinMeta") == nullptr);
+        QVERIFY(dialog.edits() == JoinConsent());
+    }
+
+    void mentionsNoDamageForAKnownProduct() {
+        events::JoinPlan plan = makePlan("zone=a");
+        plan.risks.front().kind = events::JoinRisk::Kind::Membership;
+        const JoinDialog dialog(plan, "kv", false, nullptr);
+        QVERIFY(dialog.findChild<QLabel*>("joinDamage") == nullptr);
+        QCOMPARE(readComparison(dialog), QStringList());
+    }
+
+    void hasARedButtonOnlyForProduction() {
+        for (const bool isProduction : {false, true}) {
+            const JoinDialog dialog(makePlan(""), "kv", isProduction, nullptr);
+            QCOMPARE(dialog.findChild<QPushButton*>("confirmDo")->property("kind").toString(),
+                     QString(isProduction ? "danger" : "primary"));
+        }
+    }
+};
+
+}  // namespace swimscope::gui::test
+
+using swimscope::gui::test::JoinDialogTest;
+SWIMSCOPE_GUI_TEST(JoinDialogTest)
+#include "join_dialog_test.moc"
