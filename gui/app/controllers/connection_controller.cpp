@@ -52,6 +52,8 @@ ConnectionController::ConnectionController(SessionBridge& bridge, ProfileStore& 
 void ConnectionController::connectPrompts() {
     connect(&m_joinPrompt, &JoinPrompt::consented, this,
             &ConnectionController::rememberJoinConsent);
+    connect(&m_bridge.status().notices(), &SessionNotices::joinAborted, this,
+            &ConnectionController::withdrawJoinConsent);
     connect(&m_joinPrompt, &JoinPrompt::declined, this, [this] { setAccessMode(m_observeMode); });
     connect(&m_bridge.status(), &SessionStatus::changed, this,
             &ConnectionController::updateApproval);
@@ -167,6 +169,7 @@ QString ConnectionController::start(const ClusterProfile& cluster) {
         }
         return error;
     }
+    m_joinEdits = m_cluster.settings.joinConsent.value_or(JoinConsent());
     m_requestedMode = cluster.settings.mode;
     m_observeMode = std::min(m_requestedMode, AccessMode::Observe);
     m_awaitsResponse = cluster.settings.hasSeeds() || cluster.settings.attach();
@@ -200,15 +203,20 @@ void ConnectionController::addToRecents() {
 }
 
 void ConnectionController::rememberJoinConsent(const JoinConsent& edits) {
-    JoinConsent consent = m_cluster.settings.joinConsent.value_or(JoinConsent());
     if (edits.meta) {
-        consent.meta = edits.meta;
+        m_joinEdits.meta = edits.meta;
     }
     if (edits.ackPayload) {
-        consent.ackPayload = edits.ackPayload;
+        m_joinEdits.ackPayload = edits.ackPayload;
     }
-    m_store.saveJoinConsent(m_cluster, consent);
-    m_cluster.settings.joinConsent = std::move(consent);
+    m_store.saveJoinConsent(m_cluster, m_joinEdits);
+    m_cluster.settings.joinConsent = m_joinEdits;
+}
+
+void ConnectionController::withdrawJoinConsent() {
+    m_store.removeJoinConsent(m_cluster.id);
+    m_cluster.settings.joinConsent.reset();
+    noteAccessMode(AccessMode::Observe);
 }
 
 void ConnectionController::restoreKeys(ConnectionSettings& settings) const {

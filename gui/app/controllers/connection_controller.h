@@ -105,6 +105,8 @@ private:
     void rememberCluster();
     void addToRecents();
     void rememberJoinConsent(const JoinConsent& edits);
+    /// Keeps a reconnection and the next start of the profile from repeating a harmful join.
+    void withdrawJoinConsent();
     void onKeysFetched(const QString& id, const QVector<QByteArray>& keys);
     void startOrOpenDialog(ClusterProfile cluster);
 
@@ -126,6 +128,8 @@ private:
     AccessMode m_requestedMode = AccessMode::ObserveTcp;
     /// The mode to which a declined join returns.
     AccessMode m_observeMode = AccessMode::Observe;
+    /// The payloads that the user has edited. The running session keeps them without a consent.
+    JoinConsent m_joinEdits;
     /// The profile to start once its keys have been fetched.
     std::optional<ClusterProfile> m_pendingProfile;
     /// True if the user has declined an approval during the current outage.

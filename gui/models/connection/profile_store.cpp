@@ -460,6 +460,12 @@ std::optional<JoinConsent> ProfileStore::findJoinConsent(const ClusterProfile& p
     return JoinConsent{read("meta"), read("ackPayload")};
 }
 
+void ProfileStore::removeJoinConsent(const QString& id) {
+    if (find(id) != nullptr) {
+        QSettings().remove(joinConsentKey(id));
+    }
+}
+
 QString ProfileStore::copy(const QString& id, QString& newId) {
     const ClusterProfile* found = find(id);
     if (!found) {
@@ -482,7 +488,7 @@ QString ProfileStore::remove(const QString& id) {
         return tr("Cannot delete %1: %2").arg(file.fileName(), file.errorString());
     }
     QSettings().remove(approvalKey(id));
-    QSettings().remove(joinConsentKey(id));
+    removeJoinConsent(id);
     reload();
     return {};
 }

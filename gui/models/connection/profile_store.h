@@ -73,6 +73,7 @@ public:
     /// metadata change.
     void saveJoinConsent(const ClusterProfile& profile, const JoinConsent& consent);
     std::optional<JoinConsent> findJoinConsent(const ClusterProfile& profile) const;
+    void removeJoinConsent(const QString& id);
     /// Duplicates a profile under a unique name. Keys are not copied.
     QString copy(const QString& id, QString& newId);
     QString remove(const QString& id);

@@ -9,7 +9,10 @@
 namespace swimscope::gui {
 
 QString SessionNotices::text() const {
-    return m_text.isEmpty() ? translatePhrase(m_persistent) : m_text;
+    if (!m_text.isEmpty()) {
+        return m_text;
+    }
+    return translatePhrase(m_abortReason.empty() ? m_persistent : m_abortReason);
 }
 
 void SessionNotices::setNotice(const QString& text, bool isError) {
@@ -43,10 +46,13 @@ bool SessionNotices::apply(const events::EventRecord& report) {
         if (m_isJoined) {
             setNotice();
         }
-        // The warnings about the local node's port, name and tags end with that node.
-        constexpr auto kJoin = events::AccessMode::Join;
-        if (std::exchange(m_mode, state->mode) == kJoin && state->mode != kJoin) {
+        const bool wasJoinMode = std::exchange(m_mode, state->mode) == events::AccessMode::Join;
+        const bool isJoinMode = m_mode == events::AccessMode::Join;
+        if (wasJoinMode && !isJoinMode) {
+            // The warnings about the local node's port, name and tags end with that node.
             m_persistent = {};
+        } else if (isJoinMode && !wasJoinMode) {
+            m_abortReason = {};
         }
     } else if (const auto* exchange = eventAs<swim::PushPullDone>(report);
                exchange != nullptr && exchange->join &&
@@ -73,13 +79,18 @@ bool SessionNotices::apply(const events::EventRecord& report) {
 void SessionNotices::clear() {
     setNotice();
     m_persistent = {};
+    m_abortReason = {};
     m_failures.clear();
     m_isJoined = false;
     m_mode = events::AccessMode::Observe;
 }
 
 void SessionNotices::applyNotice(const events::SessionNotice& notice) {
-    if (notice.persistent) {
+    if (notice.persistent && notice.severity == events::SessionNotice::Severity::Error) {
+        m_abortReason = notice.text;
+        setNotice();
+        Q_EMIT joinAborted();
+    } else if (notice.persistent) {
         // A persistent Info notice reports that the condition of the warning has ended.
         const bool hasEnded = notice.severity == events::SessionNotice::Severity::Info;
         m_persistent = hasEnded ? base::LocalizedText() : notice.text;

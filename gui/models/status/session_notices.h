@@ -15,7 +15,7 @@ class SessionNotices final : public QObject {
 public:
     /// Returns the latest warning or error about the session, or an empty string.
     QString text() const;
-    bool isError() const { return m_isError; }
+    bool isError() const { return m_text.isEmpty() ? !m_abortReason.empty() : m_isError; }
     /// An empty text clears the notice.
     void setNotice(const QString& text = {}, bool isError = false);
 
@@ -32,6 +32,8 @@ public:
 Q_SIGNALS:
     /// Emitted by setFailure() and clearFailures().
     void failuresChanged();
+    /// The session has started to leave because its join has harmed the cluster.
+    void joinAborted();
 
 private:
     void applyNotice(const events::SessionNotice& notice);
@@ -45,6 +47,8 @@ private:
     /// The most recent warning that was flagged as persistent. It is shown whenever `m_text` is
     /// empty.
     base::LocalizedText m_persistent;
+    /// Why the session has aborted Join mode. It replaces `m_persistent` until the next join.
+    base::LocalizedText m_abortReason;
     /// Keyed by address. A host name that cannot be resolved has an empty address.
     std::map<base::Endpoint, diagnosis::EndpointDiagnosis> m_failures;
     bool m_isJoined = false;

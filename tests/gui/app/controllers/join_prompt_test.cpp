@@ -67,6 +67,26 @@ private Q_SLOTS:
         QCOMPARE(connections->recents().list(1).at(0).settings.mode, AccessMode::Observe);
     }
 
+    void aCrashAfterTheJoinWithdrawsTheConsent() {
+        ClusterProfile profile;
+        profile.name = "kv";
+        profile.settings.seeds = {"10.0.0.1"};
+        QCOMPARE(m_fixture->profiles->save(profile), QString());
+        start(profile.id);
+        QVERIFY(isAsking() && !m_fixture->find<Banner>("connectionBanner").isVisible());
+        press("confirmDo");
+        const events::SessionNotice crash{events::SessionNotice::Severity::Error,
+                                          base::verbatim("crash"), /*persistent=*/true};
+        m_script.records = EventBuilder().add(crash).add(events::ConnectionState()).take();
+        m_fixture->cluster.drain();
+        QCOMPARE(m_fixture->bannerMessage("noticeBanner").text, QStringLiteral("crash"));
+        auto* connections = m_fixture->window->findChild<ConnectionController*>();
+        connections->reconnect(connections->clusterProfile().settings);
+        QCOMPARE(connections->clusterProfile().settings.mode, AccessMode::Observe);
+        start(profile.id);
+        QVERIFY(isAsking());
+    }
+
     void onlyTheUnchangedProfileRemembersTheConsent() {
         ClusterProfile profile;
         profile.name = "kv";

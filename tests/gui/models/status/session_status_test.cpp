@@ -139,6 +139,23 @@ private Q_SLOTS:
         QCOMPARE(status.notices().text(), QString());
     }
 
+    void keepsTheReasonForAnAbortedJoinUntilTheNextJoin() {
+        SessionStatus status;
+        status.setStarting(swimscope::gui::test::sessionSettings({}, AccessMode::Join));
+        events::ConnectionState joining;
+        joining.mode = AccessMode::Join;
+        const events::SessionNotice crash{Severity::Error, swimscope::base::verbatim("crash"),
+                                          /*persistent=*/true};
+        const events::SessionNotice warning{Severity::Warning, swimscope::base::verbatim("UDP")};
+        const events::SessionNotice recovery{Severity::Info, swimscope::base::verbatim("UDP")};
+        status.apply(EventBuilder().add(joining).add(crash).add(events::ConnectionState()).take());
+        status.apply(EventBuilder().add(warning).add(recovery).take());
+        QCOMPARE(status.notices().text(), QStringLiteral("crash"));
+        QVERIFY(status.notices().isError());
+        status.apply(EventBuilder().add(joining).take());
+        QCOMPARE(status.notices().text(), QString());
+    }
+
     void clearsAPersistentWarningWhenItsConditionEnds() {
         SessionStatus status;
         status.setStarting(swimscope::gui::test::sessionSettings({}, AccessMode::Observe));
