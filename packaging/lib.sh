@@ -7,7 +7,7 @@ script="$(cd "$(dirname "$0")" && pwd)/$(basename "$0")"
 root="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)"
 cd "$root"
 
-# Lets a second checkout reuse the compiler cache of the first one.
+# Lets a second checkout reuse the compiler cache, except for unity sources, which have absolute paths.
 export CCACHE_BASEDIR="$root" CCACHE_NOHASHDIR=1
 # Avoids a second preprocessor run on a cache miss.
 export CCACHE_DEPEND=1

@@ -14,7 +14,7 @@ target_compile_definitions(swimscope PRIVATE SWIMSCOPE_VERSION="${PROJECT_VERSIO
 set(translations ${CMAKE_SOURCE_DIR}/resources/translations)
 qt_add_lrelease(swimscope_gui_app
   TS_FILES ${translations}/swimscope_zh_CN.ts ${translations}/swimscope_en.ts
-  QM_FILES_OUTPUT_VARIABLE compiled_translations)
+  QM_FILES_OUTPUT_VARIABLE compiled_translations OPTIONS -silent)
 qt_add_resources(swimscope_gui_app swimscope_app_translations
   PREFIX "/i18n" BASE ${CMAKE_CURRENT_BINARY_DIR} FILES ${compiled_translations})
 
