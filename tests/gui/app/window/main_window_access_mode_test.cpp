@@ -261,10 +261,15 @@ private Q_SLOTS:
             const auto state = [&] { return bridge.nodes().record(name)->state(); };
             QVERIFY(m_fixture->cluster.advanceUntil([&] { return state() != MemberState::Alive; }));
             QCOMPARE(state(), MemberState::Suspect);
-            m_fixture->advance(std::chrono::seconds(10));
+            QVERIFY(
+                m_fixture->cluster.advanceUntil([&] { return state() != MemberState::Suspect; }));
             QCOMPARE(state(), MemberState::Dead);
+            m_fixture->advance(std::chrono::seconds(1));
             QCOMPARE(listLaneStates(),
                      (QList{MemberState::Alive, MemberState::Suspect, MemberState::Dead}));
+            // A peer that misses the dead message disputes the state until its own timer expires.
+            m_fixture->advance(std::chrono::seconds(10));
+            QCOMPARE(state(), MemberState::Dead);
             QVERIFY(bridge.demoCluster()->restart(name.toStdString()));
             m_fixture->advance();
             QCOMPARE(m_fixture->aliveCount(), kDemoMembers);
