@@ -85,6 +85,9 @@ def names_in_documents(tree):
         text = file.read_text(encoding="utf-8")
         for match in NAMED.finditer(text):
             name = match[1].rstrip("/")
+            # The result must not depend on what has been built.
+            if name.startswith("build/"):
+                continue
             there = (any(any(place.glob(form)) for form in (name, f"{name}.h")
                          for place in (file.parent, tree.root / "engine", tree.root))
                      if "/" in name else known.issuperset(name.split("::")))

@@ -330,7 +330,8 @@ class CitationRule(RuleTest):
         source = {"engine/swim/node_table.h": "class NodeTable { void tick(); };"}
         page = "docs/internals/architecture." + "md"
         for name in ["NodeTable", "NodeTable::tick", "node_table", "node_table.h",
-                     "swim/node_table", "engine/swim/", "engine/swim/node_*.h", "--live", "x = 1"]:
+                     "swim/node_table", "engine/swim/", "engine/swim/node_*.h", "--live", "x = 1",
+                     "build/dev"]:
             self.assertEqual(self.found(rules.names_in_documents, {**source, page: f"`{name}`"}), [],
                              name)
         for name in ["NodeList", "NodeTable::see", "node_list", "node_list.h", "swim/node_list",
