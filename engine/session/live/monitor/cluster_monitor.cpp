@@ -231,7 +231,10 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
     if (fetched) {
         fetched->view = m_analyzer.decodeState(fetched->view);
     }
-    m_probes.handleEvent(now, event);
+    // A round starts the continuous probes, which must not outlast a refresh during a pause.
+    if (!m_polls.isPaused() || !std::holds_alternative<poller::PollProgress>(event)) {
+        m_probes.handleEvent(now, event);
+    }
     m_polls.handleEvent(event);
     if (const auto* result = std::get_if<poller::PollerResult>(&event)) {
         return handleResult(now, *result);

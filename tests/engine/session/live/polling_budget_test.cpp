@@ -222,6 +222,9 @@ TEST(PollingBudget, PauseSendsNothingAndReportsNothing) {
     session.polled.host.submit(RefreshCommand{});
     EXPECT_EQ(session.countPolls(1min), 6u);
     EXPECT_TRUE(session.status().isPaused);
+    const std::uint64_t bytesAfterRefresh = session.totalBytes();
+    session.run(1min);
+    EXPECT_EQ(session.totalBytes(), bytesAfterRefresh);
 
     session.polled.host.submit(SetPollingCommand{.paused = false});
     session.run(1s);
