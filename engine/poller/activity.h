@@ -18,6 +18,7 @@
 #include "engine/poller/known_members.h"
 #include "engine/poller/options.h"
 #include "engine/poller/probe/indirect_probe_limiter.h"
+#include "engine/poller/probe/pairing_policy.h"
 #include "engine/poller/sender.h"
 #include "engine/poller/traffic_budget.h"
 #include "engine/wire/security.h"
@@ -98,6 +99,7 @@ struct PollerContext {
     /// Estimated traffic of one poll, based on the last response.
     std::size_t bytesPerFetch = 0;
     IndirectProbeLimiter probeLimiter{options, budget};
+    PairingPolicy pairing{*this};
     std::vector<PollerEvent> events;
     // Counters, incremented by the activity that performs the operation.
     std::uint64_t fetches = 0;

@@ -299,22 +299,10 @@ const KnownMember* KnownMembers::nextPingable(std::string_view name) const {
     return found == start ? nullptr : &*found;
 }
 
-bool KnownMembers::areLiveInOneView(std::string_view a, std::string_view b) const {
-    // Older member lists may still include a node that has restarted without joining.
-    for (const std::string_view name : {a, b}) {
-        if (const MemberViewRef own = findView(name);
-            own && !own->partial && own->rows.size() < 2) {
-            return false;
-        }
+void KnownMembers::forEachView(const std::function<void(const MemberView&)>& visit) const {
+    for (const auto& [observer, stored] : m_views) {
+        visit(*stored.view);
     }
-    return std::any_of(m_views.begin(), m_views.end(), [&](const auto& entry) {
-        const auto isListedLive = [&entry](std::string_view name) {
-            const ViewRow* row = entry.second.view->find(name);
-            return row &&
-                   (row->state == wire::NodeState::Alive || row->state == wire::NodeState::Suspect);
-        };
-        return isListedLive(a) && isListedLive(b);
-    });
 }
 
 bool KnownMembers::isAliveInEncryptedView(std::string_view name,

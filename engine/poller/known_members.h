@@ -113,9 +113,8 @@ public:
 
     /// Returns the latest member list fetched from the node `observer`, or null if none is stored.
     MemberViewRef findView(std::string_view observer) const;
-    /// Returns true if one stored member list reports both nodes alive or suspect. Only such nodes
-    /// may be asked to probe each other, because piggybacked gossip could merge separate clusters.
-    bool areLiveInOneView(std::string_view a, std::string_view b) const;
+    /// Calls `visit` with each stored member list.
+    void forEachView(const std::function<void(const MemberView&)>& visit) const;
     /// Returns true if an encrypted member list from another node has `name` alive at `address`.
     bool isAliveInEncryptedView(std::string_view name, const base::Endpoint& address) const;
 

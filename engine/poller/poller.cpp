@@ -106,6 +106,9 @@ void Poller::Impl::onMessage(wire::MessageType type, base::BytesView body) {
                 context.peerSecurity.respondsInPlaintext(sender)) {
                 return;
             }
+            if (type == MessageType::Dead) {
+                recordLeave(body);
+            }
             // The local node must not receive plaintext that it would reject itself.
             if (captureGossip && !(context.security.verifyIncoming &&
                                    context.peerSecurity.respondsInPlaintext(sender))) {
@@ -116,6 +119,13 @@ void Poller::Impl::onMessage(wire::MessageType type, base::BytesView body) {
             return;
         default:
             return;
+    }
+}
+
+void Poller::Impl::recordLeave(base::BytesView deadMessage) {
+    const auto dead = wire::decodeDead(deadMessage, scratch);
+    if (dead && dead->node == dead->from) {
+        context.pairing.handleLeave(now, dead->node);
     }
 }
 

@@ -22,6 +22,8 @@ struct Poller::Impl final : wire::PacketSink {
     void onMessage(wire::MessageType type, base::BytesView body) override;
     void onPacketFault(wire::PacketFault fault, const base::LocalizedText& reason,
                        base::BytesView bytes) override;
+    /// Passes the message to the PairingPolicy if it announces a graceful leave.
+    void recordLeave(base::BytesView deadMessage);
     void chargeUdp(std::uint64_t& counter, std::size_t payload);
     void chargeTcp(std::uint64_t& counter, std::size_t connections, std::size_t payload);
     void reject(base::LocalizedText reason);

@@ -315,6 +315,10 @@ bool PollActivity::handleStreamFailed(base::Instant now, io::ExchangeId id,
 }
 
 void PollActivity::expire(base::Instant now) {
+    if (const auto node = context().pairing.takePollRequest()) {
+        m_scheduler.add(
+            {{node->address, node->name}, std::nullopt, /*presumedDown=*/false, /*isUrgent=*/true});
+    }
     if (m_poll && m_poll->nextRound && *m_poll->nextRound <= now) {
         startRound(now);
     }
@@ -322,6 +326,9 @@ void PollActivity::expire(base::Instant now) {
 }
 
 std::optional<base::Instant> PollActivity::deadline() const {
+    if (const auto pairingDue = context().pairing.deadline()) {
+        return pairingDue;
+    }
     const auto due = m_scheduler.deadline();
     if (!m_poll || !m_poll->nextRound) {
         return due;

@@ -86,8 +86,12 @@ void PingSeries::requestIndirectProbe(base::Instant now) {
         return;
     }
     const KnownMember& peer = members[m_context.random.nextBelow(members.size())];
-    if (peer.address() == m_result.address || !m_context.knownMembers.canPing(peer) ||
-        !m_context.knownMembers.areLiveInOneView(m_result.node, peer.name())) {
+    if (peer.address() == m_result.address || !m_context.knownMembers.canPing(peer)) {
+        return;
+    }
+    const LinkNode helper{m_result.node, m_result.address};
+    const LinkNode target{std::string(peer.name()), peer.address()};
+    if (m_context.pairing.check(now, helper, target) != PairingPolicy::Decision::Allowed) {
         return;
     }
     const std::uint32_t seqNo = m_context.sender.nextSeqNo();

@@ -71,21 +71,18 @@ base::Phrase ConnectivityActivity::formatSummary() {
         "node)",
         m_round->counts[Reachable], m_round->counts[Unreachable],
         m_round->counts[HelperUnresponsive]);
-    return m_round->skipped == 0
-               ? text
-               : base::phrase("{0}, {1} skipped (no member list has both nodes alive)", text,
-                              m_round->skipped);
+    if (m_prober.skippedCount() == 0) {
+        return text;
+    }
+    return base::phrase("{0}, {1} skipped (no member list has both nodes alive)", text,
+                        m_prober.skippedCount());
 }
 
 void ConnectivityActivity::queueProbes() {
     const std::vector<LinkNode>& nodes = m_round->nodes;
     while (m_round->position < countLinks(nodes.size()) && m_prober.queuedCount() < kQueuedProbes) {
         const auto [from, to] = selectLink(nodes.size(), m_round->position++);
-        if (context().knownMembers.areLiveInOneView(nodes[from].name, nodes[to].name)) {
-            m_prober.addProbe(nodes[from], nodes[to]);
-        } else {
-            ++m_round->skipped;
-        }
+        m_prober.addProbe(nodes[from], nodes[to]);
     }
 }
 
@@ -117,8 +114,11 @@ void ConnectivityActivity::expire(base::Instant now) {
             base::phrase("Cannot measure connectivity: no node responds to pings. UDP is blocked "
                          "between this host and the cluster."));
     }
-    queueProbes();
-    m_prober.advance(now);
+    // The prober may skip all queued pairs at once.
+    do {
+        queueProbes();
+        m_prober.advance(now);
+    } while (m_prober.queuedCount() == 0 && m_round->position < countLinks(m_round->nodes.size()));
     for (LinkProbed& link : m_prober.takeResults()) {
         recordResult(link);
         context().emitEvent(std::move(link));

@@ -39,7 +39,6 @@ private:
         std::map<std::pair<std::string, std::string>, LinkProbed> failed = {};
         std::size_t oneWayTestPairs = 0;
         std::map<LinkProbed::Verdict, std::size_t> counts = {};
-        std::size_t skipped = 0;
     };
 
     void queueProbes();

@@ -15,6 +15,7 @@ constexpr base::Duration kLinkReplyTimeout = std::chrono::seconds(5);
 constexpr base::Duration kBaselineMaxAge = std::chrono::seconds(60);
 /// A direct ping that was sent at most this long before a probe counts as simultaneous.
 constexpr base::Duration kSimultaneousPingAge = std::chrono::milliseconds(250);
+constexpr base::Duration kPairingRecheckInterval = std::chrono::milliseconds(250);
 /// Start of the target name that identifies the ping of a one-way test.
 constexpr std::string_view kOneWayPrefix = "swimscope-link-";
 
@@ -43,11 +44,13 @@ void LinkProber::clear() {
     m_pings.clear();
     m_baselines.clear();
     m_results.clear();
+    m_skippedCount = 0;
     m_hasResponse = false;
 }
 
 base::Instant LinkProber::readyAt(const Task& task) const {
-    return m_context.probeLimiter.readyAt(m_context.budget.availableAt(), task.helper());
+    return std::max(task.notBefore,
+                    m_context.probeLimiter.readyAt(m_context.budget.availableAt(), task.helper()));
 }
 
 void LinkProber::advance(base::Instant now) {
@@ -64,7 +67,7 @@ void LinkProber::advance(base::Instant now) {
         }
         Task task = std::move(*ready);
         m_tasks.erase(ready);
-        send(now, std::move(task));
+        start(now, std::move(task));
     }
 }
 
@@ -79,6 +82,28 @@ std::optional<base::Instant> LinkProber::deadline() const {
         first = earlierOf(first, readyAt(*task));
     }
     return earlierOf(first, m_probes.deadline());
+}
+
+void LinkProber::start(base::Instant now, Task task) {
+    const PairingPolicy::Decision decision = m_context.pairing.check(now, task.from, task.to);
+    if (decision == PairingPolicy::Decision::Allowed) {
+        task.pollDeadline.reset();
+        send(now, std::move(task));
+        return;
+    }
+    if (!task.pollDeadline) {
+        task.pollDeadline = now + m_context.options.streamTimeout;
+    }
+    if (decision == PairingPolicy::Decision::NeedsPoll && now < *task.pollDeadline) {
+        // Without any ack, a slow poll would be mistaken for blocked UDP.
+        if (!m_hasResponse) {
+            pingDirectly(now, task.from, kBaselineMaxAge);
+        }
+        task.notBefore = now + kPairingRecheckInterval;
+        m_tasks.push_back(std::move(task));
+    } else if (!task.probed) {
+        ++m_skippedCount;
+    }
 }
 
 void LinkProber::send(base::Instant now, Task task) {

@@ -12,13 +12,8 @@
 
 namespace swimscope::poller {
 
-/// One end of a link.
-struct LinkNode {
-    std::string name;
-    base::Endpoint address;
-};
-
-/// Sends indirect probes within the rate limits and the traffic budget.
+/// Sends indirect probes within the rate limits and the traffic budget. A probe that the
+/// PairingPolicy does not allow is skipped and has no result.
 ///
 /// A probe that gets a nack or no response is sent once more. This host pings both nodes together
 /// with that last attempt, which separates a failed link from a node that is down or slow. The RTT
@@ -46,6 +41,8 @@ public:
 
     /// Returns the number of probes that have not been sent yet.
     std::size_t queuedCount() const { return m_tasks.size(); }
+    /// Returns the number of probes that have been skipped since clear().
+    std::size_t skippedCount() const { return m_skippedCount; }
     bool isIdle() const { return m_tasks.empty() && m_probes.empty(); }
     /// Returns true if any node has responded since clear().
     bool hasResponse() const { return m_hasResponse; }
@@ -67,6 +64,9 @@ private:
         bool isLastAttempt = false;
         /// Set for a one-way test.
         std::optional<LinkProbed> probed = {};
+        /// While the task waits for a poll: the time of its next check, and the end of the wait.
+        base::Instant notBefore = base::Instant::min();
+        std::optional<base::Instant> pollDeadline = {};
 
         const base::Endpoint& helper() const { return probed ? to.address : from.address; }
     };
@@ -89,6 +89,8 @@ private:
     };
 
     base::Instant readyAt(const Task& task) const;
+    /// Sends, postpones or skips the task, as the PairingPolicy decides.
+    void start(base::Instant now, Task task);
     void send(base::Instant now, Task task);
     /// Pings `node` unless that was done within `maxAge`.
     void pingDirectly(base::Instant now, const LinkNode& node, base::Duration maxAge);
@@ -104,6 +106,7 @@ private:
     /// At most kMaxHosts entries.
     std::map<base::Endpoint, Baseline> m_baselines;
     std::vector<LinkProbed> m_results;
+    std::size_t m_skippedCount = 0;
     bool m_hasResponse = false;
 };
 

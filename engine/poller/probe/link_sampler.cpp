@@ -78,8 +78,7 @@ std::optional<std::pair<LinkNode, LinkNode>> LinkSampler::resolve(const Link& li
     const KnownMember* from = known.find(link.first);
     const KnownMember* to = known.find(link.second);
     if (!from || !to || !known.canPing(*from) || !known.canPing(*to) ||
-        from->address() == to->address() || !known.areLiveInOneView(link.first, link.second) ||
-        m_prober.queuedCount() >= kMaxQueuedLinkProbes) {
+        from->address() == to->address() || m_prober.queuedCount() >= kMaxQueuedLinkProbes) {
         return std::nullopt;
     }
     return std::pair(LinkNode{link.first, from->address()}, LinkNode{link.second, to->address()});

@@ -18,9 +18,6 @@ namespace swimscope::poller {
 /// A failed link is retested until it works. It also starts a scan of both nodes: the probes
 /// between a node and the reference nodes, in both directions. In a small cluster, all nodes are
 /// reference nodes, so a scan covers the node's row and column of the link matrix.
-///
-/// Two nodes are paired only if one member list has both as live. A ping carries piggybacked
-/// gossip, so a probe between two separate clusters could merge them.
 class LinkSampler final : public Activity {
 public:
     using Activity::Activity;

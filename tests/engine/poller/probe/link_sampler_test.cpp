@@ -69,6 +69,32 @@ TEST(LinkSampler, NackForDeadNodeIsInconclusive) {
     EXPECT_EQ(polled.countFailures(), 0);
 }
 
+TEST(LinkSampler, PollsOneNodeInsteadOfUsingAnOldList) {
+    SampledCluster polled(6);
+    polled.cluster.sendCommand(3, swim::Leave{});
+    polled.cluster.runFor(PairingPolicy::kMaxListAge);
+    polled.command(ScanLinks{sim::defaultHostName(2)});
+    polled.cluster.runFor(10s);
+    EXPECT_EQ(polled.countTestedLinks(), 8u);
+    EXPECT_EQ(polled.all<FetchSucceeded>().size(), 2u);
+}
+
+TEST(LinkSampler, StopsPairingANodeAfterItsLeaveMessage) {
+    SampledCluster polled(6);
+    polled.command(SampleGossip{});
+    polled.command(SampleLinks{});
+    polled.cluster.sendCommand(3, swim::Leave{});
+    polled.cluster.runFor(7s);
+    const std::size_t before = polled.all<LinkProbed>().size();
+    polled.cluster.runFor(20s);
+    const auto links = polled.all<LinkProbed>();
+    ASSERT_GT(links.size(), before + 10);
+    for (std::size_t i = before; i < links.size(); ++i) {
+        EXPECT_NE(links[i].from, sim::defaultHostName(3));
+        EXPECT_NE(links[i].to, sim::defaultHostName(3));
+    }
+}
+
 TEST(LinkSampler, NeverPairsNodesOfSeparateClusters) {
     SampledCluster polled(4);
     for (const sim::HostId left : {1u, 2u}) {
