@@ -109,6 +109,7 @@ void ModeMachine::setMode(base::Instant now, swim::CommandId id, AccessMode mode
         m_outbox.reply(id, true, base::phrase("Retrying the join through the seeds"));
     } else if (m_node) {
         expireConsent(m_config.settings);
+        revertJoinCommand();
         m_state = Leaving{mode};
         m_node->apply(now, join::Leave{id});
     } else if (mode == m_config.settings.mode) {
@@ -127,13 +128,36 @@ void ModeMachine::setMode(base::Instant now, swim::CommandId id, AccessMode mode
 
 void ModeMachine::join(base::Instant now, swim::CommandId id, JoinCommand command) {
     if (!m_node) {
-        addSeeds(m_config.settings, command.seeds);
+        addCommandSeeds(command.seeds);
         setMode(now, id, AccessMode::Join, {.allowsMerge = command.allowMerge});
+    } else if (!command.allowMerge && revertJoinCommand()) {
+        // The node's plan depends on the seeds of the earlier command, so the node is replaced.
+        addCommandSeeds(command.seeds);
+        m_state = Leaving{AccessMode::Join};
+        m_node->apply(now, join::Leave{kInternalIds});
+        m_outbox.reply(id, true, base::phrase("Joining the cluster"));
     } else if (m_config.settings.autoStart) {
         m_node->apply(now, join::JoinVia{id, std::move(command)});
     } else {
         m_node->submit(now, id, swim::Join{std::move(command.seeds), /*allowsMerge=*/true});
     }
+}
+
+void ModeMachine::addCommandSeeds(const std::vector<std::string>& seeds) {
+    m_targetBeforeCommand = JoinTarget{m_config.settings.seeds, *m_formerMembers};
+    addSeeds(m_config.settings, seeds);
+}
+
+bool ModeMachine::revertJoinCommand() {
+    const bool isUnsettled =
+        std::holds_alternative<Joining>(m_state) && m_node->machine().isPlanning();
+    if (!m_targetBeforeCommand || !isUnsettled) {
+        return false;
+    }
+    m_config.settings.seeds = std::move(m_targetBeforeCommand->seeds);
+    *m_formerMembers = std::move(m_targetBeforeCommand->formerMembers);
+    m_targetBeforeCommand.reset();
+    return true;
 }
 
 void ModeMachine::leave(base::Instant now, swim::CommandId id) {
@@ -172,6 +196,9 @@ void ModeMachine::tick(base::Instant now) {
         now, diagnosis::InboundUdpChecked{!m_node || !m_node->machine().isUdpBlocked()});
     if (m_node) {
         m_node->tick(now);
+    }
+    if (m_node && !m_node->machine().isPlanning()) {
+        m_targetBeforeCommand.reset();
     }
 }
 

@@ -23,6 +23,7 @@ namespace swimscope::session {
 /// | Joining   | name conflict over a name that the user chose   | Observing            |
 /// | Joining   | a restart cannot bind its sockets               | Observing            |
 /// | Joining   | an Observe mode is selected, leave(), finish()  | Leaving              |
+/// | Joining   | join() replaces an unsettled join()             | Leaving, to Join     |
 /// | Joining   | the join has crashed peers (JoinCrashDetector)  | Leaving, to Observe  |
 /// | Leaving   | the node has left                               | Draining             |
 /// | Draining  | the node's TCP streams are closed, or deadline  | `next`, or Ended     |
@@ -78,9 +79,17 @@ private:
         base::Instant deadline;
     };
     struct Ended {};
+    /// What a join command in an Observe mode changes before its plan is settled.
+    struct JoinTarget {
+        std::vector<std::string> seeds;
+        KnownNodes formerMembers;
+    };
 
     /// Returns the `next` of the current state, or null if it has none.
     std::optional<AccessMode>* nextMode();
+    /// Undoes a join command whose plan is still unsettled. Returns false if there is none.
+    bool revertJoinCommand();
+    void addCommandSeeds(const std::vector<std::string>& seeds);
     base::Status createNode(JoinOptions options);
     void destroyNode(base::Instant now);
     /// Creates and starts the local node, or reports why that failed. `owner` is the address of a
@@ -107,6 +116,7 @@ private:
     std::unique_ptr<LocalNode> m_node;
     /// Outlives the local node, so that a later one returns to the same cluster.
     std::shared_ptr<KnownNodes> m_formerMembers = std::make_shared<KnownNodes>();
+    std::optional<JoinTarget> m_targetBeforeCommand;
 };
 
 }  // namespace swimscope::session

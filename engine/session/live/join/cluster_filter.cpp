@@ -17,6 +17,10 @@ namespace swimscope::session {
 
 namespace {
 
+/// The member clock of a Serf agent before its first join (Create in serf.go). An agent that
+/// restarts from a snapshot continues its previous clock.
+constexpr std::uint64_t kInitialSerfClock = 1;
+
 base::Endpoint toUnmapped(const base::Endpoint& address) {
     return {address.ip.unmapped(), address.port};
 }
@@ -132,6 +136,7 @@ ClusterFilter::PeerList ClusterFilter::readList(std::span<const wire::PushNodeSt
             names.push_back(name);
         }
         addSerfNames(list, names);
+        list.memberClock = serf->ltime;
     }
     return list;
 }
@@ -168,6 +173,14 @@ bool ClusterFilter::namesFormerMember(const PeerList& list) const {
     };
     return m_formerMembers->isNamedIn(list.peers) || m_formerMembers->countShared(list.peers) > 0 ||
            std::ranges::any_of(list.reapedNames, isFormerName);
+}
+
+bool ClusterFilter::isSingleNewNode(const PeerList& list) {
+    if (std::ranges::count(list.peers, true, &ListedNode::isLive) != 1 || list.namesLocalNode) {
+        return false;
+    }
+    // A Swimscope node keeps its clock, but its own filter rejects its previous cluster.
+    return list.memberClock <= kInitialSerfClock || !hasLiveApplicationNode(list.peers);
 }
 
 bool ClusterFilter::matches(const PeerList& list) const {
@@ -315,9 +328,7 @@ std::optional<base::Phrase> ClusterFilter::checkRequest(std::span<const wire::Pu
         return std::nullopt;
     }
     const PeerList list = readList(rows, userState);
-    const bool isSingleNewNode =
-        std::ranges::count(list.peers, true, &ListedNode::isLive) == 1 && !list.namesLocalNode;
-    if (admit(list) || isSingleNewNode) {
+    if (admit(list) || isSingleNewNode(list)) {
         return std::nullopt;
     }
     return base::phrase("this Swimscope node is a member of another cluster");

@@ -36,9 +36,8 @@ namespace swimscope::session {
 /// 2. Gossip is exchanged only with trusted members. A dead node returns through their gossip.
 /// 3. A push/pull is merged, and a request is answered, only if the list matches. A match ends the
 ///    search, so the node rejoins through one group and does not heal a partition.
-/// 4. The exception is a request of a single new node that does not list the local node. A node
-/// that
-///    lists the local node is the remainder of another cluster or of a partition.
+/// 4. The exception is a request of a single *new* node. A node that lists the local node, or whose
+///    Serf clock has advanced, is the remainder of another cluster or of a partition.
 /// 5. While the filter is closed, no list matches and no member is trusted. It is closed until the
 ///    join plan is settled, and from a suspend or discardMembers() until the node is replaced.
 /// 6. Any host may poll, and may send a user message that the local node would not relay.
@@ -105,6 +104,8 @@ private:
         /// True if the list or the Serf state has the local node's name.
         bool namesLocalNode = false;
         bool listsLocalNodeAsLive = false;
+        /// Serf's Lamport clock of joins and leaves, or 0 if it was not read.
+        std::uint64_t memberClock = 0;
     };
     /// How well a list matches. A greater value is better.
     struct Rank {
@@ -125,6 +126,7 @@ private:
     void addSerfNames(PeerList& list, std::span<const std::string_view> names) const;
     bool hasTrustedMember(const PeerList& list) const;
     bool namesFormerMember(const PeerList& list) const;
+    static bool isSingleNewNode(const PeerList& list);
     bool matches(const PeerList& list) const;
     /// Returns whether the list matches, and ends the search if its merge adds application nodes.
     bool admit(const PeerList& list);

@@ -33,6 +33,16 @@ void JoinGate::limitWait(base::Instant deadline) {
     }
 }
 
+bool JoinGate::canBeSeed(const base::Endpoint& address) const {
+    const auto canInclude = [&address](const std::vector<std::string>& seeds) {
+        return containsAddress(seeds, address) || SeedClusterCheck(seeds).hasHostName();
+    };
+    return canInclude(m_config.settings.seeds) ||
+           std::ranges::any_of(m_commands, [&](const WaitingCommand& command) {
+               return canInclude(command.join.seeds);
+           });
+}
+
 void JoinGate::handleView(base::Instant now, const poller::MemberViewRef& view,
                           const std::optional<base::Endpoint>& owner, bool hasLivePeers) {
     if (!m_isOpen || !m_commands.empty()) {

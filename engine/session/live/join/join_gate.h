@@ -30,6 +30,8 @@ public:
     bool isAwaitingList() const { return m_firstViewDeadline && !m_isOpen; }
     /// Ends the wait for the first member list at `deadline`.
     void limitWait(base::Instant deadline);
+    /// Returns true if a configured seed or a seed of a waiting command can have this address.
+    bool canBeSeed(const base::Endpoint& address) const;
     /// Checks a complete member list. `owner` is set if it lists the local node's name as alive at
     /// another node's address.
     void handleView(base::Instant now, const poller::MemberViewRef& view,

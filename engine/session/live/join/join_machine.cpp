@@ -19,6 +19,14 @@ base::Phrase describeLeave(bool hasLeft) {
                    : base::phrase("The local node is already leaving");
 }
 
+/// Returns true if the monitored cluster is known and has no node of the list.
+bool isUnmonitored(const poller::MemberView& view, const diagnosis::ClusterStatus& status) {
+    const auto isMonitored = [&status](const poller::ViewRow& row) {
+        return status.find(row.name()) != nullptr;
+    };
+    return !status.members.empty() && std::ranges::none_of(view.rows, isMonitored);
+}
+
 }  // namespace
 
 JoinMachine::JoinMachine(const SessionConfig& config, const Environment& environment,
@@ -303,6 +311,11 @@ void JoinMachine::accept(const JoinContext& context, swim::CommandId id) {
 
 void JoinMachine::handleView(const JoinContext& context, const poller::MemberViewRef& list) {
     const poller::MemberView& view = *list;
+    // The poller keeps polling a cluster that the user has once fetched or tried to join.
+    if (!m_gate.isOpen() && isUnmonitored(view, context.status) &&
+        !m_gate.canBeSeed(view.address)) {
+        return;
+    }
     const poller::ViewRow* entry = view.find(m_config.settings.name);
     std::optional<base::Endpoint> owner;
     // Peers reject a new address for a name unless its node has left.

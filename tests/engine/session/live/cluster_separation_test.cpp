@@ -122,6 +122,24 @@ TEST_P(ClusterSeparation, KeepsItsIncarnationWhenItDiscardsTheMemberList) {
     EXPECT_GT(world.find(1)->node->find("laptop")->incarnation, before);
 }
 
+TEST_P(ClusterSeparation, ForgetsTheSeedOfARefusedJoin) {
+    const auto joinVia = [this](int host) {
+        laptop.execute(JoinCommand{{ClusterAgent::addressOf(host).toString()}});
+    };
+    for (const bool observesInBetween : {false, true}) {
+        ASSERT_TRUE(laptop.execute(SetModeCommand{AccessMode::Observe}).ok);
+        laptop.cluster.runFor(10s);
+        joinVia(4);
+        ASSERT_TRUE(laptop.awaitState(StateKind::Refused)) << laptop.transcript();
+        if (observesInBetween) {
+            ASSERT_TRUE(laptop.execute(SetModeCommand{AccessMode::Observe}).ok);
+            laptop.cluster.runFor(10s);
+        }
+        joinVia(2);
+        ASSERT_TRUE(world.awaitLaptopInA());
+    }
+}
+
 INSTANTIATE_TEST_SUITE_P(PlainAndSerf, ClusterSeparation, testing::Bool());
 
 TEST(MergeOption, LetsARejoinMergeTheClusters) {
@@ -159,6 +177,20 @@ TEST(SerfRejoin, AcceptsTheRedialOfAgentsThatReplacedAllMembersDuringAnOutage) {
     laptop.host.setCutOff(false);
     EXPECT_TRUE(world.awaitLaptopInA());
     EXPECT_FALSE(laptop.hasReported("another cluster")) << laptop.transcript();
+}
+
+TEST(SerfRejoin, RefusesAnAgentThatRestartsFromTheSnapshotOfAnotherCluster) {
+    TwoClusters world(/*isSerf=*/true);
+    Laptop& laptop = world.laptop;
+    world.startRange(1, 3, 'a');
+    laptop.start();
+    ASSERT_TRUE(world.awaitLaptopInA());
+    ClusterAgent& restarted = world.start(4, 'b');
+    restarted.initialClock = 2;
+    restarted.join({laptopIp(0), kDefaultPort});
+    laptop.cluster.runFor(1min);
+    EXPECT_TRUE(world.areApart());
+    EXPECT_FALSE(world.hasBListedLaptop());
 }
 
 TEST(SerfRejoin, SendsOnlyItsOwnStatusAndKeepsItsClocks) {
@@ -288,6 +320,29 @@ TEST_P(RandomSeparation, ClustersStayApartWithSwimscope) {
     laptop.logOut();
     laptop.cluster.runFor(1min);
     EXPECT_TRUE(world.areApart());
+}
+
+TEST_P(RandomSeparation, IndirectProbesDoNotFollowAMovedNode) {
+    laptop.settings.mode = AccessMode::Observe;
+    laptop.settings.pollInterval = std::chrono::seconds(5 + random.nextBelow(90));
+    laptop.start();
+    world.repeat(500ms, [this] { world.pickRunning()->submit(swim::UpdateNode{}); });
+    for (int step = 0; step < 6; ++step) {
+        laptop.cluster.runFor(10s + drawTime() / 4);
+        ClusterAgent& agent = *world.find(1 + static_cast<int>(random.nextBelow(3)));
+        const base::Duration downtime = 33s + std::chrono::seconds(random.nextBelow(20));
+        laptop.cluster.scheduleAt(laptop.cluster.now() + 1s, [&agent] { agent.leave(); });
+        laptop.cluster.scheduleAt(laptop.cluster.now() + downtime, [this, &agent] {
+            world.start(agent.host, agent.cluster == 'a' ? 'b' : 'a');
+        });
+        if (random.nextBelow(3) == 0) {
+            laptop.host.suspend(downtime + 1s, laptopIp(0));
+        } else {
+            laptop.cluster.runFor(downtime + 1s);
+        }
+        laptop.cluster.runFor(20s);
+        ASSERT_TRUE(world.areApart());
+    }
 }
 
 TEST_P(RandomSeparation, LocalNodeReturnsToItsCluster) {

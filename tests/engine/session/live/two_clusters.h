@@ -67,6 +67,15 @@ public:
         return found && found->state == swim::State::Alive;
     }
 
+    base::Bytes localState(bool isJoin) override {
+        if (!agent || m_hasHadPeer) {
+            return SimulatedApplication::localState(isJoin);
+        }
+        apps::SerfPushPull state =
+            *apps::decodeSerfPushPull(SimulatedApplication::localState(isJoin));
+        state.ltime = initialClock;
+        return apps::encode(state);
+    }
     void mergeRemoteState(base::BytesView state, bool) override {
         const auto serf = apps::decodeSerfPushPull(state);
         if (!serf || !agent) {
@@ -88,6 +97,8 @@ public:
     /// The nodes of another cluster that the member list has ever had.
     Texts foreignMembers;
     bool hasListedLaptop = false;
+    /// Serf's member clock before the first join. A snapshot restores a higher one.
+    std::uint64_t initialClock = 1;
     /// The most entries that a push/pull started by the laptop has had.
     std::size_t maxEntriesFromLaptop = 0;
     apps::SerfPushPull lastSerfState;
@@ -113,6 +124,9 @@ private:
     }
     void handleJoined(const swim::Member& member) {
         m_failed.erase(std::string(member.name()));
+        if (member.name() != name) {
+            m_hasHadPeer = true;
+        }
         if (member.name() == "laptop") {
             hasListedLaptop = true;
         } else if (!base::equal(member.identity->meta(), meta)) {
@@ -122,6 +136,7 @@ private:
 
     sim::Cluster& m_network;
     sim::HostId m_id = sim::kNoHost;
+    bool m_hasHadPeer = false;
     std::map<std::string, base::Endpoint> m_failed;
 };
 
