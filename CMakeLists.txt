@@ -46,23 +46,23 @@ if(PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE STREQUAL Debug)
   add_link_options($<$<BOOL:${SWIMSCOPE_HAS_MOLD}>:-fuse-ld=mold>)
 endif()
 
-add_library(swimscope_options INTERFACE)
-target_compile_options(swimscope_options INTERFACE -Wall -Wextra -Wpedantic -Wshadow
+add_library(swimscope_build_flags INTERFACE)
+target_compile_options(swimscope_build_flags INTERFACE -Wall -Wextra -Wpedantic -Wshadow
   -Wnon-virtual-dtor -Woverloaded-virtual -Wimplicit-fallthrough $<$<BOOL:${SWIMSCOPE_WERROR}>:-Werror>)
 # GCC 12 falsely reports overlapping copies for an optimized "text" + std::string (GCC bug 105651).
-target_compile_options(swimscope_options INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-restrict>)
+target_compile_options(swimscope_build_flags INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-restrict>)
 # Below -O2, GCC lacks the data flow analysis that this warning needs.
-target_compile_options(swimscope_options INTERFACE
+target_compile_options(swimscope_build_flags INTERFACE
   $<$<AND:$<CXX_COMPILER_ID:GNU>,$<CONFIG:Debug>>:-Wno-maybe-uninitialized>)
 # A unity build includes each source file, so this warning would apply to every file-local type.
-target_compile_options(swimscope_options INTERFACE
+target_compile_options(swimscope_build_flags INTERFACE
   $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
 # GCC spends 10% of its time in garbage collection. Skip it below a heap size of 1 GB (in kB).
-target_compile_options(swimscope_options INTERFACE
+target_compile_options(swimscope_build_flags INTERFACE
   $<$<AND:$<CXX_COMPILER_ID:GNU>,$<BOOL:${SWIMSCOPE_PROGRAMS}>>:--param=ggc-min-heapsize=1000000>)
-target_include_directories(swimscope_options INTERFACE ${PROJECT_SOURCE_DIR})
+target_include_directories(swimscope_build_flags INTERFACE ${PROJECT_SOURCE_DIR})
 if(SWIMSCOPE_PCH)
-  target_precompile_headers(swimscope_options INTERFACE <algorithm> <chrono> <deque> <filesystem>
+  target_precompile_headers(swimscope_build_flags INTERFACE <algorithm> <chrono> <deque> <filesystem>
     <functional> <map> <memory> <optional> <set> <span> <sstream> <string> <variant> <vector>)
 endif()
 
@@ -83,7 +83,7 @@ function(swimscope_add_layer name)
   add_library(swimscope_${name} STATIC ${sources})
   set_target_properties(swimscope_${name} PROPERTIES LINKER_LANGUAGE CXX)
   swimscope_use_one_unit(swimscope_${name} ${name})
-  target_link_libraries(swimscope_${name} PUBLIC swimscope_options ${LAYER_LINKS})
+  target_link_libraries(swimscope_${name} PUBLIC swimscope_build_flags ${LAYER_LINKS})
 endfunction()
 
 add_subdirectory(engine)

@@ -20,29 +20,29 @@ endforeach()
 
 set(objects ${layers})
 list(TRANSFORM objects REPLACE "(.+)" "$<TARGET_OBJECTS:swimscope_\\1>")
-add_library(swimscope_library ${objects})
-add_library(Swimscope::cluster ALIAS swimscope_library)
+add_library(swimscope_public_library ${objects})
+add_library(Swimscope::cluster ALIAS swimscope_public_library)
 # Increment SOVERSION on every ABI change.
-set_target_properties(swimscope_library PROPERTIES OUTPUT_NAME swimscope EXPORT_NAME cluster
+set_target_properties(swimscope_public_library PROPERTIES OUTPUT_NAME swimscope EXPORT_NAME cluster
   VERSION ${PROJECT_VERSION} SOVERSION 0 LINKER_LANGUAGE CXX)
-target_compile_features(swimscope_library INTERFACE cxx_std_20)
-target_include_directories(swimscope_library INTERFACE
+target_compile_features(swimscope_public_library INTERFACE cxx_std_20)
+target_include_directories(swimscope_public_library INTERFACE
   $<BUILD_INTERFACE:${include}> $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>)
-target_link_libraries(swimscope_library PRIVATE
+target_link_libraries(swimscope_public_library PRIVATE
   OpenSSL::Crypto PkgConfig::SWIMSCOPE_CARES Snappy::snappy ZLIB::ZLIB Threads::Threads)
 
-get_target_property(type swimscope_library TYPE)
+get_target_property(type swimscope_public_library TYPE)
 if(type STREQUAL SHARED_LIBRARY AND NOT APPLE)
   set(exports ${CMAKE_CURRENT_SOURCE_DIR}/exports.map)
-  target_link_options(swimscope_library PRIVATE
+  target_link_options(swimscope_public_library PRIVATE
     -Wl,--version-script=${exports} -Wl,-Bsymbolic-functions -Wl,--no-undefined)
-  set_target_properties(swimscope_library PROPERTIES LINK_DEPENDS ${exports})
+  set_target_properties(swimscope_public_library PROPERTIES LINK_DEPENDS ${exports})
 endif()
 
 add_library(swimscope_node_api INTERFACE)
 add_library(Swimscope::node ALIAS swimscope_node_api)
 set_target_properties(swimscope_node_api PROPERTIES EXPORT_NAME node)
-target_link_libraries(swimscope_node_api INTERFACE swimscope_library)
+target_link_libraries(swimscope_node_api INTERFACE swimscope_public_library)
 
 set(headers)
 foreach(layer ${layers})
@@ -56,7 +56,7 @@ add_custom_command(OUTPUT ${include}/written
   DEPENDS ${headers} write_headers.cmake
   COMMENT "Writing the library's headers" VERBATIM)
 add_custom_target(swimscope_headers DEPENDS ${include}/written)
-add_dependencies(swimscope_library swimscope_headers)
+add_dependencies(swimscope_public_library swimscope_headers)
 
 if(NOT PROJECT_IS_TOP_LEVEL)
   return()
@@ -74,7 +74,7 @@ if(SWIMSCOPE_DOXYGEN)
 endif()
 
 set(cmake_files ${CMAKE_INSTALL_LIBDIR}/cmake/Swimscope)
-install(TARGETS swimscope_library swimscope_node_api EXPORT SwimscopeTargets
+install(TARGETS swimscope_public_library swimscope_node_api EXPORT SwimscopeTargets
   LIBRARY DESTINATION ${CMAKE_INSTALL_LIBDIR} COMPONENT library NAMELINK_COMPONENT development
   ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR} COMPONENT development)
 install(EXPORT SwimscopeTargets NAMESPACE Swimscope:: DESTINATION ${cmake_files}

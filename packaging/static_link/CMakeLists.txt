@@ -86,7 +86,7 @@ add_dependencies(swimscope-node-static ${layers})
 add_dependencies(swimscope_cli_programs swimscope-node-static)
 # Linking the layers by file name omits their dependencies on shared libraries.
 list(TRANSFORM layers REPLACE "(.+)" "$<TARGET_FILE:\\1>")
-target_link_libraries(swimscope-node-static PRIVATE swimscope_options
+target_link_libraries(swimscope-node-static PRIVATE swimscope_build_flags
   -Wl,--start-group ${layers} ${archives} -Wl,--end-group)
 target_include_directories(swimscope-node-static SYSTEM PRIVATE ${OPENSSL_INCLUDE_DIR})
 

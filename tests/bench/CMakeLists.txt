@@ -18,15 +18,15 @@ endif()
 # The node that beside_go.py compares with Go memberlist.
 if(SWIMSCOPE_BENCH)
   add_executable(silent silent/silent.cpp)
-  target_link_libraries(silent PRIVATE swimscope_options swimscope_cluster)
+  target_link_libraries(silent PRIVATE swimscope_build_flags swimscope_cluster)
 endif()
 
 if(SWIMSCOPE_BENCH AND TARGET swimscope_gui_pages)
   add_executable(overview_bench overview/overview_bench.cpp)
-  target_link_libraries(overview_bench PRIVATE swimscope_options swimscope_gui_pages)
+  target_link_libraries(overview_bench PRIVATE swimscope_build_flags swimscope_gui_pages)
 endif()
 
 if(SWIMSCOPE_BENCH AND TARGET swimscope_gui_app)
   add_executable(window_bench window/window_bench.cpp)
-  target_link_libraries(window_bench PRIVATE swimscope_options swimscope_gui_app gui_test_support)
+  target_link_libraries(window_bench PRIVATE swimscope_build_flags swimscope_gui_app gui_test_support)
 endif()
