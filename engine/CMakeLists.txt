@@ -20,7 +20,7 @@ endif()
 
 # Layers in dependency order. The first group forms the public library. LAYERS in
 # tests/lint/rules.py lists what each layer may include.
-set(layers platform base wire io swim net cluster)
+set(layers platform base wire io swim net library)
 if(SWIMSCOPE_PROGRAMS)
   list(APPEND layers json poller apps diagnosis products events capture recording sim lab logging session
     service command_line cli)

@@ -19,7 +19,7 @@ add_custom_target(unit_tests)
 set(realtime_suites
   base.TextFile
   cli.AsyncStream cli.AsyncStreamTo cli.NodeProgram cli.PollProgram cli.TextStyle cli.WriteText
-  cluster.Cluster
+  library.Cluster
   net.DriverTest net.Loop net.PortHolder net.ResolverTest net.SocketsTest net.TcpChannelTest
   net.TcpStreamTest net.UdpChannelTest
   platform.ChildProcess platform.Descriptor platform.File platform.Network platform.Process
@@ -47,7 +47,7 @@ function(discover_layer_tests layer)
 endfunction()
 
 # One test program per engine layer, from every *_test.cpp below tests/engine/<layer>.
-foreach(layer platform base json wire io swim poller apps diagnosis products events capture net cluster
+foreach(layer platform base json wire io swim poller apps diagnosis products events capture net library
         sim lab logging recording session service cli)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/engine/${layer}/*_test.cpp)
   if(sources AND TARGET swimscope_${layer})

@@ -13,7 +13,7 @@ target_compile_definitions(swimscope_session PRIVATE SWIMSCOPE_VERSION="${PROJEC
 
 # Embed the example programs that can join the demo cluster.
 foreach(language py go)
-  set(source ${PROJECT_SOURCE_DIR}/engine/examples/external_node/external_node.${language})
+  set(source ${PROJECT_SOURCE_DIR}/engine/library/examples/external_node/external_node.${language})
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${source})
   file(READ ${source} external_node_${language})
 endforeach()

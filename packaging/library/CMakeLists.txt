@@ -1,4 +1,4 @@
-# The public library: the objects of its layers, the two API headers (engine/cluster/cluster.h and
+# The public library: the objects of its layers, the two API headers (engine/library/cluster.h and
 # node.h), and every header that these include.
 include(CMakePackageConfigHelpers)
 include(GNUInstallDirs)
@@ -9,7 +9,7 @@ find_package(Threads REQUIRED)
 find_package(ZLIB REQUIRED)
 pkg_check_modules(SWIMSCOPE_CARES REQUIRED IMPORTED_TARGET libcares>=1.18)
 
-set(layers platform base io wire swim net cluster)
+set(layers platform base io wire swim net library)
 set(include ${PROJECT_BINARY_DIR}/include)
 
 # The static library may be linked into a plugin.

@@ -1,16 +1,16 @@
 # Generates the installed headers: the API headers and their transitive includes, with include paths
 # rewritten to swimscope/. Unchanged files are not rewritten, to avoid rebuilds.
 cmake_minimum_required(VERSION 3.25)
-set(pending engine/cluster/cluster.h engine/cluster/node.h)
+set(pending engine/library/cluster.h engine/library/node.h)
 
 set(written swimscope/version.h)
 while(pending)
   list(POP_FRONT pending header)
   file(READ ${SOURCE}/${header} text)
   string(REGEX MATCHALL "#include \"engine/[^\"]+" includes "${text}")
-  string(REPLACE "engine/cluster/" "engine/" place ${header})
+  string(REPLACE "engine/library/" "engine/" place ${header})
   string(REPLACE "engine/" "swimscope/" place ${place})
-  string(REPLACE "\"engine/cluster/" "\"engine/" text "${text}")
+  string(REPLACE "\"engine/library/" "\"engine/" text "${text}")
   string(REPLACE "\"engine/" "\"swimscope/" text "${text}")
   set(before "")
   if(EXISTS ${INCLUDE}/${place})

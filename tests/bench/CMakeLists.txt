@@ -18,7 +18,7 @@ endif()
 # The node that beside_go.py compares with Go memberlist.
 if(SWIMSCOPE_BENCH)
   add_executable(silent silent/silent.cpp)
-  target_link_libraries(silent PRIVATE swimscope_build_flags swimscope_cluster)
+  target_link_libraries(silent PRIVATE swimscope_build_flags swimscope_library)
 endif()
 
 if(SWIMSCOPE_BENCH AND TARGET swimscope_gui_pages)

@@ -8,8 +8,8 @@ file(GLOB gopeer_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/gopeer/*)
 # Use the distribution's Go compiler and memberlist, regardless of PATH.
 set(gopeer ${CMAKE_CURRENT_BINARY_DIR}/gopeer)
 set(hello_go ${CMAKE_CURRENT_BINARY_DIR}/hello_go)
-set(hello_go_source ${PROJECT_SOURCE_DIR}/engine/examples/hello/hello.go)
-set(external_node_go_source ${PROJECT_SOURCE_DIR}/engine/examples/external_node/external_node.go)
+set(hello_go_source ${PROJECT_SOURCE_DIR}/engine/library/examples/hello/hello.go)
+set(external_node_go_source ${PROJECT_SOURCE_DIR}/engine/library/examples/external_node/external_node.go)
 if(EXISTS /usr/bin/go AND EXISTS /usr/share/gocode/src/github.com/hashicorp/memberlist)
   set(go ${CMAKE_COMMAND} -E env --unset=GOROOT --unset=GOTOOLCHAIN --unset=GOENV
     GO111MODULE=off GOPATH=/usr/share/gocode GOFLAGS= GOCACHE=${CMAKE_CURRENT_BINARY_DIR}/gocache

@@ -21,7 +21,7 @@ foreach(component library development)
 endforeach()
 foreach(example hello message_channel custom_loop custom_transport)
   add_step(${example} installed_library example_programs ${CMAKE_COMMAND} ${project}
-    -DFROM=${PROJECT_SOURCE_DIR}/engine/examples/${example} -DTO=${examples}/${example}
+    -DFROM=${PROJECT_SOURCE_DIR}/engine/library/examples/${example} -DTO=${examples}/${example}
     "-DFLAGS=${CMAKE_CXX_FLAGS} ${strict}" -DPREFIX=${installed} -P ${script})
 endforeach()
 add_step(serf_member installed_library example_programs ${CMAKE_COMMAND} ${project}

@@ -33,7 +33,7 @@ LAYERS["lab"] = LAYERS["sim"] | {"sim"}
 LAYERS["command_line"] = LAYERS["session"] | {"session"}
 LAYERS["service"] = LAYERS["session"] | {"session"}
 LAYERS["cli"] = LAYERS["command_line"] | {"command_line", "service", "sim", "lab"}
-LAYERS["cluster"] = {"base", "wire", "io", "swim", "net"}
+LAYERS["library"] = {"base", "wire", "io", "swim", "net"}
 LAYERS = {layer: allowed | {"json"} if "apps" in allowed | {layer} else allowed
           for layer, allowed in LAYERS.items()}
 # Every layer may use the system call wrappers.
@@ -89,10 +89,10 @@ SYSTEM_CALL = re.compile(r"(?<![\w>)])::[a-z_]\w*(?=\s*\()"
                          r"|\b(?:pthread_\w+|sig(?:action|procmask|set_t)|clock_gettime)\b")
 SYSTEM_EXCEPTIONS = (
     # This example shows how to add a node to an existing epoll loop.
-    "engine/examples/custom_loop/",
+    "engine/library/examples/custom_loop/",
 )
 
-THREADED_LAYERS = {"platform", "logging", "session", "service", "cli", "cluster", "examples"}
+THREADED_LAYERS = {"platform", "logging", "session", "service", "cli", "library", "examples"}
 THREAD_HEADERS = {"thread", "mutex", "shared_mutex", "condition_variable", "future", "semaphore",
                   "latch", "barrier", "stop_token"}
 THREAD_EXCEPTIONS = re.compile(r"engine/(events/event_queue|capture/packet_queue|net/loop)\.(h|cpp)$")

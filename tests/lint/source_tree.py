@@ -64,6 +64,8 @@ class Source:
     @property
     def layer(self):
         """The layer of a source in engine/ or gui/, or the empty string."""
+        if self.path.startswith("engine/library/examples/"):
+            return "examples"
         return self.parts[1] if self.parts[0] in ("engine", "gui") and len(self.parts) > 2 else ""
 
     @cached_property

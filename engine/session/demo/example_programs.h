@@ -7,7 +7,7 @@
 
 namespace swimscope::session {
 
-/// The contents of the files in engine/examples/external_node.
+/// The contents of the files in engine/library/examples/external_node.
 extern const std::string_view kPythonExample;
 extern const std::string_view kGoExample;
 

@@ -20,7 +20,7 @@ public:
     StateUpdater(NodeCore& core, Gossip& gossip) : m_core(core), m_gossip(gossip) {}
 
     /// Preallocates memory before merging `members` entries at once. Without this and the batch
-    /// storage in cluster::Inbox, the library needs 30% more memory per member in
+    /// storage in library::Inbox, the library needs 30% more memory per member in
     /// tests/bench/beside_go.py.
     void reserve(std::size_t members);
     /// Handles an alive message received from `source`.

@@ -6,9 +6,9 @@ FetchContent_Declare(swimscope SOURCE_DIR ${CMAKE_CURRENT_SOURCE_DIR}/../../..)
 set(CMAKE_UNITY_BUILD ON)
 FetchContent_MakeAvailable(swimscope)
 set(CMAKE_UNITY_BUILD OFF)
-add_executable(consumer ../../../engine/examples/hello/hello.cpp)
+add_executable(consumer ../../../engine/library/examples/hello/hello.cpp)
 target_link_libraries(consumer PRIVATE Swimscope::cluster)
 
 # The library must be linkable into a plugin.
-add_library(plugin MODULE ${CMAKE_CURRENT_SOURCE_DIR}/../../../engine/examples/hello/hello.cpp)
+add_library(plugin MODULE ${CMAKE_CURRENT_SOURCE_DIR}/../../../engine/library/examples/hello/hello.cpp)
 target_link_libraries(plugin PRIVATE Swimscope::cluster)

@@ -6,7 +6,7 @@
 #include "engine/base/time.h"
 
 /// Queue limits, retry intervals and rate limits of the Cluster API.
-namespace swimscope::cluster {
+namespace swimscope::library {
 
 /// Maximum count and total size of queued messages. Further messages are dropped and counted.
 inline constexpr std::size_t kMaxQueuedMessages = 100'000;
@@ -22,4 +22,4 @@ inline constexpr base::Duration kSeedBackoffMax = std::chrono::seconds(8);
 /// Minimum interval between two notices about the same kind of peer problem.
 inline constexpr base::Duration kWarningInterval = std::chrono::seconds(10);
 
-}  // namespace swimscope::cluster
+}  // namespace swimscope::library

@@ -1,4 +1,4 @@
-#include "engine/cluster/cluster.h"
+#include "engine/library/cluster.h"
 
 #include <algorithm>
 #include <atomic>
@@ -8,8 +8,8 @@
 #include <utility>
 #include <variant>
 
-#include "engine/cluster/inbox.h"
-#include "engine/cluster/member_thread.h"
+#include "engine/library/inbox.h"
+#include "engine/library/member_thread.h"
 #include "engine/platform/process.h"
 #include "engine/swim/limits.h"
 
@@ -56,7 +56,7 @@ OperationResult toOperationResult(const swim::CommandResult& result) {
 struct Cluster::Impl {
     /// Wraps a callback so that the result is passed from the background thread to the dispatching
     /// thread.
-    cluster::MemberThread::CompletionCallback wrapCallback(Callback callback) {
+    library::MemberThread::CompletionCallback wrapCallback(Callback callback) {
         return [this, callback = std::move(callback)](const swim::CommandResult& result) {
             if (callback) {
                 inbox.put(
@@ -64,8 +64,8 @@ struct Cluster::Impl {
             }
         };
     }
-    void handle(const cluster::MemberChange& change) {
-        using Kind = cluster::MemberChange::Kind;
+    void handle(const library::MemberChange& change) {
+        using Kind = library::MemberChange::Kind;
         const auto* handler = &handlers.onUpdate;
         if (change.kind == Kind::Join) {
             handler = &handlers.onJoin;
@@ -80,17 +80,17 @@ struct Cluster::Impl {
         handlers.onMessage({message.from.toString(), toText(message.bytes),
                             message.via == swim::MessageTransport::Stream});
     }
-    void handle(const cluster::Notice& notice) const {
+    void handle(const library::Notice& notice) const {
         if (handlers.onNotice) {
             handlers.onNotice(base::printable(notice.text));
         }
     }
-    void handle(const cluster::Inbox::Work& work) const { work(); }
+    void handle(const library::Inbox::Work& work) const { work(); }
 
     const int process = platform::processId();
     Config handlers;
-    cluster::Inbox inbox;
-    std::unique_ptr<cluster::MemberThread> member;
+    library::Inbox inbox;
+    std::unique_ptr<library::MemberThread> member;
     std::atomic<bool> stopped = false;
     static_assert(std::atomic<bool>::is_always_lock_free);
 };
@@ -112,7 +112,7 @@ std::unique_ptr<Cluster> Cluster::create(Config config, std::string& error) {
         error = "too many open files";
         return nullptr;
     }
-    auto member = cluster::MemberThread::start(std::move(config), impl->inbox);
+    auto member = library::MemberThread::start(std::move(config), impl->inbox);
     if (!member) {
         error = member.error();
         return nullptr;

@@ -1,13 +1,13 @@
-#include "engine/cluster/inbox.h"
+#include "engine/library/inbox.h"
 
 #include <algorithm>
 #include <map>
 #include <string_view>
 #include <utility>
 
-#include "engine/cluster/limits.h"
+#include "engine/library/limits.h"
 
-namespace swimscope::cluster {
+namespace swimscope::library {
 
 namespace {
 
@@ -154,4 +154,4 @@ void Inbox::mergeChanges() {
     m_mergeThreshold = std::max(kMaxQueuedChanges, 2 * m_changes);
 }
 
-}  // namespace swimscope::cluster
+}  // namespace swimscope::library

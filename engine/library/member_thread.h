@@ -9,15 +9,15 @@
 #include <utility>
 #include <vector>
 
-#include "engine/cluster/cluster.h"
-#include "engine/cluster/inbox.h"
-#include "engine/cluster/limits.h"
-#include "engine/cluster/settings.h"
+#include "engine/library/cluster.h"
+#include "engine/library/inbox.h"
+#include "engine/library/limits.h"
+#include "engine/library/settings.h"
 #include "engine/net/driver.h"
 #include "engine/net/loop.h"
 #include "engine/swim/node.h"
 
-namespace swimscope::cluster {
+namespace swimscope::library {
 
 /// Runs a swim::Node on a background thread. Queues the events that the application has handlers
 /// for, and rejoins the seeds whenever no peer is alive. The public methods are meant to be called
@@ -89,4 +89,4 @@ private:
     std::thread m_thread;
 };
 
-}  // namespace swimscope::cluster
+}  // namespace swimscope::library

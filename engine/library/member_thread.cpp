@@ -1,4 +1,4 @@
-#include "engine/cluster/member_thread.h"
+#include "engine/library/member_thread.h"
 
 #include <algorithm>
 #include <optional>
@@ -9,7 +9,7 @@
 #include "engine/net/local_address.h"
 #include "engine/platform/process.h"
 
-namespace swimscope::cluster {
+namespace swimscope::library {
 
 namespace {
 
@@ -259,4 +259,4 @@ void MemberThread::handleSeedResult(const swim::CommandResult& result) {
     m_backoff = std::min(2 * m_backoff, kSeedBackoffMax);
 }
 
-}  // namespace swimscope::cluster
+}  // namespace swimscope::library

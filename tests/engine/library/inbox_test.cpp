@@ -1,13 +1,13 @@
-#include "engine/cluster/inbox.h"
+#include "engine/library/inbox.h"
 
 #include <string>
 #include <vector>
 
 #include <gtest/gtest.h>
 
-#include "engine/cluster/limits.h"
+#include "engine/library/limits.h"
 
-namespace swimscope::cluster {
+namespace swimscope::library {
 namespace {
 
 using Kind = MemberChange::Kind;
@@ -114,4 +114,4 @@ TEST(Inbox, ExpandsBatchedJoinsInOrder) {
 }
 
 }  // namespace
-}  // namespace swimscope::cluster
+}  // namespace swimscope::library

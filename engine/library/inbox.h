@@ -14,7 +14,7 @@
 #include "engine/platform/descriptor.h"
 #include "engine/swim/event.h"
 
-namespace swimscope::cluster {
+namespace swimscope::library {
 
 /// A membership change to deliver to the application: join, leave or update.
 struct MemberChange {
@@ -80,4 +80,4 @@ private:
     std::uint64_t m_dropped = 0;
 };
 
-}  // namespace swimscope::cluster
+}  // namespace swimscope::library

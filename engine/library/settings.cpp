@@ -1,4 +1,4 @@
-#include "engine/cluster/settings.h"
+#include "engine/library/settings.h"
 
 #include <utility>
 #include <vector>
@@ -8,7 +8,7 @@
 #include "engine/platform/process.h"
 #include "engine/wire/limits.h"
 
-namespace swimscope::cluster {
+namespace swimscope::library {
 
 namespace {
 
@@ -110,4 +110,4 @@ base::Result<Settings> parseConfig(const Config& config) {
     return settings;
 }
 
-}  // namespace swimscope::cluster
+}  // namespace swimscope::library

@@ -5,11 +5,11 @@
 
 #include "engine/base/address.h"
 #include "engine/base/result.h"
-#include "engine/cluster/cluster.h"
+#include "engine/library/cluster.h"
 #include "engine/swim/options.h"
 #include "engine/wire/security.h"
 
-namespace swimscope::cluster {
+namespace swimscope::library {
 
 /// A parsed and validated Config.
 struct Settings {
@@ -30,4 +30,4 @@ base::Result<Settings> parseConfig(const Config& config);
 /// Fails if `meta` is too large for an alive message.
 base::Status checkMeta(std::string_view meta);
 
-}  // namespace swimscope::cluster
+}  // namespace swimscope::library

@@ -1,4 +1,4 @@
-#include "engine/cluster/cluster.h"
+#include "engine/library/cluster.h"
 
 #include <chrono>
 #include <csignal>

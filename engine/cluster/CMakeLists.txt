@@ -1,1 +1,0 @@
-swimscope_add_layer(cluster LINKS swimscope_net swimscope_swim)

@@ -1,0 +1,1 @@
+swimscope_add_layer(library LINKS swimscope_net swimscope_swim)
