@@ -23,7 +23,7 @@ endif()
 set(layers platform base wire io swim net library)
 if(SWIMSCOPE_PROGRAMS)
   list(APPEND layers json poller apps diagnosis products events capture recording sim lab logging session
-    service command_line cli)
+    service options cli)
 endif()
 foreach(layer ${layers})
   # The fuzz targets use the remaining layers only to parse files, so optimization does not pay off.

@@ -1,4 +1,4 @@
-swimscope_add_layer(cli LINKS swimscope_command_line swimscope_service swimscope_session swimscope_lab)
+swimscope_add_layer(cli LINKS swimscope_options swimscope_service swimscope_session swimscope_lab)
 
 add_executable(swimscope-node main.cpp)
 target_link_libraries(swimscope-node PRIVATE swimscope_cli)

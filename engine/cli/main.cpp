@@ -18,13 +18,13 @@ using namespace swimscope;
 
 namespace {
 
-using command_line::Arguments;
-using command_line::readEnvironmentKeys;
+using options::Arguments;
+using options::readEnvironmentKeys;
 
 /// Runs `program` with the parsed options. If a system call fails, prints the reason and returns
 /// `failure`.
 template <typename Options, typename Program>
-int run(command_line::Parsed<Options> parsed, Program program, int failure = EXIT_FAILURE) {
+int run(options::Parsed<Options> parsed, Program program, int failure = EXIT_FAILURE) {
     const cli::Stdio stdio;
     try {
         return parsed.options ? program(*std::move(parsed.options), stdio) : parsed.print();

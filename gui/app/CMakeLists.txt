@@ -1,5 +1,5 @@
 swimscope_add_gui_layer(gui_app LINKS swimscope_gui_lab swimscope_gui_pages swimscope_gui_bridge
-  swimscope_command_line)
+  swimscope_options)
 if(TARGET Qt6::DBus)
   target_link_libraries(swimscope_gui_app PUBLIC Qt6::DBus)
 else()

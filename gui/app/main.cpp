@@ -38,7 +38,7 @@
 namespace {
 
 using namespace swimscope::gui;
-namespace command_line = swimscope::command_line;
+namespace options = swimscope::options;
 
 /// Number of file descriptors needed at startup. If Qt, GLib or the display libraries run out of
 /// descriptors, they abort or report a misleading error.
@@ -158,7 +158,7 @@ int run(const StartOptions& options) {
         if (const QString error = loadProfile(profiles, options, profile.emplace());
             !error.isEmpty()) {
             std::fprintf(stderr, "swimscope: %s\n", qPrintable(error));
-            return command_line::kExitUsage;
+            return options::kExitUsage;
         }
     }
     WindowList windows(
@@ -182,7 +182,7 @@ int run(const StartOptions& options) {
     if (options.lab) {
         if (const QString error = window.lab().open(*options.lab); !error.isEmpty()) {
             std::fprintf(stderr, "swimscope: %s\n", qPrintable(error));
-            return command_line::kExitUsage;
+            return options::kExitUsage;
         }
         QObject::connect(&window.lab(), &LabController::windowClosed, &window, &QWidget::close);
     } else {
@@ -263,7 +263,7 @@ int main(int argc, char** argv) {
     QApplication::setQuitOnLastWindowClosed(false);
     // QApplication has removed its own options from the arguments.
     const auto parsed = parseCommandLine({arguments.begin() + 1, arguments.begin() + argc},
-                                         command_line::readEnvironmentKeys());
+                                         options::readEnvironmentKeys());
     if (!parsed.options) {
         return parsed.print();
     }

@@ -30,9 +30,9 @@ LAYERS["products"] = LAYERS["diagnosis"] | {"diagnosis"}
 LAYERS = {layer: allowed | {"products"} if "diagnosis" in allowed else allowed
           for layer, allowed in LAYERS.items()}
 LAYERS["lab"] = LAYERS["sim"] | {"sim"}
-LAYERS["command_line"] = LAYERS["session"] | {"session"}
+LAYERS["options"] = LAYERS["session"] | {"session"}
 LAYERS["service"] = LAYERS["session"] | {"session"}
-LAYERS["cli"] = LAYERS["command_line"] | {"command_line", "service", "sim", "lab"}
+LAYERS["cli"] = LAYERS["options"] | {"options", "service", "sim", "lab"}
 LAYERS["library"] = {"base", "wire", "io", "swim", "net"}
 LAYERS = {layer: allowed | {"json"} if "apps" in allowed | {layer} else allowed
           for layer, allowed in LAYERS.items()}
@@ -74,7 +74,7 @@ LIBRARIES = {
     r"(zlib|zconf)\.h": {"wire"},
     r"google/protobuf/|.*\.pb\.h$": {"apps", "products", "recording", "session"},
     r"(sqlite3|zstd)\.h": {"recording"},
-    r"CLI/": {"command_line", "cli"},
+    r"CLI/": {"options", "cli"},
     r"(spdlog|fmt)/": {"logging"},
     r"cxxabi\.h": {"session"},
     r"nlohmann/": {"json"},
@@ -463,7 +463,7 @@ def _gui_may_include(layer, target):
     if layer == "lab" and parts[1] in ("lab", "sim"):
         return True
     if layer == "bridge":
-        return parts[1] not in ("cli", "command_line")
+        return parts[1] not in ("cli", "options")
     return target in VALUE_HEADERS or (parts[1] in VALUE_LAYERS and target not in STATEFUL_HEADERS)
 
 

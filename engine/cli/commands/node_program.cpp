@@ -14,7 +14,7 @@
 #include "engine/cli/terminal/event_loop.h"
 #include "engine/cli/terminal/join_prompt.h"
 #include "engine/cli/terminal/packet_printer.h"
-#include "engine/command_line/shared_options.h"
+#include "engine/options/shared_options.h"
 #include "engine/products/products.h"
 #include "engine/session/settings.h"
 
@@ -63,16 +63,16 @@ public:
 
 [[noreturn]] void rejectUnknownArgument(const std::string& argument) {
     if (argument.starts_with('-')) {
-        command_line::reject("Unknown option " + argument.substr(0, argument.find('=')) +
-                             ". Run swimscope-node --help to list the options.");
+        options::reject("Unknown option " + argument.substr(0, argument.find('=')) +
+                        ". Run swimscope-node --help to list the options.");
     }
     std::vector<std::string> names;
     for (const Subcommand& subcommand : kSubcommands) {
         names.emplace_back(subcommand.name);
     }
-    command_line::reject("Unexpected argument \"" + base::printable(argument) +
-                         "\". A command must be the first argument. The commands are " +
-                         base::formatList(names, names.size()).english() + ".");
+    options::reject("Unexpected argument \"" + base::printable(argument) +
+                    "\". A command must be the first argument. The commands are " +
+                    base::formatList(names, names.size()).english() + ".");
 }
 
 /// Returns true if the event reports that the local node itself joined or left. Text output omits
@@ -291,38 +291,38 @@ void NodeProgram::printLossWarning(const events::EventRecord& at, const std::str
 
 }  // namespace
 
-ParsedNodeOptions parseNodeOptions(command_line::Arguments arguments,
-                                   const command_line::EnvironmentKeys& keys) {
+ParsedNodeOptions parseNodeOptions(options::Arguments arguments,
+                                   const options::EnvironmentKeys& keys) {
     CLI::App app("Run a headless memberlist node, or inspect a cluster without joining it.",
                  "swimscope-node");
     NodeProgramOptions options;
     options.settings.mode = session::AccessMode::Join;
     options.settings.emitMetrics = false;
-    command_line::addVersion(app);
-    command_line::GivenSettings given{session::SettingRoute::Node, keys};
-    command_line::addSettingOptions(app, given);
+    options::addVersion(app);
+    options::GivenSettings given{session::SettingRoute::Node, keys};
+    options::addSettingOptions(app, given);
     app.get_option("--app")
         ->description("Set the application; use serf for Consul and Nomad (default: auto)")
         ->type_name(formatJoinableApplications());
-    command_line::addJson(app, options.json);
-    command_line::addPackets(app, options.printsPackets);
+    options::addJson(app, options.json);
+    options::addPackets(app, options.printsPackets);
     app.formatter(std::make_shared<NodeHelpFormatter>());
-    app.footer(std::string(command_line::kKeyPrivacyNote) +
+    app.footer(std::string(options::kKeyPrivacyNote) +
                "\nConsole commands are read from standard input; type help to list them. End of "
                "input exits\nthe program on a terminal. Otherwise, the program runs until SIGINT "
                "or SIGTERM.");
     app.allow_extras();
-    return command_line::parse(app, std::move(arguments), options, [&] {
+    return options::parse(app, std::move(arguments), options, [&] {
         if (!app.remaining().empty()) {
             rejectUnknownArgument(app.remaining().front());
         }
-        command_line::rejectIfFailed(given.applyTo(options.settings));
+        options::rejectIfFailed(given.applyTo(options.settings));
         if (!products::all().find(options.settings.app).traits().join.isUseful) {
-            command_line::reject("Invalid application for a node: expected " +
-                                 formatJoinableApplications());
+            options::reject("Invalid application for a node: expected " +
+                            formatJoinableApplications());
         }
         if (const auto checked = session::checkSettings(options.settings); !checked) {
-            command_line::reject(checked.error());
+            options::reject(checked.error());
         }
     });
 }

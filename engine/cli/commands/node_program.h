@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/cli/terminal/write_text.h"
-#include "engine/command_line/parsed.h"
+#include "engine/options/parsed.h"
 #include "engine/session/session.h"
 
 namespace swimscope::cli {
@@ -11,11 +11,11 @@ struct NodeProgramOptions {
     bool json = false;
     bool printsPackets = false;
 };
-using ParsedNodeOptions = command_line::Parsed<NodeProgramOptions>;
+using ParsedNodeOptions = options::Parsed<NodeProgramOptions>;
 
 /// Parses the arguments that follow the program name.
-ParsedNodeOptions parseNodeOptions(command_line::Arguments arguments,
-                                   const command_line::EnvironmentKeys& keys);
+ParsedNodeOptions parseNodeOptions(options::Arguments arguments,
+                                   const options::EnvironmentKeys& keys);
 
 /// Runs a local node that reads commands and prints events until it is asked to quit. Returns the
 /// exit code: 1 if the node could not start or if a script quits after a failed command, otherwise

@@ -30,14 +30,14 @@ constexpr std::array kPollCommands{&kMembersCommand, &kStatusCommand, &kConnecti
 
 /// Adds the options of all four commands.
 void addPollOptions(CLI::App& app, PollProgramOptions& options) {
-    command_line::addJson(app, options.json);
-    command_line::addPackets(app, options.printsPackets);
-    command_line::addDuration(app, "--for", options.duration,
-                              "Exit after at most this time, such as 30s (default: no limit)");
+    options::addJson(app, options.json);
+    options::addPackets(app, options.printsPackets);
+    options::addDuration(app, "--for", options.duration,
+                         "Exit after at most this time, such as 30s (default: no limit)");
 }
 
 void configurePollSession(PollProgramOptions& options) {
-    command_line::checkRange("--rate", options.perSecond, 0, kMaxRequestRate);
+    options::checkRange("--rate", options.perSecond, 0, kMaxRequestRate);
     // A one-shot `status` polls periodically until it ends, so that it runs the checks of a watch.
     const bool isStatus = options.subcommand == PollSubcommand::Status;
     options.settings.pollInterval =
@@ -49,7 +49,7 @@ void configurePollSession(PollProgramOptions& options) {
     }
     auto checked = session::checkSettings(options.settings);
     if (!checked) {
-        command_line::reject(checked.error());
+        options::reject(checked.error());
     }
     options.settings = std::move(checked->settings);
 }
@@ -285,8 +285,8 @@ int PollCommand::exitCode() const {
     return m_isReachable && m_printer.isHealthy() ? 0 : kExitFindings;
 }
 
-ParsedPollOptions parsePollOptions(PollSubcommand subcommand, command_line::Arguments arguments,
-                                   const command_line::EnvironmentKeys& keys) {
+ParsedPollOptions parsePollOptions(PollSubcommand subcommand, options::Arguments arguments,
+                                   const options::EnvironmentKeys& keys) {
     const auto index = static_cast<std::size_t>(subcommand);
     const PollCommandDefinition& command = *kPollCommands[index];
     CLI::App app(kSubcommands[index].description, kSubcommands[index].programName());
@@ -295,24 +295,24 @@ ParsedPollOptions parsePollOptions(PollSubcommand subcommand, command_line::Argu
     const bool isStatus = subcommand == PollSubcommand::Status;
     options.settings.mode =
         isStatus ? session::AccessMode::Observe : session::AccessMode::ObserveTcp;
-    command_line::GivenSettings given{
+    options::GivenSettings given{
         isStatus ? session::SettingRoute::Status : session::SettingRoute::Poll, keys};
-    command_line::addSeedOption(app, given, "address", command.addressHelp);
-    command_line::addSettingOptions(app, given);
+    options::addSeedOption(app, given, "address", command.addressHelp);
+    options::addSettingOptions(app, given);
     addPollOptions(app, options);
     command.addOptions(app, options);
     app.footer(
-        command.footer + ("\n" + std::string(command_line::kKeyPrivacyNote) + "\n") +
+        command.footer + ("\n" + std::string(options::kKeyPrivacyNote) + "\n") +
         "This command does not join the cluster.\n"
         "\nExit status: 0 no active warning or critical finding, 1 such a finding (for members "
         "and\n"
         "connectivity also a failed request), "
         "2 invalid arguments, 3 unreachable cluster or system\nerror.");
-    return command_line::parse(app, std::move(arguments), options, [&] {
-        command_line::rejectIfFailed(given.applyTo(options.settings));
+    return options::parse(app, std::move(arguments), options, [&] {
+        options::rejectIfFailed(given.applyTo(options.settings));
         if (options.settings.seeds.empty() && !options.settings.kube() &&
             !options.settings.attach()) {
-            command_line::reject("Missing address: expected HOST[:PORT] or --kube");
+            options::reject("Missing address: expected HOST[:PORT] or --kube");
         }
         command.configure(app, options);
         configurePollSession(options);

@@ -10,7 +10,7 @@
 #include "engine/cli/terminal/event_loop.h"
 #include "engine/cli/terminal/packet_printer.h"
 #include "engine/cli/terminal/progress_bar.h"
-#include "engine/command_line/shared_options.h"
+#include "engine/options/shared_options.h"
 
 namespace swimscope::cli {
 

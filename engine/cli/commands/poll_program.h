@@ -2,15 +2,15 @@
 
 #include "engine/cli/commands/poll_options.h"
 #include "engine/cli/terminal/write_text.h"
-#include "engine/command_line/parsed.h"
+#include "engine/options/parsed.h"
 
 namespace swimscope::cli {
 
-using ParsedPollOptions = command_line::Parsed<PollProgramOptions>;
+using ParsedPollOptions = options::Parsed<PollProgramOptions>;
 
 /// Parses the arguments that follow the subcommand.
-ParsedPollOptions parsePollOptions(PollSubcommand subcommand, command_line::Arguments arguments,
-                                   const command_line::EnvironmentKeys& keys);
+ParsedPollOptions parsePollOptions(PollSubcommand subcommand, options::Arguments arguments,
+                                   const options::EnvironmentKeys& keys);
 
 /// Inspects a cluster without joining it, once or repeatedly. Returns the exit code: 0 if healthy,
 /// kExitFindings or kExitUnreachable. In the last case the diagnosis, its evidence and advice are

@@ -10,7 +10,7 @@
 #include "engine/cli/commands/subcommands.h"
 #include "engine/cli/output/event_text.h"
 #include "engine/cli/output/replay_printer.h"
-#include "engine/command_line/shared_options.h"
+#include "engine/options/shared_options.h"
 #include "engine/platform/terminal.h"
 #include "engine/recording/replayer.h"
 #include "engine/recording/report/report.h"
@@ -38,9 +38,9 @@ void addTime(CLI::App& app, const std::string& name, std::optional<TimeArgument>
     const auto store = [name, &time](const std::string& text) {
         time = TimeArgument::parse(text);
         if (!time) {
-            command_line::reject("Invalid " + name + " \"" + base::printable(text) +
-                                 "\": expected a time such as 2026-01-31T12:00:00Z, 12:00:00, "
-                                 "+90s or -5m");
+            options::reject("Invalid " + name + " \"" + base::printable(text) +
+                            "\": expected a time such as 2026-01-31T12:00:00Z, 12:00:00, "
+                            "+90s or -5m");
         }
     };
     app.add_option_function<std::string>(name, store, help)->type_name("TIME");
@@ -199,15 +199,15 @@ int runOnRecording(const std::string& file, const Stdio& stdio, Work work) {
 
 }  // namespace
 
-command_line::Parsed<ReplayOptions> parseReplayOptions(command_line::Arguments arguments) {
+options::Parsed<ReplayOptions> parseReplayOptions(options::Arguments arguments) {
     CLI::App app(kReplay.description, kReplay.programName());
     ReplayOptions options;
     addRecordingFile(app, options.file);
     addTime(app, "--at", options.at,
             "Print the status at this time (default: print all findings and changes)");
-    command_line::addShowAll(app, options.showAll);
-    command_line::addJson(app, options.json);
-    return command_line::parse(app, std::move(arguments), options, [] {});
+    options::addShowAll(app, options.showAll);
+    options::addJson(app, options.json);
+    return options::parse(app, std::move(arguments), options, [] {});
 }
 
 int runReplay(const ReplayOptions& options, const Stdio& stdio) {
@@ -217,7 +217,7 @@ int runReplay(const ReplayOptions& options, const Stdio& stdio) {
     });
 }
 
-command_line::Parsed<ReportOptions> parseReportOptions(command_line::Arguments arguments) {
+options::Parsed<ReportOptions> parseReportOptions(options::Arguments arguments) {
     CLI::App app(kReport.description, kReport.programName());
     ReportOptions options;
     addRecordingFile(app, options.file);
@@ -227,7 +227,7 @@ command_line::Parsed<ReportOptions> parseReportOptions(command_line::Arguments a
     app.add_option("-o,--output", options.output,
                    "Write the report to this file (default: standard output)")
         ->type_name("FILE");
-    return command_line::parse(app, std::move(arguments), options, [] {});
+    return options::parse(app, std::move(arguments), options, [] {});
 }
 
 int runReport(const ReportOptions& options, const Stdio& stdio) {

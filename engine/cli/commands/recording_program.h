@@ -5,7 +5,7 @@
 
 #include "engine/cli/commands/time_argument.h"
 #include "engine/cli/terminal/write_text.h"
-#include "engine/command_line/parsed.h"
+#include "engine/options/parsed.h"
 
 /// The subcommands that read a recording. They return the exit code: 0, or 1 after an error.
 namespace swimscope::cli {
@@ -26,12 +26,12 @@ struct ReportOptions {
 };
 
 /// Parses the arguments that follow "replay".
-command_line::Parsed<ReplayOptions> parseReplayOptions(command_line::Arguments arguments);
+options::Parsed<ReplayOptions> parseReplayOptions(options::Arguments arguments);
 /// Prints what `status --watch` printed, or the status at one time.
 int runReplay(const ReplayOptions& options, const Stdio& stdio);
 
 /// Parses the arguments that follow "report".
-command_line::Parsed<ReportOptions> parseReportOptions(command_line::Arguments arguments);
+options::Parsed<ReportOptions> parseReportOptions(options::Arguments arguments);
 /// Writes the incident report.
 int runReport(const ReportOptions& options, const Stdio& stdio);
 

@@ -9,7 +9,7 @@
 #include "engine/cli/commands/subcommands.h"
 #include "engine/cli/output/json_line.h"
 #include "engine/cli/terminal/approval_prompt.h"
-#include "engine/command_line/shared_options.h"
+#include "engine/options/shared_options.h"
 #include "engine/platform/file.h"
 #include "engine/session/settings.h"
 #include "engine/wire/limits.h"
@@ -172,19 +172,19 @@ void SendProgram::abandon(const std::string& error, int exitCode) {
 void assignSendOperands(const std::vector<std::string>& operands, SendProgramOptions& options) {
     if (!options.settings.kube()) {
         if (operands.size() != 2) {
-            command_line::reject("Invalid arguments: expected HOST[:PORT] and PAYLOAD");
+            options::reject("Invalid arguments: expected HOST[:PORT] and PAYLOAD");
         }
         options.settings.seeds = {operands.front()};
     } else if (operands.size() != 1 || (options.recipients.empty() && !options.toAll)) {
-        command_line::reject("Invalid arguments: expected PAYLOAD and --to or --all with --kube");
+        options::reject("Invalid arguments: expected PAYLOAD and --to or --all with --kube");
     }
     options.payload = operands.back();
 }
 
 }  // namespace
 
-command_line::Parsed<SendProgramOptions> parseSendOptions(
-    command_line::Arguments arguments, const command_line::EnvironmentKeys& keys) {
+options::Parsed<SendProgramOptions> parseSendOptions(options::Arguments arguments,
+                                                     const options::EnvironmentKeys& keys) {
     CLI::App app(kSend.description, kSend.programName());
     SendProgramOptions options;
     // Separate strings, because the parser would split a list value that looks like a JSON array.
@@ -202,18 +202,18 @@ command_line::Parsed<SendProgramOptions> parseSendOptions(
         ->allow_extra_args(false);
     app.add_flag("--all", options.toAll, "Send to every alive or suspect node");
     app.add_flag("--udp", options.useUdp, "Send a best-effort UDP message instead of using TCP");
-    command_line::GivenSettings given{session::SettingRoute::Send, keys};
-    command_line::addSettingOptions(app, given);
-    command_line::addJson(app, options.json);
+    options::GivenSettings given{session::SettingRoute::Send, keys};
+    options::addSettingOptions(app, given);
+    options::addJson(app, options.json);
     app.footer(
         "The message reaches NotifyMsg in a plain memberlist program. memberlist sends no\n"
         "acknowledgment, so a result of \"sent\" does not prove delivery.\n\n" +
-        std::string(command_line::kKeyPrivacyNote) +
+        std::string(options::kKeyPrivacyNote) +
         "\n\nExit status: 0 all messages sent, 1 a send failed or was refused, 2 invalid "
         "arguments,\n3 unreachable cluster or system error.");
-    return command_line::parse(app, std::move(arguments), options, [&] {
-        command_line::rejectCombination(app, "--all", {"--to"});
-        command_line::rejectIfFailed(given.applyTo(options.settings));
+    return options::parse(app, std::move(arguments), options, [&] {
+        options::rejectCombination(app, "--all", {"--to"});
+        options::rejectIfFailed(given.applyTo(options.settings));
         assignSendOperands(operands, options);
         options.settings.autoStart = false;
         options.settings.pollInterval = {};
@@ -221,10 +221,10 @@ command_line::Parsed<SendProgramOptions> parseSendOptions(
             options.useUdp ? session::AccessMode::Observe : session::AccessMode::ObserveTcp;
         const auto checked = session::checkSettings(options.settings);
         if (!checked) {
-            command_line::reject(checked.error());
+            options::reject(checked.error());
         }
         if (checked->settings.seeds.size() > 1) {
-            command_line::reject("Invalid address: expected one HOST[:PORT]");
+            options::reject("Invalid address: expected one HOST[:PORT]");
         }
     });
 }

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "engine/cli/terminal/write_text.h"
-#include "engine/command_line/parsed.h"
+#include "engine/options/parsed.h"
 #include "engine/session/session.h"
 
 namespace swimscope::cli {
@@ -22,8 +22,8 @@ struct SendProgramOptions {
 };
 
 /// Parses the arguments that follow the subcommand.
-command_line::Parsed<SendProgramOptions> parseSendOptions(
-    command_line::Arguments arguments, const command_line::EnvironmentKeys& keys);
+options::Parsed<SendProgramOptions> parseSendOptions(options::Arguments arguments,
+                                                     const options::EnvironmentKeys& keys);
 
 /// Fetches one member list and sends the payload, without joining. Returns the exit code: 0 if
 /// every message was sent, 1 if any was not, and kExitUnreachable if there is no member list.

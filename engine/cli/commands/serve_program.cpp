@@ -11,7 +11,7 @@
 #include "engine/cli/commands/subcommands.h"
 #include "engine/cli/output/wall_time.h"
 #include "engine/cli/terminal/async_stream.h"
-#include "engine/command_line/parser.h"
+#include "engine/options/parser.h"
 #include "engine/platform/allocator.h"
 #include "engine/platform/terminal.h"
 #include "engine/platform/unix_socket.h"
@@ -110,7 +110,7 @@ int reportResourceCheck(const service::Config& config, const Stdio& stdio) {
 
 }  // namespace
 
-command_line::Parsed<ServeOptions> parseServeOptions(command_line::Arguments arguments) {
+options::Parsed<ServeOptions> parseServeOptions(options::Arguments arguments) {
     CLI::App app(kServe.description, kServe.programName());
     ServeOptions options;
     app.add_option("--config", options.configPath, "Read the configuration from this TOML file")
@@ -126,14 +126,14 @@ command_line::Parsed<ServeOptions> parseServeOptions(command_line::Arguments arg
         "package\n"
         "installs a commented example as /etc/swimscope/swimscope.toml.\n"
         "\nExit status: 0 success, 1 system error, 2 invalid arguments or configuration.");
-    return command_line::parse(app, std::move(arguments), options, [] {});
+    return options::parse(app, std::move(arguments), options, [] {});
 }
 
 int runServe(const ServeOptions& options, const Stdio& stdio) {
     const auto config = service::loadConfig(options.configPath);
     if (!config) {
         printError(stdio.errors, config.error());
-        return command_line::kExitUsage;
+        return options::kExitUsage;
     }
     if (options.checkOnly) {
         return reportResourceCheck(*config, stdio);

@@ -3,7 +3,7 @@
 #include <string>
 
 #include "engine/cli/terminal/write_text.h"
-#include "engine/command_line/parsed.h"
+#include "engine/options/parsed.h"
 
 namespace swimscope::cli {
 
@@ -13,7 +13,7 @@ struct ServeOptions {
 };
 
 /// Parses the arguments that follow "serve".
-command_line::Parsed<ServeOptions> parseServeOptions(command_line::Arguments arguments);
+options::Parsed<ServeOptions> parseServeOptions(options::Arguments arguments);
 /// Runs the service until SIGINT or SIGTERM and returns the exit code: 0, 1 if the HTTP address
 /// cannot be bound, or 2 for an invalid configuration.
 int runServe(const ServeOptions& options, const Stdio& stdio);

@@ -18,10 +18,10 @@ constexpr base::Duration kMaxMoveWait = std::chrono::minutes(2);
 constexpr double kOneShotPingRate = 4;
 
 void addStatusOptions(CLI::App& app, PollProgramOptions& options) {
-    command_line::addDuration(app, "--watch", options.interval,
-                              "Poll at this interval, such as 500ms, 5s or 1m, and print changes "
-                              "until SIGINT or SIGTERM (default: run once)");
-    command_line::addShowAll(app, options.showAll);
+    options::addDuration(app, "--watch", options.interval,
+                         "Poll at this interval, such as 500ms, 5s or 1m, and print changes "
+                         "until SIGINT or SIGTERM (default: run once)");
+    options::addShowAll(app, options.showAll);
     app.add_flag("--gossip", options.printGossip,
                  "Print the gossip piggybacked on acks; add --watch to follow it");
     app.add_option("--rate", options.perSecond,
@@ -32,7 +32,7 @@ void addStatusOptions(CLI::App& app, PollProgramOptions& options) {
            "--record",
            [&options](const std::string& file) {
                if (file.empty()) {
-                   command_line::reject("Invalid --record: expected a file name");
+                   options::reject("Invalid --record: expected a file name");
                }
                options.settings.recording = {.file = file, .retention = {{}, 0}};
            },
@@ -45,8 +45,8 @@ void addStatusOptions(CLI::App& app, PollProgramOptions& options) {
 }
 
 void configureStatus(const CLI::App& app, PollProgramOptions& options) {
-    command_line::rejectCombination(app, "--tcp-only", {"--gossip", "--rate"});
-    command_line::rejectCombination(app, "--attach", {"--record", "--rate", "--packets"});
+    options::rejectCombination(app, "--tcp-only", {"--gossip", "--rate"});
+    options::rejectCombination(app, "--attach", {"--record", "--rate", "--packets"});
     session::LiveSettings& settings = options.settings;
     if (settings.recording) {
         const std::string& target =

@@ -6,21 +6,21 @@
 #include <asio/signal_set.hpp>
 
 #include "engine/cli/commands/subcommands.h"
-#include "engine/command_line/parser.h"
+#include "engine/options/parser.h"
 #include "engine/platform/process.h"
 #include "engine/platform/terminal.h"
 #include "engine/session/remote/stream_server.h"
 
 namespace swimscope::cli {
 
-command_line::Parsed<StreamOptions> parseStreamOptions(command_line::Arguments arguments) {
+options::Parsed<StreamOptions> parseStreamOptions(options::Arguments arguments) {
     CLI::App app(kStream.description, kStream.programName());
     app.footer(
         "The option --via starts this command on the remote host. It exchanges a binary protocol\n"
         "over standard input and output. At the end of the input, it leaves the cluster and "
         "exits.");
     StreamOptions options;
-    return command_line::parse(app, std::move(arguments), options, [] {});
+    return options::parse(app, std::move(arguments), options, [] {});
 }
 
 int runStream(const StreamOptions&, const Stdio& stdio) {

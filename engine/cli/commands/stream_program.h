@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/cli/terminal/write_text.h"
-#include "engine/command_line/parsed.h"
+#include "engine/options/parsed.h"
 
 namespace swimscope::cli {
 
@@ -9,7 +9,7 @@ namespace swimscope::cli {
 struct StreamOptions {};
 
 /// Parses the arguments that follow "stream".
-command_line::Parsed<StreamOptions> parseStreamOptions(command_line::Arguments arguments);
+options::Parsed<StreamOptions> parseStreamOptions(options::Arguments arguments);
 /// Serves one client on the standard streams. Returns 0 at the end of the input or after a
 /// termination signal, and 1 after an error.
 int runStream(const StreamOptions& options, const Stdio& stdio);

@@ -8,11 +8,11 @@
 #include "engine/cli/commands/subcommands.h"
 #include "engine/cli/simulation/simulate_report.h"
 #include "engine/cli/terminal/progress_bar.h"
-#include "engine/command_line/shared_options.h"
 #include "engine/lab/lesson/lesson_reader.h"
 #include "engine/lab/lesson/lesson_stage.h"
 #include "engine/lab/limits.h"
 #include "engine/lab/run/saved_run.h"
+#include "engine/options/shared_options.h"
 #include "engine/platform/resource_usage.h"
 #include "engine/sim/limits.h"
 #include "engine/sim/script/script.h"
@@ -161,7 +161,7 @@ int replay(const SimulateOptions& options, int output, int errors) {
 
 }  // namespace
 
-command_line::Parsed<SimulateOptions> parseSimulateOptions(command_line::Arguments arguments) {
+options::Parsed<SimulateOptions> parseSimulateOptions(options::Arguments arguments) {
     CLI::App app(kSimulate.description, kSimulate.programName());
     SimulateOptions options;
     app.add_option("--nodes", options.nodes,
@@ -175,20 +175,20 @@ command_line::Parsed<SimulateOptions> parseSimulateOptions(command_line::Argumen
         ->type_name("FILE");
     app.add_option("--replay", options.run, "Replay a saved lab run and verify its trace hash")
         ->type_name("FILE");
-    command_line::addDuration(
+    options::addDuration(
         app, "--for", options.duration,
         "Run for this much virtual time, such as 500ms, 90s or 5m (default: the script's duration, "
         "60s with --converged, otherwise until convergence)");
     app.add_flag("--converged", options.converged, "Start with complete member lists on all nodes");
-    command_line::addJson(app, options.json);
+    options::addJson(app, options.json);
     app.footer(
         "The exit status is 1 if a script assertion fails or a replay differs from the saved run.");
-    return command_line::parse(app, std::move(arguments), options, [&] {
-        command_line::checkRange("--nodes", double(options.nodes.value_or(1)), 1, sim::kMaxHosts);
-        command_line::rejectCombination(app, "--replay",
-                                        {"--script", "--nodes", "--seed", "--for", "--converged"});
+    return options::parse(app, std::move(arguments), options, [&] {
+        options::checkRange("--nodes", double(options.nodes.value_or(1)), 1, sim::kMaxHosts);
+        options::rejectCombination(app, "--replay",
+                                   {"--script", "--nodes", "--seed", "--for", "--converged"});
         if (!options.script.empty() && options.converged) {
-            command_line::reject(
+            options::reject(
                 "Cannot combine --converged with --script; use \"start converged\" in the script");
         }
     });

@@ -6,7 +6,7 @@
 
 #include "engine/base/time.h"
 #include "engine/cli/terminal/write_text.h"
-#include "engine/command_line/parsed.h"
+#include "engine/options/parsed.h"
 
 namespace swimscope::cli {
 
@@ -26,7 +26,7 @@ struct SimulateOptions {
 };
 
 /// Parses the arguments that follow "simulate".
-command_line::Parsed<SimulateOptions> parseSimulateOptions(command_line::Arguments arguments);
+options::Parsed<SimulateOptions> parseSimulateOptions(options::Arguments arguments);
 
 /// Runs a simulation to completion and returns the exit code.
 int runSimulation(const SimulateOptions& options, const Stdio& stdio);

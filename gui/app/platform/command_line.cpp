@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "engine/base/seed.h"
-#include "engine/command_line/shared_options.h"
 #include "engine/lab/limits.h"
+#include "engine/options/shared_options.h"
 #include "engine/products/products.h"
 #include "engine/session/settings.h"
 #include "gui/models/common/engine_text.h"
@@ -14,8 +14,8 @@
 namespace swimscope::gui {
 namespace {
 
-using command_line::reject;
-using command_line::rejectCombination;
+using options::reject;
+using options::rejectCombination;
 
 constexpr int kMaxScreenshotDelaySeconds = 600;
 
@@ -28,11 +28,10 @@ struct ConnectionArguments {
 };
 
 void addConnectionOptions(CLI::App& app, ConnectionArguments& given,
-                          command_line::GivenSettings& settings) {
-    command_line::addSeedOption(
-        app, settings, "--observe",
-        "Observe the cluster through this node without joining; repeatable");
-    command_line::addSettingOptions(app, settings);
+                          options::GivenSettings& settings) {
+    options::addSeedOption(app, settings, "--observe",
+                           "Observe the cluster through this node without joining; repeatable");
+    options::addSettingOptions(app, settings);
     app.add_option("--profile", given.profile,
                    "Connect with this saved profile and its keys from the system keyring; other "
                    "options override its settings")
@@ -46,7 +45,7 @@ void addConnectionOptions(CLI::App& app, ConnectionArguments& given,
 
 void addWordOption(CLI::App& app, const std::string& name, const std::vector<std::string>& words,
                    QString& word, const std::string& help) {
-    command_line::addChoice(
+    options::addChoice(
         app, name, words,
         [words, &word](std::size_t index) { word = QString::fromStdString(words[index]); }, help);
 }
@@ -82,7 +81,7 @@ void rejectMissingFile(const std::string& path, const std::string& advice = {}) 
 
 /// Returns the name of the first option that sets a setting other than `exceptKey`, or an empty
 /// string.
-std::string findSettingOption(const command_line::GivenSettings& settings,
+std::string findSettingOption(const options::GivenSettings& settings,
                               std::string_view exceptKey = {}) {
     for (const session::Setting& setting : session::settingTable()) {
         if (settings.values.contains(setting.key) && setting.key != exceptKey) {
@@ -94,7 +93,7 @@ std::string findSettingOption(const command_line::GivenSettings& settings,
 
 /// Handles --simulate and a positional lab file. No setting applies to the lab.
 LabArguments readLab(const CLI::App& app, const ConnectionArguments& given,
-                     const command_line::GivenSettings& settings) {
+                     const options::GivenSettings& settings) {
     const bool isPositional = app.count("--simulate") == 0;
     const std::string name = isPositional ? "recording" : "--simulate";
     rejectCombination(app, name, {"--profile"});
@@ -110,12 +109,12 @@ LabArguments readLab(const CLI::App& app, const ConnectionArguments& given,
         arguments.file = QFile::decodeName(value.c_str());
     } else if (!value.empty()) {
         arguments.nodes = QString::fromStdString(value).toInt();
-        command_line::checkRange("--simulate", *arguments.nodes, 1, lab::kMaxNodes);
+        options::checkRange("--simulate", *arguments.nodes, 1, lab::kMaxNodes);
     }
     return arguments;
 }
 
-base::Status applyOptions(const command_line::GivenSettings& given, ConnectionSettings& settings) {
+base::Status applyOptions(const options::GivenSettings& given, ConnectionSettings& settings) {
     if (given.values.contains("seeds")) {
         settings.mode = given.seedOption == "--join" ? AccessMode::Join : AccessMode::Observe;
     }
@@ -135,7 +134,7 @@ base::Status applyOptions(const command_line::GivenSettings& given, ConnectionSe
 
 /// Returns nullopt if the options select no connection.
 std::optional<ConnectionSettings> readCluster(const CLI::App& app,
-                                              const command_line::GivenSettings& given) {
+                                              const options::GivenSettings& given) {
     if (app.count("--tcp-only") > 0 && app.count("--observe") + app.count("--kube") == 0) {
         reject("--tcp-only requires --observe or --kube");
     }
@@ -143,7 +142,7 @@ std::optional<ConnectionSettings> readCluster(const CLI::App& app,
     if (given.values.contains("kube")) {
         settings.mode = AccessMode::Observe;
     }
-    command_line::rejectIfFailed(applyOptions(given, settings));
+    options::rejectIfFailed(applyOptions(given, settings));
     if (settings.file()) {
         rejectMissingFile(settings.file()->path,
                           ". To connect to a cluster, use --observe HOST[:PORT]");
@@ -194,19 +193,19 @@ bool isLabFile(const std::string& path) {
     return path.ends_with(".demo") || path.ends_with(".run");
 }
 
-command_line::Parsed<StartOptions> parseCommandLine(command_line::Arguments arguments,
-                                                    const command_line::EnvironmentKeys& keys) {
+options::Parsed<StartOptions> parseCommandLine(options::Arguments arguments,
+                                               const options::EnvironmentKeys& keys) {
     CLI::App app("Monitor and diagnose memberlist (SWIM) gossip clusters.", "swimscope");
     StartOptions start;
     ConnectionArguments given;
-    command_line::addVersion(app);
+    options::addVersion(app);
     start.settings = {session::SettingRoute::Gui, keys};
     addConnectionOptions(app, given, start.settings);
     addWindowOptions(app, start);
-    app.footer(command_line::kKeyPrivacyNote);
-    return command_line::parse(app, std::move(arguments), start, [&] {
-        command_line::checkRange("--screenshot-after", start.screenshotDelaySeconds, 1,
-                                 kMaxScreenshotDelaySeconds);
+    app.footer(options::kKeyPrivacyNote);
+    return options::parse(app, std::move(arguments), start, [&] {
+        options::checkRange("--screenshot-after", start.screenshotDelaySeconds, 1,
+                            kMaxScreenshotDelaySeconds);
         readConnection(app, given, start);
     });
 }

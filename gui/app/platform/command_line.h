@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "engine/command_line/given_settings.h"
+#include "engine/options/given_settings.h"
 #include "gui/models/connection/profile_store.h"
 
 namespace swimscope::gui {
@@ -27,7 +27,7 @@ struct StartOptions {
     /// Name of a saved profile; mutually exclusive with `connection`. `settings` override those of
     /// the profile; see loadProfile().
     QString profile;
-    command_line::GivenSettings settings;
+    options::GivenSettings settings;
     /// "light", "dark" or "system". Empty uses the saved setting.
     QString theme;
     /// "en", "zh_CN" or "system". Empty uses the saved setting.
@@ -45,8 +45,8 @@ bool isLabFile(const std::string& path);
 /// Parses the arguments that follow the program name. Keys come from --key, --key-file and then
 /// `keys`. A key source that is specified but empty is an error, to prevent joining without
 /// encryption by accident.
-command_line::Parsed<StartOptions> parseCommandLine(command_line::Arguments arguments,
-                                                    const command_line::EnvironmentKeys& keys);
+options::Parsed<StartOptions> parseCommandLine(options::Arguments arguments,
+                                               const options::EnvironmentKeys& keys);
 
 /// Finds the profile that `options` names and applies the other options to it. Returns an error
 /// message, or an empty string. An option cannot change the type of the profile's source.

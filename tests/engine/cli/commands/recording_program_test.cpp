@@ -41,10 +41,10 @@ protected:
         errors = *base::readFile(folder + "/err", 100'000);
         return code;
     }
-    int replay(const command_line::Arguments& arguments) {
+    int replay(const options::Arguments& arguments) {
         return capture(parseReplayOptions(arguments), runReplay);
     }
-    int report(const command_line::Arguments& arguments) {
+    int report(const options::Arguments& arguments) {
         return capture(parseReportOptions(arguments), runReport);
     }
     std::vector<nlohmann::json> linesOf(const std::string& event) const {
@@ -95,7 +95,7 @@ TEST_F(RecordingProgram, ReplayStatesGapsAndTheExtent) {
     EXPECT_TRUE(has(errors, "the cluster was not observed from 1970-01-01 00:00:")) << errors;
     EXPECT_EQ(replay({file, "--at", "+1h"}), 1);
     EXPECT_TRUE(has(errors, "the recording covers 1970-01-01 00:00:00 UTC to")) << errors;
-    EXPECT_EQ(replay({file, "--at", "noon"}), command_line::kExitUsage);
+    EXPECT_EQ(replay({file, "--at", "noon"}), options::kExitUsage);
 }
 
 TEST_F(RecordingProgram, ReportCoversTheRequestedRange) {
@@ -114,7 +114,7 @@ TEST_F(RecordingProgram, ReportCoversTheRequestedRange) {
 }
 
 TEST_F(RecordingProgram, StatusFailsAtTheStartIfItCannotRecord) {
-    const auto parse = [](const command_line::Arguments& arguments) {
+    const auto parse = [](const options::Arguments& arguments) {
         return parsePollOptions(PollSubcommand::Status, arguments, std::nullopt);
     };
     const auto parsed = parse({"127.0.0.1", "--record", folder + "/missing/a.swimscope"});

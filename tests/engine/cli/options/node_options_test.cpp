@@ -7,7 +7,7 @@
 
 #include "engine/cli/commands/node_program.h"
 #include "engine/cli/commands/subcommands.h"
-#include "engine/command_line/parser.h"
+#include "engine/options/parser.h"
 
 namespace swimscope::cli {
 namespace {
@@ -155,7 +155,7 @@ TEST(NodeOptions, ErrorsNeverContainKey) {
 }
 
 TEST(Help, WrapsADescriptionInItsOwnColumn) {
-    EXPECT_EQ(command_line::wrapHelp("  --key KEY  Use this gossip key for all nodes\n", 32),
+    EXPECT_EQ(options::wrapHelp("  --key KEY  Use this gossip key for all nodes\n", 32),
               "  --key KEY  Use this gossip key\n             for all nodes\n");
 }
 

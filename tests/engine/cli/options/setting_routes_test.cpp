@@ -17,7 +17,7 @@ using session::SettingValues;
 using test::SettingRoutes;
 
 template <typename Options>
-std::optional<session::LiveSettings> takeSettings(const command_line::Parsed<Options>& parsed) {
+std::optional<session::LiveSettings> takeSettings(const options::Parsed<Options>& parsed) {
     return parsed.options ? std::optional(parsed.options->settings) : std::nullopt;
 }
 
@@ -42,7 +42,7 @@ TEST(SettingRoute, PollCommandsApplyOrRejectEveryRow) {
 
 TEST(SettingRoute, SendAppliesOrRejectsEveryRow) {
     const auto pass = [](const SettingValues& values) {
-        command_line::Arguments arguments = SettingRoutes::toArguments(values, "");
+        options::Arguments arguments = SettingRoutes::toArguments(values, "");
         arguments.insert(arguments.end(), {"--all", "payload"});
         return takeSettings(parseSendOptions(arguments, {}));
     };
@@ -83,7 +83,7 @@ TEST(SettingRoute, RemoteEngineReceivesTheEffectOfEveryRow) {
 }
 
 TEST(SettingRoute, ErrorsNameTheSourceThatAnOptionNeeds) {
-    const auto findError = [](const command_line::Arguments& arguments) {
+    const auto findError = [](const options::Arguments& arguments) {
         const std::string error = parsePollOptions(PollSubcommand::Status, arguments, {}).error;
         return error.substr(error.find(' ') + 1);
     };

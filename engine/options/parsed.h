@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-namespace swimscope::command_line {
+namespace swimscope::options {
 
 /// Command-line arguments without the program name and the subcommand.
 using Arguments = std::vector<std::string>;
@@ -33,4 +33,4 @@ struct Parsed : EarlyExit {
 
 EnvironmentKeys readEnvironmentKeys();
 
-}  // namespace swimscope::command_line
+}  // namespace swimscope::options

@@ -8,11 +8,11 @@
 
 #include <CLI/CLI.hpp>
 
-#include "engine/command_line/parsed.h"
+#include "engine/options/parsed.h"
 
 /// Command-line parsing for the CLI and the GUI, based on CLI11. docs/CONTRIBUTING.md describes how
 /// to add an option.
-namespace swimscope::command_line {
+namespace swimscope::options {
 
 /// Aborts the parse with a one-line error. Call it only from an option callback or a validation.
 [[noreturn]] void reject(const std::string& reason);
@@ -40,4 +40,4 @@ Parsed<Options> parse(CLI::App& app, Arguments arguments, Options& options,
     return {{}, std::move(options)};
 }
 
-}  // namespace swimscope::command_line
+}  // namespace swimscope::options

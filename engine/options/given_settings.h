@@ -2,10 +2,10 @@
 
 #include <string>
 
-#include "engine/command_line/parsed.h"
+#include "engine/options/parsed.h"
 #include "engine/session/setting_table.h"
 
-namespace swimscope::command_line {
+namespace swimscope::options {
 
 /// The settings that a command line contains, before they are parsed; see addSettingOptions().
 struct GivenSettings {
@@ -22,4 +22,4 @@ struct GivenSettings {
     base::Status applyTo(session::LiveSettings& settings) const;
 };
 
-}  // namespace swimscope::command_line
+}  // namespace swimscope::options

@@ -1,8 +1,8 @@
-#include "engine/command_line/given_settings.h"
+#include "engine/options/given_settings.h"
 
 #include "engine/session/key_sources.h"
 
-namespace swimscope::command_line {
+namespace swimscope::options {
 
 std::string GivenSettings::nameOption(const session::Setting& setting) const {
     return setting.key == "seeds" ? seedOption : setting.optionName();
@@ -23,4 +23,4 @@ base::Status GivenSettings::applyTo(session::LiveSettings& settings) const {
     return {};
 }
 
-}  // namespace swimscope::command_line
+}  // namespace swimscope::options

@@ -4,12 +4,12 @@
 #include <string>
 #include <vector>
 
-#include "engine/command_line/given_settings.h"
-#include "engine/command_line/parser.h"
+#include "engine/options/given_settings.h"
+#include "engine/options/parser.h"
 
 /// Declarations of the options that several commands or both programs accept. Each function adds
 /// options to `app`. The other reference arguments receive the values and must outlive the parse.
-namespace swimscope::command_line {
+namespace swimscope::options {
 
 /// Help footer for every command that has the key options.
 inline constexpr const char* kKeyPrivacyNote =
@@ -38,4 +38,4 @@ CLI::Option* addChoice(CLI::App& app, const std::string& name,
                        const std::vector<std::string>& choices,
                        const std::function<void(std::size_t)>& store, const std::string& help);
 
-}  // namespace swimscope::command_line
+}  // namespace swimscope::options

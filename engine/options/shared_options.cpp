@@ -1,10 +1,10 @@
-#include "engine/command_line/shared_options.h"
+#include "engine/options/shared_options.h"
 
 #include <algorithm>
 
 #include "engine/base/duration_parser.h"
 
-namespace swimscope::command_line {
+namespace swimscope::options {
 
 namespace {
 
@@ -130,4 +130,4 @@ CLI::Option* addChoice(CLI::App& app, const std::string& name,
         ->type_name(joinChoices(choices, "|"));
 }
 
-}  // namespace swimscope::command_line
+}  // namespace swimscope::options

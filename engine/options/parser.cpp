@@ -1,4 +1,4 @@
-#include "engine/command_line/parser.h"
+#include "engine/options/parser.h"
 
 #include <algorithm>
 #include <cctype>
@@ -10,7 +10,7 @@
 #include "engine/logging/log.h"
 #include "engine/platform/terminal.h"
 
-namespace swimscope::command_line {
+namespace swimscope::options {
 
 namespace {
 
@@ -152,4 +152,4 @@ std::optional<EarlyExit> parseArguments(CLI::App& app, Arguments arguments,
     }
 }
 
-}  // namespace swimscope::command_line
+}  // namespace swimscope::options
