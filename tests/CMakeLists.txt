@@ -47,7 +47,7 @@ function(discover_layer_tests layer)
 endfunction()
 
 # One test program per engine layer, from every *_test.cpp below tests/engine/<layer>.
-foreach(layer platform base json wire io swim poller apps diagnosis products events capture net library
+foreach(layer platform base json wire io swim poller app_protocols diagnosis products events capture net library
         sim lab logging recording session service cli)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/engine/${layer}/*_test.cpp)
   if(sources AND TARGET swimscope_${layer})

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/apps/message_kind.h"
+#include "engine/app_protocols/message_kind.h"
 #include "engine/capture/limits.h"
 #include "engine/wire/packet_codec.h"
 #include "engine/wire/stream_codec.h"
@@ -123,7 +123,7 @@ public:
     /// `userPayload` is empty unless `message` is a user message.
     void addMessage(base::BytesView message, base::BytesView userPayload) {
         addPart(Kind::Message, message);
-        if (apps::containsKeys(userPayload) || containsConfiguredKey(message)) {
+        if (app_protocols::containsKeys(userPayload) || containsConfiguredKey(message)) {
             withholdLastPart();
         }
     }

@@ -9,7 +9,7 @@
 /// the gossip keys, so it runs in the engine that captures the traffic.
 ///
 /// A part is withheld, together with every part that encloses it, if it is
-///  - a Serf message that carries keys (apps::containsKeys()),
+///  - a Serf message that carries keys (app_protocols::containsKeys()),
 ///  - a message that contains one of the keys in `security`, as bytes or in Base64, or
 ///  - rejected after its decryption, because its contents are then unknown.
 namespace swimscope::capture {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "engine/apps/tags.h"
+#include "engine/app_protocols/tags.h"
 #include "engine/base/format.h"
 #include "engine/capture/limits.h"
 #include "engine/events/payload_decoder.h"
@@ -292,12 +292,12 @@ void MessageReader::addPayload(const char* name, base::BytesView bytes,
         return;
     }
     m_tree->payloadBytes -= bytes.size();
-    const apps::DecodedPayload payload = events::decodeMessage(bytes, productId);
+    const app_protocols::DecodedPayload payload = events::decodeMessage(bytes, productId);
     if (!payload.isStructured()) {
-        field.value = apps::previewPayload(bytes, kMaxValueChars);
+        field.value = app_protocols::previewPayload(bytes, kMaxValueChars);
         return;
     }
-    field.value = apps::isTagMap(bytes) ? phrase("Serf tags") : payload.describeFormat();
+    field.value = app_protocols::isTagMap(bytes) ? phrase("Serf tags") : payload.describeFormat();
     addValues(payload.value, field, 0);
 }
 

@@ -1,1 +1,1 @@
-swimscope_add_layer(diagnosis LINKS swimscope_apps swimscope_swim swimscope_poller)
+swimscope_add_layer(diagnosis LINKS swimscope_app_protocols swimscope_swim swimscope_poller)

@@ -6,7 +6,7 @@
 #include <variant>
 #include <vector>
 
-#include "engine/apps/serf/serf_address_lookup.h"
+#include "engine/app_protocols/serf/serf_address_lookup.h"
 #include "engine/base/address.h"
 #include "engine/base/bytes.h"
 #include "engine/base/time.h"
@@ -144,9 +144,9 @@ using Input = std::variant<
     swim::NodeJoined, swim::NodeJoinBatch, swim::NodeSuspected, swim::SuspicionConfirmed,
     swim::NodeRefuted, swim::NodeDied, swim::NameTaken, swim::ProbeAnswered, swim::ProbeFailed,
     // Facts from the session.
-    apps::SerfMemberAddress, WallClockSynced, SystemResumed, PollingPaused, LocalAddressesFound,
-    HistoryRestored, LocalNodeStarted, LocalNodeStopped, InboundUdpChecked, UdpProbingChanged,
-    Acknowledged, RuleDisabled, NodeCountExpected, PodsListed>;
+    app_protocols::SerfMemberAddress, WallClockSynced, SystemResumed, PollingPaused,
+    LocalAddressesFound, HistoryRestored, LocalNodeStarted, LocalNodeStopped, InboundUdpChecked,
+    UdpProbingChanged, Acknowledged, RuleDisabled, NodeCountExpected, PodsListed>;
 
 /// Returns the event as an input, or nullopt if the analyzer does not use events of its type.
 std::optional<Input> toInput(const poller::PollerEvent& event);

@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "engine/apps/event.h"
-#include "engine/apps/member_role.h"
+#include "engine/app_protocols/event.h"
+#include "engine/app_protocols/member_role.h"
 #include "engine/base/cow_array.h"
 #include "engine/base/shared.h"
 #include "engine/base/time.h"
@@ -81,7 +81,7 @@ struct NodeEvaluation {
     /// from application state, such as Serf's, or from an earlier run. Its identity then has a
     /// name, and what a poll or a lookup has revealed.
     bool wasEverListed = false;
-    base::Shared<apps::MemberRole> role;
+    base::Shared<app_protocols::MemberRole> role;
     /// The user has acknowledged that the node is dead. The verdict is not affected.
     bool isAcknowledged = false;
     /// True if the member is the embedded node of this or another Swimscope instance. Such a node
@@ -91,7 +91,7 @@ struct NodeEvaluation {
     /// none.
     std::string_view serfStatus;
     /// Tags that only the product can read, such as the member's entries in hash rings.
-    base::Shared<apps::Tags> productTags;
+    base::Shared<app_protocols::Tags> productTags;
     /// True if the member runs a registered instance; see InstanceRegistry.
     bool isRegistered = false;
     /// Parts of the member's application state that Swimscope cannot decode.
@@ -144,11 +144,13 @@ public:
     const base::Shared<MemberHistory>& history() const { return m_evaluation->history; }
     std::uint32_t incarnation() const { return m_evaluation->incarnation; }
     bool wasEverListed() const { return m_evaluation->wasEverListed; }
-    const base::Shared<apps::MemberRole>& role() const { return m_evaluation->role; }
+    const base::Shared<app_protocols::MemberRole>& role() const { return m_evaluation->role; }
     bool isAcknowledged() const { return m_evaluation->isAcknowledged; }
     bool isSwimscopeNode() const { return m_evaluation->isSwimscopeNode; }
     std::string_view serfStatus() const { return m_evaluation->serfStatus; }
-    const base::Shared<apps::Tags>& productTags() const { return m_evaluation->productTags; }
+    const base::Shared<app_protocols::Tags>& productTags() const {
+        return m_evaluation->productTags;
+    }
     bool isRegistered() const { return m_evaluation->isRegistered; }
     const std::optional<base::Instant>& joinedAt() const { return m_evaluation->joinedAt; }
     const std::optional<base::Instant>& reapedSince() const { return m_evaluation->reapedSince; }

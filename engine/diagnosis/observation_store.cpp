@@ -151,7 +151,7 @@ struct InputVisitor {
         store.wallTime = input.time;
         return false;
     }
-    bool operator()(const apps::SerfMemberAddress& input) {
+    bool operator()(const app_protocols::SerfMemberAddress& input) {
         store.appStates.handleLookup(now, input);
         return true;
     }

@@ -1,8 +1,8 @@
 #include "engine/events/event_description.h"
 
-#include "engine/apps/app_protocol.h"
-#include "engine/apps/limits.h"
-#include "engine/apps/payload.h"
+#include "engine/app_protocols/app_protocol.h"
+#include "engine/app_protocols/limits.h"
+#include "engine/app_protocols/payload.h"
 #include "engine/base/format.h"
 #include "engine/swim/membership/transition.h"
 
@@ -232,7 +232,7 @@ Description describe(const swim::CommandResult& event, const Context&) {
 
 // Events of the application protocol
 
-Description describe(const apps::AppMessage& event, const Context&) {
+Description describe(const app_protocols::AppMessage& event, const Context&) {
     if (event.isSample) {
         // poller::GossipReceived describes the same message.
         return std::nullopt;
@@ -251,7 +251,7 @@ Description describe(const apps::AppMessage& event, const Context&) {
         .isRepeatable = size == 0};
 }
 
-Description describe(const apps::UserEvent& event, const Context&) {
+Description describe(const app_protocols::UserEvent& event, const Context&) {
     const std::string filters = event.envelope ? event.envelope->filters : "";
     return EventDescription{.kind = phrase("user event"),
                             .category = Category::Messages,
@@ -263,7 +263,7 @@ Description describe(const apps::UserEvent& event, const Context&) {
                             .payload = event.payload};
 }
 
-Description describe(const apps::QueryReceived& event, const Context&) {
+Description describe(const app_protocols::QueryReceived& event, const Context&) {
     EventDescription result = nodeEvent(phrase("query"), Severity::Info, event.from,
                                         phrase("{0}", event.name), phrase("gossip"));
     result.category = Category::Messages;
@@ -271,7 +271,7 @@ Description describe(const apps::QueryReceived& event, const Context&) {
     return result;
 }
 
-Description describe(const apps::QueryResponse& event, const Context&) {
+Description describe(const app_protocols::QueryResponse& event, const Context&) {
     const Phrase elapsed = base::formatDuration(event.elapsed, base::DurationStyle::Milliseconds);
     EventDescription result = nodeEvent(
         phrase("query"), Severity::Info, event.node,
@@ -284,7 +284,7 @@ Description describe(const apps::QueryResponse& event, const Context&) {
     return result;
 }
 
-Description describe(const apps::StatusChanged& event, const Context&) {
+Description describe(const app_protocols::StatusChanged& event, const Context&) {
     EventDescription result =
         nodeEvent(phrase("status"), event.status == "failed" ? Severity::Notice : Severity::Info,
                   event.node, phrase("Serf status: {0}", event.status), base::verbatim("Serf"));
@@ -502,14 +502,14 @@ std::string EventDescription::subject() const {
 
 std::string formatMetadata(base::BytesView meta) {
     std::string text;
-    for (const auto& [key, value] : apps::readTags(meta)) {
+    for (const auto& [key, value] : app_protocols::readTags(meta)) {
         text += (text.empty() ? "" : " ") + base::printable(key) + "=" + base::printable(value);
     }
     if (!text.empty()) {
         return text;
     }
-    const base::BytesView raw = apps::displayableMeta(meta);
-    return apps::previewPayload(raw, apps::kMaxMetaBytes).english();
+    const base::BytesView raw = app_protocols::displayableMeta(meta);
+    return app_protocols::previewPayload(raw, app_protocols::kMaxMetaBytes).english();
 }
 
 std::optional<EventDescription> describeEvent(const EventRecord& record,

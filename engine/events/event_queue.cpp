@@ -58,20 +58,20 @@ Payload findPayload(EventRecord& record) {
     if (auto* sent = std::get_if<MessageSent>(&record.event)) {
         return {&sent->payload, &sent->omitted};
     }
-    auto* event = std::get_if<apps::AppEvent>(&record.event);
+    auto* event = std::get_if<app_protocols::AppEvent>(&record.event);
     if (event == nullptr) {
         return {};
     }
-    if (auto* message = std::get_if<apps::AppMessage>(event)) {
+    if (auto* message = std::get_if<app_protocols::AppMessage>(event)) {
         return {&message->bytes, &message->omitted};
     }
-    if (auto* response = std::get_if<apps::QueryResponse>(event)) {
+    if (auto* response = std::get_if<app_protocols::QueryResponse>(event)) {
         return {&response->payload, &response->omitted};
     }
-    if (auto* query = std::get_if<apps::QueryReceived>(event)) {
+    if (auto* query = std::get_if<app_protocols::QueryReceived>(event)) {
         return {&query->payload, &query->omitted};
     }
-    auto* user = std::get_if<apps::UserEvent>(event);
+    auto* user = std::get_if<app_protocols::UserEvent>(event);
     return user == nullptr ? Payload{} : Payload{&user->payload, &user->omitted};
 }
 

@@ -7,7 +7,7 @@
 #include <variant>
 #include <vector>
 
-#include "engine/apps/event.h"
+#include "engine/app_protocols/event.h"
 #include "engine/base/localized_text.h"
 #include "engine/base/shared.h"
 #include "engine/base/time.h"
@@ -135,7 +135,7 @@ struct MessageSent {
     /// The recipient of a direct message, or the node filter of a query. Empty for all nodes.
     std::vector<std::string> nodes{};
     /// The tag filter of a query.
-    base::Shared<apps::Tags> tags{};
+    base::Shared<app_protocols::Tags> tags{};
     /// Name of the user event or query.
     std::string name{};
     base::Bytes payload{};
@@ -146,7 +146,7 @@ struct MessageSent {
 };
 
 using SessionEvent =
-    std::variant<swim::Event, apps::AppEvent, SessionStarted, SessionNotice, NodeMetrics,
+    std::variant<swim::Event, app_protocols::AppEvent, SessionStarted, SessionNotice, NodeMetrics,
                  MemberListing, SessionEnded, poller::PollerEvent, StatusUpdated, diagnosis::Change,
                  diagnosis::SuspectedNode, EndpointDiagnosed, PollerMetrics, ConnectionState,
                  PollingState, MessageSent, diagnosis::FindingEvent>;

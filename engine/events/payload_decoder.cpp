@@ -1,17 +1,19 @@
 #include "engine/events/payload_decoder.h"
 
-#include "engine/apps/limits.h"
-#include "engine/apps/message_kind.h"
+#include "engine/app_protocols/limits.h"
+#include "engine/app_protocols/message_kind.h"
 #include "engine/products/products.h"
 
 namespace swimscope::events {
 
-apps::DecodedPayload decodeMessage(base::BytesView bytes, std::string_view productId) {
+app_protocols::DecodedPayload decodeMessage(base::BytesView bytes, std::string_view productId) {
     const diagnosis::Product& product = products::all().find(productId);
-    const bool isDecodable = bytes.size() <= apps::kMaxDecodedBytes && !apps::containsKeys(bytes);
+    const bool isDecodable =
+        bytes.size() <= app_protocols::kMaxDecodedBytes && !app_protocols::containsKeys(bytes);
     const auto message = isDecodable ? product.describeMessage(bytes) : std::nullopt;
     const auto json = message ? product.convertToJson(bytes) : std::nullopt;
-    apps::DecodedPayload payload = apps::decodePayload(json ? base::asBytes(*json) : bytes);
+    app_protocols::DecodedPayload payload =
+        app_protocols::decodePayload(json ? base::asBytes(*json) : bytes);
     if (json) {
         payload.productFormat = message->format;
     }

@@ -3,11 +3,11 @@
 #include <optional>
 #include <string>
 
-#include "engine/apps/serf/msgpack.h"
+#include "engine/app_protocols/serf/msgpack.h"
 #include "engine/base/format.h"
 
-/// A product converts a protobuf message to JSON by way of msgpack (apps::msgpackToJson()), so that
-/// one JSON writer serves all formats.
+/// A product converts a protobuf message to JSON by way of msgpack
+/// (app_protocols::msgpackToJson()), so that one JSON writer serves all formats.
 namespace swimscope::products {
 
 inline std::string formatRecordTime(std::optional<base::WallTime> time) {
@@ -15,7 +15,8 @@ inline std::string formatRecordTime(std::optional<base::WallTime> time) {
 }
 
 /// Writes each record with `pack`, or `raw` if the records could not be decoded.
-void packRecords(apps::Packer& packer, const auto& records, const auto& pack, base::BytesView raw) {
+void packRecords(app_protocols::Packer& packer, const auto& records, const auto& pack,
+                 base::BytesView raw) {
     if (!records) {
         return packer.writeBytes(raw);
     }

@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "engine/apps/protobuf_limits.h"
+#include "engine/app_protocols/protobuf_limits.h"
 #include "engine/base/bytes.h"
 
 namespace swimscope::products {
@@ -12,10 +12,10 @@ namespace swimscope::products {
 inline constexpr std::size_t kMaxIdentifierBytes = 256;
 
 /// Parses `bytes` into a generated protobuf message. Returns false if they are malformed or exceed
-/// apps::kMaxProtobuf.
+/// app_protocols::kMaxProtobuf.
 template <typename Pb>
 bool parse(Pb& pb, base::BytesView bytes) {
-    return bytes.size() <= apps::kMaxProtobuf &&
+    return bytes.size() <= app_protocols::kMaxProtobuf &&
            pb.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()));
 }
 

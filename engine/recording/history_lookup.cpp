@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "engine/apps/member_role.h"
+#include "engine/app_protocols/member_role.h"
 #include "engine/base/address.h"
 #include "engine/recording/store/history_folder.h"
 #include "engine/recording/store/store_reader.h"
@@ -88,7 +88,8 @@ NodeAddresses listIdentifyingNodes(const poller::MemberView& view) {
     NodeAddresses nodes;
     NodeAddresses swimscopeNodes;
     for (const poller::ViewRow& row : view.rows) {
-        NodeAddresses& group = apps::isSwimscope(row.identity->meta()) ? swimscopeNodes : nodes;
+        NodeAddresses& group =
+            app_protocols::isSwimscope(row.identity->meta()) ? swimscopeNodes : nodes;
         group.emplace(row.name(), row.identity->address().toString());
     }
     // A Swimscope node can have the same name in several clusters. Such nodes identify a cluster

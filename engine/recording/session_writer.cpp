@@ -184,7 +184,7 @@ bool SessionWriter::isSegmentDue() const {
 void SessionWriter::beginSegment(base::Instant at) {
     Keyframe keyframe = makeKeyframe(m_digest);
     std::erase_if(keyframe.context, [this](const events::EventRecord& record) {
-        const bool isLogged = std::holds_alternative<apps::AppEvent>(record.event) ||
+        const bool isLogged = std::holds_alternative<app_protocols::AppEvent>(record.event) ||
                               std::holds_alternative<swim::Event>(record.event);
         return isLogged && record.wallTime + kContextMessageAge < m_now;
     });

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "engine/apps/event.h"
+#include "engine/app_protocols/event.h"
 #include "engine/base/time.h"
 #include "engine/diagnosis/change.h"
 #include "engine/diagnosis/finding.h"
@@ -39,7 +39,7 @@ struct StateInterval {
 struct NodeLane {
     std::string name;
     std::string address;
-    apps::Tags tags;
+    app_protocols::Tags tags;
     /// Sorted and not overlapping. No interval covers time that was not observed.
     std::vector<StateInterval> intervals;
 };

@@ -6,7 +6,7 @@ target_include_directories(swimscope_session_protobuf SYSTEM PUBLIC
 protobuf_generate(TARGET swimscope_session_protobuf LANGUAGE cpp
   IMPORT_DIRS ${CMAKE_CURRENT_SOURCE_DIR})
 
-swimscope_add_layer(session LINKS swimscope_net swimscope_events swimscope_apps swimscope_poller
+swimscope_add_layer(session LINKS swimscope_net swimscope_events swimscope_app_protocols swimscope_poller
                 swimscope_capture swimscope_recording swimscope_logging)
 target_link_libraries(swimscope_session PRIVATE swimscope_session_protobuf)
 target_compile_definitions(swimscope_session PRIVATE SWIMSCOPE_VERSION="${PROJECT_VERSION}")

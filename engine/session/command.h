@@ -5,7 +5,7 @@
 #include <variant>
 #include <vector>
 
-#include "engine/apps/event.h"
+#include "engine/app_protocols/event.h"
 #include "engine/base/bytes.h"
 #include "engine/events/connection_state.h"
 #include "engine/poller/command.h"
@@ -70,10 +70,11 @@ struct UserEventCommand {
     /// last one.
     bool coalesce = false;
 };
-/// Sends a Serf query. The session emits an apps::QueryResponse per ack and response, then
-/// apps::QueryFinished and the result. The result is a failure if an expected node did not reply.
+/// Sends a Serf query. The session emits an app_protocols::QueryResponse per ack and response, then
+/// app_protocols::QueryFinished and the result. The result is a failure if an expected node did not
+/// reply.
 struct QueryCommand {
-    apps::UserQuery query;
+    app_protocols::UserQuery query;
 };
 /// Sends one UDP ping, from the local node in Join mode and from the poller in Observe mode. Fails
 /// in TCP-only Observe mode.
@@ -88,7 +89,7 @@ struct SetMetaCommand {
 };
 /// Merges tags into those of the local node. A tag with an empty value is removed.
 struct SetTagsCommand {
-    apps::Tags tags;
+    app_protocols::Tags tags;
 };
 /// Requests a NodeMetrics event with all counters, followed by a result such as "Health score: 0
 /// (healthy)".

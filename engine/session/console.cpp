@@ -167,7 +167,7 @@ ParseResult parseEvent(Arguments& arguments) {
 ParseResult parseQuery(Arguments& arguments) {
     const base::Error usage{base::phrase(
         "Usage: query [--node NODE]... [--tag KEY=VALUE]... [--timeout TIME] NAME [PAYLOAD]")};
-    apps::UserQuery query;
+    app_protocols::UserQuery query;
     while (arguments.isNextOption()) {
         if (arguments.remaining() < 2) {
             return usage;

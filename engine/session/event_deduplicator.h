@@ -8,7 +8,7 @@
 #include <tuple>
 #include <utility>
 
-#include "engine/apps/event.h"
+#include "engine/app_protocols/event.h"
 
 namespace swimscope::session {
 
@@ -18,7 +18,7 @@ class UserEventDeduplicator {
 public:
     /// Records an event. Returns false if the event is a replay of one that this session has
     /// already reported or sent.
-    bool add(const apps::UserEvent& event) {
+    bool add(const app_protocols::UserEvent& event) {
         Key key(event.lamport, event.name, std::string(base::asText(event.payload)));
         if (event.historical && std::find(m_seen.begin(), m_seen.end(), key) != m_seen.end()) {
             return false;

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "engine/apps/event.h"
+#include "engine/app_protocols/event.h"
 #include "engine/events/connection_state.h"
 #include "engine/recording/recording_settings.h"
 #include "engine/session/source.h"
@@ -114,7 +114,7 @@ struct LiveSettings {
     /// enabling encryption in a running cluster.
     bool verifyIncoming = true;
     bool verifyOutgoing = true;
-    apps::Tags tags;
+    app_protocols::Tags tags;
     /// Raw metadata of the local node, at most 512 bytes. If set, it is sent unchanged, even if it
     /// is empty. The `swimscope` tag, which normally identifies the node as a Swimscope instance,
     /// is then not added.

@@ -1,6 +1,6 @@
 #include "engine/session/sent_message.h"
 
-#include "engine/apps/message_kind.h"
+#include "engine/app_protocols/message_kind.h"
 
 namespace swimscope::session {
 
@@ -33,7 +33,7 @@ std::optional<events::MessageSent> describeSentMessage(swim::CommandId id,
     } else {
         return std::nullopt;
     }
-    if (sent.group != id || apps::containsKeys(payload)) {
+    if (sent.group != id || app_protocols::containsKeys(payload)) {
         sent.omitted = payload.size();
     } else {
         sent.payload = base::toBytes(payload);

@@ -12,7 +12,7 @@ struct SessionState {
     std::vector<base::Bytes> keys;
     bool verifyIncoming = true;
     bool verifyOutgoing = true;
-    apps::Tags tags;
+    app_protocols::Tags tags;
     std::optional<base::Bytes> meta;
     std::optional<base::Bytes> ackPayload;
     events::JoinRiskKinds acceptedRisks;

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <utility>
 
-#include "engine/apps/app_protocol.h"
+#include "engine/app_protocols/app_protocol.h"
 #include "engine/base/key_parser.h"
 #include "engine/base/seed.h"
 #include "engine/platform/process.h"
@@ -187,7 +187,8 @@ base::Result<wire::Security> makeSecurity(const LiveSettings& settings) {
     return security;
 }
 
-std::optional<base::Phrase> checkServerTags(const LiveSettings& settings, const apps::Tags& tags) {
+std::optional<base::Phrase> checkServerTags(const LiveSettings& settings,
+                                            const app_protocols::Tags& tags) {
     const auto role = tags.find("role");
     const auto isServerRole = [&role](const diagnosis::Product* product) {
         return product->traits().servers && product->traits().servers->roleTag == role->second;
@@ -204,7 +205,8 @@ std::optional<base::Phrase> checkServerTags(const LiveSettings& settings, const 
 }
 
 std::optional<base::Phrase> describeTagRisk(const LiveSettings& settings) {
-    const apps::Tags tags = settings.meta ? apps::readTagsAsSerf(*settings.meta) : settings.tags;
+    const app_protocols::Tags tags =
+        settings.meta ? app_protocols::readTagsAsSerf(*settings.meta) : settings.tags;
     for (const diagnosis::Product* product : products::all()) {
         const bool mayRun = settings.app == diagnosis::kDetectApplication ||
                             settings.app == product->traits().application;
@@ -243,9 +245,10 @@ events::PayloadLimitsByKind findNonMemberPayloadLimits(const LiveSettings& setti
         return {};
     }
     const auto raw = swim::findDirectPayloadLimits(*security, swim::Options().udpBufferSize);
-    apps::AppOptions options;
+    app_protocols::AppOptions options;
     options.nodeName = settings.name;
-    return {raw, apps::makePlainProtocol(options)->payloadLimit(raw, "application/octet-stream")};
+    return {raw, app_protocols::makePlainProtocol(options)->payloadLimit(
+                     raw, "application/octet-stream")};
 }
 
 base::Bytes announcedVersions(const LiveSettings& settings, bool isSerfCluster) {
@@ -342,8 +345,9 @@ base::Status checkMetadata(const LiveSettings& settings) {
         return base::Error{
             base::phrase("Cannot set both tags and metadata: tags are stored in the metadata")};
     }
-    if (auto reason = checkServerTags(
-            settings, settings.meta ? apps::readTagsAsSerf(*settings.meta) : settings.tags)) {
+    if (auto reason =
+            checkServerTags(settings, settings.meta ? app_protocols::readTagsAsSerf(*settings.meta)
+                                                    : settings.tags)) {
         return base::Error{*std::move(reason)};
     }
     // With detection, the tags must fit the metadata size limit in the encoding of every protocol.

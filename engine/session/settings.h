@@ -85,15 +85,16 @@ base::Bytes announcedVersions(const LiveSettings& settings, bool isSerfCluster);
 
 /// Returns an error message if the tags would make the local node appear as a
 /// server, unless `allowServerTags` is set.
-std::optional<base::Phrase> checkServerTags(const LiveSettings& settings, const apps::Tags& tags);
+std::optional<base::Phrase> checkServerTags(const LiveSettings& settings,
+                                            const app_protocols::Tags& tags);
 
 /// Returns the lasting effect that the local node's tags would have on a cluster, such as an entry
 /// in Consul's catalog. Depends only on the settings, so that it can be shown before any connection
 /// is made.
 std::optional<base::Phrase> describeTagRisk(const LiveSettings& settings);
 
-/// Returns the name of the local node's apps::AppProtocol, which is also a product ID. `detected`
-/// is the cluster's application, or empty if unknown.
+/// Returns the name of the local node's app_protocols::AppProtocol, which is also a product ID.
+/// `detected` is the cluster's application, or empty if unknown.
 std::string effectiveApp(const LiveSettings& settings, std::string_view detected = {});
 /// Returns true if the nodes of this application exchange Serf's messages.
 bool usesSerfProtocol(std::string_view application);

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <array>
 
-#include "engine/apps/app_protocol.h"
+#include "engine/app_protocols/app_protocol.h"
 #include "gui/models/common/text_format.h"
 
 namespace swimscope::gui {
@@ -23,7 +23,7 @@ struct Listing {
 using Row = std::array<QString, 5>;
 
 Row makeListingRow(const swim::Member& member) {
-    const auto tags = apps::readTags(member.identity->meta());
+    const auto tags = app_protocols::readTags(member.identity->meta());
     return {TextFormat::nodeName(member.name()),
             TextFormat::escapeForDisplay(member.identity->address().toString()),
             TextFormat::stateLabel(member.state), QString::number(member.incarnation),

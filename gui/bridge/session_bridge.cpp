@@ -479,8 +479,8 @@ void SessionBridge::handleEvent(const events::EventRecord& record) {
         if (m_consoleCommands.count(listing->id) > 0) {
             m_console.add(ConsoleModel::Output, formatMemberList(listing->members));
         }
-    } else if (const auto* reply =
-                   std::get_if<apps::QueryResponse>(eventAs<apps::AppEvent>(record))) {
+    } else if (const auto* reply = std::get_if<app_protocols::QueryResponse>(
+                   eventAs<app_protocols::AppEvent>(record))) {
         if (m_consoleCommands.count(reply->id) > 0) {
             m_console.add(ConsoleModel::Output, formatQueryReply(record));
         }

@@ -10,7 +10,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/apps/display_tags.h"
+#include "engine/app_protocols/display_tags.h"
 #include "gui/models/common/text_format.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/tables/cell_paint.h"
@@ -119,7 +119,8 @@ QString PayloadView::format(const QByteArray& bytes, qsizetype start) const {
         return formatHexDump(part, isWide ? 16 : 8, start);
     }
     if (m_formats[Json]->isChecked()) {
-        const auto sorted = m_base ? apps::toCanonicalJson(toBytesView(bytes)) : std::nullopt;
+        const auto sorted =
+            m_base ? app_protocols::toCanonicalJson(toBytesView(bytes)) : std::nullopt;
         if (const auto json = formatPayloadAsJson(
                 sorted ? QByteArray::fromStdString(*sorted) : bytes, m_productId)) {
             return json->text;

@@ -9,10 +9,10 @@
 
 #include <benchmark/benchmark.h>
 
-#include "engine/apps/limits.h"
-#include "engine/apps/serf/msgpack.h"
-#include "engine/apps/serf/serf_message.h"
-#include "engine/apps/tags.h"
+#include "engine/app_protocols/limits.h"
+#include "engine/app_protocols/serf/msgpack.h"
+#include "engine/app_protocols/serf/serf_message.h"
+#include "engine/app_protocols/tags.h"
 #include "engine/diagnosis/analyzer.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/products/products.h"
@@ -97,13 +97,15 @@ BENCHMARK(EvaluateAfterOneView)->Unit(benchmark::kMillisecond);
 std::vector<wire::IdentityRef> makeConsulIdentities() {
     std::vector<wire::IdentityRef> all;
     for (std::size_t i = 0; i < kMembers; ++i) {
-        const apps::Tags tags{
+        const app_protocols::Tags tags{
             {"role", i < 3 ? "consul" : "node"},
             {"dc", "dc1"},
             {"build", "1.20.1:920cc7c6"},
             {"id", std::to_string(10000000 + i) + "-93d7-4e0a-8c44-6b1f0c52a7e3"}};
-        all.push_back(wire::Identity::create(
-            {memberName(i), memberAddress(i), apps::encodeTagMap(tags), {1, 5, 2, 2, 5, 4}}));
+        all.push_back(wire::Identity::create({memberName(i),
+                                              memberAddress(i),
+                                              app_protocols::encodeTagMap(tags),
+                                              {1, 5, 2, 2, 5, 4}}));
     }
     return all;
 }
@@ -207,8 +209,8 @@ void AnalyzeSerfRound(benchmark::State& state) {
     std::vector<diagnosis::Input> round;
     for (std::size_t observer = 0; observer < kMembers; ++observer) {
         auto view = std::make_shared<poller::MemberView>(*makeFetchEvent(all, observer, 0).view);
-        view->userState = {static_cast<std::uint8_t>(apps::SerfType::PushPull)};
-        apps::Packer packer(view->userState);
+        view->userState = {static_cast<std::uint8_t>(app_protocols::SerfType::PushPull)};
+        app_protocols::Packer packer(view->userState);
         std::shuffle(order.begin(), order.end(), random);
         const auto writeStatusTimes = [&] {
             packer.writeMapHeader(order.size());
@@ -218,13 +220,14 @@ void AnalyzeSerfRound(benchmark::State& state) {
             }
         };
         const auto writeEvents = [&] {
-            packer.writeArrayHeader(apps::kSeenSlots);
-            for (std::size_t slot = 0; slot < apps::kSeenSlots; ++slot) {
+            packer.writeArrayHeader(app_protocols::kSeenSlots);
+            for (std::size_t slot = 0; slot < app_protocols::kSeenSlots; ++slot) {
                 packer.writeNil();
             }
         };
-        packer.writeFields(apps::Field{"Events", writeEvents}, apps::Field{"LeftMembers", left},
-                           apps::Field{"StatusLTimes", writeStatusTimes});
+        packer.writeFields(app_protocols::Field{"Events", writeEvents},
+                           app_protocols::Field{"LeftMembers", left},
+                           app_protocols::Field{"StatusLTimes", writeStatusTimes});
         round.emplace_back(poller::FetchSucceeded{std::move(view)});
     }
     diagnosis::Analyzer analyzer{products::all()};

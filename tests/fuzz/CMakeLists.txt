@@ -50,7 +50,7 @@ if(SWIMSCOPE_FUZZ)
   endforeach()
   # Instrument the code under test for coverage. The options propagate to dependent targets.
   foreach(library swimscope_platform swimscope_base swimscope_wire swimscope_swim swimscope_poller
-          swimscope_apps swimscope_diagnosis swimscope_recording swimscope_sim swimscope_lab
+          swimscope_app_protocols swimscope_diagnosis swimscope_recording swimscope_sim swimscope_lab
           swimscope_json swimscope_products swimscope_capture swimscope_session swimscope_cli)
     target_compile_options(${library} PUBLIC -fsanitize=address,fuzzer-no-link)
     target_link_options(${library} PUBLIC -fsanitize=address)

@@ -1,4 +1,4 @@
-#include "engine/apps/payload.h"
+#include "engine/app_protocols/payload.h"
 #include "engine/capture/dissector.h"
 #include "engine/capture/limits.h"
 #include "engine/capture/packet_description.h"
@@ -21,11 +21,11 @@ void describeParts(std::vector<capture::Part> parts, bool isTcp) {
 }
 
 void decodeAsPayload(base::BytesView bytes) {
-    const apps::DecodedPayload payload = apps::decodePayload(bytes);
+    const app_protocols::DecodedPayload payload = app_protocols::decodePayload(bytes);
     if (payload.isStructured()) {
         require(json::parse(json::write(payload.value), /*maxDepth=*/2048).has_value());
     }
-    require(apps::previewPayload(bytes, 80).english().find('\n') == std::string::npos);
+    require(app_protocols::previewPayload(bytes, 80).english().find('\n') == std::string::npos);
 }
 
 }  // namespace

@@ -1,4 +1,4 @@
-#include "engine/apps/app_protocol.h"
+#include "engine/app_protocols/app_protocol.h"
 #include "engine/events/payload_decoder.h"
 #include "engine/events/state_report.h"
 #include "engine/poller/fetch/fetch_response.h"
@@ -32,8 +32,8 @@ void readMemberList(base::BytesView body) {
         const wire::Identity& record = *response.rows[i].identity;
         require(record.name().size() <= poller::kMaxNameBytes);
         require(i == 0 || response.rows[i - 1].name() < record.name());
-        require(apps::readTags(record.meta()).size() <= record.meta().size());
-        require(apps::displayableMeta(record.meta()).size() <= record.meta().size());
+        require(app_protocols::readTags(record.meta()).size() <= record.meta().size());
+        require(app_protocols::displayableMeta(record.meta()).size() <= record.meta().size());
     }
     readState(response.userState);
 }

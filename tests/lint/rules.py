@@ -15,15 +15,15 @@ LAYERS = {
     "json": {"base"},
     "swim": {"base", "wire", "io"},
     "poller": {"base", "wire", "io"},
-    "apps": {"base", "wire", "io", "swim"},
-    "diagnosis": {"base", "wire", "io", "swim", "poller", "apps"},
-    "events": {"base", "wire", "io", "swim", "poller", "apps", "diagnosis"},
-    "recording": {"base", "wire", "io", "swim", "poller", "apps", "diagnosis", "events"},
-    "capture": {"base", "wire", "io", "swim", "poller", "apps", "diagnosis", "events"},
+    "app_protocols": {"base", "wire", "io", "swim"},
+    "diagnosis": {"base", "wire", "io", "swim", "poller", "app_protocols"},
+    "events": {"base", "wire", "io", "swim", "poller", "app_protocols", "diagnosis"},
+    "recording": {"base", "wire", "io", "swim", "poller", "app_protocols", "diagnosis", "events"},
+    "capture": {"base", "wire", "io", "swim", "poller", "app_protocols", "diagnosis", "events"},
     "net": {"base", "io"},
-    "sim": {"base", "wire", "io", "swim", "poller", "apps", "diagnosis", "events"},
+    "sim": {"base", "wire", "io", "swim", "poller", "app_protocols", "diagnosis", "events"},
     "logging": {"base"},
-    "session": {"base", "wire", "io", "swim", "poller", "apps", "diagnosis",
+    "session": {"base", "wire", "io", "swim", "poller", "app_protocols", "diagnosis",
                 "events", "capture", "recording", "net", "logging"},
 }
 LAYERS["products"] = LAYERS["diagnosis"] | {"diagnosis"}
@@ -34,7 +34,7 @@ LAYERS["options"] = LAYERS["session"] | {"session"}
 LAYERS["service"] = LAYERS["session"] | {"session"}
 LAYERS["cli"] = LAYERS["options"] | {"options", "service", "sim", "lab"}
 LAYERS["library"] = {"base", "wire", "io", "swim", "net"}
-LAYERS = {layer: allowed | {"json"} if "apps" in allowed | {layer} else allowed
+LAYERS = {layer: allowed | {"json"} if "app_protocols" in allowed | {layer} else allowed
           for layer, allowed in LAYERS.items()}
 # Every layer may use the system call wrappers.
 LAYERS = {layer: allowed | {"platform"} for layer, allowed in LAYERS.items()}
@@ -43,7 +43,7 @@ LAYERS["platform"] = set()
 LAYERS["examples"] = set()
 
 # Models and views may include the engine's value types, but nothing stateful.
-VALUE_LAYERS = {"base", "json", "diagnosis", "products", "events", "apps"}
+VALUE_LAYERS = {"base", "json", "diagnosis", "products", "events", "app_protocols"}
 VALUE_HEADERS = {"engine/swim/member.h", "engine/swim/event.h", "engine/swim/counters.h",
                "engine/poller/member_view.h", "engine/poller/event.h",
                "engine/capture/packet.h", "engine/capture/packet_description.h",
@@ -72,7 +72,7 @@ LIBRARIES = {
     r"snappy\.h": {"wire"},
     r"openssl/": {"base", "wire", "session"},
     r"(zlib|zconf)\.h": {"wire"},
-    r"google/protobuf/|.*\.pb\.h$": {"apps", "products", "recording", "session"},
+    r"google/protobuf/|.*\.pb\.h$": {"app_protocols", "products", "recording", "session"},
     r"(sqlite3|zstd)\.h": {"recording"},
     r"CLI/": {"options", "cli"},
     r"(spdlog|fmt)/": {"logging"},

@@ -7,9 +7,9 @@
 #include <span>
 #include <utility>
 
-#include "engine/apps/app_protocol.h"
-#include "engine/apps/member_role.h"
-#include "engine/apps/tags.h"
+#include "engine/app_protocols/app_protocol.h"
+#include "engine/app_protocols/member_role.h"
+#include "engine/app_protocols/tags.h"
 #include "engine/products/products.h"
 #include "tests/studies/incident_environment.h"
 #include "tests/studies/incident_oracle.h"
@@ -68,7 +68,7 @@ std::size_t drawClusterSize(const Scenario& scenario, std::size_t limit, base::R
 void drawApplication(ClusterOptions& options, base::Random& random) {
     options.simulateSerf = random.nextBelow(2) == 0;
     if (options.simulateSerf) {
-        options.meta = [](HostId) { return apps::encodeTagMap({{"role", "web"}}); };
+        options.meta = [](HostId) { return app_protocols::encodeTagMap({{"role", "web"}}); };
     }
 }
 
@@ -164,7 +164,7 @@ private:
     void scheduleRoutineActivity();
     void applyRoutineAction(std::uint64_t kind);
     void addSwimscopeNode(const std::string& name);
-    base::Bytes encodeTags(const apps::Tags& tags) const;
+    base::Bytes encodeTags(const app_protocols::Tags& tags) const;
     void startSession();
     void tick();
     void scoreFindings(const std::vector<Finding>& findings);
@@ -306,7 +306,8 @@ void IncidentRunner::applyRoutineAction(std::uint64_t kind) {
     } else {
         const HostId host = m_env.pickHost();
         const auto known = m_env.cluster().host(host).node().find(m_env.name(host));
-        apps::Tags more = known ? apps::readTags(known->identity->meta()) : apps::Tags();
+        app_protocols::Tags more =
+            known ? app_protocols::readTags(known->identity->meta()) : app_protocols::Tags();
         more["rack"] = "1";
         m_env.applyFault(SetMeta{host, encodeTags(more)});
     }
@@ -341,11 +342,13 @@ void IncidentRunner::addSwimscopeNode(const std::string& name) {
     m_env.applyFault(AddHost{name, kNoHost});
     const auto added = static_cast<HostId>(m_env.cluster().size());
     m_env.reserveHost(added);
-    m_env.applyFault(SetMeta{added, encodeTags({{std::string(apps::kSwimscopeTag), "1.0"}})});
+    m_env.applyFault(
+        SetMeta{added, encodeTags({{std::string(app_protocols::kSwimscopeTag), "1.0"}})});
 }
 
-base::Bytes IncidentRunner::encodeTags(const apps::Tags& tags) const {
-    return m_options.simulateSerf ? apps::encodeTagMap(tags) : *apps::encodeTagText(tags);
+base::Bytes IncidentRunner::encodeTags(const app_protocols::Tags& tags) const {
+    return m_options.simulateSerf ? app_protocols::encodeTagMap(tags)
+                                  : *app_protocols::encodeTagText(tags);
 }
 
 void IncidentRunner::logFinding(const Finding& finding, bool isTrue) {

@@ -6,7 +6,7 @@
 #include <span>
 #include <utility>
 
-#include "engine/apps/tags.h"
+#include "engine/app_protocols/tags.h"
 #include "engine/diagnosis/thresholds.h"
 #include "tests/support/product_state.h"
 
@@ -195,7 +195,7 @@ void sendPlaintext(IncidentEnvironment& env) {
 
 void enableSerf(ClusterOptions& options, base::Random&) {
     options.simulateSerf = true;
-    options.meta = [](HostId) { return apps::encodeTagMap({{"role", "web"}}); };
+    options.meta = [](HostId) { return app_protocols::encodeTagMap({{"role", "web"}}); };
 }
 /// Gives some agents a stale leave intent that was issued before the target last joined.
 void addStaleLeaveIntent(IncidentEnvironment& env) {
@@ -350,13 +350,13 @@ constexpr HostId kConsulServer = 1;
 base::Bytes encodeConsulTags(HostId host, HostId image) {
     char id[40];
     std::snprintf(id, sizeof id, "6ba7b810-9dad-11d1-80b4-%012u", image);
-    apps::Tags tags{
+    app_protocols::Tags tags{
         {"role", "node"}, {"dc", "dc1"}, {"vsn", "2"}, {"build", "1.17.0:abc"}, {"id", id}};
     if (host == kConsulServer) {
         tags["role"] = "consul";
         tags["bootstrap"] = "1";
     }
-    return apps::encodeTagMap(tags);
+    return app_protocols::encodeTagMap(tags);
 }
 
 /// Gives two Consul clients the same node ID, as if their disks were cloned from one image.
@@ -469,8 +469,8 @@ void addNetworkPacketLoss(IncidentEnvironment& env) {
 /// Gives every node a long tag, so that a member list of five nodes exceeds one packet.
 void padMetadata(ClusterOptions& options, base::Random&) {
     options.meta = [isSerf = options.simulateSerf](HostId) {
-        const apps::Tags tags{{"pad", std::string(300, 'x')}};
-        return isSerf ? apps::encodeTagMap(tags) : *apps::encodeTagText(tags);
+        const app_protocols::Tags tags{{"pad", std::string(300, 'x')}};
+        return isSerf ? app_protocols::encodeTagMap(tags) : *app_protocols::encodeTagText(tags);
     };
 }
 void limitMtu(IncidentEnvironment& env) {
@@ -537,8 +537,8 @@ constexpr HostId kRackCount = 3;
 
 void assignRacks(ClusterOptions& options, base::Random&) {
     options.meta = [isSerf = options.simulateSerf](HostId host) {
-        const apps::Tags tags{{"rack", "r" + std::to_string(host % kRackCount)}};
-        return isSerf ? apps::encodeTagMap(tags) : *apps::encodeTagText(tags);
+        const app_protocols::Tags tags{{"rack", "r" + std::to_string(host % kRackCount)}};
+        return isSerf ? app_protocols::encodeTagMap(tags) : *app_protocols::encodeTagText(tags);
     };
 }
 

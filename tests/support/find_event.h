@@ -15,7 +15,7 @@ const Event* findNestedEvent(const Variant& variant) {
             if constexpr (std::is_same_v<Value, Event>) {
                 return &value;
             } else if constexpr (std::is_same_v<Value, swim::Event> ||
-                                 std::is_same_v<Value, apps::AppEvent> ||
+                                 std::is_same_v<Value, app_protocols::AppEvent> ||
                                  std::is_same_v<Value, poller::PollerEvent>) {
                 return findNestedEvent<Event>(value);
             } else {

@@ -185,7 +185,7 @@ private:
     }
     void fill(std::string& text) { text = "text-" + std::to_string(++m_textNumber); }
     void fill(base::Bytes& bytes) { bytes = base::toBytes(make<std::string>()); }
-    void fill(apps::Tags& tags) { tags = {{make<std::string>(), make<std::string>()}}; }
+    void fill(app_protocols::Tags& tags) { tags = {{make<std::string>(), make<std::string>()}}; }
     void fill(base::IpAddress& ip) {
         ip = base::IpAddress::parse("fe80::1")->withScopeId(make<std::uint32_t>());
     }

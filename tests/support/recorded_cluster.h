@@ -5,7 +5,7 @@
 #include <memory>
 #include <utility>
 
-#include "engine/apps/tags.h"
+#include "engine/app_protocols/tags.h"
 #include "engine/base/time.h"
 #include "engine/recording/replayer.h"
 #include "engine/recording/session_writer.h"
@@ -23,7 +23,8 @@ struct RecordedCluster {
         sim::ClusterOptions options = convergedCluster(nodes);
         options.simulateSerf = true;
         options.meta = [](sim::HostId id) {
-            return apps::encodeTagMap({{"role", "web"}, {"zone", id % 2 == 0 ? "a" : "b"}});
+            return app_protocols::encodeTagMap(
+                {{"role", "web"}, {"zone", id % 2 == 0 ? "a" : "b"}});
         };
         return options;
     }

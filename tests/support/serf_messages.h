@@ -3,12 +3,12 @@
 #include <cstdint>
 #include <optional>
 
-#include "engine/apps/serf/msgpack.h"
-#include "engine/apps/serf/serf_message.h"
+#include "engine/app_protocols/serf/msgpack.h"
+#include "engine/app_protocols/serf/serf_message.h"
 
 /// Encoders of Serf messages that Swimscope only receives, and decoders of those that it only
-/// sends. The functions complete the overloads in engine/apps/serf.
-namespace swimscope::apps {
+/// sends. The functions complete the overloads in engine/app_protocols/serf.
+namespace swimscope::app_protocols {
 
 inline base::Bytes encode(const SerfRelay& message) {
     base::Bytes out{static_cast<std::uint8_t>(SerfType::Relay)};
@@ -43,4 +43,4 @@ inline std::optional<SerfKeyResponse> decodeSerfKeyResponse(base::BytesView payl
     return message;
 }
 
-}  // namespace swimscope::apps
+}  // namespace swimscope::app_protocols

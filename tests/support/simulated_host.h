@@ -265,7 +265,7 @@ private:
                 }
                 if (const auto* open = std::get_if<io::OpenStream>(&action)) {
                     streams.insert(open->id.value);
-                    host.nodeConnections += dynamic_cast<apps::AppNode*>(machine) ? 1 : 0;
+                    host.nodeConnections += dynamic_cast<app_protocols::AppNode*>(machine) ? 1 : 0;
                 } else if (const auto* close = std::get_if<io::CloseStream>(&action)) {
                     streams.erase(close->id.value);
                 }
@@ -315,7 +315,7 @@ private:
         base::Endpoint localEndpoint() const override { return m_bound; }
         void attach(io::StateMachine& machine,
                     std::function<const wire::Security&()> security) override {
-            m_isNode = dynamic_cast<apps::AppNode*>(&machine) != nullptr;
+            m_isNode = dynamic_cast<app_protocols::AppNode*>(&machine) != nullptr;
             m_machine = &machine;
             if (m_host.packets) {
                 m_machine = &m_tap.emplace(
@@ -370,7 +370,8 @@ private:
     void blockLocalNode(bool isBlocked) {
         for (const Port& port : m_ports) {
             for (const sim::HostId host : m_separatedHosts) {
-                block({port.id, host}, isBlocked && dynamic_cast<apps::AppNode*>(port.machine));
+                block({port.id, host},
+                      isBlocked && dynamic_cast<app_protocols::AppNode*>(port.machine));
             }
         }
     }

@@ -5,7 +5,7 @@
 #include <string>
 #include <utility>
 
-#include "engine/apps/tags.h"
+#include "engine/app_protocols/tags.h"
 #include "engine/base/address.h"
 #include "engine/poller/event.h"
 #include "engine/poller/member_view.h"
@@ -65,8 +65,9 @@ public:
     ViewBuilder& meta(std::string_view text) {
         return edit([&](IdentityFields& fields) { fields.meta = base::toBytes(text); });
     }
-    ViewBuilder& tags(const apps::Tags& tags) {
-        return edit([&](IdentityFields& fields) { fields.meta = apps::encodeTagMap(tags); });
+    ViewBuilder& tags(const app_protocols::Tags& tags) {
+        return edit(
+            [&](IdentityFields& fields) { fields.meta = app_protocols::encodeTagMap(tags); });
     }
     ViewBuilder& versions(base::Bytes versions) {
         return edit([&](IdentityFields& fields) { fields.versions = std::move(versions); });

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "engine/apps/app_protocol.h"
+#include "engine/app_protocols/app_protocol.h"
 #include "engine/base/format.h"
 #include "engine/cli/output/json_line.h"
 #include "engine/cli/output/metrics.h"
@@ -51,7 +51,9 @@ public:
         : m_wall(report.wallTime), m_now(report.instant), m_self(self) {}
 
     std::string operator()(const swim::Event& event) { return std::visit(*this, event); }
-    std::string operator()(const apps::AppEvent& event) { return std::visit(*this, event); }
+    std::string operator()(const app_protocols::AppEvent& event) {
+        return std::visit(*this, event);
+    }
 
     // Node events.
 
@@ -164,7 +166,7 @@ public:
 
     // Application events.
 
-    std::string operator()(const apps::AppMessage& e) {
+    std::string operator()(const app_protocols::AppMessage& e) {
         JsonLine line = beginLine("message");
         if (e.hasEnvelope) {
             line.add("from", e.sender).add("id", e.id).add("contentType", e.contentType);
@@ -180,7 +182,7 @@ public:
         line.add("address", e.from.toString()).add("via", transportName(e.via)).add("kind", e.kind);
         return finishWithPayload(line, e.bytes, e.omitted);
     }
-    std::string operator()(const apps::UserEvent& e) {
+    std::string operator()(const app_protocols::UserEvent& e) {
         JsonLine line = beginLine("userEvent");
         line.add("name", e.name).add("lamport", e.lamport).add("coalesce", e.coalesce);
         if (e.isSample) {
@@ -194,17 +196,17 @@ public:
         }
         return finishWithPayload(line, e.payload, e.omitted);
     }
-    std::string operator()(const apps::QueryReceived& e) {
+    std::string operator()(const app_protocols::QueryReceived& e) {
         JsonLine line = beginLine("query");
         line.add("name", e.name).add("from", e.from).add("acked", e.isAcked);
         return finishWithPayload(line, e.payload, e.omitted);
     }
-    std::string operator()(const apps::QueryResponse& e) {
+    std::string operator()(const app_protocols::QueryResponse& e) {
         JsonLine line = beginLine(e.isAck ? "queryAck" : "queryResponse");
         line.add("id", e.id).add("node", e.node).add("tookMs", base::toMilliseconds(e.elapsed));
         return e.isAck ? line.finish() : finishWithPayload(line, e.payload, e.omitted);
     }
-    std::string operator()(const apps::QueryFinished& e) {
+    std::string operator()(const app_protocols::QueryFinished& e) {
         return beginLine("queryFinished")
             .add("id", e.id)
             .add("responses", std::uint64_t{e.responses})
@@ -212,7 +214,7 @@ public:
             .add("noReply", e.noReply)
             .finish();
     }
-    std::string operator()(const apps::StatusChanged& e) {
+    std::string operator()(const app_protocols::StatusChanged& e) {
         return beginLine("status").add("node", e.node).add("status", e.status).finish();
     }
 
@@ -316,8 +318,8 @@ private:
             .add("address", row.identity->address().toString())
             .add("state", swim::stateName(row.state))
             .add("incarnation", row.incarnation)
-            .addBytes(apps::displayableMeta(row.identity->meta()), "meta", "metaHex")
-            .add("tags", apps::readTags(row.identity->meta()));
+            .addBytes(app_protocols::displayableMeta(row.identity->meta()), "meta", "metaHex")
+            .add("tags", app_protocols::readTags(row.identity->meta()));
         return line;
     }
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "engine/apps/payload.h"
+#include "engine/app_protocols/payload.h"
 #include "engine/base/format.h"
 #include "engine/cli/output/metrics.h"
 #include "engine/cli/output/wall_time.h"
@@ -16,8 +16,9 @@ namespace {
 using EventLines = std::vector<std::string>;
 
 std::string formatPayload(base::BytesView bytes) {
-    return base::isPrintableUtf8(bytes) ? "\"" + printable(base::asText(bytes)) + "\""
-                                        : apps::previewPayload(bytes, 4 * bytes.size()).english();
+    return base::isPrintableUtf8(bytes)
+               ? "\"" + printable(base::asText(bytes)) + "\""
+               : app_protocols::previewPayload(bytes, 4 * bytes.size()).english();
 }
 
 std::string metadataSuffix(const swim::Member& member) {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "engine/apps/app_protocol.h"
+#include "engine/app_protocols/app_protocol.h"
 #include "engine/cli/output/json_line.h"
 #include "engine/cli/output/status_json.h"
 #include "engine/cli/output/wall_time.h"
@@ -14,15 +14,16 @@ namespace {
 
 std::string memberJson(const poller::MemberView& view, const poller::ViewRow& row,
                        base::Duration age, base::WallTime wall) {
-    apps::Tags tags = products::all().findProduct(view.state).decodeTags(row.identity->meta());
-    tags.merge(apps::readTags(row.identity->meta()));
+    app_protocols::Tags tags =
+        products::all().findProduct(view.state).decodeTags(row.identity->meta());
+    tags.merge(app_protocols::readTags(row.identity->meta()));
     JsonLine json = beginLine("member", wall);
     json.add("observer", view.observer)
         .add("node", row.name())
         .add("address", row.identity->address().toString())
         .add("state", wire::stateName(row.state))
         .add("incarnation", row.incarnation)
-        .addBytes(apps::displayableMeta(row.identity->meta()), "meta", "metaHex")
+        .addBytes(app_protocols::displayableMeta(row.identity->meta()), "meta", "metaHex")
         .add("tags", tags)
         .add("ageMs", base::toMilliseconds(age));
     return json.finish();

@@ -4,9 +4,9 @@
 #include <iterator>
 #include <vector>
 
-#include "engine/apps/app_protocol.h"
-#include "engine/apps/payload.h"
-#include "engine/apps/tags.h"
+#include "engine/app_protocols/app_protocol.h"
+#include "engine/app_protocols/payload.h"
+#include "engine/app_protocols/tags.h"
 #include "engine/cli/output/event_text.h"
 #include "engine/cli/output/status_text.h"
 #include "engine/products/products.h"
@@ -49,18 +49,18 @@ std::string observerName(const poller::MemberView& view) {
     return view.observer.empty() ? "Unidentified node" : printableName(view.observer);
 }
 
-apps::Tags collectTags(const NodeMetadata& node) {
-    apps::Tags tags = apps::readDisplayTags(node.meta);
+app_protocols::Tags collectTags(const NodeMetadata& node) {
+    app_protocols::Tags tags = app_protocols::readDisplayTags(node.meta);
     // Go encodes every field of a struct, and the empty ones would push the others off the line.
-    if (apps::detectPayloadFormat(node.meta) != apps::PayloadFormat::TagText &&
-        !apps::isTagMap(node.meta)) {
+    if (app_protocols::detectPayloadFormat(node.meta) != app_protocols::PayloadFormat::TagText &&
+        !app_protocols::isTagMap(node.meta)) {
         std::erase_if(tags, [](const auto& field) { return field.second.empty(); });
     }
     tags.insert(node.productTags.begin(), node.productTags.end());
     return tags;
 }
 
-std::string tagsText(const apps::Tags& tags, const apps::Tags& shared) {
+std::string tagsText(const app_protocols::Tags& tags, const app_protocols::Tags& shared) {
     std::string text;
     for (const bool isShared : {false, true}) {
         for (const auto& [key, value] : tags) {
@@ -74,16 +74,17 @@ std::string tagsText(const apps::Tags& tags, const apps::Tags& shared) {
 
 }  // namespace
 
-apps::MemberRole agentRole(const apps::MemberRole& role) {
-    return role.isAgent ? role : apps::MemberRole();
+app_protocols::MemberRole agentRole(const app_protocols::MemberRole& role) {
+    return role.isAgent ? role : app_protocols::MemberRole();
 }
 
 std::vector<std::string> metadataTexts(const std::vector<NodeMetadata>& nodes,
                                        const TextStyle& style) {
-    std::vector<apps::Tags> tags;
+    std::vector<app_protocols::Tags> tags;
     std::ranges::transform(nodes, std::back_inserter(tags), collectTags);
-    apps::Tags shared = style.width > 0 && !tags.empty() ? tags.front() : apps::Tags();
-    for (const apps::Tags& own : tags) {
+    app_protocols::Tags shared =
+        style.width > 0 && !tags.empty() ? tags.front() : app_protocols::Tags();
+    for (const app_protocols::Tags& own : tags) {
         std::erase_if(shared, [&own](const auto& tag) {
             return !own.contains(tag.first) || own.at(tag.first) != tag.second;
         });
@@ -93,9 +94,9 @@ std::vector<std::string> metadataTexts(const std::vector<NodeMetadata>& nodes,
         if (nodes[i].isAgent && !style.isVerbose) {
             texts.emplace_back();
         } else if (tags[i].empty()) {
-            texts.push_back(
-                apps::previewPayload(apps::displayableMeta(nodes[i].meta), kMaxMetadataChars)
-                    .english());
+            texts.push_back(app_protocols::previewPayload(
+                                app_protocols::displayableMeta(nodes[i].meta), kMaxMetadataChars)
+                                .english());
         } else {
             texts.push_back(tagsText(tags[i], shared));
         }
@@ -128,7 +129,7 @@ std::string viewText(const poller::MemberView& view, const TextStyle& style) {
         {"NODE", "ADDRESS", "STATE", "TYPE", "VERSION", "DC", "INCARNATION", "TAGS"}};
     std::vector<NodeMetadata> metadata;
     for (const poller::ViewRow& row : view.rows) {
-        const apps::MemberRole role =
+        const app_protocols::MemberRole role =
             agentRole(products::all().describeMember(row.identity->meta()));
         rows.push_back({printableName(row.name()), row.identity->address().toString(),
                         TableCell(wire::stateName(row.state), stateColor(row.state)),

@@ -4,8 +4,8 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/apps/event.h"
-#include "engine/apps/member_role.h"
+#include "engine/app_protocols/event.h"
+#include "engine/app_protocols/member_role.h"
 #include "engine/cli/output/text_table.h"
 #include "engine/events/event_record.h"
 #include "engine/poller/event.h"
@@ -20,11 +20,11 @@ std::string trafficText(const events::PollerMetrics& cost);
 
 /// Returns the role if it has values for the TYPE, VERSION and DC columns, which only Consul and
 /// Nomad agents have. Otherwise returns an empty role.
-apps::MemberRole agentRole(const apps::MemberRole& role);
+app_protocols::MemberRole agentRole(const app_protocols::MemberRole& role);
 struct NodeMetadata {
     base::BytesView meta;
     /// Such as the dskit hash rings that the node belongs to.
-    apps::Tags productTags;
+    app_protocols::Tags productTags;
     /// True if the tags are internal to Consul or Nomad.
     bool isAgent = false;
 };

@@ -63,7 +63,9 @@ struct SeriesKeyVisitor {
     SeriesKey operator()(const poller::PollerEvent& event) const {
         return std::visit(*this, event);
     }
-    SeriesKey operator()(const apps::AppEvent& event) const { return std::visit(*this, event); }
+    SeriesKey operator()(const app_protocols::AppEvent& event) const {
+        return std::visit(*this, event);
+    }
     SeriesKey operator()(const swim::PeerInputRejected& e) const {
         return {templateKey(e.reason.phrase()), e.from.ip.toString()};
     }
@@ -75,7 +77,7 @@ struct SeriesKeyVisitor {
     }
     /// Groups user messages for rate limiting. Only empty or identical messages count as repeats,
     /// so that no distinct message is suppressed.
-    SeriesKey operator()(const apps::AppMessage& e) const {
+    SeriesKey operator()(const app_protocols::AppMessage& e) const {
         if (e.bytes.empty() && e.omitted == 0) {
             return {"empty message", e.from.ip.toString()};
         }

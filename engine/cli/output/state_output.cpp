@@ -4,8 +4,8 @@
 #include <cctype>
 #include <span>
 
-#include "engine/apps/display_tags.h"
-#include "engine/apps/payload.h"
+#include "engine/app_protocols/display_tags.h"
+#include "engine/app_protocols/payload.h"
 #include "engine/base/format.h"
 #include "engine/cli/output/json_line.h"
 #include "engine/cli/output/text_table.h"
@@ -27,9 +27,10 @@ std::string formatStatePayload(const diagnosis::StateRow& row, std::size_t limit
     }
     const base::BytesView bytes = *row.payload;
     // Sorted keys make the states of two nodes comparable.
-    const auto sorted =
-        apps::decodePayload(bytes).isGuess() ? std::nullopt : apps::toCanonicalJson(bytes);
-    return apps::previewPayload(sorted ? base::asBytes(*sorted) : bytes, limit).english();
+    const auto sorted = app_protocols::decodePayload(bytes).isGuess()
+                            ? std::nullopt
+                            : app_protocols::toCanonicalJson(bytes);
+    return app_protocols::previewPayload(sorted ? base::asBytes(*sorted) : bytes, limit).english();
 }
 
 /// Returns one text per row. If the states are too long, their common beginning is omitted.
@@ -134,7 +135,7 @@ std::string stateReportJson(const diagnosis::StateReport& report, base::WallTime
             }
             if (row.payload) {
                 line.addBytes(*row.payload);
-                if (const auto json = apps::toCanonicalJson(*row.payload)) {
+                if (const auto json = app_protocols::toCanonicalJson(*row.payload)) {
                     line.add("json", *json);
                 }
             }

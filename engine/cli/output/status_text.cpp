@@ -6,7 +6,7 @@
 #include <set>
 #include <vector>
 
-#include "engine/apps/app_protocol.h"
+#include "engine/app_protocols/app_protocol.h"
 #include "engine/base/format.h"
 #include "engine/cli/output/event_text.h"
 #include "engine/cli/output/poll_text.h"
@@ -123,7 +123,7 @@ std::string agreementCell(const diagnosis::MemberStatus& member) {
 /// Leaves the SINCE cell empty if `now` is null, and the RTT cell if `pings` is null.
 TableRow makeRow(const diagnosis::ClusterStatus& status, const diagnosis::MemberStatus& member,
                  const WallAnchor* now, const PingResults* pings, const std::string& tags) {
-    const apps::MemberRole role = agentRole(*member.role());
+    const app_protocols::MemberRole role = agentRole(*member.role());
     const auto pod = status.podNames.find(member.name());
     return {printableName(member.name()),
             pod == status.podNames.end() || pod->second == member.name()

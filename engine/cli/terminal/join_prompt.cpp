@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "engine/apps/display_tags.h"
+#include "engine/app_protocols/display_tags.h"
 #include "engine/platform/terminal.h"
 #include "engine/session/settings.h"
 
@@ -20,7 +20,7 @@ std::string formatPlanBytes(base::BytesView bytes) {
 
 /// Shows the fields of a binary format, such as msgpack or Serf's tag map, as "k=v k=v".
 std::string formatPlanMetadata(base::BytesView meta) {
-    const apps::Tags fields = apps::readDisplayTags(meta);
+    const app_protocols::Tags fields = app_protocols::readDisplayTags(meta);
     if (fields.empty() || base::isPrintableUtf8(meta)) {
         return formatPlanBytes(meta);
     }

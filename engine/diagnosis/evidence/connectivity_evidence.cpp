@@ -342,7 +342,7 @@ private:
             const MemberStatus* status =
                 peer == names.end() ? nullptr : findStatus(m_snapshot, *peer);
             if (status) {
-                const apps::MemberRole& role = status->role();
+                const app_protocols::MemberRole& role = status->role();
                 const bool isServerPool =
                     m_observed.productOf(*status).isInServerPool(status->name(), role);
                 byPool[{role.isAgent ? role.product : "", isServerPool,

@@ -547,9 +547,9 @@ std::vector<ForeignAgent> extractForeignAgents(const Observations& observed,
             for (const std::size_t responder : pool.responders) {
                 const poller::MemberView& view = snapshot.view(responder);
                 const poller::ViewRow* row = view.find(view.observer);
-                const apps::MemberRole role =
+                const app_protocols::MemberRole role =
                     row ? observed.products().describeMember(row->identity->meta())
-                        : apps::MemberRole();
+                        : app_protocols::MemberRole();
                 if (role.productId == pool.product->traits().id && role.site() != main.site) {
                     sites.emplace(view.observer, role.site());
                 }

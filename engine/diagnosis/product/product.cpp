@@ -5,7 +5,7 @@
 
 namespace swimscope::diagnosis {
 
-std::optional<apps::MemberRole> Product::describeMember(base::BytesView) const {
+std::optional<app_protocols::MemberRole> Product::describeMember(base::BytesView) const {
     return std::nullopt;
 }
 
@@ -13,7 +13,7 @@ bool Product::decodeState(const poller::MemberView&, StateBuilder&) const {
     return false;
 }
 
-apps::Tags Product::decodeTags(base::BytesView) const {
+app_protocols::Tags Product::decodeTags(base::BytesView) const {
     return {};
 }
 
@@ -35,7 +35,7 @@ std::vector<Rule> Product::makeRules() const {
     return {};
 }
 
-std::string Product::formatForceLeave(std::string_view, const apps::MemberRole&) const {
+std::string Product::formatForceLeave(std::string_view, const app_protocols::MemberRole&) const {
     return {};
 }
 
@@ -43,7 +43,7 @@ std::string Product::formatJoin(std::string_view) const {
     return {};
 }
 
-bool Product::isInServerPool(std::string_view, const apps::MemberRole&) const {
+bool Product::isInServerPool(std::string_view, const app_protocols::MemberRole&) const {
     return false;
 }
 
@@ -60,20 +60,22 @@ std::optional<std::uint64_t> Product::findLookupClock(const poller::DecodedState
     return std::nullopt;
 }
 
-std::unique_ptr<apps::AppProtocol> Product::makeProtocol(apps::AppOptions options) const {
-    return apps::makePlainProtocol(std::move(options));
+std::unique_ptr<app_protocols::AppProtocol> Product::makeProtocol(
+    app_protocols::AppOptions options) const {
+    return app_protocols::makePlainProtocol(std::move(options));
 }
 
-std::optional<base::Phrase> Product::checkTags(const apps::Tags&, const apps::MemberRole&) const {
+std::optional<base::Phrase> Product::checkTags(const app_protocols::Tags&,
+                                               const app_protocols::MemberRole&) const {
     return std::nullopt;
 }
 
-std::optional<base::Phrase> Product::describeTagRisk(const apps::Tags&) const {
+std::optional<base::Phrase> Product::describeTagRisk(const app_protocols::Tags&) const {
     return std::nullopt;
 }
 
-void Product::wrapEvent(apps::UserEvent&, std::uint64_t) const {}
+void Product::wrapEvent(app_protocols::UserEvent&, std::uint64_t) const {}
 
-void Product::unwrapEvent(apps::UserEvent&) const {}
+void Product::unwrapEvent(app_protocols::UserEvent&) const {}
 
 }  // namespace swimscope::diagnosis

@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/apps/app_protocol.h"
-#include "engine/apps/member_role.h"
+#include "engine/app_protocols/app_protocol.h"
+#include "engine/app_protocols/member_role.h"
 #include "engine/diagnosis/product/state_builder.h"
 #include "engine/diagnosis/product/traits.h"
 #include "engine/poller/member_view.h"
@@ -50,16 +50,17 @@ public:
 
     /// Returns the role if the metadata has all tags that the product always sets. The caller sets
     /// MemberRole::productId.
-    virtual std::optional<apps::MemberRole> describeMember(base::BytesView meta) const;
+    virtual std::optional<app_protocols::MemberRole> describeMember(base::BytesView meta) const;
     /// Decodes the user state of `view` into `out`. Returns false, and `out` is discarded, unless
     /// the response has all mandatory fields of the product.
     virtual bool decodeState(const poller::MemberView& view, StateBuilder& out) const;
     /// Returns the tags in metadata that has the product's own format.
-    virtual apps::Tags decodeTags(base::BytesView meta) const;
+    virtual app_protocols::Tags decodeTags(base::BytesView meta) const;
     /// Returns nullopt unless `bytes` is one of the product's user messages.
     virtual std::optional<MessageDescription> describeMessage(base::BytesView bytes) const;
     /// Converts a message that describeMessage() accepts to compact JSON, with at most
-    /// apps::kMaxDecodedRecords records. The message has at most apps::kMaxDecodedBytes.
+    /// app_protocols::kMaxDecodedRecords records. The message has at most
+    /// app_protocols::kMaxDecodedBytes.
     virtual std::optional<std::string> convertToJson(base::BytesView message) const;
     /// Adds the product's tables for the State page and the `members` command.
     virtual void describeState(const StateCopies& copies, StateReport& report) const;
@@ -71,15 +72,16 @@ public:
     /// Returns the product's own finding codes. Their rules run once the product has been detected.
     virtual std::vector<Rule> makeRules() const;
     /// Returns the shell command that removes the failed node `name`, or an empty string.
-    virtual std::string formatForceLeave(std::string_view name, const apps::MemberRole& role) const;
+    virtual std::string formatForceLeave(std::string_view name,
+                                         const app_protocols::MemberRole& role) const;
     /// Returns the shell command that makes an agent join `address`, or an empty string.
     virtual std::string formatJoin(std::string_view address) const;
     /// Returns true if the node `name` belongs to a gossip pool that has only servers.
-    virtual bool isInServerPool(std::string_view name, const apps::MemberRole& role) const;
+    virtual bool isInServerPool(std::string_view name, const app_protocols::MemberRole& role) const;
     /// Returns nullopt if the product's leaders do not announce themselves by gossip.
     virtual std::optional<Elections> readElections(const poller::DecodedState& state) const;
-    /// If the agent with this state answers lookups (apps::encodeAddressQuery()) and lists `node`
-    /// in any status, returns the agent's query clock.
+    /// If the agent with this state answers lookups (app_protocols::encodeAddressQuery()) and lists
+    /// `node` in any status, returns the agent's query clock.
     virtual std::optional<std::uint64_t> findLookupClock(const poller::DecodedState& state,
                                                          std::string_view node) const;
     /// Returns the names of the current and former members that the state records. The views refer
@@ -89,17 +91,18 @@ public:
     // The local node
 
     /// Returns the protocol with which a local node joins.
-    virtual std::unique_ptr<apps::AppProtocol> makeProtocol(apps::AppOptions options) const;
+    virtual std::unique_ptr<app_protocols::AppProtocol> makeProtocol(
+        app_protocols::AppOptions options) const;
     /// Returns the reason why a node with the role `peer` would ignore these local tags.
-    virtual std::optional<base::Phrase> checkTags(const apps::Tags& tags,
-                                                  const apps::MemberRole& peer) const;
+    virtual std::optional<base::Phrase> checkTags(const app_protocols::Tags& tags,
+                                                  const app_protocols::MemberRole& peer) const;
     /// Returns the lasting effect that a local node with these tags has on the cluster.
-    virtual std::optional<base::Phrase> describeTagRisk(const apps::Tags& tags) const;
+    virtual std::optional<base::Phrase> describeTagRisk(const app_protocols::Tags& tags) const;
     /// Puts the name and the payload of a user event into the product's envelope, if it has one,
     /// and sets `event.envelope`. `seed` determines the ID.
-    virtual void wrapEvent(apps::UserEvent& event, std::uint64_t seed) const;
+    virtual void wrapEvent(app_protocols::UserEvent& event, std::uint64_t seed) const;
     /// The reverse of wrapEvent(). Leaves an event without a valid envelope unchanged.
-    virtual void unwrapEvent(apps::UserEvent& event) const;
+    virtual void unwrapEvent(app_protocols::UserEvent& event) const;
 
 private:
     const ProductTraits m_traits;

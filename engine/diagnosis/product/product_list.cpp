@@ -61,12 +61,12 @@ std::string ProductList::formatApplications() const {
     return text;
 }
 
-apps::MemberRole ProductList::describeMember(base::BytesView meta) const {
-    if (apps::isSwimscope(meta)) {
-        return apps::describeSwimscope(meta);
+app_protocols::MemberRole ProductList::describeMember(base::BytesView meta) const {
+    if (app_protocols::isSwimscope(meta)) {
+        return app_protocols::describeSwimscope(meta);
     }
     for (const Product* product : m_products) {
-        if (std::optional<apps::MemberRole> role = product->describeMember(meta)) {
+        if (std::optional<app_protocols::MemberRole> role = product->describeMember(meta)) {
             role->productId = product->traits().id;
             role->product = product->traits().name;
             return *std::move(role);
@@ -109,7 +109,7 @@ std::optional<base::Phrase> ProductList::describeJoinRestriction(
     const std::vector<poller::ViewRow>& members) const {
     std::optional<base::Phrase> restriction;
     for (const poller::ViewRow& row : members) {
-        const apps::MemberRole role = describeMember(row.identity->meta());
+        const app_protocols::MemberRole role = describeMember(row.identity->meta());
         if (row.state != wire::NodeState::Alive || role.isSwimscope) {
             continue;
         }

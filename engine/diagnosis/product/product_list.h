@@ -34,7 +34,7 @@ public:
     std::string formatApplications() const;
 
     /// Derives a node's product and role from its metadata.
-    apps::MemberRole describeMember(base::BytesView meta) const;
+    app_protocols::MemberRole describeMember(base::BytesView meta) const;
     /// Returns the records of the first product that recognizes the response, or null. Unless
     /// `application` is kDetectApplication, only its products are tried. `budget` is in bytes.
     poller::DecodedStateRef decodeState(const poller::MemberView& view,

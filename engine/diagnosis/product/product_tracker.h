@@ -8,9 +8,9 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/apps/event.h"
-#include "engine/apps/member_role.h"
-#include "engine/apps/serf/serf_address_lookup.h"
+#include "engine/app_protocols/event.h"
+#include "engine/app_protocols/member_role.h"
+#include "engine/app_protocols/serf/serf_address_lookup.h"
 #include "engine/diagnosis/cause_code.h"
 #include "engine/diagnosis/check.h"
 #include "engine/diagnosis/member_status.h"
@@ -45,10 +45,10 @@ public:
     /// Returns true if the latest list of `observer` has `member` as failed or left.
     virtual bool isRetained(std::string_view observer, std::string_view member) const = 0;
     /// Stores the response to a status or address lookup. `role` is derived from its metadata.
-    virtual void handleLookup(base::Instant now, const apps::SerfMemberAddress& reported,
-                              apps::MemberRole role) = 0;
+    virtual void handleLookup(base::Instant now, const app_protocols::SerfMemberAddress& reported,
+                              app_protocols::MemberRole role) = 0;
     /// Returns the role from the member's last lookup, or null.
-    virtual const apps::MemberRole* findRole(std::string_view member) const = 0;
+    virtual const app_protocols::MemberRole* findRole(std::string_view member) const = 0;
     /// Returns the address and the metadata from the member's last lookup, or null.
     virtual wire::IdentityRef findIdentity(std::string_view member) const = 0;
 
@@ -69,7 +69,7 @@ public:
     /// Assigns the instances to the nodes. Called at the start of each evaluation.
     virtual RowChanges updateInstances(base::Instant now, const ObservationStore& store) = 0;
     /// Returns the tags that describe the node's registrations. Empty if it has none.
-    virtual const apps::Tags& nodeTags(std::string_view node) const = 0;
+    virtual const app_protocols::Tags& nodeTags(std::string_view node) const = 0;
     /// Called once when `successor` has taken the place of `former`.
     virtual void handleReplacement(base::Instant now, const MemberStatus& former,
                                    const std::string& successor) = 0;
@@ -115,8 +115,8 @@ public:
     virtual RetainedMembers* retainedMembers() { return nullptr; }
     virtual InstanceRegistry* instanceRegistry() { return nullptr; }
     /// Returns the role of a node if the state shows more than `role`, which is from its metadata.
-    virtual std::optional<apps::MemberRole> refineRole(std::string_view /*node*/,
-                                                       const apps::MemberRole& /*role*/) const {
+    virtual std::optional<app_protocols::MemberRole> refineRole(
+        std::string_view /*node*/, const app_protocols::MemberRole& /*role*/) const {
         return std::nullopt;
     }
     /// Adds facts, symptoms and probe requests after the generic collectors.

@@ -1,6 +1,6 @@
 #include "engine/diagnosis/product/recipient.h"
 
-#include "engine/apps/serf/serf_message.h"
+#include "engine/app_protocols/serf/serf_message.h"
 
 namespace swimscope::diagnosis {
 
@@ -16,7 +16,7 @@ base::Status Recipient::checkMessage(base::BytesView payload, bool envelope) con
             return base::Error{base::phrase("Cannot send: the message is empty.")};
         }
         if (!envelope && usesSerf &&
-            payload.front() <= static_cast<std::uint8_t>(apps::SerfType::Relay)) {
+            payload.front() <= static_cast<std::uint8_t>(app_protocols::SerfType::Relay)) {
             return base::Error{
                 base::phrase("Cannot send: the first byte would be read as a Serf message "
                              "type. Use the Swimscope envelope (CLI: --envelope).")};
@@ -67,7 +67,7 @@ base::Status Recipient::checkUserEvent() const {
 }
 
 Recipient findRecipient(const ProductList& products, const Product& cluster, std::string_view name,
-                        const apps::MemberRole& role) {
+                        const app_protocols::MemberRole& role) {
     const Product& own = products.find(role.productId);
     if (role.isSwimscope || own.traits().application != cluster.traits().application) {
         return {&cluster, role.isSwimscope};

@@ -32,6 +32,6 @@ struct Recipient {
 /// Returns the recipient for the node `name` in a cluster that runs `cluster`. The role can select
 /// another product only within the cluster's application.
 Recipient findRecipient(const ProductList& products, const Product& cluster, std::string_view name,
-                        const apps::MemberRole& role);
+                        const app_protocols::MemberRole& role);
 
 }  // namespace swimscope::diagnosis

@@ -3,21 +3,22 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/apps/display_tags.h"
-#include "engine/apps/limits.h"
+#include "engine/app_protocols/display_tags.h"
+#include "engine/app_protocols/limits.h"
 #include "engine/diagnosis/limits.h"
 
 namespace swimscope::diagnosis {
 
 std::optional<StateVersion> identifyState(const poller::MemberView& view) {
     // The poller digests the bytes of a dropped state, but a smaller state is compared by value.
-    if (view.omitted.isRestored || (view.partial && view.omitted.size <= apps::kMaxDecodedBytes)) {
+    if (view.omitted.isRestored ||
+        (view.partial && view.omitted.size <= app_protocols::kMaxDecodedBytes)) {
         return std::nullopt;
     }
     if (view.omitted.size > 0) {
         return StateVersion{view.omitted.size, view.omitted.digest, view.receivedAt};
     }
-    return StateVersion{view.userState.size(), apps::digestByValue(view.userState),
+    return StateVersion{view.userState.size(), app_protocols::digestByValue(view.userState),
                         view.receivedAt};
 }
 
@@ -101,7 +102,7 @@ void AppStateTracker::handleView(const poller::MemberView& view, bool isLocal) {
 void AppStateTracker::updateProduct(const poller::MemberView& view) {
     const Product* reported = &m_products.findProduct(view.state);
     const poller::ViewRow* sender = view.find(view.observer);
-    if (sender && apps::isSwimscope(sender->identity->meta())) {
+    if (sender && app_protocols::isSwimscope(sender->identity->meta())) {
         if (&product() != &m_products.plain() || !m_votes.empty()) {
             return;
         }
@@ -125,13 +126,14 @@ void AppStateTracker::removeVote(const std::string& observer) {
     }
 }
 
-void AppStateTracker::handleLookup(base::Instant now, const apps::SerfMemberAddress& member) {
+void AppStateTracker::handleLookup(base::Instant now,
+                                   const app_protocols::SerfMemberAddress& member) {
     if (RetainedMembers* retained = findRetainedMembers()) {
         retained->handleLookup(now, member, m_products.describeMember(member.meta));
     }
 }
 
-void AppStateTracker::handleRestoredRole(const apps::MemberRole& role) {
+void AppStateTracker::handleRestoredRole(const app_protocols::MemberRole& role) {
     if (!m_product && !role.productId.empty()) {
         m_product = &m_products.find(role.productId);
         m_programName = role.product;
@@ -181,14 +183,14 @@ InstanceRegistry* AppStateTracker::findInstances() const {
     return nullptr;
 }
 
-const apps::Tags& AppStateTracker::registryTags(std::string_view node) const {
-    static const apps::Tags kNone;
+const app_protocols::Tags& AppStateTracker::registryTags(std::string_view node) const {
+    static const app_protocols::Tags kNone;
     const InstanceRegistry* registry = findInstances();
     return registry ? registry->nodeTags(node) : kNone;
 }
 
-std::optional<apps::MemberRole> AppStateTracker::refineRole(std::string_view node,
-                                                            const apps::MemberRole& role) const {
+std::optional<app_protocols::MemberRole> AppStateTracker::refineRole(
+    std::string_view node, const app_protocols::MemberRole& role) const {
     for (const auto& [application, tracker] : m_trackers) {
         if (auto refined = tracker ? tracker->refineRole(node, role) : std::nullopt) {
             return refined;

@@ -32,9 +32,9 @@ public:
     /// Stores the application state of `view`, which has been decoded if a product recognizes it.
     /// `isLocal` is true for the view of the local node.
     void handleView(const poller::MemberView& view, bool isLocal);
-    void handleLookup(base::Instant now, const apps::SerfMemberAddress& member);
+    void handleLookup(base::Instant now, const app_protocols::SerfMemberAddress& member);
     /// Takes the product of a member from the history until a node responds.
-    void handleRestoredRole(const apps::MemberRole& role);
+    void handleRestoredRole(const app_protocols::MemberRole& role);
     void remove(const std::string& observer);
 
     const ProductList& products() const { return m_products; }
@@ -64,10 +64,10 @@ public:
     const InstanceRegistry* instances() const { return findInstances(); }
     InstanceRegistry* instances() { return findInstances(); }
     /// Returns InstanceRegistry::nodeTags(), or no tags without that capability.
-    const apps::Tags& registryTags(std::string_view node) const;
+    const app_protocols::Tags& registryTags(std::string_view node) const;
     /// Returns the first result of ProductTracker::refineRole().
-    std::optional<apps::MemberRole> refineRole(std::string_view node,
-                                               const apps::MemberRole& role) const;
+    std::optional<app_protocols::MemberRole> refineRole(
+        std::string_view node, const app_protocols::MemberRole& role) const;
 
     const UndecodedParts& undecodedParts() const { return m_undecoded; }
     const StateVersions& versions() const { return m_versions; }

@@ -2,10 +2,10 @@
 
 #include <utility>
 
-#include "engine/apps/app_protocol.h"
-#include "engine/apps/display_tags.h"
-#include "engine/apps/limits.h"
-#include "engine/apps/payload.h"
+#include "engine/app_protocols/app_protocol.h"
+#include "engine/app_protocols/display_tags.h"
+#include "engine/app_protocols/limits.h"
+#include "engine/app_protocols/payload.h"
 #include "engine/diagnosis/formatting.h"
 
 namespace swimscope::diagnosis {
@@ -20,13 +20,14 @@ std::string formatTagValue(const std::string& value) {
 }
 
 std::string formatRawMetadata(base::BytesView meta) {
-    return formatTagValue(apps::previewPayload(meta, apps::kMaxMetaBytes).english());
+    return formatTagValue(
+        app_protocols::previewPayload(meta, app_protocols::kMaxMetaBytes).english());
 }
 
 /// Formats the added, changed and removed tags with their old and new values.
 Phrase formatTagChanges(base::BytesView before, base::BytesView now) {
-    const apps::Tags old = apps::readDisplayTags(before);
-    const apps::Tags added = apps::readDisplayTags(now);
+    const app_protocols::Tags old = app_protocols::readDisplayTags(before);
+    const app_protocols::Tags added = app_protocols::readDisplayTags(now);
     std::vector<Phrase> parts;
     for (const auto& [key, value] : added) {
         const auto was = old.find(key);

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/apps/member_role.h"
+#include "engine/app_protocols/member_role.h"
 #include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/state/propagation.h"
 #include "engine/diagnosis/thresholds.h"
@@ -364,12 +364,12 @@ void updateLinkFailureCutoff(RowUpdate& update) {
 void applyProductData(const AppStateTracker& states, RowUpdate& update) {
     NodeEvaluation& now = update.evaluation;
     const RetainedMembers* retained = states.retainedMembers();
-    if (const apps::MemberRole* role =
+    if (const app_protocols::MemberRole* role =
             retained && !now.wasEverListed ? retained->findRole(update.name) : nullptr) {
         now.role = *role;
         now.isSwimscopeNode = role->isSwimscope;
     }
-    apps::Tags tags = states.registryTags(update.name);
+    app_protocols::Tags tags = states.registryTags(update.name);
     now.isRegistered = !tags.empty();
     tags.merge(states.product().decodeTags(update.identity->meta()));
     if (!tags.empty()) {

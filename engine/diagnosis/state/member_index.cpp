@@ -82,7 +82,7 @@ MemberIndex::MemberIndex(const MemberStatuses& members)
     std::string_view product;
     for (std::size_t row = 0; row < members.size(); ++row) {
         const MemberStatus& member = members[row];
-        const apps::MemberRole& role = *member.role();
+        const app_protocols::MemberRole& role = *member.role();
         counts.add(member.nodeVerdict());
         if (isLivePeer(member) && (!isNormalizedName(member.name()) || !role.nodeId.empty())) {
             ambiguousIdentities.push_back(row);

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/apps/tags.h"
+#include "engine/app_protocols/tags.h"
 #include "engine/base/check.h"
 #include "engine/diagnosis/limits.h"
 #include "engine/poller/limits.h"
@@ -45,8 +45,8 @@ bool isSameMetadata(base::BytesView a, base::BytesView b) {
     if (base::equal(a, b)) {
         return true;
     }
-    const apps::Tags tags = apps::decodeTagMap(a);
-    return !tags.empty() && a.size() == b.size() && tags == apps::decodeTagMap(b);
+    const app_protocols::Tags tags = app_protocols::decodeTagMap(a);
+    return !tags.empty() && a.size() == b.size() && tags == app_protocols::decodeTagMap(b);
 }
 
 std::string observerKey(const poller::MemberView& view) {

@@ -1,7 +1,7 @@
 #include <algorithm>
 
-#include "engine/apps/limits.h"
-#include "engine/apps/msgpack_json.h"
+#include "engine/app_protocols/limits.h"
+#include "engine/app_protocols/msgpack_json.h"
 #include "engine/products/alertmanager/alertmanager_codec.h"
 #include "engine/products/alertmanager/replica_tracker.h"
 #include "engine/products/message_json.h"
@@ -10,16 +10,16 @@ namespace swimscope::products {
 
 namespace {
 
-using apps::Field;
+using app_protocols::Field;
 
-void packSilence(apps::Packer& packer, const AlertmanagerSilence& silence) {
+void packSilence(app_protocols::Packer& packer, const AlertmanagerSilence& silence) {
     packer.writeFields(Field{"id", silence.id}, Field{"matchers", formatMatchers(silence)},
                        Field{"startsAt", formatRecordTime(silence.startsAt)},
                        Field{"endsAt", formatRecordTime(silence.endsAt)},
                        Field{"createdBy", silence.createdBy}, Field{"comment", silence.comment});
 }
 
-void packNotification(apps::Packer& packer, const AlertmanagerNotification& entry) {
+void packNotification(app_protocols::Packer& packer, const AlertmanagerNotification& entry) {
     packer.writeFields(Field{"groupKey", entry.groupKey}, Field{"receiver", entry.receiver},
                        Field{"integration", entry.integration},
                        Field{"timestamp", formatRecordTime(entry.timestamp)},
@@ -28,15 +28,17 @@ void packNotification(apps::Packer& packer, const AlertmanagerNotification& entr
 
 base::Bytes transcodePart(const AlertmanagerPart& part, AlertmanagerKey::Kind kind) {
     base::Bytes out;
-    apps::Packer packer(out);
+    app_protocols::Packer packer(out);
     const auto writeData = [&] {
         switch (kind) {
             case AlertmanagerKey::Kind::Silences:
-                return packRecords(packer, decodeSilences(part.data, apps::kMaxDecodedRecords),
+                return packRecords(packer,
+                                   decodeSilences(part.data, app_protocols::kMaxDecodedRecords),
                                    packSilence, part.data);
             case AlertmanagerKey::Kind::Notifications:
-                return packRecords(packer, decodeNotifications(part.data, apps::kMaxDecodedRecords),
-                                   packNotification, part.data);
+                return packRecords(
+                    packer, decodeNotifications(part.data, app_protocols::kMaxDecodedRecords),
+                    packNotification, part.data);
             case AlertmanagerKey::Kind::Flushes:
                 return packer.writeBytes(part.data);
         }
@@ -182,7 +184,7 @@ public:
 
     std::optional<std::string> convertToJson(base::BytesView message) const override {
         const AlertmanagerPart part = *decodePart(message);
-        return apps::msgpackToJson(transcodePart(part, parsePartKey(part.key)->kind));
+        return app_protocols::msgpackToJson(transcodePart(part, parsePartKey(part.key)->kind));
     }
 
     void describeState(const StateCopies& copies, StateReport& report) const override {

@@ -171,13 +171,13 @@ void ReplicaTracker::removeView(const std::string& node) {
 }
 
 /// A replica has no metadata, so only its state identifies it.
-std::optional<apps::MemberRole> ReplicaTracker::refineRole(std::string_view node,
-                                                           const apps::MemberRole& role) const {
+std::optional<app_protocols::MemberRole> ReplicaTracker::refineRole(
+    std::string_view node, const app_protocols::MemberRole& role) const {
     const auto copy = m_copies.copies().find(node);
     if (copy == m_copies.copies().end()) {
         return std::nullopt;
     }
-    apps::MemberRole refined = role;
+    app_protocols::MemberRole refined = role;
     refined.product = copy->second.state->programName;
     refined.productId = copy->second.state->productId;
     return refined;

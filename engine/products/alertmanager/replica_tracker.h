@@ -12,8 +12,8 @@ class ReplicaTracker final : public ProductTracker {
 public:
     void handleView(const poller::MemberView& view) override;
     void removeView(const std::string& node) override;
-    std::optional<apps::MemberRole> refineRole(std::string_view node,
-                                               const apps::MemberRole& role) const override;
+    std::optional<app_protocols::MemberRole> refineRole(
+        std::string_view node, const app_protocols::MemberRole& role) const override;
     void report(CauseCode rule, const RuleContext& context, Reporter& out) const override;
     void summarize(const ClusterStatus& status, const ObservationStore& store,
                    ProductSummary& summary) const override;

@@ -1,6 +1,6 @@
 #include "engine/products/consul/consul_event.h"
 
-#include "engine/apps/serf/msgpack.h"
+#include "engine/app_protocols/serf/msgpack.h"
 #include "engine/base/random.h"
 
 namespace swimscope::products {
@@ -28,9 +28,9 @@ std::string makeConsulEventId(std::uint64_t seed) {
     return id;
 }
 
-void wrapConsulEvent(apps::UserEvent& event, const std::string& id) {
+void wrapConsulEvent(app_protocols::UserEvent& event, const std::string& id) {
     base::Bytes wrapped;
-    apps::Packer packer(wrapped);
+    app_protocols::Packer packer(wrapped);
     packer.writeMapHeader(event.payload.empty() ? 3 : 4);
     packer.writeString("ID");
     packer.writeString(id);
@@ -44,21 +44,22 @@ void wrapConsulEvent(apps::UserEvent& event, const std::string& id) {
     packer.writeUint(kConsulEventVersion);
     event.name.insert(0, kConsulEventPrefix);
     event.payload = std::move(wrapped);
-    event.envelope = std::make_shared<apps::EventEnvelope>(apps::EventEnvelope{"Consul", id});
+    event.envelope =
+        std::make_shared<app_protocols::EventEnvelope>(app_protocols::EventEnvelope{"Consul", id});
 }
 
-void unwrapConsulEvent(apps::UserEvent& event) {
-    using apps::Field;
+void unwrapConsulEvent(app_protocols::UserEvent& event) {
+    using app_protocols::Field;
     if (!event.name.starts_with(kConsulEventPrefix)) {
         return;
     }
-    apps::EventEnvelope envelope{"Consul", {}};
+    app_protocols::EventEnvelope envelope{"Consul", {}};
     std::string name;
     base::Bytes payload;
     std::string nodeFilter;
     std::string serviceFilter;
     std::string tagFilter;
-    apps::Unpacker reader(event.payload);
+    app_protocols::Unpacker reader(event.payload);
     const bool isValid = reader.readFields(Field{"ID", envelope.id}, Field{"n", name},
                                            Field{"p", payload}, Field{"nf", nodeFilter},
                                            Field{"sf", serviceFilter}, Field{"tf", tagFilter});
@@ -70,7 +71,7 @@ void unwrapConsulEvent(apps::UserEvent& event) {
     appendFilter("-tag=", tagFilter, envelope.filters);
     event.name = std::move(name);
     event.payload = std::move(payload);
-    event.envelope = std::make_shared<apps::EventEnvelope>(std::move(envelope));
+    event.envelope = std::make_shared<app_protocols::EventEnvelope>(std::move(envelope));
 }
 
 }  // namespace swimscope::products

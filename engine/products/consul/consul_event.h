@@ -3,7 +3,7 @@
 #include <cstdint>
 #include <string>
 
-#include "engine/apps/event.h"
+#include "engine/app_protocols/event.h"
 
 /// Consul's envelope for user events (protocol.md 8.2; Consul, agent/user_event.go).
 namespace swimscope::products {
@@ -11,9 +11,9 @@ namespace swimscope::products {
 /// Returns a random ID in the UUID format, which Consul requires to compute an event's index.
 std::string makeConsulEventId(std::uint64_t seed);
 /// Replaces the name and the payload with those that Consul agents accept. No filter is set.
-void wrapConsulEvent(apps::UserEvent& event, const std::string& id);
+void wrapConsulEvent(app_protocols::UserEvent& event, const std::string& id);
 /// Replaces the name and the payload with those inside Consul's envelope, and sets `envelope`.
 /// Leaves other events, and events with a malformed envelope, unchanged.
-void unwrapConsulEvent(apps::UserEvent& event);
+void unwrapConsulEvent(app_protocols::UserEvent& event);
 
 }  // namespace swimscope::products

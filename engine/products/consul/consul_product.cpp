@@ -1,5 +1,5 @@
-#include "engine/apps/limits.h"
-#include "engine/apps/tags.h"
+#include "engine/app_protocols/limits.h"
+#include "engine/app_protocols/tags.h"
 #include "engine/products/consul/consul_event.h"
 #include "engine/products/serf/serf_product.h"
 #include "engine/products/serf/serf_state.h"
@@ -22,7 +22,7 @@ bool hasDatacenterSuffix(std::string_view name, std::string_view datacenter) {
 }
 
 /// Agents add a node with this tag to the catalog.
-bool isTaggedAsClient(const apps::Tags& tags) {
+bool isTaggedAsClient(const app_protocols::Tags& tags) {
     const auto role = tags.find("role");
     return role != tags.end() && role->second == "node";
 }
@@ -33,13 +33,13 @@ public:
     using SerfProduct::SerfProduct;
 
     /// The tags follow agent/consul, setupSerf.
-    std::optional<apps::MemberRole> describeMember(base::BytesView meta) const override {
-        apps::Tags tags = apps::decodeTagMap(meta);
+    std::optional<app_protocols::MemberRole> describeMember(base::BytesView meta) const override {
+        app_protocols::Tags tags = app_protocols::decodeTagMap(meta);
         const bool isServer = tags["role"] == "consul";
         if (!(isServer || isTaggedAsClient(tags)) || !tags.contains("dc")) {
             return std::nullopt;
         }
-        apps::MemberRole member = readAgentTags(tags, isServer ? "server" : "client");
+        app_protocols::MemberRole member = readAgentTags(tags, isServer ? "server" : "client");
         // Strip the source revision that Consul appends to its version.
         member.version = member.version.substr(0, member.version.find(':'));
         member.segment = tags["segment"];
@@ -48,9 +48,9 @@ public:
     }
 
     bool decodeState(const poller::MemberView& view, StateBuilder& out) const override {
-        const auto readEvent = [&out](apps::UserEvent& event) {
+        const auto readEvent = [&out](app_protocols::UserEvent& event) {
             if (event.name == kConsulLeaderEvent &&
-                event.payload.size() <= apps::kMaxSerfNameBytes) {
+                event.payload.size() <= app_protocols::kMaxSerfNameBytes) {
                 const std::string leader(base::asText(event.payload));
                 out.selectTable(kConsulLeaderTable);
                 out.add({std::to_string(event.lamport) + ' ' + leader, event.lamport, leader});
@@ -61,7 +61,7 @@ public:
     }
 
     std::string formatForceLeave(std::string_view name,
-                                 const apps::MemberRole& role) const override {
+                                 const app_protocols::MemberRole& role) const override {
         const bool isWan = hasDatacenterSuffix(name, role.datacenter);
         return appendArgument(isWan ? "consul force-leave -wan" : "consul force-leave", name);
     }
@@ -71,7 +71,8 @@ public:
         return appendArgument(isWan ? "consul join -wan" : "consul join", address);
     }
 
-    bool isInServerPool(std::string_view name, const apps::MemberRole& role) const override {
+    bool isInServerPool(std::string_view name,
+                        const app_protocols::MemberRole& role) const override {
         return role.isServer() && !role.advertisesWanPort &&
                hasDatacenterSuffix(name, role.datacenter);
     }
@@ -83,8 +84,8 @@ public:
 
     /// Consul's merge delegate rejects a node whose `dc` tag names another datacenter. The delegate
     /// also filters alive messages, so Consul would discard such a tag update.
-    std::optional<Phrase> checkTags(const apps::Tags& tags,
-                                    const apps::MemberRole& peer) const override {
+    std::optional<Phrase> checkTags(const app_protocols::Tags& tags,
+                                    const app_protocols::MemberRole& peer) const override {
         const auto datacenter = tags.find("dc");
         if (!isTaggedAsClient(tags) ||
             (datacenter != tags.end() && datacenter->second == peer.datacenter)) {
@@ -96,7 +97,7 @@ public:
             peer.datacenter);
     }
 
-    std::optional<Phrase> describeTagRisk(const apps::Tags& tags) const override {
+    std::optional<Phrase> describeTagRisk(const app_protocols::Tags& tags) const override {
         if (!isTaggedAsClient(tags)) {
             return std::nullopt;
         }
@@ -106,11 +107,11 @@ public:
             "rejects the node and its tag updates. Joining Consul does not require the role tag.");
     }
 
-    void wrapEvent(apps::UserEvent& event, std::uint64_t seed) const override {
+    void wrapEvent(app_protocols::UserEvent& event, std::uint64_t seed) const override {
         wrapConsulEvent(event, makeConsulEventId(seed));
     }
 
-    void unwrapEvent(apps::UserEvent& event) const override { unwrapConsulEvent(event); }
+    void unwrapEvent(app_protocols::UserEvent& event) const override { unwrapConsulEvent(event); }
 };
 
 }  // namespace

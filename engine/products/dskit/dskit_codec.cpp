@@ -73,7 +73,7 @@ void assignOwnership(ZoneTokens& tokens, std::vector<RingInstance>& instances) {
 /// Takes the size of a compressed value from the budget. Snappy data starts with that size.
 bool chargeDecompression(base::BytesView value, diagnosis::StateBuilder& out) {
     const std::uint64_t size = base::takeVarint(value).value_or(0);
-    return size <= apps::kMaxProtobuf && out.charge(size);
+    return size <= app_protocols::kMaxProtobuf && out.charge(size);
 }
 
 /// Returns false if the ring is malformed or too large.
@@ -95,7 +95,7 @@ bool addRingRecords(const DskitPair& pair, diagnosis::StateBuilder& out) {
 /// Returns false if the ring is malformed or too large. Adds no record in that case, because a
 /// partition would appear to lack its owners.
 bool addPartitionRecords(const DskitPair& pair, diagnosis::StateBuilder& out) {
-    const auto inflated = wire::snappyDecompress(pair.value, apps::kMaxProtobuf);
+    const auto inflated = wire::snappyDecompress(pair.value, app_protocols::kMaxProtobuf);
     if (!inflated) {
         return false;
     }
@@ -206,7 +206,7 @@ bool decodeDskitState(base::BytesView bytes, diagnosis::StateBuilder& out) {
 /// Parses the ring's map one entry at a time to limit memory use. If the whole message were parsed
 /// at once, each empty two-byte entry would occupy about 100 bytes.
 std::optional<std::vector<RingInstance>> decodeRing(base::BytesView value, std::size_t limit) {
-    const auto inflated = wire::snappyDecompress(value, apps::kMaxProtobuf);
+    const auto inflated = wire::snappyDecompress(value, app_protocols::kMaxProtobuf);
     if (!inflated) {
         return std::nullopt;
     }

@@ -1,5 +1,5 @@
-#include "engine/apps/limits.h"
-#include "engine/apps/msgpack_json.h"
+#include "engine/app_protocols/limits.h"
+#include "engine/app_protocols/msgpack_json.h"
 #include "engine/products/dskit/ring_rules.h"
 #include "engine/products/message_json.h"
 
@@ -7,9 +7,9 @@ namespace swimscope::products {
 
 namespace {
 
-using apps::Field;
+using app_protocols::Field;
 
-void packInstance(apps::Packer& packer, const RingInstance& instance) {
+void packInstance(app_protocols::Packer& packer, const RingInstance& instance) {
     const base::WallTime heartbeat{std::chrono::seconds(instance.heartbeat)};
     packer.writeFields(Field{"id", instance.id}, Field{"address", instance.address},
                        Field{"state", instance.state}, Field{"zone", instance.zone},
@@ -19,11 +19,12 @@ void packInstance(apps::Packer& packer, const RingInstance& instance) {
 
 base::Bytes transcodePair(const DskitPair& pair) {
     base::Bytes out;
-    apps::Packer packer(out);
+    app_protocols::Packer packer(out);
     const auto writeValue = [&] {
         packRecords(packer,
-                    pair.codec == kRingCodec ? decodeRing(pair.value, apps::kMaxDecodedRecords)
-                                             : std::nullopt,
+                    pair.codec == kRingCodec
+                        ? decodeRing(pair.value, app_protocols::kMaxDecodedRecords)
+                        : std::nullopt,
                     packInstance, pair.value);
     };
     packer.writeFields(Field{"key", pair.key}, Field{"codec", pair.codec},
@@ -58,13 +59,13 @@ public:
 
     /// Decodes dskit's zone-aware routing metadata: version 1, the role and the length-prefixed
     /// zone (dskit, kv/memberlist/node_meta.go).
-    apps::Tags decodeTags(base::BytesView meta) const override {
+    app_protocols::Tags decodeTags(base::BytesView meta) const override {
         constexpr std::size_t kHead = 3;
         constexpr std::uint8_t kBridge = 2;
         if (meta.size() <= kHead || meta[0] != 1 || meta.size() != kHead + meta[2]) {
             return {};
         }
-        apps::Tags tags{{"zone", std::string(base::asText(meta.subspan(kHead)))}};
+        app_protocols::Tags tags{{"zone", std::string(base::asText(meta.subspan(kHead)))}};
         if (meta[1] == kBridge) {
             tags.emplace("routing", "bridge");
         }
@@ -77,7 +78,7 @@ public:
     }
 
     std::optional<std::string> convertToJson(base::BytesView message) const override {
-        return apps::msgpackToJson(transcodePair(*decodeDskitMessage(message)));
+        return app_protocols::msgpackToJson(transcodePair(*decodeDskitMessage(message)));
     }
 
     void describeState(const StateCopies& copies, StateReport& report) const override {

@@ -191,18 +191,18 @@ InstanceRegistry::RowChanges DskitTracker::updateInstances(base::Instant now,
     return rows;
 }
 
-const apps::Tags& DskitTracker::nodeTags(std::string_view node) const {
+const app_protocols::Tags& DskitTracker::nodeTags(std::string_view node) const {
     return m_tracker.nodeTags(node);
 }
 
 /// Names the node's rings as its role, and its zone as its datacenter.
-std::optional<apps::MemberRole> DskitTracker::refineRole(std::string_view node,
-                                                         const apps::MemberRole& role) const {
-    const apps::Tags& tags = nodeTags(node);
+std::optional<app_protocols::MemberRole> DskitTracker::refineRole(
+    std::string_view node, const app_protocols::MemberRole& role) const {
+    const app_protocols::Tags& tags = nodeTags(node);
     if (tags.empty()) {
         return std::nullopt;
     }
-    apps::MemberRole refined = role;
+    app_protocols::MemberRole refined = role;
     refined.role.clear();
     for (const auto& [key, value] : tags) {
         if (key == "partition") {

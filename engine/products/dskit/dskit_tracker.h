@@ -11,15 +11,15 @@ class DskitTracker final : public ProductTracker, public InstanceRegistry {
 public:
     void handleView(const poller::MemberView& view) override;
     InstanceRegistry* instanceRegistry() override;
-    std::optional<apps::MemberRole> refineRole(std::string_view node,
-                                               const apps::MemberRole& role) const override;
+    std::optional<app_protocols::MemberRole> refineRole(
+        std::string_view node, const app_protocols::MemberRole& role) const override;
     void collectEvidence(const Observations& observed, Evidence& evidence) const override;
     void report(CauseCode rule, const RuleContext& context, Reporter& out) const override;
     void summarize(const ClusterStatus& status, const ObservationStore& store,
                    ProductSummary& summary) const override;
 
     RowChanges updateInstances(base::Instant now, const ObservationStore& store) override;
-    const apps::Tags& nodeTags(std::string_view node) const override;
+    const app_protocols::Tags& nodeTags(std::string_view node) const override;
     void handleReplacement(base::Instant now, const MemberStatus& former,
                            const std::string& successor) override;
     bool isInstance(const poller::MemberView& view) const override;

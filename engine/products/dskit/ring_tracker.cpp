@@ -179,7 +179,7 @@ void RingTracker::evaluate(const RingNodes& nodes, std::optional<base::WallTime>
             if (instance.hasLeft()) {
                 continue;
             }
-            apps::Tags& tags = m_tags[instance.node];
+            app_protocols::Tags& tags = m_tags[instance.node];
             tags[key] =
                 findDisplayedState(instance) + (instance.entry.readOnly ? ", read-only" : "");
             if (!instance.entry.zone.empty()) {
@@ -396,8 +396,8 @@ std::vector<RingStatus> RingTracker::listRings() const {
     return all;
 }
 
-const apps::Tags& RingTracker::nodeTags(std::string_view node) const {
-    static const apps::Tags kNone;
+const app_protocols::Tags& RingTracker::nodeTags(std::string_view node) const {
+    static const app_protocols::Tags kNone;
     const auto found = m_tags.find(node);
     return found == m_tags.end() ? kNone : found->second;
 }

@@ -94,7 +94,7 @@ public:
     bool empty() const { return m_rings.empty() && m_partitions.empty(); }
     /// Returns the node's state in each ring by key, its "zone" and its "partition". Empty if it is
     /// in no ring.
-    const apps::Tags& nodeTags(std::string_view node) const;
+    const app_protocols::Tags& nodeTags(std::string_view node) const;
     /// Returns the nodes whose copy differs by more than a heartbeat period may explain, while that
     /// period is not known. Another poll decides whether the copy is outdated.
     std::set<std::string> listUndecidedCopies() const;
@@ -127,7 +127,7 @@ private:
     std::vector<PartitionRing> m_partitionRings;
     /// The most recent copies, by node.
     std::map<std::string, Copy> m_copies;
-    std::map<std::string, apps::Tags, std::less<>> m_tags;
+    std::map<std::string, app_protocols::Tags, std::less<>> m_tags;
     base::Instant m_updatedAt{};
     std::set<std::string> m_released;
 };

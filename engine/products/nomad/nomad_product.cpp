@@ -1,4 +1,4 @@
-#include "engine/apps/tags.h"
+#include "engine/app_protocols/tags.h"
 #include "engine/products/serf/serf_product.h"
 #include "engine/products/shell_command.h"
 
@@ -12,12 +12,12 @@ public:
     using SerfProduct::SerfProduct;
 
     /// The tags follow nomad/server.go, setupSerf.
-    std::optional<apps::MemberRole> describeMember(base::BytesView meta) const override {
-        apps::Tags tags = apps::decodeTagMap(meta);
+    std::optional<app_protocols::MemberRole> describeMember(base::BytesView meta) const override {
+        app_protocols::Tags tags = app_protocols::decodeTagMap(meta);
         if (tags["role"] != "nomad" || !tags.contains("region")) {
             return std::nullopt;
         }
-        apps::MemberRole member = readAgentTags(tags, "server");
+        app_protocols::MemberRole member = readAgentTags(tags, "server");
         member.region = tags["region"];
         return member;
     }
@@ -26,7 +26,8 @@ public:
         return runsOnSender(view) && SerfProduct::decodeState(view, out);
     }
 
-    std::string formatForceLeave(std::string_view name, const apps::MemberRole&) const override {
+    std::string formatForceLeave(std::string_view name,
+                                 const app_protocols::MemberRole&) const override {
         return appendArgument("nomad server force-leave", name);
     }
 
@@ -34,7 +35,7 @@ public:
         return appendArgument("nomad server join", address);
     }
 
-    bool isInServerPool(std::string_view, const apps::MemberRole& role) const override {
+    bool isInServerPool(std::string_view, const app_protocols::MemberRole& role) const override {
         return !role.isSwimscope;
     }
 };

@@ -1,9 +1,9 @@
 #include "engine/products/serf/serf_product.h"
 
-#include "engine/apps/message_kind.h"
-#include "engine/apps/msgpack_json.h"
-#include "engine/apps/serf/serf_message.h"
-#include "engine/apps/tags.h"
+#include "engine/app_protocols/message_kind.h"
+#include "engine/app_protocols/msgpack_json.h"
+#include "engine/app_protocols/serf/serf_message.h"
+#include "engine/app_protocols/tags.h"
 #include "engine/products/serf/serf_rules.h"
 #include "engine/products/serf/serf_state.h"
 #include "engine/products/shell_command.h"
@@ -25,12 +25,12 @@ ProductTraits addSerfTraits(ProductTraits traits) {
 
 SerfProduct::SerfProduct(ProductTraits traits) : Product(addSerfTraits(std::move(traits))) {}
 
-std::optional<apps::MemberRole> SerfProduct::describeMember(base::BytesView meta) const {
-    if (!apps::isTagMap(meta)) {
+std::optional<app_protocols::MemberRole> SerfProduct::describeMember(base::BytesView meta) const {
+    if (!app_protocols::isTagMap(meta)) {
         return std::nullopt;
     }
-    apps::Tags tags = apps::decodeTagMap(meta);
-    apps::MemberRole member;
+    app_protocols::Tags tags = app_protocols::decodeTagMap(meta);
+    app_protocols::MemberRole member;
     member.role = tags["role"];
     member.datacenter = tags["dc"];
     member.version = tags["version"];
@@ -42,14 +42,14 @@ bool SerfProduct::decodeState(const poller::MemberView& view, StateBuilder& out)
 }
 
 std::optional<MessageDescription> SerfProduct::describeMessage(base::BytesView bytes) const {
-    if (!apps::looksLikeSerfMessage(bytes)) {
+    if (!app_protocols::looksLikeSerfMessage(bytes)) {
         return std::nullopt;
     }
-    return MessageDescription{std::string("Serf ") + apps::serfTypeName(bytes[0])};
+    return MessageDescription{std::string("Serf ") + app_protocols::serfTypeName(bytes[0])};
 }
 
 std::optional<std::string> SerfProduct::convertToJson(base::BytesView message) const {
-    return apps::msgpackToJson(message.subspan(1));
+    return app_protocols::msgpackToJson(message.subspan(1));
 }
 
 void SerfProduct::describeState(const StateCopies& copies, StateReport& report) const {
@@ -64,7 +64,8 @@ std::vector<Rule> SerfProduct::makeRules() const {
     return {makeStaleLeaveIntentRule()};
 }
 
-std::string SerfProduct::formatForceLeave(std::string_view name, const apps::MemberRole&) const {
+std::string SerfProduct::formatForceLeave(std::string_view name,
+                                          const app_protocols::MemberRole&) const {
     return appendArgument("serf force-leave", name);
 }
 
@@ -89,14 +90,15 @@ std::vector<std::string_view> SerfProduct::listMemberNames(
     return names;
 }
 
-std::unique_ptr<apps::AppProtocol> SerfProduct::makeProtocol(apps::AppOptions options) const {
-    return apps::makeSerfProtocol(std::move(options));
+std::unique_ptr<app_protocols::AppProtocol> SerfProduct::makeProtocol(
+    app_protocols::AppOptions options) const {
+    return app_protocols::makeSerfProtocol(std::move(options));
 }
 
 bool SerfProduct::runsOnSender(const poller::MemberView& view) const {
     const poller::ViewRow* sample = view.find(view.observer);
-    for (auto row = view.rows.begin(); !sample || apps::isSwimscope(sample->identity->meta());
-         ++row) {
+    for (auto row = view.rows.begin();
+         !sample || app_protocols::isSwimscope(sample->identity->meta()); ++row) {
         if (row == view.rows.end()) {
             return false;
         }
@@ -105,8 +107,8 @@ bool SerfProduct::runsOnSender(const poller::MemberView& view) const {
     return describeMember(sample->identity->meta()).has_value();
 }
 
-apps::MemberRole SerfProduct::readAgentTags(apps::Tags& tags, std::string role) {
-    apps::MemberRole member;
+app_protocols::MemberRole SerfProduct::readAgentTags(app_protocols::Tags& tags, std::string role) {
+    app_protocols::MemberRole member;
     member.isAgent = true;
     member.role = std::move(role);
     member.datacenter = tags["dc"];

@@ -10,7 +10,7 @@ public:
     /// Adds the traits that all products with Serf's protocol share.
     explicit SerfProduct(ProductTraits traits);
 
-    std::optional<apps::MemberRole> describeMember(base::BytesView meta) const override;
+    std::optional<app_protocols::MemberRole> describeMember(base::BytesView meta) const override;
     bool decodeState(const poller::MemberView& view, StateBuilder& out) const override;
     std::optional<MessageDescription> describeMessage(base::BytesView bytes) const override;
     std::optional<std::string> convertToJson(base::BytesView message) const override;
@@ -18,19 +18,20 @@ public:
     std::unique_ptr<ProductTracker> makeTracker() const override;
     std::vector<Rule> makeRules() const override;
     std::string formatForceLeave(std::string_view name,
-                                 const apps::MemberRole& role) const override;
+                                 const app_protocols::MemberRole& role) const override;
     std::string formatJoin(std::string_view address) const override;
     std::optional<std::uint64_t> findLookupClock(const poller::DecodedState& state,
                                                  std::string_view node) const override;
     std::vector<std::string_view> listMemberNames(const poller::DecodedState& state) const override;
-    std::unique_ptr<apps::AppProtocol> makeProtocol(apps::AppOptions options) const override;
+    std::unique_ptr<app_protocols::AppProtocol> makeProtocol(
+        app_protocols::AppOptions options) const override;
 
 protected:
     /// Returns true if describeMember() recognizes the sender of `view`, or else the first node
     /// that it lists. Swimscope nodes are skipped. The states of all Serf products look the same.
     bool runsOnSender(const poller::MemberView& view) const;
     /// Reads the tags that the agents of HashiCorp's products have in common.
-    static apps::MemberRole readAgentTags(apps::Tags& tags, std::string role);
+    static app_protocols::MemberRole readAgentTags(app_protocols::Tags& tags, std::string role);
 };
 
 }  // namespace swimscope::products

@@ -4,10 +4,10 @@
 #include <map>
 #include <optional>
 
-#include "engine/apps/limits.h"
-#include "engine/apps/message_kind.h"
-#include "engine/apps/serf/msgpack.h"
-#include "engine/apps/serf/serf_message.h"
+#include "engine/app_protocols/limits.h"
+#include "engine/app_protocols/message_kind.h"
+#include "engine/app_protocols/serf/msgpack.h"
+#include "engine/app_protocols/serf/serf_message.h"
 #include "engine/products/protobuf_parse.h"
 #include "serf/serf.pb.h"
 
@@ -15,25 +15,25 @@ namespace swimscope::products {
 
 namespace {
 
-using apps::Field;
+using app_protocols::Field;
 
 /// The version is the Lamport time, and the value is a serf::EventRecordPb.
 constexpr std::string_view kSerfEventTable = "event";
 
 /// Omits an oversized name, because one such node must not hide the rest of the state.
 void addSerfName(std::string_view name, std::uint64_t version, StateBuilder& out) {
-    if (name.size() <= apps::kMaxSerfNameBytes) {
+    if (name.size() <= app_protocols::kMaxSerfNameBytes) {
         out.add({name, version});
     }
 }
 
 /// Reads the events of one Lamport time.
-bool readSerfEventSlot(apps::Unpacker& reader, StateBuilder& out,
-                       const std::function<void(apps::UserEvent&)>& onEvent) {
-    std::vector<apps::UserEvent> events;
+bool readSerfEventSlot(app_protocols::Unpacker& reader, StateBuilder& out,
+                       const std::function<void(app_protocols::UserEvent&)>& onEvent) {
+    std::vector<app_protocols::UserEvent> events;
     const auto readEvents = [&] {
         return reader.readArray([&] {
-            apps::UserEvent event;
+            app_protocols::UserEvent event;
             const bool isValid =
                 reader.readFields(Field{"Name", event.name}, Field{"Payload", event.payload});
             if (out.charge(sizeof(event))) {
@@ -48,7 +48,7 @@ bool readSerfEventSlot(apps::Unpacker& reader, StateBuilder& out,
     }
     // The key is always recorded, so it must not depend on the content of the payload.
     std::map<std::string, std::size_t> repetitions;
-    for (apps::UserEvent& event : events) {
+    for (app_protocols::UserEvent& event : events) {
         event.lamport = ltime;
         if (onEvent) {
             onEvent(event);
@@ -61,7 +61,7 @@ bool readSerfEventSlot(apps::Unpacker& reader, StateBuilder& out,
             std::to_string(ltime) + ' ' + std::to_string(repetitions[value]++) + ' ' + value;
         out.selectTable(kSerfEventTable);
         out.add({key, ltime, value,
-                 apps::containsKeys(event.payload) ? "" : base::asText(event.payload)});
+                 app_protocols::containsKeys(event.payload) ? "" : base::asText(event.payload)});
     }
     return true;
 }
@@ -132,11 +132,11 @@ StateTable describeSerfEvents(const StateCopies& copies, StateReport& report) {
 }  // namespace
 
 bool decodeSerfState(base::BytesView state, StateBuilder& out,
-                     const std::function<void(apps::UserEvent&)>& onEvent) {
-    if (!apps::hasSerfType(state, apps::SerfType::PushPull)) {
+                     const std::function<void(app_protocols::UserEvent&)>& onEvent) {
+    if (!app_protocols::hasSerfType(state, app_protocols::SerfType::PushPull)) {
         return false;
     }
-    apps::Unpacker reader(state.subspan(1));
+    app_protocols::Unpacker reader(state.subspan(1));
     std::array<std::optional<std::uint64_t>, kSerfClocks.size()> clocks;
     const auto readClock = [&](std::size_t index) {
         return [&, index] { return reader.read(clocks[index].emplace()); };

@@ -20,7 +20,7 @@ inline constexpr std::string_view kSerfLeftTable = "left";
 /// Decodes a push/pull user state. Returns false unless it has the member clock, the event clock
 /// and the status times. `onEvent` may change each user event before it becomes a record.
 bool decodeSerfState(base::BytesView state, StateBuilder& out,
-                     const std::function<void(apps::UserEvent&)>& onEvent = {});
+                     const std::function<void(app_protocols::UserEvent&)>& onEvent = {});
 /// Returns the Lamport time of `clock`, a name in kSerfClocks, or 0 if the state lacks it.
 std::uint64_t readSerfClock(const poller::DecodedState& state, std::string_view clock);
 /// Adds the tables of the Lamport clocks and of the recent user events.

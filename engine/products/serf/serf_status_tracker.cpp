@@ -25,7 +25,8 @@ bool isBehind(std::uint64_t clock, std::uint64_t target) {
 
 }  // namespace
 
-std::optional<apps::SerfStatus> SerfStatusTracker::Lists::findStatus(std::string_view node) const {
+std::optional<app_protocols::SerfStatus> SerfStatusTracker::Lists::findStatus(
+    std::string_view node) const {
     const auto at = std::partition_point(departed.begin(), departed.end(),
                                          [node](const auto& entry) { return entry.first < node; });
     return at != departed.end() && at->first == node ? std::optional(at->second) : std::nullopt;
@@ -101,10 +102,10 @@ void SerfStatusTracker::markLiveMembers(const poller::MemberView& view, Agent& a
 /// (serf/delegate.go, LocalState).
 SerfStatusTracker::Lists SerfStatusTracker::readLists(const poller::MemberView& view,
                                                       Agent& agent) {
-    std::map<std::string_view, apps::SerfStatus> departed;
+    std::map<std::string_view, app_protocols::SerfStatus> departed;
     for (const poller::StateRecord record : view.state->records(kSerfLeftTable)) {
         const std::string_view name = record.key;
-        departed.emplace(name, apps::SerfStatus::Left);
+        departed.emplace(name, app_protocols::SerfStatus::Left);
         if (Member* member = findOrAddMember(name)) {
             member->leftIn = m_responseNumber;
             member->leftSince = member->leftSince.value_or(view.receivedAt);
@@ -117,7 +118,7 @@ SerfStatusTracker::Lists SerfStatusTracker::readLists(const poller::MemberView& 
         if (!member) {
             const poller::ViewRow* row = view.find(name);
             if (!row || !wire::isLiveState(row->state)) {
-                departed.emplace(name, apps::SerfStatus::Failed);
+                departed.emplace(name, app_protocols::SerfStatus::Failed);
             }
         } else if (member->liveIn == m_responseNumber && member->leftIn != m_responseNumber) {
             const bool isSelf = member->agent == &agent;
@@ -127,7 +128,7 @@ SerfStatusTracker::Lists SerfStatusTracker::readLists(const poller::MemberView& 
             if (member->intent) {
                 member->intent->agents.erase(view.observer);
             }
-            if (departed.emplace(name, apps::SerfStatus::Failed).second) {
+            if (departed.emplace(name, app_protocols::SerfStatus::Failed).second) {
                 member->failedSince = member->failedSince.value_or(view.receivedAt);
             }
         }
@@ -173,15 +174,16 @@ void SerfStatusTracker::updateIntent(const poller::MemberView& view, std::uint64
     }
 }
 
-void SerfStatusTracker::handleLookup(base::Instant now, const apps::SerfMemberAddress& reported,
-                                     apps::MemberRole role) {
+void SerfStatusTracker::handleLookup(base::Instant now,
+                                     const app_protocols::SerfMemberAddress& reported,
+                                     app_protocols::MemberRole role) {
     const auto known = m_members.find(reported.name);
     if (known == m_members.end()) {
         return;
     }
     Member& member = known->second;
     member.isStatusChecked = true;
-    member.role = std::make_unique<apps::MemberRole>(std::move(role));
+    member.role = std::make_unique<app_protocols::MemberRole>(std::move(role));
     const bool isValidMeta = reported.meta.size() <= wire::kMaxMeta;
     member.identity = wire::Identity::create(
         reported.name, reported.address,
@@ -231,7 +233,7 @@ SerfStatusTracker::StatusCounts SerfStatusTracker::statusCounts(
     for (const auto& [lists, agents] : reporters) {
         for (const auto& [name, status] : lists->departed) {
             StatusCount& count = counts[name];
-            (status == apps::SerfStatus::Left ? count.left : count.failed) += agents;
+            (status == app_protocols::SerfStatus::Left ? count.left : count.failed) += agents;
         }
     }
     return counts;
@@ -285,7 +287,7 @@ std::vector<std::string_view> SerfStatusTracker::listUncheckedMembers(base::Inst
     return names;
 }
 
-const apps::MemberRole* SerfStatusTracker::findRole(std::string_view node) const {
+const app_protocols::MemberRole* SerfStatusTracker::findRole(std::string_view node) const {
     const auto member = m_members.find(node);
     return member == m_members.end() ? nullptr : member->second.role.get();
 }

@@ -13,7 +13,7 @@
 #include <utility>
 #include <vector>
 
-#include "engine/apps/serf/serf_members.h"
+#include "engine/app_protocols/serf/serf_members.h"
 #include "engine/products/product_api.h"
 
 namespace swimscope::products {
@@ -26,10 +26,10 @@ public:
     /// The lists of one response. Agents with equal lists share one instance.
     struct Lists {
         /// The failed and left nodes, sorted by name.
-        std::vector<std::pair<std::string, apps::SerfStatus>> departed;
+        std::vector<std::pair<std::string, app_protocols::SerfStatus>> departed;
 
         /// Returns Failed or Left, or nullopt if `node` is not in `departed`.
-        std::optional<apps::SerfStatus> findStatus(std::string_view node) const;
+        std::optional<app_protocols::SerfStatus> findStatus(std::string_view node) const;
         auto operator<=>(const Lists&) const = default;
     };
     /// Indexes into kSerfClocks. The query clock is not compared, because Swimscope's own lookups
@@ -72,9 +72,9 @@ public:
     StatusCounts statusCounts(
         const std::function<bool(const std::string& agent)>& isResponding) const override;
     bool isRetained(std::string_view observer, std::string_view member) const override;
-    void handleLookup(base::Instant now, const apps::SerfMemberAddress& reported,
-                      apps::MemberRole role) override;
-    const apps::MemberRole* findRole(std::string_view node) const override;
+    void handleLookup(base::Instant now, const app_protocols::SerfMemberAddress& reported,
+                      app_protocols::MemberRole role) override;
+    const app_protocols::MemberRole* findRole(std::string_view node) const override;
     wire::IdentityRef findIdentity(std::string_view node) const override;
 
     const std::map<std::string, Agent, std::less<>>& agents() const { return m_agents; }
@@ -103,7 +103,7 @@ private:
         base::Instant statusSince{};
         bool isStatusChecked = false;
         /// The result of the last lookup.
-        std::unique_ptr<apps::MemberRole> role;
+        std::unique_ptr<app_protocols::MemberRole> role;
         wire::IdentityRef identity;
         std::optional<base::Instant> failedSince;
         std::optional<base::Instant> leftSince;

@@ -198,7 +198,7 @@ void map(Mapper& mapper, pb::EndpointDiagnosed& pb, events::EndpointDiagnosed& v
     value.finding.modify([&](auto& finding) { map(mapper, *pb.mutable_finding(), finding); });
 }
 
-void map(Mapper& mapper, pb::AppMessage& pb, apps::AppMessage& value) {
+void map(Mapper& mapper, pb::AppMessage& pb, app_protocols::AppMessage& value) {
     value.omitted += mapper.redact(value.bytes);
     PB_FIELD(from, from);
     PB_FIELD(via, via);
@@ -219,13 +219,13 @@ void map(Mapper& mapper, pb::AppMessage& pb, apps::AppMessage& value) {
     PB_FIELD(is_sample, isSample);
 }
 
-void map(Mapper& mapper, pb::EventEnvelope& pb, apps::EventEnvelope& value) {
+void map(Mapper& mapper, pb::EventEnvelope& pb, app_protocols::EventEnvelope& value) {
     PB_FIELD(product, product);
     PB_FIELD(id, id);
     PB_FIELD(filters, filters);
 }
 
-void map(Mapper& mapper, pb::UserEvent& pb, apps::UserEvent& value) {
+void map(Mapper& mapper, pb::UserEvent& pb, app_protocols::UserEvent& value) {
     value.omitted += mapper.redact(value.payload);
     PB_FIELD(name, name);
     PB_FIELD(payload, payload);
@@ -241,7 +241,7 @@ void map(Mapper& mapper, pb::UserEvent& pb, apps::UserEvent& value) {
     }
 }
 
-void map(Mapper& mapper, pb::QueryReceived& pb, apps::QueryReceived& value) {
+void map(Mapper& mapper, pb::QueryReceived& pb, app_protocols::QueryReceived& value) {
     value.omitted += mapper.redact(value.payload);
     PB_FIELD(name, name);
     PB_FIELD(from, from);
@@ -265,7 +265,7 @@ void map(Mapper& mapper, pb::MessageSent& pb, events::MessageSent& value) {
     PB_FIELD(coalesce, coalesce);
 }
 
-void map(Mapper& mapper, pb::QueryResponse& pb, apps::QueryResponse& value) {
+void map(Mapper& mapper, pb::QueryResponse& pb, app_protocols::QueryResponse& value) {
     value.omitted += mapper.redact(value.payload);
     PB_FIELD(id, id);
     PB_FIELD(node, node);
@@ -275,14 +275,14 @@ void map(Mapper& mapper, pb::QueryResponse& pb, apps::QueryResponse& value) {
     PB_FIELD(omitted, omitted);
 }
 
-void map(Mapper& mapper, pb::QueryFinished& pb, apps::QueryFinished& value) {
+void map(Mapper& mapper, pb::QueryFinished& pb, app_protocols::QueryFinished& value) {
     PB_FIELD(id, id);
     PB_FIELD(responses, responses);
     PB_REPEATED(ack_only, ackOnly);
     PB_REPEATED(no_reply, noReply);
 }
 
-void map(Mapper& mapper, pb::StatusChanged& pb, apps::StatusChanged& value) {
+void map(Mapper& mapper, pb::StatusChanged& pb, app_protocols::StatusChanged& value) {
     PB_FIELD(node, node);
     PB_FIELD(status, status);
 }
@@ -389,10 +389,10 @@ bool map(Mapper& mapper, pb::SessionEvent& pb, events::SessionEvent& value) {
     PB_ALTERNATIVE(poller_metrics, events::PollerMetrics);
     PB_ALTERNATIVE(node_metrics, events::NodeMetrics);
     PB_ALTERNATIVE(endpoint_diagnosed, events::EndpointDiagnosed);
-    PB_ALTERNATIVE(app_message, apps::AppMessage);
-    PB_ALTERNATIVE(user_event, apps::UserEvent);
-    PB_ALTERNATIVE(query_received, apps::QueryReceived);
-    PB_ALTERNATIVE(status_changed, apps::StatusChanged);
+    PB_ALTERNATIVE(app_message, app_protocols::AppMessage);
+    PB_ALTERNATIVE(user_event, app_protocols::UserEvent);
+    PB_ALTERNATIVE(query_received, app_protocols::QueryReceived);
+    PB_ALTERNATIVE(status_changed, app_protocols::StatusChanged);
     PB_ALTERNATIVE(command_result, swim::CommandResult);
     PB_ALTERNATIVE(node_left, swim::NodeLeft);
     PB_ALTERNATIVE(node_updated, swim::NodeUpdated);
@@ -405,8 +405,8 @@ bool map(Mapper& mapper, pb::SessionEvent& pb, events::SessionEvent& value) {
     PB_ALTERNATIVE(peer_input_rejected, swim::PeerInputRejected);
     PB_ALTERNATIVE(input_rejected, poller::InputRejected);
     PB_ALTERNATIVE(message_sent, events::MessageSent);
-    PB_ALTERNATIVE(query_response, apps::QueryResponse);
-    PB_ALTERNATIVE(query_finished, apps::QueryFinished);
+    PB_ALTERNATIVE(query_response, app_protocols::QueryResponse);
+    PB_ALTERNATIVE(query_finished, app_protocols::QueryFinished);
     PB_ALTERNATIVE(status, events::StatusUpdated);
     PB_ALTERNATIVE(change, diagnosis::Change);
     PB_ALTERNATIVE(finding_event, diagnosis::FindingEvent);

@@ -1,6 +1,6 @@
 #include <algorithm>
 
-#include "engine/apps/serf/coordinate.h"
+#include "engine/app_protocols/serf/coordinate.h"
 #include "engine/poller/limits.h"
 #include "engine/recording/codec/mapping.h"
 
@@ -9,8 +9,9 @@ namespace swimscope::recording::codec {
 namespace {
 
 std::optional<std::vector<std::int64_t>> tryQuantize(base::BytesView payload) {
-    const auto coordinate = apps::decodeAckPayload(payload);
-    return coordinate ? std::optional(apps::quantizeCoordinate(*coordinate)) : std::nullopt;
+    const auto coordinate = app_protocols::decodeAckPayload(payload);
+    return coordinate ? std::optional(app_protocols::quantizeCoordinate(*coordinate))
+                      : std::nullopt;
 }
 
 /// Maps an ack payload. A Serf coordinate keeps only the precision that the analyzer uses, because
@@ -36,9 +37,9 @@ void mapAckPayload(Mapper& mapper, pb::AckPayload& pb, Reference node, base::Byt
         const auto change = static_cast<std::uint64_t>(pb.coordinate(static_cast<int>(i)));
         previous[i] = static_cast<std::int64_t>(static_cast<std::uint64_t>(previous[i]) + change);
     }
-    if (const auto restored = apps::restoreCoordinate(previous);
+    if (const auto restored = app_protocols::restoreCoordinate(previous);
         mapper.require(restored.has_value())) {
-        payload = apps::encodeAckPayload(*restored);
+        payload = app_protocols::encodeAckPayload(*restored);
     }
 }
 
@@ -285,7 +286,7 @@ void map(Mapper& mapper, pb::ProbeFailed& pb, swim::ProbeFailed& value) {
     PB_FIELD(nacks_received, nacksReceived);
 }
 
-void map(Mapper& mapper, pb::SerfMemberAddress& pb, apps::SerfMemberAddress& value) {
+void map(Mapper& mapper, pb::SerfMemberAddress& pb, app_protocols::SerfMemberAddress& value) {
     PB_FIELD(name, name);
     PB_FIELD(address, address);
     PB_FIELD(is_swimscope, isSwimscope);
@@ -383,7 +384,7 @@ void map(Mapper& mapper, pb::FetchSucceeded& pb, poller::MemberView& value) {
     }
 }
 
-void map(Mapper& mapper, pb::MemberRole& pb, apps::MemberRole& value) {
+void map(Mapper& mapper, pb::MemberRole& pb, app_protocols::MemberRole& value) {
     PB_FIELD(product, product);
     PB_FIELD(role, role);
     PB_FIELD(datacenter, datacenter);
@@ -423,7 +424,7 @@ bool map(Mapper& mapper, pb::Input& pb, diagnosis::Input& value) {
     PB_ALTERNATIVE(node_refuted, swim::NodeRefuted);
     PB_ALTERNATIVE(node_died, swim::NodeDied);
     PB_ALTERNATIVE(name_taken, swim::NameTaken);
-    PB_ALTERNATIVE(serf_member_address, apps::SerfMemberAddress);
+    PB_ALTERNATIVE(serf_member_address, app_protocols::SerfMemberAddress);
     PB_ALTERNATIVE(wall_clock_synced, diagnosis::WallClockSynced);
     PB_ALTERNATIVE(system_resumed, diagnosis::SystemResumed);
     PB_ALTERNATIVE(polling_paused, diagnosis::PollingPaused);

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "engine/apps/message_kind.h"
+#include "engine/app_protocols/message_kind.h"
 
 namespace swimscope::recording::codec {
 
@@ -52,7 +52,9 @@ bool Mapper::charge(std::uint64_t count, std::size_t size) {
 }
 
 std::size_t Mapper::redact(base::Bytes& payload) const {
-    return omitsPayloads() || apps::containsKeys(payload) ? std::exchange(payload, {}).size() : 0;
+    return omitsPayloads() || app_protocols::containsKeys(payload)
+               ? std::exchange(payload, {}).size()
+               : 0;
 }
 
 Reference Mapper::define(std::string_view content) {

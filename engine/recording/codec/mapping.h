@@ -49,13 +49,13 @@ void map(Mapper& mapper, pb::SavedMember& pb, diagnosis::SavedMember& value);
 void map(Mapper& mapper, pb::HistoryRestored& pb, diagnosis::HistoryRestored& value);
 void map(Mapper& mapper, pb::List& pb, poller::ViewRows& value);
 void map(Mapper& mapper, pb::FetchSucceeded& pb, poller::MemberView& value);
-void map(Mapper& mapper, pb::MemberRole& pb, apps::MemberRole& value);
+void map(Mapper& mapper, pb::MemberRole& pb, app_protocols::MemberRole& value);
 void map(Mapper& mapper, pb::UndecodedPart& pb, poller::UndecodedPart& value);
 /// `kind` selects the recent lists.
 void mapDecodedState(Mapper& mapper, pb::DecodedState& pb, ListKind kind,
                      poller::DecodedStateRef& state);
 void mapTags(Mapper& mapper, google::protobuf::RepeatedPtrField<pb::Tag>& field,
-             base::Shared<apps::Tags>& tags);
+             base::Shared<app_protocols::Tags>& tags);
 /// Maps a status as the difference from Mapper::Tables::status, and replaces that status.
 void map(Mapper& mapper, pb::StatusDelta& pb, events::StatusUpdated& value);
 void map(Mapper& mapper, pb::Change& pb, diagnosis::Change& value);

@@ -71,7 +71,7 @@ void map(Mapper& mapper, pb::NodeEvaluation& pb, NodeEvaluation& value) {
     });
     PB_FIELD(incarnation, incarnation);
     PB_FIELD(was_ever_listed, wasEverListed);
-    value.role.modify([&](apps::MemberRole& role) {
+    value.role.modify([&](app_protocols::MemberRole& role) {
         pb.set_role(mapper.mapShared<pb::MemberRole>(pb.role(), role, codec::map));
     });
     PB_FIELD(is_acknowledged, isAcknowledged);

@@ -1,7 +1,7 @@
 #include <algorithm>
 
-#include "engine/apps/display_tags.h"
-#include "engine/apps/message_kind.h"
+#include "engine/app_protocols/display_tags.h"
+#include "engine/app_protocols/message_kind.h"
 #include "engine/recording/codec/list_mapping.h"
 #include "engine/recording/codec/mapping.h"
 #include "engine/wire/limits.h"
@@ -23,7 +23,7 @@ void encodeRecords(Mapper& mapper, pb::List& pb, ListKind kind, std::size_t slot
     std::string bytes;
     for (const poller::StateRecord record : records) {
         const bool isOmitted =
-            mapper.omitsPayloads() || apps::containsKeys(base::asBytes(record.payload));
+            mapper.omitsPayloads() || app_protocols::containsKeys(base::asBytes(record.payload));
         message.mutable_key()->assign(record.key);
         message.mutable_value()->assign(record.value);
         message.mutable_payload()->assign(isOmitted ? std::string_view() : record.payload);
@@ -104,11 +104,11 @@ void encodeUserState(Mapper& mapper, pb::UserState& pb, poller::MemberView& view
         pb.set_omitted_digest(view.omitted.digest);
     } else if (bytes.empty()) {
         return;
-    } else if (!mapper.omitsPayloads() && !apps::containsKeys(bytes)) {
+    } else if (!mapper.omitsPayloads() && !app_protocols::containsKeys(bytes)) {
         pb.set_bytes(convert(mapper, 0, bytes));
     } else if (!view.partial) {
         pb.set_omitted(std::min(bytes.size(), wire::kMaxStream));
-        pb.set_omitted_digest(apps::digestByValue(bytes));
+        pb.set_omitted_digest(app_protocols::digestByValue(bytes));
     }
 }
 

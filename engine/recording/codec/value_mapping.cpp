@@ -273,14 +273,14 @@ void map(Mapper& mapper, pb::Finding& pb, diagnosis::Finding& value) {
 }
 
 void mapTags(Mapper& mapper, google::protobuf::RepeatedPtrField<pb::Tag>& field,
-             base::Shared<apps::Tags>& tags) {
+             base::Shared<app_protocols::Tags>& tags) {
     std::vector<std::pair<std::string, std::string>> pairs(tags->begin(), tags->end());
     mapper.mapEach(field, pairs, [&](pb::Tag& pb, auto& value) {
         PB_FIELD(key, first);
         PB_FIELD(value, second);
     });
     if (mapper.isDecoding()) {
-        tags = apps::Tags(pairs.begin(), pairs.end());
+        tags = app_protocols::Tags(pairs.begin(), pairs.end());
     }
 }
 

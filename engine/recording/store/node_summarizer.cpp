@@ -4,7 +4,7 @@
 #include <iterator>
 #include <utility>
 
-#include "engine/apps/display_tags.h"
+#include "engine/app_protocols/display_tags.h"
 #include "engine/recording/codec/text_codec.h"
 #include "engine/recording/store/schema.h"
 
@@ -91,7 +91,7 @@ void NodeSummarizer::writeIdentity(const diagnosis::MemberStatus& member) {
         {"INSERT INTO nodes (name, address) VALUES (?1, ?2) "
          "ON CONFLICT (name) DO UPDATE SET address = ?2 WHERE ?2 != ''",
          {member.name(), hasAddress ? member.address().toString() : std::string()}});
-    apps::Tags tags = apps::readDisplayTags(member.identity()->meta());
+    app_protocols::Tags tags = app_protocols::readDisplayTags(member.identity()->meta());
     tags.insert(member.productTags()->begin(), member.productTags()->end());
     // A reaped node that only the application still lists keeps its last recorded tags.
     if (member.wasEverListed() || !tags.empty()) {

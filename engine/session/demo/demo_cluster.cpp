@@ -40,8 +40,8 @@ struct DemoNetwork {
     /// Joins each running peer directly, so that the result does not depend on gossip.
     void joinPeers(DemoHost& host) const;
     base::Status reconnect(DemoHost& host) const;
-    std::vector<base::Endpoint> findSenders(const apps::AppMessage& message) const;
-    void echoMessage(const std::string& receiver, const apps::AppMessage& message);
+    std::vector<base::Endpoint> findSenders(const app_protocols::AppMessage& message) const;
+    void echoMessage(const std::string& receiver, const app_protocols::AppMessage& message);
 
     /// Runs `work` on the cluster's thread and returns its result.
     template <typename Work>
@@ -75,7 +75,7 @@ base::Status DemoNetwork::startHosts() {
     for (const DemoIdentity& identity : kDemoIdentities) {
         DemoHost::Config config{options, settings, identity.tags()};
         config.options.name = identity.name;
-        const auto onMessage = [this, name = identity.name](apps::AppMessage message) {
+        const auto onMessage = [this, name = identity.name](app_protocols::AppMessage message) {
             loop.post([this, name, message = std::move(message)] { echoMessage(name, message); });
         };
         hosts.push_back(std::make_unique<DemoHost>(loop, std::move(config), onMessage));
@@ -128,7 +128,8 @@ base::Status DemoNetwork::reconnect(DemoHost& host) const {
 
 /// Returns the address of the message's sender. A raw TCP message comes from an ephemeral port and
 /// names no sender, so all live members outside the demo are candidates.
-std::vector<base::Endpoint> DemoNetwork::findSenders(const apps::AppMessage& message) const {
+std::vector<base::Endpoint> DemoNetwork::findSenders(
+    const app_protocols::AppMessage& message) const {
     if (!message.hasEnvelope && message.via == swim::MessageTransport::Packet) {
         return {message.from};
     }
@@ -152,7 +153,8 @@ std::vector<base::Endpoint> DemoNetwork::findSenders(const apps::AppMessage& mes
     return senders;
 }
 
-void DemoNetwork::echoMessage(const std::string& receiver, const apps::AppMessage& message) {
+void DemoNetwork::echoMessage(const std::string& receiver,
+                              const app_protocols::AppMessage& message) {
     const DemoEcho::Decision decision = echo.handleMessage(loop.now(), receiver, message);
     if (decision.responders == DemoEcho::Responders::None) {
         return;

@@ -8,7 +8,7 @@
 namespace swimscope::session {
 
 DemoEcho::Decision DemoEcho::handleMessage(base::Instant now, const std::string& receiver,
-                                           const apps::AppMessage& message) {
+                                           const app_protocols::AppMessage& message) {
     // The user's program may return messages too, which must not start an endless exchange.
     if (base::asText(message.bytes).starts_with(kEchoPrefix)) {
         return {};

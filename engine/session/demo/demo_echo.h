@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "engine/apps/event.h"
+#include "engine/app_protocols/event.h"
 #include "engine/base/time.h"
 
 namespace swimscope::session {
@@ -37,7 +37,7 @@ public:
     explicit DemoEcho(base::Duration copyWindow) : m_copyWindow(copyWindow) {}
 
     Decision handleMessage(base::Instant now, const std::string& receiver,
-                           const apps::AppMessage& message);
+                           const app_protocols::AppMessage& message);
 
 private:
     struct SeenMessage {

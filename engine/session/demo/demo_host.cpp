@@ -56,12 +56,12 @@ base::Status DemoHost::startNode() {
     swim::Options options = m_config.options;
     options.advertise = m_address;
     options.bindPort = m_address.port;
-    apps::AppOptions appOptions;
+    app_protocols::AppOptions appOptions;
     appOptions.nodeName = name();
     appOptions.tags = m_config.tags;
     appOptions.retransmitMult = options.retransmitMult;
     appOptions.seed = randomSeed();
-    m_node = std::make_unique<apps::AppNode>(
+    m_node = std::make_unique<app_protocols::AppNode>(
         std::move(options), *std::move(security),
         products::all().find(m_config.settings.app).makeProtocol(std::move(appOptions)),
         randomSeed());
@@ -108,10 +108,11 @@ void DemoHost::submit(swim::CommandId id, swim::Command command) {
 }
 
 void DemoHost::drainEvents() {
-    std::vector<apps::AppNode::AnyEvent> events;
+    std::vector<app_protocols::AppNode::AnyEvent> events;
     m_node->takeEvents(events);
-    for (apps::AppNode::AnyEvent& event : events) {
-        auto* message = std::get_if<apps::AppMessage>(std::get_if<apps::AppEvent>(&event));
+    for (app_protocols::AppNode::AnyEvent& event : events) {
+        auto* message =
+            std::get_if<app_protocols::AppMessage>(std::get_if<app_protocols::AppEvent>(&event));
         const auto* result = std::get_if<swim::CommandResult>(std::get_if<swim::Event>(&event));
         if (message != nullptr) {
             m_onMessage(std::move(*message));

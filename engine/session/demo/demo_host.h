@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "engine/apps/app_node.h"
+#include "engine/app_protocols/app_node.h"
 #include "engine/net/driver.h"
 #include "engine/net/port_holder.h"
 #include "engine/session/demo/demo_cluster.h"
@@ -24,10 +24,10 @@ public:
         swim::Options options;
         /// Provides the keys, the label and the application.
         LiveSettings settings;
-        apps::Tags tags;
+        app_protocols::Tags tags;
     };
     /// Called from within the driver, so it must not call any host.
-    using MessageHandler = std::function<void(apps::AppMessage)>;
+    using MessageHandler = std::function<void(app_protocols::AppMessage)>;
 
     /// Creates a killed host without an address.
     DemoHost(net::Loop& loop, Config config, MessageHandler onMessage);
@@ -59,7 +59,7 @@ private:
     Config m_config;
     MessageHandler m_onMessage;
     base::Endpoint m_address;
-    std::unique_ptr<apps::AppNode> m_node;
+    std::unique_ptr<app_protocols::AppNode> m_node;
     std::unique_ptr<net::Driver> m_driver;
     std::unique_ptr<net::PortHolder> m_portHolder;
     int m_pendingJoins = 0;

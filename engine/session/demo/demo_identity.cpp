@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
-#include "engine/apps/app_protocol.h"
+#include "engine/app_protocols/app_protocol.h"
 
 namespace swimscope::session {
 
 bool hasDemoIdentity(std::string_view name, base::BytesView meta) {
     return std::ranges::any_of(kDemoIdentities, [&](const DemoIdentity& identity) {
-        return name == identity.name && apps::readTags(meta) == identity.tags();
+        return name == identity.name && app_protocols::readTags(meta) == identity.tags();
     });
 }
 

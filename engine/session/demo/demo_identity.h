@@ -3,7 +3,7 @@
 #include <array>
 #include <string_view>
 
-#include "engine/apps/event.h"
+#include "engine/app_protocols/event.h"
 #include "engine/base/bytes.h"
 
 namespace swimscope::session {
@@ -15,7 +15,9 @@ struct DemoIdentity {
     const char* zone;
     const char* version;
 
-    apps::Tags tags() const { return {{"role", role}, {"zone", zone}, {"version", version}}; }
+    app_protocols::Tags tags() const {
+        return {{"role", role}, {"zone", zone}, {"version", version}};
+    }
 };
 
 inline constexpr auto kDemoIdentities = std::to_array<DemoIdentity>({

@@ -5,8 +5,8 @@
 #include <type_traits>
 #include <utility>
 
-#include "engine/apps/envelope/outgoing.h"
-#include "engine/apps/member_role.h"
+#include "engine/app_protocols/envelope/outgoing.h"
+#include "engine/app_protocols/member_role.h"
 #include "engine/base/format.h"
 #include "engine/base/seed.h"
 #include "engine/diagnosis/cluster_status.h"
@@ -199,13 +199,13 @@ base::Result<poller::SendMessage> CommandRunner::prepareNonMemberMessage(const S
     }
     const diagnosis::Recipient recipient =
         diagnosis::findRecipient(products::all(), detectProduct(*view), send.node,
-                                 member ? *member->role() : apps::MemberRole());
+                                 member ? *member->role() : app_protocols::MemberRole());
     poller::SendMessage message{send.node, {}, send.payload, send.reliable};
     if (send.envelope) {
         base::Random random(m_environment.drawSeed());
-        message.payload =
-            apps::encode(apps::makeEnvelope(random, m_settings.name, send.payload, send.contentType,
-                                            m_environment.clocksAt(m_now).wall));
+        message.payload = app_protocols::encode(
+            app_protocols::makeEnvelope(random, m_settings.name, send.payload, send.contentType,
+                                        m_environment.clocksAt(m_now).wall));
     }
     const swim::PayloadLimits limits = findNonMemberPayloadLimits(m_monitor.settings()).raw;
     for (const base::Status& status :
@@ -289,7 +289,7 @@ void CommandRunner::operator()(const UserEventCommand& event) {
         // encoding cannot be chosen.
         return reply(false, base::phrase("Cannot send: no other node is known."));
     }
-    apps::UserEvent encoded{event.name, event.payload};
+    app_protocols::UserEvent encoded{event.name, event.payload};
     for (const diagnosis::Recipient& recipient : recipients) {
         if (auto status = recipient.checkUserEvent(); !status) {
             return reply(false, status.error());
@@ -386,14 +386,15 @@ void CommandRunner::operator()(const PingCommand& ping) {
     sendToNode(std::move(request));
 }
 
-void CommandRunner::storeMetadata(apps::Tags tags, base::Bytes meta) {
+void CommandRunner::storeMetadata(app_protocols::Tags tags, base::Bytes meta) {
     m_settings.tags = std::move(tags);
     m_settings.meta = meta.empty() ? std::nullopt : std::optional(std::move(meta));
 }
 
-std::optional<base::Phrase> CommandRunner::checkTags(const apps::Tags& tags) {
+std::optional<base::Phrase> CommandRunner::checkTags(const app_protocols::Tags& tags) {
     for (const swim::Member& peer : node().members()) {
-        const apps::MemberRole role = products::all().describeMember(peer.identity->meta());
+        const app_protocols::MemberRole role =
+            products::all().describeMember(peer.identity->meta());
         if (auto reason = products::all().find(role.productId).checkTags(tags, role)) {
             return reason;
         }
@@ -402,7 +403,7 @@ std::optional<base::Phrase> CommandRunner::checkTags(const apps::Tags& tags) {
 }
 
 void CommandRunner::operator()(const SetMetaCommand& set) {
-    if (auto reason = checkTags(apps::readTagsAsSerf(set.meta))) {
+    if (auto reason = checkTags(app_protocols::readTagsAsSerf(set.meta))) {
         return reply(false, *std::move(reason));
     }
     const base::Status status = app().setMeta(set.meta);
@@ -416,9 +417,9 @@ void CommandRunner::operator()(const SetMetaCommand& set) {
 }
 
 void CommandRunner::operator()(const SetTagsCommand& set) {
-    apps::Tags tags = app().tags();
+    app_protocols::Tags tags = app().tags();
     for (const auto& [key, value] : set.tags) {
-        if (value.empty() && key == apps::kSwimscopeTag && !tags.contains(key)) {
+        if (value.empty() && key == app_protocols::kSwimscopeTag && !tags.contains(key)) {
             return reply(
                 false,
                 base::phrase(

@@ -50,7 +50,7 @@ public:
 private:
     LocalNode& localNode() { return *m_modes.localNode(); }
     const swim::Node& node() { return localNode().node(); }
-    apps::AppProtocol& app() { return localNode().protocol(); }
+    app_protocols::AppProtocol& app() { return localNode().protocol(); }
     void sendToNode(swim::Command command);
     /// Returns the poller's command for a message that is sent without membership.
     base::Result<poller::SendMessage> prepareNonMemberMessage(const SendCommand& send);
@@ -68,11 +68,11 @@ private:
     /// Returns the product of the local node's protocol, or else the detected application.
     const diagnosis::Product& findClusterApplication();
     /// Returns why the local node must not announce `tags`, if there is a reason.
-    std::optional<base::Phrase> checkTags(const apps::Tags& tags);
+    std::optional<base::Phrase> checkTags(const app_protocols::Tags& tags);
     void reportProgress(base::Phrase text);
     void reply(bool ok, base::LocalizedText text);
     /// Stores metadata set by the user, so that a restarted local node announces it again.
-    void storeMetadata(apps::Tags tags, base::Bytes meta);
+    void storeMetadata(app_protocols::Tags tags, base::Bytes meta);
     void listKeys();
 
     LiveSettings& m_settings;

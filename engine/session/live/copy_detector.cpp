@@ -6,7 +6,7 @@
 namespace swimscope::session {
 
 std::uint64_t CopyDetector::findGroup(base::Instant now, base::WallTime wallTime,
-                                      const apps::AppMessage& message) {
+                                      const app_protocols::AppMessage& message) {
     if (message.via != swim::MessageTransport::Packet) {
         return 0;
     }

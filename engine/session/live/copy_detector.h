@@ -4,7 +4,7 @@
 #include <deque>
 #include <unordered_map>
 
-#include "engine/apps/event.h"
+#include "engine/app_protocols/event.h"
 #include "engine/base/time.h"
 
 namespace swimscope::session {
@@ -17,10 +17,11 @@ public:
     static constexpr base::Duration kCopyWindow = std::chrono::seconds(10);
     static constexpr std::size_t kMaxMessages = 16'384;
 
-    /// Returns the value for apps::AppMessage::copyGroup. It reveals nothing about the content, so
-    /// a recording without payloads can store it. `wallTime` keeps the groups of sessions apart.
+    /// Returns the value for app_protocols::AppMessage::copyGroup. It reveals nothing about the
+    /// content, so a recording without payloads can store it. `wallTime` keeps the groups of
+    /// sessions apart.
     std::uint64_t findGroup(base::Instant now, base::WallTime wallTime,
-                            const apps::AppMessage& message);
+                            const app_protocols::AppMessage& message);
 
 private:
     /// Groups by content hash, and the hashes in the order of their first arrival.

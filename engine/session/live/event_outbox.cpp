@@ -22,8 +22,8 @@ void EventOutbox::report(events::SessionEvent event) {
     release(makeRecord(std::move(event)));
 }
 
-void EventOutbox::reportAppEvent(apps::AppEvent event) {
-    if (auto* message = std::get_if<apps::AppMessage>(&event)) {
+void EventOutbox::reportAppEvent(app_protocols::AppEvent event) {
+    if (auto* message = std::get_if<app_protocols::AppMessage>(&event)) {
         message->copyGroup =
             m_copies.findGroup(m_now, m_environment.clocksAt(m_now).wall, *message);
         if (const auto description =
@@ -32,7 +32,7 @@ void EventOutbox::reportAppEvent(apps::AppEvent event) {
             message->productId = std::string(m_product->traits().id);
         }
     }
-    auto* userEvent = std::get_if<apps::UserEvent>(&event);
+    auto* userEvent = std::get_if<app_protocols::UserEvent>(&event);
     if (userEvent != nullptr) {
         m_product->unwrapEvent(*userEvent);
     }

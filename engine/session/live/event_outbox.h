@@ -28,7 +28,7 @@ public:
     void report(events::SessionEvent event);
     /// Reports an event of the application. Marks the copies of a message, and drops a user event
     /// that was already reported.
-    void reportAppEvent(apps::AppEvent event);
+    void reportAppEvent(app_protocols::AppEvent event);
     /// Sets the cluster's product, which decodes the messages and user events from then on.
     void setProduct(const diagnosis::Product& product) { m_product = &product; }
     void notify(events::SessionNotice::Severity severity, base::LocalizedText text) {

@@ -24,7 +24,8 @@ void LocalMemberView::handleChange(base::Instant now, const swim::MemberTable& t
     }
 }
 
-void LocalMemberView::publish(base::Instant now, apps::AppNode& appNode, ClusterMonitor& monitor) {
+void LocalMemberView::publish(base::Instant now, app_protocols::AppNode& appNode,
+                              ClusterMonitor& monitor) {
     syncKeys(std::as_const(appNode).node().security(), monitor);
     if (!monitor.hasLocalNode()) {
         m_lastPublished = {};
@@ -54,7 +55,7 @@ bool LocalMemberView::isUpToDate(const swim::MemberTable& table) const {
     return m_lastChange == table.revision() && m_pools.lock() == table.pools();
 }
 
-poller::MemberViewRef LocalMemberView::makeView(base::Instant now, apps::AppNode& appNode,
+poller::MemberViewRef LocalMemberView::makeView(base::Instant now, app_protocols::AppNode& appNode,
                                                 const base::Endpoint& target) {
     m_lastPublished = now;
     auto view = std::make_shared<poller::MemberView>();

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "engine/apps/app_node.h"
+#include "engine/app_protocols/app_node.h"
 #include "engine/session/live/monitor/cluster_monitor.h"
 #include "engine/swim/membership/member_table.h"
 
@@ -23,10 +23,10 @@ public:
     /// Returns when publish() must be called, in addition to about once per second.
     std::optional<base::Instant> deadline() const { return m_deadline; }
     /// Publishes the member list if it is due and synchronizes the keys.
-    void publish(base::Instant now, apps::AppNode& appNode, ClusterMonitor& monitor);
+    void publish(base::Instant now, app_protocols::AppNode& appNode, ClusterMonitor& monitor);
     /// Returns the local node's member list in the form of a poll response from `target`. The
     /// caller must pass the view on to the analyzer.
-    poller::MemberViewRef makeView(base::Instant now, apps::AppNode& appNode,
+    poller::MemberViewRef makeView(base::Instant now, app_protocols::AppNode& appNode,
                                    const base::Endpoint& target);
     /// Passes the local node's keys to the poller if they have changed.
     void syncKeys(const wire::Security& security, ClusterMonitor& monitor);

@@ -41,12 +41,12 @@ base::Endpoint findPollAddress(const NodeAddress& address, const Environment& en
     return {bound.ip.isUnspecified() ? base::IpAddress::v4(127, 0, 0, 1) : bound.ip, bound.port};
 }
 
-events::PayloadLimitsByKind findPayloadLimits(const apps::AppNode& node) {
+events::PayloadLimitsByKind findPayloadLimits(const app_protocols::AppNode& node) {
     const swim::PayloadLimits limits = node.node().payloadLimits();
     return {limits, node.protocol().payloadLimit(limits, "application/octet-stream")};
 }
 
-base::Phrase formatQueryResult(const apps::QueryFinished& query) {
+base::Phrase formatQueryResult(const app_protocols::QueryFinished& query) {
     const std::size_t total = query.responses + query.ackOnly.size() + query.noReply.size();
     base::Phrase text = base::plural(total, "{0} of {1} node responded",
                                      "{0} of {1} nodes responded", query.responses, total);
@@ -110,7 +110,7 @@ base::Status LocalNode::createNode(std::vector<base::Endpoint> listen) {
         return status;
     }
     m_warnings = SetupWarningDetector(options->advertise);
-    apps::AppOptions appOptions = makeAppOptions(settings, setup);
+    app_protocols::AppOptions appOptions = makeAppOptions(settings, setup);
     appOptions.retransmitMult = options->retransmitMult;
     appOptions.seed = m_environment.drawSeed();
     if (m_node && m_machine.hadPeers()) {
@@ -125,8 +125,8 @@ base::Status LocalNode::createNode(std::vector<base::Endpoint> listen) {
         !status) {
         return status;
     }
-    m_node = std::make_unique<apps::AppNode>(*std::move(options), *std::move(security),
-                                             std::move(protocol), m_environment.drawSeed());
+    m_node = std::make_unique<app_protocols::AppNode>(
+        *std::move(options), *std::move(security), std::move(protocol), m_environment.drawSeed());
     m_countedTraffic = {};
     m_withheldJoin.clear();
     m_transport = *std::move(transport);
@@ -252,7 +252,7 @@ void LocalNode::submit(base::Instant now, swim::CommandId id, swim::Command comm
 }
 
 base::Status LocalNode::sendQuery(base::Instant now, swim::CommandId id,
-                                  const apps::UserQuery& query) {
+                                  const app_protocols::UserQuery& query) {
     auto broadcast = protocol().startQuery(
         now, query, {id, node().options().advertise, findQueryRecipients(node(), query)});
     if (!broadcast) {
@@ -289,19 +289,19 @@ void LocalNode::injectGossip(base::Instant now, std::span<const poller::GossipMe
 
 bool LocalNode::drain(base::Instant now, bool isIdle) {
     bool isActive = false;
-    std::vector<apps::AppNode::AnyEvent> nodeEvents;
+    std::vector<app_protocols::AppNode::AnyEvent> nodeEvents;
     do {
         for (JoinAction& action : m_machine.takeActions()) {
             perform(now, std::move(action));
         }
         m_node->takeEvents(nodeEvents);
-        for (apps::AppNode::AnyEvent& event : nodeEvents) {
+        for (app_protocols::AppNode::AnyEvent& event : nodeEvents) {
             auto* nodeEvent = std::get_if<swim::Event>(&event);
             isActive = isActive || !isRoutineEvent(nodeEvent);
             if (nodeEvent) {
                 handleNodeEvent(now, std::move(*nodeEvent), isIdle && !isActive);
             } else {
-                handleAppEvent(now, std::get<apps::AppEvent>(std::move(event)));
+                handleAppEvent(now, std::get<app_protocols::AppEvent>(std::move(event)));
             }
         }
     } while (!nodeEvents.empty());
@@ -329,10 +329,10 @@ void LocalNode::perform(base::Instant now, JoinAction action) {
     } else if (const auto* lookup = std::get_if<LookUpName>(&action)) {
         m_monitor.submitInternal(poller::SendAppQuery{
             lookup->agent,
-            apps::encodeAddressQuery(m_config.settings.name, lookup->queryLTime,
-                                     static_cast<std::uint32_t>(m_environment.drawSeed()),
-                                     m_monitor.poller().address()),
-            static_cast<std::uint8_t>(apps::SerfType::QueryResponse)});
+            app_protocols::encodeAddressQuery(m_config.settings.name, lookup->queryLTime,
+                                              static_cast<std::uint32_t>(m_environment.drawSeed()),
+                                              m_monitor.poller().address()),
+            static_cast<std::uint8_t>(app_protocols::SerfType::QueryResponse)});
     } else if (std::holds_alternative<ReportStarted>(action)) {
         reportStarted();
         m_outbox.batchJoins(std::exchange(m_withheldJoin, {}));
@@ -341,15 +341,16 @@ void LocalNode::perform(base::Instant now, JoinAction action) {
     }
 }
 
-void LocalNode::handleAppEvent(base::Instant now, apps::AppEvent event) {
-    const auto* query = std::get_if<apps::QueryReceived>(&event);
+void LocalNode::handleAppEvent(base::Instant now, app_protocols::AppEvent event) {
+    const auto* query = std::get_if<app_protocols::QueryReceived>(&event);
     if (query != nullptr && query->conflictsWith) {
         apply(now, join::NameClaimed{*query->conflictsWith});
     }
-    if (auto* message = std::get_if<apps::AppMessage>(&event); message && !message->hasEnvelope) {
+    if (auto* message = std::get_if<app_protocols::AppMessage>(&event);
+        message && !message->hasEnvelope) {
         message->sender = findSenderName(node(), *message);
     }
-    if (const auto* finished = std::get_if<apps::QueryFinished>(&event)) {
+    if (const auto* finished = std::get_if<app_protocols::QueryFinished>(&event)) {
         m_outbox.report(event);
         m_pendingCommands.erase(finished->id);
         return m_outbox.reply(finished->id, finished->noReply.empty(),

@@ -6,7 +6,7 @@
 #include <set>
 #include <span>
 
-#include "engine/apps/app_node.h"
+#include "engine/app_protocols/app_node.h"
 #include "engine/session/live/join/join_crash_detector.h"
 #include "engine/session/live/join/join_machine.h"
 #include "engine/session/live/local_member_view.h"
@@ -37,7 +37,8 @@ public:
     void apply(base::Instant now, join::Input input);
     void submit(base::Instant now, swim::CommandId id, swim::Command command);
     /// Gossips a Serf query. On success, the final result of the command `id` follows later.
-    base::Status sendQuery(base::Instant now, swim::CommandId id, const apps::UserQuery& query);
+    base::Status sendQuery(base::Instant now, swim::CommandId id,
+                           const app_protocols::UserQuery& query);
     /// Passes gossip that the poller received to the node, unless the sender is dead or unknown.
     /// The poller contacts such nodes too, and their gossip could merge two clusters by accident.
     void injectGossip(base::Instant now, std::span<const poller::GossipMessage> messages);
@@ -57,7 +58,7 @@ public:
 
     const JoinMachine& machine() const { return m_machine; }
     const swim::Node& node() const { return m_node->node(); }
-    apps::AppProtocol& protocol() { return m_node->protocol(); }
+    app_protocols::AppProtocol& protocol() { return m_node->protocol(); }
     bool isFlushed() const { return m_transport->isIdle(); }
     events::NodeMetrics collectMetrics() const;
 
@@ -66,7 +67,7 @@ private:
     JoinContext context(base::Instant now) const { return {now, node(), m_monitor.status()}; }
     void perform(base::Instant now, JoinAction action);
     void attachToMonitor(base::Instant now);
-    void handleAppEvent(base::Instant now, apps::AppEvent event);
+    void handleAppEvent(base::Instant now, app_protocols::AppEvent event);
     void handleNodeEvent(base::Instant now, swim::Event event, bool isDeferred);
     /// Fails the commands that the node has not finished.
     void releaseNode();
@@ -80,7 +81,7 @@ private:
     EventOutbox& m_outbox;
     JoinCrashDetector& m_crashes;
     JoinMachine m_machine;
-    std::unique_ptr<apps::AppNode> m_node;
+    std::unique_ptr<app_protocols::AppNode> m_node;
     std::unique_ptr<Transport> m_transport;
     LocalMemberView m_view;
     SetupWarningDetector m_warnings{{}};

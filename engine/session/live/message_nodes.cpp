@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "engine/apps/app_protocol.h"
-#include "engine/apps/member_role.h"
+#include "engine/app_protocols/app_protocol.h"
+#include "engine/app_protocols/member_role.h"
 #include "engine/swim/membership/member_table.h"
 
 namespace swimscope::session {
@@ -22,15 +22,15 @@ void forEachLivePeer(const swim::Node& node, Visit visit) {
     });
 }
 
-bool hasQueriedTags(const swim::Identity& identity, const apps::UserQuery& query) {
-    apps::Tags tags = apps::readTagsAsSerf(identity.meta());
+bool hasQueriedTags(const swim::Identity& identity, const app_protocols::UserQuery& query) {
+    app_protocols::Tags tags = app_protocols::readTagsAsSerf(identity.meta());
     return std::ranges::all_of(query.tags,
                                [&](const auto& tag) { return tags[tag.first] == tag.second; });
 }
 
 }  // namespace
 
-std::string findSenderName(const swim::Node& node, const apps::AppMessage& message) {
+std::string findSenderName(const swim::Node& node, const app_protocols::AppMessage& message) {
     const base::IpAddress source = message.from.ip.unmapped();
     std::string_view name;
     std::size_t candidates = 0;
@@ -47,7 +47,8 @@ std::string findSenderName(const swim::Node& node, const apps::AppMessage& messa
     return candidates == 1 ? std::string(name) : std::string();
 }
 
-std::vector<std::string> findQueryRecipients(const swim::Node& node, const apps::UserQuery& query) {
+std::vector<std::string> findQueryRecipients(const swim::Node& node,
+                                             const app_protocols::UserQuery& query) {
     std::vector<std::string> names;
     for (const std::string& name : query.nodes) {
         const std::optional<swim::Member> member = node.find(name);
@@ -57,7 +58,7 @@ std::vector<std::string> findQueryRecipients(const swim::Node& node, const apps:
     }
     if (query.nodes.empty()) {
         forEachLivePeer(node, [&](const swim::Identity& peer) {
-            if (!apps::isSwimscope(peer.meta()) && hasQueriedTags(peer, query)) {
+            if (!app_protocols::isSwimscope(peer.meta()) && hasQueriedTags(peer, query)) {
                 names.emplace_back(peer.name());
             }
         });

@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "engine/apps/event.h"
+#include "engine/app_protocols/event.h"
 #include "engine/swim/node.h"
 
 /// Looks up the senders and recipients of messages in the local node's member list.
@@ -12,10 +12,11 @@ namespace swimscope::session {
 /// Returns the name of the only live peer that `message` can come from, or an empty string. A
 /// packet comes from the peer's gossip port. A TCP connection comes from an ephemeral port, so the
 /// peer must be the only one on its host.
-std::string findSenderName(const swim::Node& node, const apps::AppMessage& message);
+std::string findSenderName(const swim::Node& node, const app_protocols::AppMessage& message);
 
 /// Returns the nodes that should reply to `query`: the named nodes or, without names, the live
 /// Serf agents. Listed nodes whose tags do not match are excluded.
-std::vector<std::string> findQueryRecipients(const swim::Node& node, const apps::UserQuery& query);
+std::vector<std::string> findQueryRecipients(const swim::Node& node,
+                                             const app_protocols::UserQuery& query);
 
 }  // namespace swimscope::session

@@ -5,7 +5,7 @@
 #include <unordered_set>
 #include <utility>
 
-#include "engine/apps/member_role.h"
+#include "engine/app_protocols/member_role.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/member_conversion.h"
 #include "engine/diagnosis/thresholds.h"
@@ -24,7 +24,7 @@ std::optional<base::Endpoint> findNameOwner(const std::string& name,
     const diagnosis::MemberStatus* member = status.find(name);
     const bool responds = member && member->verdict() == diagnosis::Verdict::Alive &&
                           !member->nodeVerdict().indirect && member->wasEverListed() &&
-                          !apps::isSwimscope(member->identity()->meta());
+                          !app_protocols::isSwimscope(member->identity()->meta());
     return responds ? std::optional(member->address()) : std::nullopt;
 }
 

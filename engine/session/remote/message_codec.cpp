@@ -201,7 +201,7 @@ void map(Mapper& mapper, Repeated<std::string>& pb, List& value) {
     }
 }
 
-void map(Mapper& mapper, Repeated<pb::Tag>& pb, apps::Tags& value) {
+void map(Mapper& mapper, Repeated<pb::Tag>& pb, app_protocols::Tags& value) {
     if (mapper.isDecoding) {
         for (const pb::Tag& tag : pb) {
             value[tag.key()] = tag.value();

@@ -1,7 +1,7 @@
 #include "engine/sim/cluster/agent_state.h"
 
-#include "engine/apps/serf/serf_address_lookup.h"
-#include "engine/apps/serf/serf_state_codec.h"
+#include "engine/app_protocols/serf/serf_address_lookup.h"
+#include "engine/app_protocols/serf/serf_state_codec.h"
 
 namespace swimscope::sim {
 
@@ -33,19 +33,20 @@ void AgentState::markLeft(const std::string& name) {
 }
 
 std::optional<swim::SendToAddress> AgentState::answerAddressQuery(base::BytesView message) const {
-    const auto query = apps::decodeAddressQuery(message);
+    const auto query = app_protocols::decodeAddressQuery(message);
     const auto ip = query ? base::IpAddress::fromBytes(query->addr) : std::nullopt;
     const auto member =
         ip ? m_known.find(std::string(base::asText(query->payload))) : m_known.end();
     if (member == m_known.end()) {
         return std::nullopt;
     }
-    return swim::SendToAddress{{*ip, query->port},
-                               apps::encodeAddressResponse(*query, member->first, member->second)};
+    return swim::SendToAddress{
+        {*ip, query->port},
+        app_protocols::encodeAddressResponse(*query, member->first, member->second)};
 }
 
 base::Bytes AgentState::encode() const {
-    apps::SerfPushPull state;
+    app_protocols::SerfPushPull state;
     state.ltime = state.queryLTime = kCurrentLTime;
     state.eventLTime = kCurrentLTime + m_events;
     for (const auto& [name, address] : m_known) {
@@ -53,7 +54,7 @@ base::Bytes AgentState::encode() const {
             m_left.contains(name) || m_leaveIntents.contains(name) ? kLeaveLTime : kJoinLTime;
     }
     state.leftMembers.assign(m_left.begin(), m_left.end());
-    return apps::encode(state);
+    return app_protocols::encode(state);
 }
 
 }  // namespace swimscope::sim

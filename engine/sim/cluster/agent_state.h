@@ -24,7 +24,7 @@ public:
     void markLeft(const std::string& name);
     base::Bytes encode() const;
     /// Returns the response to a user message that asks for a member's last known address (see
-    /// apps::encodeAddressQuery), or nullopt for other messages and unknown members.
+    /// app_protocols::encodeAddressQuery), or nullopt for other messages and unknown members.
     std::optional<swim::SendToAddress> answerAddressQuery(base::BytesView message) const;
 
     /// Advances Serf's Lamport clock for user events, as if the agent had received `count` more

@@ -27,7 +27,7 @@ namespace swimscope::gui {
 namespace {
 
 diagnosis::Recipient findRecipient(const NodeRecord& record, const diagnosis::Product& cluster) {
-    const bool hasRole = record.memberStatus && !apps::isSwimscope(record.meta);
+    const bool hasRole = record.memberStatus && !app_protocols::isSwimscope(record.meta);
     return diagnosis::findRecipient(
         products::all(), cluster, TextFormat::unescapeNodeName(record.name),
         hasRole ? *record.memberStatus->role() : products::all().describeMember(record.meta));

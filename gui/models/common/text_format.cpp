@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <cctype>
 
-#include "engine/apps/app_protocol.h"
-#include "engine/apps/payload.h"
+#include "engine/app_protocols/app_protocol.h"
+#include "engine/app_protocols/payload.h"
 #include "engine/diagnosis/formatting.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/member_state.h"
@@ -132,11 +132,12 @@ QString TextFormat::age(qint64 milliseconds, bool isStartTimeEstimated) {
 }
 
 QString TextFormat::preview(base::BytesView bytes, int maxChars) {
-    return translatePhrase(apps::previewPayload(bytes, static_cast<std::size_t>(maxChars)));
+    return translatePhrase(
+        app_protocols::previewPayload(bytes, static_cast<std::size_t>(maxChars)));
 }
 
 QString TextFormat::metadata(base::BytesView meta, int maxChars) {
-    return preview(apps::displayableMeta(meta), maxChars);
+    return preview(app_protocols::displayableMeta(meta), maxChars);
 }
 
 QString TextFormat::escapeForDisplay(const std::string& raw) {
@@ -225,7 +226,7 @@ QString TextFormat::stateLabel(swim::State state) {
     return stateLabel(toMemberState(state));
 }
 
-QString TextFormat::tags(const apps::Tags& tags) {
+QString TextFormat::tags(const app_protocols::Tags& tags) {
     QString line;
     for (const auto& [key, value] : tags) {
         if (!line.isEmpty()) {

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/apps/event.h"
+#include "engine/app_protocols/event.h"
 #include "engine/base/bytes.h"
 #include "engine/base/format.h"
 #include "engine/base/localized_text.h"
@@ -62,7 +62,7 @@ public:
     /// the text has the form "more than 3 min 08 s".
     static QString age(qint64 milliseconds, bool isStartTimeEstimated);
 
-    /// See apps::previewPayload().
+    /// See app_protocols::previewPayload().
     static QString preview(base::BytesView bytes, int maxChars);
 
     static QString metadata(base::BytesView meta, int maxChars);
@@ -89,7 +89,7 @@ public:
     static QString stateLabel(MemberState state);
     static QString stateLabel(swim::State state);
     /// Formats tags as "role=db zone=a".
-    static QString tags(const apps::Tags& tags);
+    static QString tags(const app_protocols::Tags& tags);
     /// Joins items with the UI language's list separator, as in "n-0001, n-0002".
     static QString joinList(const QStringList& items);
     /// Returns the dash that is shown for a missing value.

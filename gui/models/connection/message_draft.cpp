@@ -4,10 +4,10 @@
 #include <algorithm>
 #include <set>
 
-#include "engine/apps/delivery.h"
-#include "engine/apps/limits.h"
-#include "engine/apps/serf/serf_codec.h"
-#include "engine/apps/serf/serf_query_tracker.h"
+#include "engine/app_protocols/delivery.h"
+#include "engine/app_protocols/limits.h"
+#include "engine/app_protocols/serf/serf_codec.h"
+#include "engine/app_protocols/serf/serf_query_tracker.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 
@@ -17,18 +17,19 @@ namespace {
 
 /// Returns the size of the query, assuming the largest header of a typical local node.
 std::size_t estimateQuerySize(const OutgoingMessage& message) {
-    apps::SerfQuery query = apps::toSerfQuery(message.toQuery());
+    app_protocols::SerfQuery query = app_protocols::toSerfQuery(message.toQuery());
     query.ltime = query.id = UINT32_MAX;
     query.addr.resize(16);
     query.port = UINT16_MAX;
     query.sourceNode.resize(64);
-    return apps::encode(query).size();
+    return app_protocols::encode(query).size();
 }
 
 }  // namespace
 
-apps::UserEvent MessageDraft::encodedEvent() const {
-    apps::UserEvent event{message.name.toStdString(), base::toBytes(toBytesView(message.payload))};
+app_protocols::UserEvent MessageDraft::encodedEvent() const {
+    app_protocols::UserEvent event{message.name.toStdString(),
+                                   base::toBytes(toBytesView(message.payload))};
     for (const diagnosis::Recipient& recipient :
          std::set(applications.begin(), applications.end())) {
         if (recipient.product && !event.envelope) {
@@ -65,8 +66,9 @@ QString MessageDraft::error() const {
     if (message.payload.size() * message.nodes.size() > kMaxTotalBytes) {
         return tr("The message is too large for this many recipients. Select fewer nodes.");
     }
-    const base::Status status =
-        message.delivery == Delivery::Query ? apps::checkQuery(message.toQuery()) : base::Status();
+    const base::Status status = message.delivery == Delivery::Query
+                                    ? app_protocols::checkQuery(message.toQuery())
+                                    : base::Status();
     return status ? QString() : translatePhrase(status.error().phrase());
 }
 
@@ -105,8 +107,8 @@ int MessageDraft::encodedSize() const {
     if (message.delivery != events::Delivery::UserEvent) {
         return static_cast<int>(message.payload.size());
     }
-    const apps::UserEvent event = encodedEvent();
-    return static_cast<int>(apps::userEventSize(event.name, event.payload.size()));
+    const app_protocols::UserEvent event = encodedEvent();
+    return static_cast<int>(app_protocols::userEventSize(event.name, event.payload.size()));
 }
 
 int MessageDraft::sizeLimit() const {
@@ -114,9 +116,9 @@ int MessageDraft::sizeLimit() const {
         case events::Delivery::Broadcast:
             return limits.broadcast;
         case events::Delivery::UserEvent:
-            return static_cast<int>(apps::kUserEventLimit);
+            return static_cast<int>(app_protocols::kUserEventLimit);
         case events::Delivery::Query:
-            return static_cast<int>(apps::kQueryLimit);
+            return static_cast<int>(app_protocols::kQueryLimit);
         case events::Delivery::BestEffort:
             return limits.bestEffort;
         case events::Delivery::Reliable:

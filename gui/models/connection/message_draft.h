@@ -29,7 +29,7 @@ public:
     NodeApplicationMap applications;
 
     /// Returns the user event as it will be sent, which may be in the envelope of a product.
-    apps::UserEvent encodedEvent() const;
+    app_protocols::UserEvent encodedEvent() const;
     bool isTooLong() const { return encodedSize() > sizeLimit(); }
     /// Returns why the message cannot be sent, or an empty string if it can.
     QString error() const;

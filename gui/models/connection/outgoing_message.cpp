@@ -4,8 +4,8 @@
 
 namespace swimscope::gui {
 
-apps::UserQuery OutgoingMessage::toQuery() const {
-    apps::UserQuery query{
+app_protocols::UserQuery OutgoingMessage::toQuery() const {
+    app_protocols::UserQuery query{
         name.toStdString(), base::toBytes(toBytesView(payload)), {}, tags, timeout};
     for (const QString& node : nodes) {
         query.nodes.push_back(TextFormat::unescapeNodeName(node));

@@ -29,10 +29,10 @@ struct OutgoingMessage {
     /// payload is sent unchanged.
     bool envelope = false;
     /// Tag filter and timeout of a query.
-    apps::Tags tags{};
-    base::Duration timeout = apps::UserQuery().timeout;
+    app_protocols::Tags tags{};
+    base::Duration timeout = app_protocols::UserQuery().timeout;
 
-    apps::UserQuery toQuery() const;
+    app_protocols::UserQuery toQuery() const;
 };
 
 }  // namespace swimscope::gui

@@ -1,6 +1,6 @@
 #include "gui/models/export/node_export.h"
 
-#include "engine/apps/app_protocol.h"
+#include "engine/app_protocols/app_protocol.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/nodes/node_columns.h"
 #include "gui/models/nodes/node_text.h"
@@ -30,7 +30,7 @@ struct NodeExportRow {
     /// Texts of the columns that have a NodeColumn::exportName.
     QStringList texts;
     /// Parsed from `meta` when the row is written.
-    apps::Tags tags = {};
+    app_protocols::Tags tags = {};
 };
 
 using NodeField = ExportField<NodeExportRow>;
@@ -68,7 +68,7 @@ NodeField makeCountField(const char* name, std::uint32_t diagnosis::NodeEvaluati
             }};
 }
 
-QVariant makeTagsCell(const apps::Tags& tags) {
+QVariant makeTagsCell(const app_protocols::Tags& tags) {
     QVariantMap plain;
     for (const auto& [key, value] : tags) {
         plain.insert(TextFormat::escapeForDisplay(key), TextFormat::escapeForDisplay(value));
@@ -78,7 +78,7 @@ QVariant makeTagsCell(const apps::Tags& tags) {
 
 /// Returns the node's metadata unless it consists of tags.
 base::BytesView nonTagMetadata(const NodeExportRow& node) {
-    return node.tags.empty() ? apps::displayableMeta(node.meta) : base::BytesView();
+    return node.tags.empty() ? app_protocols::displayableMeta(node.meta) : base::BytesView();
 }
 
 std::vector<NodeField> nodeFields() {
@@ -144,7 +144,7 @@ ExportTable exportNodes(const NodeTableModel& model, const QList<int>& rows) {
     return makeExportTable(QStringLiteral("nodes"), nodeFields(), rows.size(),
                            [nodes](qsizetype at) {
                                NodeExportRow node = (*nodes)[static_cast<std::size_t>(at)];
-                               node.tags = apps::readTags(node.meta);
+                               node.tags = app_protocols::readTags(node.meta);
                                return node;
                            });
 }

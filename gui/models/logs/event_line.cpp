@@ -42,7 +42,8 @@ bool isOmittedFromLog(const events::SessionEvent& event) {
     return std::holds_alternative<events::ConnectionState>(event) ||
            std::holds_alternative<events::SessionStarted>(event) ||
            std::holds_alternative<events::SessionEnded>(event) ||
-           std::get_if<apps::QueryResponse>(std::get_if<apps::AppEvent>(&event)) != nullptr ||
+           std::get_if<app_protocols::QueryResponse>(
+               std::get_if<app_protocols::AppEvent>(&event)) != nullptr ||
            std::get_if<swim::NodeUpdated>(std::get_if<swim::Event>(&event)) != nullptr ||
            std::get_if<poller::InputRejected>(pollerEvent) != nullptr ||
            (finding != nullptr && finding->kind == diagnosis::FindingEvent::Kind::Restored) ||

@@ -80,7 +80,7 @@ base::Phrase summarizeGroup(const QMap<QString, SendResult>& results) {
 
 std::optional<LoggedMessage> LoggedMessage::fromEvent(const events::EventRecord& record) {
     using events::Delivery;
-    const auto* appEvent = eventAs<apps::AppEvent>(record);
+    const auto* appEvent = eventAs<app_protocols::AppEvent>(record);
     const auto* sent = eventAs<events::MessageSent>(record);
     if (appEvent == nullptr && sent == nullptr) {
         return std::nullopt;
@@ -100,7 +100,7 @@ std::optional<LoggedMessage> LoggedMessage::fromEvent(const events::EventRecord&
         for (const QString& node : TextFormat::nodeNames(sent->nodes)) {
             row.addRecipient(node);
         }
-    } else if (const auto* message = std::get_if<apps::AppMessage>(appEvent)) {
+    } else if (const auto* message = std::get_if<app_protocols::AppMessage>(appEvent)) {
         if (message->bytes.empty() && message->omitted == 0 && !message->hasEnvelope) {
             // Empty messages have nothing to display. The event log counts them instead.
             return std::nullopt;
@@ -118,7 +118,7 @@ std::optional<LoggedMessage> LoggedMessage::fromEvent(const events::EventRecord&
             row.kind = TextFormat::escapeForDisplay(message->kind);
             row.productId = *message->productId;
         }
-    } else if (const auto* user = std::get_if<apps::UserEvent>(appEvent)) {
+    } else if (const auto* user = std::get_if<app_protocols::UserEvent>(appEvent)) {
         row.content = {.delivery = Delivery::UserEvent,
                        .name = QString::fromStdString(user->name),
                        .coalesce = user->coalesce};
@@ -134,7 +134,7 @@ std::optional<LoggedMessage> LoggedMessage::fromEvent(const events::EventRecord&
             row.result.text =
                 base::phrase("{0} event ({1})", user->envelope->product, user->envelope->filters);
         }
-    } else if (const auto* query = std::get_if<apps::QueryReceived>(appEvent);
+    } else if (const auto* query = std::get_if<app_protocols::QueryReceived>(appEvent);
                query != nullptr && !query->name.starts_with("_serf_")) {
         // Serf's internal queries are protocol traffic, so only the event log lists them.
         row.content = {.delivery = Delivery::Query, .name = QString::fromStdString(query->name)};
@@ -145,7 +145,7 @@ std::optional<LoggedMessage> LoggedMessage::fromEvent(const events::EventRecord&
         if (query->isAcked) {
             row.result.text = base::phrase("Ack sent");
         }
-    } else if (const auto* reply = std::get_if<apps::QueryResponse>(appEvent);
+    } else if (const auto* reply = std::get_if<app_protocols::QueryResponse>(appEvent);
                reply != nullptr && !reply->isAck) {
         row.content = {.nodes = {TextFormat::nodeName(reply->node)}, .delivery = Delivery::Query};
         row.isResponse = true;
@@ -188,7 +188,7 @@ void LoggedMessage::applyResult(const QString& node, const swim::CommandResult& 
     });
 }
 
-void LoggedMessage::applyReply(const apps::QueryResponse& reply) {
+void LoggedMessage::applyReply(const app_protocols::QueryResponse& reply) {
     const QString node = TextFormat::nodeName(reply.node);
     const std::size_t originalSize = reply.payload.size() + reply.omitted;
     const auto bytes = static_cast<qsizetype>(originalSize);
@@ -201,7 +201,7 @@ void LoggedMessage::applyReply(const apps::QueryResponse& reply) {
     }
 }
 
-void LoggedMessage::applySummary(const apps::QueryFinished& summary) {
+void LoggedMessage::applySummary(const app_protocols::QueryFinished& summary) {
     for (const QString& node : TextFormat::nodeNames(summary.noReply)) {
         nodeResults.insert(node, {node, SendStatus::Failed, base::phrase("No reply")});
     }

@@ -51,8 +51,8 @@ public:
     /// the message is direct.
     void applyResult(const QString& node, const swim::CommandResult& commandResult,
                      base::Instant now);
-    void applyReply(const apps::QueryResponse& reply);
-    void applySummary(const apps::QueryFinished& summary);
+    void applyReply(const app_protocols::QueryResponse& reply);
+    void applySummary(const app_protocols::QueryFinished& summary);
     /// Marks the pending results as unknown.
     void abandon();
 
@@ -75,7 +75,7 @@ public:
     bool outgoing = false;
     /// True for a response to a query of the local node.
     bool isResponse = false;
-    /// See apps::AppMessage::isSample.
+    /// See app_protocols::AppMessage::isSample.
     bool isSample = false;
     /// Number of times that the message was received.
     std::size_t copies = 1;
@@ -90,7 +90,7 @@ public:
     QString address;
     /// Format of another program's message, such as "Alertmanager silence".
     QString kind;
-    /// See apps::AppMessage::productId.
+    /// See app_protocols::AppMessage::productId.
     std::string productId;
     /// The result of a gossiped message, or a remark on a received one.
     SendResult result;

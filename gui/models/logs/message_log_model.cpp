@@ -127,7 +127,7 @@ void MessageLogModel::apply(const std::vector<events::EventRecord>& reports) {
 }
 
 void MessageLogModel::handleEvent(const events::EventRecord& record) {
-    const auto* appEvent = eventAs<apps::AppEvent>(record);
+    const auto* appEvent = eventAs<app_protocols::AppEvent>(record);
     if (const auto* sent = eventAs<events::MessageSent>(record)) {
         return handleSent(record, *sent);
     }
@@ -138,15 +138,15 @@ void MessageLogModel::handleEvent(const events::EventRecord& record) {
         if (result->final) {
             m_pending.remove(result->id);
         }
-    } else if (const auto* reply = std::get_if<apps::QueryResponse>(appEvent)) {
+    } else if (const auto* reply = std::get_if<app_protocols::QueryResponse>(appEvent)) {
         updateSent(reply->id, [&](LoggedMessage& logged) { logged.applyReply(*reply); });
-    } else if (const auto* summary = std::get_if<apps::QueryFinished>(appEvent)) {
+    } else if (const auto* summary = std::get_if<app_protocols::QueryFinished>(appEvent)) {
         updateSent(summary->id, [&](LoggedMessage& logged) { logged.applySummary(*summary); });
     } else if (eventAs<events::SessionEnded>(record) != nullptr) {
         markPendingAsUnknown();
     }
     if (auto received = LoggedMessage::fromEvent(record)) {
-        const auto* message = std::get_if<apps::AppMessage>(appEvent);
+        const auto* message = std::get_if<app_protocols::AppMessage>(appEvent);
         if (message && message->copyGroup != 0 && countCopy(*message)) {
             return;
         }
@@ -182,7 +182,7 @@ void MessageLogModel::updateSent(swim::CommandId id,
     }
 }
 
-bool MessageLogModel::countCopy(const apps::AppMessage& message) {
+bool MessageLogModel::countCopy(const app_protocols::AppMessage& message) {
     const auto [line, isNew] =
         m_copyLines.try_emplace(message.copyGroup, m_log.nextLineNumber(m_added.size()));
     if (!isNew) {

@@ -73,7 +73,7 @@ private:
     void updateLine(std::uint64_t number, const std::function<void(LoggedMessage&)>& update);
     /// Counts a message if it is a copy of an earlier one and returns true. Otherwise, the message
     /// must become the next row.
-    bool countCopy(const apps::AppMessage& message);
+    bool countCopy(const app_protocols::AppMessage& message);
     /// Adds the new rows and announces the changed ones.
     void flush();
     QString displayText(const LoggedMessage& logged, int column) const;
@@ -88,7 +88,7 @@ private:
     std::pair<swim::CommandId, std::uint64_t> m_lastGroup;
     /// Payload of the latest sent broadcast. Peers that relay it also send it to the local node.
     QByteArray m_lastBroadcast;
-    /// Line numbers by apps::AppMessage::copyGroup, for the latest kMaxRows groups.
+    /// Line numbers by app_protocols::AppMessage::copyGroup, for the latest kMaxRows groups.
     std::map<std::uint64_t, std::uint64_t> m_copyLines;
     int m_unread = 0;
 };

@@ -47,7 +47,8 @@ std::pair<std::size_t, std::size_t> findCommonLine(DiffLines before, DiffLines a
 
 std::optional<PayloadJson> formatPayloadAsJson(const QByteArray& payload,
                                                std::string_view productId) {
-    const apps::DecodedPayload decoded = events::decodeMessage(toBytesView(payload), productId);
+    const app_protocols::DecodedPayload decoded =
+        events::decodeMessage(toBytesView(payload), productId);
     if (!decoded.isStructured()) {
         return std::nullopt;
     }

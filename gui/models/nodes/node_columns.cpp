@@ -118,7 +118,7 @@ bool hasSegment(const Node& node) {
 
 /// Returns a field as a command such as `consul members` would show it, or an empty string if the
 /// node's metadata lacks the field.
-template <std::string apps::MemberRole::* Part>
+template <std::string app_protocols::MemberRole::* Part>
 QString roleText(const Node& node, qint64) {
     return node.memberStatus ? TextFormat::escapeForDisplay((*node.memberStatus->role()).*Part)
                              : QString();
@@ -130,7 +130,7 @@ QString makeEqualsTerm(const char* field, const QString& value) {
 
 /// Builds the filter term for a product-specific column, such as Type or Datacenter. The column's
 /// value is derived from the node's tags, so the term searches all tags for that value.
-template <std::string apps::MemberRole::* Part>
+template <std::string app_protocols::MemberRole::* Part>
 QString makeRoleFilterTerm(const Node& node, qint64 now) {
     return makeFilterTerm(QStringLiteral("tags"), QStringLiteral("~"), roleText<Part>(node, now));
 }
@@ -182,28 +182,28 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
      .headerToolTip = [] { return NodeColumns::tr("Server or client, based on the node's tags"); },
      .hasData = &isProductNode,
      .exportName = "role",
-     .text = &roleText<&apps::MemberRole::role>,
-     .filter = &makeRoleFilterTerm<&apps::MemberRole::role>},
+     .text = &roleText<&app_protocols::MemberRole::role>,
+     .filter = &makeRoleFilterTerm<&app_protocols::MemberRole::role>},
     {.column = Model::Build,
      .title = [] { return NodeColumns::tr("Build"); },
      .headerToolTip = [] { return NodeColumns::tr("Product version"); },
      .hasData = &isProductNode,
      .exportName = "version",
-     .text = &roleText<&apps::MemberRole::version>,
-     .filter = &makeRoleFilterTerm<&apps::MemberRole::version>},
+     .text = &roleText<&app_protocols::MemberRole::version>,
+     .filter = &makeRoleFilterTerm<&app_protocols::MemberRole::version>},
     {.column = Model::Datacenter,
      .title = [] { return NodeColumns::tr("DC", "short for datacenter"); },
      .headerToolTip = [] { return NodeColumns::tr("Datacenter"); },
      .hasData = &isProductNode,
      .exportName = "datacenter",
-     .text = &roleText<&apps::MemberRole::datacenter>,
-     .filter = &makeRoleFilterTerm<&apps::MemberRole::datacenter>},
+     .text = &roleText<&app_protocols::MemberRole::datacenter>,
+     .filter = &makeRoleFilterTerm<&app_protocols::MemberRole::datacenter>},
     {.column = Model::Segment,
      .title = [] { return NodeColumns::tr("Segment"); },
      .hasData = &hasSegment,
      .exportName = "segment",
-     .text = &roleText<&apps::MemberRole::segment>,
-     .filter = &makeRoleFilterTerm<&apps::MemberRole::segment>},
+     .text = &roleText<&app_protocols::MemberRole::segment>,
+     .filter = &makeRoleFilterTerm<&app_protocols::MemberRole::segment>},
     {.column = Model::Rtt,
      .title = [] { return NodeColumns::tr("RTT"); },
      .headerToolTip = [] { return NodeColumns::tr("Round-trip time of Swimscope's pings"); },

@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "engine/apps/event.h"
+#include "engine/app_protocols/event.h"
 #include "engine/diagnosis/finding.h"
 #include "engine/diagnosis/member_status.h"
 #include "engine/swim/member.h"
@@ -75,9 +75,9 @@ struct NodeRecord {
     qint64 since = 0;
     bool isStartTimeEstimated = false;
     base::Bytes meta;
-    /// Tags or fields of `meta` (see apps::readDisplayTags()). For products such as Loki, the tags
-    /// also describe the node's membership in the product's hash rings.
-    apps::Tags tags;
+    /// Tags or fields of `meta` (see app_protocols::readDisplayTags()). For products such as Loki,
+    /// the tags also describe the node's membership in the product's hash rings.
+    app_protocols::Tags tags;
     /// Payload of the latest UDP ack. Empty if there is none or it was not stored.
     base::Bytes ackPayload;
     swim::Versions versions;

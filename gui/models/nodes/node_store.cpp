@@ -5,7 +5,7 @@
 #include <span>
 #include <utility>
 
-#include "engine/apps/display_tags.h"
+#include "engine/app_protocols/display_tags.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "gui/models/common/event_access.h"
 #include "gui/models/common/text_format.h"
@@ -57,7 +57,7 @@ unsigned copyIdentity(NodeRecord& record, const diagnosis::MemberStatus& status)
 /// Products such as Loki publish their properties in hash rings instead of node metadata, so ring
 /// data is merged into the tags.
 void updateTags(NodeRecord& record, const diagnosis::MemberStatus& status) {
-    record.tags = apps::readDisplayTags(record.meta);
+    record.tags = app_protocols::readDisplayTags(record.meta);
     record.tags.insert(status.productTags()->begin(), status.productTags()->end());
 }
 

@@ -87,8 +87,8 @@ ParseResult<std::vector<base::Bytes>> parseKeys(const QString& text) {
     return {*keys, {}};
 }
 
-ParseResult<apps::Tags> parseTags(const QString& text) {
-    ParseResult<apps::Tags> result;
+ParseResult<app_protocols::Tags> parseTags(const QString& text) {
+    ParseResult<app_protocols::Tags> result;
     for (const QString& piece : splitTokens(text)) {
         const auto equals = piece.indexOf(QLatin1Char('='));
         if (equals <= 0) {
@@ -108,7 +108,7 @@ QString formatKeys(const std::vector<base::Bytes>& keys) {
     return texts.join(QLatin1Char(' '));
 }
 
-QString formatTags(const apps::Tags& tags) {
+QString formatTags(const app_protocols::Tags& tags) {
     QStringList pairs;
     for (const auto& [key, value] : tags) {
         pairs << QString::fromStdString(key + "=" + value);

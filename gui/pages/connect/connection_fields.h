@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "engine/apps/event.h"
+#include "engine/app_protocols/event.h"
 #include "engine/base/time.h"
 
 namespace swimscope::gui {
@@ -29,8 +29,8 @@ QString validateAdvertise(const QString& text);
 ParseResult<std::vector<base::Bytes>> parseKeys(const QString& text);
 QString formatKeys(const std::vector<base::Bytes>& keys);
 /// Parses "key=value" pairs separated by spaces or commas.
-ParseResult<apps::Tags> parseTags(const QString& text);
-QString formatTags(const apps::Tags& tags);
+ParseResult<app_protocols::Tags> parseTags(const QString& text);
+QString formatTags(const app_protocols::Tags& tags);
 /// Parses a number of hours from 0 to 100,000, rounded to seconds. Empty input is valid and has no
 /// value.
 ParseResult<std::optional<base::Duration>> parseHours(const QString& text);

@@ -6,8 +6,8 @@
 #include <QLineEdit>
 #include <algorithm>
 
-#include "engine/apps/json_marker.h"
-#include "engine/apps/limits.h"
+#include "engine/app_protocols/json_marker.h"
+#include "engine/app_protocols/limits.h"
 #include "engine/products/products.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
@@ -149,7 +149,7 @@ JoinDialog::BytesField JoinDialog::addField(QGridLayout& grid, QWidget* form, co
     field.edit->setFont(fontForRole(FontRole::Mono));
     field.edit->setAccessibleName(label);
     field.edit->setPlaceholderText(tr("Empty"));
-    if (base::asText(planned).starts_with(apps::kSwimscopeJsonPrefix)) {
+    if (base::asText(planned).starts_with(app_protocols::kSwimscopeJsonPrefix)) {
         field.edit->setToolTip(tr("The spaces mark a Swimscope node without adding a JSON field."));
     }
     field.isHex->setText(tr("Hex"));
@@ -198,8 +198,9 @@ void JoinDialog::validate() {
     for (const auto& bytes : {m_meta.value(), m_ackPayload.value()}) {
         if (!bytes) {
             error = tr("Invalid hex payload: expected pairs of digits (0-9, a-f).");
-        } else if (bytes->size() > apps::kMaxMetaBytes) {
-            error = tr("Invalid payload: expected at most %1 bytes.").arg(apps::kMaxMetaBytes);
+        } else if (bytes->size() > app_protocols::kMaxMetaBytes) {
+            error =
+                tr("Invalid payload: expected at most %1 bytes.").arg(app_protocols::kMaxMetaBytes);
         }
     }
     setTextOrHide(*m_error, error);

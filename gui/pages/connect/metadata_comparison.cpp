@@ -6,8 +6,8 @@
 #include <cstddef>
 #include <utility>
 
-#include "engine/apps/display_tags.h"
-#include "engine/apps/payload.h"
+#include "engine/app_protocols/display_tags.h"
+#include "engine/app_protocols/payload.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/widgets/style/theme.h"
@@ -23,8 +23,9 @@ constexpr int kMetadataRowPadding = 6;
 constexpr std::size_t kMetadataPreviewChars = 80;
 
 QString previewMetadata(base::BytesView meta) {
-    return meta.empty() ? MetadataComparison::tr("Empty")
-                        : translatePhrase(apps::previewPayload(meta, kMetadataPreviewChars));
+    return meta.empty()
+               ? MetadataComparison::tr("Empty")
+               : translatePhrase(app_protocols::previewPayload(meta, kMetadataPreviewChars));
 }
 
 }  // namespace
@@ -50,15 +51,15 @@ MetadataComparison::MetadataComparison(const QString& peerName, base::Bytes peer
 }
 
 void MetadataComparison::setLocalMetadata(base::BytesView meta) {
-    const apps::Tags peerFields = apps::readDisplayTags(m_peerMeta);
-    const apps::Tags localFields = apps::readDisplayTags(meta);
+    const app_protocols::Tags peerFields = app_protocols::readDisplayTags(m_peerMeta);
+    const app_protocols::Tags localFields = app_protocols::readDisplayTags(meta);
     setRowCount(0);
     if (peerFields.empty()) {
         addRow({tr("Whole value"), previewMetadata(m_peerMeta), previewMetadata(meta)});
     }
     for (const auto& [key, value] : peerFields) {
         // A remote engine can send more than memberlist's 512 bytes.
-        if (std::cmp_equal(rowCount(), apps::kMaxMetaFields)) {
+        if (std::cmp_equal(rowCount(), app_protocols::kMaxMetaFields)) {
             break;
         }
         const auto local = localFields.find(key);

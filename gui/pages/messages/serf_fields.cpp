@@ -5,7 +5,7 @@
 #include <QLineEdit>
 #include <QSpinBox>
 
-#include "engine/apps/limits.h"
+#include "engine/app_protocols/limits.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
@@ -24,7 +24,7 @@ SerfFields::SerfFields(QWidget* parent) : QWidget(parent) {
     m_timeoutLabel = makeLabel(this, QStringLiteral("timeoutLabel"), FontRole::Body, "secondary");
     m_timeoutLabel->setText(tr("Timeout"));
     m_timeout = makeWidget<QSpinBox>(this, QStringLiteral("queryTimeout"));
-    m_timeout->setRange(1, static_cast<int>(apps::kMaxQueryTimeout.count()));
+    m_timeout->setRange(1, static_cast<int>(app_protocols::kMaxQueryTimeout.count()));
     m_timeout->setAccessibleName(tr("Query timeout"));
     m_timeout->setSuffix(tr(" s", "unit of a time in seconds"));
     m_hint = makeLabel(this, QStringLiteral("eventHint"), FontRole::Small, "secondary");

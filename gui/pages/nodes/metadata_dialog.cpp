@@ -6,11 +6,11 @@
 #include <QStackedWidget>
 #include <QToolButton>
 
-#include "engine/apps/app_protocol.h"
-#include "engine/apps/display_tags.h"
-#include "engine/apps/limits.h"
-#include "engine/apps/member_role.h"
-#include "engine/apps/tags.h"
+#include "engine/app_protocols/app_protocol.h"
+#include "engine/app_protocols/display_tags.h"
+#include "engine/app_protocols/limits.h"
+#include "engine/app_protocols/member_role.h"
+#include "engine/app_protocols/tags.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/pages/messages/payload_editor.h"
@@ -91,12 +91,13 @@ QPlainTextEdit& MetadataDialog::editor(int format) const {
 }
 
 MetadataDialog::Format MetadataDialog::loadMetadata(base::BytesView meta) {
-    apps::Tags tags = m_isSerf ? apps::decodeTagMap(meta) : apps::decodeTagText(meta);
-    m_hasRawMetadata = !apps::displayableMeta(meta).empty() &&
-                       (tags.empty() || tags != apps::readDisplayTags(meta));
+    app_protocols::Tags tags =
+        m_isSerf ? app_protocols::decodeTagMap(meta) : app_protocols::decodeTagText(meta);
+    m_hasRawMetadata = !app_protocols::displayableMeta(meta).empty() &&
+                       (tags.empty() || tags != app_protocols::readDisplayTags(meta));
     if (!m_hasRawMetadata) {
         m_tags = std::move(tags);
-        m_tags.erase(std::string(apps::kSwimscopeTag));
+        m_tags.erase(std::string(app_protocols::kSwimscopeTag));
         std::string lines;
         for (const auto& [key, value] : m_tags) {
             lines += key + '=' + value + '\n';
@@ -125,16 +126,16 @@ MetadataDialog::Input MetadataDialog::parseInput() const {
     } else {
         input.error = tr("Invalid metadata: expected pairs of hexadecimal digits");
     }
-    if (input.size > apps::kMaxMetaBytes) {
+    if (input.size > app_protocols::kMaxMetaBytes) {
         input.error = tr("Cannot apply: memberlist limits node metadata to %1 bytes")
-                          .arg(apps::kMaxMetaBytes);
+                          .arg(app_protocols::kMaxMetaBytes);
     }
     return input;
 }
 
 MetadataDialog::Input MetadataDialog::parseTagLines(const QString& text) const {
     constexpr int kQuotedChars = 40;
-    apps::Tags tags;
+    app_protocols::Tags tags;
     for (const QString& line : text.split(QLatin1Char('\n'))) {
         if (line.trimmed().isEmpty()) {
             continue;
@@ -153,11 +154,12 @@ MetadataDialog::Input MetadataDialog::parseTagLines(const QString& text) const {
         }
     }
     const base::Result<base::Bytes> encoded =
-        m_isSerf ? base::Result<base::Bytes>(apps::encodeTagMap(tags)) : apps::encodeTagText(tags);
+        m_isSerf ? base::Result<base::Bytes>(app_protocols::encodeTagMap(tags))
+                 : app_protocols::encodeTagText(tags);
     if (!encoded) {
         return {.error = translatePhrase(encoded.error().phrase())};
     }
-    apps::Tags changes = tags;
+    app_protocols::Tags changes = tags;
     std::erase_if(changes, [](const auto& tag) { return tag.second.empty(); });
     for (const auto& tag : m_tags) {
         if (!tags.contains(tag.first)) {
@@ -185,15 +187,15 @@ void MetadataDialog::showStatus(const QString& text, const char* tone) {
 
 void MetadataDialog::refresh() {
     const Input input = parseInput();
-    const bool isTooLarge = input.size > apps::kMaxMetaBytes;
+    const bool isTooLarge = input.size > app_protocols::kMaxMetaBytes;
     m_hint->setText(m_editors->currentIndex() == TagLines
                         ? tr("Enter one key=value pair per line. The swimscope tag is added "
                              "automatically if it fits.")
                         : tr("Raw metadata replaces all tags and is sent unchanged. Empty input "
                              "restores the default."));
     m_size->setText(input.error.isEmpty() || isTooLarge
-                        ? tr("%1 of %2 bytes").arg(input.size).arg(apps::kMaxMetaBytes)
-                        : tr("Maximum: %1 bytes").arg(apps::kMaxMetaBytes));
+                        ? tr("%1 of %2 bytes").arg(input.size).arg(app_protocols::kMaxMetaBytes)
+                        : tr("Maximum: %1 bytes").arg(app_protocols::kMaxMetaBytes));
     setStyleProperty(*m_size, "tone", QLatin1String(isTooLarge ? "error" : "secondary"));
     showStatus(input.error, "error");
     setDisabledReason(*m_apply, input.error);

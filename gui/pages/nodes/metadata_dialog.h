@@ -3,7 +3,7 @@
 #include <QDialog>
 #include <optional>
 
-#include "engine/apps/event.h"
+#include "engine/app_protocols/event.h"
 #include "engine/base/bytes.h"
 
 class QLabel;
@@ -18,7 +18,7 @@ struct MetadataChange {
     /// New raw metadata. Empty metadata restores the default.
     std::optional<base::Bytes> meta = {};
     /// Tags to merge into the current tags. A tag with an empty value is removed.
-    std::optional<apps::Tags> tags = {};
+    std::optional<app_protocols::Tags> tags = {};
 };
 
 /// Editor for the local node's tags or raw metadata. The dialog stays open after applyRequested(),
@@ -55,7 +55,7 @@ private:
 
     const bool m_isSerf;
     /// The current tags, without the automatic `swimscope` tag.
-    apps::Tags m_tags;
+    app_protocols::Tags m_tags;
     bool m_hasRawMetadata = false;
     QStackedWidget* m_editors;
     QLabel* m_hint;

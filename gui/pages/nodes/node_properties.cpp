@@ -2,7 +2,7 @@
 
 #include <QLabel>
 
-#include "engine/apps/serf/coordinate.h"
+#include "engine/app_protocols/serf/coordinate.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/nodes/node_text.h"
 #include "gui/widgets/widget_kit.h"
@@ -44,7 +44,7 @@ QString undecodedStateText(const NodeRecord& record) {
 
 QString ackPayloadText(base::BytesView payload) {
     constexpr int kMaxChars = 512;
-    if (apps::decodeAckPayload(payload)) {
+    if (app_protocols::decodeAckPayload(payload)) {
         return NodeProperties::tr("Serf network coordinate");
     }
     return TextFormat::preview(payload, kMaxChars);

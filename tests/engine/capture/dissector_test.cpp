@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "engine/apps/serf/serf_codec.h"
+#include "engine/app_protocols/serf/serf_codec.h"
 #include "engine/capture/limits.h"
 #include "engine/capture/packet_description.h"
 #include "engine/wire/packet_codec.h"
@@ -82,12 +82,12 @@ TEST(Dissector, NamesTheLayerThatFailed) {
 }
 
 TEST(Dissector, WithholdsKeysAndEveryEnclosingLayer) {
-    apps::SerfQuery query;
+    app_protocols::SerfQuery query;
     query.name = "_serf_install-key";
     query.payload = base::toBytes("a new secret key");
     const base::Bytes configuredKey =
         base::toBytes("key=" + base::toBase64(base::asBytes("0123456789abcdef")));
-    for (const base::Bytes& payload : {apps::encode(query), configuredKey}) {
+    for (const base::Bytes& payload : {app_protocols::encode(query), configuredKey}) {
         const Packet packet = dissect(makePacket(payload));
         EXPECT_EQ(
             outline(describe(packet)),

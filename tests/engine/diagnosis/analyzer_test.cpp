@@ -6,7 +6,7 @@
 
 #include <gtest/gtest.h>
 
-#include "engine/apps/serf/serf_state_codec.h"
+#include "engine/app_protocols/serf/serf_state_codec.h"
 #include "engine/diagnosis/limits.h"
 #include "engine/swim/membership/transition.h"
 #include "tests/support/analyzer_fixture.h"
@@ -176,11 +176,11 @@ TEST(Analyzer, ReapedMemberStaysDead) {
 }
 
 base::Bytes serfState(const std::vector<std::string>& known) {
-    apps::SerfPushPull state;
+    app_protocols::SerfPushPull state;
     for (const std::string& name : known) {
         state.statusLTimes[name] = 3;
     }
-    return apps::encode(state);
+    return app_protocols::encode(state);
 }
 
 TEST(Analyzer, SerfListAddsReapedMember) {
@@ -1459,9 +1459,9 @@ TEST(Analyzer, NameComparisonIgnoresOnlyInvisibleCharacters) {
 
 TEST(Analyzer, DetectsStaleLeaveIntentFromLamportTimes) {
     const auto state = [](std::uint64_t timeOfN2) {
-        apps::SerfPushPull made;
+        app_protocols::SerfPushPull made;
         made.statusLTimes = {{"n1", 2}, {"n2", timeOfN2}};
-        return apps::encode(made);
+        return app_protocols::encode(made);
     };
     AnalyzerFixture scenario;
     for (int i = 0; i < 3; ++i) {
@@ -1480,10 +1480,10 @@ TEST(Analyzer, StaleLeaveIntentPersistsAfterPushPull) {
     const auto rounds = [&] {
         for (int i = 0; i < 3; ++i) {
             scenario.wait(5s).pollAll({"n1", "n2"}, [&](ViewBuilder& view) {
-                apps::SerfPushPull made;
+                app_protocols::SerfPushPull made;
                 made.statusLTimes = {{"n1", 2},
                                      {"n2", view.build()->observer == "n2" ? atN2 : atN1}};
-                view.state(apps::encode(made));
+                view.state(app_protocols::encode(made));
             });
         }
         return scenario.count(test::findCause("stale-leave-intent"));
@@ -1500,9 +1500,9 @@ TEST(Analyzer, StaleLeaveIntentPersistsAfterPushPull) {
 TEST(Analyzer, DetectsStaleLeaveIntentInAnyPollOrder) {
     const auto analysis = [](AnalyzerFixture& scenario) {
         scenario.pollAll({"n1", "n2"}, [](ViewBuilder& view) {
-            apps::SerfPushPull made;
+            app_protocols::SerfPushPull made;
             made.statusLTimes = {{"n1", 2}, {"n2", view.build()->observer == "n2" ? 3u : 7u}};
-            view.state(apps::encode(made));
+            view.state(app_protocols::encode(made));
         });
     };
     AnalyzerFixture scenario;

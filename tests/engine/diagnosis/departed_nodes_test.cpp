@@ -1,7 +1,7 @@
 // Tests what the analyzer reports and retains about nodes that the cluster no longer has.
 #include <gtest/gtest.h>
 
-#include "engine/apps/serf/serf_state_codec.h"
+#include "engine/app_protocols/serf/serf_state_codec.h"
 #include "engine/diagnosis/limits.h"
 #include "engine/products/products.h"
 #include "tests/support/allocated_bytes.h"
@@ -14,12 +14,12 @@ using namespace std::chrono_literals;
 
 base::Bytes encodeSerfNames(const std::vector<std::string>& names,
                             const std::vector<std::string>& left = {}) {
-    apps::SerfPushPull state;
+    app_protocols::SerfPushPull state;
     state.leftMembers = left;
     for (const std::string& name : names) {
         state.statusLTimes[name] = 3;
     }
-    return apps::encode(state);
+    return app_protocols::encode(state);
 }
 
 std::vector<std::string> takeChangeTexts(Analyzer& analyzer, Change::Kind kind) {

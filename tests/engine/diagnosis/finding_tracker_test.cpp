@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-#include "engine/apps/tags.h"
+#include "engine/app_protocols/tags.h"
 #include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/rules/registry.h"
 #include "tests/support/analyzed_cluster.h"
@@ -280,7 +280,7 @@ TEST_P(Account, RackIsOneFindingWheneverTheSessionStarts) {
         sim::ClusterOptions options = test::convergedCluster(60, GetParam());
         options.simulateSerf = true;
         options.meta = [](sim::HostId id) {
-            return apps::encodeTagMap({{"rack", "r" + std::to_string(id % 5)}});
+            return app_protocols::encodeTagMap({{"rack", "r" + std::to_string(id % 5)}});
         };
         const auto killRack = [](sim::Cluster& cluster) {
             for (sim::HostId id = 5; id <= 60; id += 5) {

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "engine/apps/serf/serf_state_codec.h"
+#include "engine/app_protocols/serf/serf_state_codec.h"
 #include "engine/diagnosis/thresholds.h"
 #include "engine/products/products.h"
 #include "tests/support/analyzer_fixture.h"
@@ -16,16 +16,16 @@ using namespace std::chrono_literals;
 
 /// One Consul pool. Nodes in `failed` and `left` are only names in Serf's state.
 struct ConsulPool {
-    std::map<std::string, apps::Tags> running;
+    std::map<std::string, app_protocols::Tags> running;
     std::vector<std::string> failed = {};
     std::vector<std::string> left = {};
     std::vector<std::string> leaders = {};
 
     void feed(test::AnalyzerFixture& scenario) const {
-        apps::SerfPushPull state;
+        app_protocols::SerfPushPull state;
         state.eventLTime = 1;
         for (const std::string& leader : leaders) {
-            state.events.emplace_back(apps::SerfEventSlot{
+            state.events.emplace_back(app_protocols::SerfEventSlot{
                 state.eventLTime++,
                 {{"consul:new-leader", base::toBytes(std::string_view(leader))}}});
         }
@@ -40,7 +40,7 @@ struct ConsulPool {
             for (const auto& [name, tags] : running) {
                 view.alive(name).tags(tags);
             }
-            scenario.feedView(view.state(apps::encode(state)));
+            scenario.feedView(view.state(app_protocols::encode(state)));
         }
     }
     void depart(const std::string& name, std::vector<std::string>& list) {
@@ -149,9 +149,9 @@ TEST(ServerRules, LookupsRevealTheTagOfNodesThatFailedLongAgo) {
     pool.failed = {"c1", "c2", "c3"};
     pool.feed(scenario);
     for (const std::string& name : pool.failed) {
-        const apps::Tags tags{{"role", "node"}, {"dc", "dc1"}, {"segment", "edge"}};
-        scenario.feed(apps::SerfMemberAddress{name, test::addressForName(name), false,
-                                              apps::encodeTagMap(tags)});
+        const app_protocols::Tags tags{{"role", "node"}, {"dc", "dc1"}, {"segment", "edge"}};
+        scenario.feed(app_protocols::SerfMemberAddress{name, test::addressForName(name), false,
+                                                       app_protocols::encodeTagMap(tags)});
         scenario.feedNoResponse(name, poller::FetchError::Refused);
     }
     pollConsul(scenario, {pool});
@@ -283,9 +283,9 @@ TEST(ServerRules, LookupShowsThatReapedNodeWasClient) {
     pool.left = {"c1", "s3"};
     pollConsul(scenario, {pool});
     EXPECT_EQ(scenario.text(CauseCode::ServerLost), "Fewer Consul servers than expected in dc1");
-    const apps::Tags client{{"role", "node"}, {"dc", "dc1"}};
-    scenario.feed(
-        apps::SerfMemberAddress{.name = "c1", .address = {}, .meta = apps::encodeTagMap(client)});
+    const app_protocols::Tags client{{"role", "node"}, {"dc", "dc1"}};
+    scenario.feed(app_protocols::SerfMemberAddress{
+        .name = "c1", .address = {}, .meta = app_protocols::encodeTagMap(client)});
     EXPECT_EQ(scenario.text(CauseCode::ServerLost), "Consul server lost in dc1: s3");
 }
 

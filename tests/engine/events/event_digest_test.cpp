@@ -36,9 +36,9 @@ TEST(EventDigest, PingsDoNotDisplaceChanges) {
 TEST(EventDigest, DropsTheOldestMessagesBeyondTheByteLimit) {
     EventDigest digest(10, 1000);
     for (const std::size_t size : {600u, 300u, 400u}) {
-        apps::AppMessage message;
+        app_protocols::AppMessage message;
         message.bytes.resize(size);
-        digest.add(recordOf(apps::AppEvent(message)));
+        digest.add(recordOf(app_protocols::AppEvent(message)));
     }
 
     EXPECT_EQ(digest.records().size(), 2u);

@@ -130,13 +130,13 @@ TEST(EventQueue, ResyncsOnOverflow) {
 }
 
 EventRecord message(std::size_t bytes) {
-    apps::AppMessage appMessage;
+    app_protocols::AppMessage appMessage;
     appMessage.bytes.resize(bytes);
-    return {0, {}, {}, apps::AppEvent(appMessage)};
+    return {0, {}, {}, app_protocols::AppEvent(appMessage)};
 }
 
-const apps::AppMessage& messageIn(const EventRecord& record) {
-    return std::get<apps::AppMessage>(std::get<apps::AppEvent>(record.event));
+const app_protocols::AppMessage& messageIn(const EventRecord& record) {
+    return std::get<app_protocols::AppMessage>(std::get<app_protocols::AppEvent>(record.event));
 }
 
 TEST(EventQueue, TruncatesPayloadsOverByteLimit) {

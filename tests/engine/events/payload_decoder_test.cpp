@@ -2,14 +2,14 @@
 
 #include <gtest/gtest.h>
 
-#include "engine/apps/serf/serf_codec.h"
+#include "engine/app_protocols/serf/serf_codec.h"
 #include "tests/support/alertmanager_state.h"
 
 namespace swimscope::events {
 namespace {
 
 std::string decodeToText(base::BytesView bytes, std::string_view product = "plain") {
-    const apps::DecodedPayload decoded = decodeMessage(bytes, product);
+    const app_protocols::DecodedPayload decoded = decodeMessage(bytes, product);
     return decoded.isStructured()
                ? decoded.describeFormat().english() + " " + json::write(decoded.value)
                : "not decoded";
@@ -17,7 +17,7 @@ std::string decodeToText(base::BytesView bytes, std::string_view product = "plai
 
 TEST(PayloadDecoder, DecodesMsgpackAndSerfMessages) {
     EXPECT_EQ(decodeToText(base::Bytes{0x81, 0xa1, 'a', 1}), R"(msgpack {"a":1})");
-    EXPECT_EQ(decodeToText(apps::encode(apps::SerfJoin{7, "n1"}), "consul"),
+    EXPECT_EQ(decodeToText(app_protocols::encode(app_protocols::SerfJoin{7, "n1"}), "consul"),
               R"(Serf join intent {"LTime":7,"Node":"n1"})");
     EXPECT_EQ(decodeToText(base::asBytes("hello")), "not decoded");
     EXPECT_EQ(decodeToText({}), "not decoded");
@@ -52,14 +52,14 @@ TEST(PayloadDecoder, AppliesOnlyTheDecoderOfTheClustersProduct) {
     const std::string guess = R"(protobuf (guess) {"1":"sil","2":"sil","3":"sil"})";
     EXPECT_EQ(decodeToText(threeStrings), guess);
     EXPECT_EQ(decodeToText(threeStrings, "serf"), guess);
-    EXPECT_EQ(decodeToText(apps::encode(apps::SerfJoin{7, "n1"})),
+    EXPECT_EQ(decodeToText(app_protocols::encode(app_protocols::SerfJoin{7, "n1"})),
               R"(type 1 + msgpack (guess) {"LTime":7,"Node":"n1"})");
 }
 
 TEST(PayloadDecoder, RefusesKeyQueries) {
-    apps::SerfQuery query;
+    app_protocols::SerfQuery query;
     query.name = "_serf_install-key";
-    EXPECT_EQ(decodeToText(apps::encode(query), "serf"), "not decoded");
+    EXPECT_EQ(decodeToText(app_protocols::encode(query), "serf"), "not decoded");
 }
 
 }  // namespace

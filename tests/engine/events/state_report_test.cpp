@@ -2,8 +2,8 @@
 
 #include <gtest/gtest.h>
 
-#include "engine/apps/display_tags.h"
-#include "engine/apps/serf/serf_state_codec.h"
+#include "engine/app_protocols/display_tags.h"
+#include "engine/app_protocols/serf/serf_state_codec.h"
 #include "tests/support/alertmanager_state.h"
 #include "tests/support/analyzer_fixture.h"
 #include "tests/support/captured_response.h"
@@ -53,10 +53,11 @@ TEST(StateReport, GroupsJsonAndMsgpackByValue) {
 }
 
 TEST(StateReport, ComparesLargeNumbersExactlyAndMalformedJsonAsBytes) {
-    EXPECT_EQ(apps::toCanonicalJson(base::asBytes("[9007199254740993]")), "[9007199254740993]");
+    EXPECT_EQ(app_protocols::toCanonicalJson(base::asBytes("[9007199254740993]")),
+              "[9007199254740993]");
     for (const std::string& text :
          std::vector<std::string>{"[1,]", "{\"a\"", "[1 2]", "{}x", std::string(100'000, '[')}) {
-        EXPECT_FALSE(apps::toCanonicalJson(base::asBytes(text)));
+        EXPECT_FALSE(app_protocols::toCanonicalJson(base::asBytes(text)));
     }
 }
 
@@ -70,14 +71,14 @@ TEST(StateReport, ComparesOmittedStatesWithoutShowingContent) {
 }
 
 TEST(StateReport, MarksSerfClocksAndHidesKeys) {
-    apps::SerfPushPull state;
-    const base::Bytes behind = apps::encode(state);
+    app_protocols::SerfPushPull state;
+    const base::Bytes behind = app_protocols::encode(state);
     state.eventLTime = 5;
-    state.events = {
-        apps::SerfEventSlot{4, {{"deploy", base::Bytes{7, 0x81, 0xa3, 'K', 'e', 'y', 0xa1, 1}}}}};
+    state.events = {app_protocols::SerfEventSlot{
+        4, {{"deploy", base::Bytes{7, 0x81, 0xa3, 'K', 'e', 'y', 0xa1, 1}}}}};
     const StateReport report =
         describeState({{makeStateView("a", base::asText(behind)),
-                        makeStateView("b", base::asText(apps::encode(state)))}});
+                        makeStateView("b", base::asText(app_protocols::encode(state)))}});
     EXPECT_EQ(joinColumn(report.tables.at(0), "eventClock"), "0!5;");
     EXPECT_EQ(joinColumn(report.tables.at(1), "bytes"), "8 bytes;");
     EXPECT_FALSE(report.tables[1].rows.at(0).payload);

@@ -1,18 +1,18 @@
-#include "engine/apps/member_role.h"
+#include "engine/app_protocols/member_role.h"
 
 #include <gtest/gtest.h>
 
-#include "engine/apps/tags.h"
+#include "engine/app_protocols/tags.h"
 #include "engine/base/phrase.h"
 #include "engine/products/products.h"
 
 namespace swimscope::products {
 namespace {
 
-using apps::encodeTagMap;
-using apps::isSwimscope;
-using apps::MemberRole;
-using apps::Tags;
+using app_protocols::encodeTagMap;
+using app_protocols::isSwimscope;
+using app_protocols::MemberRole;
+using app_protocols::Tags;
 
 std::string forceLeaveCommand(std::string_view id, std::string_view name, const char* site = "") {
     MemberRole role;
@@ -31,9 +31,9 @@ MemberRole roleFromTags(const Tags& tags) {
 TEST(MemberRole, OnlyDskitHasZoneMetadata) {
     const diagnosis::Product& dskit = all().find("dskit");
     const base::Bytes zone{1, 1, 2, 'e', 'u'};
-    EXPECT_EQ(dskit.decodeTags(zone), (apps::Tags{{"zone", "eu"}}));
+    EXPECT_EQ(dskit.decodeTags(zone), (app_protocols::Tags{{"zone", "eu"}}));
     EXPECT_EQ(dskit.decodeTags(base::Bytes{1, 2, 1, 'a'}),
-              (apps::Tags{{"routing", "bridge"}, {"zone", "a"}}));
+              (app_protocols::Tags{{"routing", "bridge"}, {"zone", "a"}}));
     EXPECT_TRUE(dskit.decodeTags(base::Bytes{1, 1, 3, 'e', 'u'}).empty());
     EXPECT_TRUE(all().plain().decodeTags(zone).empty());
 }

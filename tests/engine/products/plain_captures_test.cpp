@@ -13,7 +13,8 @@ TEST(PlainCaptures, NoProductClaimsThem) {
         EXPECT_FALSE(all().decodeState(view)) << name;
         ASSERT_FALSE(view.rows.empty()) << name;
         for (const poller::ViewRow& row : view.rows) {
-            EXPECT_EQ(all().describeMember(row.identity->meta()), apps::MemberRole()) << name;
+            EXPECT_EQ(all().describeMember(row.identity->meta()), app_protocols::MemberRole())
+                << name;
         }
     }
 }

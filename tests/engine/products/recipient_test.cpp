@@ -2,21 +2,21 @@
 
 #include <gtest/gtest.h>
 
-#include "engine/apps/tags.h"
+#include "engine/app_protocols/tags.h"
 #include "engine/products/products.h"
 
 namespace swimscope::products {
 namespace {
 
-diagnosis::Recipient makeRecipient(std::string_view cluster, const apps::Tags& tags = {},
+diagnosis::Recipient makeRecipient(std::string_view cluster, const app_protocols::Tags& tags = {},
                                    std::string_view name = "a") {
     return findRecipient(all(), all().find(cluster), name,
-                         all().describeMember(apps::encodeTagMap(tags)));
+                         all().describeMember(app_protocols::encodeTagMap(tags)));
 }
 
-const apps::Tags kConsulServerTags{{"role", "consul"}, {"dc", "dc1"}};
-const apps::Tags kNomadServerTags{{"role", "nomad"}, {"region", "r"}};
-const apps::Tags kSwimscopeTags{{"swimscope", "1"}};
+const app_protocols::Tags kConsulServerTags{{"role", "consul"}, {"dc", "dc1"}};
+const app_protocols::Tags kNomadServerTags{{"role", "nomad"}, {"region", "r"}};
+const app_protocols::Tags kSwimscopeTags{{"swimscope", "1"}};
 
 TEST(Recipient, TagsSelectAProductOnlyWithinTheApplication) {
     EXPECT_EQ(makeRecipient("serf", kConsulServerTags).product, &all().find("consul"));

@@ -1,7 +1,7 @@
 #include <gtest/gtest.h>
 
-#include "engine/apps/limits.h"
-#include "engine/apps/serf/serf_state_codec.h"
+#include "engine/app_protocols/limits.h"
+#include "engine/app_protocols/serf/serf_state_codec.h"
 #include "tests/support/analyzer_fixture.h"
 #include "tests/support/ring_state.h"
 
@@ -12,9 +12,9 @@ using namespace std::chrono_literals;
 using Parts = std::vector<poller::UndecodedPart>;
 
 base::Bytes makeSerfUserState() {
-    apps::SerfPushPull state;
+    app_protocols::SerfPushPull state;
     state.statusLTimes = {{"a", 2}, {"b", 5}};
-    return apps::encode(state);
+    return app_protocols::encode(state);
 }
 
 std::string detectProductId(const base::Bytes& state) {
@@ -69,14 +69,15 @@ TEST(StateDecoding, ProductOfTheClusterSurvivesAnOutage) {
 
 TEST(StateDecoding, OneBudgetCoversAllRecordsOfAResponse) {
     test::RingBuilder ring("ring");
-    apps::SerfPushPull serf;
+    app_protocols::SerfPushPull serf;
     test::AlertmanagerBuilder alertmanager;
     for (int i = 0; i < 100; ++i) {
         ring.instance(std::to_string(i), "a", 0, "");
         serf.statusLTimes[std::to_string(i)] = 1;
         alertmanager.silence(std::to_string(i), "", {});
     }
-    for (const base::Bytes& bytes : {ring.build(), apps::encode(serf), alertmanager.build()}) {
+    for (const base::Bytes& bytes :
+         {ring.build(), app_protocols::encode(serf), alertmanager.build()}) {
         const auto view = test::ViewBuilder("a").state(bytes).build();
         EXPECT_FALSE(all().decodeState(*view)->isTruncated);
         const auto state = all().decodeState(*view, kDetectApplication, 5000);
@@ -133,11 +134,11 @@ TEST(StateDecoding, LimitsIdentifiersInEveryApplication) {
     EXPECT_EQ(countInstances("r", "i", "a", huge), 0u);
     EXPECT_EQ(detectProductId(test::encodeFullState({{"silences:" + huge, {}}})), "plain");
 
-    const std::string oversized(apps::kMaxSerfNameBytes + 1, 'x');
-    apps::SerfPushPull serf;
+    const std::string oversized(app_protocols::kMaxSerfNameBytes + 1, 'x');
+    app_protocols::SerfPushPull serf;
     serf.leftMembers = {oversized, "n1"};
     serf.statusLTimes = {{oversized, 1}, {"n1", 2}};
-    const auto state = test::decodeState(apps::encode(serf));
+    const auto state = test::decodeState(app_protocols::encode(serf));
     EXPECT_EQ(state->records("left").size(), 1u);
     EXPECT_EQ(state->records("status").size(), 1u);
 }

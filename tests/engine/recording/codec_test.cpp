@@ -3,10 +3,10 @@
 
 #include <gtest/gtest.h>
 
-#include "engine/apps/display_tags.h"
-#include "engine/apps/serf/coordinate.h"
-#include "engine/apps/serf/serf_codec.h"
-#include "engine/apps/serf/serf_state_codec.h"
+#include "engine/app_protocols/display_tags.h"
+#include "engine/app_protocols/serf/coordinate.h"
+#include "engine/app_protocols/serf/serf_codec.h"
+#include "engine/app_protocols/serf/serf_state_codec.h"
 #include "engine/products/products.h"
 #include "engine/recording/codec/segment_codec.h"
 #include "engine/recording/codec/text_codec.h"
@@ -76,7 +76,7 @@ const Type& getInput(const Entry& entry) {
 
 template <typename Type>
 const Type& getAppEvent(const Entry& entry) {
-    return std::get<Type>(std::get<apps::AppEvent>(std::get<SessionEvent>(entry.content)));
+    return std::get<Type>(std::get<app_protocols::AppEvent>(std::get<SessionEvent>(entry.content)));
 }
 
 bool containsText(base::BytesView bytes, std::string_view text) {
@@ -134,10 +134,10 @@ Entries makeAllEntries(std::uint64_t seed) {
 }
 
 base::Bytes makeSerfState() {
-    apps::SerfPushPull state{7, {{"a", 1}, {"b", 5}, {"gone", 6}}, {"gone"}, 3, {}, 2};
-    state.events = {apps::SerfEventSlot{2, {{"deploy", base::toBytes(kSecret)}}},
-                    apps::SerfEventSlot{1, {{"consul:new-leader", {'b'}}}}};
-    return apps::encode(state);
+    app_protocols::SerfPushPull state{7, {{"a", 1}, {"b", 5}, {"gone", 6}}, {"gone"}, 3, {}, 2};
+    state.events = {app_protocols::SerfEventSlot{2, {{"deploy", base::toBytes(kSecret)}}},
+                    app_protocols::SerfEventSlot{1, {{"consul:new-leader", {'b'}}}}};
+    return app_protocols::encode(state);
 }
 
 base::Bytes makeRingState(std::uint64_t heartbeat) {
@@ -266,59 +266,60 @@ TEST(SegmentCodec, RestoresApplicationState) {
 
 TEST(SegmentCodec, KeepsCoordinatesWithThePrecisionOfTheAnalyzer) {
     Entries entries;
-    std::vector<apps::Coordinate> coordinates(3);
+    std::vector<app_protocols::Coordinate> coordinates(3);
     coordinates[1] = {{0.01234, -3, 1e300}, 0.27, -0.0004, 0.002};
-    for (const apps::Coordinate& coordinate : coordinates) {
-        entries.push_back(makeEntry(
-            Input(poller::PingCompleted{"a", {}, 1ms, apps::encodeAckPayload(coordinate)})));
+    for (const app_protocols::Coordinate& coordinate : coordinates) {
+        entries.push_back(makeEntry(Input(
+            poller::PingCompleted{"a", {}, 1ms, app_protocols::encodeAckPayload(coordinate)})));
     }
     const Entries decoded = decodeAll(encodeAll(entries, false));
     for (std::size_t i = 0; i < coordinates.size(); ++i) {
         const auto restored =
-            apps::decodeAckPayload(getInput<poller::PingCompleted>(decoded.at(i)).payload);
+            app_protocols::decodeAckPayload(getInput<poller::PingCompleted>(decoded.at(i)).payload);
         ASSERT_TRUE(restored);
-        EXPECT_EQ(apps::quantizeCoordinate(*restored), apps::quantizeCoordinate(coordinates[i]));
+        EXPECT_EQ(app_protocols::quantizeCoordinate(*restored),
+                  app_protocols::quantizeCoordinate(coordinates[i]));
     }
 }
 
 /// Returns an entry for each place in which `payload` can occur.
 Entries makePayloadEntries(const base::Bytes& payload) {
-    apps::AppMessage message;
+    app_protocols::AppMessage message;
     message.bytes = payload;
     poller::GossipReceived gossip;
     gossip.kind = poller::GossipKind::User;
     gossip.bytes = payload;
     events::MessageSent sent;
     sent.payload = payload;
-    apps::SerfPushPull state;
-    state.events = {apps::SerfEventSlot{1, {{"deploy", payload}}}};
+    app_protocols::SerfPushPull state;
+    state.events = {app_protocols::SerfEventSlot{1, {{"deploy", payload}}}};
     return {makeEntry(SessionEvent(message)),
-            makeEntry(SessionEvent(apps::UserEvent{"deploy", payload})),
+            makeEntry(SessionEvent(app_protocols::UserEvent{"deploy", payload})),
             makeEntry(Input(gossip)),
             makeEntry(Input(poller::PingCompleted{"a", {}, 1ms, payload})),
             makeEntry(Input(swim::ProbeAnswered{"a", {}, 1ms, payload})),
             makeFetch(ViewBuilder("a").state(payload)),
-            makeFetch(ViewBuilder("a").state(apps::encode(state))),
+            makeFetch(ViewBuilder("a").state(app_protocols::encode(state))),
             makeEntry(SessionEvent(sent)),
-            makeEntry(SessionEvent(apps::QueryResponse{.payload = payload})),
+            makeEntry(SessionEvent(app_protocols::QueryResponse{.payload = payload})),
             makeEntry(Keyframe{{{0, {}, {}, message}}})};
 }
 
 TEST(SegmentCodec, KeepsOnlyTheSizeOfPayloadsByDefault) {
     Entries entries = makePayloadEntries(base::toBytes(kSecret));
     entries.push_back(
-        makeEntry(SessionEvent(apps::QueryReceived{"q", "a", base::toBytes(kSecret)})));
+        makeEntry(SessionEvent(app_protocols::QueryReceived{"q", "a", base::toBytes(kSecret)})));
     const base::Bytes bytes = encodeAll(entries, false);
     EXPECT_FALSE(containsText(bytes, kSecret));
     const Entries decoded = decodeAll(bytes);
     ASSERT_EQ(decoded.size(), entries.size());
-    EXPECT_EQ(getAppEvent<apps::AppMessage>(decoded[0]).omitted, kSecret.size());
-    EXPECT_EQ(getAppEvent<apps::UserEvent>(decoded[1]).omitted, kSecret.size());
+    EXPECT_EQ(getAppEvent<app_protocols::AppMessage>(decoded[0]).omitted, kSecret.size());
+    EXPECT_EQ(getAppEvent<app_protocols::UserEvent>(decoded[1]).omitted, kSecret.size());
     EXPECT_EQ(getInput<poller::GossipReceived>(decoded[2]).omitted, kSecret.size());
     const poller::MemberView& view = *getInput<poller::FetchSucceeded>(decoded[5]).view;
     EXPECT_TRUE(view.userState.empty());
     EXPECT_EQ(view.omitted.size, kSecret.size());
-    EXPECT_EQ(view.omitted.digest, apps::digestByValue(base::asBytes(kSecret)));
+    EXPECT_EQ(view.omitted.digest, app_protocols::digestByValue(base::asBytes(kSecret)));
     EXPECT_TRUE(getInput<poller::FetchSucceeded>(decoded[6]).view->omitted.isRedacted);
 }
 
@@ -339,10 +340,11 @@ TEST(SegmentCodec, KeepsWhatTheAnalyzerReadsWithoutPayloads) {
 }
 
 TEST(SegmentCodec, NeverWritesKeys) {
-    apps::SerfQuery query;
+    app_protocols::SerfQuery query;
     query.name = "_serf_install-key";
     query.payload = base::toBytes(kSecret);
-    EXPECT_FALSE(containsText(encodeAll(makePayloadEntries(apps::encode(query))), kSecret));
+    EXPECT_FALSE(
+        containsText(encodeAll(makePayloadEntries(app_protocols::encode(query))), kSecret));
 
     for (const std::string& key :
          {std::string(22, 'k') + "==", std::string(32, 'k'), std::string(43, 'k') + "="}) {
@@ -365,7 +367,7 @@ TEST(SegmentCodec, OmitsRoutineEventsAndLimitsRejections) {
 
 TEST(SegmentCodec, StartsOverWhenTheDefinitionsGrowTooLarge) {
     const Entry fetch = makeFetch(ViewBuilder("a").alive("a").state(makeSerfState()));
-    apps::AppMessage large;
+    app_protocols::AppMessage large;
     large.bytes.resize(65 << 20);
     const Entries decoded = decodeAll(encodeAll({fetch, makeEntry(SessionEvent(large)), fetch}));
     ASSERT_EQ(decoded.size(), 3u);

@@ -325,7 +325,9 @@ TEST_F(RecordedSession, NodesThatFailedBeforeTheSessionAreNoOutage) {
 
 TEST_F(RecordedSession, ClusterOfSwimscopeNodesIsSaved) {
     sim::ClusterOptions options = makeOptions(3);
-    options.meta = [](sim::HostId) { return apps::encodeTagMap({{"swimscope", "0.1.0"}}); };
+    options.meta = [](sim::HostId) {
+        return app_protocols::encodeTagMap({{"swimscope", "0.1.0"}});
+    };
     test::RecordedCluster classroom(std::move(options));
     classroom.connect({.folder = folder});
     classroom.run(10s);

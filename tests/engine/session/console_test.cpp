@@ -31,7 +31,7 @@ TEST(Console, ParsesEveryCommand) {
     EXPECT_EQ(parseAs<AcknowledgeCommand>("acknowledge db-1").subject, "db-1");
     EXPECT_FALSE(parseAs<AcknowledgeCommand>("acknowledge --undo db-1").acknowledged);
     EXPECT_EQ(parseAs<SetTagsCommand>("tag a=1 b= c=x=y").tags,
-              (apps::Tags{{"a", "1"}, {"b", ""}, {"c", "x=y"}}));
+              (app_protocols::Tags{{"a", "1"}, {"b", ""}, {"c", "x=y"}}));
     const UserEventCommand event = parseAs<UserEventCommand>("event deploy 1.2 now");
     EXPECT_EQ(event.name, "deploy");
     EXPECT_EQ(text(event.payload), "1.2 now");
@@ -44,12 +44,12 @@ TEST(Console, ParsesEveryCommand) {
 }
 
 TEST(Console, ParsesQuery) {
-    const apps::UserQuery query =
+    const app_protocols::UserQuery query =
         parseAs<QueryCommand>("query --node a --tag role=db --node b --timeout 2s load 1 m").query;
     EXPECT_EQ(query.name, "load");
     EXPECT_EQ(text(query.payload), "1 m");
     EXPECT_EQ(query.nodes, (std::vector<std::string>{"a", "b"}));
-    EXPECT_EQ(query.tags, (apps::Tags{{"role", "db"}}));
+    EXPECT_EQ(query.tags, (app_protocols::Tags{{"role", "db"}}));
     EXPECT_EQ(query.timeout, std::chrono::seconds(2));
     for (const char* line : {"query", "query --node", "query --node a", "query --tag x load",
                              "query --timeout x load", "query --nodes a load"}) {

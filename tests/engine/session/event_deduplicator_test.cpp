@@ -5,8 +5,8 @@
 namespace swimscope::session {
 namespace {
 
-apps::UserEvent event(const std::string& name, std::uint64_t lamport, bool past) {
-    apps::UserEvent event;
+app_protocols::UserEvent event(const std::string& name, std::uint64_t lamport, bool past) {
+    app_protocols::UserEvent event;
     event.name = name;
     event.payload = base::toBytes("v1");
     event.lamport = lamport;

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "engine/apps/tags.h"
+#include "engine/app_protocols/tags.h"
 #include "gui/models/connection/connection_settings.h"
 
 namespace swimscope::gui::test {
@@ -70,7 +70,7 @@ sim::Fault RandomFaults::drawFault() {
         sim::Heal{},
         sim::SetLoss{{host}, 0.3},
         sim::AddHost{name},
-        sim::SetMeta{host, apps::encodeTagMap({{"version", std::to_string(other)}})},
+        sim::SetMeta{host, app_protocols::encodeTagMap({{"version", std::to_string(other)}})},
         sim::BroadcastText{host, base::toBytes(std::string_view(name))},
     };
     return faults[m_random.nextBelow(std::size(faults))];

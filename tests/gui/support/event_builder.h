@@ -92,11 +92,11 @@ public:
         return add(events::SessionNotice{severity, swimscope::base::verbatim(text)});
     }
     EventBuilder& status(const std::string& node, const std::string& statusText) {
-        return addAppEvent(apps::StatusChanged{node, statusText});
+        return addAppEvent(app_protocols::StatusChanged{node, statusText});
     }
     EventBuilder& message(const std::string& sender, const std::string& text,
                           swim::MessageTransport via = swim::MessageTransport::Stream) {
-        apps::AppMessage event;
+        app_protocols::AppMessage event;
         event.from = {base::IpAddress::v4(10, 0, 0, 7), 7946};
         event.via = via;
         event.hasEnvelope = !sender.empty();
@@ -118,11 +118,11 @@ public:
     }
     EventBuilder& userEvent(const std::string& name, const std::string& payload) {
         return addAppEvent(
-            apps::UserEvent{name, base::toBytes(std::string_view(payload)), 1, false});
+            app_protocols::UserEvent{name, base::toBytes(std::string_view(payload)), 1, false});
     }
 
     EventBuilder& addSwimEvent(swim::Event event) { return add(std::move(event)); }
-    EventBuilder& addAppEvent(apps::AppEvent event) { return add(std::move(event)); }
+    EventBuilder& addAppEvent(app_protocols::AppEvent event) { return add(std::move(event)); }
     EventBuilder& add(events::SessionEvent event) {
         const auto* nodeEvent = std::get_if<swim::Event>(&event);
         // Consecutive joins share one status update, which keeps large clusters cheap.
@@ -138,8 +138,8 @@ public:
             if (auto suspected = m_members.handleEvent(instant(), m_localName, *nodeEvent)) {
                 append(*std::move(suspected));
             }
-        } else if (const auto* serf =
-                       std::get_if<apps::StatusChanged>(std::get_if<apps::AppEvent>(&event))) {
+        } else if (const auto* serf = std::get_if<app_protocols::StatusChanged>(
+                       std::get_if<app_protocols::AppEvent>(&event))) {
             m_members.setSerfStatus(*serf);
         }
         return *this;

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "engine/apps/member_role.h"
+#include "engine/app_protocols/member_role.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/events/event_record.h"
 #include "engine/products/products.h"
@@ -52,7 +52,7 @@ public:
         return diagnosis::SuspectedNode{std::string(member->name()), suspicions};
     }
 
-    void setSerfStatus(const apps::StatusChanged& change) {
+    void setSerfStatus(const app_protocols::StatusChanged& change) {
         // The evaluation stores a view, which must refer to a literal.
         for (const std::string_view literal : {"alive", "leaving", "left", "failed"}) {
             if (literal == change.status) {

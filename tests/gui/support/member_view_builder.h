@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "engine/apps/member_role.h"
+#include "engine/app_protocols/member_role.h"
 #include "engine/diagnosis/state/verdict.h"
 #include "engine/products/products.h"
 #include "tests/gui/support/event_builder.h"

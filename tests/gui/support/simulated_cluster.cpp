@@ -12,7 +12,7 @@
 
 #include <QtCore/qtestsupport_core.h>
 
-#include "engine/apps/tags.h"
+#include "engine/app_protocols/tags.h"
 #include "engine/base/check.h"
 #include "engine/recording/session_writer.h"
 #include "engine/session/demo/example_programs.h"
@@ -47,9 +47,10 @@ sim::ClusterOptions makeClusterOptions(const SimulatedCluster::Options& options)
     cluster.meta = [isSerf = options.isSerf](sim::HostId id) {
         if (isSerf) {
             // The second value must be escaped in rich text and in format strings.
-            return apps::encodeTagMap({{"role", "web"}, {"zone", id % 2 == 0 ? "a" : "<b>&%1"}});
+            return app_protocols::encodeTagMap(
+                {{"role", "web"}, {"zone", id % 2 == 0 ? "a" : "<b>&%1"}});
         }
-        return *apps::encodeTagText({{"role", "web"}, {"zone", id % 2 == 0 ? "a" : "b"}});
+        return *app_protocols::encodeTagText({{"role", "web"}, {"zone", id % 2 == 0 ? "a" : "b"}});
     };
     return cluster;
 }

@@ -21,12 +21,13 @@ public:
     }
 
     /// Adds a node that is alive throughout.
-    SummaryBuilder& node(const std::string& name, const apps::Tags& tags = {}) {
+    SummaryBuilder& node(const std::string& name, const app_protocols::Tags& tags = {}) {
         m_summary.nodes.push_back({name, {}, tags, {{m_summary.range}}});
         return *this;
     }
     /// Adds the nodes `prefix`1 to `prefix``count`.
-    SummaryBuilder& nodes(const std::string& prefix, int count, const apps::Tags& tags = {}) {
+    SummaryBuilder& nodes(const std::string& prefix, int count,
+                          const app_protocols::Tags& tags = {}) {
         for (int i = 1; i <= count; ++i) {
             node(prefix + std::to_string(i), tags);
         }

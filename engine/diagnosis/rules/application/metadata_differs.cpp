@@ -1,8 +1,8 @@
 #include <algorithm>
 
-#include "engine/apps/app_protocol.h"
-#include "engine/apps/limits.h"
-#include "engine/apps/payload.h"
+#include "engine/app_protocols/app_protocol.h"
+#include "engine/app_protocols/limits.h"
+#include "engine/app_protocols/payload.h"
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
@@ -11,11 +11,11 @@ namespace {
 
 Phrase formatMetadata(base::BytesView meta) {
     std::string text;
-    for (const auto& [key, value] : apps::readTags(meta)) {
+    for (const auto& [key, value] : app_protocols::readTags(meta)) {
         text += (text.empty() ? "" : " ") + key + "=" + value;
     }
     if (text.empty()) {
-        text = apps::previewPayload(meta, apps::kMaxMetaBytes).english();
+        text = app_protocols::previewPayload(meta, app_protocols::kMaxMetaBytes).english();
     }
     return text.empty() ? phrase("no metadata") : base::verbatim(base::truncateText(text, 120));
 }

@@ -4,8 +4,8 @@
 #include <map>
 #include <set>
 
-#include "engine/apps/app_protocol.h"
-#include "engine/apps/display_tags.h"
+#include "engine/app_protocols/app_protocol.h"
+#include "engine/app_protocols/display_tags.h"
 
 namespace swimscope::diagnosis {
 
@@ -18,11 +18,11 @@ constexpr std::size_t kMaxGroupsInTitle = 6;
 constexpr std::size_t kMaxNamesInTitle = 3;
 
 /// Returns the tags of the node that can name a group.
-apps::Tags readGroupTags(const Observations& observed, const MemberStatus& status) {
+app_protocols::Tags readGroupTags(const Observations& observed, const MemberStatus& status) {
     const Product& product = observed.productOf(status);
     const std::vector<std::string_view>& shown = product.traits().groupTags;
-    apps::Tags tags = product.decodeTags(status.identity()->meta());
-    tags.merge(apps::readDisplayTags(status.identity()->meta()));
+    app_protocols::Tags tags = product.decodeTags(status.identity()->meta());
+    tags.merge(app_protocols::readDisplayTags(status.identity()->meta()));
     std::erase_if(tags, [&shown](const auto& tag) {
         return !shown.empty() && std::ranges::count(shown, tag.first) == 0;
     });

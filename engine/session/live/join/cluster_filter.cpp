@@ -5,10 +5,10 @@
 #include <unordered_set>
 #include <utility>
 
-#include "engine/apps/envelope/envelope.h"
-#include "engine/apps/member_role.h"
-#include "engine/apps/message_kind.h"
-#include "engine/apps/serf/serf_state_codec.h"
+#include "engine/app_protocols/envelope/envelope.h"
+#include "engine/app_protocols/member_role.h"
+#include "engine/app_protocols/message_kind.h"
+#include "engine/app_protocols/serf/serf_state_codec.h"
 #include "engine/products/products.h"
 #include "engine/session/limits.h"
 #include "engine/session/live/join/seed_cluster_check.h"
@@ -87,7 +87,7 @@ void ClusterFilter::addMember(const swim::Member& member) {
         return;
     }
     const ListedNode node{member.name(), member.identity->address(), /*isLive=*/true,
-                          apps::isSwimscope(member.identity->meta())};
+                          app_protocols::isSwimscope(member.identity->meta())};
     m_members.add(node);
     m_formerMembers->add(node);
     m_foreignOnly.reset();
@@ -130,7 +130,7 @@ ClusterFilter::PeerList ClusterFilter::readList(std::span<const wire::PushNodeSt
     if (hasTrustedMember(list)) {
         return list;
     }
-    if (const auto serf = apps::decodeSerfPushPull(userState)) {
+    if (const auto serf = app_protocols::decodeSerfPushPull(userState)) {
         std::vector<std::string_view> names;
         for (const auto& [name, ltime] : serf->statusLTimes) {
             names.push_back(name);
@@ -307,12 +307,12 @@ bool ClusterFilter::canDeliver(const base::Endpoint& source, base::BytesView mes
     if (canGossipWith(source)) {
         return true;
     }
-    if (const auto envelope = apps::decodeEnvelope(message)) {
+    if (const auto envelope = app_protocols::decodeEnvelope(message)) {
         return !envelope->rebroadcast;
     }
     // A response is matched to a pending query and is not relayed.
-    return !apps::looksLikeSerfMessage(message) ||
-           message[0] == static_cast<std::uint8_t>(apps::SerfType::QueryResponse);
+    return !app_protocols::looksLikeSerfMessage(message) ||
+           message[0] == static_cast<std::uint8_t>(app_protocols::SerfType::QueryResponse);
 }
 
 std::optional<base::Phrase> ClusterFilter::checkRequest(std::span<const wire::PushNodeState> rows,

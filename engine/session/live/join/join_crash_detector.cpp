@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <variant>
 
-#include "engine/apps/member_role.h"
+#include "engine/app_protocols/member_role.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/session/limits.h"
 
@@ -31,7 +31,7 @@ void JoinCrashDetector::expireWindow(base::Instant now) {
 void JoinCrashDetector::handleView(base::Instant now, const poller::MemberView& view,
                                    const std::string& self) {
     const poller::ViewRow* sender = view.find(view.observer);
-    if (view.observer == self || (sender && apps::isSwimscope(sender->identity->meta()))) {
+    if (view.observer == self || (sender && app_protocols::isSwimscope(sender->identity->meta()))) {
         return;
     }
     expireWindow(now);

@@ -78,7 +78,7 @@ void JoinGate::handleView(base::Instant now, const poller::MemberViewRef& view,
 
 void JoinGate::useView(base::Instant now, const poller::MemberViewRef& view) {
     m_facts.view = view;
-    m_facts.ackFormat = apps::PayloadFormat::Empty;
+    m_facts.ackFormat = app_protocols::PayloadFormat::Empty;
     if (!usesSerfProtocol(m_config.settings.app) &&
         isUnknownProgram(*view, m_config.settings.name)) {
         m_ackDeadline = now + kInboundCheckTimeout;
@@ -96,7 +96,7 @@ void JoinGate::handleFailure(const poller::FetchFailed& failure) {
 
 void JoinGate::handleAck(base::BytesView payload) {
     if (m_ackDeadline) {
-        m_facts.ackFormat = apps::detectPayloadFormat(payload);
+        m_facts.ackFormat = app_protocols::detectPayloadFormat(payload);
         stopAckSampling();
     }
 }

@@ -111,7 +111,7 @@ void JoinMachine::apply(const JoinContext& context, join::Input input) {
         handleView(context, *view);
     } else if (const auto* failure = std::get_if<poller::FetchFailed>(&input)) {
         m_gate.handleFailure(*failure);
-    } else if (const auto* member = std::get_if<apps::SerfMemberAddress>(&input)) {
+    } else if (const auto* member = std::get_if<app_protocols::SerfMemberAddress>(&input)) {
         m_gate.nameCheck().handleLookup(*member);
     } else if (auto* diagnosis = std::get_if<diagnosis::EndpointDiagnosis>(&input)) {
         if (m_seeds.addDiagnosis(std::move(*diagnosis))) {

@@ -41,10 +41,10 @@ struct JoinVia {
 struct Leave {
     swim::CommandId id;
 };
-using Input =
-    std::variant<Tick, Resumed, SelfConnected, NameClaimed, Retry, Accept, JoinVia, Leave,
-                 poller::FetchFailed, poller::MemberViewRef, poller::ReverseProbeReceived,
-                 poller::PingCompleted, diagnosis::EndpointDiagnosis, apps::SerfMemberAddress>;
+using Input = std::variant<Tick, Resumed, SelfConnected, NameClaimed, Retry, Accept, JoinVia, Leave,
+                           poller::FetchFailed, poller::MemberViewRef, poller::ReverseProbeReceived,
+                           poller::PingCompleted, diagnosis::EndpointDiagnosis,
+                           app_protocols::SerfMemberAddress>;
 
 /// Waits until the JoinGate has a plan that needs no further consent.
 struct Preparing {};

@@ -5,8 +5,8 @@
 #include <utility>
 #include <vector>
 
-#include "engine/apps/display_tags.h"
-#include "engine/apps/member_role.h"
+#include "engine/app_protocols/display_tags.h"
+#include "engine/app_protocols/member_role.h"
 #include "engine/products/products.h"
 #include "engine/session/demo/demo_identity.h"
 #include "engine/wire/limits.h"
@@ -15,7 +15,7 @@ namespace swimscope::session {
 
 namespace {
 
-using apps::PayloadFormat;
+using app_protocols::PayloadFormat;
 using RiskKind = events::JoinRisk::Kind;
 using ProgramRows = std::vector<poller::ViewRow>;
 
@@ -27,7 +27,7 @@ constexpr std::size_t kMaxNamedFields = 8;
 ProgramRows listProgramNodes(const poller::MemberView& view, const std::string& self) {
     ProgramRows rows = view.rows;
     std::erase_if(rows, [&self](const poller::ViewRow& row) {
-        return row.name() == self || apps::isSwimscope(row.identity->meta());
+        return row.name() == self || app_protocols::isSwimscope(row.identity->meta());
     });
     return rows;
 }
@@ -51,7 +51,7 @@ bool isStructured(PayloadFormat format) {
 PayloadFormat findMetaFormat(const ProgramRows& rows) {
     PayloadFormat common = PayloadFormat::Empty;
     for (const poller::ViewRow& row : rows) {
-        const PayloadFormat format = apps::detectPayloadFormat(row.identity->meta());
+        const PayloadFormat format = app_protocols::detectPayloadFormat(row.identity->meta());
         if (wire::isLiveState(row.state) && format != PayloadFormat::Empty && format != common) {
             common = common == PayloadFormat::Empty ? format : PayloadFormat::Unknown;
         }
@@ -59,9 +59,9 @@ PayloadFormat findMetaFormat(const ProgramRows& rows) {
     return common;
 }
 
-apps::PayloadFormats selectFormats(PayloadFormat peerMeta, PayloadFormat peerAck) {
+app_protocols::PayloadFormats selectFormats(PayloadFormat peerMeta, PayloadFormat peerAck) {
     const PayloadFormat meta = peerMeta == PayloadFormat::Empty ? peerAck : peerMeta;
-    apps::PayloadFormats formats;
+    app_protocols::PayloadFormats formats;
     if (isStructured(meta)) {
         formats.meta = meta;
     }
@@ -137,15 +137,15 @@ std::vector<std::string> findMissingAddressTags(const ProgramRows& peers, base::
     if (peers.empty() || products::all().describeMember(peers.front().identity->meta()).isAgent) {
         return {};
     }
-    apps::Tags common = apps::readTagsAsSerf(peers.front().identity->meta());
+    app_protocols::Tags common = app_protocols::readTagsAsSerf(peers.front().identity->meta());
     for (const poller::ViewRow& peer : peers) {
-        const apps::Tags tags = apps::readTagsAsSerf(peer.identity->meta());
+        const app_protocols::Tags tags = app_protocols::readTagsAsSerf(peer.identity->meta());
         std::erase_if(common, [&tags](const auto& tag) {
             const auto found = tags.find(tag.first);
             return found == tags.end() || !isAddressTag(found->first, found->second);
         });
     }
-    const apps::Tags own = apps::readTagsAsSerf(meta);
+    const app_protocols::Tags own = app_protocols::readTagsAsSerf(meta);
     std::vector<std::string> missing;
     for (const auto& [key, value] : common) {
         if (!own.contains(key)) {
@@ -171,9 +171,9 @@ std::optional<base::Phrase> describeAddressTagRisk(const poller::MemberView& vie
 }
 
 std::optional<base::Phrase> describeMissingFields(const events::JoinPlan& plan) {
-    const apps::Tags own = apps::readDisplayTags(plan.meta);
+    const app_protocols::Tags own = app_protocols::readDisplayTags(plan.meta);
     std::vector<std::string> missing;
-    for (const auto& [key, value] : apps::readDisplayTags(plan.peerMeta)) {
+    for (const auto& [key, value] : app_protocols::readDisplayTags(plan.peerMeta)) {
         if (!own.contains(key)) {
             missing.push_back(key);
         }
@@ -195,7 +195,7 @@ std::optional<base::Phrase> describeMetaFormatRisk(const LiveSettings& settings,
             "The program may fail to parse the local node's metadata, because it uses an unknown "
             "format (CLI: --meta).");
     }
-    if (format != PayloadFormat::Empty && format != apps::detectPayloadFormat(meta)) {
+    if (format != PayloadFormat::Empty && format != app_protocols::detectPayloadFormat(meta)) {
         return base::phrase(
             "The program may fail to parse the local node's metadata, because its own nodes use "
             "another format.");
@@ -303,7 +303,7 @@ NodeSetup makeDefaultSetup(const LiveSettings& settings) {
     return {settings.name, effectiveApp(settings), settings.protocolVersion};
 }
 
-apps::AppOptions makeAppOptions(const LiveSettings& settings, const NodeSetup& setup) {
+app_protocols::AppOptions makeAppOptions(const LiveSettings& settings, const NodeSetup& setup) {
     return {.nodeName = setup.name,
             .tags = settings.tags,
             .meta = settings.meta,

@@ -3,7 +3,7 @@
 #include <optional>
 #include <string>
 
-#include "engine/apps/app_protocol.h"
+#include "engine/app_protocols/app_protocol.h"
 #include "engine/diagnosis/product/product.h"
 #include "engine/events/join_plan.h"
 #include "engine/poller/member_view.h"
@@ -16,7 +16,7 @@ struct JoinFacts {
     /// A peer's complete member list. Null if no seed has returned one.
     poller::MemberViewRef view = {};
     /// The format of a peer's ack payload.
-    apps::PayloadFormat ackFormat = apps::PayloadFormat::Empty;
+    app_protocols::PayloadFormat ackFormat = app_protocols::PayloadFormat::Empty;
     /// The local node's advertise address.
     base::Endpoint address = {};
     /// See NameCheck::describeRisk().
@@ -31,14 +31,14 @@ struct NodeSetup {
     std::string app;
     std::uint8_t protocolVersion = 0;
     std::uint8_t delegateVersion = 0;
-    apps::PayloadFormats formats = {};
+    app_protocols::PayloadFormats formats = {};
 
     bool operator==(const NodeSetup&) const = default;
 };
 /// Returns the setup of a node that has no plan.
 NodeSetup makeDefaultSetup(const LiveSettings& settings);
 /// Returns the options of the node's application protocol, without a random seed.
-apps::AppOptions makeAppOptions(const LiveSettings& settings, const NodeSetup& setup);
+app_protocols::AppOptions makeAppOptions(const LiveSettings& settings, const NodeSetup& setup);
 
 struct PlannedJoin {
     events::JoinPlan plan;

@@ -4,7 +4,7 @@
 #include <iterator>
 #include <utility>
 
-#include "engine/apps/member_role.h"
+#include "engine/app_protocols/member_role.h"
 #include "engine/base/endpoint_hash.h"
 #include "engine/session/limits.h"
 
@@ -39,7 +39,7 @@ std::vector<ListedNode> listPeers(const poller::MemberView& view, std::string_vi
     for (const poller::ViewRow& row : view.rows) {
         if (row.name() != self) {
             peers.push_back({row.name(), row.identity->address(), wire::isLiveState(row.state),
-                             apps::isSwimscope(row.identity->meta())});
+                             app_protocols::isSwimscope(row.identity->meta())});
         }
     }
     return peers;
@@ -53,7 +53,7 @@ std::vector<ListedNode> listPeers(std::span<const wire::PushNodeState> rows,
             const auto ip = base::IpAddress::fromBytes(row.addr).value_or(base::IpAddress());
             peers.push_back({row.name, base::Endpoint{ip, row.port},
                              wire::isLiveState(wire::parseNodeState(row.state)),
-                             apps::isSwimscope(row.meta)});
+                             app_protocols::isSwimscope(row.meta)});
         }
     }
     return peers;

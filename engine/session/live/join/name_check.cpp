@@ -1,6 +1,6 @@
 #include "engine/session/live/join/name_check.h"
 
-#include "engine/apps/member_role.h"
+#include "engine/app_protocols/member_role.h"
 #include "engine/products/products.h"
 #include "engine/session/limits.h"
 
@@ -11,7 +11,7 @@ namespace {
 constexpr base::Duration kNameLookupInterval = std::chrono::seconds(1);
 
 bool isSwimscopeRow(const poller::ViewRow* row) {
-    return row != nullptr && apps::isSwimscope(row->identity->meta());
+    return row != nullptr && app_protocols::isSwimscope(row->identity->meta());
 }
 
 }  // namespace
@@ -51,7 +51,7 @@ std::optional<std::uint64_t> NameCheck::checkView(base::Instant now,
     return clock;
 }
 
-void NameCheck::handleLookup(const apps::SerfMemberAddress& member) {
+void NameCheck::handleLookup(const app_protocols::SerfMemberAddress& member) {
     if (m_state == State::Unverified && member.name == m_name) {
         m_state = member.isSwimscope ? State::Allowed : State::Taken;
         m_owner = member.address;

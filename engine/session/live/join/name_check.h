@@ -5,7 +5,7 @@
 #include <string>
 #include <utility>
 
-#include "engine/apps/serf/serf_address_lookup.h"
+#include "engine/app_protocols/serf/serf_address_lookup.h"
 #include "engine/base/phrase.h"
 #include "engine/poller/member_view.h"
 
@@ -15,7 +15,7 @@ namespace swimscope::session {
 /// that restarts and finds its name in use shuts its gossip down (protocol.md 8.2).
 /// Serf lists failed and left members for a day or more, but its push/pull state contains only
 /// their names. To determine whether such a member was an earlier Swimscope node, the caller looks
-/// up its tags with apps::encodeAddressQuery(). Performs no I/O.
+/// up its tags with app_protocols::encodeAddressQuery(). Performs no I/O.
 class NameCheck {
 public:
     /// With `isConfirmed` the check never blocks a join.
@@ -28,7 +28,7 @@ public:
     std::optional<std::uint64_t> checkView(base::Instant now, const poller::MemberView& view);
     /// Handles a Serf agent's record of the member that has the local node's name. Its tags show
     /// whether that member was an earlier Swimscope node. Ignores responses for other names.
-    void handleLookup(const apps::SerfMemberAddress& member);
+    void handleLookup(const app_protocols::SerfMemberAddress& member);
     /// Allows the name from now on.
     void allowName() { m_state = State::Allowed; }
     /// Discards an earlier refusal. Call this before joining what may be a different cluster.

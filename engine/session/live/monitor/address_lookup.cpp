@@ -40,16 +40,16 @@ std::optional<poller::SendAppQuery> AddressLookup::makeStatusQuery(
         const diagnosis::Product& product = products::all().findProduct(view.state);
         if (const auto clock =
                 view.state ? product.findLookupClock(*view.state, node) : std::nullopt) {
-            return poller::SendAppQuery{view.address,
-                                        apps::encodeAddressQuery(node, *clock, m_lastId, replyTo),
-                                        static_cast<std::uint8_t>(apps::SerfType::QueryResponse)};
+            return poller::SendAppQuery{
+                view.address, app_protocols::encodeAddressQuery(node, *clock, m_lastId, replyTo),
+                static_cast<std::uint8_t>(app_protocols::SerfType::QueryResponse)};
         }
     }
     return std::nullopt;
 }
 
 std::optional<poller::AddFormerMember> AddressLookup::handleResponse(
-    const apps::SerfMemberAddress& member) {
+    const app_protocols::SerfMemberAddress& member) {
     if (m_pending.erase(member.name) == 0) {
         return std::nullopt;
     }

@@ -5,7 +5,7 @@
 #include <set>
 #include <string>
 
-#include "engine/apps/serf/serf_address_lookup.h"
+#include "engine/app_protocols/serf/serf_address_lookup.h"
 #include "engine/diagnosis/cluster_status_ref.h"
 #include "engine/poller/command.h"
 
@@ -31,7 +31,8 @@ public:
                                                         const base::Endpoint& replyTo);
     /// If `member` answers a pending query, returns a command to poll the failed member at that
     /// address.
-    std::optional<poller::AddFormerMember> handleResponse(const apps::SerfMemberAddress& member);
+    std::optional<poller::AddFormerMember> handleResponse(
+        const app_protocols::SerfMemberAddress& member);
 
 private:
     /// Names with an unanswered query, at most kMaxLookups.

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/apps/incoming.h"
-#include "engine/apps/message_kind.h"
+#include "engine/app_protocols/incoming.h"
+#include "engine/app_protocols/message_kind.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/member_conversion.h"
 #include "engine/products/products.h"
@@ -255,7 +255,8 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
     }
     const auto* gossip = std::get_if<poller::GossipReceived>(&event);
     const bool isUserMessage = gossip && gossip->kind == poller::GossipKind::User;
-    if (auto member = isUserMessage ? apps::decodeAddressResponse(gossip->bytes) : std::nullopt) {
+    if (auto member =
+            isUserMessage ? app_protocols::decodeAddressResponse(gossip->bytes) : std::nullopt) {
         m_dispatcher.handleAddress(*member);
         m_analyzer.apply(now, *member);
         output.inputs.emplace_back(*std::move(member));
@@ -265,7 +266,7 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
     if (isUserMessage && !hasLocalNode()) {
         reportSample(*gossip);
     }
-    if (isUserMessage && apps::containsKeys(gossip->bytes)) {
+    if (isUserMessage && app_protocols::containsKeys(gossip->bytes)) {
         return;
     }
     if (!fetched || !isForeignCluster(*fetched->view)) {
@@ -343,12 +344,12 @@ void ClusterMonitor::explainIgnoredPlaintext(const poller::EndpointCheckResult& 
 }
 
 void ClusterMonitor::reportSample(const poller::GossipReceived& gossip) {
-    auto sample = apps::decodeSampledBroadcast(gossip.senderAddress, gossip.bytes,
-                                               m_analyzer.product().traits().usesSerfProtocol());
+    auto sample = app_protocols::decodeSampledBroadcast(
+        gossip.senderAddress, gossip.bytes, m_analyzer.product().traits().usesSerfProtocol());
     if (!sample) {
         return;
     }
-    auto* message = std::get_if<apps::AppMessage>(&*sample);
+    auto* message = std::get_if<app_protocols::AppMessage>(&*sample);
     if (message && !message->hasEnvelope) {
         message->sender = gossip.sender;
     }

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/apps/serf/serf_codec.h"
+#include "engine/app_protocols/serf/serf_codec.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/session/limits.h"
 
@@ -16,8 +16,9 @@ using Coverage = poller::PollCluster::Coverage;
 /// Returns true for a Serf leave intent. It changes the state of a failed node without any change
 /// in memberlist's member list.
 bool isLeaveIntent(base::BytesView message) {
-    return !message.empty() && message[0] == static_cast<std::uint8_t>(apps::SerfType::Leave) &&
-           apps::decodeSerfLeave(message.subspan(1));
+    return !message.empty() &&
+           message[0] == static_cast<std::uint8_t>(app_protocols::SerfType::Leave) &&
+           app_protocols::decodeSerfLeave(message.subspan(1));
 }
 
 }  // namespace

@@ -81,7 +81,7 @@ void ProbeDispatcher::tick(base::Instant now, const diagnosis::ClusterStatus& st
     });
 }
 
-void ProbeDispatcher::handleAddress(const apps::SerfMemberAddress& member) {
+void ProbeDispatcher::handleAddress(const app_protocols::SerfMemberAddress& member) {
     if (auto command = m_addressLookup.handleResponse(member)) {
         m_poller.submitInternal(*std::move(command));
     }

@@ -23,7 +23,7 @@ public:
     /// Submits the requested probes that are due. Omits UDP probes unless `canSendUdp` is set.
     void tick(base::Instant now, const diagnosis::ClusterStatus& status, bool canSendUdp);
     /// Polls a failed node whose address a Serf agent has returned.
-    void handleAddress(const apps::SerfMemberAddress& member);
+    void handleAddress(const app_protocols::SerfMemberAddress& member);
 
 private:
     struct Backoff {

@@ -41,7 +41,7 @@ TEST(NodeOptions, ParsesAllSettings) {
     EXPECT_EQ(settings.timing, swim::Timing::Local);
     EXPECT_EQ(settings.label, "blue");
     EXPECT_EQ(settings.app, "serf");
-    EXPECT_EQ(settings.tags, (apps::Tags{{"role", "web"}, {"empty", ""}}));
+    EXPECT_EQ(settings.tags, (app_protocols::Tags{{"role", "web"}, {"empty", ""}}));
 }
 
 TEST(NodeOptions, RejectsAlertmanager) {

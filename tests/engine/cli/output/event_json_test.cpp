@@ -75,11 +75,11 @@ TEST(EventJson, EmptySerfTagsYieldEmptyMetadata) {
 }
 
 TEST(EventJson, MessagesHaveSenderAndTextOrHex) {
-    apps::AppMessage message;
+    app_protocols::AppMessage message;
     message.from = *base::Endpoint::parse("10.0.0.2:1");
     message.bytes = {0xff};
     message.kind = "bytes";
-    Json line = toJson(events::SessionEvent(apps::AppEvent(message)));
+    Json line = toJson(events::SessionEvent(app_protocols::AppEvent(message)));
     EXPECT_EQ(line["event"], "message");
     EXPECT_EQ(line["hex"], "ff");
     EXPECT_EQ(line["address"], "10.0.0.2:1");
@@ -87,12 +87,12 @@ TEST(EventJson, MessagesHaveSenderAndTextOrHex) {
     message.hasEnvelope = true;
     message.sender = "n2";
     message.bytes = base::toBytes("hi");
-    line = toJson(events::SessionEvent(apps::AppEvent(message)));
+    line = toJson(events::SessionEvent(app_protocols::AppEvent(message)));
     EXPECT_EQ(line["from"], "n2");
     EXPECT_EQ(line["text"], "hi");
     EXPECT_FALSE(line.contains("omitted"));
     message.omitted = 7;
-    EXPECT_EQ(toJson(events::SessionEvent(apps::AppEvent(message)))["omitted"], 7);
+    EXPECT_EQ(toJson(events::SessionEvent(app_protocols::AppEvent(message)))["omitted"], 7);
 }
 
 TEST(EventJson, FormatsPingsResultsAndRejections) {

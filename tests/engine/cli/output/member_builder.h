@@ -40,11 +40,13 @@ inline std::vector<events::EventRecord> sampleRecords() {
              swim::CommandResult{9, true, true, base::verbatim("sent"), ms}}) {
         reports.push_back(makeRecord(std::move(event)));
     }
-    for (apps::AppEvent& event : std::vector<apps::AppEvent>{
-             apps::AppMessage{peer, swim::MessageTransport::Packet, true, /*isSample=*/false, "id1",
-                              "n2", base::WallTime(ms), "text/plain", bytes, "text"},
-             apps::UserEvent{"deploy", bytes, 7, true}, apps::QueryReceived{"load", "n2", bytes},
-             apps::StatusChanged{"n1", "leaving"}}) {
+    for (app_protocols::AppEvent& event : std::vector<app_protocols::AppEvent>{
+             app_protocols::AppMessage{peer, swim::MessageTransport::Packet, true,
+                                       /*isSample=*/false, "id1", "n2", base::WallTime(ms),
+                                       "text/plain", bytes, "text"},
+             app_protocols::UserEvent{"deploy", bytes, 7, true},
+             app_protocols::QueryReceived{"load", "n2", bytes},
+             app_protocols::StatusChanged{"n1", "leaving"}}) {
         reports.push_back(makeRecord(std::move(event)));
     }
     reports.push_back(makeRecord(events::SessionStarted{"local", peer, "plain", "blue", true}));

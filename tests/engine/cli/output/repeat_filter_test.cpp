@@ -54,13 +54,13 @@ TEST(RepeatFilter, SummarizesFloodWithCountAndLastLine) {
 TEST(RepeatFilter, SuppressesOnlyEmptyOrFloodedMessages) {
     Log log;
     events::EventRecord empty;
-    empty.event = apps::AppEvent(apps::AppMessage{});
+    empty.event = app_protocols::AppEvent(app_protocols::AppMessage{});
     EXPECT_NE(log.feed(empty), "");
     EXPECT_EQ(log.feed(empty), "");
-    apps::AppMessage hello;
+    app_protocols::AppMessage hello;
     hello.bytes = {'h', 'i'};
     events::EventRecord message;
-    message.event = apps::AppEvent(hello);
+    message.event = app_protocols::AppEvent(hello);
     EXPECT_NE(log.feed(message), "");
     EXPECT_NE(log.feed(message), "");
     std::string text;

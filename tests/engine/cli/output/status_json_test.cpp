@@ -33,7 +33,7 @@ TEST(StatusJson, VerdictIncludesAgreementAndRole) {
     server = withChange(server, [](diagnosis::NodeEvaluation& evaluation) {
         evaluation.since = base::Instant(4s);
         evaluation.suspectedBy = {"web"};
-        evaluation.role.modify([](apps::MemberRole& role) {
+        evaluation.role.modify([](app_protocols::MemberRole& role) {
             role.product = "Consul";
             role.isAgent = true;
             role.version = "1.18.2";

@@ -47,7 +47,7 @@ TEST(StatusText, ShowsNoRttForDeadOrUnpingedNodes) {
 TEST(StatusText, ShowsTypeVersionAndDatacenterOfAgents) {
     const diagnosis::MemberStatus plain = makeMember("a", {Verdict::Alive});
     EXPECT_FALSE(containsText(membersText(makeStatus({plain}), kAnchor), "TYPE"));
-    apps::MemberRole role;
+    app_protocols::MemberRole role;
     role.product = "Consul";
     role.isAgent = true;
     role.role = "server";

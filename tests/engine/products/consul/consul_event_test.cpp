@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "engine/apps/serf/serf_state_codec.h"
+#include "engine/app_protocols/serf/serf_state_codec.h"
 #include "engine/events/state_report.h"
 #include "tests/support/product_state.h"
 #include "tests/support/view_builder.h"
@@ -10,14 +10,14 @@
 namespace swimscope::products {
 namespace {
 
-apps::UserEvent makeConsulEvent(const std::string& name, std::string_view payload) {
-    apps::UserEvent event{name, base::toBytes(payload)};
+app_protocols::UserEvent makeConsulEvent(const std::string& name, std::string_view payload) {
+    app_protocols::UserEvent event{name, base::toBytes(payload)};
     wrapConsulEvent(event, "i");
     return {event.name, event.payload};
 }
 
 TEST(ConsulEvent, EncodesNameAndPayload) {
-    const apps::UserEvent event = makeConsulEvent("go", "x");
+    const app_protocols::UserEvent event = makeConsulEvent("go", "x");
     EXPECT_EQ(event.name, "consul:event:go");
     EXPECT_EQ(base::toHex(event.payload), "84a24944a169a16ea2676fa170a178a17601");
 }
@@ -30,7 +30,7 @@ TEST(ConsulEvent, IdHasTheUuidFormat) {
 }
 
 TEST(ConsulEvent, DecodesFiltersAndSkipsUnknownFields) {
-    apps::UserEvent event{"consul:event:go", {}};
+    app_protocols::UserEvent event{"consul:event:go", {}};
     ASSERT_TRUE(base::fromHex("84a16ea2676fa26e66a177a27366a173a17a01", event.payload));
     unwrapConsulEvent(event);
     ASSERT_TRUE(event.envelope);
@@ -40,13 +40,13 @@ TEST(ConsulEvent, DecodesFiltersAndSkipsUnknownFields) {
 }
 
 TEST(ConsulEvent, LeavesOtherAndTruncatedEventsUnchanged) {
-    const apps::UserEvent valid = makeConsulEvent("go", "x");
-    apps::UserEvent other{"go", valid.payload};
+    const app_protocols::UserEvent valid = makeConsulEvent("go", "x");
+    app_protocols::UserEvent other{"go", valid.payload};
     unwrapConsulEvent(other);
     EXPECT_FALSE(other.envelope);
     for (base::Bytes payload = valid.payload; !payload.empty();) {
         payload.pop_back();
-        apps::UserEvent event{valid.name, payload};
+        app_protocols::UserEvent event{valid.name, payload};
         unwrapConsulEvent(event);
         EXPECT_EQ(event.name, valid.name);
         EXPECT_EQ(event.payload, payload);
@@ -54,12 +54,15 @@ TEST(ConsulEvent, LeavesOtherAndTruncatedEventsUnchanged) {
 }
 
 TEST(ConsulEvent, IsUnwrappedOnlyInTheStateOfAConsulAgent) {
-    const apps::UserEvent sent = makeConsulEvent("deploy", "v1");
-    apps::SerfPushPull state;
-    state.events.push_back(apps::SerfEventSlot{5, {{sent.name, sent.payload}}});
-    const auto readName = [&state](const apps::Tags& tags) {
-        const auto view =
-            test::ViewBuilder("a").alive("a").tags(tags).state(apps::encode(state)).build();
+    const app_protocols::UserEvent sent = makeConsulEvent("deploy", "v1");
+    app_protocols::SerfPushPull state;
+    state.events.push_back(app_protocols::SerfEventSlot{5, {{sent.name, sent.payload}}});
+    const auto readName = [&state](const app_protocols::Tags& tags) {
+        const auto view = test::ViewBuilder("a")
+                              .alive("a")
+                              .tags(tags)
+                              .state(app_protocols::encode(state))
+                              .build();
         const auto report = events::describeState({{test::decodeView(view)}});
         return std::get<std::string>(report.tables.at(1).rows.at(0).cells.at(0).value);
     };

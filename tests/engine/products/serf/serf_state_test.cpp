@@ -1,6 +1,6 @@
 #include <gtest/gtest.h>
 
-#include "engine/apps/serf/serf_state_codec.h"
+#include "engine/app_protocols/serf/serf_state_codec.h"
 #include "engine/products/product_api.h"
 #include "tests/support/analyzer_fixture.h"
 #include "tests/support/product_state.h"
@@ -15,7 +15,7 @@ using test::pollWithUserState;
 
 base::Bytes makeSerfState(std::uint64_t eventClock, std::vector<std::string> left = {},
                           std::vector<std::string> known = {}) {
-    apps::SerfPushPull state;
+    app_protocols::SerfPushPull state;
     state.ltime = 10;
     state.eventLTime = eventClock;
     state.queryLTime = 1;
@@ -42,7 +42,7 @@ TEST(SerfState, ReportsLaggingClock) {
 TEST(SerfState, IgnoresTheQueryClockThatLookupsAdvance) {
     AnalyzerFixture scenario;
     pollWithUserState(scenario, memberNames("s", 3), 4, [](const std::string& observer) {
-        apps::SerfPushPull state;
+        app_protocols::SerfPushPull state;
         state.queryLTime = observer == "s-02" ? 100 : 1;
         return encode(state);
     });
@@ -97,7 +97,7 @@ TEST(SerfState, LooksUpLeaveIntentWhoseTimeTheNodeHasAdopted) {
     EXPECT_EQ(std::ranges::count(scenario.status().probeRequests, Probe::StatusLookup,
                                  &ProbeRequest::probe),
               2);
-    apps::SerfMemberAddress reported{
+    app_protocols::SerfMemberAddress reported{
         .name = "s-02", .address = {}, .isLeaving = true, .agent = "s-01"};
     pollWithUserState(scenario.feed(reported), all, 1, state);
     EXPECT_EQ(scenario.count(test::findCause("stale-leave-intent")), 0u)

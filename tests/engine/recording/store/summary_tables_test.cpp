@@ -99,12 +99,12 @@ TEST_F(SummaryTables, KeepsTheLastMetadataAndRingTags) {
     emit(0s, makeStatus({makeMember("a", Verdict::Alive, "dc=us old=1")}));
     const auto member = makeMember("a", Verdict::Alive, "dc=eu");
     diagnosis::NodeEvaluation evaluation = *member.evaluation();
-    evaluation.productTags = apps::Tags{{"zone", "z1"}};
+    evaluation.productTags = app_protocols::Tags{{"zone", "z1"}};
     emit(5s, makeStatus({{member.identity(), evaluation}}));
     commit(10s);
     const NodeLane lane = readAll().nodes.at(0);
     EXPECT_EQ(lane.address, "10.0.0.1:7946");
-    EXPECT_EQ(lane.tags, (apps::Tags{{"dc", "eu"}, {"zone", "z1"}}));
+    EXPECT_EQ(lane.tags, (app_protocols::Tags{{"dc", "eu"}, {"zone", "z1"}}));
     EXPECT_EQ(lane.intervals.size(), 1U);
 }
 
@@ -113,7 +113,7 @@ TEST_F(SummaryTables, KeepsTheTagsOfANodeThatNoMemberListContains) {
     emit(0s, makeStatus({makeMember("a", Verdict::Alive, "dc=eu")}));
     emit(5s, makeStatus({makeMember("a", Verdict::Dead)}));
     commit(10s);
-    EXPECT_EQ(readAll().nodes.at(0).tags, (apps::Tags{{"dc", "eu"}}));
+    EXPECT_EQ(readAll().nodes.at(0).tags, (app_protocols::Tags{{"dc", "eu"}}));
 }
 
 TEST_F(SummaryTables, RevisionsAndRelapsesKeepOneSpan) {

@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-#include "engine/apps/app_protocol.h"
+#include "engine/app_protocols/app_protocol.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "tests/engine/session/live/session_harness.h"
 
@@ -44,9 +44,10 @@ protected:
             [&](const auto& event) { return event.finding->text.english().starts_with(title); });
     }
     bool awaitEcho(const std::string& text, const std::string& sender) {
-        return session->awaitEvent<apps::AppMessage>([&](const apps::AppMessage& message) {
-            return base::asText(message.bytes) == "echo: " + text && message.sender == sender;
-        });
+        return session->awaitEvent<app_protocols::AppMessage>(
+            [&](const app_protocols::AppMessage& message) {
+                return base::asText(message.bytes) == "echo: " + text && message.sender == sender;
+            });
     }
 
     /// Executes a command that sends `text`, and returns the sender of each echo. Waits for the
@@ -66,7 +67,7 @@ protected:
         }
         Names senders;
         for (const events::EventRecord& record : session->reports) {
-            const auto* message = findEvent<apps::AppMessage>(record);
+            const auto* message = findEvent<app_protocols::AppMessage>(record);
             if (message != nullptr && base::asText(message->bytes) == "echo: " + text) {
                 senders.insert(message->sender);
             }
@@ -87,8 +88,8 @@ TEST_F(DemoClusterTest, StartsAsOneClusterWithTags) {
     const auto* joined = session->awaitEvent<swim::NodeJoined>(
         [](const swim::NodeJoined& event) { return event.member.name() == "db-1"; });
     ASSERT_TRUE(joined);
-    EXPECT_EQ(apps::readTags(joined->member.identity->meta()),
-              (apps::Tags{{"role", "db"}, {"version", "16.3"}, {"zone", "us-east-1c"}}));
+    EXPECT_EQ(app_protocols::readTags(joined->member.identity->meta()),
+              (app_protocols::Tags{{"role", "db"}, {"version", "16.3"}, {"zone", "us-east-1c"}}));
 }
 
 TEST_F(DemoClusterTest, UsesKeysLabelAndApplication) {
@@ -98,8 +99,8 @@ TEST_F(DemoClusterTest, UsesKeysLabelAndApplication) {
     settings.app = "serf";
     ASSERT_NO_FATAL_FAILURE(start(settings));
     session->submit(QueryCommand{{"uptime"}});
-    EXPECT_TRUE(session->awaitEvent<apps::QueryResponse>(
-        [](const apps::QueryResponse& response) { return response.node != "me"; }));
+    EXPECT_TRUE(session->awaitEvent<app_protocols::QueryResponse>(
+        [](const app_protocols::QueryResponse& response) { return response.node != "me"; }));
 }
 
 TEST_F(DemoClusterTest, RejectsAnInvalidKey) {

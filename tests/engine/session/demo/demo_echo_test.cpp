@@ -16,7 +16,7 @@ protected:
         return m_echo.handleMessage(now, node, message).responders;
     }
 
-    apps::AppMessage message;
+    app_protocols::AppMessage message;
 
 private:
     DemoEcho m_echo{std::chrono::seconds(1)};

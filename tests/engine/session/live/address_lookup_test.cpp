@@ -4,9 +4,9 @@
 
 #include <gtest/gtest.h>
 
-#include "engine/apps/serf/serf_address_lookup.h"
-#include "engine/apps/serf/serf_codec.h"
-#include "engine/apps/serf/serf_state_codec.h"
+#include "engine/app_protocols/serf/serf_address_lookup.h"
+#include "engine/app_protocols/serf/serf_codec.h"
+#include "engine/app_protocols/serf/serf_state_codec.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "tests/support/product_state.h"
 
@@ -29,19 +29,19 @@ diagnosis::ClusterStatus makeAgentStatus(base::Bytes userState) {
 }
 
 base::Bytes makeSerfStateListing(const std::string& name) {
-    apps::SerfPushPull state;
+    app_protocols::SerfPushPull state;
     state.queryLTime = 12;
     state.statusLTimes[name] = 3;
-    return apps::encode(state);
+    return app_protocols::encode(state);
 }
 
-apps::SerfMemberAddress makeResponse(const std::string& name) {
-    apps::SerfQueryResponse response;
+app_protocols::SerfMemberAddress makeResponse(const std::string& name) {
+    app_protocols::SerfQueryResponse response;
     response.payload = {
         6,    0x83, 0xa4, 'N', 'a', 'm',  'e',  0xa1, static_cast<std::uint8_t>(name[0]),
         0xa4, 'A',  'd',  'd', 'r', 0xa4, 10,   0,    0,
         5,    0xa4, 'P',  'o', 'r', 't',  0xcd, 0x1f, 0x0a};
-    return apps::decodeAddressResponse(apps::encode(response)).value();
+    return app_protocols::decodeAddressResponse(app_protocols::encode(response)).value();
 }
 
 TEST(AddressLookup, QueriesOnlyAgentThatListsTheNode) {

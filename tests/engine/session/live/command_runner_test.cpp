@@ -2,8 +2,8 @@
 
 #include <gtest/gtest.h>
 
-#include "engine/apps/member_role.h"
-#include "engine/apps/tags.h"
+#include "engine/app_protocols/member_role.h"
+#include "engine/app_protocols/tags.h"
 #include "engine/products/products.h"
 #include "tests/engine/session/live/session_harness.h"
 
@@ -88,7 +88,7 @@ struct SerfCommands : testing::Test {
     }
     LiveSettings agentSettings() {
         LiveSettings settings = serf("agent");
-        settings.tags = {{std::string(apps::kSwimscopeTag), ""}};
+        settings.tags = {{std::string(app_protocols::kSwimscopeTag), ""}};
         settings.allowServerTags = true;
         settings.seeds = {addressOf(session)};
         return settings;
@@ -121,14 +121,14 @@ TEST_F(SerfCommands, QueryListsNodesWithoutReplyAfterTimeout) {
         {.name = "load", .nodes = {"gone"}, .timeout = std::chrono::milliseconds(50)}});
     EXPECT_FALSE(result.ok);
     EXPECT_EQ(result.text, "0 of 1 node responded; no response from gone");
-    EXPECT_EQ(session.awaitEvent<apps::QueryFinished>()->id, result.id);
-    EXPECT_EQ(agent.awaitEvent<apps::QueryReceived>()->name, "load");
+    EXPECT_EQ(session.awaitEvent<app_protocols::QueryFinished>()->id, result.id);
+    EXPECT_EQ(agent.awaitEvent<app_protocols::QueryReceived>()->name, "load");
 }
 
 TEST_F(SerfCommands, RawMessageNamesTheOnlyPossibleSender) {
     EXPECT_TRUE(agent.awaitNode<swim::NodeJoined>("local"));
     EXPECT_TRUE(agent.execute(SendCommand{"local", base::toBytes("hello")}).ok);
-    EXPECT_EQ(session.awaitEvent<apps::AppMessage>()->sender, "agent");
+    EXPECT_EQ(session.awaitEvent<app_protocols::AppMessage>()->sender, "agent");
 
     LiveSettings settings = agentSettings();
     settings.name = "neighbor";
@@ -137,7 +137,7 @@ TEST_F(SerfCommands, RawMessageNamesTheOnlyPossibleSender) {
     for (const bool reliable : {true, false}) {
         session.clearEvents();
         EXPECT_TRUE(agent.execute(SendCommand{"local", base::toBytes("hi"), "", reliable}).ok);
-        EXPECT_EQ(session.awaitEvent<apps::AppMessage>()->sender, reliable ? "" : "agent");
+        EXPECT_EQ(session.awaitEvent<app_protocols::AppMessage>()->sender, reliable ? "" : "agent");
     }
 }
 
@@ -161,24 +161,24 @@ TEST_F(SerfCommands, UserEventReportsRecipientCount) {
         session.execute(UserEventCommand{"deploy", base::toBytes("v1"), true});
     EXPECT_TRUE(result.ok);
     EXPECT_EQ(result.coverage, (swim::BroadcastCoverage{1, 1}));
-    const auto* received = agent.awaitEvent<apps::UserEvent>();
+    const auto* received = agent.awaitEvent<app_protocols::UserEvent>();
     ASSERT_TRUE(received);
     EXPECT_EQ(received->name, "deploy");
     EXPECT_TRUE(received->coalesce);
 }
 
 TEST_F(SerfCommands, UserEventsFollowTheApplicationOfThePeer) {
-    const auto announce = [this](apps::Tags tags) {
+    const auto announce = [this](app_protocols::Tags tags) {
         session.clearEvents();
-        ASSERT_TRUE(agent.execute(SetMetaCommand{apps::encodeTagMap(tags)}).ok);
+        ASSERT_TRUE(agent.execute(SetMetaCommand{app_protocols::encodeTagMap(tags)}).ok);
         ASSERT_TRUE(session.awaitNode<swim::NodeUpdated>("agent"));
     };
     announce({{"role", "node"}, {"dc", "dc1"}});
     EXPECT_TRUE(session.execute(UserEventCommand{"deploy", base::toBytes("v1")}).ok);
-    const auto* received = agent.awaitEvent<apps::UserEvent>();
+    const auto* received = agent.awaitEvent<app_protocols::UserEvent>();
     ASSERT_TRUE(received);
     // The recipient sees no Consul agent, so it leaves the event in Consul's envelope.
-    apps::UserEvent event = *received;
+    app_protocols::UserEvent event = *received;
     EXPECT_EQ(event.name, "consul:event:deploy");
     products::all().find("consul").unwrapEvent(event);
     EXPECT_EQ(event.name, "deploy");
@@ -198,7 +198,7 @@ TEST_F(Commands, MetadataAndTagsAreAnnounced) {
     session.execute(MembersCommand{});
     const auto* listing = session.awaitEvent<events::MemberListing>();
     ASSERT_TRUE(listing);
-    const apps::Tags tags = apps::readTags(listing->members[0].identity->meta());
+    const app_protocols::Tags tags = app_protocols::readTags(listing->members[0].identity->meta());
     EXPECT_EQ(tags.count("a"), 0u);
     EXPECT_EQ(tags.at("b"), "2");
     EXPECT_EQ(tags.count("swimscope"), 1u);

@@ -1,8 +1,8 @@
 // Checks the consent to a join, and that the local node keeps clusters apart.
 
-#include "engine/apps/serf/serf_codec.h"
-#include "engine/apps/serf/serf_state_codec.h"
-#include "engine/apps/tags.h"
+#include "engine/app_protocols/serf/serf_codec.h"
+#include "engine/app_protocols/serf/serf_state_codec.h"
+#include "engine/app_protocols/tags.h"
 #include "engine/session/demo/demo_identity.h"
 #include "engine/session/live/join/join_planner.h"
 #include "tests/engine/session/live/laptop.h"
@@ -98,8 +98,9 @@ struct PlannedPeer {
 };
 
 /// Plans a join at 10.0.0.9 of a plain memberlist cluster. `peers` must be sorted by name.
-events::JoinPlan planFor(const std::vector<PlannedPeer>& peers, const SessionConfig& config = {},
-                         apps::PayloadFormat ackFormat = apps::PayloadFormat::Empty) {
+events::JoinPlan planFor(
+    const std::vector<PlannedPeer>& peers, const SessionConfig& config = {},
+    app_protocols::PayloadFormat ackFormat = app_protocols::PayloadFormat::Empty) {
     auto view = std::make_shared<poller::MemberView>();
     for (const PlannedPeer& peer : peers) {
         view->rows.edit().push_back(
@@ -127,7 +128,8 @@ TEST(JoinPlan, ExemptsLoopbackOnlyWithoutMetadataAndAckPayload) {
     for (const std::string meta : {"{}", R"({"id": 1})", "zone=a", "\x81\xa1z\x01", "\x08\x01"}) {
         EXPECT_TRUE(planFor({{"127.0.0.1:1"}, {"127.0.0.1:2", meta, "n2"}}).needsConsent()) << meta;
     }
-    for (const auto ack : {apps::PayloadFormat::Json, apps::PayloadFormat::Unknown}) {
+    for (const auto ack :
+         {app_protocols::PayloadFormat::Json, app_protocols::PayloadFormat::Unknown}) {
         EXPECT_TRUE(planFor({{"127.0.0.1:1"}}, {}, ack).needsConsent());
     }
 }
@@ -137,7 +139,7 @@ TEST(JoinPlan, AsksNothingAboutSwimscopeNodesOrTheDemo) {
     SessionConfig config;
     config.settings.joinConfirmation = JoinConfirmation::Products;
     for (const DemoIdentity& identity : kDemoIdentities) {
-        const std::string meta(base::asText(*apps::encodeTagText(identity.tags())));
+        const std::string meta(base::asText(*app_protocols::encodeTagText(identity.tags())));
         const PlannedPeer example{"127.0.0.1:2", "language=go", "zz"};
         EXPECT_TRUE(planFor({{"127.0.0.1:1", meta, identity.name}, example}, config).risks.empty());
         EXPECT_TRUE(planFor({{"127.0.0.1:1", meta + " id=1", identity.name}}).needsConsent());
@@ -166,13 +168,13 @@ TEST(JoinPlan, ListsOnlyTheRisksThatApply) {
 }
 
 TEST(JoinPlan, AsksIfAllSerfNodesHaveAnAddressTagThatTheLocalNodeLacks) {
-    const apps::Tags consul{
+    const app_protocols::Tags consul{
         {"role", "node"}, {"dc", "a"},    {"vsn", "2"}, {"vsn_min", "2"},
         {"vsn_max", "3"}, {"build", "1"}, {"id", "x"},  {"rpc_addr", "10.0.0.1:8300"}};
     const struct {
-        apps::Tags peers;
+        app_protocols::Tags peers;
         bool asks;
-        apps::Tags own = {};
+        app_protocols::Tags own = {};
         sim::HostId untaggedHost = sim::kNoHost;
     } cases[] = {{{{"rpc_addr", "127.0.0.1:8400"}}, true},
                  {{{"raft", "db-0.db.svc:7000"}, {"zone", "a"}}, true},
@@ -188,7 +190,8 @@ TEST(JoinPlan, AsksIfAllSerfNodesHaveAnAddressTagThatTheLocalNodeLacks) {
         SCOPED_TRACE(entry.peers.begin()->first);
         sim::ClusterOptions options = serfCluster();
         options.meta = [&entry](sim::HostId id) {
-            return apps::encodeTagMap(id == entry.untaggedHost ? apps::Tags() : entry.peers);
+            return app_protocols::encodeTagMap(id == entry.untaggedHost ? app_protocols::Tags()
+                                                                        : entry.peers);
         };
         Laptop laptop(options);
         laptop.settings.acceptedRisks.clear();
@@ -363,9 +366,9 @@ TEST(ClusterFilter, SkipsASeedThatRespondsAfterTheChecks) {
 TEST(ClusterFilter, AdmitsASingleNodeUnlessItsSerfStateNamesTheLocalNode) {
     for (const std::string named : {"laptop", "other"}) {
         Program single("", "");
-        apps::SerfPushPull state;
+        app_protocols::SerfPushPull state;
         state.statusLTimes[named] = 1;
-        single.state = apps::encode(state);
+        single.state = app_protocols::encode(state);
         Laptop laptop;
         single.start(laptop.cluster);
         laptop.join();
@@ -418,7 +421,7 @@ TEST(ClusterFilter, LearnsTheSourceAddressOfANodeBehindNat) {
         swim::Identity::create({"n1", *base::Endpoint::parse("10.0.0.1:7946"), {}, {}});
     filter.handleNodeEvent(swim::NodeJoined{member});
     const base::Endpoint source = *base::Endpoint::parse("192.0.2.1:30000");
-    const base::Bytes event = apps::encode(apps::SerfUserEvent{});
+    const base::Bytes event = app_protocols::encode(app_protocols::SerfUserEvent{});
     filter.handlePing(source, "n1", *base::Endpoint::parse("10.0.0.2:7946"));
     EXPECT_FALSE(filter.canGossipWith(source));
     EXPECT_FALSE(filter.canDeliver(source, event));

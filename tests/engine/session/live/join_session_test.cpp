@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "engine/apps/app_protocol.h"
+#include "engine/app_protocols/app_protocol.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "tests/engine/session/live/session_harness.h"
 #include "tests/support/loopback_address.h"
@@ -16,7 +16,7 @@ LiveSettings withSeed(LiveSettings settings, SessionHarness& other) {
     return settings;
 }
 
-bool isText(const apps::AppMessage& message, std::string_view text) {
+bool isText(const app_protocols::AppMessage& message, std::string_view text) {
     return base::asText(message.bytes) == text;
 }
 
@@ -137,22 +137,22 @@ TEST(JoinSession, EnforcesAllowList) {
 TEST(JoinSession, DeliversReliableBestEffortAndBroadcastMessages) {
     Pair pair;
     EXPECT_TRUE(pair.a.execute(SendCommand{"two", base::toBytes("over TCP")}).ok);
-    const auto* first =
-        pair.b.awaitEvent<apps::AppMessage>([](const auto& m) { return isText(m, "over TCP"); });
+    const auto* first = pair.b.awaitEvent<app_protocols::AppMessage>(
+        [](const auto& m) { return isText(m, "over TCP"); });
     ASSERT_TRUE(first);
     EXPECT_FALSE(first->hasEnvelope);
     EXPECT_EQ(first->via, swim::MessageTransport::Stream);
 
     EXPECT_TRUE(
         pair.b.execute(SendCommand{"one", base::toBytes("over UDP"), "text/plain", false}).ok);
-    const auto* second =
-        pair.a.awaitEvent<apps::AppMessage>([](const auto& m) { return isText(m, "over UDP"); });
+    const auto* second = pair.a.awaitEvent<app_protocols::AppMessage>(
+        [](const auto& m) { return isText(m, "over UDP"); });
     ASSERT_TRUE(second);
     EXPECT_EQ(second->via, swim::MessageTransport::Packet);
 
     EXPECT_TRUE(pair.a.execute(BroadcastCommand{base::toBytes("to all")}).ok);
-    EXPECT_TRUE(
-        pair.b.awaitEvent<apps::AppMessage>([](const auto& m) { return isText(m, "to all"); }));
+    EXPECT_TRUE(pair.b.awaitEvent<app_protocols::AppMessage>(
+        [](const auto& m) { return isText(m, "to all"); }));
 }
 
 TEST(JoinSession, DeliversOneMegabyteOverTcp) {
@@ -163,7 +163,7 @@ TEST(JoinSession, DeliversOneMegabyteOverTcp) {
     Pair pair(one, two);
     const base::Bytes payload(1 << 20, 'x');
     ASSERT_TRUE(pair.a.execute(SendCommand{"two", payload}).ok);
-    EXPECT_TRUE(pair.b.awaitEvent<apps::AppMessage>(
+    EXPECT_TRUE(pair.b.awaitEvent<app_protocols::AppMessage>(
         [&](const auto& m) { return m.bytes.size() == payload.size(); }));
 }
 
@@ -189,8 +189,8 @@ TEST(JoinSession, AddsTheEnvelopeOnRequest) {
     Pair pair;
     EXPECT_TRUE(
         pair.a.execute(SendCommand{"two", base::toBytes("hello"), "", true, /*envelope=*/true}).ok);
-    const auto* message =
-        pair.b.awaitEvent<apps::AppMessage>([](const auto& m) { return isText(m, "hello"); });
+    const auto* message = pair.b.awaitEvent<app_protocols::AppMessage>(
+        [](const auto& m) { return isText(m, "hello"); });
     ASSERT_TRUE(message);
     EXPECT_TRUE(message->hasEnvelope);
     EXPECT_EQ(message->sender, "one");
@@ -224,12 +224,12 @@ TEST(JoinSession, JoinsAndLeavesWithSerf) {
     two.app = "serf";
     Pair pair(one, two);
     EXPECT_TRUE(pair.a.execute(UserEventCommand{"deploy", base::toBytes("7")}).ok);
-    const auto* event = pair.b.awaitEvent<apps::UserEvent>();
+    const auto* event = pair.b.awaitEvent<app_protocols::UserEvent>();
     ASSERT_TRUE(event);
     EXPECT_EQ(event->name, "deploy");
     EXPECT_TRUE(pair.a.execute(SetTagsCommand{{{"role", "db"}}}).ok);
     EXPECT_TRUE(pair.b.awaitEvent<swim::NodeUpdated>([](const swim::NodeUpdated& e) {
-        return apps::readTags(e.member.identity->meta())["role"] == "db";
+        return app_protocols::readTags(e.member.identity->meta())["role"] == "db";
     }));
     pair.a.end();
     EXPECT_TRUE(pair.b.awaitNode<swim::NodeLeft>("one"));
@@ -244,7 +244,7 @@ TEST(JoinSession, CommunicatesWithEncryptionAndLabel) {
     two.label = one.label;
     Pair pair(one, two);
     EXPECT_TRUE(pair.a.execute(SendCommand{"two", base::toBytes("secret")}).ok);
-    EXPECT_TRUE(pair.b.awaitEvent<apps::AppMessage>());
+    EXPECT_TRUE(pair.b.awaitEvent<app_protocols::AppMessage>());
 }
 
 TEST(JoinSession, SwitchesToAcceptedKeyWithWarning) {

@@ -9,7 +9,7 @@
 
 #include <gtest/gtest.h>
 
-#include "engine/apps/member_role.h"
+#include "engine/app_protocols/member_role.h"
 #include "engine/products/products.h"
 #include "engine/session/limits.h"
 #include "engine/swim/membership/member_table.h"
@@ -117,7 +117,7 @@ TEST(SimulatedSession, StoppingWithoutHavingJoinedReportsNoLeave) {
 sim::ClusterOptions nomadCluster() {
     sim::ClusterOptions options = smallCluster();
     options.meta = [](sim::HostId) {
-        const auto serf = apps::makeSerfProtocol({});
+        const auto serf = app_protocols::makeSerfProtocol({});
         EXPECT_TRUE(serf->setTags({{"role", "nomad"}, {"region", "global"}}));
         return serf->nodeMeta(wire::kMaxMeta);
     };
@@ -254,7 +254,7 @@ TEST(JoinChecks, SendsMetadataAndAckPayloadInTheFormatOfThePeers) {
         laptop.cluster.runFor(5s);
         EXPECT_EQ(program.receivedMeta, Texts{entry.meta});
         EXPECT_EQ(program.receivedAcks, Texts{entry.ack});
-        EXPECT_TRUE(apps::isSwimscope(base::asBytes(entry.meta)));
+        EXPECT_TRUE(app_protocols::isSwimscope(base::asBytes(entry.meta)));
         EXPECT_FALSE(laptop.hasReported("unknown format"));
     }
 }

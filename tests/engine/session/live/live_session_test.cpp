@@ -1,7 +1,7 @@
 // Tests for changing the access mode at run time and for automatic reconnection.
 #include <gtest/gtest.h>
 
-#include "engine/apps/app_protocol.h"
+#include "engine/app_protocols/app_protocol.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/member_status.h"
 #include "engine/session/settings.h"
@@ -175,7 +175,7 @@ TEST(LiveSession, AnnouncesTagsOnEveryJoin) {
     host.clearEvents();
     ASSERT_TRUE(joiner.execute(SetModeCommand{AccessMode::Join}).ok);
     EXPECT_TRUE(host.awaitEvent<swim::NodeJoined>([](const swim::NodeJoined& event) {
-        return apps::readTags(event.member.identity->meta()).contains("role");
+        return app_protocols::readTags(event.member.identity->meta()).contains("role");
     }));
 }
 

@@ -16,7 +16,7 @@ TEST(LocalMemberView, BatchesJoinsAndSortsRowsByName) {
     options.name = "us";
     options.advertise = {base::IpAddress::v4(10, 0, 0, 1), 7946};
     options.bulkEvents = true;
-    apps::AppNode node(options, {}, apps::makePlainProtocol({}), /*seed=*/1);
+    app_protocols::AppNode node(options, {}, app_protocols::makePlainProtocol({}), /*seed=*/1);
     node.start({});
     std::vector<swim::Event> events;
     LocalMemberView table;
@@ -57,7 +57,7 @@ TEST(LocalMemberView, EvaluatesLargeListImmediately) {
     options.name = "us";
     options.advertise = {base::IpAddress::v4(127, 0, 0, 1), 1};
     monitor.attachLocalNode({}, options.name, options.advertise, {});
-    apps::AppNode node(options, {}, apps::makePlainProtocol({}), /*seed=*/1);
+    app_protocols::AppNode node(options, {}, app_protocols::makePlainProtocol({}), /*seed=*/1);
     node.start({});
     for (std::size_t i = 0; i < kSmallCluster; ++i) {
         node.node().datagram({}, options.advertise,
@@ -79,9 +79,9 @@ TEST(LocalMemberView, SharesRowsUntilTableOrNodeChanges) {
         swim::Options options;
         options.name = name;
         options.advertise = {base::IpAddress::v4(10, 0, 0, 1), 7946};
-        auto node =
-            std::make_unique<apps::AppNode>(options, wire::Security(), apps::makePlainProtocol({}),
-                                            /*seed=*/1);
+        auto node = std::make_unique<app_protocols::AppNode>(options, wire::Security(),
+                                                             app_protocols::makePlainProtocol({}),
+                                                             /*seed=*/1);
         node->start({});
         return node;
     };

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "engine/apps/serf/serf_state_codec.h"
+#include "engine/app_protocols/serf/serf_state_codec.h"
 #include "engine/session/limits.h"
 #include "tests/support/view_builder.h"
 
@@ -12,11 +12,11 @@ namespace {
 struct NameCheckTest : testing::Test {
     /// Adds a Serf state that lists "db" to a member list.
     static poller::MemberView withSerfState(const poller::MemberViewRef& members) {
-        apps::SerfPushPull state;
+        app_protocols::SerfPushPull state;
         state.statusLTimes = {{"agent", 1}, {"db", 2}};
         state.queryLTime = 7;
         poller::MemberView view = *members;
-        view.userState = apps::encode(state);
+        view.userState = app_protocols::encode(state);
         return view;
     }
 

@@ -91,9 +91,9 @@ TEST_F(NonMemberMessages, IncludeSampledBroadcastsWhoseCopiesAreGrouped) {
         program.submit(laptop.cluster, swim::Broadcast{base::toBytes("one")});
         program.submit(laptop.cluster, swim::Broadcast{base::toBytes("two")});
         laptop.cluster.runFor(9s);
-        const auto messages = laptop.all<apps::AppMessage>();
+        const auto messages = laptop.all<app_protocols::AppMessage>();
         ASSERT_GT(messages.size(), 2u);
-        for (const apps::AppMessage& message : messages) {
+        for (const app_protocols::AppMessage& message : messages) {
             EXPECT_EQ(message.isSample, !isMember);
             EXPECT_EQ(message.sender, "program");
             EXPECT_EQ(message.copyGroup == messages[0].copyGroup,

@@ -8,7 +8,7 @@
 
 #include <gtest/gtest.h>
 
-#include "engine/apps/serf/serf_state_codec.h"
+#include "engine/app_protocols/serf/serf_state_codec.h"
 #include "engine/sim/cluster/host.h"
 #include "tests/engine/session/live/laptop.h"
 
@@ -71,13 +71,13 @@ public:
         if (!agent || m_hasHadPeer) {
             return SimulatedApplication::localState(isJoin);
         }
-        apps::SerfPushPull state =
-            *apps::decodeSerfPushPull(SimulatedApplication::localState(isJoin));
+        app_protocols::SerfPushPull state =
+            *app_protocols::decodeSerfPushPull(SimulatedApplication::localState(isJoin));
         state.ltime = initialClock;
-        return apps::encode(state);
+        return app_protocols::encode(state);
     }
     void mergeRemoteState(base::BytesView state, bool) override {
-        const auto serf = apps::decodeSerfPushPull(state);
+        const auto serf = app_protocols::decodeSerfPushPull(state);
         if (!serf || !agent) {
             return;
         }
@@ -101,7 +101,7 @@ public:
     std::uint64_t initialClock = 1;
     /// The most entries that a push/pull started by the laptop has had.
     std::size_t maxEntriesFromLaptop = 0;
-    apps::SerfPushPull lastSerfState;
+    app_protocols::SerfPushPull lastSerfState;
 
 private:
     void handleEvents() {

@@ -8,8 +8,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "engine/apps/app_protocol.h"
-#include "engine/apps/member_role.h"
+#include "engine/app_protocols/app_protocol.h"
+#include "engine/app_protocols/member_role.h"
 #include "engine/base/text_file.h"
 #include "engine/platform/process.h"
 #include "engine/recording/store/store_reader.h"
@@ -96,11 +96,13 @@ TEST(RemoteSession, JoinsSendsAndLeavesWhenDestroyed) {
     // The payload exceeds the capacity of a pipe.
     const base::Bytes large(200'000, 0xfe);
     EXPECT_TRUE(session.execute(SendCommand{"peer", large}).ok);
-    EXPECT_TRUE(peer.awaitEvent<apps::AppMessage>(
-        [&large](const apps::AppMessage& message) { return message.bytes == large; }));
+    EXPECT_TRUE(peer.awaitEvent<app_protocols::AppMessage>(
+        [&large](const app_protocols::AppMessage& message) { return message.bytes == large; }));
     peer.submit(SendCommand{"remote", base::toBytes(std::string_view("reply"))});
-    EXPECT_TRUE(session.awaitEvent<apps::AppMessage>(
-        [](const apps::AppMessage& message) { return base::asText(message.bytes) == "reply"; }));
+    EXPECT_TRUE(
+        session.awaitEvent<app_protocols::AppMessage>([](const app_protocols::AppMessage& message) {
+            return base::asText(message.bytes) == "reply";
+        }));
     EXPECT_TRUE(session.execute(MembersCommand{}).ok);
     EXPECT_EQ(session.awaitEvent<events::MemberListing>()->members.size(), 2U);
 
@@ -222,7 +224,7 @@ TEST(RemoteSession, RestoresModeAndTagsAfterReconnection) {
     const auto* joined = session.awaitEvent<swim::NodeJoined>(
         [](const swim::NodeJoined& event) { return event.member.name() == "remote"; });
     ASSERT_TRUE(joined);
-    EXPECT_EQ(apps::readTags(joined->member.identity->meta())["zone"], "b");
+    EXPECT_EQ(app_protocols::readTags(joined->member.identity->meta())["zone"], "b");
 }
 
 /// Ends the remote engine and waits until the next one has joined.
@@ -256,7 +258,7 @@ TEST(RemoteSession, KeepsKeysMetadataAndSeedsAfterReconnection) {
     const auto* joined = session.awaitEvent<swim::NodeJoined>(
         [](const swim::NodeJoined& event) { return event.member.name() == "remote"; });
     ASSERT_TRUE(joined);
-    EXPECT_TRUE(apps::isSwimscope(joined->member.identity->meta()));
+    EXPECT_TRUE(app_protocols::isSwimscope(joined->member.identity->meta()));
     EXPECT_THAT(session.execute(KeysCommand{}).text.text(), HasSubstr("2 keys"));
     EXPECT_TRUE(session.execute(KeysCommand{KeysCommand::Action::Remove, added}).ok)
         << "the added key is not the primary key";

@@ -13,7 +13,7 @@
 #include <QTimer>
 #include <functional>
 
-#include "engine/apps/tags.h"
+#include "engine/app_protocols/tags.h"
 #include "engine/session/live/join/join_planner.h"
 #include "gui/app/controllers/confirmations.h"
 #include "gui/app/window/help_dialogs.h"
@@ -413,10 +413,10 @@ private Q_SLOTS:
         m_tooltips = Tooltips::NotAllowed;
         SessionBridge& bridge = *m_fixture->bridge;
         bridge.status().setStarting(sessionSettings({}, AccessMode::Observe));
-        const base::Bytes tags = apps::encodeTagMap({{"role", "consul"},
-                                                     {"dc", "dc1"},
-                                                     {"build", "1.17.2:4"},
-                                                     {"id", std::string(96, 'f')}});
+        const base::Bytes tags = app_protocols::encodeTagMap({{"role", "consul"},
+                                                              {"dc", "dc1"},
+                                                              {"build", "1.17.2:4"},
+                                                              {"id", std::string(96, 'f')}});
         MemberViewBuilder view("web-1");
         view.add("web-1", wire::NodeState::Alive, 1, {tags.begin(), tags.end()});
         EventBuilder events;

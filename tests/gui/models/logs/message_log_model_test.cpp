@@ -49,12 +49,12 @@ private Q_SLOTS:
 
     void countsCopiesInOneRow() {
         const auto addCopy = [](EventBuilder& events, std::uint64_t group, std::uint16_t port) {
-            swimscope::apps::AppMessage message;
+            swimscope::app_protocols::AppMessage message;
             message.from = {swimscope::base::IpAddress::v4(10, 0, 0, 1), port};
             message.omitted = 5;
             message.copyGroup = group;
             message.isSample = group == 2;
-            events.add(swimscope::apps::AppEvent(message));
+            events.add(swimscope::app_protocols::AppEvent(message));
         };
         EventBuilder events;
         addCopy(events, 1, 1);
@@ -87,7 +87,7 @@ private Q_SLOTS:
 
     void marksEventsThatPredateSession() {
         EventBuilder events;
-        swimscope::apps::UserEvent deploy{"deploy", {}, 1, /*coalesce=*/false};
+        swimscope::app_protocols::UserEvent deploy{"deploy", {}, 1, /*coalesce=*/false};
         deploy.historical = true;
         applyEvents(events.addAppEvent(deploy));
         QCOMPARE(result(0), QStringLiteral("Sent before this session"));
@@ -132,7 +132,7 @@ private Q_SLOTS:
 
     void showsReceivedMessages() {
         EventBuilder events;
-        swimscope::apps::AppMessage silence;
+        swimscope::app_protocols::AppMessage silence;
         silence.kind = "Alertmanager silence";
         silence.bytes = {0x0a, 0xff};
         applyEvents(events.message("web-1", "hi", swim::MessageTransport::Packet)
@@ -147,7 +147,7 @@ private Q_SLOTS:
     }
 
     void showsIncomingQueriesExceptInternalOnes() {
-        using swimscope::apps::QueryReceived;
+        using swimscope::app_protocols::QueryReceived;
         applyEvents(EventBuilder()
                         .addAppEvent(QueryReceived{"load", "db-1", {'5'}, {}, /*isAcked=*/true})
                         .addAppEvent(QueryReceived{"_serf_ping", "db-1", {}}));
@@ -246,7 +246,7 @@ private Q_SLOTS:
     }
 
     void showsFullSizeOfTruncatedMessage() {
-        swimscope::apps::AppMessage cut;
+        swimscope::app_protocols::AppMessage cut;
         cut.bytes = {'a', 'b'};
         cut.omitted = 998;
         EventBuilder events;
@@ -303,7 +303,7 @@ private Q_SLOTS:
     }
 
     void listsQueryRepliesPerNode() {
-        using namespace swimscope::apps;
+        using namespace swimscope::app_protocols;
         addSent(1, "", "", Delivery::Query, "load");
         applyEvents(EventBuilder()
                         .addAppEvent(QueryResponse{1, "a", false, {}, {'4', '2'}})

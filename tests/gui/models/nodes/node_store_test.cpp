@@ -264,7 +264,7 @@ private Q_SLOTS:
     }
 
     void mergesRingDataIntoTags() {
-        using swimscope::apps::Tags;
+        using swimscope::app_protocols::Tags;
         EventBuilder events;
         applyEvents(addPollRound(events, {MemberViewBuilder("a").add("a").add("b")}));
         QVERIFY(node("a").tags.empty());

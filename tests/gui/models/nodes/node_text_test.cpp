@@ -64,7 +64,7 @@ private Q_SLOTS:
         NodeRecord record = makeWebNode();
         QCOMPARE(cellText(record, NodeTableModel::Build), QString());
         diagnosis::NodeEvaluation status;
-        swimscope::apps::MemberRole role;
+        swimscope::app_protocols::MemberRole role;
         role.product = "Consul";
         role.role = "server";
         role.datacenter = "dc1";

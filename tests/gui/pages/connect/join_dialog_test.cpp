@@ -6,7 +6,7 @@
 #include <QTableWidget>
 #include <string_view>
 
-#include "engine/apps/tags.h"
+#include "engine/app_protocols/tags.h"
 #include "tests/gui/support/test_program.h"
 
 namespace swimscope::gui::test {
@@ -54,8 +54,8 @@ private Q_SLOTS:
     void comparesSerfTagsWithoutOfferingRawPayloads() {
         events::JoinPlan plan = makePlan("");
         plan.app = "serf";
-        plan.meta = apps::encodeTagMap({{"zone", "b"}});
-        plan.peerMeta = apps::encodeTagMap({{"rpc_addr", ":8400"}, {"zone", "a"}});
+        plan.meta = app_protocols::encodeTagMap({{"zone", "b"}});
+        plan.peerMeta = app_protocols::encodeTagMap({{"rpc_addr", ":8400"}, {"zone", "a"}});
         const JoinDialog dialog(plan, "log", false, nullptr);
         QCOMPARE(readComparison(dialog), (QStringList{"rpc_addr|:8400|Missing", "zone|a|b"}));
         QVERIFY(dialog.findChild<QLineEdit*>("joinMeta") == nullptr);

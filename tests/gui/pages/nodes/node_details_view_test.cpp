@@ -102,7 +102,8 @@ private Q_SLOTS:
         namespace diagnosis = swimscope::diagnosis;
         auto status = std::make_shared<diagnosis::ClusterStatus>(*m_builder.lastStatus);
         diagnosis::NodeEvaluation member = *status->members[0].evaluation();
-        member.productTags = swimscope::apps::Tags{{"collectors/ring", "ACTIVE"}, {"zone", "z1"}};
+        member.productTags =
+            swimscope::app_protocols::Tags{{"collectors/ring", "ACTIVE"}, {"zone", "z1"}};
         member.isRegistered = true;
         status->members.edit(0) = {status->members[0].identity(), member};
         applyEvents(m_builder.add(swimscope::events::StatusUpdated{status}));

@@ -7,7 +7,7 @@
 #include <QSignalSpy>
 #include <QTimer>
 
-#include "engine/apps/tags.h"
+#include "engine/app_protocols/tags.h"
 #include "gui/models/nodes/node_table_model.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/images.h"
@@ -26,7 +26,7 @@ class NodeTableViewTest : public QObject {
 
     void applyEvents(EventBuilder& builder) { m_model->apply(builder.take()); }
     static std::string consulTags() {
-        const base::Bytes meta = swimscope::apps::encodeTagMap(
+        const base::Bytes meta = swimscope::app_protocols::encodeTagMap(
             {{"role", "consul"}, {"dc", "dc1"}, {"build", "1.17.2:48f3e1e5"}, {"id", "a-b-c"}});
         return {meta.begin(), meta.end()};
     }

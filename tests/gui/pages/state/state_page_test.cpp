@@ -6,7 +6,7 @@
 #include <QSignalSpy>
 #include <QTableView>
 
-#include "engine/apps/display_tags.h"
+#include "engine/app_protocols/display_tags.h"
 #include "engine/diagnosis/analyzer.h"
 #include "engine/products/products.h"
 #include "gui/models/status/findings_model.h"
@@ -62,7 +62,8 @@ private Q_SLOTS:
         const poller::MemberView complete = makeView("a", std::string(2'000'000, '\n'));
         poller::MemberView dropped = makeView("a", "");
         dropped.partial = true;
-        dropped.omitted = {complete.userState.size(), apps::digestByValue(complete.userState)};
+        dropped.omitted = {complete.userState.size(),
+                           app_protocols::digestByValue(complete.userState)};
         poll({dropped});
         auto* fetch = page.findChild<QPushButton*>("fetchStateButton");
         auto* save = page.findChild<QPushButton*>("saveStateButton");

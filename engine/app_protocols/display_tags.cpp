@@ -1,0 +1,131 @@
+#include "engine/app_protocols/display_tags.h"
+
+#include <algorithm>
+#include <charconv>
+#include <locale>
+#include <optional>
+#include <sstream>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "engine/app_protocols/app_protocol.h"
+#include "engine/app_protocols/limits.h"
+#include "engine/app_protocols/payload.h"
+#include "engine/app_protocols/tags.h"
+#include "engine/json/json.h"
+#include "engine/wire/checksum.h"
+
+namespace swimscope::app_protocols {
+
+namespace {
+
+constexpr std::size_t kMaxCanonicalDepth = 32;
+
+/// Gives "1.0" and "1e0" the form "1". A number that a double might round stays unchanged.
+std::string normalizeNumber(std::string_view word) {
+    constexpr std::size_t kExactDigits = 15;
+    // The libc++ of macOS lacks std::from_chars() for floating-point numbers.
+    std::istringstream stream{std::string(word)};
+    stream.imbue(std::locale::classic());
+    double number = 0;
+    if (word.size() > kExactDigits || !(stream >> number) || !stream.eof()) {
+        return std::string(word);
+    }
+    char text[32];
+    return {
+        text,
+        std::to_chars(text, std::end(text), number, std::chars_format::general, kExactDigits).ptr};
+}
+
+/// Sorts the keys and normalizes the numbers.
+void canonicalize(json::Value& value) {
+    if (value.type == json::Type::Number) {
+        value.text = normalizeNumber(value.text);
+    } else if (value.type == json::Type::Object) {
+        std::ranges::stable_sort(value.children, {}, &json::Value::key);
+    }
+    for (json::Value& child : value.children) {
+        canonicalize(child);
+    }
+}
+
+void flattenObject(const json::Value& object, const std::string& prefix, Tags& fields) {
+    for (const json::Value& member : object.children) {
+        if (member.type == json::Type::Object) {
+            flattenObject(member, prefix + member.key + '.', fields);
+        } else if (member.type == json::Type::String) {
+            fields[prefix + member.key] = member.text;
+        } else {
+            fields[prefix + member.key] = json::write(member);
+        }
+    }
+}
+
+std::size_t measureDepth(const json::Value& value) {
+    std::size_t depth = 0;
+    for (const json::Value& child : value.children) {
+        depth = std::max(depth, measureDepth(child));
+    }
+    const bool isContainer = value.type == json::Type::Object || value.type == json::Type::Array;
+    return isContainer ? depth + 1 : 0;
+}
+
+/// Returns true for JSON or msgpack with at most `maxDepth` levels. Unlike protobuf, those formats
+/// name their fields.
+bool hasNamedFields(const DecodedPayload& payload, std::size_t maxDepth) {
+    return payload.isStructured() && payload.format != DecodedPayload::Format::Protobuf &&
+           measureDepth(payload.value) <= maxDepth;
+}
+
+std::optional<std::string> writeCanonical(DecodedPayload& payload) {
+    if (!hasNamedFields(payload, kMaxCanonicalDepth)) {
+        return std::nullopt;
+    }
+    canonicalize(payload.value);
+    return json::write(payload.value);
+}
+
+}  // namespace
+
+PayloadFormat detectPayloadFormat(base::BytesView payload) {
+    if (payload.empty()) {
+        return PayloadFormat::Empty;
+    }
+    const DecodedPayload decoded = decodePayload(payload);
+    if (!decoded.isGuess() && hasNamedFields(decoded, kMaxMetaDepth) &&
+        decoded.value.type == json::Type::Object) {
+        return decoded.format == DecodedPayload::Format::Json ? PayloadFormat::Json
+                                                              : PayloadFormat::Msgpack;
+    }
+    return decodeTagText(payload).empty() ? PayloadFormat::Unknown : PayloadFormat::TagText;
+}
+
+std::optional<std::string> toCanonicalJson(base::BytesView bytes) {
+    DecodedPayload payload = decodePayload(bytes);
+    return writeCanonical(payload);
+}
+
+std::uint32_t digestByValue(base::BytesView bytes) {
+    DecodedPayload payload = decodePayload(bytes);
+    const std::optional<std::string> json = writeCanonical(payload);
+    return json ? wire::crc32(base::asBytes(*json)) + payload.typeByte.value_or(0)
+                : wire::crc32(bytes);
+}
+
+Tags readDisplayTags(base::BytesView meta) {
+    if (meta.size() <= kMaxMetaBytes && !isTagMap(meta)) {
+        // Fields take precedence, because JSON that contains "=" can also be valid tag text.
+        const DecodedPayload payload = decodePayload(meta);
+        Tags fields;
+        if (payload.value.type == json::Type::Object && hasNamedFields(payload, kMaxMetaDepth)) {
+            flattenObject(payload.value, "", fields);
+        }
+        if (!fields.empty() && fields.size() <= kMaxMetaFields) {
+            return fields;
+        }
+    }
+    return readTags(meta);
+}
+
+}  // namespace swimscope::app_protocols

@@ -1,0 +1,44 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "engine/app_protocols/event.h"
+#include "engine/base/bytes.h"
+
+namespace swimscope::app_protocols {
+
+/// Maximum number of fields and maximum nesting depth of JSON or msgpack metadata.
+inline constexpr std::size_t kMaxMetaFields = 64;
+inline constexpr std::size_t kMaxMetaDepth = 8;
+
+/// The encoding of a plain program's metadata or ack payload.
+enum class PayloadFormat : std::uint8_t {
+    Empty,
+    TagText,  ///< "k=v k=v"
+    Json,     ///< A JSON object
+    Msgpack,  ///< A msgpack map
+    Unknown,
+};
+/// Callable from any thread.
+PayloadFormat detectPayloadFormat(base::BytesView payload);
+
+/// Returns the tags by which a node is displayed, filtered and grouped: the fields of a JSON object
+/// or msgpack map, or else readTags(). Nested keys are joined with dots, and a value other than a
+/// string keeps its JSON form. Metadata that is malformed or exceeds kMaxMetaBytes, kMaxMetaFields
+/// or kMaxMetaDepth has no fields. Callable from any thread.
+///
+/// The diagnosis uses readTags(), because a field such as `role` has no meaning to Serf or Consul.
+Tags readDisplayTags(base::BytesView meta);
+
+/// Converts a JSON or msgpack container to compact JSON with sorted keys, so that equal values have
+/// equal text. A type byte is skipped. Returns nullopt for other input and above kMaxDecodedBytes.
+/// Callable from any thread.
+std::optional<std::string> toCanonicalJson(base::BytesView bytes);
+/// Returns a CRC-32 of toCanonicalJson() and the type byte, or else of the bytes. Go encodes maps
+/// in random order.
+std::uint32_t digestByValue(base::BytesView bytes);
+
+}  // namespace swimscope::app_protocols

@@ -1,0 +1,162 @@
+#include "engine/app_protocols/payload.h"
+
+#include <algorithm>
+
+#include "engine/app_protocols/limits.h"
+#include "engine/app_protocols/message_kind.h"
+#include "engine/app_protocols/msgpack_json.h"
+#include "engine/app_protocols/protobuf_json.h"
+
+namespace swimscope::app_protocols {
+
+namespace {
+
+using Format = DecodedPayload::Format;
+
+constexpr std::size_t kMaxJsonDepth = 1024;
+/// Recognizing a format requires decoding the whole payload. A table previews many payloads, so the
+/// decoded size is proportional to the length of the line. Every preview covers a normal UDP
+/// packet.
+constexpr std::size_t kPreviewedBytesPerChar = 16;
+constexpr std::size_t kMinPreviewedBytes = 2048;
+constexpr std::size_t kMaxPreviewedBytes = 16'384;
+/// Fewer printable bytes in a row are common in any binary data.
+constexpr std::size_t kMinTextRun = 4;
+/// Bytes that a preview shows in hex before their ASCII, unless all of them fit.
+constexpr std::size_t kLeadingHexBytes = 8;
+
+std::optional<json::Value> parseJsonContainer(base::BytesView bytes) {
+    const std::string_view text = base::asText(bytes);
+    const std::size_t start = text.find_first_not_of(" \t\r\n");
+    const bool isContainer = start != text.npos && (text[start] == '{' || text[start] == '[');
+    return isContainer ? json::parse(text, kMaxJsonDepth) : std::nullopt;
+}
+
+std::optional<json::Value> matchText(base::BytesView bytes) {
+    return base::isPrintableUtf8(bytes) ? std::optional(json::Value{}) : std::nullopt;
+}
+
+std::optional<json::Value> matchLongText(base::BytesView bytes) {
+    return bytes.size() >= kMinTextRun ? matchText(bytes) : std::nullopt;
+}
+
+struct Candidate {
+    Format format;
+    bool hasTypeByte;
+    std::optional<json::Value> (*decode)(base::BytesView);
+};
+constexpr Candidate kCandidates[] = {
+    {Format::Json, false, parseJsonContainer}, {Format::Json, true, parseJsonContainer},
+    {Format::Text, false, matchText},          {Format::Msgpack, false, decodeMsgpack},
+    {Format::Msgpack, true, decodeMsgpack},    {Format::Protobuf, false, decodeProtobuf},
+    {Format::Text, true, matchLongText},       {Format::Protobuf, true, decodeProtobuf},
+};
+
+bool isVisibleAscii(std::uint8_t byte) {
+    return byte >= ' ' && byte <= '~';
+}
+
+/// Replaces line breaks and tabs. `text` must be valid UTF-8.
+base::Phrase formatLine(std::string_view text, std::size_t maxChars) {
+    std::size_t end = 0;
+    for (std::size_t count = 0; end < text.size() && count < maxChars; ++count) {
+        end += std::max<std::size_t>(base::utf8SequenceLength(base::asBytes(text.substr(end))), 1);
+    }
+    std::string line(text.substr(0, end));
+    std::ranges::replace_if(
+        line, [](char letter) { return letter == '\n' || letter == '\t'; }, ' ');
+    return base::verbatim(end < text.size() ? line + "…" : line);
+}
+
+std::string formatHex(base::BytesView bytes, std::size_t maxBytes) {
+    std::string line;
+    for (std::size_t i = 0; i < std::min(bytes.size(), maxBytes); ++i) {
+        line += (i == 0 ? "" : " ") + base::toHex(bytes.subspan(i, 1));
+    }
+    return bytes.size() > maxBytes ? line + " …" : line;
+}
+
+base::Phrase formatBinary(base::BytesView bytes, std::size_t maxChars) {
+    const base::BytesView start = bytes.first(std::min(bytes.size(), maxChars));
+    const auto isVisible = [](std::uint8_t byte, bool) { return isVisibleAscii(byte); };
+    if (std::search_n(start.begin(), start.end(), kMinTextRun, true, isVisible) == start.end()) {
+        return base::verbatim(formatHex(bytes, maxChars / 3));
+    }
+    std::string ascii;
+    for (const std::uint8_t byte : start) {
+        ascii += isVisibleAscii(byte) ? static_cast<char>(byte) : '.';
+    }
+    const std::size_t hexBytes = bytes.size() <= maxChars / 4 ? bytes.size() : kLeadingHexBytes;
+    return base::verbatim(formatHex(bytes, hexBytes) + " |" + ascii +
+                          (start.size() < bytes.size() ? "…" : "|"));
+}
+
+base::Phrase nameFormat(Format format) {
+    switch (format) {
+        case Format::Text:
+            return base::phrase("text");
+        case Format::Json:
+            return base::verbatim("JSON");
+        case Format::Msgpack:
+            return base::verbatim("msgpack");
+        case Format::Protobuf:
+            return base::verbatim("protobuf");
+        case Format::Keys:
+            return base::phrase("gossip keys (redacted)");
+        case Format::Binary:
+            break;
+    }
+    return base::phrase("binary");
+}
+
+}  // namespace
+
+base::Phrase DecodedPayload::describeFormat() const {
+    if (!productFormat.empty()) {
+        return base::verbatim(productFormat);
+    }
+    if (typeByte) {
+        return base::phrase("type {0} + {1} (guess)", std::to_string(*typeByte),
+                            nameFormat(format));
+    }
+    return isGuess() ? base::phrase("{0} (guess)", nameFormat(format)) : nameFormat(format);
+}
+
+DecodedPayload decodePayload(base::BytesView bytes) {
+    if (containsKeys(bytes)) {
+        return {Format::Keys};
+    }
+    if (bytes.empty() || bytes.size() > kMaxDecodedBytes) {
+        return {base::isPrintableUtf8(bytes) ? Format::Text : Format::Binary};
+    }
+    for (const Candidate& candidate : kCandidates) {
+        if (auto value = candidate.decode(bytes.subspan(candidate.hasTypeByte ? 1 : 0))) {
+            return {candidate.format,
+                    candidate.hasTypeByte ? std::optional(bytes.front()) : std::nullopt,
+                    *std::move(value)};
+        }
+    }
+    return {};
+}
+
+base::Phrase previewPayload(base::BytesView bytes, std::size_t maxChars) {
+    if (base::isPrintableUtf8(bytes)) {
+        return formatLine(base::asText(bytes), maxChars);
+    }
+    if (containsKeys(bytes)) {
+        return nameFormat(Format::Keys);
+    }
+    const std::size_t maxBytes =
+        std::clamp(maxChars * kPreviewedBytesPerChar, kMinPreviewedBytes, kMaxPreviewedBytes);
+    const DecodedPayload decoded =
+        bytes.size() <= maxBytes ? decodePayload(bytes) : DecodedPayload();
+    if (decoded.format == Format::Binary) {
+        return formatBinary(bytes, maxChars);
+    }
+    const std::string content = decoded.isStructured()
+                                    ? json::write(decoded.value)
+                                    : std::string(base::asText(bytes.subspan(1)));
+    return base::phrase("{0}: {1}", decoded.describeFormat(), formatLine(content, maxChars));
+}
+
+}  // namespace swimscope::app_protocols

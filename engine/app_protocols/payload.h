@@ -1,0 +1,61 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "engine/base/bytes.h"
+#include "engine/base/phrase.h"
+#include "engine/json/json.h"
+
+/// The decoder for all bytes that an application defines: messages, metadata, ack payloads and
+/// state. It needs no schema. All functions accept untrusted input and are thread-safe.
+namespace swimscope::app_protocols {
+
+struct DecodedPayload {
+    enum class Format : std::uint8_t {
+        Binary,
+        Text,
+        Json,
+        Msgpack,
+        Protobuf,
+        /// A message with gossip keys, which must not be displayed; see containsKeys().
+        Keys,
+    };
+    Format format = Format::Binary;
+    /// The first byte, if `format` applies only to the rest.
+    std::optional<std::uint8_t> typeByte{};
+    /// An object or array if isStructured(). The keys of a protobuf message are its field numbers.
+    json::Value value{};
+    /// The name of a product's message type, which replaces that of `format`.
+    std::string productFormat{};
+
+    bool isStructured() const {
+        return format == Format::Json || format == Format::Msgpack || format == Format::Protobuf;
+    }
+    /// Returns true if unrelated bytes can match the format by chance.
+    bool isGuess() const {
+        return productFormat.empty() && (typeByte || format == Format::Protobuf);
+    }
+    /// Returns a name such as "msgpack" or "type 1 + JSON (guess)".
+    base::Phrase describeFormat() const;
+};
+
+/// Returns the first of these formats that consumes the whole payload:
+///
+///  1. JSON, also after a type byte
+///  2. Printable text, which therefore wins over every binary format
+///  3. msgpack, also after a type byte
+///  4. protobuf
+///  5. Printable text or protobuf after a type byte
+///
+/// Only maps and arrays count as JSON or msgpack. A payload above kMaxDecodedBytes is Text or
+/// Binary.
+DecodedPayload decodePayload(base::BytesView bytes);
+
+/// Returns one line with about `maxChars` characters of the content: text, the format and compact
+/// JSON, or hex with ASCII.
+base::Phrase previewPayload(base::BytesView bytes, std::size_t maxChars);
+
+}  // namespace swimscope::app_protocols
