@@ -111,7 +111,8 @@ public:
         base::Bytes message{static_cast<std::uint8_t>(type)};
         message.insert(message.end(), body.begin(), body.end());
         if (base::Phrase error = validateBody(type, body); !error.empty()) {
-            return addFailure(Kind::Message, message, std::move(error));
+            addFailure(Kind::Message, message, std::move(error));
+            return;
         }
         addMessage(message, type == wire::MessageType::User ? body : base::BytesView());
     }

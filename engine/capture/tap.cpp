@@ -90,7 +90,8 @@ void Tap::append(io::ExchangeId id, bool isOutgoing, base::BytesView bytes) {
     if (m_pendingBytes + bytes.size() > kMaxStreamBytes) {
         m_pendingBytes -= stream.pending.size();
         m_streams.erase(found);
-        return m_queue.addDropped(1);
+        m_queue.addDropped(1);
+        return;
     }
     if (stream.pending.empty()) {
         stream.isOutgoing = isOutgoing;

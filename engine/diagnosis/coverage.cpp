@@ -83,9 +83,10 @@ private:
         const ViewMatrix& matrix = m_status.matrix;
         const std::size_t views = matrix.responderCount();
         if (views == 0) {
-            return add(Kind::MemberViews,
-                       m_store.cadence.hasCompletedRound() ? State::NotChecked : State::Pending,
-                       phrase("Member views: none is current"));
+            add(Kind::MemberViews,
+                m_store.cadence.hasCompletedRound() ? State::NotChecked : State::Pending,
+                phrase("Member views: none is current"));
+            return;
         }
         base::Instant oldest = m_status.at;
         for (std::size_t i = 0; i < matrix.observers().size(); ++i) {
@@ -97,8 +98,9 @@ private:
                    formatDuration(
                        std::max<base::Duration>(m_status.at - oldest, std::chrono::seconds(1))));
         if (m_status.undecidedUntil) {
-            return add(Kind::MemberViews, State::Pending,
-                       phrase("{0}; polling again to confirm an observation", text));
+            add(Kind::MemberViews, State::Pending,
+                phrase("{0}; polling again to confirm an observation", text));
+            return;
         }
         const bool hasSample =
             m_store.cadence.hasCompletedRound() && !m_store.cadence.isCoveringSkipped();
@@ -111,8 +113,9 @@ private:
     void addPods() {
         const PodTracker& pods = m_store.pods;
         if (!pods.list.error.empty()) {
-            return add(Kind::Pods, State::NotChecked,
-                       phrase("Pod list not refreshed: {0}", pods.list.error));
+            add(Kind::Pods, State::NotChecked,
+                phrase("Pod list not refreshed: {0}", pods.list.error));
+            return;
         }
         if (pods.list.pods.empty()) {
             return;
@@ -143,10 +146,10 @@ private:
         Phrase text =
             phrase("Pods: {0} of {1} running pods are members", members, pods.list.pods.size());
         if (m_status.isEnginePodIsolated) {
-            return add(
-                Kind::Pods, State::NotChecked,
+            add(Kind::Pods, State::NotChecked,
                 phrase("Pods not checked: Swimscope runs in pod {0}, which reaches no other pod",
                        m_status.enginePod));
+            return;
         }
         if (!m_status.enginePod.empty()) {
             text = phrase("{0}, checked from pod {1}", text, m_status.enginePod);
@@ -167,13 +170,15 @@ private:
 
     void addUdpChecks(const LinkCoverage& links) {
         if (usesOnlyTcp()) {
-            return add(Kind::Links, State::NotChecked,
-                       phrase("Links not tested: indirect probes need UDP, which the cluster does "
-                              "not use"));
+            add(Kind::Links, State::NotChecked,
+                phrase("Links not tested: indirect probes need UDP, which the cluster does "
+                       "not use"));
+            return;
         }
         if (!m_store.probingSince || m_status.isForwarded) {
             add(Kind::Udp, State::NotChecked, phrase("UDP not tested: TCP only"));
-            return add(Kind::Links, State::NotChecked, phrase("Links not tested: TCP only"));
+            add(Kind::Links, State::NotChecked, phrase("Links not tested: TCP only"));
+            return;
         }
         const std::size_t acking = countAliveNodes(
             m_status, m_store, [](const Reachability& reach) { return reach.isAckingPings(); });

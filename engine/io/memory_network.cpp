@@ -177,9 +177,10 @@ void MemoryNetwork::Impl::perform(Host& from, const OpenStream& open) {
     const bool cutOff = cutStreams.contains({from.address, unmappedEndpoint(open.to)});
     if (to == nullptr || cutOff) {
         streams[end] = {};
-        return fail(end, cutOff ? open.timeout : network.delay,
-                    cutOff ? NetworkError{Failure::TimedOut, base::verbatim("timed out")}
-                           : NetworkError{Failure::Refused, base::verbatim("connection refused")});
+        fail(end, cutOff ? open.timeout : network.delay,
+             cutOff ? NetworkError{Failure::TimedOut, base::verbatim("timed out")}
+                    : NetworkError{Failure::Refused, base::verbatim("connection refused")});
+        return;
     }
     const StreamEnd other{to, ExchangeId{to->lastAccepted += 2}};
     streams[end] = other;

@@ -41,7 +41,8 @@ void Inbox::put(swim::NodeJoinBatch arrived) {
     if (empty()) {
         m_batchedJoins = std::move(arrived.members);
         std::reverse(m_batchedJoins.begin(), m_batchedJoins.end());
-        return wake();
+        wake();
+        return;
     }
     for (swim::Member& member : arrived.members) {
         putLocked(makeJoinChange(std::move(member)));

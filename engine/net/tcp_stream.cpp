@@ -28,7 +28,8 @@ bool TcpStream::isIdle() const {
 
 void TcpStream::dial(const tcp::endpoint& to, base::Duration timeout) {
     if (const asio::error_code error = openSocket(m_socket, to.protocol())) {
-        return failLater(toNetworkError(error));
+        failLater(toNetworkError(error));
+        return;
     }
     expireAfter(timeout, {io::Failure::TimedOut, base::phrase("Connection timed out")});
     m_socket.async_connect(to, [self = shared_from_this()](const asio::error_code& error) {

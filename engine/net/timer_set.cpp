@@ -19,11 +19,12 @@ void TimerSet::after(base::Duration delay, std::function<void()> work) {
     // Asio cannot cancel a handler that is already queued, so each handler checks its owner.
     const std::weak_ptr<Pending> owner = m_pending;
     if (delay <= base::Duration::zero()) {
-        return m_loop.post([owner, work = std::move(work)] {
+        m_loop.post([owner, work = std::move(work)] {
             if (!owner.expired()) {
                 work();
             }
         });
+        return;
     }
     const auto timer = m_pending->timers.emplace(m_pending->timers.end(), m_loop.context(), delay);
     timer->async_wait([owner, timer, work = std::move(work)](const asio::error_code&) {

@@ -83,21 +83,24 @@ void Poller::Impl::onMessage(wire::MessageType type, base::BytesView body) {
     };
     switch (type) {
         case MessageType::Ack:
-            return pass(wire::decodeAck(body, scratch), [&](Activity& activity, const auto& ack) {
+            pass(wire::decodeAck(body, scratch), [&](Activity& activity, const auto& ack) {
                 if (!activity.handleAck(now, sender, ack)) {
                     return false;
                 }
                 context.contacts->addResponder(sender);
                 return true;
             });
+            return;
         case MessageType::Nack:
-            return pass(wire::decodeNack(body, scratch), [&](Activity& activity, const auto& nack) {
+            pass(wire::decodeNack(body, scratch), [&](Activity& activity, const auto& nack) {
                 return activity.handleNack(now, sender, nack);
             });
+            return;
         case MessageType::Ping:
-            return pass(wire::decodePing(body, scratch), [&](Activity& activity, const auto& ping) {
+            pass(wire::decodePing(body, scratch), [&](Activity& activity, const auto& ping) {
                 return activity.handlePing(now, sender, ping);
             });
+            return;
         case MessageType::Alive:
         case MessageType::Suspect:
         case MessageType::Dead:

@@ -18,7 +18,8 @@ inline std::string formatRecordTime(std::optional<base::WallTime> time) {
 void packRecords(app_protocols::Packer& packer, const auto& records, const auto& pack,
                  base::BytesView raw) {
     if (!records) {
-        return packer.writeBytes(raw);
+        packer.writeBytes(raw);
+        return;
     }
     packer.writeArrayHeader(records->size());
     for (const auto& record : *records) {

@@ -70,21 +70,26 @@ private:
     void handleInput(std::string_view input) {
         switch (m_hasResponded ? HttpParser::State::Incomplete : m_parser.feed(input)) {
             case HttpParser::State::Incomplete:
-                return read();
+                read();
+                return;
             case HttpParser::State::Malformed:
-                return respond({"400 Bad Request", "Invalid request: expected HTTP/1.1\n"});
+                respond({"400 Bad Request", "Invalid request: expected HTTP/1.1\n"});
+                return;
             case HttpParser::State::TooLarge:
-                return respond({"431 Request Header Fields Too Large", "Header too large\n"});
+                respond({"431 Request Header Fields Too Large", "Header too large\n"});
+                return;
             case HttpParser::State::Complete:
                 break;
         }
         const std::string method = m_parser.method();
         if (method != "GET" && method != "HEAD") {
-            return respond({"405 Method Not Allowed", "Invalid method: expected GET or HEAD\n"});
+            respond({"405 Method Not Allowed", "Invalid method: expected GET or HEAD\n"});
+            return;
         }
         if (isLoopback() && !isLocalHostName(m_parser.host())) {
-            return respond({"421 Misdirected Request",
-                            "Invalid Host header: expected localhost or an IP address\n"});
+            respond({"421 Misdirected Request",
+                     "Invalid Host header: expected localhost or an IP address\n"});
+            return;
         }
         respond(m_handler(m_parser.path()), /*includeBody=*/method == "GET");
     }
@@ -185,13 +190,15 @@ private:
         tcp::socket socket(m_loop.context());
         const asio::error_code error = net::acceptSocket(m_acceptor, socket);
         if (error == asio::error::would_block) {
-            return awaitClient();
+            awaitClient();
+            return;
         }
         std::erase_if(m_connections, [](const auto& connection) { return connection.expired(); });
         if (error == asio::error::no_descriptors && !m_connections.empty()) {
             closeOldestConnection();
         } else if (error) {
-            return m_loop.after(kAcceptRetryDelay, makeAcceptCallback());
+            m_loop.after(kAcceptRetryDelay, makeAcceptCallback());
+            return;
         } else {
             addConnection(std::move(socket));
         }

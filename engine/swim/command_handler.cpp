@@ -34,21 +34,24 @@ void CommandHandler::perform(CommandId id, const SendPing& command) {
 
 void CommandHandler::perform(CommandId id, const Leave& command) {
     if (m_core.hasLeft) {
-        return m_core.emitResult(id, true, base::phrase("The local node has already left"));
+        m_core.emitResult(id, true, base::phrase("The local node has already left"));
+        return;
     }
     m_core.hasLeft = true;
     if (command.silent) {
-        return m_core.emitResult(
+        m_core.emitResult(
             id, true,
             base::phrase("No leave message sent: the cluster does not list the local node"));
+        return;
     }
     if (const auto& holder = m_components.updater.conflictingAddress()) {
         // Another node is using the local node's name. Send no leave message, because peers would
         // mark that other node as left.
-        return m_core.emitResult(
+        m_core.emitResult(
             id, true,
             base::phrase("No leave message sent: the local node's name belongs to the node at {0}",
                          holder->toString()));
+        return;
     }
     const bool hasPeers = m_core.hasLivePeers() || !command.priorityPeers.empty();
     const BroadcastTickets::Ticket ticket =
@@ -65,8 +68,9 @@ void CommandHandler::perform(CommandId id, const Leave& command) {
 
 void CommandHandler::perform(CommandId id, const UpdateNode& command) {
     if (m_core.hasLeft) {
-        return m_core.emitResult(
-            id, false, base::phrase("Cannot update the local node: it has left the cluster"));
+        m_core.emitResult(id, false,
+                          base::phrase("Cannot update the local node: it has left the cluster"));
+        return;
     }
     const bool hasPeers = m_core.hasLivePeers();
     const base::Bytes meta = m_core.loadLocalMeta();
@@ -96,7 +100,8 @@ void CommandHandler::sendUserDatagram(CommandId id, const base::Endpoint& to,
                                       bool crc) {
     const PayloadLimits limits = payloadLimits();
     if (const auto status = limits.check(bytes.size(), /*isReliable=*/false); !status) {
-        return m_core.emitResult(id, false, status.error());
+        m_core.emitResult(id, false, status.error());
+        return;
     }
     if (!m_core.resolveTarget(id, recipient, to)) {
         return;
@@ -117,7 +122,8 @@ void CommandHandler::sendUserDatagram(CommandId id, const base::Endpoint& to,
 void CommandHandler::perform(CommandId id, const SendBestEffort& command) {
     const Slot row = m_core.table.find(command.node);
     if (row == MemberTable::kNone) {
-        return m_core.emitResult(id, false, base::phrase("Unknown node: {0}", command.node));
+        m_core.emitResult(id, false, base::phrase("Unknown node: {0}", command.node));
+        return;
     }
     const Identity& identity = m_core.table.identity(row);
     sendUserDatagram(id, destinationAddress(identity), command.node, command.bytes,
@@ -127,8 +133,9 @@ void CommandHandler::perform(CommandId id, const SendBestEffort& command) {
 void CommandHandler::perform(CommandId id, const SendToAddress& command) {
     const base::Endpoint to{command.to.ip.unmapped(), command.to.port};
     if (m_core.options.requireNodeNames && command.node.empty()) {
-        return m_core.emitResult(
+        m_core.emitResult(
             id, false, base::phrase("Cannot send to {0}: a node name is required", to.toString()));
+        return;
     }
     sendUserDatagram(id, to, to.toString(), command.bytes, /*crc=*/false);
 }
@@ -140,11 +147,13 @@ void CommandHandler::perform(CommandId id, const SendReliable& command) {
     }
     if (const auto status = payloadLimits().check(command.bytes.size(), /*isReliable=*/true);
         !status) {
-        return m_core.emitResult(id, false, status.error());
+        m_core.emitResult(id, false, status.error());
+        return;
     }
     if (m_core.options.requireNodeNames && command.node.empty()) {
-        return m_core.emitResult(
+        m_core.emitResult(
             id, false, base::phrase("Cannot send to {0}: a node name is required", to->toString()));
+        return;
     }
     m_components.exchanges.sendMessage(*to, command.node, id, command.bytes);
 }
@@ -157,10 +166,11 @@ std::size_t CommandHandler::maxBroadcastSize() const {
 
 void CommandHandler::perform(CommandId id, const Broadcast& command) {
     if (command.bytes.size() > maxBroadcastSize()) {
-        return m_core.emitResult(id, false,
-                                 base::phrase("Message too large for a broadcast: {0} bytes "
-                                              "(maximum {1}). Send it over TCP instead.",
-                                              command.bytes.size(), maxBroadcastSize()));
+        m_core.emitResult(id, false,
+                          base::phrase("Message too large for a broadcast: {0} bytes "
+                                       "(maximum {1}). Send it over TCP instead.",
+                                       command.bytes.size(), maxBroadcastSize()));
+        return;
     }
     base::Bytes message = encodeUserMessage(command.bytes);
     // An ID of 0 means that the caller expects no result, as when it relays a peer's broadcast.

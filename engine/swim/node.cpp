@@ -113,7 +113,8 @@ void Node::Impl::startTimers() {
 
 void Node::Impl::submitCommand(base::Instant now, CommandId id, Command command) {
     if (!core.started) {
-        return core.emitResult(id, false, base::phrase("the node has not been started"));
+        core.emitResult(id, false, base::phrase("the node has not been started"));
+        return;
     }
     handleInput(now, [&] { commands.handle(id, std::move(command)); });
 }
@@ -136,25 +137,35 @@ void Node::Impl::expire(base::Instant now) {
 void Node::Impl::handleTimer(const TimerKey& key) {
     switch (key.kind) {
         case TimerKind::ProbeTick:
-            return prober.tick();
+            prober.tick();
+            return;
         case TimerKind::ProbeTimeout:
-            return prober.probeIndirectly();
+            prober.probeIndirectly();
+            return;
         case TimerKind::ProbeDeadline:
-            return prober.handleDeadline();
+            prober.handleDeadline();
+            return;
         case TimerKind::PushPullStagger:
-            return pushPulls.scheduleNext();
+            pushPulls.scheduleNext();
+            return;
         case TimerKind::PushPull:
-            return pushPulls.runPeriodic();
+            pushPulls.runPeriodic();
+            return;
         case TimerKind::Suspicion:
-            return updater.handleSuspicionTimeout(static_cast<Slot>(key.id));
+            updater.handleSuspicionTimeout(static_cast<Slot>(key.id));
+            return;
         case TimerKind::Relay:
-            return prober.handleRelayTimeout(static_cast<std::uint32_t>(key.id));
+            prober.handleRelayTimeout(static_cast<std::uint32_t>(key.id));
+            return;
         case TimerKind::AppPing:
-            return prober.handlePingTimeout(static_cast<std::uint32_t>(key.id));
+            prober.handlePingTimeout(static_cast<std::uint32_t>(key.id));
+            return;
         case TimerKind::Exchange:
-            return exchanges.handleTimeout(io::ExchangeId{key.id});
+            exchanges.handleTimeout(io::ExchangeId{key.id});
+            return;
         case TimerKind::Ticket:
-            return tickets.handleTimeout(key.id);
+            tickets.handleTimeout(key.id);
+            return;
     }
 }
 

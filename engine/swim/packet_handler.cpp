@@ -43,22 +43,30 @@ void PacketHandler::dispatch(wire::MessageType type, base::BytesView body) {
     }
     switch (type) {
         case wire::MessageType::Ping:
-            return onPing(body);
+            onPing(body);
+            return;
         case wire::MessageType::IndirectPing:
-            return onIndirectPing(body);
+            onIndirectPing(body);
+            return;
         case wire::MessageType::Ack:
-            return onAck(body);
+            onAck(body);
+            return;
         case wire::MessageType::Nack:
-            return onNack(body);
+            onNack(body);
+            return;
         case wire::MessageType::Suspect:
-            return onSuspect(body);
+            onSuspect(body);
+            return;
         case wire::MessageType::Alive:
-            return onAlive(body);
+            onAlive(body);
+            return;
         case wire::MessageType::Dead:
-            return onDead(body);
+            onDead(body);
+            return;
         case wire::MessageType::User:
-            return m_core.emit(
+            m_core.emit(
                 MessageReceived{m_core.source, MessageTransport::Packet, base::toBytes(body)});
+            return;
         case wire::MessageType::PushPull:
         case wire::MessageType::Compound:
         case wire::MessageType::Compress:
@@ -103,7 +111,8 @@ bool PacketHandler::checkSourceName(std::string_view sourceName) {
 void PacketHandler::onPing(base::BytesView body) {
     const auto ping = wire::decodePing(body, m_core.buffers.scratch);
     if (!ping) {
-        return reportUndecodable(wire::MessageType::Ping, ping.error());
+        reportUndecodable(wire::MessageType::Ping, ping.error());
+        return;
     }
     if (!ping->node.empty() && !m_core.isSelf(ping->node)) {
         ++m_core.counters.misdirectedPings;
@@ -133,14 +142,16 @@ void PacketHandler::onPing(base::BytesView body) {
 void PacketHandler::onIndirectPing(base::BytesView body) {
     const auto request = wire::decodeIndirectPing(body, m_core.buffers.scratch);
     if (!request) {
-        return reportUndecodable(wire::MessageType::IndirectPing, request.error());
+        reportUndecodable(wire::MessageType::IndirectPing, request.error());
+        return;
     }
     const auto ip = base::IpAddress::fromBytes(request->target);
     const base::Endpoint target{ip ? ip->unmapped() : base::IpAddress{},
                                 m_core.effectivePort(request->port)};
     if (!isSendable(target)) {
-        return m_core.emitRejection(m_core.source,
-                                    base::phrase("indirect ping dropped: invalid target address"));
+        m_core.emitRejection(m_core.source,
+                             base::phrase("indirect ping dropped: invalid target address"));
+        return;
     }
     if (!checkSourceName(request->sourceNode)) {
         return;
@@ -154,7 +165,8 @@ void PacketHandler::onIndirectPing(base::BytesView body) {
 void PacketHandler::onAck(base::BytesView body) {
     const auto ack = wire::decodeAck(body, m_core.buffers.scratch);
     if (!ack) {
-        return reportUndecodable(wire::MessageType::Ack, ack.error());
+        reportUndecodable(wire::MessageType::Ack, ack.error());
+        return;
     }
     m_prober.handleAck(ack->seqNo, ack->payload.value_or(base::BytesView{}));
 }
@@ -162,7 +174,8 @@ void PacketHandler::onAck(base::BytesView body) {
 void PacketHandler::onNack(base::BytesView body) {
     const auto nack = wire::decodeNack(body, m_core.buffers.scratch);
     if (!nack) {
-        return reportUndecodable(wire::MessageType::Nack, nack.error());
+        reportUndecodable(wire::MessageType::Nack, nack.error());
+        return;
     }
     m_prober.handleNack(nack->seqNo);
 }
@@ -170,7 +183,8 @@ void PacketHandler::onNack(base::BytesView body) {
 void PacketHandler::onSuspect(base::BytesView body) {
     const auto suspect = wire::decodeSuspect(body, m_core.buffers.scratch);
     if (!suspect) {
-        return reportUndecodable(wire::MessageType::Suspect, suspect.error());
+        reportUndecodable(wire::MessageType::Suspect, suspect.error());
+        return;
     }
     m_core.recordName(suspect->from);
     m_updater.handleSuspect(suspect->incarnation, suspect->node, suspect->from);
@@ -179,7 +193,8 @@ void PacketHandler::onSuspect(base::BytesView body) {
 void PacketHandler::onDead(base::BytesView body) {
     const auto dead = wire::decodeDead(body, m_core.buffers.scratch);
     if (!dead) {
-        return reportUndecodable(wire::MessageType::Dead, dead.error());
+        reportUndecodable(wire::MessageType::Dead, dead.error());
+        return;
     }
     m_core.recordName(dead->from);
     m_updater.handleDead(dead->incarnation, dead->node, dead->from);
@@ -222,12 +237,14 @@ const PredecodedAlive* PacketHandler::takePredecoded(base::BytesView body) {
 
 void PacketHandler::onAlive(base::BytesView body) {
     if (const PredecodedAlive* predecoded = takePredecoded(body)) {
-        return processAlive(predecoded->alive,
-                            m_core.table.find(predecoded->alive.node, predecoded->hash));
+        processAlive(predecoded->alive,
+                     m_core.table.find(predecoded->alive.node, predecoded->hash));
+        return;
     }
     const auto alive = wire::decodeAlive(body, m_core.buffers.scratch);
     if (!alive) {
-        return reportUndecodable(wire::MessageType::Alive, alive.error());
+        reportUndecodable(wire::MessageType::Alive, alive.error());
+        return;
     }
     processAlive(*alive, m_core.table.find(alive->node));
 }
@@ -239,22 +256,25 @@ void PacketHandler::processAlive(const wire::Alive& alive, Slot row) {
     }
     const auto ip = base::IpAddress::fromBytes(alive.addr);
     if (!ip) {
-        return m_core.emitRejection(
+        m_core.emitRejection(
             m_core.source,
             base::phrase("alive message for \"{0}\" has an invalid address length ({1} bytes)",
                          alive.node, alive.addr.size()));
+        return;
     }
     if (!m_core.options.allowed.allows(m_core.source.ip)) {
-        return m_core.emitRejection(
+        m_core.emitRejection(
             m_core.source,
             base::phrase("alive message for \"{0}\" dropped: the sender is not in the allowlist",
                          alive.node));
+        return;
     }
     if (!m_core.options.allowed.allows(*ip)) {
-        return m_core.emitRejection(
+        m_core.emitRejection(
             m_core.source,
             base::phrase("alive message for \"{0}\" dropped: {1} is not in the allowlist",
                          alive.node, ip->toString()));
+        return;
     }
     if (row == MemberTable::kNone && m_core.options.peerFilter &&
         !m_core.options.peerFilter->canAddNode(m_core.source,

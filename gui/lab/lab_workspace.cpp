@@ -171,7 +171,8 @@ void LabWorkspace::openLesson(lab::Lesson lesson) {
         m_playback.select({1});
         m_playback.setSpeed(Playback::kSlowMotion);
         m_playback.setPlaying(true);
-        return m_view->setFocus();
+        m_view->setFocus();
+        return;
     }
     const int index = findLessonIndex();
     m_exerciseBar->setLesson(m_lesson, index >= 0 && index + 1 < std::ssize(m_library.lessons()));

@@ -34,7 +34,8 @@ bool readFilters(Unpacker& reader, std::vector<base::Bytes>& filters) {
 
 void writeFilters(Packer& packer, const std::vector<base::Bytes>& filters) {
     if (filters.empty()) {
-        return packer.writeNil();
+        packer.writeNil();
+        return;
     }
     packer.writeArrayHeader(filters.size());
     for (const base::Bytes& filter : filters) {

@@ -58,7 +58,8 @@ private:
         const base::Duration elapsed = m_loop.now() - m_start;
         if (m_refused || elapsed >= kDiagnosisTimeLimit ||
             !(isFindingDue || results.status->hasUndecidedCause())) {
-            return finish();
+            finish();
+            return;
         }
         if (isFindingDue && !std::exchange(m_hasRepeated, true)) {
             // A link is at fault only if other links of its nodes worked after it failed, so the

@@ -157,10 +157,12 @@ void NodeProgram::handleLine(const std::string& text) {
     auto line = session::parseConsoleLine(text);
     if (!line) {
         m_hasFailedCommand = true;
-        return m_loop.printInputError(line.error());
+        m_loop.printInputError(line.error());
+        return;
     }
     if (m_loop.isInteractive() || !m_gate.mustWait(*line)) {
-        return execute(*std::move(line));
+        execute(*std::move(line));
+        return;
     }
     m_waiting = *std::move(line);
     m_waitDeadline = m_loop.now() + kScriptWait;
@@ -213,11 +215,13 @@ void NodeProgram::handleEvent(const events::EventRecord& record) {
     const auto* result = std::get_if<swim::CommandResult>(std::get_if<swim::Event>(&record.event));
     if (result != nullptr && result->id == m_quitId && !m_mustLeave) {
         // There was nothing to leave, and all earlier commands have been executed.
-        return m_loop.stop();
+        m_loop.stop();
+        return;
     }
     if (const auto* ended = std::get_if<events::SessionEnded>(&record.event);
         ended && !m_hasStarted) {
-        return abandon(ended->reason.phrase().english());
+        abandon(ended->reason.phrase().english());
+        return;
     }
     if (m_approvals.handle(record.event, *m_session)) {
         return;
@@ -258,7 +262,8 @@ void NodeProgram::printEvent(const events::EventRecord& record) {
                              std::to_string(m_loop.droppedLineCount()) +
                                  " lines were dropped because the output was not read before exit");
         }
-        return m_loop.printImportant(format(record));
+        m_loop.printImportant(format(record));
+        return;
     }
     if (const auto* listing = std::get_if<events::MemberListing>(&record.event);
         listing && listing->lost) {

@@ -141,9 +141,9 @@ void SendProgram::selectRecipients() {
             }
         }
         if (m_view->partial || m_remaining.empty()) {
-            return abandon(
-                "Cannot send to all nodes: the member list is incomplete or has no live node",
-                EXIT_FAILURE);
+            abandon("Cannot send to all nodes: the member list is incomplete or has no live node",
+                    EXIT_FAILURE);
+            return;
         }
     } else if (m_remaining.empty()) {
         m_remaining.insert(diagnosis::observerKey(*m_view));

@@ -106,7 +106,8 @@ int StatusCommand::exitCode() const {
 void StatusCommand::awaitReport() {
     const diagnosis::ClusterStatus& status = *m_printer.results().status;
     if (status.isPaused) {
-        return awaitNextEngine();
+        awaitNextEngine();
+        return;
     }
     const base::Duration elapsed = m_loop.now() - m_start;
     base::Duration limit = oneShotTimeLimit(status);
@@ -118,7 +119,8 @@ void StatusCommand::awaitReport() {
     }
     if (m_isReachable && elapsed >= limit) {
         m_hasConcluded = true;
-        return m_options.interval ? printReport() : finish();
+        m_options.interval ? printReport() : finish();
+        return;
     }
     if (m_firstPoll && elapsed < limit) {
         m_progress.show(base::toSeconds(elapsed) / base::toSeconds(limit),

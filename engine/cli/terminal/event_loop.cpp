@@ -73,7 +73,8 @@ void EventLoop::interrupt() {
         return;
     }
     if (m_stopped) {
-        return giveUpIfStuck();
+        giveUpIfStuck();
+        return;
     }
     m_handlers.onInterrupt();
     wake();
@@ -139,13 +140,14 @@ void EventLoop::dispatchLines() {
             return;
         }
         if (!line) {
-            return m_input.read([this](const std::string& text) {
+            m_input.read([this](const std::string& text) {
                 if (text.empty()) {
                     m_lines.markEndOfInput();
                 } else {
                     m_lines.feed(text);
                 }
             });
+            return;
         }
         if (m_onAnswer) {
             std::exchange(m_onAnswer, {})(line->text);

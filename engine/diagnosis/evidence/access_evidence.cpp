@@ -116,7 +116,8 @@ void collectAccessEvidence(const Observations& observed, Evidence& evidence) {
         evidence.cluster.add(Fact::NoNodeResponds);
     }
     if (!isBehindPortForward(observed.snapshot)) {
-        return addUdpFacts(observed, evidence);
+        addUdpFacts(observed, evidence);
+        return;
     }
     // Failed polls and pings are expected, so they show nothing about the nodes.
     evidence.cluster.add(Fact::Forwarded);

@@ -14,7 +14,8 @@ namespace {
 void addContactFacts(const ClusterSnapshot& snapshot, const Facts& cluster, NodeEvidence& node) {
     const Reachability* reach = node.reach;
     if (!reach || !reach->isFetchFailing()) {
-        return node.facts.add(Fact::Answers, snapshot.isResponding(node.member));
+        node.facts.add(Fact::Answers, snapshot.isResponding(node.member));
+        return;
     }
     const auto ack = std::max(reach->udpAckAt(), reach->tcpAckAt());
     const bool isRefused = node.facts.has(Fact::Refused);

@@ -248,7 +248,8 @@ private:
                 m_evidence.probeRequests.push_back(
                     {Probe::PingSeries, std::string(node.name()), node.status.address()});
             }
-            return node.facts.add(Fact::PathSilent, !m_evidence.cluster.has(Fact::NoNodeAcks));
+            node.facts.add(Fact::PathSilent, !m_evidence.cluster.has(Fact::NoNodeAcks));
+            return;
         }
         const bool isLimited = m_evidence.paths.maxPacketSizes.contains(node.name());
         node.facts.add(Fact::LargePingsLost, isLimited);

@@ -39,10 +39,12 @@ private:
         const bool left = status.verdict() == Verdict::Left && !status.nodeVerdict().disputed;
         if (left || (tally.alive == tally.total() && tally.total() > 0) ||
             isDisputedOnlyBySwimscope(tally)) {
-            return checkGossipSuspicions(status);
+            checkGossipSuspicions(status);
+            return;
         }
         if (tally.listedCount() == 0) {
-            return checkReaped(status);
+            checkReaped(status);
+            return;
         }
         // If the suspected node responds to polls, the suspicion may be false. Record the
         // suspecting node too, so that a fault of that node can explain the symptom.
@@ -117,7 +119,8 @@ private:
             nextDue = std::min(nextDue, due);
         }
         if (reporters == 0) {
-            return m_snapshot.requestRecheck(nextDue);
+            m_snapshot.requestRecheck(nextDue);
+            return;
         }
         addSymptom(Fact::ReportedDead,
                    phrase("{0} is responding but is marked as left by {1} of {2}", status.name(),

@@ -9,7 +9,8 @@ namespace swimscope::diagnosis {
 
 void AddressHistory::handleView(const poller::MemberView& view) {
     if (!view.observer.empty()) {
-        return recordName(view, view.observer);
+        recordName(view, view.observer);
+        return;
     }
     // A push/pull response does not name its sender, so the poller identifies the sender by pinging
     // the address before and after the fetch. That was inconclusive here, so record each name that

@@ -175,8 +175,9 @@ private:
 
     void readExplanation(TokenReader& reader) {
         if (!m_explanation) {
-            return reader.fail(base::phrase(
+            reader.fail(base::phrase(
                 "an explanation must follow \"question\", \"wrong\", \"fail\" or \"done\""));
+            return;
         }
         readText(*m_explanation, reader);
     }
@@ -233,8 +234,9 @@ private:
 
     static void readSolution(Exercise& exercise, TokenReader& reader) {
         if (!reader.tryConsume("at")) {
-            return reader.fail(base::phrase(
+            reader.fail(base::phrase(
                 "expected \"solve at TIME ACTION\", such as \"solve at 5s kill n-0003\""));
+            return;
         }
         const base::Instant at{reader.readDuration()};
         exercise.solution.push_back({at, readSingleFault(reader)});

@@ -98,7 +98,8 @@ void decodeTcpMessage(const sim::Host& sender, const sim::MessageView& message, 
     using Role = wire::StreamDecoder::Role;
     const bool isPassedInMemory = message.bytes.empty() && message.size > 0;
     if (isPassedInMemory) {
-        return markAsPushPull(sender, packet);
+        markAsPushPull(sender, packet);
+        return;
     }
     packet.kind = PacketKind::Connect;
     if (!tryDecodeStream(sender, message.bytes, Role::Acceptor, packet)) {

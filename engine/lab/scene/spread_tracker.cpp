@@ -44,7 +44,8 @@ const swim::Member* findChangedMember(const Event& event) {
 void SpreadTracker::handleEvent(HostId observer, const swim::Event& event) {
     m_changed.insert(observer);
     if (const auto* refuted = std::get_if<swim::SelfRefuted>(&event)) {
-        return handleEntry({observer, swim::State::Alive, refuted->incarnation});
+        handleEntry({observer, swim::State::Alive, refuted->incarnation});
+        return;
     }
     if (const auto* message = std::get_if<swim::MessageReceived>(&event)) {
         for (auto& [origin, spread] : m_spreads) {

@@ -252,20 +252,23 @@ void EndpointCheck::sendRequest(const CheckRequest& request) {
     const io::ExchangeId id = m_connection->id;
     const CheckKind kind = request.kind;
     if (kind == CheckKind::TlsHello) {
-        return sender.sendTlsHello(id);
+        sender.sendTlsHello(id);
+        return;
     }
     if (usesDskit(kind)) {
         sender.sendDskitStreamType(id);
     }
     if (splitsLabel(kind)) {
-        return sender.sendLabelPrefix(id);
+        sender.sendLabelPrefix(id);
+        return;
     }
     if (!omitsLabel(kind)) {
         sender.sendLabel(id);
     }
     if (kind == CheckKind::Ping || kind == CheckKind::NamedPing || request.otherAddress) {
-        return sender.sendStreamPing(id, request.otherAddress.value_or(m_result.address),
-                                     sender.nextSeqNo(), request.targetName, selectSecurity(kind));
+        sender.sendStreamPing(id, request.otherAddress.value_or(m_result.address),
+                              sender.nextSeqNo(), request.targetName, selectSecurity(kind));
+        return;
     }
     sender.sendEmptyPushPull(id, selectSecurity(kind));
 }

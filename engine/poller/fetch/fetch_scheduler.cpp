@@ -223,17 +223,19 @@ void FetchScheduler::schedule(base::Instant now, Request request) {
     const bool isLocal =
         localNode.read && !request.commandId && request.target.address == localNode.address;
     if (const MemberViewRef view = isLocal ? localNode.read(now) : nullptr) {
-        return m_listener.onFetchSucceeded(now, request, view);
+        m_listener.onFetchSucceeded(now, request, view);
+        return;
     }
     if (!m_context.contacts->canContact(request.target.address)) {
-        return omit(
-            now, request,
-            {FetchError::Skipped, io::ContactPolicy::describeRefusal(request.target.address)});
+        omit(now, request,
+             {FetchError::Skipped, io::ContactPolicy::describeRefusal(request.target.address)});
+        return;
     }
     const KeyBackoff::Entry* delay = m_context.keyBackoff.findDelay(
         now, request.target.address, findIncarnation(m_context.knownMembers, request.target.name));
     if (delay && !request.commandId) {
-        return omit(now, request, {FetchError::KeyMismatch, delay->reason});
+        omit(now, request, {FetchError::KeyMismatch, delay->reason});
+        return;
     }
     const auto running = m_running.find(request.target.address);
     const base::Instant from = m_throttle.hostReadyAt(request.target.address);

@@ -191,14 +191,15 @@ void MemberFetch::advance(base::Instant now) {
 void MemberFetch::handleNamePingDone(base::Instant now) {
     const std::unique_ptr<StreamPing> ping = std::move(m_ping);
     if (const auto& refusal = ping->connectionError()) {
-        return fail(
-            now,
-            {toFetchError(refusal->kind), base::phrase("cannot connect: {0}", refusal->reason)},
-            /*accepted=*/false);
+        fail(now,
+             {toFetchError(refusal->kind), base::phrase("cannot connect: {0}", refusal->reason)},
+             /*accepted=*/false);
+        return;
     }
     if (ping->timedOut()) {
-        return fail(now, makeTimeoutFailure(*ping, m_context.options.streamTimeout),
-                    ping->isConnectionAccepted());
+        fail(now, makeTimeoutFailure(*ping, m_context.options.streamTimeout),
+             ping->isConnectionAccepted());
+        return;
     }
     m_nameBefore = ping->rtt() ? ping->name() : std::string();
     startFetch(now);
@@ -213,7 +214,8 @@ void MemberFetch::startFetch(base::Instant now) {
 void MemberFetch::handleFetchDone(base::Instant now) {
     const std::unique_ptr<PushPullRequest> request = std::move(m_request);
     if (request->canRetryWithOtherKey() && !std::exchange(m_hasRetriedKey, true)) {
-        return startFetch(now);
+        startFetch(now);
+        return;
     }
     if (!request->view()) {
         if (!tryOtherTransport(now, *request)) {
@@ -231,11 +233,12 @@ void MemberFetch::handleFetchDone(base::Instant now) {
         restrictToKnownMembers(view, m_context.knownMembers);
         if (!view.find(view.expectedName) ||
             !m_context.canTrustPlaintext(view.address, view.expectedName)) {
-            return fail(now,
-                        {FetchError::InvalidResponse,
-                         base::phrase("plaintext response ignored, because no encrypted member "
-                                      "list has this node alive")},
-                        /*accepted=*/false);
+            fail(now,
+                 {FetchError::InvalidResponse,
+                  base::phrase("plaintext response ignored, because no encrypted member "
+                               "list has this node alive")},
+                 /*accepted=*/false);
+            return;
         }
     }
     m_step = Step::Identifying;

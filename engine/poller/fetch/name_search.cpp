@@ -116,7 +116,8 @@ void NameSearch::expire(base::Instant now) {
             m_ping->timedOut() || (refusal && toFetchError(refusal->kind) == FetchError::TimedOut);
         if (silent && !m_retried && now < m_end) {
             m_retried = true;
-            return sendPing(now, m_lastTriedName);
+            sendPing(now, m_lastTriedName);
+            return;
         }
         const bool acked = m_ping->rtt().has_value();
         const bool connectFailed = m_ping->connectionError().has_value();

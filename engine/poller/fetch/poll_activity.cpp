@@ -72,14 +72,16 @@ bool PollActivity::handleCommand(base::Instant now, PollerCommandId id,
 void PollActivity::begin(PollerCommandId id, const FetchMembers& fetch) {
     const auto seed = base::parseSeed(fetch.address, context().options.defaultPort);
     if (!seed) {
-        return context().completeCommand(
-            id, /*ok=*/false, base::phrase("{0}: {1}", fetch.address, seed.error().phrase()));
+        context().completeCommand(id, /*ok=*/false,
+                                  base::phrase("{0}: {1}", fetch.address, seed.error().phrase()));
+        return;
     }
     Request& request = m_requests[id];
     request = {fetch.address, seed->name, {}, {}};
     if (seed->ip) {
         request.addresses.push_back({*seed->ip, seed->port});
-        return tryNextAddress(id);
+        tryNextAddress(id);
+        return;
     }
     const auto lookup = context().sender.resolve(seed->host, seed->port);
     m_lookups.emplace(lookup, Lookup{id, fetch.address, seed->name});
@@ -122,8 +124,9 @@ void PollActivity::tryNextAddress(PollerCommandId id) {
 void PollActivity::begin(base::Instant now, PollerCommandId id, const PollCluster& pollCommand) {
     endPoll(base::phrase("Polling restarted"));
     if (pollCommand.seeds.empty()) {
-        return context().completeCommand(id, /*ok=*/false,
-                                         base::phrase("Cannot poll: no seed address specified"));
+        context().completeCommand(id, /*ok=*/false,
+                                  base::phrase("Cannot poll: no seed address specified"));
+        return;
     }
     m_poll.emplace(ActivePoll{});
     m_poll->id = id;
@@ -479,9 +482,10 @@ void PollActivity::onFetchSucceeded(base::Instant now, const FetchScheduler::Req
     }
     if (m_scheduler.isFallback(request)) {
         if (!context().fallback.canAccept(*view)) {
-            return onRoundFetchFailed(
+            onRoundFetchFailed(
                 now, request,
                 {FetchError::InvalidResponse, base::phrase("the node belongs to another cluster")});
+            return;
         }
         context().knownMembers.addSeedSubnet(view->address.ip);
     }

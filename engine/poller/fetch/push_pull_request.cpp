@@ -80,27 +80,32 @@ void PushPullRequest::handleProgress(base::Instant now, Progress progress) {
         return;
     }
     if (progress == Progress::Failed) {
-        return finishResponse(now, decodeErrorKind(), decodeErrorText());
+        finishResponse(now, decodeErrorKind(), decodeErrorText());
+        return;
     }
     m_canRetryWithOtherKey = recordEncryption(*m_decoder);
     if (const auto* err = std::get_if<wire::Err>(&m_decoder->message())) {
-        return fail(FetchError::InvalidResponse,
-                    base::phrase("the node returned an error: {0}",
-                                 base::truncateText(err->error, kMaxQuotedLength)));
+        fail(FetchError::InvalidResponse,
+             base::phrase("the node returned an error: {0}",
+                          base::truncateText(err->error, kMaxQuotedLength)));
+        return;
     }
     if (!std::holds_alternative<wire::PushPull>(m_decoder->message())) {
-        return fail(FetchError::InvalidResponse, base::phrase("the response is not a member list"));
+        fail(FetchError::InvalidResponse, base::phrase("the response is not a member list"));
+        return;
     }
     finishResponse(now, FetchError::InvalidResponse, {});
 }
 
 void PushPullRequest::handleError(base::Instant now, const io::NetworkError& error) {
     if (!m_decoder) {
-        return fail(toFetchError(error.kind), base::phrase("cannot connect: {0}", error.reason));
+        fail(toFetchError(error.kind), base::phrase("cannot connect: {0}", error.reason));
+        return;
     }
     if (m_decoder->bytesReceived() == 0) {
-        return fail(FetchError::Closed,
-                    base::phrase("connection closed without a response: {0}", error.reason));
+        fail(FetchError::Closed,
+             base::phrase("connection closed without a response: {0}", error.reason));
+        return;
     }
     finishResponse(now, FetchError::Truncated,
                    base::phrase("truncated response: {0}", error.reason));
@@ -111,12 +116,14 @@ void PushPullRequest::expire(base::Instant now) {
         return;
     }
     if (!m_decoder) {
-        return fail(FetchError::TimedOut, base::phrase("connection timed out after {0}",
-                                                       base::formatDuration(m_timeout)));
+        fail(FetchError::TimedOut,
+             base::phrase("connection timed out after {0}", base::formatDuration(m_timeout)));
+        return;
     }
     if (m_decoder->bytesReceived() == 0) {
-        return fail(FetchError::Unresponsive, base::phrase("connected, but no response within {0}",
-                                                           base::formatDuration(m_timeout)));
+        fail(FetchError::Unresponsive, base::phrase("connected, but no response within {0}",
+                                                    base::formatDuration(m_timeout)));
+        return;
     }
     finishResponse(now, FetchError::Truncated,
                    base::phrase("response incomplete after {0}", base::formatDuration(m_timeout)));
@@ -136,11 +143,12 @@ void PushPullRequest::finishResponse(base::Instant now, FetchError errorKind,
                            context().options.defaultPort, m_isOnDemand);
     if (response.rows.empty()) {
         if (!truncationReason.empty()) {
-            return fail(errorKind, truncationReason);
+            fail(errorKind, truncationReason);
+            return;
         }
-        return fail(errorKind, response.partial
-                                   ? base::phrase("invalid response: {0}", response.reason)
-                                   : base::phrase("the returned member list is empty"));
+        fail(errorKind, response.partial ? base::phrase("invalid response: {0}", response.reason)
+                                         : base::phrase("the returned member list is empty"));
+        return;
     }
     MemberView& result = m_view.emplace();
     result.address = address();

@@ -109,10 +109,11 @@ void ConnectivityActivity::expire(base::Instant now) {
         return;
     }
     if (!m_prober.hasResponse() && now >= m_round->responseDeadline) {
-        return endRound(
+        endRound(
             /*ok=*/false,
             base::phrase("Cannot measure connectivity: no node responds to pings. UDP is blocked "
                          "between this host and the cluster."));
+        return;
     }
     // The prober may skip all queued pairs at once.
     do {

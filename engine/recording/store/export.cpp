@@ -85,8 +85,8 @@ void copySummary(Database& source, Database& target, TimeRange range) {
 void copyRange(Database& source, Database& target, TimeRange range, std::atomic<int>& percent) {
     const std::vector<SegmentInfo> segments = selectSegments(source, range);
     if (segments.empty()) {
-        return source.fail(
-            {base::phrase("Cannot export: nothing was recorded in this time range")});
+        source.fail({base::phrase("Cannot export: nothing was recorded in this time range")});
+        return;
     }
     createSchema(target);
     for (std::size_t i = 0; i < segments.size(); ++i) {

@@ -287,9 +287,10 @@ void StoreWriter::append(base::BytesView entries) {
         return;
     }
     if ((*m_impl->segmentBytes += entries.size()) > storage::kMaxSegmentBytes) {
-        return m_impl->database->fail(
+        m_impl->database->fail(
             {base::phrase("Cannot write {0}: the recording exceeds the size limits",
                           m_impl->database->displayName())});
+        return;
     }
     m_impl->block.insert(m_impl->block.end(), entries.begin(), entries.end());
 }

@@ -42,7 +42,8 @@ void Summarizer::add(base::WallTime now, const events::EventRecord& record) {
 void Summarizer::addStatus(base::WallTime now, base::Instant instant,
                            const diagnosis::ClusterStatus& status) {
     if (status.isPaused) {
-        return endPeriod(now);
+        endPeriod(now);
+        return;
     }
     base::WallTime from = now;
     if (!m_period) {

@@ -93,19 +93,21 @@ void CommandRunner::run(base::Instant now, swim::CommandId id, SessionCommand co
     }
     const bool isGossip = sendsMessage && !std::holds_alternative<SendCommand>(command);
     if (!m_modes.localNode() && (isGossip || needsLocalNode(command))) {
-        return reply(false,
-                     base::phrase("This command requires Join mode. Run \"mode join\" first."));
+        reply(false, base::phrase("This command requires Join mode. Run \"mode join\" first."));
+        return;
     }
     if (sendsMessage && m_modes.localNode() && localNode().machine().in<join::Left>()) {
-        return reply(false, base::phrase("The local node has already left"));
+        reply(false, base::phrase("The local node has already left"));
+        return;
     }
     if (isGossip && !localNode().machine().isAdmitted()) {
-        return reply(false,
-                     base::phrase("Cannot send: the local node has not joined the cluster."));
+        reply(false, base::phrase("Cannot send: the local node has not joined the cluster."));
+        return;
     }
     for (const std::string& address : listEnteredAddresses(command)) {
         if (const base::Status status = checkNotAKey(address); !status) {
-            return reply(false, status.error());
+            reply(false, status.error());
+            return;
         }
         m_monitor.poller().contacts()->addSeed(address, kDefaultPort);
     }
@@ -114,7 +116,8 @@ void CommandRunner::run(base::Instant now, swim::CommandId id, SessionCommand co
 
 void CommandRunner::operator()(const SetModeCommand& set) {
     if (set.mode) {
-        return m_modes.setMode(m_now, m_id, *set.mode);
+        m_modes.setMode(m_now, m_id, *set.mode);
+        return;
     }
     const events::ConnectionState& now = m_outbox.connection();
     reply(true, base::phrase("Mode: {0}. State: {1} for the last {2}. {3}",
@@ -131,7 +134,8 @@ void CommandRunner::operator()(const AcceptJoinCommand& accept) {
     const events::JoinPlan* plan =
         m_modes.localNode() ? localNode().machine().pendingPlan() : nullptr;
     if (plan == nullptr) {
-        return reply(false, base::phrase("Cannot accept: no join is waiting for confirmation"));
+        reply(false, base::phrase("Cannot accept: no join is waiting for confirmation"));
+        return;
     }
     LiveSettings settings = m_settings;
     settings.acceptedRisks.merge(accept.risks.value_or(plan->openRisks()));
@@ -143,7 +147,8 @@ void CommandRunner::operator()(const AcceptJoinCommand& accept) {
         settings.ackPayload = accept.ackPayload;
     }
     if (const base::Status status = checkMetadata(settings); !status) {
-        return reply(false, status.error());
+        reply(false, status.error());
+        return;
     }
     m_settings = std::move(settings);
     localNode().apply(m_now, join::Accept{m_id});
@@ -234,13 +239,16 @@ void CommandRunner::operator()(const SendCommand& send) {
     if (!m_modes.localNode() || !localNode().machine().isAdmitted()) {
         auto message = prepareNonMemberMessage(send);
         if (!message) {
-            return reply(false, message.error());
+            reply(false, message.error());
+            return;
         }
-        return m_monitor.submit(m_id, *std::move(message));
+        m_monitor.submit(m_id, *std::move(message));
+        return;
     }
     for (const diagnosis::Recipient& recipient : findRecipients(send.node)) {
         if (auto status = recipient.checkMessage(send.payload, send.envelope); !status) {
-            return reply(false, status.error());
+            reply(false, status.error());
+            return;
         }
     }
     const auto wallClock = m_environment.clocksAt(m_now).wall;
@@ -268,11 +276,13 @@ void CommandRunner::operator()(const BroadcastCommand& broadcast) {
     recipients.push_back({&findClusterApplication()});
     for (const diagnosis::Recipient& recipient : recipients) {
         if (auto status = recipient.checkMessage(broadcast.payload, broadcast.envelope); !status) {
-            return reply(false, status.error());
+            reply(false, status.error());
+            return;
         }
     }
     if (!broadcast.envelope) {
-        return sendBroadcast(swim::Broadcast{broadcast.payload});
+        sendBroadcast(swim::Broadcast{broadcast.payload});
+        return;
     }
     auto wrapped = app().wrapBroadcast(broadcast.payload, broadcast.contentType,
                                        m_environment.clocksAt(m_now).wall);
@@ -287,12 +297,14 @@ void CommandRunner::operator()(const UserEventCommand& event) {
     if (recipients.empty() && usesSerfProtocol(app().name())) {
         // Consul and plain Serf encode user events differently. Without a known peer, the right
         // encoding cannot be chosen.
-        return reply(false, base::phrase("Cannot send: no other node is known."));
+        reply(false, base::phrase("Cannot send: no other node is known."));
+        return;
     }
     app_protocols::UserEvent encoded{event.name, event.payload};
     for (const diagnosis::Recipient& recipient : recipients) {
         if (auto status = recipient.checkUserEvent(); !status) {
-            return reply(false, status.error());
+            reply(false, status.error());
+            return;
         }
         if (!encoded.envelope && !event.name.empty()) {
             recipient.product->wrapEvent(encoded, m_environment.drawSeed());
@@ -311,8 +323,9 @@ void CommandRunner::operator()(const UserEventCommand& event) {
 
 void CommandRunner::operator()(const QueryCommand& command) {
     if (localNode().machine().isUdpBlocked()) {
-        return reply(false, base::phrase("Cannot send: query responses use UDP, which is blocked "
-                                         "between this host and the cluster."));
+        reply(false, base::phrase("Cannot send: query responses use UDP, which is blocked "
+                                  "between this host and the cluster."));
+        return;
     }
     if (const base::Status status = localNode().sendQuery(m_now, m_id, command.query); !status) {
         reply(false, status.error());
@@ -321,10 +334,12 @@ void CommandRunner::operator()(const QueryCommand& command) {
 
 void CommandRunner::sendBroadcast(base::Result<swim::Broadcast> broadcast) {
     if (!broadcast) {
-        return reply(false, broadcast.error());
+        reply(false, broadcast.error());
+        return;
     }
     if (localNode().machine().isUdpBlocked()) {
-        return sendBroadcastOverTcp(*std::move(broadcast), node().members());
+        sendBroadcastOverTcp(*std::move(broadcast), node().members());
+        return;
     }
     sendToNode(*std::move(broadcast));
 }
@@ -343,9 +358,9 @@ void CommandRunner::sendBroadcastOverTcp(swim::Broadcast broadcast,
         }
     }
     if (livePeers.empty() || broadcast.relayedBy != swim::Broadcast::RelayedBy::All) {
-        return reply(false,
-                     base::phrase("Cannot broadcast: UDP is blocked between this host and the "
+        reply(false, base::phrase("Cannot broadcast: UDP is blocked between this host and the "
                                   "cluster. Send the message to a single node over TCP instead."));
+        return;
     }
     const std::string& first = livePeers[m_environment.drawSeed() % livePeers.size()];
     reportProgress(
@@ -404,7 +419,8 @@ std::optional<base::Phrase> CommandRunner::checkTags(const app_protocols::Tags& 
 
 void CommandRunner::operator()(const SetMetaCommand& set) {
     if (auto reason = checkTags(app_protocols::readTagsAsSerf(set.meta))) {
-        return reply(false, *std::move(reason));
+        reply(false, *std::move(reason));
+        return;
     }
     const base::Status status = app().setMeta(set.meta);
     if (!status) {
@@ -420,10 +436,11 @@ void CommandRunner::operator()(const SetTagsCommand& set) {
     app_protocols::Tags tags = app().tags();
     for (const auto& [key, value] : set.tags) {
         if (value.empty() && key == app_protocols::kSwimscopeTag && !tags.contains(key)) {
-            return reply(
+            reply(
                 false,
                 base::phrase(
                     "Cannot remove the swimscope tag. Run \"meta TEXT\" to replace all metadata."));
+            return;
         }
         if (value.empty()) {
             tags.erase(key);
@@ -432,7 +449,8 @@ void CommandRunner::operator()(const SetTagsCommand& set) {
         }
     }
     if (auto reason = checkTags(tags)) {
-        return reply(false, *std::move(reason));
+        reply(false, *std::move(reason));
+        return;
     }
     const base::Status status = app().setTags(tags);
     if (!status) {
@@ -517,24 +535,26 @@ void CommandRunner::operator()(const ConnectivityCommand& measure) {
     const std::size_t members = m_monitor.probes().liveCount();
     const bool isTcpOnly = m_settings.mode == AccessMode::ObserveTcp;
     if (isTcpOnly && !m_isMeasurementConfirmed && members > 1) {
-        return reply(
-            false,
-            base::phrase(
-                "Measuring connectivity sends {0} UDP packets to {1} nodes, which then ping each "
-                "other. Run \"connectivity --yes\" to measure anyway, or run \"mode observe\" to "
-                "switch from Observe (TCP only) to Observe mode, which allows UDP.",
-                events::connectivityPacketCount(members), members));
+        reply(false,
+              base::phrase(
+                  "Measuring connectivity sends {0} UDP packets to {1} nodes, which then ping each "
+                  "other. Run \"connectivity --yes\" to measure anyway, or run \"mode observe\" to "
+                  "switch from Observe (TCP only) to Observe mode, which allows UDP.",
+                  events::connectivityPacketCount(members), members));
+        return;
     }
     m_monitor.submit(m_id, poller::MeasureConnectivity{});
 }
 
 void CommandRunner::operator()(const SetPollingCommand& set) {
     if (set.interval && *set.interval <= base::Duration::zero()) {
-        return reply(false, base::phrase("Invalid poll interval: expected a positive time"));
+        reply(false, base::phrase("Invalid poll interval: expected a positive time"));
+        return;
     }
     if (const base::Status status = checkRateLimit(set.rateLimit.value_or(kMinRateLimit));
         !status) {
-        return reply(false, status.error());
+        reply(false, status.error());
+        return;
     }
     const events::PollingState state = m_monitor.configurePolling(m_now, set);
     reply(true, state.isPaused

@@ -59,7 +59,8 @@ void EventOutbox::batchJoins(std::vector<swim::Member> members) {
 
 void EventOutbox::defer(events::SessionEvent event) {
     if (m_deferred.size() >= kMaxDeferredEvents) {
-        return report(std::move(event));
+        report(std::move(event));
+        return;
     }
     m_deferred.push_back(makeRecord(std::move(event)));
 }
@@ -71,7 +72,8 @@ void EventOutbox::flush() {
     m_batchDeadline.reset();
     std::vector<swim::Member> members = std::exchange(m_joins, {});
     if (members.size() >= kMinJoinBatch) {
-        return release(makeRecord(swim::Event(swim::NodeJoinBatch{std::move(members)})));
+        release(makeRecord(swim::Event(swim::NodeJoinBatch{std::move(members)})));
+        return;
     }
     for (swim::Member& member : members) {
         release(makeRecord(swim::Event(swim::NodeJoined{std::move(member)})));

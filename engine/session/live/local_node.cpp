@@ -353,8 +353,8 @@ void LocalNode::handleAppEvent(base::Instant now, app_protocols::AppEvent event)
     if (const auto* finished = std::get_if<app_protocols::QueryFinished>(&event)) {
         m_outbox.report(event);
         m_pendingCommands.erase(finished->id);
-        return m_outbox.reply(finished->id, finished->noReply.empty(),
-                              formatQueryResult(*finished));
+        m_outbox.reply(finished->id, finished->noReply.empty(), formatQueryResult(*finished));
+        return;
     }
     m_outbox.reportAppEvent(std::move(event));
 }
@@ -383,13 +383,15 @@ void LocalNode::handleNodeEvent(base::Instant now, swim::Event event, bool isDef
             m_withheldJoin = {std::move(joined->member)};
             return;
         }
-        return m_outbox.batchJoins({std::move(joined->member)});
+        m_outbox.batchJoins({std::move(joined->member)});
+        return;
     }
     if (auto* batch = std::get_if<swim::NodeJoinBatch>(&event)) {
         for (const swim::Member& member : batch->members) {
             warn(m_warnings.onMember(member));
         }
-        return m_outbox.batchJoins(std::move(batch->members));
+        m_outbox.batchJoins(std::move(batch->members));
+        return;
     }
     if (const auto* result = std::get_if<swim::CommandResult>(&event)) {
         if (!m_pendingCommands.contains(result->id)) {

@@ -51,7 +51,8 @@ base::Status ModeMachine::bind() {
 
 void ModeMachine::start(base::Instant now) {
     if (!m_node) {
-        return reportObserving(now);
+        reportObserving(now);
+        return;
     }
     warnAboutTags();
     m_node->start(now);
@@ -162,8 +163,9 @@ bool ModeMachine::revertJoinCommand() {
 
 void ModeMachine::leave(base::Instant now, swim::CommandId id) {
     if (!m_node) {
-        return m_outbox.reply(id, true,
-                              base::phrase("Cannot leave: Swimscope has not joined the cluster"));
+        m_outbox.reply(id, true,
+                       base::phrase("Cannot leave: Swimscope has not joined the cluster"));
+        return;
     }
     if (std::holds_alternative<Joining>(m_state)) {
         m_state = Leaving{};

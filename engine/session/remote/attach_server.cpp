@@ -70,8 +70,9 @@ private:
 
     void attach(const AttachSource& settings) {
         if (!m_isAdmitted) {
-            return m_channel->send(Refusal{base::phrase(
+            m_channel->send(Refusal{base::phrase(
                 "The service has reached its limit of {0} sessions", kMaxAttachedSessions)});
+            return;
         }
         const auto clusters = m_listClusters();
         const auto cluster = settings.cluster.empty() && clusters.size() == 1
@@ -82,9 +83,10 @@ private:
             for (const auto& known : clusters) {
                 names.push_back(known.first);
             }
-            return m_channel->send(Refusal{
+            m_channel->send(Refusal{
                 base::phrase("The service has no running cluster named \"{0}\". Its clusters: {1}",
                              settings.cluster, base::formatList(names, names.size()))});
+            return;
         }
         // The entries start before the export, so that the client misses none during the transfer.
         m_sender.emplace(m_loop, cluster->second.feed, *m_channel, /*includePayloads=*/false);
@@ -101,11 +103,13 @@ private:
 
     void awaitExport() {
         if (isExporting()) {
-            return m_timer.after(kBatchInterval, [this] { awaitExport(); });
+            m_timer.after(kBatchInterval, [this] { awaitExport(); });
+            return;
         }
         auto history = m_export.get();
         if (!history) {
-            return m_channel->send(Refusal{history.error().phrase()});
+            m_channel->send(Refusal{history.error().phrase()});
+            return;
         }
         m_history = *std::move(history);
         m_historyBytes = static_cast<std::uint64_t>(

@@ -111,7 +111,8 @@ void Channel::Impl::write(std::string bytes) {
     }
     if (queuedBytes + bytes.size() > kMaxPendingOutputBytes) {
         isOutputClosing = true;
-        return closeSoon(base::phrase("The connection is too slow"));
+        closeSoon(base::phrase("The connection is too slow"));
+        return;
     }
     queuedBytes += bytes.size();
     queue.push_back(std::move(bytes));

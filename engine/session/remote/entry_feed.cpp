@@ -66,7 +66,8 @@ EntrySender::EntrySender(net::Loop& loop, std::shared_ptr<EntryFeed> feed, Chann
 void EntrySender::flush() {
     const auto entries = m_feed->take(*m_subscription);
     if (!entries) {
-        return m_channel.send(Refusal{entries.error().phrase()});
+        m_channel.send(Refusal{entries.error().phrase()});
+        return;
     }
     base::Bytes block;
     std::uint64_t blockStart = m_encoder.expansion();

@@ -219,7 +219,8 @@ void Launcher::runCommand(Step step) {
     if (const base::Status started = startShell(*m_process, prefix + m_route.command + program,
                                                 m_settings.askpassEnvironment);
         !started) {
-        return fail({started.error().phrase()});
+        fail({started.error().phrase()});
+        return;
     }
     m_errors =
         std::make_unique<OutputReader>(m_loop, *std::move(m_process->errors), kErrorTailBytes);
@@ -260,26 +261,30 @@ void Launcher::handleMissingProgram(const std::string& report) {
             : base::phrase("The remote host has swimscope-node {0}, but {1} is required.", remoteId,
                            streamVersion());
     if (folder.empty()) {
-        return fail({base::phrase("{0} It cannot be uploaded, because no folder there is writable "
-                                  "and allows execution. To use another folder, add \"env "
-                                  "XDG_CACHE_HOME=FOLDER\" to the command.",
-                                  problem),
-                     Failure::Kind::Unsuitable});
+        fail({base::phrase("{0} It cannot be uploaded, because no folder there is writable "
+                           "and allows execution. To use another folder, add \"env "
+                           "XDG_CACHE_HOME=FOLDER\" to the command.",
+                           problem),
+              Failure::Kind::Unsuitable});
+        return;
     }
     const std::string path = findStaticProgram(architecture);
     if (path.empty()) {
-        return fail(
+        fail(
             {base::phrase("{0} It cannot be uploaded, because this installation has no "
                           "static swimscope-node for {1}. Install swimscope-node on the remote "
                           "host, or use the GUI bundle or the package swimscope-node-static.",
                           problem, architecture)});
+        return;
     }
     if (const auto error = platform::readFile(path, kMaxUploadBytes, m_upload)) {
-        return fail({base::phrase("Cannot read {0}: {1}", path, error.message())});
+        fail({base::phrase("Cannot read {0}: {1}", path, error.message())});
+        return;
     }
     m_step = Step::AwaitingApproval;
     if (m_settings.allowUpload || m_route.isDedicated) {
-        return approveUpload();
+        approveUpload();
+        return;
     }
     m_timer.cancel();
     const base::Phrase size = base::formatSize(m_upload.size());
@@ -320,54 +325,63 @@ void Launcher::reportUpload(std::size_t totalBytes) {
 
 void Launcher::handleClosed(const base::Phrase& reason) {
     if (!reason.empty() || !m_process) {
-        return fail({reason.empty() ? base::phrase("The service closed the connection") : reason});
+        fail({reason.empty() ? base::phrase("The service closed the connection") : reason});
+        return;
     }
     const std::optional<int> status = m_process->stop(kExitGrace);
     if (m_step == Step::Shell && status == 0) {
-        return fail(
+        fail(
             {base::phrase("The command does not forward its standard input. Add -i for "
                           "kubectl or docker, and remove -n for ssh.")});
+        return;
     }
     if (m_step == Step::Shell && status && status != kSshFailure) {
-        return runCommand(Step::Direct);
+        runCommand(Step::Direct);
+        return;
     }
     const std::string output = m_errors->takeAsLine();
     for (const std::string_view message : kSshAuthenticationErrors) {
         if (const auto at = output.find(message); at != output.npos && status == kSshFailure) {
-            return fail(
+            fail(
                 {base::phrase(
                      "{0} Check the user name and the password, or load the key into an ssh agent.",
                      output.substr(at)),
                  Failure::Kind::Authentication});
+            return;
         }
     }
     if (status == kSshFailure && output.find("has changed and you have requested") != output.npos) {
-        return fail({base::phrase("The host key has changed, which can indicate an attack. Run the "
-                                  "ssh command in a terminal for details."),
-                     Failure::Kind::Authentication});
+        fail({base::phrase("The host key has changed, which can indicate an attack. Run the "
+                           "ssh command in a terminal for details."),
+              Failure::Kind::Authentication});
+        return;
     }
     // runc and crun both use these words.
     if (m_step == Step::Direct && output.find("executable file") != output.npos) {
-        return fail({m_route.pod.empty()
-                         ? base::phrase("The container has no shell. For a Kubernetes pod, use a "
-                                        "Kubernetes target (CLI: --kube) instead of a command.")
-                         : base::verbatim(output),
-                     Failure::Kind::Unsuitable});
+        fail({m_route.pod.empty()
+                  ? base::phrase("The container has no shell. For a Kubernetes pod, use a "
+                                 "Kubernetes target (CLI: --kube) instead of a command.")
+                  : base::verbatim(output),
+              Failure::Kind::Unsuitable});
+        return;
     }
     if (m_step == Step::Upload && status != kSshFailure && m_route.pod.empty() && !output.empty()) {
-        return fail(
+        fail(
             {base::phrase("The upload failed: {0}. To use another folder, add \"env "
                           "XDG_CACHE_HOME=FOLDER\" to the command.",
                           output)});
+        return;
     }
     if (status == kKilled && !m_route.pod.empty()) {
-        return fail(
+        fail(
             {base::phrase("swimscope-node was killed in pod {0}, because its container ended or "
                           "ran out of memory",
                           m_route.pod)});
+        return;
     }
     if (!output.empty()) {
-        return fail({base::verbatim(output)});
+        fail({base::verbatim(output)});
+        return;
     }
     fail({status ? base::phrase("The command exited with status {0}", *status)
                  : base::phrase("The command was terminated")});

@@ -66,7 +66,8 @@ void RemoteDriver::connect() {
 
 void RemoteDriver::launch(base::Result<Route> route) {
     if (!route) {
-        return handleClosed({route.error().phrase()});
+        handleClosed({route.error().phrase()});
+        return;
     }
     if (!route->pod.empty()) {
         reportProgress(base::phrase("Connecting to pod {0}.", route->pod));
@@ -120,7 +121,8 @@ void RemoteDriver::approve(swim::CommandId id) {
         m_phase == Phase::Launching ? m_follower.connection().approval : Approval::None;
     if (approval == Approval::None) {
         reply(id, false, base::phrase("No step is waiting for an approval"));
-        return deliverEvents();
+        deliverEvents();
+        return;
     }
     reply(id, true, base::phrase("Approved"));
     reportProgress(base::phrase("Connecting to the remote host."));
@@ -151,7 +153,8 @@ void RemoteDriver::sendRequest() {
         if (!m_recorder || !m_history.beginDownload()) {
             attach.settings.history = {};
         }
-        return m_launcher->send(attach);
+        m_launcher->send(attach);
+        return;
     }
     m_isCapturing = false;
     updateCapture();
@@ -296,14 +299,17 @@ void RemoteDriver::handleClosed(const Launcher::Failure& failure) {
         return;
     }
     if (m_router && failure.kind == Launcher::Failure::Kind::Unsuitable) {
-        return m_router->rejectRoute(failure.reason);
+        m_router->rejectRoute(failure.reason);
+        return;
     }
     if (!m_hasConnected) {
-        return end(base::phrase("Cannot connect: {0}", failure.reason));
+        end(base::phrase("Cannot connect: {0}", failure.reason));
+        return;
     }
     // Ctrl-C in a terminal causes a leave and also terminates the command.
     if (const auto leave = m_pending.findLeave()) {
-        return endByLeave(*leave);
+        endByLeave(*leave);
+        return;
     }
     m_phase = Phase::Waiting;
     m_follower.endConnection();
@@ -311,7 +317,8 @@ void RemoteDriver::handleClosed(const Launcher::Failure& failure) {
         base::phrase("The connection was lost. The command may have been executed."));
     // Repeated attempts could lock the account.
     if (failure.kind == Launcher::Failure::Kind::Authentication) {
-        return end(base::phrase("Cannot reconnect: {0}", failure.reason));
+        end(base::phrase("Cannot reconnect: {0}", failure.reason));
+        return;
     }
     const base::Duration delay = m_reconnectDelay;
     m_reconnectDelay = std::min(2 * delay, kMaxReconnectDelay);
@@ -351,12 +358,14 @@ void RemoteDriver::endByLeave(swim::CommandId id) {
 
 void RemoteDriver::execute(swim::CommandId id, SessionCommand command) {
     if (std::holds_alternative<ApproveCommand>(command)) {
-        return approve(id);
+        approve(id);
+        return;
     }
     const bool isConnected = m_phase == Phase::Requested || m_phase == Phase::Streaming;
     const bool isStarting = m_phase == Phase::Launching && !m_hasConnected;
     if (!isConnected && m_phase != Phase::Ended && std::holds_alternative<LeaveCommand>(command)) {
-        return endByLeave(id);
+        endByLeave(id);
+        return;
     }
     if (!settings().attach() && (isConnected || isStarting)) {
         m_pending.add(id, command);

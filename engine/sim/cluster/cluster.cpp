@@ -49,19 +49,25 @@ void Cluster::dispatch(const ScheduledEvent& event) {
     prefetchUpcoming();
     switch (event.kind) {
         case ScheduledEventKind::Deadline:
-            return isAttachedMachine(event.index)
-                       ? m_attached.expire(event.index, event.sequence)
-                       : m_hosts.runner().handleDeadline(m_hosts.at(event.index), event.sequence);
+            isAttachedMachine(event.index)
+                ? m_attached.expire(event.index, event.sequence)
+                : m_hosts.runner().handleDeadline(m_hosts.at(event.index), event.sequence);
+            return;
         case ScheduledEventKind::Datagram:
-            return handleArrival(event);
+            handleArrival(event);
+            return;
         case ScheduledEventKind::Segment:
-            return m_transport.streams().handleSegment(now(), event.index);
+            m_transport.streams().handleSegment(now(), event.index);
+            return;
         case ScheduledEventKind::Connection:
-            return m_transport.streams().handleConnectionTimer(now(), event.index, event.detail);
+            m_transport.streams().handleConnectionTimer(now(), event.index, event.detail);
+            return;
         case ScheduledEventKind::Inbox:
-            return m_hosts.runner().processInbox(m_hosts.at(event.index));
+            m_hosts.runner().processInbox(m_hosts.at(event.index));
+            return;
         case ScheduledEventKind::Callback:
-            return m_clock.runCallback(event.index);
+            m_clock.runCallback(event.index);
+            return;
     }
 }
 
@@ -69,10 +75,12 @@ void Cluster::handleArrival(const ScheduledEvent& event) {
     InFlightPacket packet = m_transport.takeArrivedPacket(event);
     if (!isAttachedMachine(packet.to)) {
         Host& receiver = m_hosts.at(packet.to);
-        return m_hosts.runner().handleArrival(receiver, std::move(packet));
+        m_hosts.runner().handleArrival(receiver, std::move(packet));
+        return;
     }
     if (packet.dropped) {
-        return m_transport.recordLoss(packet);
+        m_transport.recordLoss(packet);
+        return;
     }
     m_attached.deliver(packet.to, DatagramInput{packet.source, std::move(packet.bytes)});
 }
@@ -123,7 +131,8 @@ HostId Cluster::findMember(std::string_view name, const base::Endpoint& address)
 
 void Cluster::deliver(HostId to, Input input) {
     if (isAttachedMachine(to)) {
-        return m_attached.deliver(to, std::move(input));
+        m_attached.deliver(to, std::move(input));
+        return;
     }
     const auto* stream = std::get_if<StreamInput>(&input);
     const bool ignored = stream != nullptr && stream->kind == StreamInput::Kind::Accepted &&

@@ -21,18 +21,24 @@ void dispatchInput(io::StateMachine& machine, base::Instant now, DatagramInput& 
 void dispatchInput(io::StateMachine& machine, base::Instant now, StreamInput& input) {
     switch (input.kind) {
         case StreamInput::Kind::Accepted:
-            return machine.streamAccepted(now, input.id, input.from);
+            machine.streamAccepted(now, input.id, input.from);
+            return;
         case StreamInput::Kind::Opened:
-            return machine.streamOpened(now, input.id);
+            machine.streamOpened(now, input.id);
+            return;
         case StreamInput::Kind::Data:
             if (input.data.payload != nullptr) {
-                return machine.streamPayload(now, input.id, input.data.payload);
+                machine.streamPayload(now, input.id, input.data.payload);
+                return;
             }
-            return machine.streamData(now, input.id, input.data.bytes);
+            machine.streamData(now, input.id, input.data.bytes);
+            return;
         case StreamInput::Kind::Ended:
-            return machine.streamEnded(now, input.id);
+            machine.streamEnded(now, input.id);
+            return;
         case StreamInput::Kind::Failed:
-            return machine.streamFailed(now, input.id, networkError(input.failure));
+            machine.streamFailed(now, input.id, networkError(input.failure));
+            return;
     }
 }
 

@@ -229,7 +229,8 @@ void HostManager::broadcast(const BroadcastText& message) {
     auto& store = host.application().store;
     if (!store) {
         m_broadcastRelays[message.bytes] = {message.host};
-        return sendCommand(message.host, swim::Broadcast{message.bytes}, kInternalCommandId);
+        sendCommand(message.host, swim::Broadcast{message.bytes}, kInternalCommandId);
+        return;
     }
     // An idle node skips its gossip ticks, and would otherwise send at once for a past tick.
     m_runner.runExpiredTimers(host);
@@ -275,7 +276,8 @@ void HostManager::onNodeEvent(Host& host, swim::Event& event) {
     }
     if (const auto* result = std::get_if<swim::CommandResult>(&event);
         result != nullptr && result->id >= kInternalCommandId) {
-        return handleInternalCommandResult(host.id(), *result);
+        handleInternalCommandResult(host.id(), *result);
+        return;
     }
     m_monitor.publishEvent(m_clock.now(), host.id(), std::move(event));
 }

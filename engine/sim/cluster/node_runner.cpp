@@ -10,10 +10,12 @@ void NodeRunner::handleArrival(Host& host, InFlightPacket packet) {
     if (packet.dropped || !host.isRunning() ||
         (host.address() != packet.target && host.config().advertised != packet.target) ||
         host.disabled == Disable::Subsystem::Gossip) {
-        return m_transport.recordLoss(packet);
+        m_transport.recordLoss(packet);
+        return;
     }
     if (host.mustQueueInput()) {
-        return deliver(host, DatagramInput{packet.source, std::move(packet.bytes)});
+        deliver(host, DatagramInput{packet.source, std::move(packet.bytes)});
+        return;
     }
     host.node().datagram(m_clock.now(), packet.source, packet.bytes);
     drainOutput(host);
@@ -25,7 +27,8 @@ void NodeRunner::deliver(Host& host, Input input) {
     }
     if (!host.mustQueueInput()) {
         host.handle(m_clock.now(), std::move(input));
-        return drainOutput(host);
+        drainOutput(host);
+        return;
     }
     const auto ready = host.queueInput(m_clock.now(), std::move(input), m_random);
     if (!ready) {
@@ -55,7 +58,8 @@ void NodeRunner::handleDeadline(Host& host, std::uint64_t sequence) {
         return;
     }
     if (host.nextDeadline && *host.nextDeadline > m_clock.now()) {
-        return scheduleDeadline(host);
+        scheduleDeadline(host);
+        return;
     }
     runExpiredTimers(host);
 }

@@ -116,7 +116,8 @@ void TcpSimulator::dial(base::Instant now, std::uint32_t index) {
     const HostId to = m_network.hostAt(connection.to);
     const auto syn = to == kNoHost ? std::nullopt : admitPacket(now, from, to, 0);
     if (const auto synAck = syn ? admitPacket(now, to, from, 0) : std::nullopt) {
-        return scheduleStep(index, now + *syn + *synAck + latency(from, to), SynArrives);
+        scheduleStep(index, now + *syn + *synAck + latency(from, to), SynArrives);
+        return;
     }
     m_listener.onMessageLost({.transport = Transport::Stream,
                               .from = from,
@@ -137,7 +138,8 @@ void TcpSimulator::handleSyn(base::Instant now, std::uint32_t index) {
     const HostId to = m_network.hostAt(connection.to);
     const base::Duration back = latency(to == kNoHost ? from : to, from);
     if (to == kNoHost || m_handler.generationOf(to) == 0) {
-        return scheduleStep(index, now + back, Refused);
+        scheduleStep(index, now + back, Refused);
+        return;
     }
     End& end = connection.ends[1];
     end.host = to;
@@ -159,7 +161,8 @@ void TcpSimulator::handleOpened(base::Instant now, std::uint32_t index) {
     End& end = m_connections[index].ends[0];
     end.established = true;
     if (!isProcessRunning(end)) {
-        return reset(now, index, 0);
+        reset(now, index, 0);
+        return;
     }
     if (end.live) {
         StreamInput input;
@@ -248,7 +251,8 @@ void TcpSimulator::transmit(base::Instant now, std::uint32_t index, std::uint8_t
                 m_listener.onMessageLost(describeSegment(now, end.host, peer.host, next));
             }
             next.wasLost = true;
-            return stall(now, index, side);
+            stall(now, index, side);
+            return;
         }
         end.tries = 0;
         // A write passes a rate-limited link packet by packet. A closed peer resets it at once.
@@ -265,7 +269,8 @@ void TcpSimulator::transmit(base::Instant now, std::uint32_t index, std::uint8_t
 void TcpSimulator::stall(base::Instant now, std::uint32_t index, std::uint8_t side) {
     End& end = m_connections[index].ends[side];
     if (end.tries >= kMaxTries) {
-        return fail(index, side, io::Failure::TimedOut);
+        fail(index, side, io::Failure::TimedOut);
+        return;
     }
     end.stalled = true;
     scheduleStep(index, now + kFirstRetry * (std::int64_t{1} << end.tries++),

@@ -49,7 +49,8 @@ void VirtualTransport::operator()(HostId from, io::SendDatagram& action) {
     packet.sent = m_clock.now();
     packet.bytes = std::move(action.bytes);
     if (packet.to == kNoHost || !m_network.canReach(packet.from, packet.to, Transport::Datagram)) {
-        return recordLoss(packet);
+        recordLoss(packet);
+        return;
     }
     base::Random& random =
         isAttachedMachine(from) || isAttachedMachine(packet.to) ? m_attachedRandom : m_random;
@@ -57,7 +58,8 @@ void VirtualTransport::operator()(HostId from, io::SendDatagram& action) {
     const auto queued =
         m_network.admit(packet.sent, from, packet.to, Transport::Datagram, packet.bytes.size());
     if (delivery.lost || !queued) {
-        return recordLoss(packet);
+        recordLoss(packet);
+        return;
     }
     packet.arrival = packet.sent + *queued + delivery.delay;
     if (delivery.duplicated) {
@@ -65,7 +67,8 @@ void VirtualTransport::operator()(HostId from, io::SendDatagram& action) {
         InFlightPacket second = packet;
         second.arrival = packet.sent + *queued + delivery.secondDelay;
         schedulePacket(std::move(packet));
-        return schedulePacket(std::move(second));
+        schedulePacket(std::move(second));
+        return;
     }
     schedulePacket(std::move(packet));
 }

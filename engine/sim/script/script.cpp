@@ -206,12 +206,14 @@ private:
         const std::string_view name = reader.readToken(base::phrase("an option name"));
         swim::Options changed = m_script.cluster.node;
         if (!readOptionValue(changed, name, reader)) {
-            return reader.fail(base::phrase("unknown option \"{0}\"", name));
+            reader.fail(base::phrase("unknown option \"{0}\"", name));
+            return;
         }
         m_optionLine = line.number;
         if (!reader.tryConsume("for")) {
             m_script.cluster.node = std::move(changed);
-            return reader.expectEnd();
+            reader.expectEnd();
+            return;
         }
         // Parse the value again for each host, so that it applies on top of that host's earlier
         // overrides.

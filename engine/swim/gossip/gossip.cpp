@@ -60,7 +60,8 @@ void Gossip::broadcastAlive(Slot row, Ticket ticket) {
     // without replacing this broadcast. It also saves nothing if simulated nodes share a cache of
     // encoded alive messages. In both cases, encode the message now.
     if (row == m_core.self || m_core.table.pools()->aliveCache.isEnabled()) {
-        return broadcast(subjectForRow(row), aliveMessage(row), ticket);
+        broadcast(subjectForRow(row), aliveMessage(row), ticket);
+        return;
     }
     m_queue.queueLazy(subjectForRow(row), m_core.table.aliveMessageSize(row), ticket);
 }
@@ -184,7 +185,8 @@ void Gossip::runRestrictedRound() {
 
 void Gossip::runRound() {
     if (!m_restrictedTargets.empty()) {
-        return runRestrictedRound();
+        runRestrictedRound();
+        return;
     }
     const auto isEligible = [this](Slot row) {
         if (row == m_core.self || !m_core.canContactRow(row) || !m_core.canGossipWithRow(row)) {

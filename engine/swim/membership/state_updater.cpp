@@ -46,9 +46,10 @@ void StateUpdater::handleAlive(Slot row, const AliveUpdate& update, const base::
         return;
     }
     if (!areVersionsValid(update.vsn)) {
-        return m_core.emitRejection(
+        m_core.emitRejection(
             source, base::phrase("alive message for \"{0}\" has invalid protocol versions ({1})",
                                  update.node, base::toHex(update.vsn)));
+        return;
     }
     if (!checkSizeLimits(update, row, source) || isVetoed(update, source) ||
         !checkAddressAllowed(verdict, update, source)) {
@@ -58,11 +59,12 @@ void StateUpdater::handleAlive(Slot row, const AliveUpdate& update, const base::
         case AliveAction::Ignore:
             return;
         case AliveAction::Conflict:
-            return m_core.emit(
-                NodeNameConflict{m_core.table.member(row), {update.addr, update.port}});
+            m_core.emit(NodeNameConflict{m_core.table.member(row), {update.addr, update.port}});
+            return;
         case AliveAction::Refute:
             endSuspicion(row);
-            return refute(row, update.incarnation, {});
+            refute(row, update.incarnation, {});
+            return;
         case AliveAction::Insert:
             // As in memberlist, an unknown node is first inserted as dead with incarnation 0. It
             // becomes alive only if the message has a higher incarnation or is about the local
@@ -76,7 +78,8 @@ void StateUpdater::handleAlive(Slot row, const AliveUpdate& update, const base::
             }
             return;
         case AliveAction::Apply:
-            return applyAlive(row, update, ticket);
+            applyAlive(row, update, ticket);
+            return;
     }
 }
 
@@ -170,7 +173,8 @@ void StateUpdater::applyAlive(Slot row, const AliveUpdate& update, Ticket ticket
         m_core.table.setState(row, State::Alive, m_core.now);
     }
     if (stateBefore == State::Dead || stateBefore == State::Left) {
-        return emitJoined(row);
+        emitJoined(row);
+        return;
     }
     if (stateBefore == State::Suspect) {
         m_core.emit(NodeRefuted{m_core.table.member(row)});
@@ -203,7 +207,8 @@ void StateUpdater::acceptAndRebroadcast(Slot row, const AliveUpdate& update, Tic
 
 void StateUpdater::emitJoined(Slot row) {
     if (!m_core.options.bulkEvents || row == m_core.self) {
-        return m_core.emit(NodeJoined{m_core.table.member(row)});
+        m_core.emit(NodeJoined{m_core.table.member(row)});
+        return;
     }
     if (m_core.events.empty() || !std::holds_alternative<NodeJoinBatch>(m_core.events.back())) {
         NodeJoinBatch batch;
@@ -232,11 +237,14 @@ void StateUpdater::handleSuspect(std::uint32_t incarnation, std::string_view nod
             ++m_core.counters.duplicates;
             return;
         case SuspectAction::Confirm:
-            return confirmSuspicion(row, incarnation, from);
+            confirmSuspicion(row, incarnation, from);
+            return;
         case SuspectAction::Refute:
-            return refute(row, incarnation, from);
+            refute(row, incarnation, from);
+            return;
         case SuspectAction::Apply:
-            return applySuspect(row, incarnation, from);
+            applySuspect(row, incarnation, from);
+            return;
     }
 }
 
@@ -299,7 +307,8 @@ void StateUpdater::handleDead(std::uint32_t incarnation, std::string_view node,
     }
     endSuspicion(row);
     if (verdict == DeadAction::Refute) {
-        return refute(row, incarnation, from);
+        refute(row, incarnation, from);
+        return;
     }
     ++m_core.counters.deadApplied;
     const std::string_view name = m_core.table.name(row);
@@ -308,7 +317,8 @@ void StateUpdater::handleDead(std::uint32_t incarnation, std::string_view node,
     m_core.table.setIncarnation(row, incarnation);
     if (verdict == DeadAction::Leave) {
         m_core.table.setState(row, State::Left, m_core.now);
-        return m_core.emit(NodeLeft{m_core.table.member(row)});
+        m_core.emit(NodeLeft{m_core.table.member(row)});
+        return;
     }
     m_core.table.setState(row, State::Dead, m_core.now);
     m_core.emit(NodeDied{m_core.table.member(row), std::string(from)});

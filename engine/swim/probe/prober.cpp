@@ -61,12 +61,14 @@ void Prober::startProbe() {
     }
     m_core.timers.set({TimerKind::ProbeDeadline, 0}, m_probe->deadline());
     if (!isSendable(m_target)) {
-        return probeIndirectly();
+        probeIndirectly();
+        return;
     }
     m_core.timers.set({TimerKind::ProbeTimeout, 0}, m_core.now + m_core.options.probeTimeout);
     const base::Bytes ping = encodePing(m_probe->seqNo(), member.name());
     if (member.state == State::Alive || !m_core.options.buddySystem) {
-        return m_gossip.sendWithPiggyback(m_target, ping);
+        m_gossip.sendWithPiggyback(m_target, ping);
+        return;
     }
     // Attach the suspect message so that the target can refute immediately (buddy system).
     const base::Bytes suspect =
@@ -152,7 +154,8 @@ void Prober::handleDeadline() {
         m_core.emit(ProbeAnswered{probe.targetName(), ProbeKind::Stream, std::nullopt, {}});
         m_core.emit(UdpBlocked{probe.targetName()});
         m_core.applyHealthDelta(-1);
-        return finishProbe();
+        finishProbe();
+        return;
     }
     ++m_core.counters.probesFailed;
     m_core.emit(ProbeFailed{probe.targetName(), probe.nacksExpected(), probe.nacksReceived()});
@@ -206,8 +209,9 @@ void Prober::handlePingTimeout(std::uint32_t seqNo) {
 void Prober::relayPing(const wire::IndirectPing& request, const base::Endpoint& target,
                        const base::Endpoint& requester) {
     if (m_relays.size() >= kMaxRelays) {
-        return m_core.emitRejection(
-            m_core.source, base::phrase("indirect ping dropped: too many pending requests"));
+        m_core.emitRejection(m_core.source,
+                             base::phrase("indirect ping dropped: too many pending requests"));
+        return;
     }
     const std::uint32_t seqNo = m_core.nextSeqNo();
     m_relays.insert_or_assign(seqNo, Relay{requester, request.seqNo, request.nack});
@@ -234,7 +238,8 @@ void Prober::handleAck(std::uint32_t seqNo, base::BytesView payload) {
         if (m_core.options.peerFilter && m_probe->step() == Probe::Step::Direct) {
             m_core.options.peerFilter->handleAck(m_core.source, m_target);
         }
-        return handleProbeAck(payload);
+        handleProbeAck(payload);
+        return;
     }
     if (const auto found = m_appPings.find(seqNo); found != m_appPings.end()) {
         const RequestedPing ping = std::move(found->second);
@@ -243,8 +248,8 @@ void Prober::handleAck(std::uint32_t seqNo, base::BytesView payload) {
         const base::Duration elapsed = m_core.now - ping.sentAt;
         m_core.emit(
             ProbeAnswered{ping.node, ProbeKind::Application, elapsed, base::toBytes(payload)});
-        return m_core.emitResult(ping.command, true, base::phrase("Ack from {0}", ping.node),
-                                 elapsed);
+        m_core.emitResult(ping.command, true, base::phrase("Ack from {0}", ping.node), elapsed);
+        return;
     }
     if (const auto found = m_relays.find(seqNo); found != m_relays.end()) {
         const Relay relay = found->second;

@@ -173,10 +173,12 @@ void ExchangeManager::handleData(io::ExchangeId id, base::BytesView bytes) {
             m_core.emitRejection(
                 exchange->peer(),
                 base::phrase("TCP connection closed: incomplete messages exceed the buffer limit"));
-            return close(id);
+            close(id);
+            return;
         }
         if (!admitPushPull(*exchange)) {
-            return close(id);
+            close(id);
+            return;
         }
     }
     handleDecodeProgress(*exchange, progress);
@@ -221,7 +223,8 @@ void ExchangeManager::handleStreamEnded(io::ExchangeId id) {
         // The peer also closes the connection when its own TCP timeout expires. That timeout can
         // start as early as the connection attempt, so a later close does not confirm delivery.
         if (m_core.now - exchange->startedAt() >= m_core.options.tcpTimeout) {
-            return handleTimeout(id);
+            handleTimeout(id);
+            return;
         }
         // Any listener can read and close, so the result does not claim that the node received it.
         m_core.emitResult(exchange->commandId(), exchange->isOpened(),
@@ -239,11 +242,14 @@ void ExchangeManager::handleDecodeProgress(Exchange& exchange, Progress progress
             return;
         case Progress::Done:
             if (exchange.kind() == Exchange::Kind::Inbound) {
-                return handleRequest(exchange);
+                handleRequest(exchange);
+                return;
             }
-            return handleResponse(exchange);
+            handleResponse(exchange);
+            return;
         case Progress::Failed:
-            return handleDecodeFailure(exchange);
+            handleDecodeFailure(exchange);
+            return;
     }
 }
 
@@ -255,7 +261,8 @@ void ExchangeManager::handleRequest(Exchange& exchange) {
             m_core.emitRejection(exchange.peer(),
                                  base::phrase("push/pull rejected: {0}", *refusal));
             encodeAndSend(exchange, wire::encoded(wire::Err{refusal->english()}));
-            return close(exchange.id());
+            close(exchange.id());
+            return;
         }
         // Send the local state before merging, so that the peer receives it even if the merge is
         // rejected.
@@ -382,14 +389,16 @@ void ExchangeManager::failOutbound(Exchange& exchange, const base::LocalizedText
             // A failed TCP ping is not reported; the probe just times out.
             return;
         case Exchange::Kind::UserMessage:
-            return m_core.emitResult(
-                exchange.commandId(), false,
-                base::phrase("Cannot send to {0}: {1}", exchange.peerName(), reason));
+            m_core.emitResult(exchange.commandId(), false,
+                              base::phrase("Cannot send to {0}: {1}", exchange.peerName(), reason));
+            return;
         case Exchange::Kind::PushPull:
             if (exchange.joinId() != 0) {
-                return m_listener.onJoinFailed(exchange.joinId(), reason);
+                m_listener.onJoinFailed(exchange.joinId(), reason);
+                return;
             }
-            return m_core.emitRejection(exchange.peer(), reason);
+            m_core.emitRejection(exchange.peer(), reason);
+            return;
     }
 }
 
@@ -428,8 +437,9 @@ void ExchangeManager::mergeRequest(Exchange& exchange, const State& remote, bool
                                    const PushPullSize& size) {
     m_core.counters.sizeRemote = size.wire;
     if (const auto status = m_state.merge(remote, join, exchange.peer()); !status) {
-        return m_core.emitRejection(
-            exchange.peer(), base::phrase("push/pull rejected: {0}", status.error().phrase()));
+        m_core.emitRejection(exchange.peer(),
+                             base::phrase("push/pull rejected: {0}", status.error().phrase()));
+        return;
     }
     m_core.emit(
         PushPullDone{exchange.peer(), /*initiated=*/false, join, size.nodes, size.userState});
@@ -441,9 +451,9 @@ void ExchangeManager::mergeResponse(Exchange& exchange, const State& remote,
     const std::uint64_t join = exchange.joinId();
     m_core.counters.sizeRemote = size.wire;
     if (const auto status = m_state.merge(remote, join != 0, exchange.peer()); !status) {
-        return failOutbound(
-            exchange, base::phrase("push/pull with {0} rejected: {1}", exchange.peer().toString(),
-                                   status.error().phrase()));
+        failOutbound(exchange, base::phrase("push/pull with {0} rejected: {1}",
+                                            exchange.peer().toString(), status.error().phrase()));
+        return;
     }
     m_state.checkNameConflict(remote);
     m_core.emit(

@@ -8,9 +8,10 @@ namespace swimscope::swim {
 
 void JoinManager::start(CommandId id, Join command) {
     if (m_core.hasLeft) {
-        return m_core.emitResult(
+        m_core.emitResult(
             id, false,
             base::phrase("Cannot join: the local node has left and must be restarted first"));
+        return;
     }
     const std::uint64_t join = ++m_lastJoinId;
     JoinSequence sequence(std::move(command.seeds), m_core.options.bindPort,

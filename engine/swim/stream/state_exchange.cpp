@@ -129,22 +129,25 @@ void StateExchange::mergeRow(const wire::PushNodeState& row, const base::Endpoin
         case State::Alive: {
             const auto ip = base::IpAddress::fromBytes(row.addr);
             if (!ip) {
-                return m_core.emitRejection(
+                m_core.emitRejection(
                     peer, base::phrase("node \"{0}\" has an invalid address length ({1} bytes)",
                                        row.name, row.addr.size()));
+                return;
             }
-            return m_updater.handleAlive(
-                AliveUpdate{row.incarnation, row.name, *ip, m_core.effectivePort(row.port),
-                            row.meta, row.vsn},
-                peer);
+            m_updater.handleAlive(AliveUpdate{row.incarnation, row.name, *ip,
+                                              m_core.effectivePort(row.port), row.meta, row.vsn},
+                                  peer);
+            return;
         }
         case State::Left:
-            return m_updater.handleDead(row.incarnation, row.name, row.name);
+            m_updater.handleDead(row.incarnation, row.name, row.name);
+            return;
         case State::Suspect:
         case State::Dead:
             // A node that a push/pull reports as dead is only marked suspect, so that it has a
             // chance to refute.
-            return m_updater.handleSuspect(row.incarnation, row.name, m_core.options.name);
+            m_updater.handleSuspect(row.incarnation, row.name, m_core.options.name);
+            return;
         case State::Unknown:
             return;
     }
@@ -160,11 +163,13 @@ void StateExchange::checkNameConflict(const wire::PushPull& remote) {
         // because the name can be reclaimed immediately (protocol.md 4.4). Passing the local node's
         // own address clears any recorded conflict.
         if (wire::parseNodeState(row.state) == State::Left) {
-            return m_updater.updateNameConflict(m_core.options.advertise);
+            m_updater.updateNameConflict(m_core.options.advertise);
+            return;
         }
         const auto ip = base::IpAddress::fromBytes(row.addr);
-        return m_updater.updateNameConflict(
+        m_updater.updateNameConflict(
             {ip.value_or(base::IpAddress{}), m_core.effectivePort(row.port)});
+        return;
     }
 }
 

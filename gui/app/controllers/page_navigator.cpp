@@ -197,7 +197,8 @@ void PageNavigator::showHeadlinePage() {
 void PageNavigator::showFinding(const QString& id) {
     const int row = m_bridge.findings().findRow(id);
     if (row < 0) {
-        return showHeadlinePage();
+        showHeadlinePage();
+        return;
     }
     showPage(SideBar::Findings);
     m_widgets.pages->findings().select(row);

@@ -166,7 +166,8 @@ void ScreenshotTour::captureTheme(const QString& theme) {
     ThemeNotifier::instance().apply(parseThemeChoice(theme));
     if (LabWindow* lab = m_window.lab().window()) {
         processEventsFor();
-        return saveScreenshot(*lab, m_directory.filePath(QStringLiteral("lab-%1.png").arg(theme)));
+        saveScreenshot(*lab, m_directory.filePath(QStringLiteral("lab-%1.png").arg(theme)));
+        return;
     }
     // Move the mouse pointer away, because the table stops sorting while the pointer is over it.
     // Activate the window, because an inactive window shows the selection in a muted color.

@@ -257,7 +257,8 @@ private:
             paintArrow(path, findPacketColor(packet), 3);
         }
         if (isLost(packet)) {
-            return paintCross(position, isInFocus ? 9 : 4);
+            paintCross(position, isInFocus ? 9 : 4);
+            return;
         }
         m_painter.setPen(Qt::NoPen);
         m_painter.setBrush(isInFocus ? m_colors.accent : m_colors.borderStrong);

@@ -224,10 +224,12 @@ void SceneView::keyPressEvent(QKeyEvent* event) {
     switch (event->key()) {
         case Qt::Key_Right:
         case Qt::Key_Down:
-            return selectItem(currentItem() + 1);
+            selectItem(currentItem() + 1);
+            return;
         case Qt::Key_Left:
         case Qt::Key_Up:
-            return selectItem(std::max(currentItem(), 0) - 1);
+            selectItem(std::max(currentItem(), 0) - 1);
+            return;
         case Qt::Key_Return:
         case Qt::Key_Enter:
             Q_EMIT menuRequested(menuPosition());

@@ -36,11 +36,13 @@ void ActionMenu::rebuild() {
     const SceneSelection selection = m_playback.selection();
     if (const lab::Packet* packet = scene.findPacket(selection.packet);
         packet && packet->serial != 0) {
-        return addFault(*this, sim::DropPacket{packet->serial});
+        addFault(*this, sim::DropPacket{packet->serial});
+        return;
     }
     if (selection.node == lab::kNoHost || selection.node > scene.nodes.size()) {
         addFault(*this, sim::AddHost{});
-        return addFault(*this, sim::Heal{});
+        addFault(*this, sim::Heal{});
+        return;
     }
     addProcessActions(selection.node);
     addSeparator();
@@ -56,12 +58,14 @@ void ActionMenu::addProcessActions(sim::HostId host) {
     using namespace std::chrono_literals;
     const lab::Node& node = m_playback.scene().node(host);
     if (!node.hasProcess()) {
-        return addFault(*this, sim::Restart{host});
+        addFault(*this, sim::Restart{host});
+        return;
     }
     addFault(*this, sim::Kill{host});
     addFault(*this, sim::Restart{host});
     if (node.process == lab::ProcessState::Suspended) {
-        return addFault(*this, sim::Resume{host});
+        addFault(*this, sim::Resume{host});
+        return;
     }
     addFault(*this, sim::LeaveGracefully{host});
     addFault(*this, sim::Pause{host});

@@ -52,7 +52,8 @@ void Playback::restart(sim::Protocol protocol, std::vector<lab::Action> actions,
 void Playback::seek(base::Instant time) {
     time = std::clamp(time, base::Instant(), kLastRunInstant);
     if (time < m_run->now()) {
-        return restart(m_run->protocol(), m_run->actions(), time);
+        restart(m_run->protocol(), m_run->actions(), time);
+        return;
     }
     m_seekTarget = time;
     continueSeek();

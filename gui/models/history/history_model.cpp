@@ -68,7 +68,8 @@ void HistoryModel::seekToFinding(const std::string& id) {
     const auto span = std::ranges::find(m_outline->findings, id,
                                         [](const auto& other) { return other.finding.id; });
     if (span == m_outline->findings.end()) {
-        return seek(base::WallTime::max());
+        seek(base::WallTime::max());
+        return;
     }
     base::WallTime named = span->detectedAt;
     if (const auto stage = std::ranges::find(span->finding.stages, span->finding.text,

@@ -48,7 +48,8 @@ void HistoryPlayer::advance(std::chrono::milliseconds elapsed) {
         time = std::max(time, next->from);
     }
     if (time < m_history.info().extent->until) {
-        return m_history.seek(time);
+        m_history.seek(time);
+        return;
     }
     pause();
     m_history.goLive();

@@ -186,7 +186,8 @@ private:
                 index > 0 ? m_lines[index - 1].number : after - std::min(after, kStep);
             if (const std::uint64_t step = std::min(kLateStep, (after - before) / parts);
                 step > 0) {
-                return insertNumberedLines(index, before + step, step, begin, end);
+                insertNumberedLines(index, before + step, step, begin, end);
+                return;
             }
         }
         const std::uint64_t first = m_nextNumber;

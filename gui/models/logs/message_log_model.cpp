@@ -129,7 +129,8 @@ void MessageLogModel::apply(const std::vector<events::EventRecord>& reports) {
 void MessageLogModel::handleEvent(const events::EventRecord& record) {
     const auto* appEvent = eventAs<app_protocols::AppEvent>(record);
     if (const auto* sent = eventAs<events::MessageSent>(record)) {
-        return handleSent(record, *sent);
+        handleSent(record, *sent);
+        return;
     }
     if (const auto* result = eventAs<swim::CommandResult>(record)) {
         updateSent(result->id, [&](LoggedMessage& logged) {
@@ -164,7 +165,8 @@ void MessageLogModel::handleSent(const events::EventRecord& record,
     const QString node = isDirect ? TextFormat::nodeName(sent.nodes.front()) : QString();
     if (isDirect && sent.group != sent.id && sent.group == m_lastGroup.first) {
         m_pending.insert(sent.id, {m_lastGroup.second, node});
-        return updateSent(sent.id, [&](LoggedMessage& logged) { logged.addRecipient(node); });
+        updateSent(sent.id, [&](LoggedMessage& logged) { logged.addRecipient(node); });
+        return;
     }
     m_lastGroup = {sent.group, m_log.nextLineNumber(m_added.size())};
     m_pending.insert(sent.id, {m_lastGroup.second, node});
@@ -203,7 +205,8 @@ void MessageLogModel::updateLine(std::uint64_t number,
                                  const std::function<void(LoggedMessage&)>& update) {
     const std::uint64_t firstAdded = m_log.nextLineNumber();
     if (number >= firstAdded) {
-        return update(m_added[(number - firstAdded) / (m_log.nextLineNumber(1) - firstAdded)]);
+        update(m_added[(number - firstAdded) / (m_log.nextLineNumber(1) - firstAdded)]);
+        return;
     }
     m_log.updateLine(number, update);
     m_changed.insert(number);

@@ -104,7 +104,8 @@ void SessionNotices::applyNotice(const events::SessionNotice& notice) {
 
 void SessionNotices::applyNameConflict(const swim::NameTaken& conflict) {
     if (conflict.holder == base::Endpoint{}) {
-        return setNotice();
+        setNotice();
+        return;
     }
     setNotice(tr("Peers still list the local node's name with a different address (%1). The "
                  "join cannot complete until that entry is reaped.")

@@ -205,7 +205,8 @@ void ConnectionDialog::save() {
     }
     const QString error = m_store.save(saved);
     if (!error.isEmpty()) {
-        return showConnectionError(error);
+        showConnectionError(error);
+        return;
     }
     // Store keys only if they were edited or are new. A locked keyring leaves the field empty,
     // which must not erase the stored keys.
@@ -224,7 +225,8 @@ void ConnectionDialog::copyProfile() {
     QString copied;
     const QString error = m_store.copy(m_baseline.id, copied);
     if (!error.isEmpty()) {
-        return showConnectionError(error);
+        showConnectionError(error);
+        return;
     }
     selectProfile(copied);
 }
@@ -246,7 +248,8 @@ void ConnectionDialog::deleteProfile() {
     }
     const QString error = m_store.remove(id);
     if (!error.isEmpty()) {
-        return showConnectionError(error);
+        showConnectionError(error);
+        return;
     }
     m_keyStore.remove(id);
     m_drafts.remove(id);
@@ -262,7 +265,8 @@ void ConnectionDialog::importProfile() {
     QString imported;
     const QString error = m_store.importFile(path, imported);
     if (!error.isEmpty()) {
-        return showConnectionError(error);
+        showConnectionError(error);
+        return;
     }
     selectProfile(imported);
 }

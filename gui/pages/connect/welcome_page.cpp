@@ -223,7 +223,8 @@ QWidget* WelcomePage::makeObserveCard() {
 void WelcomePage::requestSession(AccessMode mode) {
     const QString seed = m_seed->text().trimmed();
     if (seed.isEmpty()) {
-        return setError(tr("Enter the address of any node in the cluster"));
+        setError(tr("Enter the address of any node in the cluster"));
+        return;
     }
     Q_EMIT sessionRequested(seed, mode);
 }

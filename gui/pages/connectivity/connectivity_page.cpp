@@ -41,7 +41,8 @@ protected:
     void paintEvent(QPaintEvent*) override {
         QPainter painter(this);
         if (m_kind == Heat) {
-            return paintColorScale(painter);
+            paintColorScale(painter);
+            return;
         }
         const QRectF box(2, 2, 12, 12);
         if (m_kind == Unreachable) {

@@ -184,13 +184,15 @@ void MemberViewsMatrix::paintEntry(QPainter& painter, const QRect& cell, int row
             // Draw a question mark. The observer's response was incomplete, so the node may be in
             // its member list even though the response omitted it.
             painter.setFont(fontForRole(FontRole::Tiny));
-            return painter.drawText(cell, Qt::AlignCenter, QStringLiteral("?"));
+            painter.drawText(cell, Qt::AlignCenter, QStringLiteral("?"));
+            return;
         }
         painter.drawLine(cell.center() - QPoint(3, 0), cell.center() + QPoint(3, 0));
         return;
     }
     if (m_mode == Metadata) {
-        return paintMetadata(painter, cell, m_model.snapshot().cell(row, column).hasMinorityMeta);
+        paintMetadata(painter, cell, m_model.snapshot().cell(row, column).hasMinorityMeta);
+        return;
     }
     if (m_mode == Incarnation) {
         fillTint(painter, cell, stateTint(reported->state));

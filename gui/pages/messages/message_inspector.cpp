@@ -228,7 +228,8 @@ void MessageInspector::refresh() {
     refreshButtons();
     if (!m_message) {
         m_result->hide();
-        return m_details->setText(tr("Select a message to inspect its payload."));
+        m_details->setText(tr("Select a message to inspect its payload."));
+        return;
     }
     const bool hasSender = !m_message->content.nodes.isEmpty() || !m_message->address.isEmpty();
     if (m_message->outgoing && m_message->content.nodes.isEmpty() && !isQuery) {
@@ -269,7 +270,8 @@ void MessageInspector::refresh() {
 void MessageInspector::refreshButtons() {
     m_send->setText(m_message && m_message->outgoing ? tr("Resend") : tr("Reply"));
     if (!m_message) {
-        return m_edit->hide();
+        m_edit->hide();
+        return;
     }
     const OutgoingMessage& content = m_message->content;
     const QString incomplete =

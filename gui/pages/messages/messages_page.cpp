@@ -48,28 +48,33 @@ protected:
         const QFont body = fontForRole(FontRole::Body);
         switch (index.column()) {
             case MessageLogModel::Time:
-                return paintRuns(painter, content, {{text, theme().text2, body}});
+                paintRuns(painter, content, {{text, theme().text2, body}});
+                return;
             case MessageLogModel::Direction:
-                return paintRuns(painter, content,
-                                 {index.data(MessageLogModel::OutgoingRole).toBool()
-                                      ? TextRun{QStringLiteral("→"), theme().series2, body}
-                                      : TextRun{QStringLiteral("←"), theme().series3, body}});
+                paintRuns(painter, content,
+                          {index.data(MessageLogModel::OutgoingRole).toBool()
+                               ? TextRun{QStringLiteral("→"), theme().series2, body}
+                               : TextRun{QStringLiteral("←"), theme().series3, body}});
+                return;
             case MessageLogModel::Bytes:
-                return paintRunsRightAligned(painter, content, {{text, theme().text, body}});
+                paintRunsRightAligned(painter, content, {{text, theme().text, body}});
+                return;
             case MessageLogModel::Preview: {
                 // paintRuns() would elide the middle of a single word, as it does for names.
                 const QFont mono = fontForRole(FontRole::Mono);
                 const QString start =
                     QFontMetrics(mono).elidedText(text, Qt::ElideRight, content.width());
-                return paintRuns(painter, content, {{start, theme().text, mono}});
+                paintRuns(painter, content, {{start, theme().text, mono}});
+                return;
             }
             case MessageLogModel::Result: {
                 const int status = index.data(MessageLogModel::StatusRole).toInt();
-                return paintRuns(painter, content,
-                                 {makeResultRun(text, static_cast<SendStatus>(status))});
+                paintRuns(painter, content, {makeResultRun(text, static_cast<SendStatus>(status))});
+                return;
             }
             default:
-                return paintRuns(painter, content, {{text, theme().text, body}});
+                paintRuns(painter, content, {{text, theme().text, body}});
+                return;
         }
     }
 };

@@ -271,34 +271,41 @@ void NodeDelegate::paintContent(QPainter& painter, const QRect& content,
     painter.setOpacity(stale ? kStaleRowOpacity : 1);
     switch (index.column()) {
         case NodeTableModel::StateColumn:
-            return paintState(painter, content, *record, index.data(Qt::DisplayRole).toString(),
-                              stale);
+            paintState(painter, content, *record, index.data(Qt::DisplayRole).toString(), stale);
+            return;
         case NodeTableModel::Name:
-            return paintName(painter, content, *record);
+            paintName(painter, content, *record);
+            return;
         case NodeTableModel::Address:
-            return paintAddress(painter, content, *record);
+            paintAddress(painter, content, *record);
+            return;
         case NodeTableModel::Rtt:
-            return paintRtt(painter, content, *record, index.data(Qt::DisplayRole).toString(),
-                            sparklineScale(index));
+            paintRtt(painter, content, *record, index.data(Qt::DisplayRole).toString(),
+                     sparklineScale(index));
+            return;
         case NodeTableModel::Loss:
-            return paintNumber(painter, content, index, lossColor(*record));
+            paintNumber(painter, content, index, lossColor(*record));
+            return;
         case NodeTableModel::Agreement:
-            return paintAgreement(painter, content, *record,
-                                  index.data(Qt::DisplayRole).toString());
+            paintAgreement(painter, content, *record, index.data(Qt::DisplayRole).toString());
+            return;
         case NodeTableModel::SuspectedBy:
-            return paintSuspectedBy(painter, content, *record);
+            paintSuspectedBy(painter, content, *record);
+            return;
         case NodeTableModel::Flaps:
-            return paintNumber(painter, content, index,
-                               record->memberStatus && record->memberStatus->flapCount() > 0
-                                   ? theme().suspectText
-                                   : theme().text3);
+            paintNumber(painter, content, index,
+                        record->memberStatus && record->memberStatus->flapCount() > 0
+                            ? theme().suspectText
+                            : theme().text3);
+            return;
         case NodeTableModel::Tags:
-            return paintMeta(painter, content, *record);
+            paintMeta(painter, content, *record);
+            return;
         default:
-            return index.column() < NodeTableModel::ColumnCount &&
-                           nodeColumn(index.column()).isNumber
-                       ? paintNumber(painter, content, index, theme().text2)
-                       : RowDelegate::paintContent(painter, content, index);
+            index.column() < NodeTableModel::ColumnCount&& nodeColumn(index.column()).isNumber
+                ? paintNumber(painter, content, index, theme().text2)
+                : RowDelegate::paintContent(painter, content, index);
+            return;
     }
 }
 

@@ -135,7 +135,8 @@ void NodeTableView::restoreColumns() {
     const int sorted = horizontalHeader()->sortIndicatorSection();
     const Qt::SortOrder order = horizontalHeader()->sortIndicatorOrder();
     if (state.isEmpty() || !horizontalHeader()->restoreState(state)) {
-        return resetColumns();
+        resetColumns();
+        return;
     }
     // The state may date from a time with more tag columns.
     horizontalHeader()->reset();

@@ -224,7 +224,8 @@ void OverviewTimeline::wheelEvent(QWheelEvent* event) {
 
 void OverviewTimeline::keyPressEvent(QKeyEvent* event) {
     if (event->modifiers() & (Qt::ControlModifier | Qt::AltModifier)) {
-        return QWidget::keyPressEvent(event);
+        QWidget::keyPressEvent(event);
+        return;
     }
     const recording::TimeRange range = m_history.range();
     const base::WallTime anchor =
@@ -263,7 +264,8 @@ void OverviewTimeline::keyPressEvent(QKeyEvent* event) {
             activate(m_currentItem);
             break;
         default:
-            return QWidget::keyPressEvent(event);
+            QWidget::keyPressEvent(event);
+            return;
     }
     m_showsFocus = true;
     update();

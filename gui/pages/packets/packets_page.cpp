@@ -29,7 +29,8 @@ protected:
                       const QModelIndex& index) const override {
         TextRun run{index.data().toString(), theme().text2, fontForRole(FontRole::Body)};
         if (index.column() == PacketLogModel::Bytes) {
-            return paintRunsRightAligned(painter, content, {run});
+            paintRunsRightAligned(painter, content, {run});
+            return;
         }
         if (index.column() == PacketLogModel::Summary || index.column() == PacketLogModel::Peer) {
             run.color =

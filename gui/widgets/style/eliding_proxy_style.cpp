@@ -132,7 +132,8 @@ void ElidingProxyStyle::drawControl(ControlElement element, const QStyleOption* 
                                     QPainter* painter, const QWidget* widget) const {
     const auto* item = qstyleoption_cast<const QStyleOptionViewItem*>(option);
     if (item == nullptr || item->text.contains(QLatin1Char(' '))) {
-        return QProxyStyle::drawControl(element, option, painter, widget);
+        QProxyStyle::drawControl(element, option, painter, widget);
+        return;
     }
     QStyleOptionViewItem name = *item;
     const int margins = 2 * (pixelMetric(PM_FocusFrameHMargin, item, widget) + 1);

@@ -416,21 +416,29 @@ void MatrixView::keyPressEvent(QKeyEvent* event) {
     const bool none = !hasSelection();
     switch (event->key()) {
         case Qt::Key_Up:
-            return moveSelection(row - 1, column);
+            moveSelection(row - 1, column);
+            return;
         case Qt::Key_Down:
-            return moveSelection(none ? 0 : row + 1, column);
+            moveSelection(none ? 0 : row + 1, column);
+            return;
         case Qt::Key_Left:
-            return moveSelection(row, column - 1);
+            moveSelection(row, column - 1);
+            return;
         case Qt::Key_Right:
-            return moveSelection(row, none ? 0 : column + 1);
+            moveSelection(row, none ? 0 : column + 1);
+            return;
         case Qt::Key_Home:
-            return moveSelection(row, 0);
+            moveSelection(row, 0);
+            return;
         case Qt::Key_End:
-            return moveSelection(row, columns() - 1);
+            moveSelection(row, columns() - 1);
+            return;
         case Qt::Key_PageUp:
-            return moveSelection(row - page, column);
+            moveSelection(row - page, column);
+            return;
         case Qt::Key_PageDown:
-            return moveSelection(row + page, column);
+            moveSelection(row + page, column);
+            return;
         default:
             QAbstractScrollArea::keyPressEvent(event);
     }

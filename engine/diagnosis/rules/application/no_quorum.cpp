@@ -24,11 +24,12 @@ void reportMissingQuorum(const ClusterSnapshot& snapshot, const Pool& pool, cons
             finding.evidence(formatLabeledNames(
                 phrase("Servers that are running but have not joined"), set.unjoined));
         }
-        return addQuorumAdvice(
+        addQuorumAdvice(
             pool,
             phrase("Check that all expected servers have joined, have the same bootstrap_expect "
                    "and can reach each other's RPC port."),
             finding);
+        return;
     }
     if (set.alive.empty()) {
         finding.text(phrase("No quorum in {0}: no {1} server is alive", set.site, application));

@@ -90,7 +90,8 @@ void reportVersions(const RuleContext& context, Reporter& out) {
     const auto rows = makeVersionRows(snapshot);
     const auto clash = poller::findVersionConflict(rows);
     if (!clash) {
-        return reportCompatibleVersions(rows, out);
+        reportCompatibleVersions(rows, out);
+        return;
     }
     const std::vector<std::string>& names = clash->incompatibleNodes;
     const EndpointMessage message = describeClash(*clash);

@@ -42,7 +42,8 @@ void reportUnreachableNetwork(const RuleContext& context, Reporter& out) {
 void reportBadAdvertiseAddresses(const RuleContext& context, Reporter& out) {
     using enum Fact;
     if (context.evidence.cluster.has(NoneRespondsAsAdvertised)) {
-        return reportUnreachableNetwork(context, out);
+        reportUnreachableNetwork(context, out);
+        return;
     }
     reportProductFindings(context, out);
     // An address that looks valid is wrong only if the peers fail to reach the node there.

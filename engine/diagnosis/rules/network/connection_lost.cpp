@@ -20,7 +20,8 @@ void reportIsolatedEnginePod(const RuleContext& context, Reporter& out) {
 
 void reportConnectionLost(const RuleContext& context, Reporter& out) {
     if (context.evidence.cluster.has(Fact::EnginePodIsolated)) {
-        return reportIsolatedEnginePod(context, out);
+        reportIsolatedEnginePod(context, out);
+        return;
     }
     const PathEvidence& paths = context.evidence.paths;
     out.add("")

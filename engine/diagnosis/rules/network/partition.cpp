@@ -51,7 +51,8 @@ void reportPartition(const RuleContext& context, Reporter& out) {
     const InstanceRegistry* instances = context.store.appStates.instances();
     const bool wereJoined = instances && instances->describeGroups(connectivity.groups, finding);
     if (context.evidence.cluster.has(Fact::GroupsDisjoint) && !wereJoined) {
-        return reportDisjointGroups(context, finding);
+        reportDisjointGroups(context, finding);
+        return;
     }
     const std::string tags = findGroupTags(context);
     const std::string sizes = formatGroupSizes(connectivity.groups);

@@ -75,7 +75,8 @@ void JoinMachine::start(const JoinContext& context) {
         // Without a member list, there is no node to ask for a reverse probe.
         m_udp = m_udp == UdpCheck::NotDue && !m_detectedApp.empty() ? UdpCheck::Due : m_udp;
         enterNext(context);
-        return proceed(context);
+        proceed(context);
+        return;
     }
     if (hasSeeds() || m_options.isRenamed) {
         m_peers.addResponding(context);
@@ -426,11 +427,13 @@ void JoinMachine::tick(const JoinContext& context) {
             base::phrase("Peers list the local node at {0}, another address of this host. "
                          "Switching to that address.",
                          inputs.conflictAddress->toString())});
-        return restart(port, /*keepsLostAddress=*/false);
+        restart(port, /*keepsLostAddress=*/false);
+        return;
     }
     if (!m_gate.isOpen() && m_gate.nameCheck().isOwnerAddress({m_address.advertised().ip, port})) {
         // Serf agents reconnect to a failed member's address and would add the local node.
-        return restart(0, /*keepsLostAddress=*/false);
+        restart(0, /*keepsLostAddress=*/false);
+        return;
     }
     if (m_silence.detectIsolation(context, inputs)) {
         m_actions.emplace_back(SessionNotice{

@@ -74,7 +74,8 @@ std::optional<ClusterFilter::SeedChoice> SeedJoiner::selectSeed(base::Instant no
 
 void SeedJoiner::contact(base::Instant now) {
     if (m_allowsMerge) {
-        return join(m_targets);
+        join(m_targets);
+        return;
     }
     m_awaitsPoll = true;
     m_hadMatch = selectSeed(now).has_value();

@@ -226,7 +226,8 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
         return;
     }
     if (std::holds_alternative<poller::PollProgress>(event) && m_history.isAwaitingClient()) {
-        return m_heldProgress.push_back(std::get<poller::PollProgress>(event));
+        m_heldProgress.push_back(std::get<poller::PollProgress>(event));
+        return;
     }
     if (fetched) {
         fetched->view = m_analyzer.decodeState(fetched->view);
@@ -237,7 +238,8 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
     }
     m_polls.handleEvent(event);
     if (const auto* result = std::get_if<poller::PollerResult>(&event)) {
-        return handleResult(now, *result);
+        handleResult(now, *result);
+        return;
     }
     if (const auto* checked = std::get_if<poller::EndpointChecked>(&event)) {
         m_analyzer.handle(now, event);

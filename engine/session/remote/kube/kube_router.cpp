@@ -228,7 +228,8 @@ void KubeRouter::addDebugContainer() {
         if (!m_endedPod.empty()) {
             request = base::phrase("Pod {0} has ended. {1}", m_endedPod, request);
         }
-        return m_handlers.onProgress(request, Approval::DebugContainer);
+        m_handlers.onProgress(request, Approval::DebugContainer);
+        return;
     }
     const std::string name =
         std::string(kDebugContainerPrefix) + std::to_string(pod.debugContainers.size() + 1);
