@@ -48,6 +48,15 @@ bool supersedes(const ViewRow& row, bool isEncrypted, const KnownMember& member)
     return row.incarnation >= member.incarnation || member.incarnationCount == 0;
 }
 
+template <typename Count>
+void adjustCount(Count& count, bool added) {
+    if (added) {
+        ++count;
+    } else {
+        --count;
+    }
+}
+
 }  // namespace
 
 void KnownMembers::addView(const MemberViewRef& view) {
@@ -139,14 +148,20 @@ void KnownMembers::addSeedSubnet(const base::IpAddress& seed) {
 }
 
 void KnownMembers::countOutsideHosts() {
-    if (std::exchange(m_outsideCountVersion, m_version) == m_version) {
+    if (m_outsideCountVersion == m_version) {
         return;
     }
+    m_outsideCountVersion = m_version;
     m_outsideCount = 0;
     m_liveOutsideCount = 0;
     for (const KnownMember& member : m_all) {
-        m_outsideCount += member.outsideSubnets ? 1 : 0;
-        m_liveOutsideCount += member.outsideSubnets && member.isLive() ? 1 : 0;
+        if (!member.outsideSubnets) {
+            continue;
+        }
+        ++m_outsideCount;
+        if (member.isLive()) {
+            ++m_liveOutsideCount;
+        }
     }
 }
 
@@ -190,7 +205,9 @@ bool KnownMembers::mergeMembers(const MemberView& view) {
             break;
         }
         base::Endpoint address = row.identity->address();
-        address.port = address.port == 0 ? m_defaultPort : address.port;
+        if (address.port == 0) {
+            address.port = m_defaultPort;
+        }
         if (view.tcpOnly) {
             setTcpOnly(address, /*only=*/true);
         }
@@ -248,17 +265,19 @@ void KnownMembers::updateCounts(const MemberView& view, bool added) {
             continue;
         }
         if (row.incarnation == next->incarnation && (added || next->incarnationCount > 0)) {
-            next->incarnationCount += added ? 1 : static_cast<std::uint32_t>(-1);
+            adjustCount(next->incarnationCount, added);
         }
-        next->listedCount += added ? 1 : static_cast<std::uint32_t>(-1);
-        m_hasUnlisted = m_hasUnlisted || next->listedCount == 0;
+        adjustCount(next->listedCount, added);
+        if (next->listedCount == 0) {
+            m_hasUnlisted = true;
+        }
         if (!isLive) {
             continue;
         }
         const bool wasLive = next->isLive();
-        next->liveCount += added ? 1 : static_cast<std::uint32_t>(-1);
+        adjustCount(next->liveCount, added);
         if (wasLive != next->isLive()) {
-            m_liveCount += added ? 1 : static_cast<std::size_t>(-1);
+            adjustCount(m_liveCount, added);
             ++m_version;
         }
     }
@@ -278,7 +297,9 @@ const KnownMember* KnownMembers::findByAddress(const base::Endpoint& address) co
         if (member.isLive()) {
             return &member;
         }
-        found = found == nullptr ? &member : found;
+        if (found == nullptr) {
+            found = &member;
+        }
     }
     return found;
 }
@@ -309,8 +330,12 @@ bool KnownMembers::isAliveInEncryptedView(std::string_view name,
                                           const base::Endpoint& address) const {
     return std::ranges::any_of(m_views, [&](const auto& entry) {
         const MemberView& view = *entry.second.view;
-        const ViewRow* row = view.encrypted && view.observer != name ? view.find(name) : nullptr;
-        return row && row->state == wire::NodeState::Alive && view.address != address &&
+        const bool isFromOtherNode = view.observer != name && view.address != address;
+        if (!view.encrypted || !isFromOtherNode) {
+            return false;
+        }
+        const ViewRow* row = view.find(name);
+        return row && row->state == wire::NodeState::Alive &&
                row->identity->address().isSameAddress(address);
     });
 }

@@ -91,7 +91,10 @@ public:
         return member.isLive() && canPoll(member) && canPing(member.address());
     }
     bool canPing(const base::Endpoint& address) const {
-        return canPoll(address) && !isTcpOnly(address) && (!m_pingFilter || m_pingFilter(address));
+        if (!canPoll(address) || isTcpOnly(address)) {
+            return false;
+        }
+        return !m_pingFilter || m_pingFilter(address);
     }
 
     /// Returns the members that have disappeared from all views since the last call, at most

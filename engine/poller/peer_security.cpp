@@ -36,7 +36,9 @@ void PeerSecurity::reset() {
     m_variants.emplace_back().label = m_configured.label;
     m_peerCounts.assign(m_variants.size(), 0);
     m_peers.clear();
-    m_isPlaintextRestricted = m_isPlaintextRestricted && m_variants.size() > 1;
+    if (m_variants.size() <= 1) {
+        m_isPlaintextRestricted = false;
+    }
 }
 
 std::size_t PeerSecurity::selectVariant(const base::Endpoint& peer) const {

@@ -54,7 +54,10 @@ Sender::Sender(const PeerSecurity& security, const io::ContactPolicy& contacts, 
 
 std::uint32_t Sender::nextSeqNo() {
     ++m_seqNo;
-    return m_seqNo == 0 ? ++m_seqNo : m_seqNo;
+    if (m_seqNo == 0) {
+        m_seqNo = 1;
+    }
+    return m_seqNo;
 }
 
 void Sender::sendPing(const base::Endpoint& to, std::uint32_t seqNo, std::string_view node) {

@@ -8,6 +8,7 @@
 
 #include "engine/poller/limits.h"
 #include "engine/wire/limits.h"
+#include "engine/wire/message.h"
 
 namespace swimscope::poller {
 
@@ -24,20 +25,36 @@ bool startsWith(base::BytesView bytes, std::string_view text) {
 }
 
 bool isHttp(base::BytesView head) {
-    return startsWith(head, "HTTP/") || startsWith(head, "<html") || startsWith(head, "<HTML") ||
-           startsWith(head, "<!DOCTYPE") || startsWith(head, "<!doctype");
+    constexpr std::array kPrefixes{"HTTP/", "<html", "<HTML", "<!DOCTYPE", "<!doctype"};
+    return std::ranges::any_of(kPrefixes,
+                               [head](const char* prefix) { return startsWith(head, prefix); });
 }
 
 /// Detects a SETTINGS frame on stream 0, which every HTTP/2 server sends first (RFC 9113 section
 /// 6.5).
 bool isHttp2(base::BytesView head) {
-    return head.size() >= 9 && head[0] == 0 && head[3] == 4 && head[4] <= 1 && head[5] == 0 &&
-           head[6] == 0 && head[7] == 0 && head[8] == 0;
+    constexpr std::size_t kFrameHeaderSize = 9;
+    constexpr std::uint8_t kSettingsType = 4;
+    constexpr std::uint8_t kAckFlag = 1;
+    constexpr std::array<std::uint8_t, 4> kStreamZero{};
+    if (head.size() < kFrameHeaderSize) {
+        return false;
+    }
+    const bool isShortFrame = head[0] == 0;
+    const bool isSettings = head[3] == kSettingsType && head[4] <= kAckFlag;
+    const base::BytesView streamId = head.subspan(5, kStreamZero.size());
+    return isShortFrame && isSettings && std::ranges::equal(streamId, kStreamZero);
 }
 
 /// Detects a TLS alert or handshake record of version 3.x.
 bool isTls(base::BytesView head) {
-    return head.size() >= 2 && (head[0] == 0x15 || head[0] == 0x16) && head[1] == 0x03;
+    constexpr std::uint8_t kAlert = 0x15;
+    constexpr std::uint8_t kHandshake = 0x16;
+    constexpr std::uint8_t kMajorVersion = 3;
+    if (head.size() < 2) {
+        return false;
+    }
+    return (head[0] == kAlert || head[0] == kHandshake) && head[1] == kMajorVersion;
 }
 
 bool isEncrypted(base::BytesView head) {
@@ -52,13 +69,24 @@ bool isEncrypted(base::BytesView head) {
 }
 
 bool isMemberlistResponse(base::BytesView head) {
-    return !head.empty() && (head[0] == 0x06 || head[0] == 0x09 || head[0] == 0x0d ||
-                             (head[0] == 0x0a && isEncrypted(head)));
+    if (head.empty()) {
+        return false;
+    }
+    switch (static_cast<wire::MessageType>(head[0])) {
+        case wire::MessageType::PushPull:
+        case wire::MessageType::Compress:
+        case wire::MessageType::Err:
+            return true;
+        default:
+            return isEncrypted(head);
+    }
 }
 
 bool isText(base::BytesView head) {
     const auto readable = [](std::uint8_t byte) {
-        return (byte >= 0x20 && byte < 0x7f) || byte == '\r' || byte == '\n' || byte == '\t';
+        const bool isPrintable = byte >= ' ' && byte <= '~';
+        const bool isWhitespace = byte == '\r' || byte == '\n' || byte == '\t';
+        return isPrintable || isWhitespace;
     };
     return head.size() >= 3 && std::all_of(head.begin(), head.end(), readable);
 }
@@ -186,11 +214,13 @@ bool needsPingSeries(const EndpointCheckResult& result) {
         return pings.rtt && (pings.sent > 1 || *pings.rtt > kSuspiciousRtt);
     };
     const CheckResponse& first = result.first();
-    const bool isSilent =
-        first.reply == CheckReply::Unresponsive || first.reply == CheckReply::Truncated ||
-        (first.reply == CheckReply::NotConnected && first.failure != io::Failure::Refused);
-    return isSilent || isAbnormal(result.unnamedPing) || isAbnormal(result.namedPing) ||
-           isAbnormal(result.reversePing) ||
+    const bool isUnreachable =
+        first.reply == CheckReply::NotConnected && first.failure != io::Failure::Refused;
+    const bool isSilent = first.reply == CheckReply::Unresponsive ||
+                          first.reply == CheckReply::Truncated || isUnreachable;
+    const bool hasAbnormalPing = isAbnormal(result.unnamedPing) || isAbnormal(result.namedPing) ||
+                                 isAbnormal(result.reversePing);
+    return isSilent || hasAbnormalPing ||
            result.paddedPings->result == PaddedPingsCompleted::Result::Inconclusive;
 }
 
@@ -335,8 +365,8 @@ std::optional<CheckRequest> nextRequestAfterMemberList(const EndpointCheckResult
 std::optional<CheckRequest> nextAddressRequest(const EndpointCheckResult& result) {
     const NameLookup lookup = lookUpName(result);
     const ListedMember* self = result.findMember(lookup.name);
-    if (!result.pingsDone || lookup.varies || !self ||
-        self->address.isSameAddress(result.address)) {
+    const bool isIdentified = result.pingsDone && !lookup.varies && self;
+    if (!isIdentified || self->address.isSameAddress(result.address)) {
         return std::nullopt;
     }
     const CheckResponse* advertised = result.find(CheckKind::AdvertisedPing);
@@ -346,15 +376,22 @@ std::optional<CheckRequest> nextAddressRequest(const EndpointCheckResult& result
     // Any peer may be down, so several are tried.
     std::size_t tried = 0;
     for (const CheckResponse& response : result.responses) {
-        tried += response.request.kind == CheckKind::PeerPing ? 1 : 0;
+        if (response.request.kind == CheckKind::PeerPing) {
+            ++tried;
+        }
     }
     if (result.responses.back().reply == CheckReply::Ack || tried >= kMaxPeersPinged) {
         return std::nullopt;
     }
+    std::size_t skipped = 0;
     for (const ListedMember& peer : result.members) {
-        if (peer.address != self->address && tried-- == 0) {
+        if (peer.address == self->address) {
+            continue;
+        }
+        if (skipped == tried) {
             return CheckRequest{CheckKind::PeerPing, peer.name, 0, peer.address};
         }
+        ++skipped;
     }
     return std::nullopt;
 }

@@ -365,8 +365,8 @@ void EndpointCheck::finishRequest(base::Instant now, RawCheckResponse::End end) 
     if (done) {
         m_context.contacts->addResponder(at);
     }
-    if (done && response.reply == CheckReply::MemberList &&
-        (kind == CheckKind::AsConfigured || kind == CheckKind::OtherKey)) {
+    const bool hasMemberList = done && response.reply == CheckReply::MemberList;
+    if (hasMemberList && (kind == CheckKind::AsConfigured || kind == CheckKind::OtherKey)) {
         readMemberList(std::get<wire::PushPull>(connection.decoder->message()));
     }
     m_result.responses.push_back(std::move(response));
@@ -437,7 +437,8 @@ void EndpointCheck::addLiveMember(ListedMember member) {
 }
 
 void EndpointCheck::advance(base::Instant now) {
-    if (m_done || m_connection || m_pathProbe || m_addresses.empty()) {
+    const bool isBusy = m_connection || m_pathProbe;
+    if (m_done || isBusy || m_addresses.empty()) {
         return;
     }
     m_result.pingsDone = m_unnamed.done && m_named.done;

@@ -65,8 +65,14 @@ NameLookup lookUpName(const EndpointCheckResult& result) {
         if (counts.acked == 0 && !ackedByUdp) {
             return;
         }
-        lookup.varies = lookup.varies || counts.rejected > 0 || !lookup.name.empty();
-        (lookup.name.empty() ? lookup.name : lookup.otherName) = name;
+        if (counts.rejected > 0 || !lookup.name.empty()) {
+            lookup.varies = true;
+        }
+        if (lookup.name.empty()) {
+            lookup.name = name;
+        } else {
+            lookup.otherName = name;
+        }
     };
     if (!result.pingedName.empty()) {
         consider(result.pingedName, result.namedPing.rtt.has_value());
@@ -76,7 +82,9 @@ NameLookup lookUpName(const EndpointCheckResult& result) {
             consider(entry.name, /*ackedByUdp=*/false);
         }
     }
-    lookup.varies = lookup.varies || (areAllNamesRejected(result) && hasUnnamedPingAck(result));
+    if (areAllNamesRejected(result) && hasUnnamedPingAck(result)) {
+        lookup.varies = true;
+    }
     return lookup;
 }
 

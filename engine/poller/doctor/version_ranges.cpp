@@ -55,7 +55,9 @@ std::vector<VersionGroup> groupByVersion(std::span<const ViewRow> rows) {
         }
         VersionGroup& group = found[vsn];
         group.vsn = vsn;
-        group.setsRange |= row.state == wire::NodeState::Alive && bytes.size() + 1 >= kVersions;
+        if (row.state == wire::NodeState::Alive && bytes.size() + 1 >= kVersions) {
+            group.setsRange = true;
+        }
         group.rows.push_back(&row);
     }
     std::vector<VersionGroup> groups;

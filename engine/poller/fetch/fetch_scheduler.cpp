@@ -157,7 +157,9 @@ void FetchScheduler::dispatchUpdates(base::Instant now, ActiveFetch& running) {
         updates.pings.clear();
     }
     for (PingCompleted& ping : updates.pings) {
-        ping.node = ping.node.empty() ? target.name : ping.node;
+        if (ping.node.empty()) {
+            ping.node = target.name;
+        }
         m_context.emitEvent(std::move(ping));
     }
     if (running.request.commandId && running.fetch->hasFailed()) {
@@ -186,18 +188,24 @@ void FetchScheduler::finish(base::Instant now, const ActiveFetch& finished) {
     m_responders[address] = finished.fetch->task().responder;
 }
 
+/// Nodes that no member list reports as live are polled only to confirm that they are down. Those
+/// fetches start only while fewer than half of the concurrency slots are in use, which leaves
+/// capacity for the live nodes in the next round.
+bool FetchScheduler::hasEligibleFetch() const {
+    if (!m_ready.empty() || !m_urgent.empty()) {
+        return true;
+    }
+    return !m_presumedDown.empty() &&
+           2 * m_throttle.activeCount() < m_context.options.maxConcurrentFetches;
+}
+
 void FetchScheduler::startQueuedFetches(base::Instant now) {
     while (!m_deferred.empty() && m_deferred.begin()->first <= now) {
         m_ready.push_back(std::move(m_deferred.begin()->second));
         m_deferred.erase(m_deferred.begin());
     }
     m_nextSlot.reset();
-    // Nodes that no member list reports as live are polled only to confirm that they are down.
-    // Start those fetches only while fewer than half of the concurrency slots are in use, which
-    // leaves capacity for the live nodes in the next round.
-    while (!m_ready.empty() || !m_urgent.empty() ||
-           (!m_presumedDown.empty() &&
-            2 * m_throttle.activeCount() < m_context.options.maxConcurrentFetches)) {
+    while (hasEligibleFetch()) {
         const auto slot = m_throttle.nextSlotTime(now);
         if (!slot ||
             m_running.size() >= m_context.options.maxConcurrentFetches + kMaxStalledFetches) {

@@ -94,6 +94,7 @@ private:
     static base::Instant nextDeadline(const ActiveFetch& running);
     void dispatchUpdates(base::Instant now, ActiveFetch& running);
     void finish(base::Instant now, const ActiveFetch& running);
+    bool hasEligibleFetch() const;
     void startQueuedFetches(base::Instant now);
     void schedule(base::Instant now, Request request);
     /// Completes a request with `failure` without contacting the node.

@@ -46,8 +46,12 @@ base::Endpoint nodeAddress(const wire::PushNodeState& node, std::uint16_t port) 
 
 bool matches(const wire::Identity& known, const wire::PushNodeState& node,
              const base::Endpoint& address) {
-    return known.name() == node.name && known.port() == address.port &&
-           address.ip.equalsBytes(known.ipBytes()) && base::equal(known.meta(), node.meta) &&
+    if (known.name() != node.name) {
+        return false;
+    }
+    const bool isSameAddress =
+        known.port() == address.port && address.ip.equalsBytes(known.ipBytes());
+    return isSameAddress && base::equal(known.meta(), node.meta) &&
            base::equal(known.versionBytes(), node.vsn);
 }
 
@@ -76,7 +80,9 @@ wire::IdentityRef IdentityCache::intern(const wire::PushNodeState& node, std::ui
         if (known && matches(*known, node, address)) {
             return known;
         }
-        free = known.isShared() ? free : slot;
+        if (!known.isShared()) {
+            free = slot;
+        }
     }
     evictUnused();
     wire::IdentityRef identity = wire::Identity::create(node.name, address, node.meta, node.vsn);

@@ -48,7 +48,9 @@ std::string nameAtAddress(const MemberView& view, const std::string& expectedNam
         if (row.name() == expectedName) {
             return expectedName;
         }
-        name = name.empty() ? row.name() : name;
+        if (name.empty()) {
+            name = row.name();
+        }
     }
     return name.empty() ? expectedName : name;
 }
@@ -74,13 +76,14 @@ void restrictToKnownMembers(MemberView& view, const KnownMembers& known) {
 }
 
 MemberFetch::FailureInfo makeTimeoutFailure(const TcpRequest& request, base::Duration waited) {
-    return request.isConnectionAccepted()
-               ? MemberFetch::FailureInfo{FetchError::Unresponsive,
-                                          base::phrase("connected, but no response within {0}",
-                                                       base::formatDuration(waited))}
-               : MemberFetch::FailureInfo{
-                     FetchError::TimedOut,
-                     base::phrase("connection timed out after {0}", base::formatDuration(waited))};
+    if (request.isConnectionAccepted()) {
+        return MemberFetch::FailureInfo{
+            FetchError::Unresponsive,
+            base::phrase("connected, but no response within {0}", base::formatDuration(waited))};
+    }
+    return MemberFetch::FailureInfo{
+        FetchError::TimedOut,
+        base::phrase("connection timed out after {0}", base::formatDuration(waited))};
 }
 
 }  // namespace
@@ -213,7 +216,8 @@ void MemberFetch::startFetch(base::Instant now) {
 
 void MemberFetch::handleFetchDone(base::Instant now) {
     const std::unique_ptr<PushPullRequest> request = std::move(m_request);
-    if (request->canRetryWithOtherKey() && !std::exchange(m_hasRetriedKey, true)) {
+    if (request->canRetryWithOtherKey() && !m_hasRetriedKey) {
+        m_hasRetriedKey = true;
         startFetch(now);
         return;
     }
@@ -297,16 +301,19 @@ void MemberFetch::checkTimeouts(base::Instant now) {
     if (!m_check && silent >= timeouts.udpPingAfter) {
         startPresenceCheck(now);
     }
-    if (m_check && !m_check->hasTcpPing() && pendingRequest().isConnectionAccepted() &&
-        silent >= timeouts.tcpPingAfter) {
+    const bool canStartTcpPing =
+        m_check && !m_check->hasTcpPing() && pendingRequest().isConnectionAccepted();
+    if (canStartTcpPing && silent >= timeouts.tcpPingAfter) {
         m_check->startTcpPing(now);
     }
     if (!m_failure && silent >= timeouts.reportAfter) {
-        reportFailure(bufferedBytes() > 0
-                          ? FailureInfo{FetchError::Truncated,
-                                        base::phrase("response stalled (no data for {0})",
-                                                     base::formatDuration(timeouts.reportAfter))}
-                          : makeTimeoutFailure(pendingRequest(), timeouts.reportAfter));
+        if (bufferedBytes() > 0) {
+            reportFailure(FailureInfo{FetchError::Truncated,
+                                      base::phrase("response stalled (no data for {0})",
+                                                   base::formatDuration(timeouts.reportAfter))});
+        } else {
+            reportFailure(makeTimeoutFailure(pendingRequest(), timeouts.reportAfter));
+        }
     }
 }
 
@@ -373,7 +380,9 @@ void MemberFetch::fail(base::Instant now, FailureInfo failure, bool accepted) {
     // this address has stopped or changed. In that case, clear the flag so that both are tried
     // again.
     bool& closesOnBothTransports = m_task.responder.closesOnBothTransports;
-    closesOnBothTransports = closesOnBothTransports && failure.kind == FetchError::Closed;
+    if (failure.kind != FetchError::Closed) {
+        closesOnBothTransports = false;
+    }
     // After a failed fetch, ping the node to test whether it is still running. Skip this on a key
     // mismatch, because the node could not decrypt the pings either.
     if (failure.kind != FetchError::KeyMismatch) {

@@ -72,9 +72,7 @@ public:
     Updates takeUpdates();
     /// Returns true if a member list was reported, or if a failure was reported and the pings that
     /// test whether the node is still running are done.
-    bool hasResult() const {
-        return m_viewEmitted || (m_failure && (!m_check || m_check->isDone()));
-    }
+    bool hasResult() const { return m_viewEmitted || (m_failure && !isCheckingPresence()); }
     /// Returns the time at which the fetch counts as idle and gives up its concurrency slot, unless
     /// more data arrives.
     base::Instant idleDeadline() const;
@@ -82,7 +80,7 @@ public:
     bool isWaiting() const { return m_step == Step::VerifyingName || m_step == Step::Fetching; }
     /// Returns true if the fetch ended without a member list.
     bool hasFailed() const { return m_step == Step::Done && !m_viewEmitted; }
-    bool isDone() const { return m_step == Step::Done && (!m_check || m_check->isDone()); }
+    bool isDone() const { return m_step == Step::Done && !isCheckingPresence(); }
 
     const Task& task() const { return m_task; }
     /// Returns the failure, once one has been reported.
@@ -91,6 +89,7 @@ public:
 private:
     enum class Step : std::uint8_t { VerifyingName, Fetching, Identifying, Done };
 
+    bool isCheckingPresence() const { return m_check && !m_check->isDone(); }
     void dial(base::Instant now);
     void advance(base::Instant now);
     void handleNamePingDone(base::Instant now);

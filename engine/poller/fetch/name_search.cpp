@@ -22,15 +22,15 @@ std::deque<std::string> candidateNames(const MemberView& view, const std::string
     std::deque<std::string> atAddress;
     std::deque<std::string> remaining;
     for (const wire::NodeState state : {wire::NodeState::Alive, wire::NodeState::Left}) {
-        const bool hasCandidates = state == wire::NodeState::Left &&
-                                   (!atAddress.empty() || !remaining.empty() || !first.empty());
+        const bool hasCandidates = !atAddress.empty() || !remaining.empty() || !first.empty();
+        const bool includesOtherAddresses = state == wire::NodeState::Alive || !hasCandidates;
         for (const ViewRow& row : view.rows) {
             if (row.state != state || row.name() == first || row.name().empty()) {
                 continue;
             }
             if (row.identity->address().isSameAddress(view.address)) {
                 atAddress.emplace_back(row.name());
-            } else if (!hasCandidates && row.name() > after) {
+            } else if (includesOtherAddresses && row.name() > after) {
                 remaining.emplace_back(row.name());
             }
         }
@@ -48,10 +48,13 @@ std::deque<std::string> candidateNames(const MemberView& view, const std::string
 std::string_view soleNameAtAddress(const MemberView& view) {
     const ViewRow* sole = nullptr;
     for (const ViewRow& row : view.rows) {
-        if (isLiveState(row.state) && row.identity->address().isSameAddress(view.address) &&
-            std::exchange(sole, &row) != nullptr) {
+        if (!isLiveState(row.state) || !row.identity->address().isSameAddress(view.address)) {
+            continue;
+        }
+        if (sole != nullptr) {
             return {};
         }
+        sole = &row;
     }
     return sole == nullptr ? std::string_view() : sole->name();
 }
@@ -121,7 +124,9 @@ void NameSearch::expire(base::Instant now) {
         }
         const bool acked = m_ping->rtt().has_value();
         const bool connectFailed = m_ping->connectionError().has_value();
-        m_ignoresNames = m_ignoresNames || m_ping->peerIgnoresPingNames();
+        if (m_ping->peerIgnoresPingNames()) {
+            m_ignoresNames = true;
+        }
         m_ping.reset();
         if (connectFailed) {
             m_names.clear();

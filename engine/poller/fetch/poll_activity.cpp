@@ -357,7 +357,9 @@ void PollActivity::addFallbackNodes() {
         return;
     }
     for (const auto& [address, name] : context().fallback.names) {
-        context().fallback.wasPolled |= m_poll->round->add({address, name});
+        if (m_poll->round->add({address, name})) {
+            context().fallback.wasPolled = true;
+        }
     }
 }
 
@@ -371,8 +373,9 @@ bool PollActivity::queueRoundTargets() {
             m_poll->round->skipTarget(target);
             continue;
         }
-        m_poll->outsideHostsPolled +=
-            context().knownMembers.isOutsideSubnets(target.address) ? 1 : 0;
+        if (context().knownMembers.isOutsideSubnets(target.address)) {
+            ++m_poll->outsideHostsPolled;
+        }
         m_scheduler.add({target, std::nullopt});
         any = true;
     }
@@ -391,10 +394,13 @@ bool PollActivity::queueDownNodes() {
     }
     std::vector<PollTarget> targets;
     for (const KnownMember& member : context().knownMembers.all()) {
-        if (context().knownMembers.canPoll(member) &&
-            (!member.isLive() ||
-             (m_sampler.isSelected(member.address()) &&
-              m_poll->round->isNodeUnpolled(std::string(member.name()), member.address())))) {
+        if (!context().knownMembers.canPoll(member)) {
+            continue;
+        }
+        const bool isMissedByRound =
+            member.isLive() && m_sampler.isSelected(member.address()) &&
+            m_poll->round->isNodeUnpolled(std::string(member.name()), member.address());
+        if (!member.isLive() || isMissedByRound) {
             targets.push_back({member.address(), std::string(member.name())});
         }
     }
@@ -417,8 +423,11 @@ bool PollActivity::queueDownNodes() {
 /// dead, left and reaped nodes. A one-shot poll does wait for them, because no later round would
 /// report their results.
 void PollActivity::endRoundIfComplete(base::Instant now) {
-    const bool once = m_poll && m_poll->command.interval <= base::Duration{};
-    if (!m_poll || !m_poll->isRoundComplete() || (once && m_scheduler.hasDownNodeFetches())) {
+    if (!m_poll || !m_poll->isRoundComplete()) {
+        return;
+    }
+    const bool once = m_poll->command.interval <= base::Duration{};
+    if (once && m_scheduler.hasDownNodeFetches()) {
         return;
     }
     ActivePoll& poll = *m_poll;
@@ -436,7 +445,9 @@ void PollActivity::endRoundIfComplete(base::Instant now) {
     done.done = true;
     const std::unique_ptr<PollRound> round = std::move(poll.round);
     context().emitEvent(done);
-    poll.hadResponse = poll.hadResponse || round->hasAnyResponse();
+    if (round->hasAnyResponse()) {
+        poll.hadResponse = true;
+    }
     if (!once) {
         // Schedule the next round, at least 1 ms from now in case this round took longer than the
         // interval. Add random jitter, because polls at a fixed interval could always miss a fault
@@ -466,8 +477,9 @@ bool PollActivity::isWrongGuess(const FetchScheduler::Request& request,
     const auto isKnown = [this](const ViewRow& row) {
         return context().knownMembers.find(row.name()) != nullptr;
     };
-    return former != m_former.all().end() && former->second.isGuess &&
-           !view.observer.starts_with(former->first) && std::ranges::none_of(view.rows, isKnown);
+    const bool isGuess = former != m_former.all().end() && former->second.isGuess;
+    return isGuess && !view.observer.starts_with(former->first) &&
+           std::ranges::none_of(view.rows, isKnown);
 }
 
 void PollActivity::onFetchSucceeded(base::Instant now, const FetchScheduler::Request& request,

@@ -87,9 +87,11 @@ void PollRound::recordResponse(const PollTarget& target, const MemberView& view)
         if (isFull()) {
             break;
         }
-        if (!isLiveState(row.state) || row.name().empty() ||
-            (m_filter && !m_filter(row.identity->address())) ||
-            m_processedIdentities.contains(row.identity.get())) {
+        if (!isLiveState(row.state) || row.name().empty()) {
+            continue;
+        }
+        const bool isFilteredOut = m_filter && !m_filter(row.identity->address());
+        if (isFilteredOut || m_processedIdentities.contains(row.identity.get())) {
             continue;
         }
         if (m_processedIdentities.size() < kMaxProcessedIdentities) {
@@ -205,7 +207,8 @@ base::Phrase PollRound::summary(base::Instant now) const {
     base::Phrase failures;
     std::size_t listed = 0;
     for (const auto& [name, reason] : m_failures) {
-        if (++listed > kMaxListedFailures) {
+        ++listed;
+        if (listed > kMaxListedFailures) {
             failures =
                 base::phrase("{0}; and {1} more", failures, m_failures.size() - kMaxListedFailures);
             break;

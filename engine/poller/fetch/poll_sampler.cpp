@@ -139,8 +139,11 @@ std::vector<PollTarget> PollSampler::selectMembers() {
     for (const KnownMember& member : m_context.knownMembers.all()) {
         if (member.isLive() && m_context.knownMembers.canPoll(member) &&
             !m_selected.contains(member.address())) {
-            (findHost(member.address()).isFailing ? failing : targets)
-                .push_back({member.address(), std::string(member.name())});
+            if (findHost(member.address()).isFailing) {
+                failing.push_back({member.address(), std::string(member.name())});
+            } else {
+                targets.push_back({member.address(), std::string(member.name())});
+            }
         }
     }
     const std::size_t candidates = targets.size() + failing.size();

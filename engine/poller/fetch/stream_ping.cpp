@@ -28,7 +28,8 @@ void StreamPing::read(base::Instant now, base::BytesView bytes) {
     if (progress == wire::StreamDecoder::Progress::Done) {
         recordEncryption(*m_decoder);
         const auto* ack = std::get_if<wire::Ack>(&m_decoder->message());
-        if (ack != nullptr && ack->seqNo == m_seqNo &&
+        const bool isExpectedAck = ack != nullptr && ack->seqNo == m_seqNo;
+        if (isExpectedAck &&
             (m_decoder->keyIndex() || context().canTrustPlaintext(address(), m_name))) {
             m_rtt = now - m_requestedAt;
         }

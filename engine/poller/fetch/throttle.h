@@ -26,7 +26,11 @@ public:
     /// Acquires a slot and consumes one rate token.
     void acquire(base::Instant now);
     /// Releases a slot when a fetch has finished or become idle.
-    void release() { m_active -= m_active > 0 ? 1 : 0; }
+    void release() {
+        if (m_active > 0) {
+            --m_active;
+        }
+    }
     /// recordSuccess() records a response. recordFailure() records a failed fetch, and is called
     /// only for a node whose member list the poller does not have, because the node never responded
     /// or its previous fetch failed too. The fetch rate is reduced after many such failures in a

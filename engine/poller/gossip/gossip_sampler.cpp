@@ -138,7 +138,9 @@ void GossipSampler::stop(base::Instant) {
 /// Returns the next member to ping. Retries for members that missed an ack alternate with the
 /// regular round-robin order, so that retries cannot starve the other members.
 const KnownMember* GossipSampler::nextTarget(base::Instant now) {
-    while (!std::exchange(m_lastWasRetry, false) && !m_retryQueue.empty()) {
+    const bool isRetryTurn = !m_lastWasRetry;
+    m_lastWasRetry = false;
+    while (isRetryTurn && !m_retryQueue.empty()) {
         const KnownMember* retry = context().knownMembers.find(m_retryQueue.front());
         m_retryQueue.pop_front();
         if (retry != nullptr && context().knownMembers.canPing(*retry)) {
@@ -162,7 +164,8 @@ void GossipSampler::recordMiss(const std::string& name) {
     if (m_missed.size() > 2 * known.all().size()) {
         std::erase_if(m_missed, [&known](const auto& entry) { return !known.find(entry.first); });
     }
-    if (++m_missed[name] <= kMaxSampleRetries && m_id) {
+    const auto missCount = ++m_missed[name];
+    if (missCount <= kMaxSampleRetries && m_id) {
         m_retryQueue.push_back(name);
     }
 }
@@ -251,9 +254,10 @@ void GossipSampler::expire(base::Instant now) {
                                   base::phrase("No response from {0}", ping->name));
     }
     while (auto lost = m_sent.takeDue(now)) {
-        if (std::exchange(lost->hasTimedOut, true)) {
+        if (lost->hasTimedOut) {
             continue;
         }
+        lost->hasTimedOut = true;
         m_sent.add(lost->seqNo, now + kLateAckTime, *lost);
         recordMiss(lost->name);
         m_symptomEnd = now + kSymptomTime;

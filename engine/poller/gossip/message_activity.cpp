@@ -71,7 +71,8 @@ bool MessageActivity::handleStreamOpened(base::Instant, io::ExchangeId stream) {
     // A poll may have changed the node's encryption setting since the command.
     if (const auto refusal = findRefusal(message.address)) {
         fail(transfer, *refusal);
-    } else if (!std::exchange(transfer->isConnected, true)) {
+    } else if (!transfer->isConnected) {
+        transfer->isConnected = true;
         context().exemptBytes += message.payload.size();
         context().sender.sendLabel(stream);
         context().sender.sendUserStream(stream, message.payload,

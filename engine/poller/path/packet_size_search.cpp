@@ -34,7 +34,11 @@ bool PacketSizeSearch::handleAck(base::Instant now, std::uint32_t seqNo) {
     if (!m_trial || (seqNo != m_trial->paddedSeqNo && seqNo != m_trial->controlSeqNo)) {
         return false;
     }
-    (seqNo == m_trial->paddedSeqNo ? m_trial->isPaddedAcked : m_trial->isControlAcked) = true;
+    if (seqNo == m_trial->paddedSeqNo) {
+        m_trial->isPaddedAcked = true;
+    } else {
+        m_trial->isControlAcked = true;
+    }
     m_next = std::min(m_next, now + kSecondAckWait);
     return true;
 }
@@ -54,7 +58,8 @@ std::size_t PacketSizeSearch::selectSize() const {
 bool PacketSizeSearch::evaluateTrial() {
     using Result = PaddedPingsCompleted::Result;
     if (!m_trial->isPaddedAcked && !m_trial->isControlAcked) {
-        return ++m_silentTrials == kMaxSilentTrials;
+        ++m_silentTrials;
+        return m_silentTrials == kMaxSilentTrials;
     }
     m_silentTrials = 0;
     if (m_trial->isPaddedAcked) {
@@ -66,11 +71,15 @@ bool PacketSizeSearch::evaluateTrial() {
         }
         m_largestAcked = selectSize();
         m_losses = 0;
-    } else if (++m_losses == kLossesToConfirm) {
+        return false;
+    }
+    ++m_losses;
+    if (m_losses == kLossesToConfirm) {
         m_result.result = Result::Limited;
         m_result.maxPacketSize = m_largestAcked;
         return true;
-    } else if (m_losses == kLossesPerSize && !isConfirming()) {
+    }
+    if (m_losses == kLossesPerSize && !isConfirming()) {
         m_smallestLost = selectSize();
         m_losses = 0;
     }

@@ -38,7 +38,9 @@ bool PingSeries::handleAck(base::Instant now, std::uint32_t seqNo) {
     PingSample& ping = m_result.pings[pending.mapped()];
     ping.rtt = now - ping.sentAt;
     m_lastAckAt = now;
-    m_isComplete = m_isComplete || ping.sentAt + kSeriesInterval >= m_startedAt + kSeriesDuration;
+    if (ping.sentAt + kSeriesInterval >= m_startedAt + kSeriesDuration) {
+        m_isComplete = true;
+    }
     m_next = std::min(m_next, now + kSeriesInterval);
     return true;
 }

@@ -96,7 +96,11 @@ void ConnectivityActivity::recordResult(const LinkProbed& link) {
     }
     m_round->failed[{link.from, link.to}] = link;
     const auto back = m_round->failed.find({link.to, link.from});
-    if (back != m_round->failed.end() && m_round->oneWayTestPairs++ < kMaxOneWayTestPairs) {
+    if (back == m_round->failed.end()) {
+        return;
+    }
+    ++m_round->oneWayTestPairs;
+    if (m_round->oneWayTestPairs <= kMaxOneWayTestPairs) {
         const auto from = std::ranges::lower_bound(m_round->nodes, link.from, {}, &LinkNode::name);
         const auto to = std::ranges::lower_bound(m_round->nodes, link.to, {}, &LinkNode::name);
         m_prober.addOneWayTest(*from, *to, link);

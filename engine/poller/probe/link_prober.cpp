@@ -183,7 +183,8 @@ bool LinkProber::handlePing(const wire::Ping& ping) {
     if (probe == nullptr || !probe->task.probed) {
         return false;
     }
-    if (!std::exchange(probe->isPingReceived, true)) {
+    if (!probe->isPingReceived) {
+        probe->isPingReceived = true;
         const Task& task = probe->task;
         // Send twice, because the packet from this host may itself be lost.
         for (int i = 0; i < 2; ++i) {
@@ -198,7 +199,8 @@ bool LinkProber::handlePing(const wire::Ping& ping) {
 void LinkProber::finish(base::Instant now, Probe probe, LinkProbed::Verdict verdict) {
     using enum LinkProbed::Verdict;
     Task& task = probe.task;
-    if (verdict != Reachable && !std::exchange(task.isLastAttempt, true)) {
+    if (verdict != Reachable && !task.isLastAttempt) {
+        task.isLastAttempt = true;
         m_tasks.push_front(std::move(task));
         return;
     }

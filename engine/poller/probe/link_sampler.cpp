@@ -77,8 +77,12 @@ std::optional<std::pair<LinkNode, LinkNode>> LinkSampler::resolve(const Link& li
     const KnownMembers& known = context().knownMembers;
     const KnownMember* from = known.find(link.first);
     const KnownMember* to = known.find(link.second);
-    if (!from || !to || !known.canPing(*from) || !known.canPing(*to) ||
-        from->address() == to->address() || m_prober.queuedCount() >= kMaxQueuedLinkProbes) {
+    if (!from || !to) {
+        return std::nullopt;
+    }
+    const bool canProbe =
+        known.canPing(*from) && known.canPing(*to) && from->address() != to->address();
+    if (!canProbe || m_prober.queuedCount() >= kMaxQueuedLinkProbes) {
         return std::nullopt;
     }
     return std::pair(LinkNode{link.first, from->address()}, LinkNode{link.second, to->address()});
@@ -87,9 +91,10 @@ std::optional<std::pair<LinkNode, LinkNode>> LinkSampler::resolve(const Link& li
 void LinkSampler::updateNodes() {
     const KnownMembers& known = context().knownMembers;
     const std::uint64_t revision = known.revision() + context().keyBackoff.revision();
-    if (std::exchange(m_revision, revision) == revision && m_nodes.size() > 1) {
+    if (m_revision == revision && m_nodes.size() > 1) {
         return;
     }
+    m_revision = revision;
     std::vector<std::pair<std::uint64_t, std::string_view>> order;
     for (const KnownMember& member : known.all()) {
         if (known.canPing(member)) {
@@ -162,7 +167,8 @@ void LinkSampler::handleFailure(base::Instant now, LinkProbed& probed) {
     }
     Failure& failure = m_failures[link];
     failure.probed = probed;
-    if (failure.count++ == 0) {
+    ++failure.count;
+    if (failure.count == 1) {
         failure.retestAt = now + kLinkRetestInterval;
         m_nextRetest = std::max(m_nextRetest, now);
         scan(now, probed.from);

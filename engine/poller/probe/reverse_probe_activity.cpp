@@ -74,8 +74,10 @@ void ReverseProbeActivity::sendNextProbe(base::Instant now) {
     }
     m_lastTarget = helper->name();
     const auto liveCount = static_cast<base::Duration::rep>(context().knownMembers.liveCount());
-    m_next = now + std::max(m_interval / liveCount,
-                            ++m_sentCount < kReverseProbeBurst ? base::Duration{} : m_spacing);
+    ++m_sentCount;
+    const base::Duration minSpacing =
+        m_sentCount < kReverseProbeBurst ? base::Duration{} : m_spacing;
+    m_next = now + std::max(m_interval / liveCount, minSpacing);
     const std::uint32_t seqNo = context().sender.nextSeqNo();
     PendingProbe pending;
     pending.name = helper->name();
@@ -143,7 +145,8 @@ void ReverseProbeActivity::compareWithPreviousProbe(base::Instant now, std::uint
         const bool isCounter = static_cast<double>(all) <=
                                kMaxPingRate * std::max(1.0, base::toSeconds(now - last.time));
         result.restarted = isCounter && hasDecreased;
-        if (isCounter && !hasDecreased && counted && now > last.time) {
+        const bool isMonotonic = isCounter && !hasDecreased;
+        if (isMonotonic && counted && now > last.time) {
             const std::uint64_t requested = pending.requests - last.requests;
             // The member's sequence number grows by one for each ping that the poller requested and
             // for each regular probe, so the difference is the number of regular probes. If the
