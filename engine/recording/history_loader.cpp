@@ -22,7 +22,9 @@ std::optional<diagnosis::HistoryRestored> readSavedHistory(const std::string& pa
 }  // namespace
 
 std::optional<diagnosis::HistoryRestored> HistoryLoader::load(const poller::MemberView* view) {
-    m_requiresEncryption = m_requiresEncryption || (view != nullptr && provesEncryption(*view));
+    if (view != nullptr && provesEncryption(*view)) {
+        m_requiresEncryption = true;
+    }
     if (!m_settings) {
         return std::nullopt;
     }
@@ -41,8 +43,12 @@ std::optional<diagnosis::HistoryRestored> HistoryLoader::load(const poller::Memb
     m_settings.reset();
     if (history) {
         // A session without a key resets the requirement.
-        history->requiresEncryption = history->requiresEncryption && view->expectsEncryption;
-        m_requiresEncryption = m_requiresEncryption || history->requiresEncryption;
+        if (!view->expectsEncryption) {
+            history->requiresEncryption = false;
+        }
+        if (history->requiresEncryption) {
+            m_requiresEncryption = true;
+        }
     }
     return history;
 }

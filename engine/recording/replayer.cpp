@@ -72,7 +72,9 @@ base::Status Replayer::Impl::advance(const SegmentInfo& info, base::WallTime tim
         next.reset();
         damage = {};
         lastEntryTime = info.time.from;
-        isContinuous = isContinuous && !info.startsSession;
+        if (info.startsSession) {
+            isContinuous = false;
+        }
     }
     const bool needsRead = !isCurrent || segment->time != info.time;
     segment = info;
@@ -191,7 +193,8 @@ void Replayer::Impl::apply(Entry entry, const EventHandler& onEvent) {
                 isFetch && isJoined ? std::nullopt : toSessionEvent(std::move(*input))) {
             report({0, entry.at, entry.wallTime, *std::move(repeated)}, onEvent);
         }
-    } else if (!std::exchange(isContinuous, true)) {
+    } else if (!isContinuous) {
+        isContinuous = true;
         status = nullptr;
         isJoined = false;
         for (const events::EventRecord& record :
@@ -220,9 +223,10 @@ base::Result<ReplayStep> Replayer::seek(base::WallTime time) {
     const auto isCurrent = [this](const SegmentInfo& info) {
         return m_impl->segment && m_impl->segment->id == info.id;
     };
-    const bool entersNext = target != segments->begin() && isCurrent(target[-1]) &&
-                            !target->startsSession && m_impl->damage.empty() &&
-                            time <= m_impl->position + kMaxContinuedStep;
+    const bool isNextInSession =
+        target != segments->begin() && isCurrent(target[-1]) && !target->startsSession;
+    const bool entersNext =
+        isNextInSession && m_impl->damage.empty() && time <= m_impl->position + kMaxContinuedStep;
     ReplayStep step;
     step.isReset = time < m_impl->position || !(isCurrent(*target) || entersNext);
     if (step.isReset) {

@@ -85,7 +85,8 @@ void SessionWriter::add(Entry entry) {
     entry.wallTime = m_now;
     const auto* event = std::get_if<events::SessionEvent>(&entry.content);
     const bool isKeyframe = std::holds_alternative<Keyframe>(entry.content);
-    if (m_store && (isKeyframe || (canFollowKeyframe(entry) && isSegmentDue()))) {
+    const bool startsSegment = isKeyframe || (canFollowKeyframe(entry) && isSegmentDue());
+    if (m_store && startsSegment) {
         beginSegment(entry.at);
     }
     if (m_store && m_encoder && !isKeyframe) {
@@ -141,8 +142,11 @@ base::Status SessionWriter::rewindIfAhead(StoreWriter& store, const std::string&
         return {};
     }
     const bool isFile = !storage::isMemoryLocation(location);
-    if ((isFile && !canSetAside(location)) ||
-        (m_now < m_lastJump + kSetbackConfirmation && !store.hasUnconfirmedFuture(m_now))) {
+    const auto isSetbackConfirmed = [&] {
+        return m_now >= m_lastJump + kSetbackConfirmation || store.hasUnconfirmedFuture(m_now);
+    };
+    const bool canRewind = !isFile || canSetAside(location);
+    if (!canRewind || !isSetbackConfirmed()) {
         return base::Error{base::phrase(
             "Cannot write {0}: the recording ends in the future. Check the system clock.",
             location)};
@@ -152,12 +156,16 @@ base::Status SessionWriter::rewindIfAhead(StoreWriter& store, const std::string&
     base::Status rewound =
         store.rewind(m_encoder ? std::max(m_segmentStart, m_lastJump) : m_now, path);
     if (rewound) {
-        m_warnings.push_back(
-            isFile ? base::phrase("The system clock was set back. The history with later times was "
-                                  "moved to {0}.",
-                                  path)
-                   : base::phrase("The system clock was set back. The unsaved history with later "
-                                  "times was discarded."));
+        if (isFile) {
+            m_warnings.push_back(
+                base::phrase("The system clock was set back. The history with later times was "
+                             "moved to {0}.",
+                             path));
+        } else {
+            m_warnings.push_back(
+                base::phrase("The system clock was set back. The unsaved history with later "
+                             "times was discarded."));
+        }
     }
     return rewound;
 }
@@ -169,16 +177,20 @@ void SessionWriter::encode(const Entry& entry) {
                                      m_encoder->expansion() < 2 * kMaxWrittenSegmentExpansion);
     if (hasRoom && m_encoder->encode(entry, m_segment)) {
         m_store->append(base::BytesView(m_segment).subspan(offset));
-    } else if (!std::exchange(m_hasDroppedEntry, true)) {
+    } else if (!m_hasDroppedEntry) {
+        m_hasDroppedEntry = true;
         m_warnings.push_back(
             base::phrase("The history is incomplete: some data exceeds the size limits."));
     }
 }
 
 bool SessionWriter::isSegmentDue() const {
-    return !m_encoder || m_now >= m_segmentStart + kSegmentDuration ||
-           m_segment.size() > kMaxWrittenSegmentBytes ||
-           m_encoder->expansion() > findMaxExpansion(m_lastView ? m_lastView->rows.size() : 0);
+    if (!m_encoder || m_now >= m_segmentStart + kSegmentDuration) {
+        return true;
+    }
+    const std::size_t memberCount = m_lastView ? m_lastView->rows.size() : 0;
+    return m_segment.size() > kMaxWrittenSegmentBytes ||
+           m_encoder->expansion() > findMaxExpansion(memberCount);
 }
 
 void SessionWriter::beginSegment(base::Instant at) {
@@ -210,7 +222,8 @@ void SessionWriter::handleInput(const diagnosis::Input& input) {
         m_lastView = fetched->view;
         identifyCluster();
     }
-    if (requiresEncryption && !std::exchange(m_requiresEncryption, true)) {
+    if (requiresEncryption && !m_requiresEncryption) {
+        m_requiresEncryption = true;
         m_isConnectionStored = false;
     }
 }
@@ -240,7 +253,8 @@ void SessionWriter::handleStatus(const diagnosis::ClusterStatus& status) {
     if (!m_path.empty() && !m_state.isPersistent && m_now >= m_nextAttempt) {
         openPersistent();
     }
-    if (m_isIdentified && m_store && !std::exchange(m_isConnectionStored, true)) {
+    if (m_isIdentified && m_store && !m_isConnectionStored) {
+        m_isConnectionStored = true;
         m_store->setConnection({m_settings.profileId, m_settings.seeds, m_requiresEncryption});
     }
 }

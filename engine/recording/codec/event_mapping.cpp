@@ -13,10 +13,11 @@ base::Phrase maskKeys(const base::Phrase& phrase) {
         argument.text = base::maskKeys(argument.text);
         argument.nested = maskKeys(argument.nested);
     }
-    return arguments == phrase.arguments()
-               ? phrase
-               : base::Phrase::restore(phrase.singular(), phrase.key(), phrase.count(), arguments)
-                     .value_or(base::Phrase());
+    if (arguments == phrase.arguments()) {
+        return phrase;
+    }
+    return base::Phrase::restore(phrase.singular(), phrase.key(), phrase.count(), arguments)
+        .value_or(base::Phrase());
 }
 
 void map(Mapper& mapper, pb::PayloadLimits& pb, swim::PayloadLimits& value) {

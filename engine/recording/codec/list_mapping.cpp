@@ -28,7 +28,11 @@ pb::List computeDifference(const Items& before, const Items& after) {
     for (const ListItem& item : after) {
         removeUntil(item.key);
         const bool isKnown = old != before.end() && old->key == item.key;
-        const std::uint64_t change = item.value - (isKnown ? (old++)->value : 0);
+        std::uint64_t change = item.value;
+        if (isKnown) {
+            change -= old->value;
+            ++old;
+        }
         if (!isKnown || change != 0) {
             difference.add_changed(item.key - std::exchange(lastChanged, item.key));
             difference.add_values(static_cast<std::int64_t>(change));
@@ -71,8 +75,12 @@ Items applyDifference(Mapper& mapper, const Items& before, const pb::List& diffe
     for (std::size_t i = 0; i < changed.size(); ++i) {
         copyUntil(changed[i]);
         const bool isKnown = old != before.end() && old->key == changed[i];
-        const auto change = static_cast<std::uint64_t>(difference.values(static_cast<int>(i)));
-        after.push_back({changed[i], (isKnown ? (old++)->value : 0) + change});
+        auto value = static_cast<std::uint64_t>(difference.values(static_cast<int>(i)));
+        if (isKnown) {
+            value += old->value;
+            ++old;
+        }
+        after.push_back({changed[i], value});
     }
     copyUntil(UINT64_MAX);
     mapper.require(nextRemoved == removed.end());

@@ -29,8 +29,11 @@ void appendRecord(int number, std::string_view content, base::Bytes& out) {
 std::optional<Record> takeRecord(base::BytesView& bytes) {
     const auto tag = base::takeVarint(bytes);
     const auto length = tag ? base::takeVarint(bytes) : std::nullopt;
-    if (!length || *length > bytes.size() || *tag > UINT32_MAX ||
-        *tag % (1 << kWireTypeBits) != kLengthDelimited) {
+    if (!length || *length > bytes.size()) {
+        return std::nullopt;
+    }
+    const auto wireType = *tag % (1 << kWireTypeBits);
+    if (*tag > UINT32_MAX || wireType != kLengthDelimited) {
         return std::nullopt;
     }
     const Record record{static_cast<int>(*tag >> kWireTypeBits),
@@ -52,9 +55,10 @@ bool Mapper::charge(std::uint64_t count, std::size_t size) {
 }
 
 std::size_t Mapper::redact(base::Bytes& payload) const {
-    return omitsPayloads() || app_protocols::containsKeys(payload)
-               ? std::exchange(payload, {}).size()
-               : 0;
+    if (!omitsPayloads() && !app_protocols::containsKeys(payload)) {
+        return 0;
+    }
+    return std::exchange(payload, {}).size();
 }
 
 Reference Mapper::define(std::string_view content) {
@@ -87,7 +91,8 @@ bool Mapper::write(int number, const google::protobuf::MessageLite& message, bas
         reset();
         return false;
     }
-    if (!std::exchange(m_hasHeader, true)) {
+    if (!m_hasHeader) {
+        m_hasHeader = true;
         pb::Header header;
         header.set_version(kFormatVersion);
         appendRecord(pb::Segment::kHeaderFieldNumber, header.SerializeAsString(), out);

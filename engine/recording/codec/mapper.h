@@ -131,7 +131,12 @@ public:
     Tables& tables() { return m_tables; }
 
     /// Makes the mapper invalid unless `condition` is true. Returns isValid().
-    bool require(bool condition) { return m_isValid = m_isValid && condition; }
+    bool require(bool condition) {
+        if (!condition) {
+            m_isValid = false;
+        }
+        return m_isValid;
+    }
     /// Counts `count` decoded objects of `size` bytes toward the expansion limits. Returns
     /// isValid(). Call it before allocating an amount of memory that the input controls. The
     /// encoder must count at least as much as the decoder, so that it writes only readable entries.
@@ -244,7 +249,9 @@ private:
             Type* found = nullptr;
             const auto search = [&]<typename Inner>(Inner* inner) {
                 if constexpr (requires { std::variant_size<Inner>::value; }) {
-                    found = inner ? findAlternative<Type>(*inner) : found;
+                    if (inner) {
+                        found = findAlternative<Type>(*inner);
+                    }
                 }
             };
             (search(std::get_if<Types>(&variant)), ...);

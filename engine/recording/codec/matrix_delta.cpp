@@ -90,8 +90,8 @@ poller::MemberViewRef loadView(Mapper& mapper, const pb::ColumnDelta& pb,
 std::string decodeColumn(Mapper& mapper, const pb::ColumnDelta& pb, ViewMatrix& matrix) {
     std::string observer(mapper.resolve(pb.observer()));
     const bool isNew = !matrix.findObserver(observer);
-    mapper.require(matrix.epoch() && isNew == pb.has_first_view_time() &&
-                   !(isNew && pb.has_same_view()));
+    const bool lacksFirstView = isNew && pb.has_same_view();
+    mapper.require(matrix.epoch() && isNew == pb.has_first_view_time() && !lacksFirstView);
     if (!pb.has_same_view()) {
         base::Instant first{};
         convert(mapper, pb.first_view_time(), first);

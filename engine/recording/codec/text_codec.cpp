@@ -31,8 +31,8 @@ base::Result<Value> decodeSingleRecord(int number, base::BytesView bytes,
     const std::optional<codec::Record> record = mapper.read(bytes);
     Pb message;
     Value value;
-    if (record && record->number == number && bytes.empty() &&
-        mapper.parse(message, record->content)) {
+    const bool isSingleRecord = record && record->number == number && bytes.empty();
+    if (isSingleRecord && mapper.parse(message, record->content)) {
         map(mapper, message, value);
         if (mapper.isValid()) {
             return value;

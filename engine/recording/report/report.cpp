@@ -45,8 +45,17 @@ Phrase describeEnd(const FindingSpan& span) {
 /// Returns true for a change that no finding describes.
 bool isReportedEvent(const SummaryEvent& event) {
     using enum diagnosis::Change::Kind;
-    return event.kind == Restarted || event.kind == TagsChanged || event.kind == Replaced ||
-           event.kind == Moved || event.kind == Joined || event.kind == Left;
+    switch (event.kind) {
+        case Restarted:
+        case TagsChanged:
+        case Replaced:
+        case Moved:
+        case Joined:
+        case Left:
+            return true;
+        default:
+            return false;
+    }
 }
 
 Phrase describeSeverity(Severity severity) {
@@ -203,7 +212,11 @@ Markup ReportWriter::writeChronology() const {
     std::multimap<base::WallTime, Markup> cells;
     std::size_t eventCount = 0;
     for (auto event = m_summary.events.rbegin(); event != m_summary.events.rend(); ++event) {
-        if (isReportedEvent(*event) && ++eventCount <= kMaxReportedEvents) {
+        if (!isReportedEvent(*event)) {
+            continue;
+        }
+        ++eventCount;
+        if (eventCount <= kMaxReportedEvents) {
             cells.emplace_hint(
                 cells.begin(), event->at,
                 makeCell("nowrap", Markup(formatTime(event->at))) +
@@ -254,7 +267,9 @@ Markup ReportWriter::writeFinding(std::size_t number, const FindingSpan& span) c
     const diagnosis::Finding& finding = span.finding;
     Markup fields;
     const auto add = [&](const Phrase& title, const Markup& value) {
-        fields += value.empty() ? Markup() : element("dt", text(title)) + element("dd", value);
+        if (!value.empty()) {
+            fields += element("dt", text(title)) + element("dd", value);
+        }
     };
     const auto list = [this](const std::vector<Phrase>& lines) {
         Markup items;
@@ -320,10 +335,11 @@ Markup ReportWriter::writeNodes() const {
                            writeTable({phrase("Node"), phrase("Address"), phrase("States"),
                                        phrase("Suspicions"), phrase("Findings")},
                                       rows);
-    return count == m_incident.affectedCount
-               ? section
-               : section + note(phrase("The table lists the {0} most affected of {1} nodes.", count,
-                                       m_incident.affectedCount));
+    if (count == m_incident.affectedCount) {
+        return section;
+    }
+    return section + note(phrase("The table lists the {0} most affected of {1} nodes.", count,
+                                 m_incident.affectedCount));
 }
 
 Markup ReportWriter::write(const RecordingInfo& info) const {
@@ -348,7 +364,9 @@ Markup ReportWriter::write(const RecordingInfo& info) const {
     if (m_summary.isTruncated) {
         body += note(phrase("The time range has too many entries, so the oldest are omitted."));
     }
-    body += m_incident.findings.empty() ? Markup() : element("h2", text(phrase("Findings")));
+    if (!m_incident.findings.empty()) {
+        body += element("h2", text(phrase("Findings")));
+    }
     for (std::size_t i = 0; i < m_incident.findings.size(); ++i) {
         body += writeFinding(i + 1, *m_incident.findings[i]);
     }
@@ -381,7 +399,9 @@ base::Status saveReport(const std::string& path, const std::string& html) {
         return base::Error{base::phrase("Cannot write {0}: it is not a regular file", path)};
     }
     const std::string target = std::filesystem::weakly_canonical(path, error).string();
-    error = error ? error : platform::replacePrivateFile(target, html);
+    if (!error) {
+        error = platform::replacePrivateFile(target, html);
+    }
     return error ? base::Status(storage::makeWriteError(path, error)) : base::Status();
 }
 

@@ -201,12 +201,14 @@ bool Database::hasValidHeader() const {
     sqlite3_file* file = nullptr;
     sqlite3_file_control(m_connection.get(), "main", SQLITE_FCNTL_FILE_POINTER,
                          static_cast<void*>(&file));
+    if (file == nullptr || file->pMethods == nullptr) {
+        return false;
+    }
     constexpr std::string_view kMagic = "SQLite format 3";
     std::string header(kMagic.size(), '\0');
-    return file != nullptr && file->pMethods != nullptr &&
-           file->pMethods->xRead(file, header.data(), static_cast<int>(header.size()), 0) ==
-               SQLITE_OK &&
-           header == kMagic;
+    const int result =
+        file->pMethods->xRead(file, header.data(), static_cast<int>(header.size()), /*offset=*/0);
+    return result == SQLITE_OK && header == kMagic;
 }
 
 base::Status Database::transact(const std::function<void()>& work, std::uint64_t maxBytes) {

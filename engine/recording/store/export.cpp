@@ -132,7 +132,8 @@ base::Status exportDatabase(Database& source, TimeRange range, const std::string
         return locked;
     }
     std::string temporary = path;
-    if ((error = platform::createTemporaryFile(temporary))) {
+    error = platform::createTemporaryFile(temporary);
+    if (error) {
         return makeWriteError(path, error);
     }
     base::Status written =
@@ -141,7 +142,9 @@ base::Status exportDatabase(Database& source, TimeRange range, const std::string
         // SQLite would apply the log of the replaced database to the new file.
         deleteJournals(path);
         error = platform::renameDurably(temporary, path);
-        written = error ? makeWriteError(path, error) : written;
+        if (error) {
+            written = makeWriteError(path, error);
+        }
     }
     std::filesystem::remove(temporary, error);
     return written;

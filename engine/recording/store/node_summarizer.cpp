@@ -42,6 +42,7 @@ void NodeSummarizer::compareMembers(base::WallTime now, const diagnosis::MemberS
     for (std::size_t old = 0, next = 0; old < m_members.size() || next < members.size();) {
         const diagnosis::MemberStatus* before = old < m_members.size() ? &m_members[old] : nullptr;
         const diagnosis::MemberStatus* after = next < members.size() ? &members[next] : nullptr;
+        const bool isAtBlockStart = old == next && old % kBlock == 0;
         if (!after || (before && before->name() < after->name())) {
             removeMember(now, m_members[old++]);
         } else if (!before || after->name() < before->name()) {
@@ -49,9 +50,10 @@ void NodeSummarizer::compareMembers(base::WallTime now, const diagnosis::MemberS
             saveMember(now, *after);
             openInterval(now, after->name(), selectLaneState(*after, isConnectionLost));
             ++next;
-        } else if (wasConnectionLost == isConnectionLost && old == next && old % kBlock == 0 &&
+        } else if (wasConnectionLost == isConnectionLost && isAtBlockStart &&
                    members.sharesBlock(old / kBlock, m_members)) {
-            old = next = old + kBlock;
+            old += kBlock;
+            next += kBlock;
         } else {
             if ((before->identity() != after->identity() &&
                  *before->identity() != *after->identity()) ||

@@ -18,7 +18,8 @@ base::Bytes joinBlocks(Database& database, std::int64_t id) {
                  [&](const Row& row) {
                      const base::BytesView block = row.blob(0);
                      if (entries.size() + block.size() > kMaxSegmentBytes) {
-                         return database.failAsDamaged();
+                         database.failAsDamaged();
+                         return;
                      }
                      entries.insert(entries.end(), block.begin(), block.end());
                  });

@@ -62,10 +62,15 @@ base::Result<std::unique_ptr<StoreReader>> StoreReader::open(
     auto impl = std::make_unique<Impl>();
     impl->progress = std::move(progress);
     const base::Status opened = impl->open(location, storage::Database::Access::Read);
-    // In a read-only folder, SQLite cannot create the index of a database in WAL mode.
-    if (!opened && !(isFile && storage::isCheckpointed(location) &&
-                     impl->open(location, storage::Database::Access::ReadImmutable))) {
-        return base::Error{opened.error()};
+    if (!opened) {
+        // In a read-only folder, SQLite cannot create the index of a database in WAL mode.
+        const bool canOpenImmutable = isFile && storage::isCheckpointed(location);
+        if (!canOpenImmutable) {
+            return base::Error{opened.error()};
+        }
+        if (!impl->open(location, storage::Database::Access::ReadImmutable)) {
+            return base::Error{opened.error()};
+        }
     }
     return std::unique_ptr<StoreReader>(new StoreReader(std::move(impl)));
 }

@@ -83,7 +83,8 @@ void deleteAfter(Database& database, base::WallTime time) {
 bool deleteOldSegments(Database& database, base::WallTime now, const Retention& retention) {
     const auto isOverLimit = [&](const SegmentInfo& segment) {
         const auto age = std::chrono::ceil<std::chrono::seconds>(now - segment.time.until);
-        return (retention.maxAge.count() > 0 && age > retention.maxAge) ||
+        const bool isExpired = retention.maxAge.count() > 0 && age > retention.maxAge;
+        return isExpired ||
                (retention.maxBytes > 0 && queryUsedBytes(database) > retention.maxBytes);
     };
     const std::vector<SegmentInfo> segments = querySegments(database);
@@ -315,7 +316,8 @@ base::Status StoreWriter::commit(base::WallTime now) {
     return m_impl->write([&] {
         m_impl->runBatch();
         const std::int64_t current = m_impl->lastSegmentId;
-        if (std::exchange(m_impl->firstUncompactedId, current) != current) {
+        if (m_impl->firstUncompactedId != current) {
+            m_impl->firstUncompactedId = current;
             storage::compactSegments(*m_impl->database, current);
         }
     });

@@ -93,7 +93,8 @@ void Summarizer::addSuspicion(base::WallTime now, const diagnosis::SuspectedNode
     }
     const diagnosis::SuspicionRecord& first = suspected.suspicions.front();
     const auto [known, isNew] = m_suspicions.emplace(suspected.node, first.incarnation);
-    if (std::exchange(known->second, first.incarnation) != first.incarnation || isNew) {
+    if (isNew || known->second != first.incarnation) {
+        known->second = first.incarnation;
         m_batch.push_back(
             {"INSERT INTO suspicions VALUES (?, ?, ?)", {now, suspected.node, first.suspecter}});
     }
@@ -126,7 +127,8 @@ void Summarizer::flush(base::WallTime now) {
     }
     m_period->rtt.advance(now);
     for (auto& [id, row] : m_period->findings) {
-        if (std::exchange(row.hasChanged, false)) {
+        if (row.hasChanged) {
+            row.hasChanged = false;
             writeFinding(row, /*until=*/{});
         }
     }

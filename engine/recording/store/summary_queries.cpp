@@ -61,7 +61,8 @@ bool querySpans(Database& database, const std::string& table, const std::string&
                                   "until_ms >= ?1 ORDER BY until_ms DESC LIMIT ?4"}) {
         database.run(select + condition, {range.from, range.until, end, limit + 1 - count},
                      [&](const Row& row) {
-                         if (++count <= limit) {
+                         ++count;
+                         if (count <= limit) {
                              onSpan(row.range(0), row);
                          }
                      });

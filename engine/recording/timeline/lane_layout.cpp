@@ -194,7 +194,11 @@ int chooseMaxProblemLanes(const std::vector<LaneGroup>& groups, const LaneOption
         int rows = options.groupTag.empty() ? 0 : static_cast<int>(groups.size());
         for (const LaneGroup& group : groups) {
             const int lanes = std::min(group.problemCount, limit);
-            rows += lanes + (lanes > 0 && std::cmp_less(lanes, group.nodes.size()) ? 1 : 0);
+            const bool hasRemainder = lanes > 0 && std::cmp_less(lanes, group.nodes.size());
+            rows += lanes;
+            if (hasRemainder) {
+                ++rows;
+            }
         }
         if (rows <= options.capacity) {
             break;
@@ -207,8 +211,10 @@ int chooseMaxProblemLanes(const std::vector<LaneGroup>& groups, const LaneOption
 void appendProblemLanes(std::vector<LaneRow>& rows, LaneGroup& group, int maxProblems,
                         const LaneOptions& options) {
     std::vector<NodeInRange> rest;
+    int problemLanes = 0;
     for (NodeInRange& node : group.nodes) {
-        if (node.urgency > 0 && maxProblems-- > 0) {
+        if (node.urgency > 0 && problemLanes < maxProblems) {
+            ++problemLanes;
             rows.push_back(std::move(node.row));
         } else {
             rest.push_back(std::move(node));
@@ -257,8 +263,8 @@ std::vector<LaneRow> layOutLanes(const Summary& summary, const LaneOptions& opti
     for (const LaneGroup& group : groups) {
         rowCount += group.nodes.size();
     }
-    const bool showsAll = std::cmp_less_equal(rowCount, options.capacity) ||
-                          (!hasHeaders && options.problemsFirst && rowCount <= kMaxScrolledLanes);
+    const bool canScroll = !hasHeaders && options.problemsFirst && rowCount <= kMaxScrolledLanes;
+    const bool showsAll = std::cmp_less_equal(rowCount, options.capacity) || canScroll;
     const int maxProblems = chooseMaxProblemLanes(groups, options);
 
     std::vector<LaneRow> rows;
