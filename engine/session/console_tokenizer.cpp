@@ -11,8 +11,9 @@ namespace {
 /// missing.
 bool readQuoted(std::string_view line, std::size_t& at, std::string& text) {
     while (at < line.size() && line[at] != '"') {
-        if (line[at] == '\\' && at + 1 < line.size() &&
-            (line[at + 1] == '"' || line[at + 1] == '\\')) {
+        const std::string_view rest = line.substr(at);
+        const bool isEscape = rest.starts_with("\\\"") || rest.starts_with("\\\\");
+        if (isEscape) {
             ++at;
         }
         text += line[at++];
@@ -64,10 +65,14 @@ std::string quoteToken(const std::string& word) {
 }
 
 bool Arguments::takeIf(std::string_view text) {
-    const bool matches =
-        !empty() && m_tokens[m_next].text == text && (isNextOption() || !text.starts_with("--"));
-    m_next += matches ? 1 : 0;
-    return matches;
+    if (empty() || m_tokens[m_next].text != text) {
+        return false;
+    }
+    if (text.starts_with("--") && !isNextOption()) {
+        return false;
+    }
+    ++m_next;
+    return true;
 }
 
 std::vector<std::string> Arguments::takeAll() {

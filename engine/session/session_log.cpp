@@ -64,9 +64,12 @@ bool isLoggableArgument(const std::string& text, const diagnosis::ClusterStatus*
     constexpr std::size_t kMaxNumberLength = 12;
     const bool isNumber = text.size() <= kMaxNumberLength &&
                           text.find_first_not_of("0123456789.-") == std::string::npos;
-    return isNumber || base::Endpoint::parse(text) || base::IpAddress::parse(text) ||
-           isSystemErrorText(text) || isModeOrStateName(text) ||
-           (status != nullptr && status->find(text) != nullptr);
+    const bool isAddress = base::Endpoint::parse(text) || base::IpAddress::parse(text);
+    if (isNumber || isAddress) {
+        return true;
+    }
+    const bool isNodeName = status != nullptr && status->find(text) != nullptr;
+    return isNodeName || isSystemErrorText(text) || isModeOrStateName(text);
 }
 
 std::string formatAck(const std::optional<base::Duration>& rtt) {
@@ -103,11 +106,12 @@ struct MeasurementFormatter {
                std::to_string(view.wireBytes) + (view.partial ? " bytes, incomplete" : " bytes");
     }
     std::string operator()(const poller::PollProgress& event) const {
-        return !event.done
-                   ? ""
-                   : "poll round " + std::to_string(event.round) + ": " +
-                         std::to_string(event.answered) + " of " + std::to_string(event.requested) +
-                         " nodes responded in " + base::formatDuration(event.elapsed).english();
+        if (!event.done) {
+            return "";
+        }
+        return "poll round " + std::to_string(event.round) + ": " + std::to_string(event.answered) +
+               " of " + std::to_string(event.requested) + " nodes responded in " +
+               base::formatDuration(event.elapsed).english();
     }
 };
 
@@ -194,7 +198,9 @@ void SessionLog::logDescription(const events::EventRecord& record, EventDescript
     std::string line = description.kind.english() + (subject.empty() ? "" : " " + subject);
     for (const std::string& part :
          {description.summary.english(), redact(description.message, m_status.get())}) {
-        line += part.empty() ? "" : ": " + part;
+        if (!part.empty()) {
+            line += ": " + part;
+        }
     }
     logging::write(level, kLogComponent, line);
 }

@@ -119,8 +119,8 @@ struct IntegerFormat {
     bool parse(const std::string& text, Number& value) const {
         const char* end = text.data() + text.size();
         const auto result = std::from_chars(text.data(), end, value);
-        return result.ec == std::errc() && result.ptr == end && value >= minimum &&
-               value <= maximum;
+        const bool isInteger = result.ec == std::errc() && result.ptr == end;
+        return isInteger && value >= minimum && value <= maximum;
     }
     std::string format(std::uint64_t value) const { return std::to_string(value); }
     base::Phrase describeError(Name name) const {

@@ -38,8 +38,9 @@ base::Status checkSeeds(SessionConfig& config) {
     const LiveSettings& settings = config.settings;
     usePodsAsSeeds(config, config.context.pods);
     config.seedAddresses.clear();
-    if (settings.autoStart && settings.seeds.empty() && settings.mode != AccessMode::Join &&
-        !settings.kube()) {
+    const bool needsSeeds =
+        settings.autoStart && settings.mode != AccessMode::Join && !settings.kube();
+    if (needsSeeds && settings.seeds.empty()) {
         return base::Error{base::phrase("Observe mode requires the address of at least one node")};
     }
     for (const std::string& seed : settings.seeds) {

@@ -14,7 +14,8 @@ std::string toStringLiteral(std::string_view text) {
     std::string literal = "\"";
     for (const char c : text) {
         const auto byte = static_cast<unsigned char>(c);
-        if (byte < ' ' || byte == 0x7f || c == '"' || c == '\\') {
+        const bool isControl = byte < ' ' || byte == 0x7f;
+        if (isControl || c == '"' || c == '\\') {
             char escape[8];
             std::snprintf(escape, sizeof escape, "\\%03o", static_cast<unsigned>(byte));
             literal += escape;

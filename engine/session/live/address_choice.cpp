@@ -13,7 +13,8 @@ std::optional<base::Phrase> makeAlternativesNote(const base::Endpoint& chosen,
                                                  bool onlyV4) {
     std::string alternatives;
     for (const base::IpAddress& ip : interfaces) {
-        const bool usable = !ip.isLoopback() && !ip.isLinkLocal() && (!onlyV4 || ip.isV4());
+        const bool isRoutable = !ip.isLoopback() && !ip.isLinkLocal();
+        const bool usable = isRoutable && (!onlyV4 || ip.isV4());
         if (usable && ip.unmapped() != chosen.ip) {
             alternatives += (alternatives.empty() ? "" : ", ") + ip.toString();
         }
@@ -66,8 +67,8 @@ AddressChoice chooseAddress(const base::Endpoint& bound,
     } else if (bound.ip.isUnspecified()) {
         // If the peer is not on the local link, it cannot reach a link-local source address. Ignore
         // such an address, because the interface may get a routable one later.
-        const bool usable =
-            source && !source->isLoopback() && (!source->isLinkLocal() || peer->isLinkLocal());
+        const bool isOutOfScope = source && source->isLinkLocal() && !peer->isLinkLocal();
+        const bool usable = source && !source->isLoopback() && !isOutOfScope;
         choice.address.ip =
             usable ? *source : net::pickInterfaceAddress(interfaces, bound.ip.isV4(), peer);
         autoSelected = true;
@@ -90,7 +91,8 @@ std::vector<base::IpAddress> interfaceAddresses() {
         const std::vector<InterfaceAddress> found = listInterfaceAddresses();
         // getifaddrs() also fails when the process is out of file descriptors or memory. The
         // addresses still exist in that case, so keep the cached list.
-        stale = found.empty() && (errno == EMFILE || errno == ENFILE || errno == ENOMEM);
+        const bool isOutOfResources = errno == EMFILE || errno == ENFILE || errno == ENOMEM;
+        stale = found.empty() && isOutOfResources;
         if (!stale) {
             ips.clear();
             for (const InterfaceAddress& address : found) {

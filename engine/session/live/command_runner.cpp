@@ -476,10 +476,13 @@ void CommandRunner::operator()(const HealthCommand&) {
     events::NodeMetrics metrics = localNode().collectMetrics();
     metrics.id = m_id;
     m_outbox.report(metrics);
-    reply(true, score == 0 ? base::phrase("Health score: 0 (healthy)")
-                           : base::phrase("Health score: {0} of {1} (degraded: the local node is "
-                                          "missing acks and has increased its timeouts)",
-                                          score, maxScore));
+    if (score == 0) {
+        reply(true, base::phrase("Health score: 0 (healthy)"));
+    } else {
+        reply(true, base::phrase("Health score: {0} of {1} (degraded: the local node is "
+                                 "missing acks and has increased its timeouts)",
+                                 score, maxScore));
+    }
 }
 
 void CommandRunner::operator()(const KeysCommand& keys) {
@@ -531,7 +534,9 @@ void CommandRunner::operator()(const AcknowledgeCommand& command) {
 }
 
 void CommandRunner::operator()(const ConnectivityCommand& measure) {
-    m_isMeasurementConfirmed = m_isMeasurementConfirmed || measure.confirmed;
+    if (measure.confirmed) {
+        m_isMeasurementConfirmed = true;
+    }
     const std::size_t members = m_monitor.probes().liveCount();
     const bool isTcpOnly = m_settings.mode == AccessMode::ObserveTcp;
     if (isTcpOnly && !m_isMeasurementConfirmed && members > 1) {
@@ -557,10 +562,12 @@ void CommandRunner::operator()(const SetPollingCommand& set) {
         return;
     }
     const events::PollingState state = m_monitor.configurePolling(m_now, set);
-    reply(true, state.isPaused
-                    ? base::phrase("Polling is paused")
-                    : base::phrase("Polling every {0}, limited to {1} kB/s",
-                                   base::formatDuration(state.interval), state.rateLimit / 1000));
+    if (state.isPaused) {
+        reply(true, base::phrase("Polling is paused"));
+    } else {
+        reply(true, base::phrase("Polling every {0}, limited to {1} kB/s",
+                                 base::formatDuration(state.interval), state.rateLimit / 1000));
+    }
 }
 
 void CommandRunner::operator()(const ApproveCommand&) {

@@ -35,9 +35,10 @@ void KeyReloader::tick(base::Instant now) {
     constexpr auto kFault = static_cast<std::size_t>(wire::PacketFault::Undecryptable);
     const LocalNode* local = m_modes.localNode();
     const std::uint64_t packets = local ? local->node().counters().packetFaults[kFault] : 0;
-    if (std::exchange(m_undecryptablePackets, packets) < packets && !m_nextRead) {
+    if (packets > m_undecryptablePackets && !m_nextRead) {
         m_nextRead = now;
     }
+    m_undecryptablePackets = packets;
     if (m_config.readKeys && m_nextRead && now >= *m_nextRead) {
         m_nextRead = now + m_interval;
         m_interval = std::min(2 * m_interval, kKeyReloadMax);
@@ -49,7 +50,8 @@ void KeyReloader::reload(base::Instant now) {
     using Severity = events::SessionNotice::Severity;
     const auto keys = m_config.readKeys();
     if (!keys) {
-        if (std::exchange(m_error, keys.error().phrase()) != keys.error().phrase()) {
+        if (m_error != keys.error().phrase()) {
+            m_error = keys.error().phrase();
             m_outbox.notify(Severity::Warning,
                             base::phrase("Cannot reload the gossip keys: {0}", m_error));
         }
@@ -83,10 +85,19 @@ void KeyReloader::install(base::Instant now, const base::Bytes& key, bool isPrim
         return;
     }
     auto security = makeSecurity(m_config.settings);
-    if (security && security->keyring.add(key) && (!isPrimary || security->keyring.use(key))) {
-        m_config.settings.keys = security->keyring.keys();
-        m_monitor.setSecurity(*std::move(security));
+    if (!security) {
+        return;
     }
+    if (!security->keyring.add(key)) {
+        return;
+    }
+    if (isPrimary) {
+        if (!security->keyring.use(key)) {
+            return;
+        }
+    }
+    m_config.settings.keys = security->keyring.keys();
+    m_monitor.setSecurity(*std::move(security));
 }
 
 }  // namespace swimscope::session

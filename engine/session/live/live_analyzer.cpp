@@ -18,15 +18,20 @@ constexpr int kRoutineDelayFactor = 10;
 
 /// Returns true for successful probes and for the inputs that the session repeats on every tick.
 bool isRoutineInput(const diagnosis::Input& input) {
-    const auto* ping = std::get_if<poller::PingCompleted>(&input);
-    const auto* link = std::get_if<poller::LinkProbed>(&input);
-    const auto* inbound = std::get_if<diagnosis::InboundUdpChecked>(&input);
-    return (inbound && inbound->reachable) || (ping && ping->rtt && !ping->isLate) ||
-           (link && link->verdict == poller::LinkProbed::Verdict::Reachable) ||
-           std::holds_alternative<poller::ReverseProbeReceived>(input) ||
-           std::holds_alternative<swim::ProbeAnswered>(input) ||
-           std::holds_alternative<diagnosis::UdpProbingChanged>(input) ||
-           std::holds_alternative<diagnosis::LocalAddressesFound>(input);
+    if (const auto* ping = std::get_if<poller::PingCompleted>(&input)) {
+        return ping->rtt && !ping->isLate;
+    }
+    if (const auto* link = std::get_if<poller::LinkProbed>(&input)) {
+        return link->verdict == poller::LinkProbed::Verdict::Reachable;
+    }
+    if (const auto* inbound = std::get_if<diagnosis::InboundUdpChecked>(&input)) {
+        return inbound->reachable;
+    }
+    const bool isSuccessfulProbe = std::holds_alternative<poller::ReverseProbeReceived>(input) ||
+                                   std::holds_alternative<swim::ProbeAnswered>(input);
+    const bool isRepeated = std::holds_alternative<diagnosis::UdpProbingChanged>(input) ||
+                            std::holds_alternative<diagnosis::LocalAddressesFound>(input);
+    return isSuccessfulProbe || isRepeated;
 }
 
 }  // namespace
@@ -96,7 +101,8 @@ void LiveAnalyzer::evaluate(base::Instant now) {
     std::ranges::move(m_analyzer.takeChanges(), std::back_inserter(changes));
     std::ranges::move(m_analyzer.takeFindingEvents(), std::back_inserter(changes));
     std::ranges::move(m_analyzer.takeSuspicionChanges(), std::back_inserter(changes));
-    const bool idle = std::exchange(m_changed, false) && changes.empty();
+    const bool idle = m_changed && changes.empty();
+    m_changed = false;
     m_delay = idle ? std::min(2 * m_delay, kTickInterval) : kEvaluateDelay;
     for (events::SessionEvent& change : changes) {
         m_outbox.report(std::move(change));

@@ -87,7 +87,8 @@ base::Status SocketTransport::startFallbackResponder(const swim::Node& node,
                                flush();
                            });
     } catch (const std::runtime_error& error) {
-        if (!std::exchange(m_fallbackFailed, true)) {
+        if (!m_fallbackFailed) {
+            m_fallbackFailed = true;
             return base::Error{
                 base::phrase("Cannot start the thread that responds to pings under load: {0}",
                              std::string(error.what()))};
@@ -122,9 +123,10 @@ LiveDriver::LiveDriver(net::Loop& loop, SessionConfig config, Sink sink)
 
 void LiveDriver::run(const std::function<void(base::Instant)>& input) {
     // A transport calls back when the engine flushes it. The engine drains its events anyway.
-    if (std::exchange(m_isInEngine, true)) {
+    if (m_isInEngine) {
         return;
     }
+    m_isInEngine = true;
     input(m_loop.now());
     m_isInEngine = false;
     for (events::EventRecord& record : m_engine.takeEvents()) {

@@ -67,7 +67,10 @@ void LiveEngine::drain(base::Instant now) {
             for (join::Input& input : output.inputs) {
                 node->apply(now, std::move(input));
             }
-            m_lastActivity = node->drain(now, isIdle(now)) ? now : m_lastActivity;
+            const bool wasActive = node->drain(now, isIdle(now));
+            if (wasActive) {
+                m_lastActivity = now;
+            }
         }
     } while (m_monitor.poller().hasQueuedCommands());
 }
@@ -115,8 +118,10 @@ SessionState LiveEngine::state() const {
 }
 
 bool LiveEngine::isIdle(base::Instant now) {
-    return !m_config.settings.emitMetrics && m_monitor.hasLocalNode() &&
-           m_monitor.polls().isIdle(m_monitor.status()) && now >= m_lastActivity + kHealthyInterval;
+    if (m_config.settings.emitMetrics || !m_monitor.hasLocalNode()) {
+        return false;
+    }
+    return m_monitor.polls().isIdle(m_monitor.status()) && now >= m_lastActivity + kHealthyInterval;
 }
 
 void LiveEngine::tick(base::Instant now) {

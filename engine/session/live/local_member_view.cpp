@@ -35,7 +35,8 @@ void LocalMemberView::publish(base::Instant now, app_protocols::AppNode& appNode
         monitor.analyzer().handle(
             now, poller::PollerEvent(poller::FetchSucceeded{makeView(now, appNode, at)}));
         // The analyzer's own delay grows to seconds in a large cluster.
-        if (std::exchange(m_deadline, std::nullopt)) {
+        if (m_deadline) {
+            m_deadline.reset();
             monitor.analyzer().evaluateIfChanged(now);
         }
     }

@@ -15,13 +15,14 @@ namespace {
 /// Returns true if the event reports a membership change. A push/pull does not count, because its
 /// changes are reported separately.
 bool isMembershipEvent(const swim::Event& event) {
-    return !std::holds_alternative<swim::ProbeAnswered>(event) &&
-           !std::holds_alternative<swim::ProbeFailed>(event) &&
-           !std::holds_alternative<swim::PeerInputRejected>(event) &&
-           !std::holds_alternative<swim::HealthChanged>(event) &&
-           !std::holds_alternative<swim::UdpBlocked>(event) &&
-           !std::holds_alternative<swim::PushPullDone>(event) &&
-           !std::holds_alternative<swim::CommandResult>(event);
+    const bool isProbeResult = std::holds_alternative<swim::ProbeAnswered>(event) ||
+                               std::holds_alternative<swim::ProbeFailed>(event);
+    const bool isDiagnostic = std::holds_alternative<swim::PeerInputRejected>(event) ||
+                              std::holds_alternative<swim::HealthChanged>(event) ||
+                              std::holds_alternative<swim::UdpBlocked>(event);
+    const bool isCompletion = std::holds_alternative<swim::PushPullDone>(event) ||
+                              std::holds_alternative<swim::CommandResult>(event);
+    return !isProbeResult && !isDiagnostic && !isCompletion;
 }
 
 /// Returns true for events that a healthy node produces continuously.
@@ -267,8 +268,9 @@ void LocalNode::injectGossip(base::Instant now, std::span<const poller::GossipMe
     const auto isLive = [&table = node().table()](const base::Endpoint& address) {
         bool isFound = false;
         table.forEach([&](swim::Slot row) {
-            isFound = isFound || (wire::isLiveState(table.state(row)) &&
-                                  table.identity(row).address().isSameAddress(address));
+            if (!isFound && wire::isLiveState(table.state(row))) {
+                isFound = table.identity(row).address().isSameAddress(address);
+            }
         });
         return isFound;
     };
@@ -297,7 +299,9 @@ bool LocalNode::drain(base::Instant now, bool isIdle) {
         m_node->takeEvents(nodeEvents);
         for (app_protocols::AppNode::AnyEvent& event : nodeEvents) {
             auto* nodeEvent = std::get_if<swim::Event>(&event);
-            isActive = isActive || !isRoutineEvent(nodeEvent);
+            if (!isRoutineEvent(nodeEvent)) {
+                isActive = true;
+            }
             if (nodeEvent) {
                 handleNodeEvent(now, std::move(*nodeEvent), isIdle && !isActive);
             } else {

@@ -22,10 +22,15 @@ namespace {
 std::optional<base::Endpoint> findNameOwner(const std::string& name,
                                             const diagnosis::ClusterStatus& status) {
     const diagnosis::MemberStatus* member = status.find(name);
-    const bool responds = member && member->verdict() == diagnosis::Verdict::Alive &&
-                          !member->nodeVerdict().indirect && member->wasEverListed() &&
-                          !app_protocols::isSwimscope(member->identity()->meta());
-    return responds ? std::optional(member->address()) : std::nullopt;
+    if (!member || !member->wasEverListed()) {
+        return std::nullopt;
+    }
+    const bool responds =
+        member->verdict() == diagnosis::Verdict::Alive && !member->nodeVerdict().indirect;
+    if (!responds || app_protocols::isSwimscope(member->identity()->meta())) {
+        return std::nullopt;
+    }
+    return member->address();
 }
 
 /// Withdraws the consent that applies to one join only.
@@ -243,8 +248,8 @@ std::optional<base::Instant> ModeMachine::deadline() const {
     }
     const JoinMachine& machine = m_node->machine();
     // The join machine cannot advance from these states by itself, so expire() is due at once.
-    const bool isDue = machine.in<join::Restarting>() || machine.in<join::Left>() ||
-                       machine.in<join::NameConflict>() || machine.in<join::ClusterReplaced>();
+    const bool isAborted = machine.in<join::NameConflict>() || machine.in<join::ClusterReplaced>();
+    const bool isDue = machine.in<join::Restarting>() || machine.in<join::Left>() || isAborted;
     if (isDue) {
         return base::Instant{};
     }
@@ -348,7 +353,9 @@ base::Status ModeMachine::enterJoinMode(base::Instant now,
                                      base::verbatim(timingName(measured))));
     }
     base::Status status = owner ? pickFreeName(*owner) : base::Status();
-    status = status ? createNode(options) : status;
+    if (status) {
+        status = createNode(options);
+    }
     if (!status) {
         m_state = Observing{};
         m_outbox.notify(SessionNotice::Severity::Error,

@@ -32,7 +32,9 @@ void Recorder::add(recording::Entry entry) {
 
 void Recorder::reconfigure(recording::RecordingSettings settings, bool clear) {
     const std::lock_guard lock(m_mutex);
-    clear = clear || (m_reconfiguration && m_reconfiguration->second);
+    if (m_reconfiguration && m_reconfiguration->second) {
+        clear = true;
+    }
     m_reconfiguration.emplace(std::move(settings), clear);
     m_wakeUp.notify_one();
 }
@@ -59,7 +61,9 @@ void Recorder::publish(recording::SessionWriter& writer) {
     for (base::Phrase& warning : writer.takeWarnings()) {
         m_notices.push_back({Severity::Warning, std::move(warning)});
     }
-    if (std::exchange(m_state, writer.state()).error == writer.state().error) {
+    const bool isSameError = m_state.error == writer.state().error;
+    m_state = writer.state();
+    if (isSameError) {
         return;
     }
     const bool hasError = !m_state.error.empty();
@@ -83,7 +87,9 @@ void Recorder::run(recording::RecordingSettings settings) {
     for (bool isLast = false; !isLast; delay = std::min(2 * delay, kCommitInterval)) {
         std::unique_lock lock(m_mutex);
         publish(writer);
-        m_changeCommits += hasChange ? 1 : 0;
+        if (hasChange) {
+            ++m_changeCommits;
+        }
         m_wakeUp.wait_for(lock, delay, [&] { return isUrgent() || m_hasChange; });
         if (m_hasChange) {
             m_wakeUp.wait_for(lock, kChangeCommitDelay, isUrgent);

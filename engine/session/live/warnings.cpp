@@ -31,17 +31,18 @@ std::optional<base::Phrase> SetupWarningDetector::onEvent(const swim::Event& eve
     if (refuted == nullptr || refuted->incarnation > 0 || !m_unrefutable.insert("").second) {
         return std::nullopt;
     }
-    return refuted->suspectedBy.empty()
-               ? base::phrase(
-                     "Received an alive message for the local node at the maximum incarnation "
-                     "({0}), so peers will ignore its updates. Use a different name to recover "
-                     "immediately.",
-                     swim::kMaxIncarnation)
-               : base::phrase(
-                     "The local node is suspected at the maximum incarnation ({0}), which cannot "
-                     "be refuted. Peers that receive the suspicion will list it as dead until they "
-                     "reap it. Use a different name to rejoin immediately.",
-                     swim::kMaxIncarnation);
+    if (refuted->suspectedBy.empty()) {
+        return base::phrase(
+            "Received an alive message for the local node at the maximum incarnation "
+            "({0}), so peers will ignore its updates. Use a different name to recover "
+            "immediately.",
+            swim::kMaxIncarnation);
+    }
+    return base::phrase(
+        "The local node is suspected at the maximum incarnation ({0}), which cannot "
+        "be refuted. Peers that receive the suspicion will list it as dead until they "
+        "reap it. Use a different name to rejoin immediately.",
+        swim::kMaxIncarnation);
 }
 
 std::optional<base::Phrase> SetupWarningDetector::onSuspicion(const swim::Member& member) {
@@ -61,27 +62,30 @@ std::optional<base::Phrase> SetupWarningDetector::onMember(const swim::Member& m
         return std::nullopt;
     }
     if (peerIp.isUnspecified()) {
-        if (std::exchange(m_warnedUnspecified, true)) {
+        if (m_warnedUnspecified) {
             return std::nullopt;
         }
+        m_warnedUnspecified = true;
         return base::phrase(
             "{0} advertises the wildcard address {1}, which peers cannot connect to. Set an "
             "advertise address on that node.",
             member.name(), peerIp.toString());
     }
     if (m_advertised.ip.isLoopback() && !peerIp.isLoopback()) {
-        if (std::exchange(m_warnedLocalLoopback, true)) {
+        if (m_warnedLocalLoopback) {
             return std::nullopt;
         }
+        m_warnedLocalLoopback = true;
         return base::phrase(
             "The local node advertises the loopback address {0}, which {1} at {2} cannot reach "
             "unless it runs on this host.",
             m_advertised.ip.toString(), member.name(), peerIp.toString());
     }
     if (!m_advertised.ip.isLoopback() && peerIp.isLoopback()) {
-        if (std::exchange(m_warnedPeerLoopback, true)) {
+        if (m_warnedPeerLoopback) {
             return std::nullopt;
         }
+        m_warnedPeerLoopback = true;
         return base::phrase(
             "{0} advertises the loopback address {1}, which other hosts cannot reach.",
             member.name(), peerIp.toString());
@@ -92,13 +96,14 @@ std::optional<base::Phrase> SetupWarningDetector::onMember(const swim::Member& m
 std::optional<base::Phrase> SetupWarningDetector::onMetrics(const swim::Counters& counters,
                                                             std::uint64_t lost) {
     const std::uint64_t size = std::max(counters.sizeLocal, counters.sizeRemote);
-    if (size > wire::kMaxEncryptedStream * kStateWarnPercent / 100 &&
-        !std::exchange(m_warnedSize, true)) {
+    if (size > wire::kMaxEncryptedStream * kStateWarnPercent / 100 && !m_warnedSize) {
+        m_warnedSize = true;
         return base::phrase(
             "A push/pull transferred {0} MiB. The limit for an encrypted push/pull is {1} MiB.",
             size >> 20, wire::kMaxEncryptedStream >> 20);
     }
-    if (lost > 0 && !std::exchange(m_warnedLost, true)) {
+    if (lost > 0 && !m_warnedLost) {
+        m_warnedLost = true;
         return base::phrase(
             "The kernel dropped {0} incoming UDP packets. Run \"health\" to see the current count.",
             lost);

@@ -55,7 +55,8 @@ void Channel::Impl::read() {
     input.async_read_some(asio::buffer(buffer), [this, self = shared_from_this()](
                                                     asio::error_code error, std::size_t count) {
         if (error || isClosed) {
-            return close({});
+            close({});
+            return;
         }
         silence = {};
         parser.feed({buffer.data(), count});
@@ -132,7 +133,9 @@ void Channel::Impl::writeNext() {
     asio::async_write(output, asio::buffer(queue.front()),
                       [this, self = shared_from_this()](asio::error_code error, std::size_t) {
                           // After a write error, the input can still contain the explanation.
-                          isOutputClosing = isOutputClosing || error;
+                          if (error) {
+                              isOutputClosing = true;
+                          }
                           queuedBytes -= queue.front().size();
                           queue.pop_front();
                           writeNext();
@@ -142,9 +145,10 @@ void Channel::Impl::writeNext() {
 void Channel::Impl::sendHeartbeats() {
     timers.after(kHeartbeatInterval, [this] {
         const base::Duration timeout = handlers.onGreeting ? kClientTimeout : kServerTimeout;
-        if ((silence += kHeartbeatInterval) > timeout) {
-            return close(
-                base::phrase("No data has arrived for {0}", base::formatDuration(timeout)));
+        silence += kHeartbeatInterval;
+        if (silence > timeout) {
+            close(base::phrase("No data has arrived for {0}", base::formatDuration(timeout)));
+            return;
         }
         if (queue.empty()) {
             write(encodeMessage(Heartbeat{}));
@@ -229,7 +233,11 @@ std::size_t Channel::queuedBytes() const {
 }
 
 void Channel::closeOutput() {
-    if (!std::exchange(m_impl->isOutputClosing, true) && m_impl->queue.empty()) {
+    if (m_impl->isOutputClosing) {
+        return;
+    }
+    m_impl->isOutputClosing = true;
+    if (m_impl->queue.empty()) {
         m_impl->writeNext();
     }
 }

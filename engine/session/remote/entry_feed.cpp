@@ -14,14 +14,16 @@ struct EntryFeed::Subscription {
 
 void EntryFeed::add(recording::Entry entry) {
     const std::lock_guard lock(m_mutex);
-    const bool canStart = !std::exchange(m_hasEntries, true) || recording::canFollowKeyframe(entry);
+    const bool canStart = !m_hasEntries || recording::canFollowKeyframe(entry);
+    m_hasEntries = true;
     std::erase_if(m_subscriptions, [](const auto& subscription) { return subscription.expired(); });
     for (const std::weak_ptr<Subscription>& weak : m_subscriptions) {
         const std::shared_ptr<Subscription> subscription = weak.lock();
         if (!subscription || !(subscription->hasKeyframe || canStart)) {
             continue;
         }
-        if (!std::exchange(subscription->hasKeyframe, true)) {
+        if (!subscription->hasKeyframe) {
+            subscription->hasKeyframe = true;
             subscription->entries.push(
                 {entry.at, entry.wallTime, recording::makeKeyframe(m_context)});
         }

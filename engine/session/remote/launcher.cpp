@@ -339,52 +339,53 @@ void Launcher::handleClosed(const base::Phrase& reason) {
         runCommand(Step::Direct);
         return;
     }
-    const std::string output = m_errors->takeAsLine();
+    fail(classifyExit(status, m_errors->takeAsLine()));
+}
+
+/// Derives the failure from the exit status and the error output of the command.
+Launcher::Failure Launcher::classifyExit(std::optional<int> status,
+                                         const std::string& output) const {
     for (const std::string_view message : kSshAuthenticationErrors) {
         if (const auto at = output.find(message); at != output.npos && status == kSshFailure) {
-            fail(
-                {base::phrase(
-                     "{0} Check the user name and the password, or load the key into an ssh agent.",
-                     output.substr(at)),
-                 Failure::Kind::Authentication});
-            return;
+            return {
+                base::phrase(
+                    "{0} Check the user name and the password, or load the key into an ssh agent.",
+                    output.substr(at)),
+                Failure::Kind::Authentication};
         }
     }
     if (status == kSshFailure && output.find("has changed and you have requested") != output.npos) {
-        fail({base::phrase("The host key has changed, which can indicate an attack. Run the "
-                           "ssh command in a terminal for details."),
-              Failure::Kind::Authentication});
-        return;
+        return {base::phrase("The host key has changed, which can indicate an attack. Run the "
+                             "ssh command in a terminal for details."),
+                Failure::Kind::Authentication};
     }
     // runc and crun both use these words.
     if (m_step == Step::Direct && output.find("executable file") != output.npos) {
-        fail({m_route.pod.empty()
-                  ? base::phrase("The container has no shell. For a Kubernetes pod, use a "
-                                 "Kubernetes target (CLI: --kube) instead of a command.")
-                  : base::verbatim(output),
-              Failure::Kind::Unsuitable});
-        return;
+        if (!m_route.pod.empty()) {
+            return {base::verbatim(output), Failure::Kind::Unsuitable};
+        }
+        return {base::phrase("The container has no shell. For a Kubernetes pod, use a "
+                             "Kubernetes target (CLI: --kube) instead of a command."),
+                Failure::Kind::Unsuitable};
     }
-    if (m_step == Step::Upload && status != kSshFailure && m_route.pod.empty() && !output.empty()) {
-        fail(
-            {base::phrase("The upload failed: {0}. To use another folder, add \"env "
-                          "XDG_CACHE_HOME=FOLDER\" to the command.",
-                          output)});
-        return;
+    const bool hasUploadFailed = m_step == Step::Upload && status != kSshFailure;
+    if (hasUploadFailed && m_route.pod.empty() && !output.empty()) {
+        return {
+            base::phrase("The upload failed: {0}. To use another folder, add \"env "
+                         "XDG_CACHE_HOME=FOLDER\" to the command.",
+                         output)};
     }
     if (status == kKilled && !m_route.pod.empty()) {
-        fail(
-            {base::phrase("swimscope-node was killed in pod {0}, because its container ended or "
-                          "ran out of memory",
-                          m_route.pod)});
-        return;
+        return {
+            base::phrase("swimscope-node was killed in pod {0}, because its container ended or "
+                         "ran out of memory",
+                         m_route.pod)};
     }
     if (!output.empty()) {
-        fail({base::verbatim(output)});
-        return;
+        return {base::verbatim(output)};
     }
-    fail({status ? base::phrase("The command exited with status {0}", *status)
-                 : base::phrase("The command was terminated")});
+    return {status ? base::phrase("The command exited with status {0}", *status)
+                   : base::phrase("The command was terminated")};
 }
 
 void Launcher::setTimeout(base::Duration timeout) {
@@ -392,9 +393,10 @@ void Launcher::setTimeout(base::Duration timeout) {
     m_timer.after(timeout, [this, timeout] {
         if (m_process && m_settings.askpassEnvironment.empty() &&
             platform::isPasswordPromptOpen()) {
-            return fail({base::phrase("The login prompt was not answered within {0}",
-                                      base::formatDuration(timeout)),
-                         Failure::Kind::Authentication});
+            fail({base::phrase("The login prompt was not answered within {0}",
+                               base::formatDuration(timeout)),
+                  Failure::Kind::Authentication});
+            return;
         }
         const base::Phrase reason = base::phrase("The remote host did not respond within {0}",
                                                  base::formatDuration(timeout));

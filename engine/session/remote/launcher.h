@@ -95,6 +95,7 @@ private:
     void sendProgram();
     void reportUpload(std::size_t totalBytes);
     void handleClosed(const base::Phrase& reason);
+    Failure classifyExit(std::optional<int> status, const std::string& output) const;
     void setTimeout(base::Duration timeout);
     void fail(Failure failure);
 

@@ -535,7 +535,9 @@ void mapEach(Mapper& mapper, Repeated<Stored>& pb, std::vector<Element>& list,
     }
     int index = 0;
     for (Element& element : list) {
-        mapElement(mapper, mapper.isDecoding ? pb[index++] : *pb.Add(), element);
+        Stored& stored = mapper.isDecoding ? pb[index] : *pb.Add();
+        mapElement(mapper, stored, element);
+        ++index;
     }
 }
 

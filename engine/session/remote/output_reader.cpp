@@ -51,9 +51,10 @@ std::string OutputReader::take() {
 }
 
 std::string OutputReader::takeAsLine() {
+    constexpr std::string_view kWhitespace = " \n\r\t";
     std::string line;
     for (const char c : take()) {
-        const bool isSpace = c == ' ' || c == '\n' || c == '\r' || c == '\t';
+        const bool isSpace = kWhitespace.find(c) != std::string_view::npos;
         if (!isSpace || (!line.empty() && line.back() != ' ')) {
             line += isSpace ? ' ' : c;
         }

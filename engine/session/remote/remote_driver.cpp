@@ -106,14 +106,21 @@ bool RemoteDriver::decideToLeavePod() {
     // A single poll and a local node cannot continue in another engine.
     const bool isMonitoring = settings().pollInterval > base::Duration() &&
                               m_follower.connection().mode != AccessMode::Join;
-    if (!m_router || !isMonitoring || status.isPaused || m_onFinished) {
+    const bool isActive = isMonitoring && !status.isPaused && !m_onFinished;
+    if (!m_router || !isActive) {
         return false;
     }
     if (!status.isEnginePodIsolated) {
-        m_hasLeftPod = m_hasLeftPod && status.matrix.responderCount() < 2;
+        if (status.matrix.responderCount() >= 2) {
+            m_hasLeftPod = false;
+        }
         return false;
     }
-    return !std::exchange(m_hasLeftPod, true) && m_router->avoidLastPod(settings().allowUpload);
+    if (m_hasLeftPod) {
+        return false;
+    }
+    m_hasLeftPod = true;
+    return m_router->avoidLastPod(settings().allowUpload);
 }
 
 void RemoteDriver::approve(swim::CommandId id) {
@@ -268,7 +275,8 @@ void RemoteDriver::watchResults() {
 
 void RemoteDriver::updateCapture() {
     const bool isEnabled = m_packets && m_packets->isEnabled();
-    if (m_launcher && std::exchange(m_isCapturing, isEnabled) != isEnabled) {
+    if (m_launcher && m_isCapturing != isEnabled) {
+        m_isCapturing = isEnabled;
         m_launcher->send(CaptureRequest{isEnabled});
     }
 }
@@ -427,9 +435,11 @@ void RemoteDriver::deliverEvents() {
         m_pending.handleEvent(record.event);
         const auto* round =
             std::get_if<poller::PollProgress>(std::get_if<poller::PollerEvent>(&record.event));
+        const bool hasCaughtUp = m_isCatchingUp && round && round->done;
         if (std::holds_alternative<events::SessionEnded>(record.event)) {
             m_phase = Phase::Ended;
-        } else if (round && round->done && m_launcher && std::exchange(m_isCatchingUp, false)) {
+        } else if (hasCaughtUp && m_launcher) {
+            m_isCatchingUp = false;
             m_reconnectDelay = kMinReconnectDelay;
             if (isPollingPaused()) {
                 m_launcher->send(CommandRequest{kInternalIds, SetPollingCommand{.paused = true}});

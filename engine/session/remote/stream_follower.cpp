@@ -30,7 +30,9 @@ diagnosis::HistoryRestored StreamFollower::beginConnection(base::WallTime now) {
     // The wall time of the last status must be determined before the epoch changes.
     auto history = m_history.load(nullptr).value_or(m_unreportedHistory.value_or(
         diagnosis::saveHistory(*m_status, clocksAt(m_status->at).wall)));
-    history.requiresEncryption = history.requiresEncryption || m_history.requiresEncryption();
+    if (m_history.requiresEncryption()) {
+        history.requiresEncryption = true;
+    }
     m_now = timeAt(now);
     m_epoch = now - m_now.time_since_epoch();
     m_outbox.setTime(m_now);
@@ -58,7 +60,9 @@ base::Status StreamFollower::applyBlock(base::BytesView block, base::WallTime no
         }
         recording::Entry& entry = **decoded;
         const bool isKeyframe = std::holds_alternative<recording::Keyframe>(entry.content);
-        if (isKeyframe == std::exchange(m_hasKeyframe, true)) {
+        const bool expectsKeyframe = !m_hasKeyframe;
+        m_hasKeyframe = true;
+        if (isKeyframe != expectsKeyframe) {
             return protocolError();
         }
         if (isKeyframe) {
@@ -125,12 +129,16 @@ void StreamFollower::applyEvent(events::SessionEvent event) {
         return;
     }
     const auto* round = std::get_if<poller::PollProgress>(std::get_if<poller::PollerEvent>(&event));
-    if (round && round->done && std::exchange(m_isCatchingUp, false) && m_heldStatus) {
-        reportStatus(std::exchange(m_heldStatus, nullptr));
+    if (m_isCatchingUp && round && round->done) {
+        m_isCatchingUp = false;
+        if (m_heldStatus) {
+            reportStatus(std::exchange(m_heldStatus, nullptr));
+        }
     }
     // A new engine restores the findings that this session has already reported.
     const auto* finding = std::get_if<FindingEvent>(&event);
-    if (finding && finding->kind == FindingEvent::Kind::Restored && m_isCatchingUp &&
+    const bool isRestored = finding && finding->kind == FindingEvent::Kind::Restored;
+    if (isRestored && m_isCatchingUp &&
         std::ranges::count(m_status->findings, finding->finding->id, &diagnosis::Finding::id) > 0) {
         return;
     }

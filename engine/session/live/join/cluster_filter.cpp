@@ -42,9 +42,10 @@ void ClusterFilter::discardMembers() {
     m_isSearching = true;
     m_lastMatch.reset();
     // The polls of a node that had members were compared with those members.
-    if (std::exchange(m_members, {}).hasApplicationNode()) {
+    if (m_members.hasApplicationNode()) {
         m_polls.clear();
     }
+    m_members = {};
 }
 
 void ClusterFilter::handleNodeStart(base::Instant now) {
@@ -274,7 +275,8 @@ std::optional<ClusterFilter::SeedChoice> ClusterFilter::selectSeed(
     std::optional<std::tuple<Rank, bool, base::Instant, base::Endpoint>> best;
     for (const auto& [address, poll] : m_polls) {
         const bool isSeed = seedsByAddress.contains(address);
-        const bool isCandidate = poll.rank && poll.at >= since && (isSeed || poll.rank != Rank{});
+        const bool hasRecentRank = poll.rank && poll.at >= since;
+        const bool isCandidate = hasRecentRank && (isSeed || poll.rank != Rank{});
         if (isCandidate) {
             best = std::max(best, {{*poll.rank, isSeed, poll.at, address}});
         }

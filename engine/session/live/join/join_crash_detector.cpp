@@ -137,9 +137,11 @@ std::vector<std::string> JoinCrashDetector::takeCrashedPeers(
         }
         if (peer.isClosed) {
             crashed.push_back(peer.name);
-            hasContactCrashed = hasContactCrashed || peer.isContacted;
-        } else {
-            hasContactSurvived = hasContactSurvived || peer.isContacted;
+            if (peer.isContacted) {
+                hasContactCrashed = true;
+            }
+        } else if (peer.isContacted) {
+            hasContactSurvived = true;
         }
     }
     const bool haveContactsCrashed = hasContactCrashed && !hasContactSurvived;

@@ -65,7 +65,8 @@ void JoinGate::handleView(base::Instant now, const poller::MemberViewRef& view,
         return;
     }
     // A later list may come from another cluster, which the merge check reports.
-    if (std::exchange(m_firstViewDeadline, std::nullopt)) {
+    if (m_firstViewDeadline) {
+        m_firstViewDeadline.reset();
         useView(now, view);
     }
     if (owner && !m_ownerDeadline) {
@@ -109,8 +110,8 @@ void JoinGate::stopAckSampling() {
 bool JoinGate::isChecking(base::Instant now) const {
     const bool awaitsNameLookup = m_nameCheck.isBlockingJoin() && !m_nameCheck.describeRisk(now);
     // An empty optional compares less than any time.
-    return now < m_firstViewDeadline || now < m_ownerDeadline || m_ackDeadline ||
-           awaitsNameLookup || m_seedClusters.isAwaitingSeeds(now);
+    const bool awaitsResponse = now < m_firstViewDeadline || now < m_ownerDeadline || m_ackDeadline;
+    return awaitsResponse || awaitsNameLookup || m_seedClusters.isAwaitingSeeds(now);
 }
 
 void JoinGate::updatePlan(base::Instant now, const base::Endpoint& advertised, bool isUdpBlocked) {
@@ -120,7 +121,8 @@ void JoinGate::updatePlan(base::Instant now, const base::Endpoint& advertised, b
     m_plan.reset();
     const bool hasCommand = std::ranges::any_of(m_commands, &WaitingCommand::hasView);
     const bool hasFirstJoin = !m_isOpen && (m_facts.view || m_firstViewDeadline);
-    if (!(hasCommand || hasFirstJoin || isUdpBlocked) || isChecking(now)) {
+    const bool needsPlan = hasCommand || hasFirstJoin || isUdpBlocked;
+    if (!needsPlan || isChecking(now)) {
         return;
     }
     m_facts.address = advertised;
@@ -146,7 +148,8 @@ const events::JoinPlan* JoinGate::pendingPlan() const {
 
 bool JoinGate::tryOpen() {
     const bool hasNoSeeds = !m_facts.view && !m_firstViewDeadline;
-    if (!m_isOpen && (hasNoSeeds || (m_plan && !m_plan->needsConsent()))) {
+    const bool isPlanApproved = m_plan && !m_plan->needsConsent();
+    if (!m_isOpen && (hasNoSeeds || isPlanApproved)) {
         m_isOpen = true;
         m_refused.reset();
         m_filter.activate();
@@ -221,7 +224,9 @@ bool JoinGate::checkCommand(base::Instant now, WaitingCommand& command,
         }
     }
     command.checkedSeeds.insert({view->address.ip.unmapped(), view->address.port});
-    if (!std::exchange(command.hasView, true) && !hasLivePeers) {
+    const bool isFirstView = !command.hasView;
+    command.hasView = true;
+    if (isFirstView && !hasLivePeers) {
         useView(now, view);
     }
     return false;

@@ -45,8 +45,9 @@ JoinMachine::JoinMachine(const SessionConfig& config, const Environment& environ
 }
 
 bool JoinMachine::isRunning() const {
-    return in<join::Preparing>() || in<join::CheckingUdp>() || in<join::Unreachable>() ||
-           in<join::Announced>() || in<join::Moving>();
+    const bool awaitsAnnouncement =
+        in<join::Preparing>() || in<join::CheckingUdp>() || in<join::Unreachable>();
+    return awaitsAnnouncement || in<join::Announced>() || in<join::Moving>();
 }
 
 bool JoinMachine::isAdmitted() const {
@@ -61,9 +62,11 @@ const events::JoinPlan* JoinMachine::pendingPlan() const {
 
 void JoinMachine::setBound(const base::Endpoint& bound) {
     const auto* restarting = in<join::Restarting>();
+    const bool isRejoining = restarting && m_gate.isOpen();
     // While the network is down, the only other choice is loopback.
-    m_address.setBound(bound, restarting && m_gate.isOpen() &&
-                                  (restarting->keepsLostAddress || !m_address.findReplacement()));
+    const bool keepsAddress =
+        isRejoining && (restarting->keepsLostAddress || !m_address.findReplacement());
+    m_address.setBound(bound, keepsAddress);
 }
 
 void JoinMachine::start(const JoinContext& context) {
@@ -73,7 +76,9 @@ void JoinMachine::start(const JoinContext& context) {
     m_nodeSetup = setup();
     if (in<join::Restarting>()) {
         // Without a member list, there is no node to ask for a reverse probe.
-        m_udp = m_udp == UdpCheck::NotDue && !m_detectedApp.empty() ? UdpCheck::Due : m_udp;
+        if (m_udp == UdpCheck::NotDue && !m_detectedApp.empty()) {
+            m_udp = UdpCheck::Due;
+        }
         enterNext(context);
         proceed(context);
         return;
@@ -144,13 +149,14 @@ void JoinMachine::handleNodeEvent(const JoinContext& context, const swim::Event&
     m_filter->handleNodeEvent(event);
     m_peers.handleNodeEvent(event);
     const auto* result = std::get_if<swim::CommandResult>(&event);
+    const bool isLeaveDone = result && result->id == kLeaveId && result->final;
     if (in<join::Leaving>()) {
         handleLeaveEvent(context, event);
     } else if (result && result->id == kSeedJoinId) {
         m_seeds.handleResult(context, *result);
     } else if (in<join::Withdrawing>() && m_peers.isLeaveAck(context.node, event)) {
         m_state = join::Withdrawing{/*isAcked=*/true};
-    } else if (in<join::Withdrawing>() && result && result->id == kLeaveId && result->final) {
+    } else if (in<join::Withdrawing>() && isLeaveDone) {
         restart(m_address.bound().port, /*keepsLostAddress=*/false);
     }
 }
@@ -178,8 +184,8 @@ bool JoinMachine::mayMerge() const {
     const bool isFirstJoinApproved =
         m_options.allowsMerge || settings.acceptedRisks.contains(events::JoinRisk::Kind::Merge);
     // A session that does not poll has no checks.
-    return settings.allowMerge || !settings.autoStart ||
-           (isFirstJoinApproved && !m_peers.hadPeers());
+    const bool skipsMergeCheck = settings.allowMerge || !settings.autoStart;
+    return skipsMergeCheck || (isFirstJoinApproved && !m_peers.hadPeers());
 }
 
 void JoinMachine::updatePlan(const JoinContext& context) {
@@ -200,9 +206,9 @@ void JoinMachine::proceed(const JoinContext& context) {
 void JoinMachine::enterNext(const JoinContext& context) {
     updatePlan(context);
     const auto replacement = m_address.findReplacement();
-    const bool mayBeKnown =
-        m_gate.isOpen() && m_udp != UdpCheck::Failed &&
-        (!m_address.advertised().ip.isLoopback() || m_peers.countLive(context.node) > 0);
+    const bool mayHaveJoined = m_gate.isOpen() && m_udp != UdpCheck::Failed;
+    const bool mayBeKnown = mayHaveJoined && (!m_address.advertised().ip.isLoopback() ||
+                                              m_peers.countLive(context.node) > 0);
     if (isNodeOutdated()) {
         restart(m_address.bound().port, /*keepsLostAddress=*/true);
     } else if (replacement && !mayBeKnown) {
@@ -374,7 +380,9 @@ void JoinMachine::detectApp(const JoinContext& context, const poller::MemberView
     if (needsNewAddress) {
         restart(m_address.bound().port, /*keepsLostAddress=*/true);
     } else if (settings.app == "auto" && !view.tcpOnly) {
-        m_udp = m_udp == UdpCheck::NotDue ? UdpCheck::Due : m_udp;
+        if (m_udp == UdpCheck::NotDue) {
+            m_udp = UdpCheck::Due;
+        }
         enterNext(context);
     }
 }
@@ -509,14 +517,16 @@ void JoinMachine::leave(const JoinContext& context, swim::CommandId id) {
     // earlier leave, the intent would be a duplicate (protocol.md 8.5).
     command.silent = hasLivePeers && (m_connection.state().kind == ConnectionKind::Refused ||
                                       in<join::NameConflict>());
+    const bool mayHaveContactedSeeds =
+        m_gate.isOpen() && hasSeeds() && !m_gate.nameCheck().isBlockingJoin();
     const bool mayBeListed =
-        !m_connection.isAwaitingAdmission() &&
-        (hasLivePeers || (m_gate.isOpen() && hasSeeds() && !m_gate.nameCheck().isBlockingJoin()));
+        !m_connection.isAwaitingAdmission() && (hasLivePeers || mayHaveContactedSeeds);
     // Send the leave to peers that are known to respond, because randomly chosen members may not
     // exist if the member list contains thousands of bogus entries.
     for (const diagnosis::MemberStatus& member : context.status.members) {
-        if (mayBeListed && command.priorityPeers.size() < kMaxLastKnownPeers &&
-            isRespondingPeer(member, context) &&
+        const bool needsMorePeers =
+            mayBeListed && command.priorityPeers.size() < kMaxLastKnownPeers;
+        if (needsMorePeers && isRespondingPeer(member, context) &&
             m_filter->isInCluster(member.name(), member.address())) {
             command.priorityPeers.push_back(member.address());
         }
@@ -562,12 +572,14 @@ void JoinMachine::handleLeaveEvent(const JoinContext& context, const swim::Event
 void JoinMachine::finishLeave(join::Leaving leaving) {
     swim::CommandResult& result = *leaving.result;
     result.id = leaving.id;
-    const bool neverJoined = !result.elapsed && (m_connection.isAwaitingAdmission() ||
-                                                 (hasSeeds() && !m_peers.hadPeers()));
+    const bool isStillJoining =
+        m_connection.isAwaitingAdmission() || (hasSeeds() && !m_peers.hadPeers());
+    const bool neverJoined = !result.elapsed && isStillJoining;
     // Without a network, the local node has already marked its peers dead, and they have marked it
     // dead. The leave then reaches no peer.
     const bool isOnline = m_address.isOnline();
-    const bool isUnacked = !neverJoined && !leaving.isAcked && (result.elapsed || !isOnline);
+    const bool needsAck = !neverJoined && (result.elapsed || !isOnline);
+    const bool isUnacked = needsAck && !leaving.isAcked;
     base::LocalizedText summary = base::phrase("Left the cluster.");
     if (neverJoined) {
         result.ok = true;
@@ -576,13 +588,16 @@ void JoinMachine::finishLeave(join::Leaving leaving) {
         summary = base::phrase("Session ended without joining a cluster.");
     } else if (isUnacked) {
         result.ok = false;
-        result.text = isOnline ? base::phrase(
-                                     "No peer acknowledged the leave message. Peers may "
-                                     "mark the local node as dead.")
-                               : base::phrase(
-                                     "Cannot send the leave message: this host has no "
-                                     "network connection. Peers will mark the local node "
-                                     "as dead.");
+        if (isOnline) {
+            result.text = base::phrase(
+                "No peer acknowledged the leave message. Peers may "
+                "mark the local node as dead.");
+        } else {
+            result.text = base::phrase(
+                "Cannot send the leave message: this host has no "
+                "network connection. Peers will mark the local node "
+                "as dead.");
+        }
     }
     m_state = join::Left{isUnacked, result.ok ? summary : result.text};
     m_actions.emplace_back(std::move(result));

@@ -6,6 +6,86 @@
 
 namespace swimscope::session {
 
+namespace {
+
+base::Phrase describeJoining(const JoinStateInputs& inputs) {
+    if (inputs.checkingInbound) {
+        return base::phrase("Checking that nodes can ping this host before joining.");
+    }
+    if (inputs.unrefutable) {
+        return base::phrase(
+            "The local node was suspected at the maximum incarnation, which cannot be "
+            "refuted. It will rejoin after peers reap its entry (about a minute). Use a "
+            "different name to join immediately.");
+    }
+    if (inputs.markedDeadBy > 0 && !inputs.conflictAddress) {
+        return base::phrase(
+            "The local node is marked dead by {0} of {1} nodes. It will rejoin when they "
+            "receive its alive message or reap its entry (about a minute).",
+            inputs.markedDeadBy, inputs.observers);
+    }
+    if (inputs.conflictAddress) {
+        return base::phrase(
+            "Peers still list the local node's name at {0}. The join will "
+            "complete when they reap that entry, about a minute after the node at "
+            "that address stops.",
+            inputs.conflictAddress->toString());
+    }
+    return base::phrase("Waiting for peers to list the local node.");
+}
+
+base::Phrase describeJoined(const JoinStateInputs& inputs) {
+    if (inputs.refusal && inputs.livePeers == 0) {
+        return base::phrase(
+            "{0} of {1} nodes list the local node as alive, but the local node rejects all "
+            "of them. {2}",
+            inputs.listedBy, inputs.observers, *inputs.refusal);
+    }
+    if (inputs.observers == 0) {
+        return base::phrase(
+            "The local node has joined, but Swimscope cannot confirm that peers "
+            "list it because their member lists are unavailable.");
+    }
+    return base::phrase("The local node is listed as alive by {0} of {1}.", inputs.listedBy,
+                        base::counted(inputs.observers, "{0} polled node", "{0} polled nodes"));
+}
+
+base::Phrase describeRefused(const JoinStateInputs& inputs) {
+    if (inputs.refusal) {
+        return *inputs.refusal;
+    }
+    if (inputs.conflictAddress) {
+        return base::phrase(
+            "The name {0} is in use by the node at {1}. Join with a different name.", inputs.name,
+            inputs.conflictAddress->toString());
+    }
+    if (!inputs.refusalAdvice.empty()) {
+        return inputs.refusalAdvice;
+    }
+    return base::phrase(
+        "Nodes respond, but none lists the local node. An allowlist, a protocol version "
+        "mismatch or an application rule is blocking the join. Use Observe mode.");
+}
+
+base::Phrase describeAlone(const JoinStateInputs& inputs) {
+    if (inputs.onlyColocatedPeers) {
+        return base::phrase(
+            "The local node has no live peers outside this host. Retrying the seeds and "
+            "the last known nodes.");
+    }
+    if (inputs.hasSeeds) {
+        return base::phrase(
+            "The local node has no live peers. Retrying the seeds and "
+            "the last known nodes.");
+    }
+    return base::phrase(
+        "The local node is the only cluster member. Other nodes "
+        "can join at {0}.",
+        inputs.address);
+}
+
+}  // namespace
+
 std::optional<events::ConnectionState> JoinStateTracker::update(base::Instant now,
                                                                 const JoinStateInputs& inputs) {
     events::ConnectionState next;
@@ -58,8 +138,8 @@ JoinStateTracker::Kind JoinStateTracker::classify(base::Instant now,
     }
     // The local node is joined if a peer lists it as alive. It also stays joined while it is only
     // suspected and can still refute.
-    if (inputs.listedBy > 0 || (m_wasListed && inputs.suspectedBy > 0 && !inputs.unrefutable &&
-                                inputs.markedDeadBy == 0)) {
+    const bool isOnlySuspected = m_wasListed && inputs.suspectedBy > 0 && inputs.markedDeadBy == 0;
+    if (inputs.listedBy > 0 || (isOnlySuspected && !inputs.unrefutable)) {
         m_wasListed = true;
         m_unlistedSince.reset();
         return Kind::Joined;
@@ -84,71 +164,13 @@ base::Phrase JoinStateTracker::describe(Kind kind, const JoinStateInputs& inputs
         case Kind::Connecting:
             return base::phrase("Contacting the seeds.");
         case Kind::Joining:
-            if (inputs.checkingInbound) {
-                return base::phrase("Checking that nodes can ping this host before joining.");
-            }
-            if (inputs.unrefutable) {
-                return base::phrase(
-                    "The local node was suspected at the maximum incarnation, which cannot be "
-                    "refuted. It will rejoin after peers reap its entry (about a minute). Use a "
-                    "different name to join immediately.");
-            }
-            if (inputs.markedDeadBy > 0 && !inputs.conflictAddress) {
-                return base::phrase(
-                    "The local node is marked dead by {0} of {1} nodes. It will rejoin when they "
-                    "receive its alive message or reap its entry (about a minute).",
-                    inputs.markedDeadBy, inputs.observers);
-            }
-            return inputs.conflictAddress
-                       ? base::phrase(
-                             "Peers still list the local node's name at {0}. The join will "
-                             "complete when they reap that entry, about a minute after the node at "
-                             "that address stops.",
-                             inputs.conflictAddress->toString())
-                       : base::phrase("Waiting for peers to list the local node.");
+            return describeJoining(inputs);
         case Kind::Joined:
-            if (inputs.refusal && inputs.livePeers == 0) {
-                return base::phrase(
-                    "{0} of {1} nodes list the local node as alive, but the local node rejects all "
-                    "of them. {2}",
-                    inputs.listedBy, inputs.observers, *inputs.refusal);
-            }
-            return inputs.observers == 0
-                       ? base::phrase(
-                             "The local node has joined, but Swimscope cannot confirm that peers "
-                             "list it because their member lists are unavailable.")
-                       : base::phrase("The local node is listed as alive by {0} of {1}.",
-                                      inputs.listedBy,
-                                      base::counted(inputs.observers, "{0} polled node",
-                                                    "{0} polled nodes"));
+            return describeJoined(inputs);
         case Kind::Refused:
-            if (inputs.refusal) {
-                return *inputs.refusal;
-            }
-            if (inputs.conflictAddress) {
-                return base::phrase(
-                    "The name {0} is in use by the node at {1}. Join with a different name.",
-                    inputs.name, inputs.conflictAddress->toString());
-            }
-            if (!inputs.refusalAdvice.empty()) {
-                return inputs.refusalAdvice;
-            }
-            return base::phrase(
-                "Nodes respond, but none lists the local node. An allowlist, a protocol version "
-                "mismatch or an application rule is blocking the join. Use Observe mode.");
+            return describeRefused(inputs);
         case Kind::Alone:
-            if (inputs.onlyColocatedPeers) {
-                return base::phrase(
-                    "The local node has no live peers outside this host. Retrying the seeds and "
-                    "the last known nodes.");
-            }
-            return inputs.hasSeeds ? base::phrase(
-                                         "The local node has no live peers. Retrying the seeds and "
-                                         "the last known nodes.")
-                                   : base::phrase(
-                                         "The local node is the only cluster member. Other nodes "
-                                         "can join at {0}.",
-                                         inputs.address);
+            return describeAlone(inputs);
         case Kind::Offline:
             return base::phrase(
                 "This host has no network connection. The local node will rejoin when the network "

@@ -19,8 +19,8 @@ bool isSwimscopeRow(const poller::ViewRow* row) {
 std::optional<std::uint64_t> NameCheck::checkView(base::Instant now,
                                                   const poller::MemberView& view) {
     const poller::ViewRow* row = view.find(m_name);
-    if (m_state == State::Allowed || m_state == State::Taken || view.observer == m_name ||
-        isSwimscopeRow(row)) {
+    const bool isDecided = m_state == State::Allowed || m_state == State::Taken;
+    if (isDecided || view.observer == m_name || isSwimscopeRow(row)) {
         return std::nullopt;
     }
     const poller::DecodedStateRef state = products::all().detectState(view);
@@ -44,9 +44,10 @@ std::optional<std::uint64_t> NameCheck::checkView(base::Instant now,
     if (!clock || isSwimscopeRow(view.find(view.observer)) || now < m_nextLookup) {
         return std::nullopt;
     }
-    if (std::exchange(m_state, State::Unverified) == State::Unlisted) {
+    if (m_state == State::Unlisted) {
         m_lookupDeadline = now + kPreJoinPollTimeout;
     }
+    m_state = State::Unverified;
     m_nextLookup = now + kNameLookupInterval;
     return clock;
 }

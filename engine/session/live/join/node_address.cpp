@@ -42,8 +42,9 @@ bool NodeAddress::matchFamily(const base::IpAddress& member) {
 bool NodeAddress::adopt(const base::Endpoint& listed) {
     // If the node listens on all interfaces, any address of this host with the node's port belongs
     // to the node. No other program can respond there.
-    const bool isOwn = isAutomatic() && listed.port == m_bound.port && listed != advertised() &&
-                       !listed.ip.isLoopback() && hasInterface(listed.ip);
+    const bool isAlternative =
+        isAutomatic() && listed.port == m_bound.port && listed != advertised();
+    const bool isOwn = isAlternative && !listed.ip.isLoopback() && hasInterface(listed.ip);
     if (isOwn) {
         m_adopted = listed;
     }

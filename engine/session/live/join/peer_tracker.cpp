@@ -38,7 +38,8 @@ std::size_t PeerTracker::countLive(const swim::Node& node) const {
 
 bool PeerTracker::isLeaveAck(const swim::Node& node, const swim::Event& event) const {
     const auto* exchange = std::get_if<swim::PushPullDone>(&event);
-    return exchange && exchange->initiated && node.hasLeft() && !isColocated(exchange->peer.ip);
+    const bool hasPushedLeave = exchange && exchange->initiated && node.hasLeft();
+    return hasPushedLeave && !isColocated(exchange->peer.ip);
 }
 
 void PeerTracker::addResponding(const JoinContext& context) {
@@ -59,7 +60,9 @@ void PeerTracker::updateLastKnown(const swim::Node& node) {
         if (isLivePeer(node, row)) {
             const base::Endpoint address = node.table().identity(row).address();
             m_lastKnown.push_back(address.toString());
-            m_hadRemotePeers = m_hadRemotePeers || !m_address.isOnThisHost(address.ip);
+            if (!m_hadRemotePeers) {
+                m_hadRemotePeers = !m_address.isOnThisHost(address.ip);
+            }
         }
     }
 }
@@ -70,7 +73,9 @@ void PeerTracker::handleNodeEvent(const swim::Event& event) {
             m_ownEntry.doesOwnerRespond = m_ownEntry.owner && result->ok;
         }
     } else if (const auto* refuted = std::get_if<swim::SelfRefuted>(&event)) {
-        m_ownEntry.isUnrefutable = m_ownEntry.isUnrefutable || refuted->incarnation == 0;
+        if (refuted->incarnation == 0) {
+            m_ownEntry.isUnrefutable = true;
+        }
     } else if (const auto* taken = std::get_if<swim::NameTaken>(&event)) {
         m_ownEntry.owner =
             taken->holder == base::Endpoint{} ? std::nullopt : std::optional(taken->holder);
@@ -131,7 +136,8 @@ std::vector<std::string> PeerTracker::detectRemoval(const JoinContext& context,
     std::vector<std::string> addresses;
     for (std::size_t i = 0; i < views.observers().size(); ++i) {
         const diagnosis::MemberStatus* peer = context.status.find(views.observers()[i]);
-        if (!views.isResponding(i) || !peer || peer->name() == name || peer->isSwimscopeNode() ||
+        const bool isApplicationPeer = peer && peer->name() != name && !peer->isSwimscopeNode();
+        if (!views.isResponding(i) || !isApplicationPeer ||
             !filter.isInCluster(peer->name(), peer->address())) {
             continue;
         }
@@ -143,7 +149,9 @@ std::vector<std::string> PeerTracker::detectRemoval(const JoinContext& context,
             addresses.push_back(peer->address().toString());
         }
     }
-    m_wasListed = m_wasListed && addresses.empty();
+    if (!addresses.empty()) {
+        m_wasListed = false;
+    }
     return addresses;
 }
 

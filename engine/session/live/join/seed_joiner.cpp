@@ -178,9 +178,10 @@ void SeedJoiner::reportFailure() {
         worst.isHealthy()
             ? base::phrase("{0}. Retrying.", m_failure.phrase())
             : base::phrase("Join failed and will be retried. {0} {1}", worst.text, worst.advice);
-    if (std::exchange(m_lastNotice, text) == text) {
+    if (m_lastNotice == text) {
         return;
     }
+    m_lastNotice = text;
     if (!worst.isHealthy()) {
         m_actions.emplace_back(events::EndpointDiagnosed{0, worst});
     }

@@ -70,8 +70,12 @@ bool SilenceDetector::detectIsolation(const JoinContext& context, const JoinStat
     if (silence < isolationTimeout(node)) {
         return false;
     }
-    m_isUdpBlocked = inputs.livePeers > 0 && inputs.listedBy + inputs.suspectedBy > 0 &&
-                     (isTcpWorking(node) || m_isUdpBlocked);
+    const bool isMember = inputs.livePeers > 0 && inputs.listedBy + inputs.suspectedBy > 0;
+    if (!isMember) {
+        m_isUdpBlocked = false;
+    } else if (isTcpWorking(node)) {
+        m_isUdpBlocked = true;
+    }
     if (m_isUdpBlocked) {
         // TCP probes still succeed, so the node suspects no peer and needs no restart.
         refuteOverTcp(node, inputs);
@@ -96,7 +100,8 @@ void SilenceDetector::pingRespondingPeers(const JoinContext& context) {
                                    : swim::MemberTable::kNone;
         if (row != swim::MemberTable::kNone && table.state(row) == swim::State::Alive) {
             m_actions.emplace_back(NodeCommand{swim::SendPing{std::string(member.name())}});
-            if (--remaining == 0) {
+            --remaining;
+            if (remaining == 0) {
                 return;
             }
         }

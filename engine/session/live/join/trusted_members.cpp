@@ -27,7 +27,11 @@ void TrustedMembers::remove(std::string_view name, const base::Endpoint& address
         --m_applicationNodeCount;
     }
     const auto entry = m_addresses.find(hashAddress(address));
-    if (entry != m_addresses.end() && --entry->second.memberCount == 0) {
+    if (entry == m_addresses.end()) {
+        return;
+    }
+    --entry->second.memberCount;
+    if (entry->second.memberCount == 0) {
         m_addresses.erase(entry);
     }
 }

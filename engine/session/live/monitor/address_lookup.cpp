@@ -31,9 +31,9 @@ std::optional<poller::SendAppQuery> AddressLookup::makeStatusQuery(
         const std::size_t column = (m_lastId + i) % count;
         const poller::MemberView& view = *matrix.view(column);
         const diagnosis::MemberStatus* agent = status.find(view.observer);
+        const bool isSwimscope = agent && agent->isSwimscopeNode();
         // An agent ignores a query about itself.
-        if (!matrix.isResponding(column) || view.observer == node ||
-            (agent && agent->isSwimscopeNode())) {
+        if (!matrix.isResponding(column) || view.observer == node || isSwimscope) {
             continue;
         }
         ++decoded;

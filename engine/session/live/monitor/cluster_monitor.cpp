@@ -128,7 +128,8 @@ events::PollingState ClusterMonitor::configurePolling(base::Instant now,
     } else if (command.interval || wasPaused) {
         m_polls.restart();
     }
-    if (wasPaused && !m_polls.isPaused() && settings.mode == AccessMode::Observe && m_hasView) {
+    const bool hasResumed = wasPaused && !m_polls.isPaused();
+    if (hasResumed && settings.mode == AccessMode::Observe && m_hasView) {
         m_probes.startSampling();
     }
     const events::PollingState state{m_polls.isPaused(), settings.pollInterval, settings.rateLimit};
@@ -139,7 +140,9 @@ events::PollingState ClusterMonitor::configurePolling(base::Instant now,
 void ClusterMonitor::submit(poller::PollerCommandId id, poller::PollerCommand command) {
     m_probes.handleCommand(id, command);
     if (auto* poll = std::get_if<poller::PollCluster>(&command)) {
-        m_config.settings.allowAnySubnet = m_config.settings.allowAnySubnet || poll->anySubnet;
+        if (poll->anySubnet) {
+            m_config.settings.allowAnySubnet = true;
+        }
         *poll = m_polls.complete(std::move(*poll));
     } else if (auto* check = std::get_if<poller::CheckEndpoint>(&command)) {
         if (check->reverseProbe || m_config.settings.mode == AccessMode::Join) {
@@ -220,8 +223,6 @@ bool ClusterMonitor::isFromIgnoredNode(const poller::PollerEvent& event) const {
 }
 
 void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, Output& output) {
-    auto* fetched = std::get_if<poller::FetchSucceeded>(&event);
-    const auto* pinged = std::get_if<poller::PingCompleted>(&event);
     if (isFromIgnoredNode(event)) {
         return;
     }
@@ -229,6 +230,7 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
         m_heldProgress.push_back(std::get<poller::PollProgress>(event));
         return;
     }
+    auto* fetched = std::get_if<poller::FetchSucceeded>(&event);
     if (fetched) {
         fetched->view = m_analyzer.decodeState(fetched->view);
     }
@@ -239,72 +241,111 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
     m_polls.handleEvent(event);
     if (const auto* result = std::get_if<poller::PollerResult>(&event)) {
         handleResult(now, *result);
-        return;
-    }
-    if (const auto* checked = std::get_if<poller::EndpointChecked>(&event)) {
+    } else if (const auto* checked = std::get_if<poller::EndpointChecked>(&event)) {
         m_analyzer.handle(now, event);
-        if (checked->result->scope == poller::CheckScope::Protocol) {
-            return;
-        }
-        explainIgnoredPlaintext(*checked->result);
-        m_lastDiagnosis = {checked->id, diagnoseForApp(*checked->result, m_config.settings.app)};
-        if (checked->id >= kInternalIds && m_config.settings.mode == AccessMode::Join) {
-            output.inputs.emplace_back(*m_lastDiagnosis.finding);
-        } else if (checked->id < kInternalIds || m_seedChecker.isOutage()) {
-            m_outbox.report(m_lastDiagnosis);
-        }
+        handleCheck(*checked, output);
+    } else if (fetched) {
+        handleFetch(now, std::move(event), output);
+    } else {
+        handleObservation(now, std::move(event), output);
+    }
+}
+
+/// Handles an event that contains a FetchSucceeded.
+void ClusterMonitor::handleFetch(base::Instant now, poller::PollerEvent event, Output& output) {
+    const poller::MemberViewRef& view = std::get<poller::FetchSucceeded>(event).view;
+    if (!isForeignCluster(*view)) {
+        m_analyzer.handle(now, event);
+        m_history.handleView(now, *view);
+        m_outbox.setProduct(m_analyzer.product());
+    }
+    updateSeedChecker(event);
+    handleView(now, view);
+    if (!view->partial) {
+        output.inputs.emplace_back(view);
+    }
+    // The member lists of peers must not be mistaken for the local node's list, so only the states
+    // combined from them are reported.
+    if (!hasLocalNode()) {
+        m_outbox.report(std::move(event));
+    }
+}
+
+void ClusterMonitor::handleCheck(const poller::EndpointChecked& checked, Output& output) {
+    if (checked.result->scope == poller::CheckScope::Protocol) {
         return;
     }
-    const auto* gossip = std::get_if<poller::GossipReceived>(&event);
-    const bool isUserMessage = gossip && gossip->kind == poller::GossipKind::User;
-    if (auto member =
-            isUserMessage ? app_protocols::decodeAddressResponse(gossip->bytes) : std::nullopt) {
+    explainIgnoredPlaintext(*checked.result);
+    m_lastDiagnosis = {checked.id, diagnoseForApp(*checked.result, m_config.settings.app)};
+    const bool isInternal = checked.id >= kInternalIds;
+    if (isInternal && m_config.settings.mode == AccessMode::Join) {
+        output.inputs.emplace_back(*m_lastDiagnosis.finding);
+    } else if (!isInternal || m_seedChecker.isOutage()) {
+        m_outbox.report(m_lastDiagnosis);
+    }
+}
+
+/// Returns true if the raw message must be neither analyzed nor reported, because it responds to an
+/// address lookup or contains gossip keys.
+bool ClusterMonitor::consumeUserMessage(base::Instant now, const poller::GossipReceived& gossip,
+                                        Output& output) {
+    if (auto member = app_protocols::decodeAddressResponse(gossip.bytes)) {
         m_dispatcher.handleAddress(*member);
         m_analyzer.apply(now, *member);
         output.inputs.emplace_back(*std::move(member));
-        return;
+        return true;
     }
     // A local node receives the same gossip through Output::gossip and reports it itself.
-    if (isUserMessage && !hasLocalNode()) {
-        reportSample(*gossip);
+    if (!hasLocalNode()) {
+        reportSample(gossip);
     }
-    if (isUserMessage && app_protocols::containsKeys(gossip->bytes)) {
-        return;
-    }
-    if (!fetched || !isForeignCluster(*fetched->view)) {
-        m_analyzer.handle(now, event);
-        if (fetched) {
-            m_history.handleView(now, *fetched->view);
-            m_outbox.setProduct(m_analyzer.product());
+    return app_protocols::containsKeys(gossip.bytes);
+}
+
+/// Analyzes and reports gossip, probe results, failed fetches and the progress of a poll.
+void ClusterMonitor::handleObservation(base::Instant now, poller::PollerEvent event,
+                                       Output& output) {
+    const auto* gossip = std::get_if<poller::GossipReceived>(&event);
+    if (gossip && gossip->kind == poller::GossipKind::User) {
+        const bool isConsumed = consumeUserMessage(now, *gossip, output);
+        if (isConsumed) {
+            return;
         }
     }
-    if (m_config.settings.autoStart && (fetched || m_config.settings.mode != AccessMode::Join)) {
-        m_seedChecker.handleEvent(event, m_hasView && !status().connectionLostSince);
+    m_analyzer.handle(now, event);
+    if (m_config.settings.mode != AccessMode::Join) {
+        updateSeedChecker(event);
     }
-    if (fetched) {
-        handleView(now, fetched->view);
-        if (!fetched->view->partial) {
-            output.inputs.emplace_back(fetched->view);
-        }
-    } else if (const auto* progress = std::get_if<poller::PollProgress>(&event)) {
+
+    const auto* failed = std::get_if<poller::FetchFailed>(&event);
+    const auto* pinged = std::get_if<poller::PingCompleted>(&event);
+    if (const auto* progress = std::get_if<poller::PollProgress>(&event)) {
         // The status of a round is reported before its end.
         if (progress->done) {
             m_analyzer.endRound(now, m_polls.isPaused());
             m_analyzer.evaluateIfChanged(now);
         }
         m_polls.handleProgress(*progress);
-    } else if (const auto* failed = std::get_if<poller::FetchFailed>(&event)) {
-        output.hasKeyMismatch |= failed->error == poller::FetchError::KeyMismatch;
+    } else if (failed) {
+        if (failed->error == poller::FetchError::KeyMismatch) {
+            output.hasKeyMismatch = true;
+        }
         output.inputs.emplace_back(*failed);
     } else if (const auto* probe = std::get_if<poller::ReverseProbeReceived>(&event)) {
         output.inputs.emplace_back(*probe);
     } else if (pinged && pinged->rtt && !pinged->viaTcp) {
         output.inputs.emplace_back(*pinged);
     }
-    // The member lists of peers must not be mistaken for the local node's list, so only the states
-    // combined from them are reported.
-    if (!hasLocalNode() || !(fetched || std::holds_alternative<poller::FetchFailed>(event))) {
+    // A session with a local node reports no fetches. See handleFetch().
+    if (!failed || !hasLocalNode()) {
         m_outbox.report(std::move(event));
+    }
+}
+
+void ClusterMonitor::updateSeedChecker(const poller::PollerEvent& event) {
+    if (m_config.settings.autoStart) {
+        const bool isConnected = m_hasView && !status().connectionLostSince;
+        m_seedChecker.handleEvent(event, isConnected);
     }
 }
 
@@ -314,21 +355,21 @@ void ClusterMonitor::handleView(base::Instant now, const poller::MemberViewRef& 
         m_config.clusterIp = view->address.ip;
         updateAddresses(now);
     }
-    if (view->tcpOnly && !std::exchange(m_hasReportedTcpOnly, true)) {
+    if (view->tcpOnly && !m_hasReportedTcpOnly) {
+        m_hasReportedTcpOnly = true;
         m_outbox.notify(
             events::SessionNotice::Severity::Info,
             base::phrase("This cluster uses only TCP, like Loki, Mimir, Tempo and Cortex. Pings "
                          "and connectivity measurements are unavailable."));
     }
-    const bool isFirst = !std::exchange(m_hasView, true);
-    if (isFirst) {
-        m_isSerf = products::all()
-                       .findProduct(products::all().detectState(*view))
-                       .traits()
-                       .usesSerfProtocol();
+    if (m_hasView) {
+        return;
     }
-    if (isFirst && m_config.settings.mode == AccessMode::Observe && m_config.settings.autoStart &&
-        !m_polls.isPaused()) {
+    m_hasView = true;
+    const poller::DecodedStateRef state = products::all().detectState(*view);
+    m_isSerf = products::all().findProduct(state).traits().usesSerfProtocol();
+    const bool isPolling = m_config.settings.autoStart && !m_polls.isPaused();
+    if (isPolling && m_config.settings.mode == AccessMode::Observe) {
         m_probes.startSampling();
     }
 }
@@ -336,8 +377,8 @@ void ClusterMonitor::handleView(base::Instant now, const poller::MemberViewRef& 
 void ClusterMonitor::explainIgnoredPlaintext(const poller::EndpointCheckResult& check) {
     const poller::CheckResponse* response = check.find(poller::CheckKind::AsConfigured);
     const bool isPlaintext = response && response->reply == poller::CheckReply::Plaintext;
-    if (isPlaintext && m_history.requiresEncryption() &&
-        !std::exchange(m_hasExplainedPlaintext, true)) {
+    if (isPlaintext && m_history.requiresEncryption() && !m_hasExplainedPlaintext) {
+        m_hasExplainedPlaintext = true;
         m_outbox.notify(events::SessionNotice::Severity::Warning,
                         base::phrase("Plaintext responses are ignored, because this cluster was "
                                      "encrypted in an earlier session. If encryption has been "
@@ -382,9 +423,13 @@ void ClusterMonitor::handleResult(base::Instant now, const poller::PollerResult&
 bool ClusterMonitor::isForeignCluster(const poller::MemberView& view) const {
     const auto isSeed = [&view](const auto& seed) { return seed.first == view.address; };
     const auto isKnown = [this](const poller::ViewRow& row) { return status().find(row.name()); };
-    return m_config.settings.autoStart && !status().members.empty() && m_config.seedNames.empty() &&
-           std::ranges::none_of(m_config.seedAddresses, isSeed) &&
-           std::none_of(view.rows.begin(), view.rows.end(), isKnown) &&
+    const bool hasMonitoredCluster = m_config.settings.autoStart && !status().members.empty();
+    const bool mayBeSeed =
+        !m_config.seedNames.empty() || std::ranges::any_of(m_config.seedAddresses, isSeed);
+    if (!hasMonitoredCluster || mayBeSeed) {
+        return false;
+    }
+    return std::none_of(view.rows.begin(), view.rows.end(), isKnown) &&
            !m_analyzer.isRegisteredInstance(view);
 }
 

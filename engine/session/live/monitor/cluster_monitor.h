@@ -79,6 +79,12 @@ public:
 
 private:
     void handleEvent(base::Instant now, poller::PollerEvent event, Output& output);
+    void handleFetch(base::Instant now, poller::PollerEvent event, Output& output);
+    void handleCheck(const poller::EndpointChecked& checked, Output& output);
+    bool consumeUserMessage(base::Instant now, const poller::GossipReceived& gossip,
+                            Output& output);
+    void handleObservation(base::Instant now, poller::PollerEvent event, Output& output);
+    void updateSeedChecker(const poller::PollerEvent& event);
     void handleView(base::Instant now, const poller::MemberViewRef& view);
     void explainIgnoredPlaintext(const poller::EndpointCheckResult& check);
     void reportSample(const poller::GossipReceived& gossip);

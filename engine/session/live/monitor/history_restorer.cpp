@@ -29,8 +29,9 @@ std::map<std::string, base::Endpoint> selectNodesToPoll(const diagnosis::History
             const bool isGone = member.verdict == diagnosis::Verdict::Left ||
                                 !member.successor.empty() || member.address.ip.empty();
             const bool isListed = view != nullptr && view->find(member.name) != nullptr;
-            if ((member.verdict == diagnosis::Verdict::Alive) == wasAlive && !isGone && !isListed &&
-                nodes.size() < kMaxRestoredSeeds) {
+            const bool isMissing = !isGone && !isListed;
+            const bool isInThisPass = (member.verdict == diagnosis::Verdict::Alive) == wasAlive;
+            if (isInThisPass && isMissing && nodes.size() < kMaxRestoredSeeds) {
                 nodes.emplace(member.name, member.address);
             }
         }
@@ -82,9 +83,13 @@ void HistoryRestorer::handleView(base::Instant now, const poller::MemberView& vi
 
 bool HistoryRestorer::handleClientHistory(base::Instant now,
                                           const diagnosis::HistoryRestored& history) {
-    const bool hasRestarted =
-        history != diagnosis::HistoryRestored() && restore(now, history, nullptr);
-    if (std::exchange(m_answer, Answer::None) == Answer::Awaited) {
+    bool hasRestarted = false;
+    if (history != diagnosis::HistoryRestored()) {
+        hasRestarted = restore(now, history, /*view=*/nullptr);
+    }
+    const bool wasAwaited = m_answer == Answer::Awaited;
+    m_answer = Answer::None;
+    if (wasAwaited) {
         m_analyzer.setHeld(now, false);
     }
     return hasRestarted;
@@ -115,9 +120,10 @@ void HistoryRestorer::confirm(base::Instant now, const poller::MemberView& view)
 
 bool HistoryRestorer::restore(base::Instant now, const diagnosis::HistoryRestored& history,
                               const poller::MemberView* view) {
-    if (std::exchange(m_isRestored, true)) {
+    if (m_isRestored) {
         return false;
     }
+    m_isRestored = true;
     if (history.requiresEncryption) {
         requireEncryption();
     }

@@ -50,7 +50,9 @@ poller::PollCluster PollSchedule::complete(poller::PollCluster command) {
             command.seeds.push_back(m_localNode->toString());
         }
     }
-    command.anySubnet = command.anySubnet || m_settings.allowAnySubnet;
+    if (m_settings.allowAnySubnet) {
+        command.anySubnet = true;
+    }
     for (const auto& [name, address] : m_restoredSeeds) {
         // Without the name, a failed poll would be no evidence about the node.
         const bool canPrefix = !name.empty() && name.find('/') == std::string::npos;
@@ -82,9 +84,12 @@ void PollSchedule::handleEvent(const poller::PollerEvent& event) {
     const auto* gossip = std::get_if<poller::GossipReceived>(&event);
     if (ping && !ping->rtt && !ping->viaTcp) {
         pollMembers({ping->node}, /*widens=*/false);
-    } else if (gossip && gossip->isFirst &&
-               (gossip->kind != poller::GossipKind::User || isLeaveIntent(gossip->bytes))) {
-        pollMembers({gossip->node, gossip->from}, /*widens=*/true);
+    } else if (gossip && gossip->isFirst) {
+        const bool affectsMembership =
+            gossip->kind != poller::GossipKind::User || isLeaveIntent(gossip->bytes);
+        if (affectsMembership) {
+            pollMembers({gossip->node, gossip->from}, /*widens=*/true);
+        }
     }
 }
 
@@ -106,12 +111,17 @@ void PollSchedule::handleProgress(const poller::PollProgress& progress) {
 void PollSchedule::tick(base::Instant now, const diagnosis::ClusterStatus& status) {
     const auto isGone = [&status](const auto& seed) {
         const diagnosis::MemberStatus* member = status.find(seed.first);
-        return member &&
-               (member->verdict() == diagnosis::Verdict::Left || member->address() != seed.second ||
-                status.successors.contains(seed.first));
+        if (!member) {
+            return false;
+        }
+        return member->verdict() == diagnosis::Verdict::Left || member->address() != seed.second ||
+               status.successors.contains(seed.first);
     };
-    if (m_progress.done && std::erase_if(m_restoredSeeds, isGone) > 0) {
-        restart();
+    if (m_progress.done) {
+        const std::size_t goneCount = std::erase_if(m_restoredSeeds, isGone);
+        if (goneCount > 0) {
+            restart();
+        }
     }
     decltype(m_findings) findings;
     std::vector<std::string> culprits;
@@ -129,7 +139,9 @@ void PollSchedule::tick(base::Instant now, const diagnosis::ClusterStatus& statu
         culprits.push_back(status.pendingNodes[i]);
     }
     const bool awaitsRecheck = status.undecidedUntil && *status.undecidedUntil > now;
-    if (std::exchange(m_findings, findings) != findings || awaitsRecheck) {
+    const bool haveFindingsChanged = findings != m_findings;
+    m_findings = std::move(findings);
+    if (haveFindingsChanged || awaitsRecheck) {
         widen();
     }
     if (culprits.empty()) {

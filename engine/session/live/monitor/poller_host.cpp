@@ -136,9 +136,10 @@ std::optional<events::PollerMetrics> PollerHost::takeMetrics() {
     poller::Poller::Counters counters = m_poller->counters();
     counters.wireBytesSent += m_localBytesSent;
     counters.wireBytesReceived += m_localBytesReceived;
-    if (std::exchange(m_lastCounters, counters) == counters) {
+    if (m_lastCounters == counters) {
         return std::nullopt;
     }
+    m_lastCounters = counters;
     return events::PollerMetrics{
         counters.fetches,        counters.failed,           counters.pings,
         counters.indirectProbes, counters.gossip,           counters.datagramsSent,

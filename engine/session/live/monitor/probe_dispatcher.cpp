@@ -63,14 +63,15 @@ void ProbeDispatcher::tick(base::Instant now, const diagnosis::ClusterStatus& st
     for (const diagnosis::ProbeRequest& request : status.probeRequests) {
         const ProbePolicy policy = findProbePolicy(request.probe);
         const bool needsLookup = request.address == base::Endpoint{};
-        if ((policy.needsUdp && !canSendUdp) ||
-            (request.probe != Probe::StatusLookup &&
-             needsLookup != (request.probe == Probe::AddressLookup))) {
+        const bool isApplicable = request.probe == Probe::StatusLookup ||
+                                  needsLookup == (request.probe == Probe::AddressLookup);
+        if (!isApplicable || (policy.needsUdp && !canSendUdp)) {
             continue;
         }
         Backoff& backoff = m_backoffs[{request.probe, request.node}];
         backoff.lastRequested = now;
-        if (now >= backoff.due && started[request.probe]++ < policy.maxPerTick) {
+        if (now >= backoff.due && started[request.probe] < policy.maxPerTick) {
+            ++started[request.probe];
             backoff.delay = std::clamp(2 * backoff.delay, policy.firstDelay, policy.maxDelay);
             backoff.due = now + backoff.delay;
             send(request, status);

@@ -62,6 +62,7 @@ void ProbeSchedule::handleEvent(base::Instant now, const poller::PollerEvent& ev
     const auto* link = std::get_if<poller::LinkProbed>(&event);
     const auto* progress = std::get_if<poller::PollProgress>(&event);
     const auto* ping = std::get_if<poller::PingCompleted>(&event);
+    const bool isUdpAck = ping && ping->rtt && !ping->viaTcp;
     if (result && result->id == m_measurement.id) {
         handleMeasurementResult(*result);
     } else if (result && result->id == m_pendingStop) {
@@ -75,8 +76,7 @@ void ProbeSchedule::handleEvent(base::Instant now, const poller::PollerEvent& ev
         }
     } else if (link && !link->isAutomatic && m_pendingStop == 0) {
         handleMeasuredLink(now, *link);
-    } else if (ping && ping->rtt && !ping->viaTcp &&
-               std::holds_alternative<TcpFallback>(m_sampling)) {
+    } else if (isUdpAck && std::holds_alternative<TcpFallback>(m_sampling)) {
         startSampling();
         m_outbox.notify(
             events::SessionNotice::Severity::Info,
@@ -90,10 +90,15 @@ void ProbeSchedule::handleMeasuredLink(base::Instant now, const poller::LinkProb
     if (link.verdict == Unreachable) {
         m_measurement.failedLinkNodes.insert({link.from, link.to});
     }
-    if (m_settings.mode == AccessMode::ObserveTcp &&
-        (link.verdict != Reachable || m_analyzer.status().hasUndecidedCause()) &&
-        !std::exchange(m_followUpEnd, now + kFollowUpTime) &&
-        std::holds_alternative<Off>(m_sampling)) {
+    const bool needsFollowUp =
+        m_settings.mode == AccessMode::ObserveTcp &&
+        (link.verdict != Reachable || m_analyzer.status().hasUndecidedCause());
+    if (!needsFollowUp) {
+        return;
+    }
+    const bool wasFollowingUp = m_followUpEnd.has_value();
+    m_followUpEnd = now + kFollowUpTime;
+    if (!wasFollowingUp && std::holds_alternative<Off>(m_sampling)) {
         m_poller.submitInternal(poller::SampleGossip{});
     }
 }
@@ -103,7 +108,9 @@ bool ProbeSchedule::canSendUdpProbes() const {
 }
 
 void ProbeSchedule::handleMeasurementResult(const poller::PollerResult& result) {
-    if (std::exchange(m_isMeasuring, !result.final) == result.final) {
+    const bool isMeasuring = !result.final;
+    if (m_isMeasuring != isMeasuring) {
+        m_isMeasuring = isMeasuring;
         reportState();
     }
     // A single lost ack does not prove that a link is down. After a measurement that the user
@@ -132,7 +139,8 @@ void ProbeSchedule::tick(base::Instant now) {
 void ProbeSchedule::updateLinkSampling() {
     const bool isWanted = m_settings.autoStart && m_settings.mode != AccessMode::ObserveTcp &&
                           !std::holds_alternative<TcpFallback>(m_sampling);
-    if (std::exchange(m_isSamplingLinks, isWanted) != isWanted) {
+    if (m_isSamplingLinks != isWanted) {
+        m_isSamplingLinks = isWanted;
         m_poller.submitInternal(poller::SampleLinks{isWanted});
     }
 }

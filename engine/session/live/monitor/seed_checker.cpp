@@ -8,9 +8,10 @@ void SeedChecker::handleEvent(const poller::PollerEvent& event, bool isConnected
         return;
     }
     const auto* progress = std::get_if<poller::PollProgress>(&event);
+    const bool isUnanswered = progress && progress->done && progress->answered == 0;
     // A sampled round may consist only of nodes that are down, so it proves no outage.
-    const bool hasRoundFailed = progress && progress->done && progress->answered == 0 &&
-                                (!isConnected || progress->scope == poller::PollScope::Full);
+    const bool hasRoundFailed =
+        isUnanswered && (!isConnected || progress->scope == poller::PollScope::Full);
     if (!hasRoundFailed) {
         return;
     }

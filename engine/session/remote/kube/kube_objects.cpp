@@ -177,8 +177,11 @@ KubePod readPod(const PodQuery& query, const json::Value& item, const base::IpAd
     }
     for (const json::Value& mount : container.at("volumeMounts").children) {
         const json::Value& volume = findElement(item.at("spec/volumes"), textAt(mount, "name"));
-        (isScratchVolume(volume) ? pod.folders : pod.forbiddenFolders)
-            .push_back(textAt(mount, "mountPath"));
+        if (isScratchVolume(volume)) {
+            pod.folders.push_back(textAt(mount, "mountPath"));
+        } else {
+            pod.forbiddenFolders.push_back(textAt(mount, "mountPath"));
+        }
     }
     pod.debugContainers = listDebugContainers(item);
     return pod;

@@ -66,7 +66,8 @@ bool KubeRouter::avoidLastPod(bool allowsUpload) {
             std::ranges::count(pod.debugContainers, DebugContainer::State::Running,
                                &DebugContainer::state) > 0;
         const bool acceptsUpload = allowsUpload && !m_rejected.contains(describeConfiguration(pod));
-        return pod.pod.name != m_lastPod && pod.isReady && (hasDebugContainer || acceptsUpload);
+        const bool canRunEngine = pod.isReady && (hasDebugContainer || acceptsUpload);
+        return pod.pod.name != m_lastPod && canRunEngine;
     };
     if (std::ranges::none_of(m_pods, isUsable)) {
         return false;
@@ -84,7 +85,8 @@ void KubeRouter::readTarget() {
     const auto handleObject = [this](const Kubectl::Output& json) {
         const auto query = json ? readPodQuery(m_target, *json) : base::Error{json.error()};
         if (!query) {
-            return endSearch(base::Error{query.error()});
+            endSearch(base::Error{query.error()});
+            return;
         }
         m_query = *query;
         m_kubectl->namespaceName = query->namespaceName;
@@ -112,7 +114,8 @@ void KubeRouter::handlePods(base::Result<std::vector<KubePod>> pods) {
         list.pods = m_reported.pods;
         list.error = pods.error().phrase();
     }
-    if (std::exchange(m_reported, list) != list) {
+    if (m_reported != list) {
+        m_reported = list;
         m_handlers.onPods(list);
     }
     if (!m_isSearching) {
@@ -128,8 +131,22 @@ void KubeRouter::handlePods(base::Result<std::vector<KubePod>> pods) {
         endSearch(base::Error{list.error});
     } else if (m_pods.empty()) {
         endSearch(base::Error{base::phrase("{0} has no running pod", m_settings.target)});
-    } else if (!useRunningContainer(std::exchange(m_avoidedPod, {})) && !useRunningContainer({}) &&
-               !awaitDebugContainer()) {
+    } else {
+        selectContainer();
+    }
+}
+
+/// Prefers a running container outside the avoided pod, then any running container, then a debug
+/// container.
+void KubeRouter::selectContainer() {
+    const std::string avoidedPod = std::exchange(m_avoidedPod, {});
+    if (useRunningContainer(avoidedPod)) {
+        return;
+    }
+    if (useRunningContainer({})) {
+        return;
+    }
+    if (!awaitDebugContainer()) {
         addDebugContainer();
     }
 }
@@ -192,8 +209,9 @@ bool KubeRouter::awaitDebugContainer() {
         for (const DebugContainer& debug : pod.debugContainers) {
             // An admission webhook may have rewritten the image of the added container.
             const bool isAdded = pod.pod.name + "/" + debug.name == m_added;
-            if (debug.state == State::Running ||
-                (!isAdded && (debug.image != m_settings.image || debug.state == State::Exited))) {
+            const bool isReusable = debug.image == m_settings.image && debug.state != State::Exited;
+            const bool isAwaited = debug.state != State::Running && (isAdded || isReusable);
+            if (!isAwaited) {
                 continue;
             }
             if (debug.state != State::Starting) {
@@ -214,8 +232,10 @@ void KubeRouter::addDebugContainer() {
         return pod.pod.name == m_proposedPod && pod.isReady == m_pods.front().isReady;
     });
     const KubePod& pod = proposed == m_pods.end() ? m_pods.front() : *proposed;
-    const bool isApproved = std::exchange(m_settings.allowDebugContainer, false) &&
-                            (m_proposedPod.empty() || m_proposedPod == pod.pod.name);
+    const bool isApproved =
+        m_settings.allowDebugContainer && (m_proposedPod.empty() || m_proposedPod == pod.pod.name);
+    // An approval is valid for one attempt.
+    m_settings.allowDebugContainer = false;
     if (!isApproved) {
         m_proposedPod = pod.pod.name;
         m_lastPod = pod.pod.name;

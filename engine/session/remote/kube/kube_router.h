@@ -53,6 +53,7 @@ private:
     void readTarget();
     void listPods();
     void handlePods(base::Result<std::vector<KubePod>> pods);
+    void selectContainer();
     bool useRunningContainer(const std::string& avoidedPod);
     bool awaitDebugContainer();
     void addDebugContainer();

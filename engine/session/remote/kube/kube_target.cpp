@@ -9,7 +9,11 @@
 namespace swimscope::session::remote {
 
 bool isKubeName(std::string_view text) {
-    return !text.empty() && text.size() <= 253 && text.front() != '-' &&
+    constexpr std::size_t kMaxDnsNameLength = 253;
+    if (text.empty() || text.size() > kMaxDnsNameLength) {
+        return false;
+    }
+    return text.front() != '-' &&
            text.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-.") == text.npos;
 }
 
