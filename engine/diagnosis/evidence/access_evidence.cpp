@@ -22,8 +22,10 @@ void addOutageFacts(const Observations& observed, Evidence& evidence) {
         const Reachability& reach = node->second;
         paths.lastResponseAt =
             std::max(paths.lastResponseAt, reach.lastResponseTime().value_or(base::Instant{}));
-        contactAt = std::max({contactAt, paths.lastResponseAt,
-                              reach.failure() ? reach.failure()->contactAt : contactAt});
+        contactAt = std::max(contactAt, paths.lastResponseAt);
+        if (reach.failure()) {
+            contactAt = std::max(contactAt, reach.failure()->contactAt);
+        }
     }
     std::size_t unreachable = 0;
     std::size_t newlyFailing = 0;
@@ -36,26 +38,32 @@ void addOutageFacts(const Observations& observed, Evidence& evidence) {
             continue;
         }
         const bool isNewFailure = reach.failedSince() > paths.lastResponseAt;
-        unreachable += reach.isFetchFailing() ? 1 : 0;
-        newlyFailing += isNewFailure ? 1 : 0;
+        if (reach.isFetchFailing()) {
+            ++unreachable;
+        }
+        if (isNewFailure) {
+            ++newlyFailing;
+        }
         // Behind a port forward, most nodes never respond, which is no loss of contact.
         if (reach.lastResponseTime() &&
             (isNewFailure || reach.lostSince() > paths.lastResponseAt + kLostPingDelay)) {
             ++newlySilent;
         }
-        hasNoNetwork = hasNoNetwork || isBlockedBy(reach, poller::FetchError::NoNetwork) ||
-                       isBlockedBy(reach, poller::FetchError::AddressUnavailable);
+        if (isBlockedBy(reach, poller::FetchError::NoNetwork) ||
+            isBlockedBy(reach, poller::FetchError::AddressUnavailable)) {
+            hasNoNetwork = true;
+        }
     }
     // In a large cluster, it takes too long to poll every node.
     const bool hasSampleFailed =
         newlyFailing >= std::clamp<std::size_t>(nodes.size() / 2 + 1, 2, kOutageSampleSize) &&
         now > contactAt + kMinOutageSilence;
-    const bool isLost =
-        hasSampleFailed || (unreachable == nodes.size() && (unreachable > 1 || hasNoNetwork));
+    const bool haveAllFailed = unreachable == nodes.size() && (unreachable > 1 || hasNoNetwork);
+    const bool isLost = hasSampleFailed || haveAllFailed;
+    const bool isSilenceRecent = now > paths.lastResponseAt + kMinLocalOutage &&
+                                 now < paths.lastResponseAt + 2 * kMinOutageSilence;
     evidence.cluster.add(Fact::ContactFading,
-                         newlySilent > 1 && !observed.snapshot.isOneShot() &&
-                             now > paths.lastResponseAt + kMinLocalOutage &&
-                             now < paths.lastResponseAt + 2 * kMinOutageSilence);
+                         newlySilent > 1 && !observed.snapshot.isOneShot() && isSilenceRecent);
     evidence.cluster.add(Fact::NoNodeResponds, isLost);
     evidence.cluster.add(Fact::HostOffline, isLost && hasNoNetwork);
 }
@@ -69,21 +77,25 @@ void addUdpFacts(const Observations& observed, Evidence& evidence) {
     const auto losing = std::ranges::count_if(nodes, [lastAck](const auto* node) {
         return node->second.lastLossAt() > lastAck + kLostPingDelay;
     });
+    const bool isSilent = losing > 1;
+    const auto respondsOnlyToPolls = [lastAck](const Reachability& reach) {
+        return reach.lastLossAt() > lastAck + kLostPingDelay &&
+               reach.fetchedAt() > reach.lostSince() && !reach.isFetchFailing();
+    };
     // The nodes get their NoAck symptoms one after another. The first one must not be singled out.
     bool isConfirmed = false;
     for (const auto& [member, node] : evidence.nodes) {
-        isConfirmed = isConfirmed || node.facts.has(Fact::NoAck);
-        if (node.facts.has(Fact::NoAck) ||
-            (losing > 1 && node.reach && node.reach->lastLossAt() > lastAck + kLostPingDelay &&
-             node.reach->fetchedAt() > node.reach->lostSince() && !node.reach->isFetchFailing())) {
+        if (node.facts.has(Fact::NoAck)) {
+            isConfirmed = true;
+            evidence.paths.tcpOnlyNodes.emplace_back(node.name());
+        } else if (isSilent && node.reach && respondsOnlyToPolls(*node.reach)) {
             evidence.paths.tcpOnlyNodes.emplace_back(node.name());
         }
     }
-    const bool isSilent = losing > 1;
+    const bool worksOnlyOverTcp = isSilent && isConfirmed && evidence.paths.tcpOnlyNodes.size() > 1;
     evidence.cluster.add(Fact::NoNodeAcks, isSilent);
     evidence.cluster.add(Fact::UdpUnavailable,
-                         observed.store.inboundUdpBlocked ||
-                             (isSilent && isConfirmed && evidence.paths.tcpOnlyNodes.size() > 1));
+                         observed.store.inboundUdpBlocked || worksOnlyOverTcp);
 }
 
 /// Returns true if the only response comes through a loopback port of this host from a node with a

@@ -11,8 +11,9 @@ static std::vector<std::string> listStoppedNodes(const Evidence& evidence) {
     using enum Fact;
     std::vector<std::string> names;
     for (const auto& [member, node] : evidence.nodes) {
-        const bool isUnreachable = node.reach && node.reach->isUnresponsive() &&
-                                   !node.facts.has(Answers) && !evidence.cluster.has(Forwarded);
+        const bool isSilent =
+            node.reach && node.reach->isUnresponsive() && !node.facts.has(Answers);
+        const bool isUnreachable = isSilent && !evidence.cluster.has(Forwarded);
         // A node that was seen to stop counts once its verdict changes, like its peers that stop
         // with it.
         const bool isSuspected =
@@ -47,13 +48,16 @@ void collectApplicationEvidence(const Observations& observed, Evidence& evidence
     }
     for (auto& [member, node] : evidence.nodes) {
         const MemberHistory& history = *node.status.history();
+        const bool hasNewId = !history.previousNodeId.empty() &&
+                              snapshot.now() < history.nodeIdChangedAt + kNodeIdChangeRetention;
+        if (!hasNewId) {
+            continue;
+        }
         // Two agents with one name also alternate between two IDs.
-        node.facts.add(Fact::NodeIdReplaced,
-                       !history.previousNodeId.empty() &&
-                           snapshot.now() < history.nodeIdChangedAt + kNodeIdChangeRetention &&
-                           !snapshot.matrix().hasAddressConflict(member) &&
-                           std::ranges::count(evidence.duplicateProcesses, node.name(),
-                                              &DuplicateProcesses::name) == 0);
+        const bool isNameShared = snapshot.matrix().hasAddressConflict(member) ||
+                                  std::ranges::count(evidence.duplicateProcesses, node.name(),
+                                                     &DuplicateProcesses::name) > 0;
+        node.facts.add(Fact::NodeIdReplaced, !isNameShared);
     }
 }
 

@@ -31,8 +31,9 @@ public:
         addLinkFacts();
         addReachedByPeersFacts();
         addBlockFacts();
-        if (m_observed.partitions.isPartitioned() && !hasClusterFact(Fact::GroupsBridged) &&
-            (m_snapshot.isOneShot() || m_snapshot.hasCompletedRound())) {
+        const bool hasBaseline = m_snapshot.isOneShot() || m_snapshot.hasCompletedRound();
+        if (hasBaseline && m_observed.partitions.isPartitioned() &&
+            !hasClusterFact(Fact::GroupsBridged)) {
             addViewFacts();
         }
         addFailedNodeFacts();
@@ -63,9 +64,14 @@ private:
     /// Returns true if a failed probe to or from the node is evidence about the network.
     bool isEvaluated(const std::string& name) const {
         const MemberStatus* status = findStatus(m_snapshot, name);
+        if (!status || status->isSwimscopeNode()) {
+            return false;
+        }
         const Reachability* reach = m_snapshot.reachability().find(name);
-        return status && !status->isSwimscopeNode() && status->verdict() != Verdict::Dead &&
-               status->verdict() != Verdict::Left && !(reach && reach->hasAmbiguousAddress()) &&
+        const bool isDown =
+            status->verdict() == Verdict::Dead || status->verdict() == Verdict::Left;
+        const bool hasAmbiguousAddress = reach && reach->hasAmbiguousAddress();
+        return !isDown && !hasAmbiguousAddress &&
                !m_evidence.factsOf(m_snapshot, name).hasAny(kFaultsThatFailLinks);
     }
 
@@ -103,11 +109,14 @@ private:
     bool isSuspected(const std::string& name, base::Instant since) {
         const NodeEvidence& suspect = node(name);
         const std::vector<base::Instant>& refutations = suspect.status.history()->refutations;
-        return suspect.facts.hasAny({Fact::ReportedSuspect, Fact::ReportedDead, Fact::Missing}) ||
-               suspect.status.history()->disputedSince ||
-               m_snapshot.matrix().tally(suspect.member).listedCount() == 0 ||
-               (!refutations.empty() &&
-                refutations.back() > std::max(since, m_snapshot.now() - kSeparationEcho));
+        const bool isDisputed =
+            suspect.facts.hasAny({Fact::ReportedSuspect, Fact::ReportedDead, Fact::Missing}) ||
+            suspect.status.history()->disputedSince;
+        const bool isUnlisted = m_snapshot.matrix().tally(suspect.member).listedCount() == 0;
+        const bool hasRecentlyRefuted =
+            !refutations.empty() &&
+            refutations.back() > std::max(since, m_snapshot.now() - kSeparationEcho);
+        return isDisputed || isUnlisted || hasRecentlyRefuted;
     }
 
     bool suspectsAnyPeer(const std::string& name) const {
@@ -127,7 +136,7 @@ private:
 
     /// Returns true if the node's member list was fetched late enough to show the suspicions that a
     /// complete cut would cause. Requests that list otherwise.
-    bool hasLateView(const std::string& name) {
+    bool awaitLateView(const std::string& name) {
         const Reachability* reach = m_snapshot.reachability().find(name);
         const base::Instant due = m_out.links.since + kSuspicionDelay;
         if (reach && !reach->isFetchFailing() &&
@@ -171,9 +180,11 @@ private:
             Facts& facts = node(name).facts;
             facts = facts | Facts{Fact::PeerLinksFail, Fact::PeerLinkBroken};
             facts.add(Fact::CutOffFromPeers, isCutOff);
-            facts.add(Fact::KeptAliveByTcp, !isCutOff && hasLateView(name) &&
-                                                !suspectsAnyPeer(name) && !wasRecentlySeparated());
-            m_out.isSeparated |= isCutOff;
+            if (isCutOff) {
+                m_out.isSeparated = true;
+            } else if (awaitLateView(name)) {
+                facts.add(Fact::KeptAliveByTcp, !suspectsAnyPeer(name) && !wasRecentlySeparated());
+            }
             addSymptom(name, phrase("Indirect probes between {0} and its peers fail", name));
         }
     }
@@ -215,9 +226,13 @@ private:
         for (const auto& [name, times] : losses) {
             // One short outage affects all links at the same time.
             const auto [first, last] = std::ranges::minmax(times);
-            if (times.size() >= kMinRowLinks && times.size() + 1 >= total &&
-                last > first + kLinkRetestTime && !hasClusterFact(Fact::RecentlyDiverged) &&
-                isEvaluated(name) && !node(name).facts.has(Fact::PeerLinksFail)) {
+            const bool isRecurring = last > first + kLinkRetestTime;
+            const bool hasNearlyAllLosses =
+                times.size() >= kMinRowLinks && times.size() + 1 >= total;
+            if (!isRecurring || !hasNearlyAllLosses || hasClusterFact(Fact::RecentlyDiverged)) {
+                continue;
+            }
+            if (isEvaluated(name) && !node(name).facts.has(Fact::PeerLinksFail)) {
                 // Suspicions mean that TCP pings fail too, as they do in repeated short outages.
                 node(name).facts.add(Fact::PeerLinksLossy,
                                      !isSuspected(name, from) && !mayLossBeCommon);
@@ -246,8 +261,11 @@ private:
     void addSuspecterFacts() {
         std::set<std::string_view> suspecters;
         for (const Symptom& symptom : m_evidence.symptoms) {
-            if (symptom.kind == Fact::ReportedSuspect && findStatus(m_snapshot, symptom.other) &&
-                !suspecters.insert(symptom.other).second) {
+            if (symptom.kind != Fact::ReportedSuspect || !findStatus(m_snapshot, symptom.other)) {
+                continue;
+            }
+            const bool isFirstSuspicion = suspecters.insert(symptom.other).second;
+            if (!isFirstSuspicion) {
                 node(symptom.other).facts.add(Fact::SuspectsPeers);
             }
         }
@@ -262,8 +280,10 @@ private:
         }
         for (Symptom& symptom : m_evidence.symptoms) {
             const auto member = m_snapshot.matrix().findMember(symptom.node);
-            if (!Facts{Fact::ReportedSuspect, Fact::ReportedDead}.has(symptom.kind) || !member ||
-                !m_snapshot.isResponding(*member) || !isEvaluated(symptom.node)) {
+            const bool isPeerReport =
+                Facts{Fact::ReportedSuspect, Fact::ReportedDead}.has(symptom.kind);
+            const bool isResponding = member && m_snapshot.isResponding(*member);
+            if (!isPeerReport || !isResponding || !isEvaluated(symptom.node)) {
                 continue;
             }
             const Tally tally = m_snapshot.matrix().tally(*member);
@@ -285,8 +305,10 @@ private:
         }
         for (Symptom& symptom : m_evidence.symptoms) {
             const auto member = m_snapshot.matrix().findMember(symptom.node);
-            if (Facts{Fact::RepeatedRefutes, Fact::ReportedSuspect}.has(symptom.kind) && member &&
-                m_snapshot.isResponding(*member) && isEvaluated(symptom.node)) {
+            const bool isSuspicion =
+                Facts{Fact::RepeatedRefutes, Fact::ReportedSuspect}.has(symptom.kind);
+            const bool isResponding = member && m_snapshot.isResponding(*member);
+            if (isSuspicion && isResponding && isEvaluated(symptom.node)) {
                 symptom.other = sharing.front()->name();
             }
         }
@@ -304,13 +326,20 @@ private:
             bool reachesLocalNode = false;
             for (const std::string& name : group) {
                 node(name).facts.add(Fact::PeerLinkBroken);
-                suspected += isSuspected(name, m_out.links.since) ? 1 : 0;
-                hasView = hasView || hasLateView(name);
+                if (isSuspected(name, m_out.links.since)) {
+                    ++suspected;
+                }
+                if (!hasView) {
+                    hasView = awaitLateView(name);
+                }
                 const PeerLink* link = m_observed.store.links.find(name, m_observed.store.self);
-                reachesLocalNode |=
-                    link && link->failures() == 0 && link->lastSuccess() >= m_out.links.since;
+                if (link && link->failures() == 0 && link->lastSuccess() >= m_out.links.since) {
+                    reachesLocalNode = true;
+                }
             }
-            localLinks += reachesLocalNode ? 1 : 0;
+            if (reachesLocalNode) {
+                ++localLinks;
+            }
         }
         for (const std::string& name : groups.back()) {
             addSymptom(name, phrase("Indirect probes between {0} and several peers fail", name));
@@ -324,7 +353,9 @@ private:
         m_evidence.cluster.add(Fact::GroupsBridged, isBridged);
         m_evidence.cluster.add(Fact::GroupsCutOff, isCutOff);
         m_evidence.cluster.add(Fact::GroupsKeptAliveByTcp, !isBridged && !isCutOff && hasView);
-        m_out.isSeparated |= isBridged || isCutOff;
+        if (isBridged || isCutOff) {
+            m_out.isSeparated = true;
+        }
     }
 
     /// Returns the groups of the member views, from the gossip pool that has the most of them.
@@ -385,8 +416,9 @@ private:
             for (const std::string& observer : observers) {
                 const auto state =
                     m_snapshot.reportedState(*member, *m_snapshot.findResponder(observer));
-                if (state == wire::NodeState::Suspect || state == wire::NodeState::Dead ||
-                    (retained && retained->isRetained(observer, name))) {
+                const bool isSuspectOrDead =
+                    state == wire::NodeState::Suspect || state == wire::NodeState::Dead;
+                if (isSuspectOrDead || (retained && retained->isRetained(observer, name))) {
                     return true;
                 }
             }
@@ -412,10 +444,12 @@ private:
         if (!hasOnlyLoneOutsiders) {
             return !hasNetworkFailed(groups);
         }
+        if (haveCommonPast(groups) || wasRecentlySeparated()) {
+            return false;
+        }
         // Without Serf, an isolated node that its peers have reaped looks like one that never
         // joined.
-        return !haveCommonPast(groups) && !wasRecentlySeparated() &&
-               (m_observed.partitions.areSeparateClusters() || findCommonAddress(groups));
+        return m_observed.partitions.areSeparateClusters() || findCommonAddress(groups);
     }
 
     /// Returns an address that no node advertises and at which every group has recently responded.
@@ -515,15 +549,25 @@ private:
         return absences;
     }
 
+    /// A lookup reveals the address of a node that only Serf lists, and starts its polls.
+    static bool needsAddressLookup(const NodeEvidence& entry) {
+        const MemberStatus& status = entry.status;
+        if (status.wasEverListed() || entry.reach) {
+            return false;
+        }
+        const bool isAbsenceExpected = status.verdict() == Verdict::Left ||
+                                       status.isSwimscopeNode() ||
+                                       entry.facts.has(Fact::HasSuccessor);
+        const bool hasFailed = status.verdict() == Verdict::Dead || status.serfStatus() == "failed";
+        return hasFailed && !isAbsenceExpected;
+    }
+
     void addFailedNodeFacts() {
         const std::vector<Absence> unmarked = listUnmarkedAbsences();
         std::multimap<base::Instant, NodeEvidence*> silent;
         for (auto& [member, failed] : m_evidence.nodes) {
             const Verdict verdict = failed.status.verdict();
-            // A lookup reveals the address of a node that only Serf lists, and starts its polls.
-            if (!failed.status.wasEverListed() && !failed.reach && verdict != Verdict::Left &&
-                !failed.status.isSwimscopeNode() && !failed.facts.has(Fact::HasSuccessor) &&
-                (verdict == Verdict::Dead || failed.status.serfStatus() == "failed")) {
+            if (needsAddressLookup(failed)) {
                 m_evidence.probeRequests.push_back(
                     {Probe::AddressLookup, std::string(failed.name()), {}});
             }
@@ -533,8 +577,9 @@ private:
             }
             const Reachability* reach = failed.reach;
             failed.facts.add(Fact::AddressUnknown, failed.status.isDeadWithoutAddress() && !reach);
-            if (reach ? reach->isUnresponsive() && !reach->isHostReachable()
-                      : verdict == Verdict::Dead) {
+            const bool isSilent = reach ? reach->isUnresponsive() && !reach->isHostReachable()
+                                        : verdict == Verdict::Dead;
+            if (isSilent) {
                 silent.emplace(failed.status.verdictSince(), &failed);
                 // Nodes that share an outage are marked down, and return, one after another.
                 const auto isShared = [reach](const Absence& other) {
@@ -547,7 +592,15 @@ private:
                                  reach && std::ranges::any_of(unmarked, isShared));
             }
         }
-        for (auto next = silent.begin(); next != silent.end() && ++next != silent.end();) {
+        addJointFailureFacts(silent);
+    }
+
+    /// Marks the nodes that went down at about the same time. The key is the time of the verdict.
+    static void addJointFailureFacts(const std::multimap<base::Instant, NodeEvidence*>& silent) {
+        if (silent.empty()) {
+            return;
+        }
+        for (auto next = std::next(silent.begin()); next != silent.end(); ++next) {
             const auto& [since, failed] = *std::prev(next);
             // A node that restarted under new names is one failure, not several.
             const bool isSameHost = !failed->status.isDeadWithoutAddress() &&

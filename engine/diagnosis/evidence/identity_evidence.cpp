@@ -54,19 +54,22 @@ void addInvalidAddressFacts(const ClusterSnapshot& snapshot, Evidence& evidence)
     for (const std::size_t member : index.undialableOrAbsent) {
         evidence.node(snapshot, member);
     }
-    for (std::size_t i = 0; hasRoutable && index.loopbackCount > 0 && i < snapshot.memberCount();
-         ++i) {
-        if (snapshot.status(i).address().ip.isLoopback()) {
-            evidence.node(snapshot, i);
+    if (hasRoutable && index.loopbackCount > 0) {
+        for (std::size_t member = 0; member < snapshot.memberCount(); ++member) {
+            if (snapshot.status(member).address().ip.isLoopback()) {
+                evidence.node(snapshot, member);
+            }
         }
     }
     for (auto& [member, node] : evidence.nodes) {
-        const bool isRemote = node.reach && node.reach->fetchedAt() &&
-                              !node.reach->fetchedFrom().ip.isLoopback() &&
+        const bool wasPolled = node.reach && node.reach->fetchedAt();
+        const bool isRemote = wasPolled && !node.reach->fetchedFrom().ip.isLoopback() &&
                               snapshot.responderCount() > 1;
         const auto isInvalid = [&](const base::IpAddress& ip) {
-            return ip.empty() || ip.isUnspecified() ||
-                   (ip.isLoopback() && (hasRoutable || isRemote));
+            if (ip.isLoopback()) {
+                return hasRoutable || isRemote;
+            }
+            return ip.empty() || ip.isUnspecified();
         };
         node.facts.add(Fact::AddressInvalid,
                        isComparable(node.status) && (isInvalid(node.status.address().ip) ||
@@ -93,8 +96,9 @@ void addResponderFacts(const Observations& observed, NodeEvidence& node, Evidenc
     if (last && last->name != node.name() && last->last > node.status.joinedAt()) {
         const auto other = snapshot.matrix().findMember(last->name);
         const auto* back = other ? names.findLastPeriod(ownAddress(snapshot, *other)) : nullptr;
-        node.facts.add(Fact::Swapped, back && back->name == node.name() && !back->isAdvertised &&
-                                          !last->isAdvertised);
+        const bool respondsAtOtherAddress = back && back->name == node.name();
+        node.facts.add(Fact::Swapped,
+                       respondsAtOtherAddress && !back->isAdvertised && !last->isAdvertised);
         // A responder that has left no longer uses the address.
         if (!other || snapshot.verdict(*other) != Verdict::Left) {
             // Two hosts with one address take turns, so the latest period is always recent.
@@ -114,8 +118,8 @@ void addResponderFacts(const Observations& observed, NodeEvidence& node, Evidenc
 /// Returns true if a peer lists the node at an address where the node responds but that it does not
 /// advertise. Peers keep the old address of a node that restarts with a new advertise address.
 bool isListedAtUnadvertisedAddress(const ClusterSnapshot& snapshot, const NodeEvidence& node) {
-    if (!node.reach || !node.reach->unadvertisedAddress() ||
-        !snapshot.matrix().hasAddressConflict(node.member) ||
+    const bool respondsElsewhere = node.reach && node.reach->unadvertisedAddress();
+    if (!respondsElsewhere || !snapshot.matrix().hasAddressConflict(node.member) ||
         ownAddress(snapshot, node.member) == node.reach->unadvertisedAddress()) {
         return false;
     }
@@ -145,13 +149,29 @@ void addAddressMismatch(const ClusterSnapshot& snapshot, NodeEvidence& node, Evi
          snapshot.now()});
 }
 
+/// Returns true if the node's address `ip` is valid only within one host.
+bool hasHostLocalAddress(const NodeEvidence& node, const base::IpAddress& ip,
+                         const std::vector<base::IpAddress>& verified) {
+    if (const base::Cidr* network = findHostLocalNetwork(ip)) {
+        // A responding neighbor shows that the network is routed, and so not local to one host.
+        const auto isNeighbor = [&](const base::IpAddress& other) {
+            return network->contains(other) || base::Cidr{ip, 24}.contains(other);
+        };
+        return std::ranges::none_of(verified, isNeighbor) && !node.facts.has(Fact::Refused);
+    }
+    // Any other address of this host qualifies only if the node is known to be running.
+    const bool isRefusedByThisHost =
+        node.reach && node.reach->failure() && node.reach->failure()->isRefusedByThisHost;
+    return isRefusedByThisHost && !node.status.history()->refutations.empty();
+}
+
 void addReachabilityFacts(const ClusterSnapshot& snapshot,
                           const std::vector<base::IpAddress>& verified, NodeEvidence& node) {
     const Reachability* reach = node.reach;
     const base::Endpoint address = ownAddress(snapshot, node.member);
-    const bool hasResponded =
-        reach && (reach->fetchedAt() || reach->udpAckAt() || reach->tcpAckAt());
-    node.facts.add(Fact::NeverResponded, !hasResponded);
+    const bool wasPolled = reach && reach->fetchedAt();
+    const bool hasAcked = reach && (reach->udpAckAt() || reach->tcpAckAt());
+    node.facts.add(Fact::NeverResponded, !wasPolled && !hasAcked);
     if (reach && reach->respondsAsAdvertised()) {
         if (node.facts.has(Fact::ReportedDead) && snapshot.isResponding(node.member)) {
             for (const std::size_t peer : snapshot.observersByState(node.member).dead) {
@@ -161,17 +181,7 @@ void addReachabilityFacts(const ClusterSnapshot& snapshot,
             }
         }
     } else if (!verified.empty()) {
-        const base::Cidr* network = findHostLocalNetwork(address.ip);
-        // A responding neighbor shows that the network is routed, and so not local to one host.
-        const auto isInNetwork = [&](const auto& ip) {
-            return network->contains(ip) || base::Cidr{address.ip, 24}.contains(ip);
-        };
-        // Any other address of this host qualifies only if the node is known to be running.
-        node.facts.add(
-            Fact::AddressHostLocal,
-            network ? std::ranges::none_of(verified, isInNetwork) && !node.facts.has(Fact::Refused)
-                    : reach && reach->failure() && reach->failure()->isRefusedByThisHost &&
-                          !node.status.history()->refutations.empty());
+        node.facts.add(Fact::AddressHostLocal, hasHostLocalAddress(node, address.ip, verified));
         node.facts.add(Fact::RespondsElsewhere,
                        reach && reach->unadvertisedAddress() && snapshot.isResponding(node.member));
     }
@@ -193,7 +203,8 @@ void addClusterAddressFacts(const Observations& observed, Evidence& evidence) {
             continue;
         }
         const std::optional<base::Endpoint>& address = node.reach->unadvertisedAddress();
-        if (!address || address->ip.isLoopback() || node.reach->isAckingPings() ||
+        const bool respondsAtRemoteAddress = address && !address->ip.isLoopback();
+        if (!respondsAtRemoteAddress || node.reach->isAckingPings() ||
             node.facts.has(Fact::AddressInvalid)) {
             return;
         }
@@ -222,8 +233,10 @@ void addClusterAddressFacts(const Observations& observed, Evidence& evidence) {
 /// so `other` may have changed its address too.
 bool mayHaveMovedToo(const ClusterSnapshot& snapshot, const NodeEvidence& mover,
                      const NodeEvidence& other) {
-    return !snapshot.isOneShot() && mover.facts.has(Fact::AddressMismatch) && mover.reach &&
-           other.reach && snapshot.findResponder(other.name()) &&
+    if (snapshot.isOneShot() || !mover.reach || !other.reach) {
+        return false;
+    }
+    return mover.facts.has(Fact::AddressMismatch) && snapshot.findResponder(other.name()) &&
            other.reach->fetchedAt() < mover.reach->fetchedAt();
 }
 
@@ -240,20 +253,32 @@ void compareAddressUsers(const Observations& observed, std::vector<NodeEvidence*
     const auto [isUp, joinedAt, isResponding] = rank(&newest);
     const bool alternates = observed.store.names.isShared(newest.status.address());
     const base::Instant arrival = joinedAt.value_or(newest.status.verdictSince());
+    const bool hasNewestJoined =
+        joinedAt || (isUp && snapshot.matrix().tally(newest.member).alive > 0);
     for (NodeEvidence* node : users) {
-        // The former process of a late observation may be only suspect so far.
-        const bool isDead = node->status.verdict() == Verdict::Dead ||
-                            (node->status.verdict() == Verdict::Suspect &&
-                             node->status.isStartTimeEstimated() && !alternates);
-        if (node == &newest || (!alternates && (mayHaveMovedToo(snapshot, *node, newest) ||
-                                                mayHaveMovedToo(snapshot, newest, *node)))) {
+        if (node == &newest) {
             continue;
         }
+        const bool mayBothHaveMoved =
+            mayHaveMovedToo(snapshot, *node, newest) || mayHaveMovedToo(snapshot, newest, *node);
+        if (mayBothHaveMoved && !alternates) {
+            continue;
+        }
+        // If monitoring began after the replacement, the former process may still be suspect.
+        const bool wasAlreadySuspect =
+            node->status.verdict() == Verdict::Suspect && node->status.isStartTimeEstimated();
+        const bool isDead =
+            node->status.verdict() == Verdict::Dead || (wasAlreadySuspect && !alternates);
         const bool runsToo = wasRunningAfter(node->status, arrival + kRejoinTime) &&
                              wasRunningAfter(node->status, snapshot.now() - kAddressHandoverTime) &&
                              !node->facts.has(Fact::Refused);
         const bool respondsToo = !joinedAt && isResponding && snapshot.isResponding(node->member);
-        if (isUp && ((alternates && !isDead) || runsToo || respondsToo)) {
+        const bool takesTurns = alternates && !isDead;
+        const bool isStillRunning = takesTurns || runsToo || respondsToo;
+        const bool isHandover =
+            joinedAt > node->status.joinedAt() && snapshot.now() < arrival + kAddressHandoverTime;
+        const bool isReplaced = isDead ? hasNewestJoined : isHandover;
+        if (isUp && isStillRunning) {
             node->facts.add(Fact::SharedAddress);
             newest.facts.add(Fact::SharedAddress);
             node->facts.add(Fact::AddressContested);
@@ -261,9 +286,7 @@ void compareAddressUsers(const Observations& observed, std::vector<NodeEvidence*
         } else if (newest.facts.has(Fact::AddressMismatch)) {
             // The node runs elsewhere, so it has not taken over the address.
             newest.facts.add(Fact::AddressContested);
-        } else if (isDead ? joinedAt || (isUp && snapshot.matrix().tally(newest.member).alive > 0)
-                          : joinedAt > node->status.joinedAt() &&
-                                snapshot.now() < arrival + kAddressHandoverTime) {
+        } else if (isReplaced) {
             node->facts.add(Fact::HasSuccessor);
             node->successor = newest.name();
         }
@@ -326,10 +349,13 @@ void addFamilyFacts(const std::vector<base::IpAddress>& verified, bool isV6, Evi
         const auto& history = *node->status.history();
         const bool lacksRoute = others > 0 && isUnverified && node->facts.has(Fact::NoNetwork);
         const bool isRunning = history.disputedSince || !history.refutations.empty();
-        node->facts.add(Fact::OtherFamily,
-                        areAllDisputed ? lacksRoute || (isRunning && !history.currentAbsence) ||
-                                             (isRunning && node->facts.has(Fact::NeverResponded))
-                                       : lacksRoute && !isDisputedByPeers(*node));
+        const bool hasStoppedResponding =
+            history.currentAbsence && !node->facts.has(Fact::NeverResponded);
+        if (areAllDisputed) {
+            node->facts.add(Fact::OtherFamily, lacksRoute || (isRunning && !hasStoppedResponding));
+        } else {
+            node->facts.add(Fact::OtherFamily, lacksRoute && !isDisputedByPeers(*node));
+        }
     }
 }
 

@@ -19,18 +19,22 @@ void addContactFacts(const ClusterSnapshot& snapshot, const Facts& cluster, Node
     }
     const auto ack = std::max(reach->udpAckAt(), reach->tcpAckAt());
     const bool isRefused = node.facts.has(Fact::Refused);
-    const bool answers =
-        (ack >= reach->failedSince() && reach->failure()->lastAt < *ack + kResponseValidity) ||
-        (!isRefused && (reach->isHostReachable() || node.facts.has(Fact::RespondsOtherwise)));
+    const auto hasAckedWithin = [&](base::Duration window) {
+        return ack >= reach->failedSince() && reach->failure()->lastAt < *ack + window;
+    };
+    const bool acceptsConnections =
+        !isRefused && (reach->isHostReachable() || node.facts.has(Fact::RespondsOtherwise));
+    const bool answers = hasAckedWithin(kResponseValidity) || acceptsConnections;
+    const bool isVerifiedAddress =
+        reach->respondsAsAdvertised() && reach->address() == node.status.address();
     // A refusal at any other address may come from a port forward or an unrelated host.
     const bool isOwnHost =
-        !reach->fetchedAt() || reach->address() == reach->fetchedFrom() ||
-        (reach->respondsAsAdvertised() && reach->address() == node.status.address());
+        !reach->fetchedAt() || reach->address() == reach->fetchedFrom() || isVerifiedAddress;
     node.facts.add(Fact::Answers, answers);
     node.facts.add(Fact::ProcessExited, !answers && isRefused && isOwnHost);
     // Heavy packet loss and long queues also make connections time out.
     const bool isDegraded =
-        (ack >= reach->failedSince() && reach->failure()->lastAt < *ack + kCongestedSilenceTime) ||
+        hasAckedWithin(kCongestedSilenceTime) ||
         ((node.facts | cluster).hasAny({Fact::PingLoss, Fact::LateAcks, Fact::AllPathsLossy}) &&
          !node.facts.has(Fact::PathSilent));
     // Lost pings confirm a single timeout only if the path has worked before, including UDP.
@@ -38,9 +42,10 @@ void addContactFacts(const ClusterSnapshot& snapshot, const Facts& cluster, Node
                              node.facts.has(Fact::PollsKeepFailing);
     const bool isLocalOutage =
         snapshot.reachability().wasLocalOutage(*reach->failedSince(), reach->failure()->lastAt);
-    node.facts.add(Fact::HostSilent, !answers && !isDegraded && !isLocalOutage && isConfirmed &&
-                                         node.facts.has(Fact::NoRoute) &&
-                                         !node.facts.has(Fact::FailedTogether));
+    const bool isUnreachable = !answers && node.facts.has(Fact::NoRoute);
+    const bool mayBeNetworkFault =
+        isDegraded || isLocalOutage || node.facts.has(Fact::FailedTogether);
+    node.facts.add(Fact::HostSilent, isUnreachable && isConfirmed && !mayBeNetworkFault);
 }
 
 /// A bad path from this host also silences TCP, so UDP or the peers must confirm the silence.
@@ -66,8 +71,18 @@ bool isExitConfirmed(const ClusterSnapshot& snapshot, const NodeEvidence& node) 
     });
     const auto dead = std::ssize(sides.dead);
     const auto suspect = std::ssize(sides.suspect);
-    return sides.left.empty() && node.status.serfStatus() != "left" &&
-           (dead > alive + suspect || (isOverdue && dead + suspect > alive));
+    const bool hasLeft = !sides.left.empty() || node.status.serfStatus() == "left";
+    const bool isDownForMajority = dead > alive + suspect || (isOverdue && dead + suspect > alive);
+    return isDownForMajority && !hasLeft;
+}
+
+bool isFailureConfirmed(const ClusterSnapshot& snapshot, const NodeEvidence& node) {
+    const Verdict verdict = node.status.verdict();
+    if (verdict == Verdict::Dead) {
+        return true;
+    }
+    return verdict != Verdict::Left && node.facts.has(Fact::ProcessExited) &&
+           isExitConfirmed(snapshot, node);
 }
 
 /// A node can be suspected long before it fails, for example across a partition. The symptoms of
@@ -91,9 +106,10 @@ void markClosedPorts(const ClusterSnapshot& snapshot, Evidence& evidence) {
             continue;
         }
         const NodeEvidence& node = evidence.node(snapshot, *member);
-        if (node.facts.has(Fact::ProcessExited) && !node.facts.has(Fact::FailureConfirmed) &&
-            (snapshot.now() < symptom.since + kExitGraceTime ||
-             node.facts.has(Fact::ReportedSuspect))) {
+        const bool isUnconfirmedExit =
+            node.facts.has(Fact::ProcessExited) && !node.facts.has(Fact::FailureConfirmed);
+        if (isUnconfirmedExit && (snapshot.now() < symptom.since + kExitGraceTime ||
+                                  node.facts.has(Fact::ReportedSuspect))) {
             symptom.kind = Fact::PortClosed;
         }
     }
@@ -119,8 +135,8 @@ void addRestartFacts(base::Instant now, Evidence& evidence) {
                          [](const Absence& absence) { return absence.graceful; });
         const std::span<const Absence> exits(lastLeave.base(), history.absences.end());
         const auto crashes = static_cast<std::size_t>(std::ranges::count_if(exits, isRestart));
-        if (crashes >= kCrashLoopExits && node.status.verdict() != Verdict::Left &&
-            (history.currentAbsence || now < last.until + kMaxRestartPause)) {
+        const bool isOngoing = history.currentAbsence || now < last.until + kMaxRestartPause;
+        if (crashes >= kCrashLoopExits && node.status.verdict() != Verdict::Left && isOngoing) {
             evidence.symptoms.push_back(
                 {Fact::Restarted,
                  std::string(node.name()),
@@ -139,19 +155,23 @@ void addRenamedRestartSymptoms(base::Instant now, Evidence& evidence) {
     for (const NodeEvidence* node : evidence.nodesWith({Fact::HasSuccessor})) {
         const MemberStatus& status = node->status;
         // memberlist reaps a dead node within a minute, so a listed one has exited recently.
-        if (now < status.verdictSince() + kRestartWindow &&
-            (status.joinedAt() || !status.isStartTimeEstimated() || status.incarnation() > 0)) {
+        const bool isExitTimeKnown =
+            status.joinedAt() || !status.isStartTimeEstimated() || status.incarnation() > 0;
+        if (isExitTimeKnown && now < status.verdictSince() + kRestartWindow) {
             byAddress[status.address()].push_back(node);
         }
     }
     for (const auto& [address, nodes] : byAddress) {
-        for (std::size_t i = 0; nodes.size() >= kCrashLoopExits && i < nodes.size(); ++i) {
+        if (nodes.size() < kCrashLoopExits) {
+            continue;
+        }
+        for (const NodeEvidence* node : nodes) {
             evidence.symptoms.push_back({Fact::Restarted,
-                                         std::string(nodes[i]->name()),
+                                         std::string(node->name()),
                                          {},
                                          phrase("{0} exited, and a new name appeared at {1}",
-                                                nodes[i]->name(), address.toString()),
-                                         nodes[i]->status.verdictSince()});
+                                                node->name(), address.toString()),
+                                         node->status.verdictSince()});
         }
     }
 }
@@ -161,8 +181,9 @@ void addKnownSuccessors(const Observations& observed, Evidence& evidence) {
     for (auto& [member, node] : evidence.nodes) {
         const auto known = observed.store.successors.find(node.name());
         const Verdict verdict = node.status.verdict();
+        const bool mayBeDead = verdict == Verdict::Dead || verdict == Verdict::Unknown;
         if (known != observed.store.successors.end() && !node.facts.has(Fact::HasSuccessor) &&
-            (verdict == Verdict::Dead || verdict == Verdict::Unknown)) {
+            mayBeDead) {
             node.facts.add(Fact::HasSuccessor);
             node.successor = known->second;
         }
@@ -177,10 +198,12 @@ void addSuccessorFacts(const Observations& observed, Evidence& evidence) {
     std::set<std::string_view> successors;
     for (auto& [member, node] : evidence.nodes) {
         const auto& absence = node.status.history()->currentAbsence;
+        const bool wasAlreadyDead =
+            node.facts.has(Fact::VerdictDead) && node.status.isStartTimeEstimated();
         if (node.facts.has(Fact::HasSuccessor)) {
             successors.insert(node.successor);
         } else if (absence && !node.facts.hasAny({Fact::Answers, Fact::IsSwimscope}) &&
-                   !(node.facts.has(Fact::VerdictDead) && node.status.isStartTimeEstimated())) {
+                   !wasAlreadyDead) {
             departed.emplace(absence->from, &node);
         }
     }
@@ -190,8 +213,9 @@ void addSuccessorFacts(const Observations& observed, Evidence& evidence) {
     std::multimap<base::Instant, const MemberStatus*> joined;
     for (std::size_t member = 0; member < snapshot.memberCount(); ++member) {
         const MemberStatus& status = snapshot.status(member);
-        if (status.joinedAt() && status.wasEverListed() && !status.isSwimscopeNode() &&
-            !successors.contains(status.name())) {
+        const bool isNewPeer =
+            status.joinedAt() && status.wasEverListed() && !status.isSwimscopeNode();
+        if (isNewPeer && !successors.contains(status.name())) {
             joined.emplace(*status.joinedAt(), &status);
         }
     }
@@ -217,9 +241,12 @@ void addSuccessorFacts(const Observations& observed, Evidence& evidence) {
     // With a new name at each start, one pair suffices.
     const bool isRollout = observed.product().traits().hasRandomNames ||
                            pairs.size() + static_cast<std::size_t>(earlier) >= kMinReplacements;
-    for (std::size_t i = 0; isRollout && i < pairs.size(); ++i) {
-        pairs[i].first->facts.add(Fact::HasSuccessor);
-        pairs[i].first->successor = pairs[i].second;
+    if (!isRollout) {
+        return;
+    }
+    for (const auto& [node, successor] : pairs) {
+        node->facts.add(Fact::HasSuccessor);
+        node->successor = successor;
     }
 }
 
@@ -234,11 +261,7 @@ void collectLifecycleEvidence(const Observations& observed, Evidence& evidence) 
         node.facts.add(Fact::IsSwimscope, node.status.isSwimscopeNode());
         addContactFacts(snapshot, evidence.cluster, node);
         node.facts.add(Fact::ProcessSilent, isProcessSilent(node.facts));
-        node.facts.add(
-            Fact::FailureConfirmed,
-            hasBaseline && (verdict == Verdict::Dead ||
-                            (verdict != Verdict::Left && node.facts.has(Fact::ProcessExited) &&
-                             isExitConfirmed(snapshot, node))));
+        node.facts.add(Fact::FailureConfirmed, hasBaseline && isFailureConfirmed(snapshot, node));
     }
     dateFailureSymptoms(snapshot, evidence);
     markClosedPorts(snapshot, evidence);

@@ -50,7 +50,9 @@ NodeGroups readWholeMatrix(const LinkRows& rows) {
             return {};
         }
         groups.push_back({name});
-        repeated += row.failed.size() > 1 ? 1 : 0;
+        if (row.failed.size() > 1) {
+            ++repeated;
+        }
     }
     return repeated > 2 ? groups : NodeGroups();
 }
@@ -89,7 +91,10 @@ NodeGroups findConnectedGroups(const LinkRows& rows) {
     NodeGroups groups;
     std::set<std::string> assigned;
     const auto assign = [&](const std::string& name) {
-        return !rows.at(name).failed.empty() && assigned.insert(name).second;
+        if (rows.at(name).failed.empty()) {
+            return false;
+        }
+        return assigned.insert(name).second;
     };
     for (const auto& entry : rows) {
         if (!assign(entry.first)) {
@@ -123,7 +128,11 @@ void readBlocks(base::Instant now, const LinkRows& rows, LinkPattern& pattern) {
     std::vector<std::string> bridges;
     for (const auto& [name, row] : rows) {
         for (const std::string& peer : row.failed) {
-            ++(groupOf[name] == groupOf[peer] ? inside : across);
+            if (groupOf[name] == groupOf[peer]) {
+                ++inside;
+            } else {
+                ++across;
+            }
         }
         std::set<std::size_t> reached;
         for (const std::string& peer : row.working) {
@@ -164,9 +173,12 @@ bool isPersistentFailure(const ClusterSnapshot& snapshot, const LinkRows& rows,
     const auto& [names, link] = entry;
     const auto isReliable = [&](const std::string& name) {
         const auto row = rows.find(name);
-        return row != rows.end() && (!row->second.working.empty() || rows.size() == 2) &&
-               std::max(row->second.repairedAt, row->second.briefLossAt) <
-                   snapshot.now() - kLinkRecoveryTime;
+        if (row == rows.end()) {
+            return false;
+        }
+        const bool reachesOtherPeers = !row->second.working.empty() || rows.size() == 2;
+        const base::Instant recoveredAt = std::max(row->second.repairedAt, row->second.briefLossAt);
+        return reachesOtherPeers && recoveredAt < snapshot.now() - kLinkRecoveryTime;
     };
     const auto isDelivered = [](const LinkResults& results) {
         return results.failures == 0 || results.oneWayDelivered == true;
@@ -176,12 +188,16 @@ bool isPersistentFailure(const ClusterSnapshot& snapshot, const LinkRows& rows,
     if (!snapshot.isOneShot()) {
         required += isOneSided ? 2 : 1;
     }
-    required += isDelivered(link.forward) && isDelivered(link.back) ? 1 : 0;
+    if (isDelivered(link.forward) && isDelivered(link.back)) {
+        ++required;
+    }
+    if (link.failures() < required || !isReliable(names.first) || !isReliable(names.second)) {
+        return false;
+    }
     // Without a path around it, a new failure may belong to a partition that is not fully probed.
     const bool isScanning = !snapshot.isOneShot() && rows.size() > 2 &&
                             snapshot.now() < link.firstFailure() + kLinkOnsetWindow;
-    return link.failures() >= required && isReliable(names.first) && isReliable(names.second) &&
-           (!isScanning || areConnected(rows, names.first, names.second));
+    return !isScanning || areConnected(rows, names.first, names.second);
 }
 
 /// Returns when the link's latest run of failures began, or Instant::min() if it has never failed.
@@ -246,7 +262,9 @@ NodeGroups findLossyGroups(const LinkTracker& links, base::Instant from,
         if (std::max(link.lastSuccess(), link.lastFailure()) > from &&
             sides.contains(names.first) && sides.contains(names.second)) {
             ++tested;
-            across += sides.at(names.first) != sides.at(names.second) ? 1 : 0;
+            if (sides.at(names.first) != sides.at(names.second)) {
+                ++across;
+            }
         }
     }
     NodeGroups groups(2);
@@ -260,7 +278,9 @@ NodeGroups findLossyGroups(const LinkTracker& links, base::Instant from,
     // The number of divisions, times the probability that randomly chosen links all cross this one.
     double logChance = static_cast<double>(sides.size() - 1) * std::log(2.0);
     for (std::size_t i = 0; i < lossy.size(); ++i) {
-        logChance += std::log(across-- / tested--);
+        logChance += std::log(across / tested);
+        --across;
+        --tested;
     }
     return logChance <= std::log(kMaxGroupLossChance) ? groups : NodeGroups();
 }
@@ -275,8 +295,8 @@ LinkPattern readLinkMatrix(const ClusterSnapshot& snapshot, const LinkTracker& l
     std::vector<const LinkEntry*> failing;
     for (const LinkEntry& entry : links.all()) {
         const auto& [names, link] = entry;
-        if (link.failures() > 0 && link.lastFailure() >= validFrom &&
-            isCurrent(names.first, link.lastFailure()) &&
+        const bool isFailing = link.failures() > 0 && link.lastFailure() >= validFrom;
+        if (isFailing && isCurrent(names.first, link.lastFailure()) &&
             isCurrent(names.second, link.lastFailure())) {
             failing.push_back(&entry);
         }
@@ -294,8 +314,8 @@ LinkPattern readLinkMatrix(const ClusterSnapshot& snapshot, const LinkTracker& l
     }
     LinkRows rows;
     for (const auto& [names, link] : links.all()) {
-        if (link.failures() == 0 && link.lastSuccess() >= pattern.since &&
-            isEvaluated(names.first) && isEvaluated(names.second)) {
+        const bool isWorking = link.failures() == 0 && link.lastSuccess() >= pattern.since;
+        if (isWorking && isEvaluated(names.first) && isEvaluated(names.second)) {
             for (const auto& [node, peer] : {names, std::pair(names.second, names.first)}) {
                 rows[node].working.insert(peer);
                 rows[node].addRecoveries(link);

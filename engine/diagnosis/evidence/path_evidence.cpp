@@ -63,8 +63,11 @@ private:
     bool isRunning(std::string_view name) const {
         const MemberStatus* status = findStatus(m_snapshot, name);
         const Reachability* reach = m_snapshot.reachability().find(name);
-        return status && status->verdict() == Verdict::Alive && !status->isSwimscopeNode() &&
-               !(reach && (reach->isUnresponsive() || reach->hasAmbiguousAddress()));
+        const bool isAlivePeer =
+            status && status->verdict() == Verdict::Alive && !status->isSwimscopeNode();
+        const bool isContactUncertain =
+            reach && (reach->isUnresponsive() || reach->hasAmbiguousAddress());
+        return isAlivePeer && !isContactUncertain;
     }
 
     /// Selects by a hash of the name, so that the choice is stable and independent of the faults.
@@ -111,8 +114,11 @@ private:
         const auto isFaulty = [this](const SeriesSummary* series) {
             return series->loss.lost > 0 || series->hasOutage || m_store.paths.isLate(*series->rtt);
         };
-        while (first != found.begin() && isFaulty(first[0]) && isFaulty(first[-1]) &&
-               first[0]->from < first[-1]->from + kSeriesLifetime) {
+        const auto showSameFault = [&](const SeriesSummary* earlier, const SeriesSummary* later) {
+            return isFaulty(earlier) && isFaulty(later) &&
+                   later->from < earlier->from + kSeriesLifetime;
+        };
+        while (first != found.begin() && showSameFault(*std::prev(first), *first)) {
             --first;
         }
         found.erase(found.begin(), first);
@@ -132,8 +138,10 @@ private:
         LossCount sum;
         for (const SeriesSummary* series : list) {
             for (const poller::PeerProbe& probe : series->peers) {
-                const std::size_t lost = probe.isAcked ? 0 : 1;
-                sum += isRunning(probe.peer) ? LossCount{1, lost, lost} : LossCount();
+                if (isRunning(probe.peer)) {
+                    const std::size_t lost = probe.isAcked ? 0 : 1;
+                    sum += LossCount{1, lost, lost};
+                }
             }
         }
         return sum;
@@ -180,9 +188,9 @@ private:
     /// Returns the current result of padded pings to the node, or null.
     const poller::PaddedPingsCompleted* findPadded(std::string_view name) const {
         const PathRecord* record = m_store.paths.find(name);
-        return record && record->padded && m_now < record->paddedAt + kPaddedPingsLifetime
-                   ? &*record->padded
-                   : nullptr;
+        const bool isCurrent =
+            record && record->padded && m_now < record->paddedAt + kPaddedPingsLifetime;
+        return isCurrent ? &*record->padded : nullptr;
     }
 
     void addSizeLimits() {
@@ -202,7 +210,9 @@ private:
         }
         bool isTested = true;
         for (const ReachabilityTracker::Entry* reference : m_references) {
-            isTested = isTested && findPadded(reference->first);
+            if (!findPadded(reference->first)) {
+                isTested = false;
+            }
             request(Probe::PaddedPings, *reference);
         }
         const auto isLimited = [&](const auto* node) { return limits.contains(node->first); };
@@ -220,10 +230,9 @@ private:
         node.facts.add(Fact::NoRecentAck, reach.udpAckAt() < m_now - kSilenceTestTime);
         node.facts.add(Fact::TcpPingsAcked,
                        reach.consecutiveTcpAcks() >= (isOneShot ? 1 : kMinTcpAcks));
-        const bool isUnconfirmed =
-            reach.isFetchFailing()
-                ? !isPersistent
-                : reach.consecutiveLosses() >= kLossesBeforePoll && !reach.tcpOnlySince();
+        const bool hasUnexplainedLosses =
+            reach.consecutiveLosses() >= kLossesBeforePoll && !reach.tcpOnlySince();
+        const bool isUnconfirmed = reach.isFetchFailing() ? !isPersistent : hasUnexplainedLosses;
         if (isUnconfirmed && node.status.verdict() != Verdict::Dead) {
             m_evidence.probeRequests.push_back(
                 {Probe::Poll, std::string(node.name()), reach.address()});
@@ -233,7 +242,11 @@ private:
     void addPathFacts(NodeEvidence& node) {
         const Reachability& reach = *node.reach;
         const PathRecord* record = m_store.paths.find(node.name());
-        if (!record || reach.isConnectionRefused() || reach.hasAmbiguousAddress() ||
+        if (!record || reach.isConnectionRefused()) {
+            return;
+        }
+        // The measurements may belong to another node at the same address.
+        if (reach.hasAmbiguousAddress() ||
             hasSharedAddress(m_snapshot, m_store.names, node.member)) {
             return;
         }
@@ -242,7 +255,8 @@ private:
         // A congested path, which recently delayed or lost acks, can lose a whole series.
         const bool isCongested = !series.empty() && (m_store.paths.isLate(*series.back()->rtt) ||
                                                      sumLoss(series).isSignificant(kNormalLoss));
-        if (latest && !latest->rtt && reach.udpAckAt() < latest->from && !isCongested) {
+        const bool isSilent = latest && !latest->rtt && reach.udpAckAt() < latest->from;
+        if (isSilent && !isCongested) {
             node.facts.add(Fact::NoRecentAck);
             if (reach.tcpOnlySince() && !reach.isFetchFailing() && !reach.isTcpOnly()) {
                 m_evidence.probeRequests.push_back(
@@ -256,21 +270,23 @@ private:
         node.facts.add(Fact::LargePingsAcked, !isLimited && findPadded(node.name()));
 
         const auto isUntested = [&](const std::optional<base::Instant>& at) {
-            return at && m_now < *at + kSeriesRequestTime &&
-                   (!latest || *at > latest->until + kLostPingDelay);
+            const bool isRecent = at && m_now < *at + kSeriesRequestTime;
+            return isRecent && (!latest || *at > latest->until + kLostPingDelay);
         };
         const bool isAbnormal = !series.empty() && addSeriesFacts(node, *record, series);
         // A single lost ping is common, so it does not justify the series to the reference nodes.
-        const bool needsComparison =
-            isAbnormal || isUntested(record->lateAt) ||
-            (isUntested(record->lostAt) && reach.consecutiveLosses() == 0 && reach.hasRecentLoss());
+        const bool hasRepeatedLoss =
+            isUntested(record->lostAt) && reach.consecutiveLosses() == 0 && reach.hasRecentLoss();
+        const bool needsComparison = isAbnormal || isUntested(record->lateAt) || hasRepeatedLoss;
+        const bool needsSeries = needsComparison || isUntested(record->lostAt);
         // The reference nodes represent a fault that affects every node.
         const bool isCommonFault =
             m_evidence.cluster.hasAny({Fact::AllPathsLossy, Fact::NoNodeAcks}) &&
             !node.facts.hasAny({Fact::PathLossy, Fact::PathSlow, Fact::AcksInBursts});
-        if ((needsComparison || isUntested(record->lostAt)) && !isCommonFault &&
-            node.status.verdict() != Verdict::Dead) {
-            m_needsReferences = m_needsReferences || needsComparison;
+        if (needsSeries && !isCommonFault && node.status.verdict() != Verdict::Dead) {
+            if (needsComparison) {
+                m_needsReferences = true;
+            }
             m_evidence.probeRequests.push_back(
                 {Probe::PingSeries, std::string(node.name()), node.status.address()});
         }
@@ -330,34 +346,38 @@ private:
                 rtts.push_back(*concurrent.back()->rtt);
             }
             const auto stalls = findRecentStalls(m_store.paths.find(reference->first));
-            stalling += stalls.empty() ? 0 : 1;
+            if (!stalls.empty()) {
+                ++stalling;
+            }
         }
         const bool isCompared = 2 * rtts.size() > others;
         if (isCompared) {
             std::ranges::sort(rtts);
             path.referenceRtt = rtts[rtts.size() / 2];
         }
-        const bool isSlow = isCompared && m_store.paths.isLate(path.rtt) &&
-                            path.rtt > kOutlierFactor * path.referenceRtt && path.stallCount == 0;
+        const bool isSlowerThanReferences =
+            isCompared && path.rtt > kOutlierFactor * path.referenceRtt;
+        const bool isSlow =
+            isSlowerThanReferences && m_store.paths.isLate(path.rtt) && path.stallCount == 0;
         const bool isStalling = path.stallCount >= kMinStalls;
         const bool isDelayed = path.stallCount > 0 || m_store.paths.isLate(path.rtt);
         const bool isLossy = path.loss.isSignificant(estimateBackgroundLoss(name));
         // If every path loses packets, one series of some node is often an outlier by chance.
         const bool isLossCommon =
             m_evidence.cluster.has(Fact::AllPathsLossy) || path.referenceLoss.rate() > kNormalLoss;
-        const bool isOutlier =
-            !isLossCommon || (series.size() > 1 && (!m_evidence.cluster.has(Fact::AllPathsLossy) ||
-                                                    path.loss.exceeds(m_evidence.paths.loss)));
-        node.facts.add(Fact::PathLossy,
-                       isCompared && isOutlier && isLossy && path.loss.exceeds(path.referenceLoss));
+        const bool exceedsClusterLoss = !m_evidence.cluster.has(Fact::AllPathsLossy) ||
+                                        path.loss.exceeds(m_evidence.paths.loss);
+        const bool isOutlier = !isLossCommon || (series.size() > 1 && exceedsClusterLoss);
+        const bool exceedsReferenceLoss = isCompared && path.loss.exceeds(path.referenceLoss);
+        node.facts.add(Fact::PathLossy, isLossy && isOutlier && exceedsReferenceLoss);
         node.facts.add(Fact::PathSlow, isSlow);
         // Bursts from most nodes are due to this host or its link.
         node.facts.add(Fact::AcksInBursts, isStalling && 2 * stalling <= others);
-        node.facts.add(Fact::PathClean, !isDelayed && !isLossy &&
-                                            path.loss.rate() <= kMaxCleanLoss &&
-                                            !latest.hasOutage && record.series.back().rtt &&
-                                            node.reach->isAckingPings() &&
-                                            node.reach->failedSince() <= latest.until);
+        const bool hasNegligibleLoss =
+            !isLossy && path.loss.rate() <= kMaxCleanLoss && !latest.hasOutage;
+        const bool isMeasurementCurrent = record.series.back().rtt && node.reach->isAckingPings() &&
+                                          node.reach->failedSince() <= latest.until;
+        node.facts.add(Fact::PathClean, !isDelayed && hasNegligibleLoss && isMeasurementCurrent);
 
         if (isLossy) {
             addSymptom(node, Fact::PingLoss, phrase("Pings to {0} are lost intermittently", name),

@@ -114,7 +114,9 @@ std::set<std::string_view> readElections(const Observations& observed, Pool& poo
         if (!read) {
             continue;
         }
-        mayHaveElected = mayHaveElected || read->mayHaveElected;
+        if (read->mayHaveElected) {
+            mayHaveElected = true;
+        }
         if (!previous || *previous != read->leaders) {
             for (const poller::StateRecord leader : read->leaders) {
                 elections.emplace(leader.version, leader.value);
@@ -179,8 +181,8 @@ bool hasFailedMajority(const MemberList& failed, const MemberList& servers, std:
     const auto survivors = std::ranges::count_if(servers, [](const MemberStatus* server) {
         return isRunningServer(*server) && !server->joinedAt();
     });
-    return expect > 1 && 2 * static_cast<std::size_t>(count) >= expect &&
-           !(wasObserved && survivors > count);
+    const bool hasSurvivingMajority = wasObserved && survivors > count;
+    return expect > 1 && 2 * static_cast<std::size_t>(count) >= expect && !hasSurvivingMajority;
 }
 
 /// Sorts the servers into `alive` and `lost`, and counts the voters. `untagged` contains the failed
@@ -244,18 +246,18 @@ void countServers(const MemberList& servers, const MemberList& untagged,
     // Assume that the remaining missing servers are the untagged nodes, the failed ones first.
     // Missing servers beyond those have not joined since the running servers started.
     std::size_t leftCount = 0;
-    for (const MemberStatus* node : missing > 0 ? untagged : MemberList()) {
-        set.untagged.emplace_back(node->name());
-        if (node->verdict() == Verdict::Left && !node->history()->failedAt) {
-            ++leftCount;
-        }
-    }
     std::size_t failedCount = 0;
-    for (const MemberStatus* node : untagged) {
-        if (failedCount < missing && failed.size() < kMaxFindingNodes &&
-            (node->verdict() != Verdict::Left || node->history()->failedAt)) {
-            failed.push_back(node);
-            ++failedCount;
+    if (missing > 0) {
+        for (const MemberStatus* node : untagged) {
+            set.untagged.emplace_back(node->name());
+            const bool hasLeftGracefully =
+                node->verdict() == Verdict::Left && !node->history()->failedAt;
+            if (hasLeftGracefully) {
+                ++leftCount;
+            } else if (failedCount < missing && failed.size() < kMaxFindingNodes) {
+                failed.push_back(node);
+                ++failedCount;
+            }
         }
     }
     const std::size_t absentCount = missing - std::min(missing, failedCount + leftCount);
@@ -274,7 +276,8 @@ ServerSet::Quorum inferQuorum(const ClusterSnapshot& snapshot, const Pool& pool,
         };
         const bool isOneView =
             pool.responders.size() == 1 && std::ranges::none_of(set.lost, hasExited);
-        if (!pool.hasOnlyServers && (isOneView || (set.lost.empty() && pool.hasNeverElected))) {
+        const bool neverHadServers = set.lost.empty() && pool.hasNeverElected;
+        if (!pool.hasOnlyServers && (isOneView || neverHadServers)) {
             return Unknown;
         }
         // The servers of another site may be running behind a failed WAN link.
@@ -285,9 +288,9 @@ ServerSet::Quorum inferQuorum(const ClusterSnapshot& snapshot, const Pool& pool,
         for (const std::string& name : set.alive) {
             due = std::max(due, findStatus(snapshot, name)->verdictSince() + kElectionTime);
         }
-        const bool canElect =
-            !set.bootstrapping.empty() ||
-            (set.expect > 0 && set.alive.size() >= set.expect && !set.hasBootstrapConflict);
+        const bool meetsExpect =
+            set.expect > 0 && set.alive.size() >= set.expect && !set.hasBootstrapConflict;
+        const bool canElect = !set.bootstrapping.empty() || meetsExpect;
         if (!canElect ||
             std::any_of(pool.responders.begin(), pool.responders.end(),
                         [&](std::size_t i) { return snapshot.view(i).requestedAt >= due; })) {
@@ -307,21 +310,23 @@ ServerSet::Quorum inferQuorum(const ClusterSnapshot& snapshot, const Pool& pool,
     };
     const bool isLeftUnexplained = std::ranges::any_of(set.untagged, hasLeftUnobserved) ||
                                    std::ranges::any_of(set.lost, hasLeftUnobserved);
-    return set.hasFailedMajority || (2 * set.alive.size() <= set.expect && isLeftUnexplained)
-               ? Uncertain
-               : Present;
+    const bool mayLackMajority = 2 * set.alive.size() <= set.expect && isLeftUnexplained;
+    return set.hasFailedMajority || mayLackMajority ? Uncertain : Present;
 }
 
 /// Returns the servers of the pool by site, and adds its untagged nodes to `untagged`.
 std::map<std::string, MemberList> collectServers(const Observations& observed, Pool& pool,
                                                  bool isOnlyPool, MemberList& untagged) {
     const ClusterSnapshot& snapshot = observed.snapshot;
+    const auto isInPool = [&](std::size_t member) {
+        return isOnlyPool || isListedInPool(observed, pool, member);
+    };
     std::map<std::string, MemberList> sites;
     for (const std::size_t member : snapshot.memberIndex().servers) {
         const MemberStatus& status = snapshot.status(member);
-        if (status.role()->product == pool.summary.application && !status.role()->isNonVoter &&
-            status.verdict() != Verdict::Unknown &&
-            (isOnlyPool || isListedInPool(observed, pool, member))) {
+        const bool isVoter =
+            status.role()->product == pool.summary.application && !status.role()->isNonVoter;
+        if (isVoter && status.verdict() != Verdict::Unknown && isInPool(member)) {
             sites[status.role()->site()].push_back(&status);
         }
     }
@@ -331,13 +336,13 @@ std::map<std::string, MemberList> collectServers(const Observations& observed, P
         leaders = readElections(observed, pool);
         lanSite = sites.empty() ? findPoolSample(snapshot, pool.responders[0])->role()->site()
                                 : sites.begin()->first;
-        sites[lanSite];
+        sites.try_emplace(lanSite);
     }
     for (const std::size_t member : snapshot.nontrivialRows()) {
         const MemberStatus& status = snapshot.status(member);
-        if (status.wasEverListed() || !status.role()->product.empty() ||
-            status.serfStatus().empty() || isRunningServer(status) ||
-            !(isOnlyPool || isListedInPool(observed, pool, member))) {
+        const bool hasOnlySerfStatus = !status.wasEverListed() && status.role()->product.empty() &&
+                                       !status.serfStatus().empty();
+        if (!hasOnlySerfStatus || isRunningServer(status) || !isInPool(member)) {
             continue;
         }
         const std::size_t dot = status.name().rfind('.');
@@ -379,9 +384,12 @@ void addServerSets(const Observations& observed, Pool& pool, bool isOnlyPool,
 
 /// Returns true if the servers of `part` are among those that `set` still expects.
 bool isUnjoinedPart(const ServerSet& part, const ServerSet& set) {
-    return part.site == set.site && part.expect == set.expect && !part.alive.empty() &&
-           part.lost.empty() && part.untagged.empty() && part.alive.size() <= set.alive.size() &&
-           set.alive.size() + set.unjoined.size() + part.alive.size() <= set.expect;
+    const bool hasSameSettings = part.site == set.site && part.expect == set.expect;
+    const bool areAllRunning = !part.alive.empty() && part.lost.empty() && part.untagged.empty();
+    const bool fitsIntoSet =
+        part.alive.size() <= set.alive.size() &&
+        set.alive.size() + set.unjoined.size() + part.alive.size() <= set.expect;
+    return hasSameSettings && areAllRunning && fitsIntoSet;
 }
 
 /// Adds servers that have not joined their site's pool to the set of that pool, so that the site
@@ -421,14 +429,39 @@ void removeDuplicateServerSets(std::vector<Pool>& pools) {
     for (Pool& pool : pools) {
         std::erase_if(pool.serverSets, [&](const ServerSet& set) {
             const auto lan = lanSites.find(set.site);
+            if (lan == lanSites.end()) {
+                return false;
+            }
             // Clients that never joined the servers of their datacenter do not lack a quorum.
-            return lan != lanSites.end() &&
-                   (pool.isWan || (pool.hasNeverElected && set.alive.empty() && lan->second > 0));
+            const bool hasOnlyUnjoinedClients =
+                pool.hasNeverElected && set.alive.empty() && lan->second > 0;
+            return pool.isWan || hasOnlyUnjoinedClients;
         });
         for (ServerSet& set : pool.serverSets) {
-            if (const std::size_t earlier = uses[set.site]++; earlier > 0) {
+            const std::size_t earlier = uses[set.site]++;
+            if (earlier > 0) {
                 set.key += "#" + std::to_string(earlier);
             }
+        }
+    }
+}
+
+void countPoolNodes(const Observations& observed, Pool& pool, bool isOnlyPool) {
+    const ClusterSnapshot& snapshot = observed.snapshot;
+    if (isOnlyPool) {
+        const VerdictCounts& counts = snapshot.memberIndex().counts;
+        pool.summary.nodeCount = snapshot.memberCount();
+        pool.liveCount = counts.total() - counts.dead - counts.left;
+        return;
+    }
+    for (std::size_t member = 0; member < snapshot.memberCount(); ++member) {
+        if (!isListedInPool(observed, pool, member)) {
+            continue;
+        }
+        ++pool.summary.nodeCount;
+        const Verdict verdict = snapshot.verdict(member);
+        if (verdict != Verdict::Dead && verdict != Verdict::Left) {
+            ++pool.liveCount;
         }
     }
 }
@@ -438,20 +471,11 @@ void removeDuplicateServerSets(std::vector<Pool>& pools) {
 std::vector<Pool> findPools(const Observations& observed,
                             const std::vector<std::string>& stoppedNodes) {
     std::vector<Pool> pools = groupResponders(observed);
-    const std::size_t memberCount = observed.snapshot.memberCount();
-    const VerdictCounts& counts = observed.snapshot.memberIndex().counts;
+    const bool isOnlyPool = pools.size() == 1;
     for (Pool& pool : pools) {
-        pool.summary.nodeCount = pools.size() == 1 ? memberCount : 0;
-        pool.liveCount = pools.size() == 1 ? counts.total() - counts.dead - counts.left : 0;
-        for (std::size_t member = 0; pools.size() > 1 && member < memberCount; ++member) {
-            if (isListedInPool(observed, pool, member)) {
-                const Verdict verdict = observed.snapshot.verdict(member);
-                ++pool.summary.nodeCount;
-                pool.liveCount += verdict == Verdict::Dead || verdict == Verdict::Left ? 0 : 1;
-            }
-        }
+        countPoolNodes(observed, pool, isOnlyPool);
         if (pool.summary.hasServers) {
-            addServerSets(observed, pool, pools.size() == 1, stoppedNodes);
+            addServerSets(observed, pool, isOnlyPool, stoppedNodes);
         }
     }
     std::stable_sort(pools.begin(), pools.end(), [](const Pool& a, const Pool& b) {
@@ -524,26 +548,32 @@ std::vector<ForeignAgent> extractForeignAgents(const Observations& observed,
         // Regions share a pool, and two working datacenters can be observed together. Servers of
         // another site are misplaced only if they cannot form a Raft cluster of their own.
         const auto isMisplaced = [&](const ServerSet& set) {
-            if (pool.hasOnlyServers) {
-                return set.site != main.site && set.lost.empty() && main.lost.empty() &&
-                       !set.alive.empty() && set.expect == main.expect &&
-                       set.alive.size() + main.alive.size() == main.expect;
+            if (set.site == main.site) {
+                return false;
             }
-            return set.site != main.site &&
-                   (&pool == home ||
-                    (pool.hasNeverElected && set.quorum != ServerSet::Quorum::Present));
+            if (pool.hasOnlyServers) {
+                const bool areAllRunning =
+                    set.lost.empty() && main.lost.empty() && !set.alive.empty();
+                const bool completesMainSet = set.expect == main.expect &&
+                                              set.alive.size() + main.alive.size() == main.expect;
+                return areAllRunning && completesMainSet;
+            }
+            return &pool == home ||
+                   (pool.hasNeverElected && set.quorum != ServerSet::Quorum::Present);
         };
         std::map<std::string, std::string> sites;
         for (const ServerSet& set : pool.serverSets) {
-            for (const std::string& name :
-                 isMisplaced(set) ? set.alive : std::vector<std::string>()) {
+            if (!isMisplaced(set)) {
+                continue;
+            }
+            for (const std::string& name : set.alive) {
                 sites.emplace(name, set.site);
             }
         }
         // Consul agents reject a node of another datacenter, so only its own view has its tags.
         const bool wasMisplaced = std::erase_if(pool.serverSets, isMisplaced) > 0;
-        if (!pool.hasOnlyServers && observed.partitions.isPartitioned() &&
-            (wasMisplaced || &pool == home)) {
+        const bool mayHaveForeignAgents = wasMisplaced || &pool == home;
+        if (!pool.hasOnlyServers && observed.partitions.isPartitioned() && mayHaveForeignAgents) {
             for (const std::size_t responder : pool.responders) {
                 const poller::MemberView& view = snapshot.view(responder);
                 const poller::ViewRow* row = view.find(view.observer);

@@ -24,9 +24,12 @@ public:
     Facts examine(const std::string& name, const Reachability& reach) {
         const ProtocolCheckTracker::Entry* entry = m_checks.find(reach.address());
         const bool isEncrypted = reach.failsWith(poller::FetchError::KeyMismatch);
+        if (!entry || !reach.isFetchFailing()) {
+            return {};
+        }
         // An ack already proves the protocol, the label and the key.
-        if (!entry || !reach.isFetchFailing() ||
-            (!isEncrypted && (reach.hasUdpAckSinceFailure() || reach.hasTcpAckSinceFailure()))) {
+        const bool hasAcked = reach.hasUdpAckSinceFailure() || reach.hasTcpAckSinceFailure();
+        if (hasAcked && !isEncrypted) {
             return {};
         }
         // All responses that cannot be decrypted lead to the same result, so one check is enough.
@@ -69,7 +72,8 @@ void collectProtocolEvidence(const Observations& observed, Evidence& evidence) {
     }
     ProtocolEvidenceCollector collector(observed, evidence);
     for (auto& [member, node] : evidence.nodes) {
-        if (node.reach && node.reach->isFetchFailing() && node.status.verdict() != Verdict::Left &&
+        const bool isPollFailing = node.reach && node.reach->isFetchFailing();
+        if (isPollFailing && node.status.verdict() != Verdict::Left &&
             !node.status.isSwimscopeNode()) {
             node.facts = node.facts | collector.examine(std::string(node.name()), *node.reach);
         }

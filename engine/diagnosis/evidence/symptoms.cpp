@@ -12,6 +12,52 @@ namespace swimscope::diagnosis {
 
 namespace {
 
+/// Returns true if the polls of the node fail, and the failure is neither over nor a single event.
+bool hasConfirmedPollFailure(const ClusterSnapshot& snapshot, const MemberStatus& status,
+                             const Reachability& reach) {
+    if (!reach.isFetchFailing()) {
+        return false;
+    }
+    const base::Instant failedAt = reach.failure()->lastAt;
+    const bool wasHostCutOff = reach.hasUdpAckSinceFailure() && !reach.isHostReachable() &&
+                               snapshot.reachability().wasLocalOutage(failedAt, failedAt);
+    if (wasHostCutOff) {
+        return false;
+    }
+    // A one-time poll has no later attempt that could confirm the failure.
+    if (snapshot.isOneShot()) {
+        return true;
+    }
+    // Ignore the failures of an outage that has ended. A node that closes connections was running,
+    // so a refuted suspicion does not explain its failures.
+    const bool hasRecovered =
+        status.verdict() == Verdict::Alive && failedAt < status.verdictSince();
+    if (hasRecovered && !reach.failsWith(poller::FetchError::Closed)) {
+        return false;
+    }
+    const bool isDefiniteError = reach.isConnectionRefused() ||
+                                 reach.failsWith(poller::FetchError::Forbidden) ||
+                                 reach.failsWith(poller::FetchError::NoNetwork);
+    return isDefiniteError || reach.isFetchFailingPersistently(snapshot.now());
+}
+
+Phrase describeDeadReports(const MemberStatus& status, const Tally& tally) {
+    const Phrase observers = formatObserverCount(tally.total());
+    if (status.incarnation() == swim::kMaxIncarnation) {
+        return phrase("{0} is marked dead by {1} of {2} (maximum incarnation, cannot refute)",
+                      status.name(), tally.dead, observers);
+    }
+    return phrase("{0} is marked dead by {1} of {2}", status.name(), tally.dead, observers);
+}
+
+Phrase describeReapedNode(const MemberStatus& status) {
+    if (status.serfStatus() == "failed") {
+        return phrase("Serf lists {0} as failed, and its peers no longer probe it", status.name());
+    }
+    return phrase("{0} is no longer listed by any node", status.name());
+}
+
+/// Checks one member at a time: first what its peers report, then how it responds to this host.
 class SymptomCollector {
 public:
     explicit SymptomCollector(const Observations& context)
@@ -19,8 +65,9 @@ public:
 
     std::vector<Symptom> collect() {
         for (std::size_t responder = 0; responder < m_snapshot.responderCount(); ++responder) {
-            m_swimscopeObservers +=
-                isSwimscopeNode(m_snapshot, m_snapshot.responderName(responder)) ? 1 : 0;
+            if (isSwimscopeNode(m_snapshot, m_snapshot.responderName(responder))) {
+                ++m_swimscopeObservers;
+            }
         }
         for (const std::size_t member : m_snapshot.nontrivialRows()) {
             m_member = member;
@@ -36,39 +83,32 @@ public:
 private:
     void checkReportedStates(const MemberStatus& status) {
         const Tally tally = m_snapshot.matrix().tally(m_member);
-        const bool left = status.verdict() == Verdict::Left && !status.nodeVerdict().disputed;
-        if (left || (tally.alive == tally.total() && tally.total() > 0) ||
-            isDisputedOnlyBySwimscope(tally)) {
+        const bool hasLeft = status.verdict() == Verdict::Left && !status.nodeVerdict().disputed;
+        const bool isAliveInAllViews = tally.alive == tally.total() && tally.total() > 0;
+        if (hasLeft || isAliveInAllViews || isDisputedOnlyBySwimscope(tally)) {
             checkGossipSuspicions(status);
             return;
         }
         if (tally.listedCount() == 0) {
+            checkUnlistedButResponding(status);
             checkReaped(status);
             return;
         }
         // If the suspected node responds to polls, the suspicion may be false. Record the
         // suspecting node too, so that a fault of that node can explain the symptom.
-        const std::string by = m_snapshot.isResponding(m_member)
-                                   ? m_context.store.suspicions.firstSuspecter(m_snapshot, m_member)
-                                   : std::string();
+        std::string suspecter;
+        if (m_snapshot.isResponding(m_member)) {
+            suspecter = m_context.store.suspicions.firstSuspecter(m_snapshot, m_member);
+        }
         if (tally.dead > 0) {
-            const Phrase observers = formatObserverCount(tally.total());
-            Phrase text;
-            if (status.incarnation() == swim::kMaxIncarnation) {
-                text =
-                    phrase("{0} is marked dead by {1} of {2} (maximum incarnation, cannot refute)",
-                           status.name(), tally.dead, observers);
-            } else {
-                text = phrase("{0} is marked dead by {1} of {2}", status.name(), tally.dead,
-                              observers);
-            }
-            addSymptom(Fact::ReportedDead, text, ensureFirstReportTimes()[m_member].dead, by);
+            addSymptom(Fact::ReportedDead, describeDeadReports(status, tally),
+                       ensureFirstReportTimes()[m_member].dead, suspecter);
         }
         if (tally.suspect > 0) {
             addSymptom(Fact::ReportedSuspect,
                        phrase("{0} is suspected by {1} of {2}", status.name(), tally.suspect,
                               formatObserverCount(tally.total())),
-                       ensureFirstReportTimes()[m_member].suspect, by);
+                       ensureFirstReportTimes()[m_member].suspect, suspecter);
         } else if (tally.dead == 0) {
             checkGossipSuspicions(status);
         }
@@ -90,10 +130,12 @@ private:
         const auto isMonitor = [this](std::size_t responder) {
             return isSwimscopeNode(m_snapshot, m_snapshot.responderName(responder));
         };
-        return std::all_of(sides.dead.begin(), sides.dead.end(), isMonitor) &&
-               std::all_of(sides.suspect.begin(), sides.suspect.end(), isMonitor) &&
-               std::all_of(sides.left.begin(), sides.left.end(), isMonitor) &&
-               std::all_of(sides.absent.begin(), sides.absent.end(), isMonitor);
+        for (const auto* side : {&sides.dead, &sides.suspect, &sides.left, &sides.absent}) {
+            if (!std::ranges::all_of(*side, isMonitor)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /// Adds a symptom if the node still responds after peers have listed it as left for longer than
@@ -128,29 +170,29 @@ private:
                    first);
     }
 
-    void checkReaped(const MemberStatus& status) {
+    void checkUnlistedButResponding(const MemberStatus& status) {
+        const std::optional<base::Instant> since = status.history()->disputedSince;
+        if (!since) {
+            return;
+        }
         // A responding node that no peer lists may have been reaped or may have just joined. A
         // single poll cannot distinguish the two cases, so request another poll.
-        const base::Instant due = status.history()->disputedSince.value_or(m_snapshot.now()) +
-                                  m_snapshot.gossipPropagationTime();
-        if (status.history()->disputedSince && m_snapshot.isOneShot() && m_snapshot.now() < due) {
+        const base::Instant due = *since + m_snapshot.gossipPropagationTime();
+        if (m_snapshot.isOneShot() && m_snapshot.now() < due) {
             m_snapshot.requestRecheck(due);
-        } else if (status.history()->disputedSince) {
-            addSymptom(
-                Fact::Missing,
-                phrase("{0} is responding but is not listed by any other node", status.name()),
-                *status.history()->disputedSince);
+            return;
         }
+        addSymptom(Fact::Missing,
+                   phrase("{0} is responding but is not listed by any other node", status.name()),
+                   *since);
+    }
+
+    void checkReaped(const MemberStatus& status) {
         // Before the first response, a verdict comes from the history and is no observation.
         if (status.verdict() != Verdict::Dead || m_snapshot.responderCount() == 0) {
             return;
         }
-        addSymptom(Fact::Reaped,
-                   status.serfStatus() == "failed"
-                       ? phrase("Serf lists {0} as failed, and its peers no longer probe it",
-                                status.name())
-                       : phrase("{0} is no longer listed by any node", status.name()),
-                   status.verdictSince());
+        addSymptom(Fact::Reaped, describeReapedNode(status), status.verdictSince());
     }
 
     /// Adds a symptom for a suspicion that is gossiped but not yet in any member list.
@@ -174,8 +216,9 @@ private:
     }
 
     void checkMissing(const MemberStatus& status, const ObserversByState& sides) {
-        if (sides.absent.empty() || sides.alive.empty() || !sides.dead.empty() ||
-            !sides.left.empty()) {
+        const bool isPartlyListed = !sides.absent.empty() && !sides.alive.empty();
+        const bool isReportedDown = !sides.dead.empty() || !sides.left.empty();
+        if (!isPartlyListed || isReportedDown) {
             return;
         }
         // Choose how long a node may be missing from a member list before that is reported. With
@@ -190,10 +233,10 @@ private:
                 without.push_back(responder);
             }
         }
-        // The node's overall state is still dead, but no member list marks it dead any longer, and
+        // The node's verdict is still dead, but no member list marks it dead any longer, and
         // some list it as alive again. Report the lists that omit the node without waiting for the
         // timeout.
-        if (without.empty() && status.verdict() == Verdict::Dead && sides.dead.empty()) {
+        if (without.empty() && status.verdict() == Verdict::Dead) {
             without = sides.absent;
         }
         if (!without.empty()) {
@@ -212,39 +255,32 @@ private:
         if (!reach || status.verdict() == Verdict::Left) {
             return;
         }
-        // With periodic polling, ignore fetch failures from an outage that has ended. A node that
-        // closes connections was running, so a refuted suspicion does not explain its failures.
-        const bool hasOutageEnded = reach->failure() && !m_snapshot.isOneShot() &&
-                                    status.verdict() == Verdict::Alive &&
-                                    reach->failure()->lastAt < status.verdictSince() &&
-                                    !reach->failsWith(poller::FetchError::Closed);
-        const bool wasHostCutOff = reach->hasUdpAckSinceFailure() && !reach->isHostReachable() &&
-                                   m_snapshot.reachability().wasLocalOutage(
-                                       reach->failure()->lastAt, reach->failure()->lastAt);
-        if (reach->isFetchFailing() && !hasOutageEnded && !wasHostCutOff) {
-            const bool isConfirmed =
-                m_snapshot.isOneShot() || reach->isFetchFailingPersistently(m_snapshot.now()) ||
-                reach->isConnectionRefused() || reach->failsWith(poller::FetchError::Forbidden) ||
-                reach->failsWith(poller::FetchError::NoNetwork);
-            if (isConfirmed) {
-                addSymptom(Fact::FetchFailed,
-                           phrase("Cannot poll {0} at {1}: {2}", status.name(),
-                                  reach->address().toString(), reach->failure()->reason),
-                           *reach->failedSince());
-            }
+        if (hasConfirmedPollFailure(m_snapshot, status, *reach)) {
+            addSymptom(Fact::FetchFailed,
+                       phrase("Cannot poll {0} at {1}: {2}", status.name(),
+                              reach->address().toString(), reach->failure()->reason),
+                       *reach->failedSince());
         }
         checkRefutations(status);
-        const bool streamsOnly = reach->isTcpOnly();
-        if (reach->isFetchFailing() || reach->hasAmbiguousAddress() ||
-            (!streamsOnly && !reach->hasPacketLoss()) ||
+        if (!reach->isFetchFailing()) {
+            checkPings(status, *reach);
+        }
+    }
+
+    void checkPings(const MemberStatus& status, const Reachability& reach) {
+        if (!reach.isTcpOnly() && !reach.hasPacketLoss()) {
+            return;
+        }
+        // The lost pings may have reached another node at the same address.
+        if (reach.hasAmbiguousAddress() ||
             hasSharedAddress(m_snapshot, m_context.store.names, m_member)) {
             return;
         }
-        if (streamsOnly) {
+        if (reach.isTcpOnly()) {
             addSymptom(Fact::NoAck,
-                       phrase("{0} consecutive pings to {1} were lost", reach->consecutiveLosses(),
+                       phrase("{0} consecutive pings to {1} were lost", reach.consecutiveLosses(),
                               status.name()),
-                       reach->lostSince().value_or(*reach->tcpOnlySince()));
+                       reach.lostSince().value_or(*reach.tcpOnlySince()));
         } else {
             addSymptom(Fact::PingLoss,
                        phrase("Pings to {0} are lost intermittently", status.name()),
@@ -253,19 +289,18 @@ private:
     }
 
     void checkRefutations(const MemberStatus& status) {
-        // Recoveries are counted for longer than a partition that caused them may last.
+        // Recoveries are stored for longer than a partition lasts, so skip those that it caused.
         const base::Instant from = m_context.store.separation.partitionedAt + kSeparationEcho;
         if (isFlapping(status, m_snapshot.now()) &&
             countRecoveries(status, m_snapshot.now(), from) >= kFlapThreshold &&
             !m_snapshot.hasAnyPacketLoss()) {
             const auto suspecters =
                 m_context.store.suspicions.refutedSuspicionOrigins(status.name());
-            addSymptom(
-                Fact::RepeatedRefutes,
-                phrase("{0} was suspected or marked dead and recovered {1} times", status.name(),
-                       countRecoveries(m_snapshot.status(m_member), m_snapshot.now())),
-                listRecoveries(status, m_snapshot.now(), from).front(),
-                suspecters.size() == 1 ? *suspecters.begin() : std::string());
+            addSymptom(Fact::RepeatedRefutes,
+                       phrase("{0} was suspected or marked dead and recovered {1} times",
+                              status.name(), countRecoveries(status, m_snapshot.now())),
+                       listRecoveries(status, m_snapshot.now(), from).front(),
+                       suspecters.size() == 1 ? *suspecters.begin() : std::string());
         }
     }
 
@@ -293,15 +328,16 @@ private:
                 m_snapshot.matrix().findMember(m_snapshot.responderName(responder));
             const ViewMatrix::ColumnReader reader = m_snapshot.columnReader(responder);
             for (const std::size_t member : suspected) {
-                const auto reported = reader.state(member);
-                if (member == selfIndex ||
-                    (reported != wire::NodeState::Dead && reported != wire::NodeState::Suspect)) {
+                if (member == selfIndex) {
                     continue;
                 }
-                base::Instant& first = reported == wire::NodeState::Dead
-                                           ? m_firstReportTimes[member].dead
-                                           : m_firstReportTimes[member].suspect;
-                first = std::min(first, reader.reportStartTime(member));
+                const auto reported = reader.state(member);
+                FirstReportTimes& first = m_firstReportTimes[member];
+                if (reported == wire::NodeState::Dead) {
+                    first.dead = std::min(first.dead, reader.reportStartTime(member));
+                } else if (reported == wire::NodeState::Suspect) {
+                    first.suspect = std::min(first.suspect, reader.reportStartTime(member));
+                }
             }
         }
         return m_firstReportTimes;
@@ -322,6 +358,7 @@ private:
 
     const Observations& m_context;
     const ClusterSnapshot& m_snapshot;
+    /// Row of the member that is being checked.
     std::size_t m_member = 0;
     /// Number of responding observers that are Swimscope nodes.
     std::size_t m_swimscopeObservers = 0;
