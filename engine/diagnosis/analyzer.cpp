@@ -110,24 +110,32 @@ void Analyzer::Impl::updateFindings(const ClusterSnapshot& snapshot, const Parti
     RuleResults results = applyRules(observed, evidence, store.disabledRules);
     probeRequests = std::move(results.probeRequests);
     const bool hasBaseline = snapshot.isOneShot() || snapshot.hasCompletedRound();
+    const bool isInFirstRound =
+        !hasBaseline && now < store.firstResponseAt.value_or(now) + kCheckDuration;
     bool hasAccessFault = false;
     for (Match& match : results.matches) {
         Finding& finding = match.finding;
-        hasAccessFault = hasAccessFault || isAccessFault(finding);
+        if (isAccessFault(finding)) {
+            hasAccessFault = true;
+        }
         if (finding.evidence.empty()) {
             addAddressEvidence(snapshot, finding);
         }
         addHistoryEvidence(snapshot, finding);
-        finding.since = finding.since == base::Instant{} ? now : finding.since;
+        if (finding.since == base::Instant{}) {
+            finding.since = now;
+        }
         // The remaining member views of the first round may lead to another conclusion.
-        match.isTentative =
-            match.isTentative ||
-            (!hasBaseline && now < store.firstResponseAt.value_or(now) + kCheckDuration);
+        if (isInFirstRound) {
+            match.isTentative = true;
+        }
     }
     using Visibility = FindingTracker::Visibility;
     Visibility visibility = Visibility::Partial;
-    if (evidence.cluster.has(Fact::NoNodeResponds) ? hasAccessFault
-                                                   : evidence.cluster.has(Fact::ContactFading)) {
+    const bool isClusterSilent = evidence.cluster.has(Fact::NoNodeResponds);
+    const bool hasLostAccess = isClusterSilent && hasAccessFault;
+    const bool mayBeLosingAccess = !isClusterSilent && evidence.cluster.has(Fact::ContactFading);
+    if (hasLostAccess || mayBeLosingAccess) {
         visibility = Visibility::None;
     } else if (hasBaseline && isConnected && store.firstResponseAt) {
         visibility = Visibility::Full;
@@ -148,7 +156,9 @@ void Analyzer::Impl::recordEvidence(base::Instant now, const Partitions& partiti
     linkCount = 0;
     for (const Pool& pool : evidence.pools) {
         next.pools.push_back(pool.summary);
-        linkCount += pool.liveCount < 2 ? 0 : pool.liveCount * (pool.liveCount - 1);
+        if (pool.liveCount > 1) {
+            linkCount += pool.liveCount * (pool.liveCount - 1);
+        }
     }
     decltype(store.successors) successors;
     for (const NodeEvidence* node : evidence.nodesWith({Fact::HasSuccessor})) {
@@ -192,8 +202,10 @@ void Analyzer::Impl::addAddressEvidence(const ClusterSnapshot& snapshot, Finding
 /// checked by polling them together.
 void Analyzer::Impl::compareStates(ClusterStatus& next) {
     constexpr std::size_t kMaxJointPolls = 16;
-    const auto views = store.appStates.versions().empty() ? std::vector<poller::MemberViewRef>()
-                                                          : next.applicationViews();
+    std::vector<poller::MemberViewRef> views;
+    if (!store.appStates.versions().empty()) {
+        views = next.applicationViews();
+    }
     store.appStates.compareVersions(next.at, views);
     if (!store.appStates.differsSince() || views.size() > kMaxJointPolls) {
         return;
@@ -280,7 +292,9 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     next->checks = listChecks(*next, store, store.links.coverage(linkCount), summary.checks);
     next->headline = makeHeadline(*next, store.appStates.product().traits(), summary);
     collectChanges(now, *next);
-    if (status && now.time_since_epoch() / 1min != status->at.time_since_epoch() / 1min) {
+    const bool isNewMinute =
+        status && now.time_since_epoch() / 1min != status->at.time_since_epoch() / 1min;
+    if (isNewMinute) {
         store.pruneDepartedNodes(now);
     }
     status = std::move(next);

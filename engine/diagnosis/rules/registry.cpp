@@ -49,8 +49,8 @@ public:
             const Symptom& symptom = m_symptoms[i];
             m_byNode[symptom.node].push_back(i);
             if (!symptom.other.empty()) {
-                (symptom.kind == Fact::LinkDown ? m_byNode : m_bySuspecter)[symptom.other]
-                    .push_back(i);
+                SymptomIndex& index = symptom.kind == Fact::LinkDown ? m_byNode : m_bySuspecter;
+                index[symptom.other].push_back(i);
             }
         }
     }
@@ -76,10 +76,7 @@ public:
             reportMismatches(code, reporter);
         }
         for (const auto& [probe, node] : reporter.requests()) {
-            const MemberStatus* status = findStatus(m_context.snapshot, node);
-            if (status && m_requested.emplace(probe, node).second) {
-                m_results.probeRequests.push_back({probe, node, status->address()});
-            }
+            requestProbe(probe, node);
         }
         for (FindingBuilder& finding : reporter.findings()) {
             addMatch(rule, finding.build());
@@ -156,8 +153,10 @@ private:
             add(m_byNode, node);
         }
         // A faulty node suspects healthy peers.
-        for (std::size_t i = 0; explainsPeers && i < match.finding.nodes.size(); ++i) {
-            add(m_bySuspecter, match.finding.nodes[i]);
+        if (explainsPeers) {
+            for (const std::string& node : match.finding.nodes) {
+                add(m_bySuspecter, node);
+            }
         }
         return found;
     }
@@ -168,7 +167,9 @@ private:
         const auto isAccountedFor = [this](std::size_t i) {
             return m_isExplained[i] || isExpected(m_symptoms[i]);
         };
-        if ((rule.kind == RuleKind::Cause || rule.kind == RuleKind::Symptom) && !symptoms.empty() &&
+        const bool dependsOnSymptoms =
+            rule.kind == RuleKind::Cause || rule.kind == RuleKind::Symptom;
+        if (dependsOnSymptoms && !symptoms.empty() &&
             std::ranges::all_of(symptoms, isAccountedFor)) {
             return;
         }
@@ -223,11 +224,19 @@ private:
     }
 
     void requestProbes(const Rule& rule, const std::string& node) {
-        const MemberStatus* status = findStatus(m_context.snapshot, node);
         for (const Probe probe : rule.probes) {
-            if (status && m_requested.emplace(probe, node).second) {
-                m_results.probeRequests.push_back({probe, node, status->address()});
-            }
+            requestProbe(probe, node);
+        }
+    }
+
+    void requestProbe(Probe probe, const std::string& node) {
+        const MemberStatus* status = findStatus(m_context.snapshot, node);
+        if (!status) {
+            return;
+        }
+        const bool isNew = m_requested.emplace(probe, node).second;
+        if (isNew) {
+            m_results.probeRequests.push_back({probe, node, status->address()});
         }
     }
 
@@ -326,8 +335,12 @@ void addProbeRequests(const ClusterSnapshot& snapshot, const std::vector<Finding
         }
         for (const std::string& node : selectProbedNodes(finding, finding.nodes)) {
             const MemberStatus* status = findStatus(snapshot, node);
+            if (!status) {
+                continue;
+            }
             for (const Probe probe : probes) {
-                if (status && known.emplace(probe, node).second) {
+                const bool isNew = known.emplace(probe, node).second;
+                if (isNew) {
                     requests.push_back({probe, node, status->address()});
                 }
             }

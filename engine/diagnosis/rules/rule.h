@@ -91,8 +91,10 @@ struct Clause {
 
     /// Returns true if the clause exists and `facts` include the facts that it requires.
     bool hasRequiredFacts(const Facts& facts) const {
-        return report && facts.hasAll(requiresAll) &&
-               (requiresAny.isEmpty() || facts.hasAny(requiresAny));
+        if (!report) {
+            return false;
+        }
+        return facts.hasAll(requiresAll) && (requiresAny.isEmpty() || facts.hasAny(requiresAny));
     }
     bool matches(const Facts& facts) const {
         return hasRequiredFacts(facts) && !facts.hasAny(excludedBy);

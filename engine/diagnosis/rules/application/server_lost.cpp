@@ -132,11 +132,11 @@ void reportLostServers(const RuleContext& context, Reporter& out) {
             if (context.evidence.cluster.has(Fact::PoolPartitioned)) {
                 reportMinorityServers(context, pool, set, out);
             }
+            const bool mayHaveQuorum = set.quorum == Present || set.quorum == Uncertain;
             if (set.quorum == Unknown) {
                 reportClientsWithoutServer(context.snapshot, pool, set, out.add(set.key));
             } else if (set.alive.size() < set.expectedCount &&
-                       !isQuorumUndecided(context.snapshot, set) &&
-                       (set.quorum == Present || set.quorum == Uncertain)) {
+                       !isQuorumUndecided(context.snapshot, set) && mayHaveQuorum) {
                 reportLostServer(pool, set, out.add(set.key));
             } else if (set.quorum == Present && !set.possibleVoters.empty()) {
                 reportPossibleVoters(pool, set, out.add(set.key + " voters"));

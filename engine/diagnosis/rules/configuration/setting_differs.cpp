@@ -27,14 +27,15 @@ bool hasRecentDelays(const PathRecord& path, base::Instant now) {
 bool hasComparableTiming(const RuleContext& context, const Pool& pool, const std::string& name) {
     const auto member = context.snapshot.matrix().findMember(name);
     const auto listsNode = [&](std::size_t peer) { return context.snapshot.row(*member, peer); };
-    const MemberStatus* status = member && std::ranges::any_of(pool.responders, listsNode)
-                                     ? &context.snapshot.status(*member)
-                                     : nullptr;
+    if (!member || std::ranges::none_of(pool.responders, listsNode)) {
+        return false;
+    }
     const PathRecord* path = context.store.paths.find(name);
     if (path && hasRecentDelays(*path, context.snapshot.now())) {
         return false;
     }
-    return status && status->verdict() == Verdict::Alive && !status->isSwimscopeNode() &&
+    const MemberStatus& status = context.snapshot.status(*member);
+    return status.verdict() == Verdict::Alive && !status.isSwimscopeNode() &&
            !context.factsOf(name).hasAny({Fact::PathSlow, Fact::AcksInBursts, Fact::Unresponsive});
 }
 
@@ -88,10 +89,11 @@ void reportProbeRates(const RuleContext& context, const Pool& pool, Reporter& ou
     for (const auto& [count, name] : counts) {
         const double expected = median * base::toSeconds(count.period);
         // A node without peers sends no probes, regardless of its settings.
-        if (median <= kMaxProbeRate && expected >= kMinExpectedProbes && count.probes >= 1 &&
-            count.probes <
-                (expected < kPreciseProbeCount ? kLowProbeRateRatio : kPreciseLowProbeRateRatio) *
-                    expected) {
+        const bool isProbing = count.probes >= 1;
+        const bool isMedianUsable = median <= kMaxProbeRate && expected >= kMinExpectedProbes;
+        const double minRatio =
+            expected < kPreciseProbeCount ? kLowProbeRateRatio : kPreciseLowProbeRateRatio;
+        if (isProbing && isMedianUsable && count.probes < minRatio * expected) {
             out.add(name)
                 .text(phrase("Low probe rate: {0}", name))
                 .evidence(phrase("Probes in {0}: {1} (cluster median: {2})",

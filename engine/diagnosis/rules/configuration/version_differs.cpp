@@ -22,22 +22,39 @@ std::vector<poller::ViewRow> makeVersionRows(const ClusterSnapshot& snapshot) {
     return rows;
 }
 
+/// Positions in memberlist's Vsn array.
+enum VsnIndex : std::uint8_t {
+    ProtocolMin,
+    ProtocolMax,
+    ProtocolCurrent,
+    DelegateMin,
+    DelegateMax,
+    DelegateCurrent,
+    VsnSize
+};
+
 Phrase formatVersions(base::BytesView vsn) {
     return phrase("Protocol {0} (supports {1} to {2}), delegate protocol {3} (supports {4} to {5})",
-                  vsn[2], vsn[0], vsn[1], vsn[5], vsn[3], vsn[4]);
+                  vsn[ProtocolCurrent], vsn[ProtocolMin], vsn[ProtocolMax], vsn[DelegateCurrent],
+                  vsn[DelegateMin], vsn[DelegateMax]);
 }
 
 /// Returns true if `other` uses the same versions as `typical` and accepts at least the same
 /// ranges.
 bool isVersionRangeSuperset(base::BytesView other, base::BytesView typical) {
-    return other[2] == typical[2] && other[5] == typical[5] && other[0] <= typical[0] &&
-           other[1] >= typical[1] && other[3] <= typical[3] && other[4] >= typical[4];
+    const bool usesSameVersions = other[ProtocolCurrent] == typical[ProtocolCurrent] &&
+                                  other[DelegateCurrent] == typical[DelegateCurrent];
+    const bool coversProtocolRange =
+        other[ProtocolMin] <= typical[ProtocolMin] && other[ProtocolMax] >= typical[ProtocolMax];
+    const bool coversDelegateRange =
+        other[DelegateMin] <= typical[DelegateMin] && other[DelegateMax] >= typical[DelegateMax];
+    return usesSameVersions && coversProtocolRange && coversDelegateRange;
 }
 
 void reportCompatibleVersions(const std::vector<poller::ViewRow>& rows, Reporter& out) {
     std::map<base::Bytes, std::vector<std::string>> groups;
     for (const poller::ViewRow& row : rows) {
-        if (row.state == wire::NodeState::Alive && row.identity->versionBytes().size() >= 6) {
+        if (row.state == wire::NodeState::Alive && row.identity->versionBytes().size() >= VsnSize) {
             groups[base::toBytes(row.identity->versionBytes())].emplace_back(row.name());
         }
     }

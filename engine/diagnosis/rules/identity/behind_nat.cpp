@@ -16,10 +16,11 @@ Phrase findTranslatedAddress(const RuleContext& context, const NodeEvidence& nod
         const bool isLocalOnly =
             ping.advertisedAddress.ip.isLoopback() && !ping.source.ip.unmapped().isLoopback();
         const auto* user = context.store.names.findLastPeriod(ping.advertisedAddress);
-        const bool isOtherNode = user && user->name != node.name();
-        if (!ping.advertisedAddress.ip.empty() && !isLocalOnly && !isOtherNode &&
-            !context.store.names.isShared(ping.advertisedAddress) &&
-            ping.source.ip.unmapped() != ping.advertisedAddress.ip) {
+        const bool isUsedByOtherNode = (user && user->name != node.name()) ||
+                                       context.store.names.isShared(ping.advertisedAddress);
+        const bool hasOtherSource = !ping.advertisedAddress.ip.empty() &&
+                                    ping.source.ip.unmapped() != ping.advertisedAddress.ip;
+        if (hasOtherSource && !isLocalOnly && !isUsedByOtherNode) {
             return phrase("Consecutive pings came from {0}, but the node advertises {1}",
                           ping.source.toString(), ping.advertisedAddress.toString());
         }

@@ -40,10 +40,11 @@ void reportListedAddresses(const ClusterSnapshot& snapshot, std::size_t member, 
     };
     std::map<base::Endpoint, Reports> byAddress;
     for (std::size_t peer = 0; peer < snapshot.responderCount(); ++peer) {
-        // A member list with an unknown sender may be an old copy of the member's own.
         const poller::ViewRow* row = snapshot.row(member, peer);
-        if (row && row->state != wire::NodeState::Dead && row->state != wire::NodeState::Left &&
-            !snapshot.view(peer).observer.empty()) {
+        const bool isListedAsLive =
+            row && row->state != wire::NodeState::Dead && row->state != wire::NodeState::Left;
+        // A member list with an unknown sender may be an old copy of the member's own.
+        if (isListedAsLive && !snapshot.view(peer).observer.empty()) {
             Reports& reports = byAddress[row->identity->address()];
             reports.reporters.push_back(snapshot.responderName(peer));
             reports.first = std::min(reports.first, snapshot.reportStartTime(member, peer));
@@ -71,11 +72,18 @@ void reportGossipedAddresses(const RuleContext& context, const Facts& excluded, 
     const ClusterSnapshot& snapshot = context.snapshot;
     for (const auto& [name, alive] : context.store.names.announcements()) {
         const MemberStatus* status = findStatus(snapshot, name);
-        if (status && isLivePeer(*status) && alive.address != status->address() &&
-            alive.incarnation > status->incarnation() && alive.sender != name &&
-            snapshot.now() > alive.at + kRejoinTime &&
-            snapshot.now() < alive.at + kAddressEvidenceTime &&
-            !context.factsOf(name).hasAny(excluded)) {
+        if (!status || !isLivePeer(*status)) {
+            continue;
+        }
+        const bool isCompetingClaim = alive.address != status->address() &&
+                                      alive.incarnation > status->incarnation() &&
+                                      alive.sender != name;
+        const bool hadTimeToSpread = snapshot.now() > alive.at + kRejoinTime;
+        const bool isCurrent = snapshot.now() < alive.at + kAddressEvidenceTime;
+        if (!hadTimeToSpread || !isCurrent) {
+            continue;
+        }
+        if (isCompetingClaim && !context.factsOf(name).hasAny(excluded)) {
             addNameConflict(out, name, status->address(), alive.address)
                 .evidence(phrase("{0}: gossip from {1}", alive.address.toString(), alive.sender));
         }

@@ -29,9 +29,13 @@ void reportLoadBalancers(const RuleContext& context, Reporter& out) {
             }
         }
         // A single node that responds only here may have a wrong advertise address instead.
-        if (!latest || (names.size() == 1 && !ownsAdvertisedAddress(context, *latest)) ||
+        if (!latest || (names.size() == 1 && !ownsAdvertisedAddress(context, *latest))) {
+            continue;
+        }
+        const bool isNodeAddress =
             !context.store.tracker.findUniqueMemberByAddress(endpoint).empty() ||
-            std::ranges::any_of(periods, &AddressHistory::Period::isAdvertised)) {
+            std::ranges::any_of(periods, &AddressHistory::Period::isAdvertised);
+        if (isNodeAddress) {
             continue;
         }
         const std::string address = endpoint.toString();

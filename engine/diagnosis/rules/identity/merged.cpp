@@ -66,7 +66,9 @@ void reportJointJoin(const RuleContext& context, const std::vector<const MemberS
             ++replacements;
             const bool isReused =
                 findStatus(context.snapshot, node->successor)->address() == node->status.address();
-            former = isReused && !node->status.joinedAt() ? node : former;
+            if (isReused && !node->status.joinedAt()) {
+                former = node;
+            }
         }
     }
     // A node that left gracefully has no successor, but a rolling restart reuses its address too.
@@ -77,7 +79,8 @@ void reportJointJoin(const RuleContext& context, const std::vector<const MemberS
         }
     }
     const bool isProven = established > 1 || (former && established > 0);
-    if (!isProven && !(former && replacements == 1 && names.size() > 1)) {
+    const bool hasGroupJoinedAtReusedAddress = former && replacements == 1 && names.size() > 1;
+    if (!isProven && !hasGroupJoinedAtReusedAddress) {
         return;
     }
     FindingBuilder& finding =

@@ -26,8 +26,9 @@ void reportFalseSuspicions(const RuleContext& context, Reporter& out) {
         std::ranges::copy_if(all, std::back_inserter(targets), [&](const std::string& target) {
             return !context.factsOf(target).hasAny(kFaultsThatCauseSuspicions);
         });
-        if (targets.size() < kMinFalseSuspicionTargets || 2 * targets.size() <= total ||
-            isSwimscopeNode(context.snapshot, name) ||
+        const bool isMainSuspecter =
+            targets.size() >= kMinFalseSuspicionTargets && 2 * targets.size() > total;
+        if (!isMainSuspecter || isSwimscopeNode(context.snapshot, name) ||
             context.factsOf(name).hasAny(kFaultsThatCauseSuspicions)) {
             continue;
         }

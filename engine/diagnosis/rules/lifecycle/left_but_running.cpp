@@ -12,7 +12,8 @@ void reportUnlistedProcesses(const RuleContext& context, Reporter& out) {
     for (const auto& [endpoint, since] : context.store.names.unidentified()) {
         const std::string address = endpoint.toString();
         const Reachability* reach = snapshot.reachability().find(address);
-        if (!reach || reach->isFetchFailing() || context.store.names.periods().empty() ||
+        const bool isResponding = reach && !reach->isFetchFailing();
+        if (!isResponding || context.store.names.periods().empty() ||
             !context.store.tracker.findUniqueMemberByAddress(endpoint).empty()) {
             continue;
         }

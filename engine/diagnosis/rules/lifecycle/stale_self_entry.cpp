@@ -26,9 +26,9 @@ void reportStaleSelfEntries(const RuleContext& context, Reporter& out) {
                            "cluster to reap the entry.",
                            name));
         // A node whose polls time out may still be running behind a partition.
+        const bool mayBeRunning = node->reach && !node->facts.has(Fact::ProcessExited);
         const std::string command = findNodeProduct(context, status).formatForceLeave(name, {});
-        if (!command.empty() && canAdviseRemoval(context, name) &&
-            (!node->reach || node->facts.has(Fact::ProcessExited))) {
+        if (!command.empty() && canAdviseRemoval(context, name) && !mayBeRunning) {
             finding
                 .advice(phrase("Join the cluster as {0} and then leave gracefully, or remove the "
                                "entry by running: {1}",

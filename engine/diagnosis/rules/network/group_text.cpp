@@ -89,14 +89,21 @@ std::string findGroupTags(const RuleContext& context) {
         bool isUniform = true;
         std::string all;
         for (auto& group : others) {
-            isUnique = isUnique && !group[key].contains(*values.begin());
-            isUniform = isUniform && group[key].size() == 1;
-            all += isUniform ? key + "=" + *group[key].begin() + " | " : "";
+            if (group[key].contains(*values.begin())) {
+                isUnique = false;
+            }
+            if (group[key].size() == 1) {
+                all += key + "=" + *group[key].begin() + " | ";
+            } else {
+                isUniform = false;
+            }
         }
         if (isUnique && isUniform && all.size() + tag.size() <= kMaxGroupTagsLength) {
             return all + tag;
         }
-        best = isUnique && best.empty() ? tag : best;
+        if (isUnique && best.empty()) {
+            best = tag;
+        }
     }
     return best;
 }

@@ -40,9 +40,8 @@ void reportIsolatedNode(const RuleContext& context, const NodeEvidence& node,
     const auto responder = context.snapshot.findResponder(node.name());
     const bool isProbed = node.facts.has(Fact::PeerLinksFail);
     // A node that restarted without a join address also lists only itself.
-    const bool isAlone = !isProbed && responder &&
-                         context.snapshot.view(*responder).rows.size() < 2 &&
-                         !listsFailedPeer(context, node.name());
+    const bool listsOnlyItself = responder && context.snapshot.view(*responder).rows.size() < 2;
+    const bool isAlone = !isProbed && listsOnlyItself && !listsFailedPeer(context, node.name());
     if (isAlone) {
         describeUnjoinedNode(context, node, finding);
     } else {

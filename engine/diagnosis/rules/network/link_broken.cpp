@@ -84,8 +84,9 @@ void reportBrokenLinks(const RuleContext& context, Reporter& out) {
     std::vector<const LinkTracker::Links::value_type*> broken;
     for (const auto* entry : links.failedLinks) {
         const PeerLink& link = entry->second;
-        if (!links.touchesFaultyNode(*entry) && !link.findOnlyFailedDirection() &&
-            !isDirectionUntested(link.forward) && !isDirectionUntested(link.back)) {
+        const bool isFullyTested =
+            !isDirectionUntested(link.forward) && !isDirectionUntested(link.back);
+        if (!links.touchesFaultyNode(*entry) && !link.findOnlyFailedDirection() && isFullyTested) {
             broken.push_back(entry);
         }
     }

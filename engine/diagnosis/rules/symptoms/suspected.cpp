@@ -102,9 +102,10 @@ void reportLoneSuspecters(const ClusterSnapshot& snapshot, SymptomsByNode& byNod
     std::map<std::string_view, std::vector<std::string>> targets;
     for (const auto& [name, symptoms] : byNode) {
         const auto member = snapshot.matrix().findMember(name);
-        if (symptoms.size() == 1 && symptoms[0]->kind == Fact::ReportedSuspect &&
-            !symptoms[0]->other.empty() && member &&
-            snapshot.matrix().tally(*member).suspect == 1) {
+        const bool isOnlySuspected =
+            symptoms.size() == 1 && symptoms[0]->kind == Fact::ReportedSuspect;
+        const bool hasOneSuspecter = member && snapshot.matrix().tally(*member).suspect == 1;
+        if (isOnlySuspected && hasOneSuspecter && !symptoms[0]->other.empty()) {
             targets[symptoms[0]->other].emplace_back(name);
         }
     }
@@ -193,9 +194,15 @@ bool awaitsPushPullAfterRestart(const ClusterSnapshot& snapshot, std::string_vie
     }
     const std::vector<Absence>& absences = snapshot.status(*member).history()->absences;
     const Tally tally = snapshot.matrix().tally(*member);
-    return !absences.empty() && absences.back().refused && 2 * tally.alive > tally.total() &&
+    const bool hasRestarted = !absences.empty() && absences.back().refused;
+    const bool isAliveForMajority = 2 * tally.alive > tally.total();
+    return hasRestarted && isAliveForMajority &&
            snapshot.now() < absences.back().until + estimateAntiEntropyTime(snapshot.memberCount());
 }
+
+/// The symptoms that make a better title than a suspicion or a failed poll.
+constexpr Facts kSpecificSymptoms{Fact::PortClosed, Fact::Restarted, Fact::Renamed,
+                                  Fact::AddressMismatch};
 
 /// Reports every remaining symptom. It is the last rule, so no symptom is left without a finding.
 void reportSuspectedNodes(const RuleContext& context, Reporter& out) {
@@ -224,11 +231,9 @@ void reportSuspectedNodes(const RuleContext& context, Reporter& out) {
         base::Instant since = main->since;
         for (const Symptom* symptom : symptoms) {
             since = std::min(since, symptom->since);
-            main =
-                Facts{Fact::PortClosed, Fact::Restarted, Fact::Renamed, Fact::AddressMismatch}.has(
-                    symptom->kind)
-                    ? symptom
-                    : main;
+            if (kSpecificSymptoms.has(symptom->kind)) {
+                main = symptom;
+            }
             if (!symptom->other.empty()) {
                 finding.affected(symptom->other);
             }
@@ -239,12 +244,16 @@ void reportSuspectedNodes(const RuleContext& context, Reporter& out) {
             facts.has(Fact::Answers) && findStatus(snapshot, name)->lastResponseTime() > since,
             finding);
         // The node may still refute the suspicion or complete a restart.
-        if (!snapshot.isOneShot() &&
-            !facts.hasAny({Fact::VerdictDead, Fact::GroupsCutOff, Fact::AddressMismatch}) &&
-            (snapshot.now() <
-                 since + (facts.has(Fact::PortClosed) ? kExitGraceTime : kRefuteTime) ||
-             (symptoms.size() == 1 && isRefutedSuspicion(snapshot, *main)))) {
-            finding.markTentative();
+        const bool mayRecover =
+            !snapshot.isOneShot() &&
+            !facts.hasAny({Fact::VerdictDead, Fact::GroupsCutOff, Fact::AddressMismatch});
+        if (mayRecover) {
+            const base::Duration graceTime =
+                facts.has(Fact::PortClosed) ? kExitGraceTime : kRefuteTime;
+            if (snapshot.now() < since + graceTime ||
+                (symptoms.size() == 1 && isRefutedSuspicion(snapshot, *main))) {
+                finding.markTentative();
+            }
         }
         const bool awaitsContact = findStatus(snapshot, name) &&
                                    findStatus(snapshot, name)->verdict() == Verdict::Unknown &&
@@ -255,8 +264,8 @@ void reportSuspectedNodes(const RuleContext& context, Reporter& out) {
         }
         // After a partition, suspicions continue to spread and dead entries remain until a
         // refutation arrives.
-        if (isRecovering && facts.has(Fact::Answers) && !facts.has(Fact::VerdictDead) &&
-            std::ranges::all_of(symptoms, isPeerReport)) {
+        const bool isRunning = facts.has(Fact::Answers) && !facts.has(Fact::VerdictDead);
+        if (isRecovering && isRunning && std::ranges::all_of(symptoms, isPeerReport)) {
             finding.markTentative();
         }
     }

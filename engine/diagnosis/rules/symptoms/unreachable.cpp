@@ -16,8 +16,12 @@ Phrase formatUnreachableAdvice(const ClusterSnapshot& snapshot,
     std::size_t ended = 0;
     for (const Symptom& symptom : symptoms) {
         if (const Reachability* reach = snapshot.reachability().find(symptom.node)) {
-            keys += reach->failsWith(poller::FetchError::KeyMismatch) ? 1 : 0;
-            ended += hasExited(*reach) ? 1 : 0;
+            if (reach->failsWith(poller::FetchError::KeyMismatch)) {
+                ++keys;
+            }
+            if (hasExited(*reach)) {
+                ++ended;
+            }
         }
     }
     if (keys == symptoms.size()) {
