@@ -109,6 +109,7 @@ void Analyzer::Impl::updateFindings(const ClusterSnapshot& snapshot, const Parti
     const Evidence evidence = collectEvidence(observed);
     RuleResults results = applyRules(observed, evidence, store.disabledRules);
     probeRequests = std::move(results.probeRequests);
+    next.undecidedUntil = results.rechecks.latest();
     const bool hasBaseline = snapshot.isOneShot() || snapshot.hasCompletedRound();
     const bool isInFirstRound =
         !hasBaseline && now < store.firstResponseAt.value_or(now) + kCheckDuration;
@@ -274,7 +275,6 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     next->successors = store.successors;
     addProbeRequests(snapshot, next->findings, probeRequests);
     next->probeRequests = std::move(probeRequests);
-    next->undecidedUntil = snapshot.recheckTime();
     store.matrix.computeSummaries();
     next->matrix = store.matrix;
     next->stateVersions = store.appStates.versions();

@@ -27,7 +27,7 @@ static std::vector<std::string> listStoppedNodes(const Evidence& evidence) {
 
 void collectApplicationEvidence(const Observations& observed, Evidence& evidence) {
     const ClusterSnapshot& snapshot = observed.snapshot;
-    evidence.pools = findPools(observed, listStoppedNodes(evidence));
+    evidence.pools = findPools(observed, listStoppedNodes(evidence), evidence.rechecks);
     evidence.foreignAgents = extractForeignAgents(observed, evidence.pools);
     evidence.cluster.add(Fact::PoolPartitioned,
                          observed.partitions.groups().size() > evidence.pools.size());

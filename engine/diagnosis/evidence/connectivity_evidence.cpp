@@ -78,17 +78,17 @@ private:
     /// Returns the pattern of the failed links, without the remains of a separation. Links are
     /// retested one at a time, so a healed partition briefly resembles a partial partition, then
     /// isolated nodes, and finally broken links.
-    LinkPattern readCurrentLinks() const {
+    LinkPattern readCurrentLinks() {
         const SeparationHistory& history = m_observed.store.separation;
         // Links between nodes that list each other as dead are not retested, so their last failures
         // must not outlive the partition.
         const base::Instant validFrom =
             std::max(history.viewsDivergedAt, m_snapshot.now() - kLinkFailureLifetime) -
             kLinkRetestTime;
-        LinkPattern links =
-            readLinkMatrix(m_snapshot, m_observed.store.links,
-                           m_snapshot.isOneShot() ? base::Instant::min() : validFrom,
-                           [this](const std::string& name) { return isEvaluated(name); });
+        LinkPattern links = readLinkMatrix(
+            m_snapshot, m_observed.store.links,
+            m_snapshot.isOneShot() ? base::Instant::min() : validFrom, m_evidence.rechecks,
+            [this](const std::string& name) { return isEvaluated(name); });
         if (wasRecentlyPartitioned()) {
             links.cutOffNodes.clear();
             if (!links.bridges.empty()) {
@@ -143,7 +143,7 @@ private:
             reach->fetchedAt() >= (m_snapshot.isOneShot() ? base::Instant::min() : due)) {
             return true;
         }
-        m_snapshot.requestRecheck(due);
+        m_evidence.rechecks.add(due);
         return false;
     }
 
@@ -512,7 +512,7 @@ private:
                 node(group->front()).facts.add(Fact::CutOffFromPeers);
                 m_out.isSeparated = true;
             } else if (due) {
-                m_snapshot.requestRecheck(*due);
+                m_evidence.rechecks.add(*due);
             }
         }
     }

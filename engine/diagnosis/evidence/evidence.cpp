@@ -42,7 +42,7 @@ Evidence collectEvidence(const Observations& observed) {
     for (const std::size_t member : snapshot.nontrivialRows()) {
         evidence.node(snapshot, member);
     }
-    evidence.symptoms = collectSymptoms(observed);
+    evidence.symptoms = collectSymptoms(observed, evidence.rechecks);
     const auto addSymptomFacts = [&] {
         for (const Symptom& symptom : evidence.symptoms) {
             if (const auto member = snapshot.matrix().findMember(symptom.node)) {

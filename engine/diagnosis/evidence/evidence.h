@@ -11,6 +11,7 @@
 #include "engine/diagnosis/evidence/link_matrix.h"
 #include "engine/diagnosis/evidence/path_evidence.h"
 #include "engine/diagnosis/evidence/pools.h"
+#include "engine/diagnosis/evidence/recheck.h"
 #include "engine/diagnosis/observation_store.h"
 #include "engine/diagnosis/probe_request.h"
 #include "engine/diagnosis/state/addresses.h"
@@ -100,6 +101,8 @@ struct Evidence {
     std::vector<ProtocolMismatch> mismatches;
     /// The probes that the collectors need regardless of any finding.
     std::vector<ProbeRequest> probeRequests;
+    /// The later polls that the collectors need before they can add a symptom or fact.
+    RecheckRequests rechecks;
     std::vector<DuplicateProcesses> duplicateProcesses;
 
     /// Returns the entry of a member, and adds it if there is none.
@@ -128,6 +131,6 @@ void collectApplicationEvidence(const Observations& observed, Evidence& evidence
 
 /// Returns the symptoms of the members in member order. Nodes that are run by a Swimscope instance
 /// are skipped, because they only monitor the cluster.
-std::vector<Symptom> collectSymptoms(const Observations& observed);
+std::vector<Symptom> collectSymptoms(const Observations& observed, RecheckRequests& rechecks);
 
 }  // namespace swimscope::diagnosis

@@ -286,7 +286,7 @@ NodeGroups findLossyGroups(const LinkTracker& links, base::Instant from,
 }
 
 LinkPattern readLinkMatrix(const ClusterSnapshot& snapshot, const LinkTracker& links,
-                           base::Instant validFrom,
+                           base::Instant validFrom, RecheckRequests& rechecks,
                            const std::function<bool(const std::string&)>& isEvaluated) {
     const auto isCurrent = [&](const std::string& name, base::Instant failedAt) {
         return isEvaluated(name) &&
@@ -307,7 +307,7 @@ LinkPattern readLinkMatrix(const ClusterSnapshot& snapshot, const LinkTracker& l
     }
     pattern.since = findOnset(failing);
     if (snapshot.now() < pattern.since + kLinkRetestTime) {
-        snapshot.requestRecheck(pattern.since + kLinkRetestTime);
+        rechecks.add(pattern.since + kLinkRetestTime);
     }
     if (!snapshot.isOneShot() && snapshot.now() < pattern.since + kLinkScanTime) {
         return pattern;

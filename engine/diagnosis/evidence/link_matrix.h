@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "engine/diagnosis/evidence/recheck.h"
 #include "engine/diagnosis/state/link_tracker.h"
 
 namespace swimscope::diagnosis {
@@ -38,9 +39,9 @@ struct LinkPattern {
 };
 
 /// Returns the pattern of the current failures. `isEvaluated` selects the nodes to consider.
-/// Failures before `validFrom` are ignored.
+/// Failures before `validFrom` are ignored. New failures add a recheck for their retest.
 LinkPattern readLinkMatrix(const ClusterSnapshot& snapshot, const LinkTracker& links,
-                           base::Instant validFrom,
+                           base::Instant validFrom, RecheckRequests& rechecks,
                            const std::function<bool(const std::string&)>& isEvaluated);
 
 /// Returns two groups of several nodes if the links between them have failed intermittently since

@@ -266,7 +266,7 @@ void countServers(const MemberList& servers, const MemberList& untagged,
 }
 
 ServerSet::Quorum inferQuorum(const ClusterSnapshot& snapshot, const Pool& pool,
-                              const ServerSet& set) {
+                              const ServerSet& set, RecheckRequests& rechecks) {
     using enum ServerSet::Quorum;
     if (set.alive.empty()) {
         // A single client that is cut off lists all servers as failed, too.
@@ -296,7 +296,7 @@ ServerSet::Quorum inferQuorum(const ClusterSnapshot& snapshot, const Pool& pool,
                         [&](std::size_t i) { return snapshot.view(i).requestedAt >= due; })) {
             return NeverElected;
         }
-        snapshot.requestRecheck(due);
+        rechecks.add(due);
     }
     // A successor would have announced itself long before memberlist reaps the old leader.
     const MemberStatus* leader = findStatus(snapshot, pool.summary.announcedLeader);
@@ -358,7 +358,7 @@ std::map<std::string, MemberList> collectServers(const Observations& observed, P
 }
 
 void addServerSets(const Observations& observed, Pool& pool, bool isOnlyPool,
-                   const std::vector<std::string>& stoppedNodes) {
+                   const std::vector<std::string>& stoppedNodes, RecheckRequests& rechecks) {
     const ClusterSnapshot& snapshot = observed.snapshot;
     const bool awaitsContact = snapshot.memberIndex().counts.unknown > 0 &&
                                observed.store.isAwaitingFirstContacts(snapshot.now());
@@ -376,7 +376,7 @@ void addServerSets(const Observations& observed, Pool& pool, bool isOnlyPool,
         pool.summary.aliveServers += set.alive.size();
         pool.summary.expectedServers += set.expectedCount;
         if (pool.areServersCounted) {
-            set.quorum = inferQuorum(snapshot, pool, set);
+            set.quorum = inferQuorum(snapshot, pool, set, rechecks);
             pool.serverSets.push_back(std::move(set));
         }
     }
@@ -469,13 +469,14 @@ void countPoolNodes(const Observations& observed, Pool& pool, bool isOnlyPool) {
 }  // namespace
 
 std::vector<Pool> findPools(const Observations& observed,
-                            const std::vector<std::string>& stoppedNodes) {
+                            const std::vector<std::string>& stoppedNodes,
+                            RecheckRequests& rechecks) {
     std::vector<Pool> pools = groupResponders(observed);
     const bool isOnlyPool = pools.size() == 1;
     for (Pool& pool : pools) {
         countPoolNodes(observed, pool, isOnlyPool);
         if (pool.summary.hasServers) {
-            addServerSets(observed, pool, isOnlyPool, stoppedNodes);
+            addServerSets(observed, pool, isOnlyPool, stoppedNodes, rechecks);
         }
     }
     std::stable_sort(pools.begin(), pools.end(), [](const Pool& a, const Pool& b) {

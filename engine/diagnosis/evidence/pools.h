@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "engine/base/phrase.h"
+#include "engine/diagnosis/evidence/recheck.h"
 #include "engine/diagnosis/pool_summary.h"
 
 namespace swimscope::diagnosis {
@@ -84,9 +85,10 @@ struct Pool {
 };
 
 /// Returns the pools of the responding nodes, largest first. The servers among `stoppedNodes`
-/// count as lost even while their peers list them as alive.
+/// count as lost even while their peers list them as alive. A pending election adds a recheck.
 std::vector<Pool> findPools(const Observations& observed,
-                            const std::vector<std::string>& stoppedNodes);
+                            const std::vector<std::string>& stoppedNodes,
+                            RecheckRequests& rechecks);
 
 /// Returns the lost servers. The untagged nodes count only if there is no other candidate.
 std::vector<std::string> listMissingServers(const ServerSet& set);

@@ -60,8 +60,8 @@ Phrase describeReapedNode(const MemberStatus& status) {
 /// Checks one member at a time: first what its peers report, then how it responds to this host.
 class SymptomCollector {
 public:
-    explicit SymptomCollector(const Observations& context)
-        : m_context(context), m_snapshot(context.snapshot) {}
+    SymptomCollector(const Observations& observed, RecheckRequests& rechecks)
+        : m_observed(observed), m_snapshot(observed.snapshot), m_rechecks(rechecks) {}
 
     std::vector<Symptom> collect() {
         for (std::size_t responder = 0; responder < m_snapshot.responderCount(); ++responder) {
@@ -98,7 +98,7 @@ private:
         // suspecting node too, so that a fault of that node can explain the symptom.
         std::string suspecter;
         if (m_snapshot.isResponding(m_member)) {
-            suspecter = m_context.store.suspicions.firstSuspecter(m_snapshot, m_member);
+            suspecter = m_observed.store.suspicions.firstSuspecter(m_snapshot, m_member);
         }
         if (tally.dead > 0) {
             addSymptom(Fact::ReportedDead, describeDeadReports(status, tally),
@@ -161,7 +161,7 @@ private:
             nextDue = std::min(nextDue, due);
         }
         if (reporters == 0) {
-            m_snapshot.requestRecheck(nextDue);
+            m_rechecks.add(nextDue);
             return;
         }
         addSymptom(Fact::ReportedDead,
@@ -179,7 +179,7 @@ private:
         // single poll cannot distinguish the two cases, so request another poll.
         const base::Instant due = *since + m_snapshot.gossipPropagationTime();
         if (m_snapshot.isOneShot() && m_snapshot.now() < due) {
-            m_snapshot.requestRecheck(due);
+            m_rechecks.add(due);
             return;
         }
         addSymptom(Fact::Missing,
@@ -197,15 +197,15 @@ private:
 
     /// Adds a symptom for a suspicion that is gossiped but not yet in any member list.
     void checkGossipSuspicions(const MemberStatus& status) {
-        if (!m_context.store.suspicions.isSuspectedInGossip(m_snapshot, status.name())) {
+        if (!m_observed.store.suspicions.isSuspectedInGossip(m_snapshot, status.name())) {
             return;
         }
         const std::vector<std::string> suspecters =
-            m_context.store.suspicions.suspectedBy(status.name());
+            m_observed.store.suspicions.suspectedBy(status.name());
         if (!suspecters.empty()) {
             base::Instant first = m_snapshot.now();
             for (const SuspicionRecord& entry :
-                 m_context.store.suspicions.openSuspicions(status.name())) {
+                 m_observed.store.suspicions.openSuspicions(status.name())) {
                 first = std::min(first, entry.at);
             }
             addSymptom(Fact::ReportedSuspect,
@@ -229,7 +229,8 @@ private:
                                            : estimateAntiEntropyTime(m_snapshot.memberCount());
         std::vector<std::size_t> without;
         for (const std::size_t responder : sides.absent) {
-            if (m_snapshot.isPersistentConflict(m_member, responder, sides.alive, timeout)) {
+            if (confirmConflict(m_snapshot, m_member, responder, sides.alive, timeout,
+                                m_rechecks)) {
                 without.push_back(responder);
             }
         }
@@ -273,7 +274,7 @@ private:
         }
         // The lost pings may have reached another node at the same address.
         if (reach.hasAmbiguousAddress() ||
-            hasSharedAddress(m_snapshot, m_context.store.names, m_member)) {
+            hasSharedAddress(m_snapshot, m_observed.store.names, m_member)) {
             return;
         }
         if (reach.isTcpOnly()) {
@@ -290,12 +291,12 @@ private:
 
     void checkRefutations(const MemberStatus& status) {
         // Recoveries are stored for longer than a partition lasts, so skip those that it caused.
-        const base::Instant from = m_context.store.separation.partitionedAt + kSeparationEcho;
+        const base::Instant from = m_observed.store.separation.partitionedAt + kSeparationEcho;
         if (isFlapping(status, m_snapshot.now()) &&
             countRecoveries(status, m_snapshot.now(), from) >= kFlapThreshold &&
             !m_snapshot.hasAnyPacketLoss()) {
             const auto suspecters =
-                m_context.store.suspicions.refutedSuspicionOrigins(status.name());
+                m_observed.store.suspicions.refutedSuspicionOrigins(status.name());
             addSymptom(Fact::RepeatedRefutes,
                        phrase("{0} was suspected or marked dead and recovered {1} times",
                               status.name(), countRecoveries(status, m_snapshot.now())),
@@ -356,8 +357,9 @@ private:
                               std::move(text), since});
     }
 
-    const Observations& m_context;
+    const Observations& m_observed;
     const ClusterSnapshot& m_snapshot;
+    RecheckRequests& m_rechecks;
     /// Row of the member that is being checked.
     std::size_t m_member = 0;
     /// Number of responding observers that are Swimscope nodes.
@@ -368,8 +370,8 @@ private:
 
 }  // namespace
 
-std::vector<Symptom> collectSymptoms(const Observations& context) {
-    return SymptomCollector(context).collect();
+std::vector<Symptom> collectSymptoms(const Observations& observed, RecheckRequests& rechecks) {
+    return SymptomCollector(observed, rechecks).collect();
 }
 
 }  // namespace swimscope::diagnosis

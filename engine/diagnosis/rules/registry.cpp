@@ -40,6 +40,7 @@ public:
         for (const auto& [member, node] : evidence.nodes) {
             m_factsOfAnyNode = m_factsOfAnyNode | node.facts;
         }
+        m_results.rechecks = evidence.rechecks;
         for (const ProbeRequest& request : evidence.probeRequests) {
             if (m_requested.emplace(request.probe, request.node).second) {
                 m_results.probeRequests.push_back(request);
@@ -78,6 +79,7 @@ public:
         for (const auto& [probe, node] : reporter.requests()) {
             requestProbe(probe, node);
         }
+        m_results.rechecks.merge(reporter.rechecks());
         for (FindingBuilder& finding : reporter.findings()) {
             addMatch(rule, finding.build());
         }

@@ -27,6 +27,8 @@ struct RuleResults {
     std::vector<Match> matches;
     /// The probes that the findings and their candidates need, without duplicates.
     std::vector<ProbeRequest> probeRequests;
+    /// The requests of the collectors and of all rules.
+    RecheckRequests rechecks;
 };
 
 /// Runs the built-in rules and those of the detected products, except for `disabled`. Each symptom

@@ -32,7 +32,7 @@ struct RuleContext : Observations {
     }
 };
 
-/// Collects the findings of one rule.
+/// Collects the output of one rule: findings, probe requests and recheck requests.
 class Reporter {
 public:
     Reporter(CauseCode code, Severity severity) : m_code(code), m_severity(severity) {}
@@ -51,7 +51,7 @@ public:
     bool awaitPoll(const ClusterSnapshot& snapshot, std::string_view node, base::Instant polledAt,
                    base::Instant due) {
         if (polledAt < due) {
-            snapshot.requestRecheck(due);
+            m_rechecks.add(due);
             if (snapshot.now() >= due) {
                 request(Probe::Poll, node);
             }
@@ -59,12 +59,15 @@ public:
         return polledAt >= due;
     }
     const std::vector<std::pair<Probe, std::string>>& requests() const { return m_requests; }
+    /// The later polls that the rule needs before it can decide.
+    RecheckRequests& rechecks() { return m_rechecks; }
 
 private:
     CauseCode m_code;
     Severity m_severity;
     std::deque<FindingBuilder> m_findings;
     std::vector<std::pair<Probe, std::string>> m_requests;
+    RecheckRequests m_rechecks;
 };
 
 /// Lets the detected products add findings to the running rule; see ProductTracker::report().

@@ -11,13 +11,6 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-using namespace std::chrono_literals;
-
-/// When member lists disagree, another poll is requested to check whether the disagreement
-/// persists. No such request is made if the change needs longer than this to spread, so that a
-/// one-time poll does not wait too long.
-constexpr base::Duration kMaxRecheckDelay = 10s;
-
 std::vector<std::size_t>& observersForState(wire::NodeState state, ObserversByState& byState) {
     switch (state) {
         case wire::NodeState::Suspect:
@@ -143,28 +136,6 @@ std::vector<std::string> ClusterSnapshot::responderNames(
         names.push_back(responderName(responder));
     }
     return names;
-}
-
-bool ClusterSnapshot::isPersistentConflict(std::size_t member, std::size_t responder,
-                                           const std::vector<std::size_t>& peers,
-                                           base::Duration timeout) const {
-    base::Instant reportedAt = base::Instant::max();
-    for (const std::size_t other : peers) {
-        reportedAt = std::min(reportedAt, reportStartTime(member, other));
-    }
-    const base::Instant due = std::max(reportedAt, reportStartTime(member, responder)) + timeout;
-    const auto wasPolledAfter = [&](std::size_t other) { return view(other).requestedAt >= due; };
-    const auto again = std::count_if(peers.begin(), peers.end(), wasPolledAfter);
-    const bool both = !peers.empty() && wasPolledAfter(responder) &&
-                      2 * static_cast<std::size_t>(again) >= peers.size();
-    if (!both && !peers.empty() && timeout <= kMaxRecheckDelay) {
-        requestRecheck(due);
-    }
-    return both;
-}
-
-void ClusterSnapshot::requestRecheck(base::Instant due) const {
-    m_recheckTime = std::max(m_recheckTime.value_or(due), due);
 }
 
 }  // namespace swimscope::diagnosis

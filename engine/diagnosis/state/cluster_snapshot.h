@@ -97,18 +97,6 @@ public:
     /// Returns estimateGossipPropagationTime() for this cluster.
     base::Duration gossipPropagationTime() const { return m_gossipPropagationTime; }
 
-    /// Returns true if `responder` disagrees with `peers` about `member` and propagation delay
-    /// cannot explain it. Both sides must have been polled at least `timeout` after the later of
-    /// the two states was first seen.
-    bool isPersistentConflict(std::size_t member, std::size_t responder,
-                              const std::vector<std::size_t>& peers, base::Duration timeout) const;
-
-    /// Requests another poll after `due`, to find out whether a disagreement between member lists
-    /// persists. Use it only for delays of a few seconds. Periodic polling covers longer delays.
-    void requestRecheck(base::Instant due) const;
-    /// Returns the latest time passed to requestRecheck(), or nullopt if there was no request.
-    std::optional<base::Instant> recheckTime() const { return m_recheckTime; }
-
 private:
     base::Instant m_now;
     const ViewMatrix& m_matrix;
@@ -126,9 +114,6 @@ private:
     std::optional<std::size_t> m_majorityKey;
     bool m_hasAnyPacketLoss = false;
     base::Duration m_gossipPropagationTime;
-    /// The time after which another poll is needed. Mutable because the diagnosis rules request
-    /// that poll through a const snapshot.
-    mutable std::optional<base::Instant> m_recheckTime;
     /// For each address, up to two of the members that use it.
     mutable std::optional<std::multimap<base::Endpoint, std::size_t>> m_addressUsers;
 };

@@ -296,7 +296,7 @@ void DskitTracker::report(CauseCode rule, const RuleContext& context, Reporter& 
         reportSharedInstanceIds(context, *this, out);
     } else if (rule == CauseCode::StateDiverged && !context.partitions.isPartitioned() &&
                context.evidence.nodesWith({Fact::CutOffFromPeers}).empty()) {
-        reportOutdatedRings(context, *this, out);
+        reportOutdatedRings(*this, out);
     }
 }
 

@@ -26,10 +26,10 @@ void reportMixedRings(const DskitTracker& dskit, Reporter& out) {
             "Set a separate memberlist.cluster_label for each product, and restart all nodes."));
 }
 
-void reportOutdatedRings(const RuleContext& context, const DskitTracker& dskit, Reporter& out) {
+void reportOutdatedRings(const DskitTracker& dskit, Reporter& out) {
     const RingTracker& tracker = dskit.tracker();
     for (const std::string& node : tracker.listUndecidedCopies()) {
-        context.snapshot.requestRecheck(tracker.updatedAt() + kHeartbeatSlack);
+        out.rechecks().add(tracker.updatedAt() + kHeartbeatSlack);
         out.request(Probe::Poll, node);
     }
     std::map<std::string, std::set<std::string>> instancesByCopy;

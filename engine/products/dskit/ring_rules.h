@@ -11,9 +11,10 @@ Rule makeClockSkewRule();
 /// Returns true if the owner is known to serve no requests. An owner that may only be starting, or
 /// whose address has not been polled yet, does not count.
 bool hasOwnerFailed(const RuleContext& context, const PartitionRing& ring,
-                    const PartitionOwner& owner);
+                    const PartitionOwner& owner, RecheckRequests& rechecks);
 /// Returns true if the instance is known to serve no requests, under the same conditions.
-bool hasInstanceFailed(const RuleContext& context, const RingTracker::Instance& instance);
+bool hasInstanceFailed(const RuleContext& context, const RingTracker::Instance& instance,
+                       RecheckRequests& rechecks);
 
 /// Returns true if writes to these ingesters fail with the default replication factor of 3.
 /// `failed` is a part of `rows`.
@@ -33,7 +34,7 @@ std::map<std::string_view, std::vector<std::size_t>> findSharedInstanceIds(
 /// dskit's part of duplicate-id.
 void reportSharedInstanceIds(const RuleContext& context, const DskitTracker& dskit, Reporter& out);
 /// dskit's part of state-diverged.
-void reportOutdatedRings(const RuleContext& context, const DskitTracker& dskit, Reporter& out);
+void reportOutdatedRings(const DskitTracker& dskit, Reporter& out);
 
 /// Returns the tracker, which exists whenever one of dskit's rules runs.
 inline const DskitTracker& findDskit(const RuleContext& context) {

@@ -49,7 +49,7 @@ void reportUnreadablePartitions(const RuleContext& context, const PartitionRing&
         for (const PartitionOwner& owner : partition.owners) {
             owners.push_back(owner.id);
             finding->culprit(owner.node);
-            haveAllFailed = haveAllFailed && hasOwnerFailed(context, ring, owner);
+            haveAllFailed = haveAllFailed && hasOwnerFailed(context, ring, owner, out.rechecks());
         }
         isCertain = isCertain || haveAllFailed;
         finding->evidence(owners.empty() ? phrase("Partition {0} has no owner", partition.id)
@@ -125,7 +125,7 @@ void reportFailingWrites(const RuleContext& context, const RingStatus& ring, Rep
             continue;
         }
         rows.push_back(&row);
-        if ((!row.isHealthy && hasInstanceFailed(context, instance)) ||
+        if ((!row.isHealthy && hasInstanceFailed(context, instance, out.rechecks())) ||
             (!group.empty() && std::ranges::none_of(group, isCurrent))) {
             failed.push_back(&row);
         }

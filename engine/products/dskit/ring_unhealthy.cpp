@@ -82,7 +82,7 @@ bool hasOutlivedFailure(const RuleContext& context, const RingTracker::Instance&
 
 /// With `isEssential`, requests fail without the instance, so a fault is reported sooner.
 RingFault findRingFault(const RuleContext& context, bool isEssential,
-                        const RingTracker::Instance& instance) {
+                        const RingTracker::Instance& instance, RecheckRequests& rechecks) {
     using enum Fact;
     const Facts facts = context.factsOf(instance.node);
     const bool hasStopped = instance.heartbeat == RingTracker::Heartbeat::Stopped;
@@ -90,7 +90,7 @@ RingFault findRingFault(const RuleContext& context, bool isEssential,
     const base::Instant pollDue = instance.knownSince + kPollRoundTime;
     if (!instance.liveAddress && context.snapshot.now() < pollDue &&
         !facts.hasAny({Refused, Forwarded})) {
-        context.snapshot.requestRecheck(pollDue);
+        rechecks.add(pollDue);
         return RingFault::None;
     }
     if (!findStatus(context.snapshot, instance.node)) {
@@ -113,7 +113,7 @@ RingFault findRingFault(const RuleContext& context, bool isEssential,
         // A single run waits for the next heartbeat, which would show that the process runs.
         const base::Instant heartbeatDue = instance.knownSince + kPollRoundTime + kHeartbeatSlack;
         if (!hasStopped && context.snapshot.now() < heartbeatDue) {
-            context.snapshot.requestRecheck(heartbeatDue);
+            rechecks.add(heartbeatDue);
         }
         return RingFault::Down;
     }
@@ -219,7 +219,7 @@ void reportForgottenOwners(const RuleContext& context, const PartitionRing& ring
     for (const RingPartition& partition : ring.partitions) {
         for (const PartitionOwner& owner : partition.owners) {
             const MemberStatus* node = findStatus(context.snapshot, owner.node);
-            if (owner.isInRing || !node || !hasOwnerFailed(context, ring, owner)) {
+            if (owner.isInRing || !node || !hasOwnerFailed(context, ring, owner, out.rechecks())) {
                 continue;
             }
             // An instance also unregisters for a graceful restart.
@@ -254,11 +254,12 @@ void reportUnhealthyRings(const RuleContext& context, Reporter& out) {
             !findDskit(context).hasPartitionRing() && mayHaveLostWriteQuorum(ring);
         for (const RingRow& row : ring.rows) {
             const auto& instance = tracker.rings().at(ring.key).instances.at(row.entry.id);
-            if (const RingFault fault = findRingFault(context, doWritesFail, instance);
+            if (const RingFault fault =
+                    findRingFault(context, doWritesFail, instance, out.rechecks());
                 fault != RingFault::None) {
                 byNode[row.node].push_back({ring, row, instance, fault});
             } else if (instance.heartbeat == RingTracker::Heartbeat::Undecided) {
-                context.snapshot.requestRecheck(tracker.updatedAt() + kHeartbeatSlack);
+                out.rechecks().add(tracker.updatedAt() + kHeartbeatSlack);
                 out.request(Probe::Poll, row.node);
             }
         }
@@ -276,7 +277,7 @@ void reportUnhealthyRings(const RuleContext& context, Reporter& out) {
 }  // namespace
 
 bool hasOwnerFailed(const RuleContext& context, const PartitionRing& ring,
-                    const PartitionOwner& owner) {
+                    const PartitionOwner& owner, RecheckRequests& rechecks) {
     if (owner.isHealthy) {
         return false;
     }
@@ -284,11 +285,12 @@ bool hasOwnerFailed(const RuleContext& context, const PartitionRing& ring,
         return !isRunningPeer(context.snapshot, owner.node);
     }
     const RingTracker::Ring& instances = findDskit(context).tracker().rings().at(ring.instanceRing);
-    return hasInstanceFailed(context, instances.instances.at(owner.id));
+    return hasInstanceFailed(context, instances.instances.at(owner.id), rechecks);
 }
 
-bool hasInstanceFailed(const RuleContext& context, const RingTracker::Instance& instance) {
-    const RingFault fault = findRingFault(context, /*isEssential=*/true, instance);
+bool hasInstanceFailed(const RuleContext& context, const RingTracker::Instance& instance,
+                       RecheckRequests& rechecks) {
+    const RingFault fault = findRingFault(context, /*isEssential=*/true, instance, rechecks);
     return fault != RingFault::None && fault != RingFault::Leaving &&
            fault != RingFault::GossipBlocked;
 }

@@ -19,7 +19,7 @@ void reportUnlistedProcesses(const RuleContext& context, Reporter& out) {
         }
         // The search for the name may still be running.
         if (snapshot.now() < since + kPollRoundTime) {
-            snapshot.requestRecheck(since + kPollRoundTime);
+            out.rechecks().add(since + kPollRoundTime);
             continue;
         }
         out.add(address)
@@ -52,7 +52,7 @@ void reportRunningAfterLeave(const RuleContext& context, Reporter& out) {
             since = std::min(since, node->status.verdictSince());
         }
         if (snapshot.view(*self).requestedAt <= since + kLeaveGraceTime) {
-            snapshot.requestRecheck(since + kLeaveGraceTime);
+            out.rechecks().add(since + kLeaveGraceTime);
             continue;
         }
         out.add(node->name())

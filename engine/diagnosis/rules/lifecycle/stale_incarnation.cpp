@@ -20,9 +20,11 @@ void reportStaleIncarnation(const ClusterSnapshot& snapshot, const NodeEvidence&
     std::uint32_t incarnation = 0;
     for (const std::size_t peer : sides.dead) {
         const std::uint32_t reported = snapshot.row(node.member, peer)->incarnation;
-        if (reported > sides.selfRow->incarnation &&
-            snapshot.isPersistentConflict(node.member, peer, {*self},
-                                          snapshot.gossipPropagationTime())) {
+        if (reported <= sides.selfRow->incarnation) {
+            continue;
+        }
+        if (confirmConflict(snapshot, node.member, peer, {*self}, snapshot.gossipPropagationTime(),
+                            out.rechecks())) {
             reporters.push_back(snapshot.responderName(peer));
             incarnation = std::max(incarnation, reported);
         }

@@ -20,7 +20,7 @@ FindingBuilder* addStaleEntry(const ClusterSnapshot& snapshot, const NodeEvidenc
         return nullptr;
     }
     std::erase_if(stale, [&](std::size_t peer) {
-        return !snapshot.isPersistentConflict(node.member, peer, majority, timeout);
+        return !confirmConflict(snapshot, node.member, peer, majority, timeout, out.rechecks());
     });
     if (stale.empty()) {
         return nullptr;
