@@ -65,6 +65,7 @@ struct Analyzer::Impl {
     const std::string application;
     poller::ViewBudget stateBudget{kMaxRetainedStateBytes};
     ObservationStore store;
+    Conclusions conclusions;
     FindingTracker findingTracker;
     Topology topology;
     bool dirty = false;
@@ -77,16 +78,23 @@ struct Analyzer::Impl {
 
     void updatePeriods(base::Instant now, std::optional<base::Instant> connectionLostSince);
     void recordReplacement(base::Instant now, const NodeEvidence& node);
-    void updateFindings(const ClusterSnapshot& snapshot, const Partitions& partitions,
-                        bool isConnected, ClusterStatus& next);
-    void recordEvidence(base::Instant now, const Partitions& partitions, const Evidence& evidence,
+    void recordCrash(base::Instant now, const MemberStatus& former, const std::string& successor);
+    void pruneCrashes(base::Instant now);
+    void updateFindings(const Observations& observed, const Evidence& evidence, bool isConnected,
                         ClusterStatus& next);
-    /// Applies the inputs that concern the findings or the time between two evaluations.
+    void summarizeEvidence(const Evidence& evidence, ClusterStatus& next);
+    /// Invalidates NodeEvidence::successor in `evidence`, which may refer to the old conclusions.
+    void updateConclusions(base::Instant now, const Partitions& partitions,
+                           const Evidence& evidence);
+    /// Applies the inputs that concern the findings, the conclusions or the time between two
+    /// evaluations.
     void applyToHistory(base::Instant now, const Input& input);
     void acknowledgeFinding(const Acknowledged& change);
     static void addAddressEvidence(const ClusterSnapshot& snapshot, Finding& finding);
     void compareStates(ClusterStatus& next);
     void evaluate(base::Instant now);
+    void completeStatus(const ClusterSnapshot& snapshot, const Partitions& partitions,
+                        ClusterStatus& next);
     void collectChanges(base::Instant now, const ClusterStatus& next);
 };
 
@@ -101,12 +109,10 @@ void Analyzer::Impl::updatePeriods(base::Instant now,
     }
 }
 
-void Analyzer::Impl::updateFindings(const ClusterSnapshot& snapshot, const Partitions& partitions,
+void Analyzer::Impl::updateFindings(const Observations& observed, const Evidence& evidence,
                                     bool isConnected, ClusterStatus& next) {
+    const ClusterSnapshot& snapshot = observed.snapshot;
     const base::Instant now = snapshot.now();
-    store.suspicions.updateMutualSuspicions(snapshot, store.separation.separatedAt + kRefuteTime);
-    const Observations observed{snapshot, partitions, store};
-    const Evidence evidence = collectEvidence(observed);
     RuleResults results = applyRules(observed, evidence, store.disabledRules);
     probeRequests = std::move(results.probeRequests);
     next.undecidedUntil = results.rechecks.latest();
@@ -143,17 +149,9 @@ void Analyzer::Impl::updateFindings(const ClusterSnapshot& snapshot, const Parti
     }
     findingTracker.update({now, store.toWallTime(now), visibility, {observed, evidence}, periods},
                           std::move(results.matches));
-    recordEvidence(now, partitions, evidence, next);
 }
 
-/// Stores what later evaluations and the status need of the current evidence.
-void Analyzer::Impl::recordEvidence(base::Instant now, const Partitions& partitions,
-                                    const Evidence& evidence, ClusterStatus& next) {
-    store.separation.record(now, partitions.isPartitioned(), evidence.connectivity.isSeparated,
-                            evidence.cluster.has(Fact::GroupsCutOff));
-    if (!evidence.symptoms.empty()) {
-        store.timings.handleFault(now);
-    }
+void Analyzer::Impl::summarizeEvidence(const Evidence& evidence, ClusterStatus& next) {
     linkCount = 0;
     for (const Pool& pool : evidence.pools) {
         next.pools.push_back(pool.summary);
@@ -161,21 +159,24 @@ void Analyzer::Impl::recordEvidence(base::Instant now, const Partitions& partiti
             linkCount += pool.liveCount * (pool.liveCount - 1);
         }
     }
-    decltype(store.successors) successors;
-    for (const NodeEvidence* node : evidence.nodesWith({Fact::HasSuccessor})) {
-        successors.emplace(node->name(), node->successor);
-        if (!store.successors.contains(node->name())) {
-            recordReplacement(now, *node);
-        }
-    }
-    store.successors = std::move(successors);
-    // An update that a fault delayed shows nothing about the node's handlers.
-    for (const Symptom& symptom : evidence.symptoms) {
-        store.gossipLags.lags.erase(symptom.node);
-    }
     next.isForwarded = evidence.cluster.has(Fact::Forwarded);
     next.enginePod = store.pods.list.enginePod;
     next.isEnginePodIsolated = evidence.cluster.has(Fact::EnginePodIsolated);
+}
+
+void Analyzer::Impl::updateConclusions(base::Instant now, const Partitions& partitions,
+                                       const Evidence& evidence) {
+    conclusions.separation.record(now, partitions.isPartitioned(),
+                                  evidence.connectivity.isSeparated,
+                                  evidence.cluster.has(Fact::GroupsCutOff));
+    decltype(conclusions.successors) successors;
+    for (const NodeEvidence* node : evidence.nodesWith({Fact::HasSuccessor})) {
+        successors.emplace(node->name(), node->successor);
+        if (!conclusions.successors.contains(node->name())) {
+            recordReplacement(now, *node);
+        }
+    }
+    conclusions.successors = std::move(successors);
 }
 
 void Analyzer::Impl::recordReplacement(base::Instant now, const NodeEvidence& node) {
@@ -183,9 +184,32 @@ void Analyzer::Impl::recordReplacement(base::Instant now, const NodeEvidence& no
     const std::string successor(node.successor);
     changes.push_back({Change::Kind::Replaced, now, name, Severity::Info,
                        base::phrase("{0} was replaced by {1}", name, successor)});
-    if (InstanceRegistry* instances = store.appStates.instances()) {
-        instances->handleReplacement(now, node.status, successor);
+    const InstanceRegistry* instances = store.appStates.instances();
+    if (instances && instances->isRestartAfterCrash(node.status, successor)) {
+        recordCrash(now, node.status, successor);
     }
+}
+
+/// Passes the crashes of `former` on to `successor`, and adds the latest one.
+void Analyzer::Impl::recordCrash(base::Instant now, const MemberStatus& former,
+                                 const std::string& successor) {
+    if (conclusions.earlierCrashes.size() >= kMaxTracked) {
+        return;
+    }
+    std::vector<base::Instant>& exits = conclusions.earlierCrashes[successor];
+    const auto earlier = conclusions.earlierCrashes.extract(std::string(former.name()));
+    if (earlier) {
+        exits.insert(exits.end(), earlier.mapped().begin(), earlier.mapped().end());
+    }
+    exits.push_back(former.lastResponseTime().value_or(now));
+}
+
+void Analyzer::Impl::pruneCrashes(base::Instant now) {
+    for (auto& [node, exits] : conclusions.earlierCrashes) {
+        std::erase_if(exits, [now](base::Instant at) { return now > at + kRestartWindow; });
+    }
+    std::erase_if(conclusions.earlierCrashes,
+                  [](const auto& entry) { return entry.second.empty(); });
 }
 
 /// Adds the node addresses as evidence to a finding that has none.
@@ -226,7 +250,8 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     for (const auto& entry : retained) {
         store.matrix.addMember(entry.first);
     }
-    store.updateInstances(now);
+    pruneCrashes(now);
+    store.updateInstances(now, conclusions);
     const base::Instant responseCutoff =
         std::min(store.freshnessCutoff(now), store.viewCutoff(now));
     const bool isSampled = store.cadence.staleBefore() && store.cadence.hasCompletedRound();
@@ -256,41 +281,21 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     const Partitions& partitions = *groups;
     const std::optional<base::Instant> connectionLostSince = store.connectionLostSince(now);
     updatePeriods(now, connectionLostSince);
-    auto next = std::make_shared<ClusterStatus>();
-    updateFindings(snapshot, partitions, !connectionLostSince, *next);
+    store.suspicions.updateMutualSuspicions(snapshot,
+                                            conclusions.separation.separatedAt + kRefuteTime);
 
-    next->at = now;
+    const Observations observed{snapshot, partitions, store, conclusions};
+    const Evidence evidence = collectEvidence(observed);
+    auto next = std::make_shared<ClusterStatus>();
+    updateFindings(observed, evidence, !connectionLostSince, *next);
+    summarizeEvidence(evidence, *next);
+    for (const Symptom& symptom : evidence.symptoms) {
+        store.discardDistortedSamples(now, symptom.node);
+    }
+    updateConclusions(now, partitions, evidence);
+
     next->connectionLostSince = connectionLostSince;
-    next->isPaused = store.isPaused;
-    next->members = store.tracker.members();
-    next->counts = store.tracker.memberIndex().counts;
-    if (partitions.isPartitioned()) {
-        for (const auto& group : partitions.groups()) {
-            next->partitions.push_back(snapshot.responderNames(group));
-        }
-    }
-    next->findings = findingTracker.findings();
-    next->pendingNodes = findingTracker.pendingNodes(now);
-    next->podNames = store.pods.podNames;
-    next->successors = store.successors;
-    addProbeRequests(snapshot, next->findings, probeRequests);
-    next->probeRequests = std::move(probeRequests);
-    store.matrix.computeSummaries();
-    next->matrix = store.matrix;
-    next->stateVersions = store.appStates.versions();
-    compareStates(*next);
-    next->skippedNodeCount = store.cadence.skippedCount();
-    next->failedPollCount = countFailedPolls(*next, store);
-    if (store.appStates.isProductKnown()) {
-        next->productId = store.appStates.product().traits().id;
-    }
-    ProductSummary summary;
-    for (const ProductTracker* tracker : store.appStates.trackers()) {
-        tracker->summarize(*next, store, summary);
-    }
-    next->mergedState = summary.mergedState;
-    next->checks = listChecks(*next, store, store.links.coverage(linkCount), summary.checks);
-    next->headline = makeHeadline(*next, store.appStates.product().traits(), summary);
+    completeStatus(snapshot, partitions, *next);
     collectChanges(now, *next);
     const bool isNewMinute =
         status && now.time_since_epoch() / 1min != status->at.time_since_epoch() / 1min;
@@ -299,6 +304,42 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     }
     status = std::move(next);
     store.pruneStaleState(now);
+}
+
+void Analyzer::Impl::completeStatus(const ClusterSnapshot& snapshot, const Partitions& partitions,
+                                    ClusterStatus& next) {
+    const base::Instant now = snapshot.now();
+    next.at = now;
+    next.isPaused = store.isPaused;
+    next.members = store.tracker.members();
+    next.counts = store.tracker.memberIndex().counts;
+    if (partitions.isPartitioned()) {
+        for (const auto& group : partitions.groups()) {
+            next.partitions.push_back(snapshot.responderNames(group));
+        }
+    }
+    next.findings = findingTracker.findings();
+    next.pendingNodes = findingTracker.pendingNodes(now);
+    next.podNames = store.pods.podNames;
+    next.successors = conclusions.successors;
+    addProbeRequests(snapshot, next.findings, probeRequests);
+    next.probeRequests = std::move(probeRequests);
+    store.matrix.computeSummaries();
+    next.matrix = store.matrix;
+    next.stateVersions = store.appStates.versions();
+    compareStates(next);
+    next.skippedNodeCount = store.cadence.skippedCount();
+    next.failedPollCount = countFailedPolls(next, store);
+    if (store.appStates.isProductKnown()) {
+        next.productId = store.appStates.product().traits().id;
+    }
+    ProductSummary summary;
+    for (const ProductTracker* tracker : store.appStates.trackers()) {
+        tracker->summarize(next, store, summary);
+    }
+    next.mergedState = summary.mergedState;
+    next.checks = listChecks(next, store, store.links.coverage(linkCount), summary.checks);
+    next.headline = makeHeadline(next, store.appStates.product().traits(), summary);
 }
 
 void Analyzer::Impl::collectChanges(base::Instant now, const ClusterStatus& next) {
@@ -339,6 +380,9 @@ void Analyzer::Impl::applyToHistory(base::Instant now, const Input& input) {
         std::vector<std::string> members;
         for (const SavedMember& member : restored->members) {
             members.push_back(member.name);
+            if (!member.successor.empty() && !store.tracker.hasMember(member.name)) {
+                conclusions.successors[member.name] = member.successor;
+            }
         }
         for (SavedFinding saved : restored->findings) {
             saved.finding.since = store.toPastInstant(saved.since, now);
@@ -349,7 +393,7 @@ void Analyzer::Impl::applyToHistory(base::Instant now, const Input& input) {
         findingTracker.interrupt();
         periods.recordGap(status->at, now);
         // A separation that was active before the gap may have lasted until its end.
-        SeparationHistory& history = store.separation;
+        SeparationHistory& history = conclusions.separation;
         history.record(now, history.viewsDivergedAt == status->at,
                        history.separatedAt == status->at, history.partitionedAt == status->at);
     }

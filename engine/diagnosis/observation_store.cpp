@@ -234,9 +234,6 @@ struct InputVisitor {
             if (store.tracker.hasMember(member.name)) {
                 continue;
             }
-            if (!member.successor.empty()) {
-                store.successors[member.name] = member.successor;
-            }
             NodeEvaluation saved;
             saved.isAcknowledged = member.isAcknowledged;
             saved.wasEverListed = !member.meta.empty();
@@ -509,9 +506,14 @@ RetainedMembers::StatusCounts ObservationStore::countRetainedMembers() const {
     });
 }
 
-void ObservationStore::updateInstances(base::Instant now) {
+void ObservationStore::discardDistortedSamples(base::Instant now, const std::string& node) {
+    timings.handleFault(now);
+    gossipLags.lags.erase(node);
+}
+
+void ObservationStore::updateInstances(base::Instant now, const Conclusions& previous) {
     if (InstanceRegistry* instances = appStates.instances()) {
-        const InstanceRegistry::RowChanges rows = instances->updateInstances(now, *this);
+        const InstanceRegistry::RowChanges rows = instances->updateInstances(now, *this, previous);
         removeNodes(rows.removed);
         for (const std::string& name : rows.added) {
             matrix.addMember(name);

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "engine/base/time.h"
+#include "engine/diagnosis/conclusions.h"
 #include "engine/diagnosis/input.h"
 #include "engine/diagnosis/state/address_history.h"
 #include "engine/diagnosis/state/gossip_lag_tracker.h"
@@ -51,7 +52,10 @@ struct ObservationStore {
     /// Returns how the responding nodes list the failed and left members; see RetainedMembers.
     RetainedMembers::StatusCounts countRetainedMembers() const;
     /// Adds and removes the rows of registered instances; see InstanceRegistry.
-    void updateInstances(base::Instant now);
+    void updateInstances(base::Instant now, const Conclusions& previous);
+    /// Discards the measurements that a fault distorts: the recent probe counts of all nodes, and
+    /// the gossip lag of `node`, which has a symptom.
+    void discardDistortedSamples(base::Instant now, const std::string& node);
     /// Removes the member list and application state that the node has returned.
     void removeView(const std::string& name);
     /// Removes all data about the nodes, except for those that a stored member list includes.
@@ -79,7 +83,6 @@ struct ObservationStore {
     SuspicionTracker suspicions;
     AddressHistory names;
     LinkTracker links;
-    SeparationHistory separation;
     PollCadence cadence;
     MemberTracker tracker;
     std::set<CauseCode> disabledRules;
@@ -106,8 +109,6 @@ struct ObservationStore {
     base::WallTime wallTime;
     /// See NodeCountExpected.
     std::uint32_t expectedNodeCount = 0;
-    /// See ClusterStatus::successors.
-    std::map<std::string, std::string, std::less<>> successors;
     /// Addresses at which nodes have responded or were listed earlier. At most kMaxTracked.
     std::set<base::Endpoint> formerAddresses;
     PodTracker pods;

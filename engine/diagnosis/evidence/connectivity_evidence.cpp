@@ -79,7 +79,7 @@ private:
     /// retested one at a time, so a healed partition briefly resembles a partial partition, then
     /// isolated nodes, and finally broken links.
     LinkPattern readCurrentLinks() {
-        const SeparationHistory& history = m_observed.store.separation;
+        const SeparationHistory& history = m_observed.previous.separation;
         // Links between nodes that list each other as dead are not retested, so their last failures
         // must not outlive the partition.
         const base::Instant validFrom =
@@ -127,11 +127,11 @@ private:
 
     bool wasRecentlyPartitioned() const {
         return !m_snapshot.isOneShot() &&
-               m_observed.store.separation.partitionedAt > m_snapshot.now() - kLinkRetestTime;
+               m_observed.previous.separation.partitionedAt > m_snapshot.now() - kLinkRetestTime;
     }
 
     bool wasRecentlySeparated() const {
-        return m_observed.store.separation.separatedAt > m_snapshot.now() - kSeparationEcho;
+        return m_observed.previous.separation.separatedAt > m_snapshot.now() - kSeparationEcho;
     }
 
     /// Returns true if the node's member list was fetched late enough to show the suspicions that a
@@ -250,8 +250,8 @@ private:
         if (!m_out.groups.empty() || m_out.isSeparated) {
             return;
         }
-        const base::Instant from =
-            std::max(m_snapshot.now() - kPeerLossWindow, m_observed.store.separation.separatedAt);
+        const base::Instant from = std::max(m_snapshot.now() - kPeerLossWindow,
+                                            m_observed.previous.separation.separatedAt);
         m_out.groups =
             findLossyGroups(m_observed.store.links, from,
                             [this](const std::string& name) { return isEvaluated(name); });
@@ -430,7 +430,7 @@ private:
     /// evidence stays valid after the groups have reaped each other.
     bool hasNetworkFailed(const NodeGroups& groups) const {
         if (!m_out.links.groups.empty() ||
-            m_observed.store.separation.partitionedAt > m_snapshot.now() - kSeparationEcho) {
+            m_observed.previous.separation.partitionedAt > m_snapshot.now() - kSeparationEcho) {
             return true;
         }
         return std::any_of(groups.begin() + 1, groups.end(), [&](const auto& group) {

@@ -25,6 +25,8 @@ struct Observations {
     const ClusterSnapshot& snapshot;
     const Partitions& partitions;
     const ObservationStore& store;
+    /// The conclusions of the earlier evaluations.
+    const Conclusions& previous;
 
     const ProductList& products() const { return store.appStates.products(); }
     /// Returns the cluster's product.

@@ -179,10 +179,10 @@ void addRenamedRestartSymptoms(base::Instant now, Evidence& evidence) {
 /// A dead node stays replaced, even after the join time of its successor is no longer known.
 void addKnownSuccessors(const Observations& observed, Evidence& evidence) {
     for (auto& [member, node] : evidence.nodes) {
-        const auto known = observed.store.successors.find(node.name());
+        const auto known = observed.previous.successors.find(node.name());
         const Verdict verdict = node.status.verdict();
         const bool mayBeDead = verdict == Verdict::Dead || verdict == Verdict::Unknown;
-        if (known != observed.store.successors.end() && !node.facts.has(Fact::HasSuccessor) &&
+        if (known != observed.previous.successors.end() && !node.facts.has(Fact::HasSuccessor) &&
             mayBeDead) {
             node.facts.add(Fact::HasSuccessor);
             node.successor = known->second;

@@ -291,7 +291,7 @@ private:
 
     void checkRefutations(const MemberStatus& status) {
         // Recoveries are stored for longer than a partition lasts, so skip those that it caused.
-        const base::Instant from = m_observed.store.separation.partitionedAt + kSeparationEcho;
+        const base::Instant from = m_observed.previous.separation.partitionedAt + kSeparationEcho;
         if (isFlapping(status, m_snapshot.now()) &&
             countRecoveries(status, m_snapshot.now(), from) >= kFlapThreshold &&
             !m_snapshot.hasAnyPacketLoss()) {

@@ -22,6 +22,7 @@ namespace swimscope::diagnosis {
 class FindingBuilder;
 class Reporter;
 struct ClusterStatus;
+struct Conclusions;
 struct Evidence;
 struct ObservationStore;
 struct Observations;
@@ -67,12 +68,13 @@ public:
     };
 
     /// Assigns the instances to the nodes. Called at the start of each evaluation.
-    virtual RowChanges updateInstances(base::Instant now, const ObservationStore& store) = 0;
+    virtual RowChanges updateInstances(base::Instant now, const ObservationStore& store,
+                                       const Conclusions& previous) = 0;
     /// Returns the tags that describe the node's registrations. Empty if it has none.
     virtual const app_protocols::Tags& nodeTags(std::string_view node) const = 0;
-    /// Called once when `successor` has taken the place of `former`.
-    virtual void handleReplacement(base::Instant now, const MemberStatus& former,
-                                   const std::string& successor) = 0;
+    /// Returns true if `former` crashed and `successor` is a new process of the same instance.
+    virtual bool isRestartAfterCrash(const MemberStatus& former,
+                                     const std::string& successor) const = 0;
     /// Returns true if the sender of `view` runs a registered instance.
     virtual bool isInstance(const poller::MemberView& view) const = 0;
     /// Returns the nodes that had registered in another cluster before they joined.

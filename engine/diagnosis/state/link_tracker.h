@@ -52,23 +52,6 @@ struct PeerLink {
     base::Instant lastSuccess() const { return std::max(forward.lastSuccess, back.lastSuccess); }
 };
 
-/// The most recent evaluations in which nodes were separated from each other.
-struct SeparationHistory {
-    /// The member views formed several groups.
-    base::Instant viewsDivergedAt = base::Instant::min();
-    /// Nodes of one cluster were cut off from each other, according to views or probes.
-    base::Instant separatedAt = base::Instant::min();
-    /// Those nodes formed groups without any connection between them.
-    base::Instant partitionedAt = base::Instant::min();
-
-    void record(base::Instant now, bool haveViewsDiverged, bool areNodesSeparated,
-                bool areGroupsCutOff) {
-        viewsDivergedAt = haveViewsDiverged ? now : viewsDivergedAt;
-        separatedAt = areNodesSeparated ? now : separatedAt;
-        partitionedAt = areGroupsCutOff ? now : partitionedAt;
-    }
-};
-
 /// Stores the conclusive results of indirect probes, for at most kMaxLinks pairs of nodes.
 class LinkTracker {
 public:

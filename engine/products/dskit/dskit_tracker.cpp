@@ -97,12 +97,13 @@ void describePartitionTransition(const PartitionRing& ring, ProductSummary& summ
 /// Returns the former processes of instances that have restarted or left their rings, once no
 /// member list has them.
 std::vector<std::string> findFormerProcesses(const ObservationStore& store,
+                                             const Conclusions& previous,
                                              const std::set<std::string>& released) {
     std::vector<std::string> gone;
     for (const MemberStatus& member : store.tracker.members()) {
         const std::string name(member.name());
-        const auto successor = store.successors.find(name);
-        const bool hasRestarted = successor != store.successors.end() &&
+        const auto successor = previous.successors.find(name);
+        const bool hasRestarted = successor != previous.successors.end() &&
                                   stripRandomSuffix(successor->second) == stripRandomSuffix(name);
         const auto row = store.matrix.findMember(name);
         const bool isDown = member.verdict() == Verdict::Dead || member.verdict() == Verdict::Left;
@@ -157,11 +158,8 @@ bool DskitTracker::hasPartitionRing() const {
 }
 
 InstanceRegistry::RowChanges DskitTracker::updateInstances(base::Instant now,
-                                                           const ObservationStore& store) {
-    for (auto& [node, exits] : m_earlierCrashes) {
-        std::erase_if(exits, [now](base::Instant at) { return now > at + kRestartWindow; });
-    }
-    std::erase_if(m_earlierCrashes, [](const auto& entry) { return entry.second.empty(); });
+                                                           const ObservationStore& store,
+                                                           const Conclusions& previous) {
     if (store.matrix.responderCount() == 0) {
         m_rings = m_tracker.listRings();
         return {};
@@ -169,7 +167,7 @@ InstanceRegistry::RowChanges DskitTracker::updateInstances(base::Instant now,
     m_tracker.evaluate(RingNodes(store.matrix, store.reachability),
                        store.findWallTime(m_tracker.updatedAt()));
     m_rings = m_tracker.listRings();
-    RowChanges rows{{}, findFormerProcesses(store, m_tracker.takeReleasedNodes())};
+    RowChanges rows{{}, findFormerProcesses(store, previous, m_tracker.takeReleasedNodes())};
     for (const auto& [key, ring] : m_tracker.rings()) {
         for (const auto& [id, instance] : ring.instances) {
             // The process may be running, so the result of the poll at its address is awaited.
@@ -221,17 +219,10 @@ std::optional<app_protocols::MemberRole> DskitTracker::refineRole(
     return refined;
 }
 
-void DskitTracker::handleReplacement(base::Instant now, const MemberStatus& former,
-                                     const std::string& successor) {
-    if (stripRandomSuffix(former.name()) != stripRandomSuffix(successor) ||
-        former.verdict() == Verdict::Left || m_earlierCrashes.size() >= kMaxTracked) {
-        return;
-    }
-    std::vector<base::Instant>& exits = m_earlierCrashes[successor];
-    if (auto earlier = m_earlierCrashes.extract(std::string(former.name()))) {
-        exits.insert(exits.end(), earlier.mapped().begin(), earlier.mapped().end());
-    }
-    exits.push_back(former.lastResponseTime().value_or(now));
+bool DskitTracker::isRestartAfterCrash(const MemberStatus& former,
+                                       const std::string& successor) const {
+    return stripRandomSuffix(former.name()) == stripRandomSuffix(successor) &&
+           former.verdict() != Verdict::Left;
 }
 
 bool DskitTracker::isInstance(const poller::MemberView& view) const {

@@ -18,10 +18,11 @@ public:
     void summarize(const ClusterStatus& status, const ObservationStore& store,
                    ProductSummary& summary) const override;
 
-    RowChanges updateInstances(base::Instant now, const ObservationStore& store) override;
+    RowChanges updateInstances(base::Instant now, const ObservationStore& store,
+                               const Conclusions& previous) override;
     const app_protocols::Tags& nodeTags(std::string_view node) const override;
-    void handleReplacement(base::Instant now, const MemberStatus& former,
-                           const std::string& successor) override;
+    bool isRestartAfterCrash(const MemberStatus& former,
+                             const std::string& successor) const override;
     bool isInstance(const poller::MemberView& view) const override;
     std::set<std::string_view> listNodesFromOtherClusters() const override;
     bool describeGroups(const std::vector<std::vector<std::string>>& groups,
@@ -34,10 +35,6 @@ public:
     std::span<const PartitionRing> partitionRings() const;
     /// Returns true if writes go through Kafka, so the ingester ring does not decide about them.
     bool hasPartitionRing() const;
-    /// Returns when the earlier processes of a node failed, by the name of its current process.
-    const std::map<std::string, std::vector<base::Instant>>& earlierCrashes() const {
-        return m_earlierCrashes;
-    }
 
 private:
     RingTracker m_tracker;
@@ -47,7 +44,6 @@ private:
     /// When a state was last decoded to its end. If none is, a ring may be missing.
     std::optional<base::Instant> m_completeAt;
     bool m_isAlwaysTruncated = false;
-    std::map<std::string, std::vector<base::Instant>> m_earlierCrashes;
 };
 
 }  // namespace swimscope::products

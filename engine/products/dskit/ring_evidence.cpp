@@ -34,8 +34,8 @@ void correctSuccessors(const Observations& observed, Evidence& evidence) {
 }
 
 /// The rows of the earlier processes are removed, so their exits count for the current one.
-void addCrashSymptoms(const Observations& observed, const DskitTracker& dskit, Evidence& evidence) {
-    for (const auto& [node, exits] : dskit.earlierCrashes()) {
+void addCrashSymptoms(const Observations& observed, Evidence& evidence) {
+    for (const auto& [node, exits] : observed.previous.earlierCrashes) {
         for (std::size_t i = 0; exits.size() >= kCrashLoopExits && i < exits.size(); ++i) {
             evidence.symptoms.push_back(
                 {Fact::Restarted,
@@ -103,7 +103,7 @@ void DskitTracker::collectEvidence(const Observations& observed, Evidence& evide
         return;
     }
     correctSuccessors(observed, evidence);
-    addCrashSymptoms(observed, *this, evidence);
+    addCrashSymptoms(observed, evidence);
     addIsolationFacts(rings().front(), evidence);
     requestOrphanPolls(observed, m_tracker, evidence);
 }

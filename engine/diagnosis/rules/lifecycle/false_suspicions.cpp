@@ -14,7 +14,7 @@ constexpr Facts kFaultsThatCauseSuspicions{
     Fact::AddressContested, Fact::Unresponsive,   Fact::LargePingsLost, Fact::AddressMismatch};
 
 void reportFalseSuspicions(const RuleContext& context, Reporter& out) {
-    const base::Instant from = std::max(context.store.separation.separatedAt + kSeparationEcho,
+    const base::Instant from = std::max(context.previous.separation.separatedAt + kSeparationEcho,
                                         context.snapshot.now() - kFalseSuspicionWindow);
     const auto suspecters = context.store.suspicions.findFalseSuspicions(context.snapshot, from);
     std::size_t total = 0;

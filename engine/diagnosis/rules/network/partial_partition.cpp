@@ -19,7 +19,7 @@ void reportPartialPartition(const RuleContext& context, Reporter& out) {
         .since(connectivity.links.since);
     // While a partition recurs, an apparent bridge is usually a link that was not retested yet.
     const base::Instant now = context.snapshot.now();
-    if (context.store.separation.partitionedAt > now - kSeparationEcho &&
+    if (context.previous.separation.partitionedAt > now - kSeparationEcho &&
         !context.snapshot.isOneShot() && now < connectivity.links.since + kLinkOnsetWindow) {
         finding.markTentative();
     }
