@@ -329,6 +329,7 @@ void LocalNode::perform(base::Instant now, JoinAction action) {
         m_monitor.submitInternal(std::move(*request));
     } else if (std::holds_alternative<PollNow>(action)) {
         syncKeys();
+        m_monitor.resumePolling(now);
         m_monitor.polls().requestPoll();
     } else if (const auto* lookup = std::get_if<LookUpName>(&action)) {
         m_monitor.submitInternal(poller::SendAppQuery{

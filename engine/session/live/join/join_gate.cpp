@@ -27,6 +27,15 @@ void JoinGate::awaitSeeds(bool allowsMerge) {
     }
 }
 
+void JoinGate::repeatChecks() {
+    if (m_isOpen || !m_facts.view) {
+        return;
+    }
+    m_firstViewDeadline = base::Instant::max();
+    m_ownerDeadline.reset();
+    m_actions.emplace_back(PollNow{});
+}
+
 void JoinGate::limitWait(base::Instant deadline) {
     if (m_firstViewDeadline) {
         m_firstViewDeadline = std::min(*m_firstViewDeadline, deadline);

@@ -28,6 +28,9 @@ public:
     /// starts later needs the same checks.
     void awaitSeeds(bool allowsMerge);
     bool isAwaitingList() const { return m_firstViewDeadline && !m_isOpen; }
+    /// Discards the checks of the first join and waits for a new member list. The cluster can
+    /// change for any time while a plan waits for consent.
+    void repeatChecks();
     /// Ends the wait for the first member list at `deadline`.
     void limitWait(base::Instant deadline);
     /// Returns true if a configured seed or a seed of a waiting command can have this address.

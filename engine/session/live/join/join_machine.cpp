@@ -291,6 +291,12 @@ void JoinMachine::passUdpCheck(const JoinContext& context, UdpCheck result) {
 
 void JoinMachine::accept(const JoinContext& context, swim::CommandId id) {
     const events::JoinRiskKinds& accepted = m_config.settings.acceptedRisks;
+    m_gate.repeatChecks();
+    if (m_gate.isAwaitingList() && m_peers.lastKnown().empty()) {
+        // A seed may have moved to another cluster, so its list is compared with those of its
+        // peers.
+        m_peers.addResponding(context);
+    }
     std::uint16_t port = m_address.bound().port;
     if (m_gate.nameCheck().isBlockingJoin() &&
         accepted.contains(events::JoinRisk::Kind::NameReuse)) {

@@ -95,11 +95,14 @@ void ClusterMonitor::close(base::Instant now) {
     m_analyzer.close(now);
 }
 
-void ClusterMonitor::setMode(base::Instant now, AccessMode mode) {
-    // Joining and leaving depend on polls.
+void ClusterMonitor::resumePolling(base::Instant now) {
     if (m_polls.isPaused()) {
         configurePolling(now, {.paused = false});
     }
+}
+
+void ClusterMonitor::setMode(base::Instant now, AccessMode mode) {
+    resumePolling(now);
     const AccessMode before = std::exchange(m_config.settings.mode, mode);
     if (mode == AccessMode::Observe && m_hasView) {
         m_probes.startSampling();

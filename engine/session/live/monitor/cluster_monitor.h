@@ -46,6 +46,8 @@ public:
 
     /// Sets the access mode, which determines what the poller may send. Ends a pause.
     void setMode(base::Instant now, AccessMode mode);
+    /// Ends a pause. Joining and leaving depend on current member lists.
+    void resumePolling(base::Instant now);
     /// Applies a validated command, and reports and returns the resulting state.
     events::PollingState configurePolling(base::Instant now, const SetPollingCommand& command);
     /// Queues a poller command. Its result is reported like that of any other session command.

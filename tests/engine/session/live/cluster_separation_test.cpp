@@ -142,6 +142,60 @@ TEST_P(ClusterSeparation, ForgetsTheSeedOfARefusedJoin) {
 
 INSTANTIATE_TEST_SUITE_P(PlainAndSerf, ClusterSeparation, testing::Bool());
 
+/// A plan for the cluster 'a' that waits for consent while polling is paused.
+class PendingConsent : public testing::Test {
+protected:
+    void SetUp() override {
+        world.startRange(1, 3, 'a');
+        world.startRange(4, 5, 'b');
+        laptop.settings.acceptedRisks.clear();
+        laptop.start();
+        ASSERT_TRUE(laptop.awaitState(StateKind::Refused));
+        laptop.cluster.runFor(5s);
+        ASSERT_TRUE(laptop.execute(SetPollingCommand{.paused = true}).ok);
+    }
+
+    TwoClusters world{/*isSerf=*/false};
+    Laptop& laptop = world.laptop;
+};
+
+TEST_F(PendingConsent, JoinsAndLeavesDespiteThePause) {
+    ASSERT_TRUE(laptop.execute(AcceptJoinCommand{}).ok);
+    EXPECT_TRUE(world.awaitLaptopInA());
+    laptop.cluster.runFor(1min);
+    EXPECT_EQ(laptop.logOut(), "Left the cluster.");
+}
+
+TEST_F(PendingConsent, DoesNotFollowASeedThatHasMoved) {
+    world.find(1)->leave();
+    laptop.cluster.runFor(90s);
+    world.start(1, 'b');
+    laptop.cluster.runFor(5s);
+    ASSERT_TRUE(laptop.execute(AcceptJoinCommand{}).ok);
+    EXPECT_TRUE(world.awaitLaptopInA());
+    EXPECT_FALSE(world.hasBListedLaptop());
+}
+
+TEST_F(PendingConsent, AsksAgainIfAnotherProgramHasTheAddresses) {
+    for (int host = 1; host <= 3; ++host) {
+        world.find(host)->stop();
+    }
+    world.start(1, 'b', "other");
+    ASSERT_TRUE(laptop.execute(AcceptJoinCommand{}).ok);
+    laptop.cluster.runFor(2min);
+    EXPECT_TRUE(laptop.state().plan->needsConsent()) << laptop.transcript();
+    EXPECT_FALSE(world.hasBListedLaptop());
+}
+
+TEST_F(PendingConsent, DoesNotAnnounceANameThatHasBeenTaken) {
+    world.start(6, 'a', "laptop");
+    laptop.cluster.runFor(5s);
+    ASSERT_TRUE(laptop.execute(AcceptJoinCommand{}).ok);
+    laptop.cluster.runFor(1min);
+    EXPECT_TRUE(laptop.hasReported("is in use")) << laptop.transcript();
+    EXPECT_EQ(laptop.host.nodeConnections, 0u);
+}
+
 TEST(MergeOption, LetsARejoinMergeTheClusters) {
     TwoClusters world(/*isSerf=*/false);
     Laptop& laptop = world.laptop;
