@@ -99,7 +99,12 @@ bool isMisleading(char32_t code, bool isInLatinSpoof) {
            (isInLatinSpoof && base::isLatinHomoglyph(code));
 }
 
-void appendString(std::string& out, std::string_view text) {
+bool isUnescapedAscii(char c) {
+    const bool isPrintable = c >= ' ' && c <= '~';
+    return isPrintable && c != '"' && c != '\\';
+}
+
+void appendEscapedString(std::string& out, std::string_view text) {
     const bool isSpoof = base::isLatinSpoof(text);
     const std::string quoted = nlohmann::json(escapeInvalidBytes(text, "")).dump();
     for (base::BytesView rest = base::asBytes(quoted); !rest.empty();) {
@@ -201,6 +206,18 @@ std::optional<Value> parse(std::string_view document, std::size_t maxDepth) {
         return std::nullopt;
     }
     return builder.take();
+}
+
+void appendString(std::string& out, std::string_view text) {
+    // The library creates a serializer for each string. Without this fast path, strings take 59% of
+    // the CPU time for a new node in beside_go.py.
+    if (std::ranges::all_of(text, [](char c) { return isUnescapedAscii(c); })) {
+        out += '"';
+        out += text;
+        out += '"';
+    } else {
+        appendEscapedString(out, text);
+    }
 }
 
 std::string write(const Value& value, Layout layout) {

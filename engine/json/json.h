@@ -55,5 +55,7 @@ enum class Layout : std::uint8_t {
 /// characters are escaped, so that a name cannot pose as another. A byte that is not valid UTF-8
 /// becomes text such as "\xff", as in terminal output.
 std::string write(const Value& value, Layout layout = Layout::Compact);
+/// Appends `text` in quotation marks, with the same escaping as write().
+void appendString(std::string& out, std::string_view text);
 
 }  // namespace swimscope::json
