@@ -34,11 +34,22 @@ std::string formatEventLine(std::string kind, const std::string& text) {
 }
 
 std::string formatDescription(const events::EventDescription& event) {
-    const std::string subject = event.subject();
+    std::string text = event.subject();
+    if (!text.empty()) {
+        text += ": ";
+    }
+    text += event.text().english();
     const std::string content = event.payload ? formatPayload(*event.payload) : event.content;
-    return formatEventLine(event.kind.english(), (subject.empty() ? "" : subject + ": ") +
-                                                     event.text().english() +
-                                                     (content.empty() ? "" : ": " + content));
+    if (!content.empty()) {
+        text.append(": ").append(content);
+    }
+    return formatEventLine(event.kind.english(), text);
+}
+
+std::string formatJoin(const swim::Member& member) {
+    const auto event =
+        events::describeEvent({.wallTime = {}, .event = swim::Event(swim::NodeJoined{member})});
+    return formatDescription(*event) + metadataSuffix(member);
 }
 
 /// Selects the events to print and formats the replies to console commands.
@@ -55,14 +66,11 @@ struct EventLineWriter {
     }
     EventLines operator()(const swim::Event& event) const { return std::visit(*this, event); }
 
-    EventLines operator()(const swim::NodeJoined& e) const {
-        const auto event = events::describeEvent({.wallTime = {}, .event = swim::Event(e)});
-        return {formatDescription(*event) + metadataSuffix(e.member)};
-    }
+    EventLines operator()(const swim::NodeJoined& e) const { return {formatJoin(e.member)}; }
     EventLines operator()(const swim::NodeJoinBatch& e) const {
         EventLines lines;
         for (const swim::Member& member : e.members) {
-            lines.push_back((*this)(swim::NodeJoined{member}).front());
+            lines.push_back(formatJoin(member));
         }
         return lines;
     }
@@ -122,9 +130,14 @@ struct EventLineWriter {
 }  // namespace
 
 std::string eventText(const events::EventRecord& report) {
+    const EventLines lines = std::visit(EventLineWriter{report}, report.event);
+    if (lines.empty()) {
+        return {};
+    }
+    const std::string time = base::formatTime(report.wallTime, base::TimeStyle::Millisecond);
     std::string text;
-    for (const std::string& line : std::visit(EventLineWriter{report}, report.event)) {
-        text += base::formatTime(report.wallTime, base::TimeStyle::Millisecond) + " " + line + "\n";
+    for (const std::string& line : lines) {
+        text.append(time).append(" ").append(line).append("\n");
     }
     return text;
 }

@@ -1,8 +1,7 @@
 #include "engine/cli/output/json_line.h"
 
-#include <utility>
-
 #include "engine/base/format.h"
+#include "engine/json/json.h"
 
 namespace swimscope::cli {
 
@@ -10,32 +9,54 @@ namespace {
 
 /// Increment the version when an event or key is removed or changes its meaning.
 constexpr std::uint32_t kJsonSchemaVersion = 2;
+/// Size in bytes that is sufficient for most lines about a node.
+constexpr std::size_t kTypicalLineSize = 384;
 
 }  // namespace
 
 JsonLine JsonLine::record() {
-    return JsonLine().add("schema", kJsonSchemaVersion);
+    JsonLine line;
+    line.m_fields.reserve(kTypicalLineSize);
+    line.add("schema", kJsonSchemaVersion);
+    return line;
 }
 
-JsonLine& JsonLine::addValue(std::string_view key, json::Value value) {
-    m_object.add(std::string(key), std::move(value));
+void JsonLine::beginField(std::string_view key) {
+    if (!m_fields.empty()) {
+        m_fields += ',';
+    }
+    json::appendString(m_fields, key);
+    m_fields += ':';
+}
+
+JsonLine& JsonLine::addLiteral(std::string_view key, std::string_view literal) {
+    beginField(key);
+    m_fields += literal;
     return *this;
 }
 
+void JsonLine::appendTo(std::string& out) const {
+    out += '{';
+    out += m_fields;
+    out += '}';
+}
+
 JsonLine& JsonLine::add(std::string_view key, std::string_view value) {
-    return addValue(key, json::makeString(value));
+    beginField(key);
+    json::appendString(m_fields, value);
+    return *this;
 }
 
 JsonLine& JsonLine::add(std::string_view key, bool value) {
-    return addValue(key, json::makeBool(value));
+    return addLiteral(key, value ? "true" : "false");
 }
 
 JsonLine& JsonLine::add(std::string_view key, std::uint64_t value) {
-    return addValue(key, json::makeNumber(std::to_string(value)));
+    return addLiteral(key, std::to_string(value));
 }
 
 JsonLine& JsonLine::add(std::string_view key, double value) {
-    return addValue(key, json::makeNumber(base::formatFixed(value, 3)));
+    return addLiteral(key, base::formatFixed(value, 3));
 }
 
 JsonLine& JsonLine::add(std::string_view key, const std::map<std::string, std::string>& values) {
@@ -43,15 +64,20 @@ JsonLine& JsonLine::add(std::string_view key, const std::map<std::string, std::s
     for (const auto& [name, value] : values) {
         object.add(name, value);
     }
-    return addValue(key, std::move(object.m_object));
+    return addObject(key, object);
 }
 
 JsonLine& JsonLine::add(std::string_view key, const std::vector<std::string>& values) {
-    json::Value list{json::Type::Array};
+    beginField(key);
+    m_fields += '[';
     for (const std::string& value : values) {
-        list.children.push_back(json::makeString(value));
+        if (&value != &values.front()) {
+            m_fields += ',';
+        }
+        json::appendString(m_fields, value);
     }
-    return addValue(key, std::move(list));
+    m_fields += ']';
+    return *this;
 }
 
 JsonLine& JsonLine::addMilliseconds(std::string_view key, std::optional<base::Duration> time) {
@@ -59,19 +85,26 @@ JsonLine& JsonLine::addMilliseconds(std::string_view key, std::optional<base::Du
 }
 
 JsonLine& JsonLine::addObject(std::string_view key, const JsonLine& object) {
-    return addValue(key, object.m_object);
+    beginField(key);
+    object.appendTo(m_fields);
+    return *this;
 }
 
 JsonLine& JsonLine::addObjects(std::string_view key, const std::vector<JsonLine>& objects) {
-    json::Value list{json::Type::Array};
+    beginField(key);
+    m_fields += '[';
     for (const JsonLine& object : objects) {
-        list.children.push_back(object.m_object);
+        if (&object != &objects.front()) {
+            m_fields += ',';
+        }
+        object.appendTo(m_fields);
     }
-    return addValue(key, std::move(list));
+    m_fields += ']';
+    return *this;
 }
 
 JsonLine& JsonLine::addNull(std::string_view key) {
-    return addValue(key, {});
+    return addLiteral(key, "null");
 }
 
 JsonLine& JsonLine::addBytes(base::BytesView bytes, std::string_view textKey,
@@ -83,13 +116,17 @@ JsonLine& JsonLine::addBytes(base::BytesView bytes, std::string_view textKey,
 }
 
 std::string JsonLine::finish() const {
-    return json::write(m_object) + "\n";
+    std::string line;
+    line.reserve(m_fields.size() + sizeof "{}\n");
+    appendTo(line);
+    line += '\n';
+    return line;
 }
 
 JsonLine beginLine(const char* event, base::WallTime wall) {
-    return JsonLine::record()
-        .add("event", event)
-        .add("at", base::formatTime(wall, base::TimeStyle::Iso));
+    JsonLine line = JsonLine::record();
+    line.add("event", event).add("at", base::formatTime(wall, base::TimeStyle::Iso));
+    return line;
 }
 
 }  // namespace swimscope::cli

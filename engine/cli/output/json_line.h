@@ -9,7 +9,6 @@
 
 #include "engine/base/bytes.h"
 #include "engine/base/time.h"
-#include "engine/json/json.h"
 
 namespace swimscope::cli {
 
@@ -47,9 +46,14 @@ public:
     std::string finish() const;
 
 private:
-    JsonLine& addValue(std::string_view key, json::Value value);
+    /// Appends the key of a field. The caller appends the value.
+    void beginField(std::string_view key);
+    /// Adds a value that is valid JSON already.
+    JsonLine& addLiteral(std::string_view key, std::string_view literal);
+    void appendTo(std::string& out) const;
 
-    json::Value m_object{json::Type::Object};
+    /// The serialized fields, without the enclosing braces.
+    std::string m_fields;
 };
 
 /// Starts a top-level object with the keys "schema", "event" and "at".
