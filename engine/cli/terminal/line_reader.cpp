@@ -1,7 +1,6 @@
 #include "engine/cli/terminal/line_reader.h"
 
 #include <algorithm>
-#include <utility>
 
 namespace swimscope::cli {
 
@@ -13,41 +12,51 @@ void LineReader::feed(std::string_view text) {
 }
 
 LineReader::Line LineReader::makeLine(std::string_view text) {
+    if (text.size() > kMaxLine) {
+        return {.text = {}, .tooLong = true};
+    }
     if (text.ends_with('\r')) {
         text.remove_suffix(1);
     }
-    return {std::string(text), false};
+    return {.text = std::string(text)};
 }
 
-std::optional<LineReader::Line> LineReader::takePartial() {
-    const std::size_t size = m_text.size() - m_offset;
-    const bool tooLong = size > kMaxLine && !m_skipping;
-    const bool last = m_ended && size > 0 && !m_skipping && !tooLong;
-    const Line line =
-        last ? makeLine(std::string_view(m_text).substr(m_offset)) : Line{{}, tooLong};
-    if (tooLong || m_skipping || m_ended) {
-        m_skipping = true;
-        m_text.clear();
-        m_offset = 0;
+void LineReader::clearBuffer() {
+    m_text.clear();
+    m_offset = 0;
+    m_searched = 0;
+}
+
+std::optional<LineReader::Line> LineReader::takeUnterminatedLine() {
+    if (m_skipping) {
+        clearBuffer();
+        return std::nullopt;
     }
-    m_searched = m_text.size();
-    return tooLong || last ? std::optional(line) : std::nullopt;
+    const std::string_view text = std::string_view(m_text).substr(m_offset);
+    const bool needsMoreInput = !m_ended && text.size() <= kMaxLine;
+    if (text.empty() || needsMoreInput) {
+        return std::nullopt;
+    }
+    Line line = makeLine(text);
+    m_skipping = line.tooLong;
+    clearBuffer();
+    return line;
 }
 
 std::optional<LineReader::Line> LineReader::next() {
     while (true) {
         const std::size_t end = m_text.find('\n', std::max(m_offset, m_searched));
         if (end == std::string::npos) {
-            return takePartial();
+            m_searched = m_text.size();
+            return takeUnterminatedLine();
         }
         const std::string_view text = std::string_view(m_text).substr(m_offset, end - m_offset);
-        const bool tooLong = text.size() > kMaxLine;
-        const bool skipped = std::exchange(m_skipping, false);
-        const Line line = tooLong || skipped ? Line{{}, tooLong} : makeLine(text);
         m_offset = end + 1;
-        if (!skipped) {
-            return line;
+        if (!m_skipping) {
+            return makeLine(text);
         }
+        // The newline ends the discarded line.
+        m_skipping = false;
     }
 }
 

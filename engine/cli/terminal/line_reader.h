@@ -25,13 +25,17 @@ public:
     std::optional<Line> next();
 
 private:
-    std::optional<Line> takePartial();
+    /// Returns the text after the last newline if the input has ended or the text is too long.
+    std::optional<Line> takeUnterminatedLine();
+    void clearBuffer();
     static Line makeLine(std::string_view text);
 
     std::string m_text;
+    /// Offset of the first line that has not been returned yet.
     std::size_t m_offset = 0;
     /// Offset up to which the buffer has been searched for a newline.
     std::size_t m_searched = 0;
+    /// True while the rest of a line that was reported as too long is discarded.
     bool m_skipping = false;
     bool m_ended = false;
 };
