@@ -27,7 +27,10 @@ template <typename Options, typename Program>
 int run(options::Parsed<Options> parsed, Program program, int failure = EXIT_FAILURE) {
     const cli::Stdio stdio;
     try {
-        return parsed.options ? program(*std::move(parsed.options), stdio) : parsed.print();
+        if (!parsed.options) {
+            return parsed.print();
+        }
+        return program(*std::move(parsed.options), stdio);
     } catch (const std::system_error& error) {
         cli::printError(stdio.errors, std::string("Cannot run: ") + error.what());
         return failure;
@@ -41,52 +44,84 @@ int runPollSubcommand(Arguments arguments) {
                cli::runPoll, cli::kExitUnreachable);
 }
 
-/// Entry points in the order of kSubcommands.
-constexpr std::array<int (*)(Arguments), cli::kSubcommands.size()> kPrograms{
-    runPollSubcommand<cli::PollSubcommand::Members>,
-    runPollSubcommand<cli::PollSubcommand::Status>,
-    runPollSubcommand<cli::PollSubcommand::Connectivity>,
-    runPollSubcommand<cli::PollSubcommand::Doctor>,
-    [](Arguments arguments) {
-        return run(cli::parseSendOptions(std::move(arguments), readEnvironmentKeys()), cli::runSend,
-                   cli::kExitUnreachable);
-    },
-    [](Arguments arguments) {
-        return run(cli::parseServeOptions(std::move(arguments)), cli::runServe);
-    },
-    [](Arguments arguments) {
-        return run(cli::parseReplayOptions(std::move(arguments)), cli::runReplay);
-    },
-    [](Arguments arguments) {
-        return run(cli::parseReportOptions(std::move(arguments)), cli::runReport);
-    },
-    [](Arguments arguments) {
-        return run(cli::parseSimulateOptions(std::move(arguments)), cli::runSimulation);
-    },
-    [](Arguments arguments) {
-        return run(cli::parseStreamOptions(std::move(arguments)), cli::runStream);
-    },
+int runSendSubcommand(Arguments arguments) {
+    return run(cli::parseSendOptions(std::move(arguments), readEnvironmentKeys()), cli::runSend,
+               cli::kExitUnreachable);
+}
+
+int runServeSubcommand(Arguments arguments) {
+    return run(cli::parseServeOptions(std::move(arguments)), cli::runServe);
+}
+
+int runReplaySubcommand(Arguments arguments) {
+    return run(cli::parseReplayOptions(std::move(arguments)), cli::runReplay);
+}
+
+int runReportSubcommand(Arguments arguments) {
+    return run(cli::parseReportOptions(std::move(arguments)), cli::runReport);
+}
+
+int runSimulateSubcommand(Arguments arguments) {
+    return run(cli::parseSimulateOptions(std::move(arguments)), cli::runSimulation);
+}
+
+int runStreamSubcommand(Arguments arguments) {
+    return run(cli::parseStreamOptions(std::move(arguments)), cli::runStream);
+}
+
+struct EntryPoint {
+    cli::Subcommand subcommand;
+    int (*run)(Arguments);
 };
+
+constexpr auto kEntryPoints = std::to_array<EntryPoint>({
+    {cli::kMembers, runPollSubcommand<cli::PollSubcommand::Members>},
+    {cli::kStatus, runPollSubcommand<cli::PollSubcommand::Status>},
+    {cli::kConnectivity, runPollSubcommand<cli::PollSubcommand::Connectivity>},
+    {cli::kDoctor, runPollSubcommand<cli::PollSubcommand::Doctor>},
+    {cli::kSend, runSendSubcommand},
+    {cli::kServe, runServeSubcommand},
+    {cli::kReplay, runReplaySubcommand},
+    {cli::kReport, runReportSubcommand},
+    {cli::kSimulate, runSimulateSubcommand},
+    {cli::kStream, runStreamSubcommand},
+});
+static_assert(kEntryPoints.size() == cli::kSubcommands.size());
+
+bool isVerbosityOption(const std::string& argument) {
+    return argument == "-v" || argument == "-vv" || argument == "--verbose";
+}
+
+/// Removes the subcommand from `arguments` and returns its entry point, or null if there is no
+/// subcommand. Only verbosity options may precede a subcommand.
+const EntryPoint* takeSubcommand(Arguments& arguments) {
+    const auto name = std::ranges::find_if_not(arguments, isVerbosityOption);
+    if (name == arguments.end()) {
+        return nullptr;
+    }
+    for (const EntryPoint& entryPoint : kEntryPoints) {
+        if (*name == entryPoint.subcommand.name) {
+            arguments.erase(name);
+            return &entryPoint;
+        }
+    }
+    return nullptr;
+}
 
 }  // namespace
 
 int main(int argc, char** argv) {
     Arguments arguments(argv + 1, argv + argc);
-    // A node without options would open an unencrypted gossip port.
     if (arguments.empty()) {
+        // Print the help, because a node without options would open an unencrypted gossip port.
         arguments = {"--help"};
     } else if (arguments.front() == "help") {
+        // "help COMMAND" is an alias for "COMMAND --help".
         arguments.erase(arguments.begin());
         arguments.emplace_back("--help");
     }
-    const auto command = std::ranges::find_if_not(arguments, [](const std::string& word) {
-        return word == "-v" || word == "-vv" || word == "--verbose";
-    });
-    for (std::size_t i = 0; i < kPrograms.size(); ++i) {
-        if (command != arguments.end() && *command == cli::kSubcommands[i].name) {
-            arguments.erase(command);
-            return kPrograms[i](std::move(arguments));
-        }
+    if (const EntryPoint* entryPoint = takeSubcommand(arguments)) {
+        return entryPoint->run(std::move(arguments));
     }
     return run(cli::parseNodeOptions(arguments, readEnvironmentKeys()), cli::runNode);
 }
