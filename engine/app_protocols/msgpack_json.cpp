@@ -126,10 +126,12 @@ private:
 }  // namespace
 
 std::optional<json::Value> decodeMsgpack(base::BytesView bytes) {
-    wire::MsgpackScanner scanner;
     if (bytes.empty() || bytes.size() > kMaxDecodedBytes ||
-        !isMsgpackContainer(msgpackTypeOf(bytes.front())) ||
-        scanner.advance(bytes) != wire::MsgpackScanner::State::Done ||
+        !isMsgpackContainer(msgpackTypeOf(bytes.front()))) {
+        return std::nullopt;
+    }
+    wire::MsgpackScanner scanner;
+    if (scanner.advance(bytes) != wire::MsgpackScanner::State::Done ||
         scanner.length() != bytes.size()) {
         return std::nullopt;
     }

@@ -34,8 +34,10 @@ json::Value readDelimitedValue(base::BytesView bytes, int depth) {
 std::optional<json::Value> readFieldValue(CodedInputStream& input, std::uint32_t wireType,
                                           base::BytesView message, int depth) {
     std::uint64_t number = 0;
-    if ((wireType == Varint && input.ReadVarint64(&number)) ||
-        (wireType == Fixed64 && input.ReadLittleEndian64(&number))) {
+    if (wireType == Varint && input.ReadVarint64(&number)) {
+        return json::makeNumber(std::to_string(number));
+    }
+    if (wireType == Fixed64 && input.ReadLittleEndian64(&number)) {
         return json::makeNumber(std::to_string(number));
     }
     if (std::uint32_t small = 0; wireType == Fixed32 && input.ReadLittleEndian32(&small)) {

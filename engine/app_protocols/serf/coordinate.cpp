@@ -28,10 +28,11 @@ constexpr double kMaxSteps = 1e14;
 constexpr std::size_t kScalarCount = 3;
 
 bool isFinite(const Coordinate& coordinate) {
-    return std::isfinite(coordinate.error) && std::isfinite(coordinate.adjustment) &&
-           std::isfinite(coordinate.height) &&
-           std::all_of(coordinate.vec.begin(), coordinate.vec.end(),
-                       [](double x) { return std::isfinite(x); });
+    const bool hasFiniteScalars = std::isfinite(coordinate.error) &&
+                                  std::isfinite(coordinate.adjustment) &&
+                                  std::isfinite(coordinate.height);
+    return hasFiniteScalars && std::all_of(coordinate.vec.begin(), coordinate.vec.end(),
+                                           [](double x) { return std::isfinite(x); });
 }
 
 double euclideanDistance(const Coordinate& a, const Coordinate& b) {
@@ -117,8 +118,9 @@ base::Result<Coordinate> decodeAckPayload(base::BytesView payload) {
 
 bool CoordinateClient::update(const std::string& node, const Coordinate& other,
                               base::Duration rtt) {
-    if (other.vec.size() != m_coordinate.vec.size() || !isFinite(other) || rtt < base::Duration{} ||
-        rtt > kMaxRtt) {
+    const bool isValidCoordinate = other.vec.size() == m_coordinate.vec.size() && isFinite(other);
+    const bool isValidRtt = rtt >= base::Duration{} && rtt <= kMaxRtt;
+    if (!isValidCoordinate || !isValidRtt) {
         return false;
     }
     const double seconds = applyLatencyFilter(node, base::toSeconds(rtt));

@@ -51,9 +51,11 @@ bool RebroadcastQueue::isFinished(swim::BroadcastQueue::Ticket ticket) {
     bool finished = false;
     for (swim::BroadcastQueue& queue : m_queues) {
         queue.takeTicketUpdates(m_notes);
-        finished = finished || std::any_of(m_notes.begin(), m_notes.end(), [&](const auto& note) {
-                       return note.ticket == ticket && note.finished;
-                   });
+        for (const auto& note : m_notes) {
+            if (note.ticket == ticket && note.finished) {
+                finished = true;
+            }
+        }
     }
     return finished;
 }

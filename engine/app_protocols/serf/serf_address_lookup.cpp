@@ -82,7 +82,8 @@ std::optional<SerfMemberAddress> decodeAddressResponse(base::BytesView message) 
                                       Field{"Port", member.address.port}, Field{"Status", status},
                                       Field{"Tags", readTags});
     const auto known = base::IpAddress::fromBytes(ip);
-    if (!ok || member.name.empty() || !known || !(known->isV4() || known->isV6())) {
+    const bool hasValidIp = known && (known->isV4() || known->isV6());
+    if (!ok || member.name.empty() || !hasValidIp) {
         return std::nullopt;
     }
     member.address.ip = known->unmapped();
@@ -98,8 +99,10 @@ std::optional<SerfMemberAddress> decodeAddressResponse(base::BytesView message) 
 std::optional<base::Endpoint> conflictingNodeAddress(const SerfQuery& query,
                                                      std::string_view name) {
     const auto ip = base::IpAddress::fromBytes(query.addr);
-    if (!ip || query.name != kConflictQuery || base::asText(query.payload) != name ||
-        (query.flags & kSerfFlagNoBroadcast) != 0) {
+    const bool isConflictOverName =
+        query.name == kConflictQuery && base::asText(query.payload) == name;
+    const bool isBroadcast = (query.flags & kSerfFlagNoBroadcast) == 0;
+    if (!ip || !isConflictOverName || !isBroadcast) {
         return std::nullopt;
     }
     return base::Endpoint{ip->unmapped(), query.port};

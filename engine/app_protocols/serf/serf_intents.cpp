@@ -152,7 +152,9 @@ void SerfIntents::expire(base::Instant now) {
 }
 
 void SerfIntents::checkLeaveBroadcast() {
-    m_leaveBroadcastDone = m_leaveBroadcastDone || m_broadcasts.isFinished(kLeaveTicket);
+    if (!m_leaveBroadcastDone) {
+        m_leaveBroadcastDone = m_broadcasts.isFinished(kLeaveTicket);
+    }
 }
 
 void SerfIntents::writeState(SerfPushPull& state) {

@@ -74,7 +74,8 @@ KeyQueryResult modifyKeyring(std::string_view name, const base::Bytes& key,
 }  // namespace
 
 bool isKeyQuery(std::string_view name) {
-    return name == kInstall || name == kUse || name == kRemove || name == kList;
+    const bool changesKeyring = name == kInstall || name == kUse || name == kRemove;
+    return changesKeyring || name == kList;
 }
 
 KeyQueryResult answerKeyQuery(std::string_view name, base::BytesView payload,

@@ -122,7 +122,9 @@ SerfMembers::IntentAction SerfMembers::handleLeaveIntent(base::Instant now,
         return IntentAction::Refute;
     }
     row.ltime = intent.ltime;
-    row.pruned = row.pruned || intent.prune;
+    if (intent.prune) {
+        row.pruned = true;
+    }
     if (row.status == SerfStatus::Alive) {
         setStatus(intent.node, row, SerfStatus::Leaving);
     } else if (row.status == SerfStatus::Failed) {
@@ -165,12 +167,14 @@ SerfMembers::IntentAction SerfMembers::bufferIntent(base::Instant now, const std
         return IntentAction::Ignore;
     }
     // One push/pull state can contain many thousands of intents.
-    if (std::exchange(m_intentsExpiredAt, now) != now) {
+    if (m_intentsExpiredAt != now) {
+        m_intentsExpiredAt = now;
         expireIntents(now);
     }
     const auto known = m_recent.find(name);
-    if (known == m_recent.end() ? m_recent.size() >= kMaxRecentIntents
-                                : ltime <= known->second.ltime) {
+    const bool exceedsLimit = known == m_recent.end() && m_recent.size() >= kMaxRecentIntents;
+    const bool isStale = known != m_recent.end() && ltime <= known->second.ltime;
+    if (exceedsLimit || isStale) {
         return IntentAction::Ignore;
     }
     m_recent[name] = RecentIntent{ltime, leave, now};

@@ -17,10 +17,13 @@ bool matchesNodeFilter(base::BytesView names, std::string_view node) {
     std::size_t count = 0;
     const bool ok = reader.readArray([&] {
         std::string name;
-        if (++count > kMaxFilterNames || !reader.read(name)) {
+        ++count;
+        if (count > kMaxFilterNames || !reader.read(name)) {
             return false;
         }
-        selected = selected || name == node;
+        if (name == node) {
+            selected = true;
+        }
         return true;
     });
     return ok && selected;
@@ -74,7 +77,8 @@ bool matchesFilter(base::BytesView filter, std::string_view node, const Tags& ta
 void sendToPeerAddress(base::BytesView address, std::uint16_t port, base::Bytes bytes,
                        AppOutput& out) {
     const auto ip = base::IpAddress::fromBytes(address);
-    if (ip && (ip->isV4() || ip->isV6()) && port != 0 && !bytes.empty()) {
+    const bool isValidIp = ip && (ip->isV4() || ip->isV6());
+    if (isValidIp && port != 0 && !bytes.empty()) {
         out.commands.emplace_back(swim::SendToAddress{{ip->unmapped(), port}, std::move(bytes)});
     }
 }

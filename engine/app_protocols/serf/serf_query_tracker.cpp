@@ -80,9 +80,11 @@ void SerfQueryTracker::handleResponse(base::Instant now, SerfQueryResponse respo
     }
     Replies& replies = query.nodes[response.from];
     const bool isAck = (response.flags & kSerfFlagAck) != 0;
-    if (std::exchange(isAck ? replies.hasAck : replies.hasResponse, true)) {
+    bool& wasReceived = isAck ? replies.hasAck : replies.hasResponse;
+    if (wasReceived) {
         return;
     }
+    wasReceived = true;
     QueryResponse event{query.command, std::move(response.from), isAck, now - query.sentAt};
     if (!isAck && containsKeys(response.payload)) {
         event.omitted = response.payload.size();
@@ -90,7 +92,11 @@ void SerfQueryTracker::handleResponse(base::Instant now, SerfQueryResponse respo
         event.payload = std::move(response.payload);
     }
     out.events.emplace_back(std::move(event));
-    if (!isAck && replies.isExpected && --query.outstanding == 0) {
+    if (isAck || !replies.isExpected) {
+        return;
+    }
+    --query.outstanding;
+    if (query.outstanding == 0) {
         out.events.emplace_back(summarize(query));
         m_open.erase(found);
     }
