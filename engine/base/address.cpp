@@ -13,16 +13,13 @@ namespace {
 
 constexpr std::size_t kV4Bytes = 4;
 constexpr std::size_t kV6Bytes = 16;
+constexpr std::size_t kMaxOctetDigits = 3;
 
 /// Writes dotted-decimal text to a buffer of at least 16 characters and returns its end. Avoids
 /// inet_ntop, which uses printf and is too slow for thousands of addresses.
 char* writeV4(BytesView bytes, char* out) {
     for (const std::uint8_t byte : bytes) {
-        *out = static_cast<char>('0' + byte / 100);
-        out += byte >= 100;
-        *out = static_cast<char>('0' + byte / 10 % 10);
-        out += byte >= 10;
-        *out++ = static_cast<char>('0' + byte % 10);
+        out = std::to_chars(out, out + kMaxOctetDigits, byte).ptr;
         *out++ = '.';
     }
     return out - 1;
@@ -92,9 +89,12 @@ bool IpAddress::isUnspecified() const {
 }
 
 bool IpAddress::isLinkLocal() const {
-    const IpAddress plain = unmapped();
-    return isV4() ? plain.m_bytes[0] == 169 && plain.m_bytes[1] == 254
-                  : isV6() && m_bytes[0] == 0xfe && (m_bytes[1] & 0xc0) == 0x80;
+    // The ranges are 169.254.0.0/16 and fe80::/10.
+    if (isV4()) {
+        const IpAddress plain = unmapped();
+        return plain.m_bytes[0] == 169 && plain.m_bytes[1] == 254;
+    }
+    return isV6() && m_bytes[0] == 0xfe && (m_bytes[1] & 0xc0) == 0x80;
 }
 
 IpAddress IpAddress::withScopeId(std::uint32_t scope) const {

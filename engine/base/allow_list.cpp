@@ -25,7 +25,8 @@ Result<Cidr> Cidr::parse(std::string_view text) {
     unsigned prefix = 0;
     const char* end = digits.data() + digits.size();
     const auto [stop, error] = std::from_chars(digits.data(), end, prefix);
-    if (!ip || digits.empty() || error != std::errc() || stop != end) {
+    const bool isNumericPrefix = !digits.empty() && error == std::errc() && stop == end;
+    if (!ip || !isNumericPrefix) {
         return invalidCidrError(text);
     }
     if (prefix > ip->bytes().size() * 8) {

@@ -29,13 +29,28 @@ bool dropBase64Padding(std::string_view& text) {
         text.remove_suffix(1);
         ++pads;
     }
-    return pads <= 2 && (pads == 0 || (text.size() + pads) % 4 == 0) && text.size() % 4 != 1;
+    const bool isValidPadding = pads == 0 || (pads <= 2 && (text.size() + pads) % 4 == 0);
+    return isValidPadding && text.size() % 4 != 1;
+}
+
+/// The first and the last code point of a range.
+using CodePointRange = std::pair<char32_t, char32_t>;
+
+/// `ranges` must be sorted.
+bool isInRanges(char32_t code, std::span<const CodePointRange> ranges) {
+    for (const auto& [first, last] : ranges) {
+        if (code <= last) {
+            return code >= first;
+        }
+    }
+    return false;
 }
 
 bool isControl(BytesView sequence) {
     const std::uint8_t first = sequence[0];
     if (sequence.size() == 1) {
-        return (first < 0x20 && first != '\t' && first != '\n') || first == 0x7f;
+        const bool isAsciiControl = first < 0x20 || first == 0x7f;
+        return isAsciiControl && first != '\t' && first != '\n';
     }
     // The C1 control characters, U+0080..U+009F.
     return sequence.size() == 2 && first == 0xc2 && sequence[1] < 0xa0;
@@ -132,9 +147,15 @@ std::size_t utf8SequenceLength(BytesView bytes) {
         }
     }
     const std::uint8_t second = bytes[1];
-    const bool bad = (lead == 0xe0 && second < 0xa0) || (lead == 0xed && second > 0x9f) ||
-                     (lead == 0xf0 && second < 0x90) || (lead == 0xf4 && second > 0x8f);
-    return bad ? 0 : length;
+    // See the table in RFC 3629, section 4.
+    const bool isOverlongThreeBytes = lead == 0xe0 && second < 0xa0;
+    const bool isOverlongFourBytes = lead == 0xf0 && second < 0x90;
+    if (isOverlongThreeBytes || isOverlongFourBytes) {
+        return 0;
+    }
+    const bool isSurrogate = lead == 0xed && second > 0x9f;
+    const bool isBeyondUnicode = lead == 0xf4 && second > 0x8f;
+    return isSurrogate || isBeyondUnicode ? 0 : length;
 }
 
 char32_t decodeCodePoint(BytesView sequence) {
@@ -151,7 +172,7 @@ char32_t decodeCodePoint(BytesView sequence) {
 bool isDeceptiveCodePoint(char32_t code) {
     // Unicode default-ignorable code points, spaces (except the ideographic space), line
     // separators, annotation characters and private-use areas.
-    static constexpr std::array<std::pair<char32_t, char32_t>, 24> kRanges{{
+    static constexpr std::array<CodePointRange, 24> kRanges{{
         {0xa0, 0xa0},       {0xad, 0xad},       {0x34f, 0x34f},     {0x61c, 0x61c},
         {0x115f, 0x1160},   {0x1680, 0x1680},   {0x17b4, 0x17b5},   {0x180b, 0x180f},
         {0x2000, 0x200f},   {0x2028, 0x202f},   {0x205f, 0x206f},   {0x2800, 0x2800},
@@ -159,10 +180,7 @@ bool isDeceptiveCodePoint(char32_t code) {
         {0xffa0, 0xffa0},   {0xfff0, 0xfffb},   {0xfffe, 0xffff},   {0x1bca0, 0x1bca3},
         {0x1d173, 0x1d17a}, {0xe0000, 0xe0fff}, {0xf0000, 0xfffff}, {0x100000, 0x10ffff},
     }};
-    return code >= kRanges.front().first &&
-           std::any_of(kRanges.begin(), kRanges.end(), [code](const auto& range) {
-               return code >= range.first && code <= range.second;
-           });
+    return isInRanges(code, kRanges);
 }
 
 bool isLatinHomoglyph(char32_t code) {
@@ -171,8 +189,11 @@ bool isLatinHomoglyph(char32_t code) {
     static constexpr std::u32string_view kArmenian = U"Օհոսօ";
     const bool isWide = code >= 0xff01 && code <= 0xff5e;
     const bool isMathSymbol = code >= 0x1d400 && code <= 0x1d7ff;
-    return isWide || isMathSymbol || kGreek.find(code) != kGreek.npos ||
-           kCyrillic.find(code) != kCyrillic.npos || kArmenian.find(code) != kArmenian.npos;
+    if (isWide || isMathSymbol) {
+        return true;
+    }
+    return kGreek.find(code) != kGreek.npos || kCyrillic.find(code) != kCyrillic.npos ||
+           kArmenian.find(code) != kArmenian.npos;
 }
 
 bool isLatinSpoof(std::string_view text) {
@@ -186,7 +207,9 @@ bool isLatinSpoof(std::string_view text) {
             if (code >= kLatinEnd && !isHomoglyph) {
                 return false;
             }
-            found = found || isHomoglyph;
+            if (isHomoglyph) {
+                found = true;
+            }
         }
         rest = rest.subspan(std::max<std::size_t>(length, 1));
     }
@@ -205,9 +228,8 @@ std::string escaped(std::string_view text, IsPlain isPlain) {
         const std::size_t length = utf8SequenceLength(rest);
         const BytesView sequence = rest.first(std::max<std::size_t>(length, 1));
         rest = rest.subspan(sequence.size());
-        const bool plain = length > 0 && !isControl(sequence) && sequence[0] != '\n' &&
-                           isPlain(decodeCodePoint(sequence));
-        if (plain) {
+        const bool isPrintable = length > 0 && !isControl(sequence) && sequence[0] != '\n';
+        if (isPrintable && isPlain(decodeCodePoint(sequence))) {
             out += asText(sequence);
             continue;
         }
@@ -220,9 +242,15 @@ std::string escaped(std::string_view text, IsPlain isPlain) {
 
 /// Returns true for combining marks, which are drawn over the preceding character.
 bool isCombiningMark(char32_t code) {
-    return (code >= 0x300 && code <= 0x36f) || (code >= 0x483 && code <= 0x489) ||
-           (code >= 0x1ab0 && code <= 0x1aff) || (code >= 0x1dc0 && code <= 0x1dff) ||
-           (code >= 0x20d0 && code <= 0x20ff) || (code >= 0xfe20 && code <= 0xfe2f);
+    static constexpr std::array<CodePointRange, 6> kRanges{{
+        {0x300, 0x36f},
+        {0x483, 0x489},
+        {0x1ab0, 0x1aff},
+        {0x1dc0, 0x1dff},
+        {0x20d0, 0x20ff},
+        {0xfe20, 0xfe2f},
+    }};
+    return isInRanges(code, kRanges);
 }
 
 /// Returns true for printable ASCII without spaces, which covers nearly all node names.

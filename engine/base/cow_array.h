@@ -64,7 +64,9 @@ public:
         while (m_blocks.size() * BlockSize < size) {
             m_blocks.push_back(Ref<Block>::make());
         }
-        m_size = size > m_size ? size : m_size;
+        if (size > m_size) {
+            m_size = size;
+        }
     }
 
     /// Prefetches the block table into the CPU cache.

@@ -54,7 +54,9 @@ void appendTokens(std::string_view line, Tokens& tokens) {
 }
 
 bool isIdentifierChar(char c) {
-    return c == '_' || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+    const bool isLower = c >= 'a' && c <= 'z';
+    const bool isUpper = c >= 'A' && c <= 'Z';
+    return isLower || isUpper || c == '_';
 }
 
 /// Returns the value that a configuration line assigns to `encrypt` or `encrypt_key`. Does not
@@ -69,9 +71,10 @@ std::optional<std::string_view> findEncryptValue(std::string_view line) {
         consumePrefix("_key", rest);
         consumePrefix("\"", rest);
         rest = skipLeading(kWhitespace, rest);
-        if ((at == 0 || !isIdentifierChar(line[at - 1])) &&
-            (consumePrefix("=", rest) || consumePrefix(":", rest))) {
-            rest = skipLeading(kWhitespace, rest);
+        const bool startsWord = at == 0 || !isIdentifierChar(line[at - 1]);
+        const bool isAssignment = rest.starts_with('=') || rest.starts_with(':');
+        if (startsWord && isAssignment) {
+            rest = skipLeading(kWhitespace, rest.substr(1));
             if (!consumePrefix("\"", rest)) {
                 consumePrefix("'", rest);
             }
@@ -85,9 +88,10 @@ std::optional<std::string_view> findEncryptValue(std::string_view line) {
 /// object of Consul's keyring API, or the output of the commands of Serf, Consul and Nomad.
 bool isKeyListing(std::string_view text, const Tokens& tokens) {
     const bool isObject = text.find('{') < text.find('"');
-    return isObject || text.find("installed encryption keys") != text.npos ||
-           text.find("listing cluster keys") != text.npos ||
-           (!tokens.empty() && tokens.front() == "Key");
+    const bool hasListingTitle = text.find("installed encryption keys") != text.npos ||
+                                 text.find("listing cluster keys") != text.npos;
+    const bool hasTableHeader = !tokens.empty() && tokens.front() == "Key";
+    return isObject || hasListingTitle || hasTableHeader;
 }
 
 Status addKey(std::string_view word, std::size_t number, std::vector<Bytes>& keys) {

@@ -18,8 +18,8 @@ bool isSameText(const char* a, const char* b) {
 bool isValidTemplate(std::string text, std::size_t count) {
     unsigned found = 0;
     for (std::size_t at = text.find('{'); at != std::string::npos; at = text.find('{', at + 1)) {
-        if (at + 2 >= text.size() || text[at + 1] < '0' || text[at + 1] > '9' ||
-            text[at + 2] != '}') {
+        const bool isClosed = at + 2 < text.size() && text[at + 2] == '}';
+        if (!isClosed || text[at + 1] < '0' || text[at + 1] > '9') {
             return false;
         }
         found |= 1U << (text[at + 1] - '0');
@@ -105,9 +105,10 @@ Phrase::Phrase(const char* singular, const char* pluralForm, std::uint64_t count
 std::optional<Phrase> Phrase::restore(std::string singular, std::string key, std::uint64_t count,
                                       std::vector<Argument> arguments) {
     const auto isPrintable = [](const Argument& each) { return printable(each.text) == each.text; };
-    if (!isValidTemplate(key, arguments.size()) ||
-        (!singular.empty() && !isValidTemplate(singular, arguments.size())) ||
-        !std::all_of(arguments.begin(), arguments.end(), isPrintable)) {
+    const bool hasValidTemplates =
+        isValidTemplate(key, arguments.size()) &&
+        (singular.empty() || isValidTemplate(singular, arguments.size()));
+    if (!hasValidTemplates || !std::all_of(arguments.begin(), arguments.end(), isPrintable)) {
         return std::nullopt;
     }
     const auto owned = std::make_shared<const std::pair<std::string, std::string>>(
@@ -171,9 +172,12 @@ std::string Phrase::english() const {
 }
 
 bool Phrase::operator==(const Phrase& other) const {
-    return m_data == other.m_data ||
-           (isSameText(key(), other.key()) && isSameText(data().singular, other.data().singular) &&
-            count() == other.count() && arguments() == other.arguments());
+    if (m_data == other.m_data) {
+        return true;
+    }
+    const bool hasSameTemplates =
+        isSameText(key(), other.key()) && isSameText(data().singular, other.data().singular);
+    return hasSameTemplates && count() == other.count() && arguments() == other.arguments();
 }
 
 Phrase verbatim(const std::string& text) {

@@ -41,7 +41,8 @@ public:
         bool found[10] = {};
         for (std::size_t i = 0; i + 1 < Size; ++i) {
             if (text[i] == '{') {
-                if (i + 3 >= Size || text[i + 1] < '0' || text[i + 2] != '}' ||
+                const bool isClosed = i + 3 < Size && text[i + 2] == '}';
+                if (!isClosed || text[i + 1] < '0' ||
                     static_cast<std::size_t>(text[i + 1] - '0') >= Count) {
                     throw "placeholder has no matching argument";
                 }

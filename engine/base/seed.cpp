@@ -113,7 +113,8 @@ Result<Seed> parseSeed(std::string_view text, std::uint16_t defaultPort) {
     if (seed.ip && seed.ip->isV4() && seed.ip->bytes()[0] >= 224) {
         return Error{base::phrase("{0} is not a unicast address", host)};
     }
-    if (seed.ip && seed.ip->isV6() && seed.ip->isLinkLocal() && seed.ip->scopeId() == 0) {
+    const bool needsInterface = seed.ip && seed.ip->isV6() && seed.ip->isLinkLocal();
+    if (needsInterface && seed.ip->scopeId() == 0) {
         return Error{
             base::phrase("a link-local address requires an interface, such as {0}%eth0", host)};
     }
