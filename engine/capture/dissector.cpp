@@ -104,7 +104,9 @@ public:
 
     void enterLayer(wire::Layer layer, base::BytesView bytes) override {
         m_open.push_back(addPart(toPartKind(layer), bytes));
-        m_isDecrypted = m_isDecrypted || layer == wire::Layer::Encryption;
+        if (layer == wire::Layer::Encryption) {
+            m_isDecrypted = true;
+        }
     }
     void leaveLayer() override { m_open.pop_back(); }
     void onMessage(wire::MessageType type, base::BytesView body) override {

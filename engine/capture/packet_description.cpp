@@ -364,8 +364,11 @@ PacketSummary summarize(const Packet& packet) {
         if (std::ranges::count(summary.types, type) == 0) {
             summary.types.push_back(type);
         }
-        if (++count <= kMaxSummarizedMessages) {
-            summary.text = count == 1 ? text : phrase("{0} + {1}", summary.text, text);
+        ++count;
+        if (count == 1) {
+            summary.text = text;
+        } else if (count <= kMaxSummarizedMessages) {
+            summary.text = phrase("{0} + {1}", summary.text, text);
         }
     };
     for (const Part& part : packet.parts) {

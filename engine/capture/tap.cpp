@@ -104,8 +104,10 @@ void Tap::append(io::ExchangeId id, bool isOutgoing, base::BytesView bytes) {
 void Tap::flush(Stream& stream) {
     const base::Bytes bytes = std::exchange(stream.pending, {});
     m_pendingBytes -= bytes.size();
-    if (bytes.empty() || !stream.isOpen || !m_queue.isEnabled() ||
-        !m_queue.admit(m_sources.now())) {
+    if (bytes.empty() || !stream.isOpen || !m_queue.isEnabled()) {
+        return;
+    }
+    if (!m_queue.admit(m_sources.now())) {
         return;
     }
     const bool isRequest = stream.isOutgoing == (stream.localSide == StreamSide::Dialer);
