@@ -56,12 +56,13 @@ private:
         });
         const bool isFindingDue = hasFailedLink && results.status->findings.empty();
         const base::Duration elapsed = m_loop.now() - m_start;
-        if (m_refused || elapsed >= kDiagnosisTimeLimit ||
-            !(isFindingDue || results.status->hasUndecidedCause())) {
+        const bool isDiagnosisPending = isFindingDue || results.status->hasUndecidedCause();
+        if (m_refused || elapsed >= kDiagnosisTimeLimit || !isDiagnosisPending) {
             finish();
             return;
         }
-        if (isFindingDue && !std::exchange(m_hasRepeated, true)) {
+        if (isFindingDue && !m_hasRepeated) {
+            m_hasRepeated = true;
             // A link is at fault only if other links of its nodes worked after it failed, so the
             // links that were probed earlier must be probed again.
             submit(session::ConnectivityCommand{/*confirmed=*/true});

@@ -37,7 +37,8 @@ private:
     }
 
     void onResult(const swim::CommandResult&) override {
-        if (--m_pending == 0) {
+        --m_pending;
+        if (m_pending == 0) {
             finish();
         }
     }

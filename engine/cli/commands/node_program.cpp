@@ -80,10 +80,11 @@ public:
 /// accepted the node. The ConnectionState event reports whether they have.
 bool isLocalNodeEvent(const events::EventRecord& report, const std::string& name) {
     const auto* event = std::get_if<swim::Event>(&report.event);
-    const auto* joined = std::get_if<swim::NodeJoined>(event);
+    if (const auto* joined = std::get_if<swim::NodeJoined>(event)) {
+        return joined->member.name() == name;
+    }
     const auto* left = std::get_if<swim::NodeLeft>(event);
-    return (joined != nullptr && joined->member.name() == name) ||
-           (left != nullptr && left->member.name() == name);
+    return left != nullptr && left->member.name() == name;
 }
 
 /// Runs the local node with a terminal or pipes as its console.
@@ -234,9 +235,11 @@ void NodeProgram::handleEvent(const events::EventRecord& record) {
     if (!isAsking || m_json) {
         printEvent(record);
     }
-    m_hasFailedCommand = m_hasFailedCommand || (result != nullptr && result->final && !result->ok);
-    if (state) {
-        m_mustLeave = m_mustLeave && state->mode == session::AccessMode::Join;
+    if (result != nullptr && result->final && !result->ok) {
+        m_hasFailedCommand = true;
+    }
+    if (state && state->mode != session::AccessMode::Join) {
+        m_mustLeave = false;
     } else if (const auto* started = std::get_if<events::SessionStarted>(&record.event)) {
         m_name = started->name;
         m_hasStarted = true;

@@ -124,7 +124,8 @@ bool PollCommand::handleConnectionEvent(const events::EventRecord& record) {
     if (const auto* started = std::get_if<events::SessionStarted>(&record.event)) {
         m_seeds = started->seeds;
         // Time limits start here, because a remote engine can take long to start.
-        if (!std::exchange(m_hasStarted, true)) {
+        if (!m_hasStarted) {
+            m_hasStarted = true;
             start();
             showWaiting(m_loop.now());
         }
@@ -190,9 +191,9 @@ void PollCommand::handlePollerEvent(const poller::PollerEvent& event) {
         m_hasPolled = true;
         // A sampled round may consist only of nodes that are down.
         const bool isSample = progress->scope != poller::PollScope::Full;
-        m_isReachable =
-            progress->answered > 0 ||
-            (isSample && m_isReachable && !m_printer.results().status->connectionLostSince);
+        const bool staysReachable =
+            isSample && m_isReachable && !m_printer.results().status->connectionLostSince;
+        m_isReachable = progress->answered > 0 || staysReachable;
         onPollFinished(*progress);
         finishIfUnreachable();
     } else if (!m_printer.hasReported()) {
@@ -203,7 +204,8 @@ void PollCommand::handlePollerEvent(const poller::PollerEvent& event) {
 }
 
 void PollCommand::reportSkippedNodes(std::size_t count) {
-    if (count > 0 && !std::exchange(m_hasReportedSkippedNodes, true)) {
+    if (count > 0 && !m_hasReportedSkippedNodes) {
+        m_hasReportedSkippedNodes = true;
         m_progress.finish();
         printError(
             m_stdio.errors,
@@ -259,8 +261,8 @@ void PollCommand::finish() {
 
 void PollCommand::handleStop(bool isConfirmed) {
     // A run can end before the session detects that the results have stopped.
-    if (!isConfirmed && m_options.settings.hasExternalEngine() && m_hasResponded &&
-        !m_isConnectionLost) {
+    const bool appearsConnected = m_hasResponded && !m_isConnectionLost;
+    if (!isConfirmed && m_options.settings.hasExternalEngine() && appearsConnected) {
         abandon("Cannot complete the run: the remote engine has stopped responding");
     } else {
         printFinalOutput();

@@ -101,7 +101,9 @@ struct OutputWriter {
     int error = 0;
 
     void write(const std::string& text) {
-        error = error != 0 || text.empty() ? error : platform::writeAll(descriptor, text);
+        if (error == 0 && !text.empty()) {
+            error = platform::writeAll(descriptor, text);
+        }
     }
 };
 

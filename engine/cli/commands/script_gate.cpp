@@ -66,8 +66,12 @@ void ScriptGate::handle(const events::SessionEvent& event) {
     const auto* result = std::get_if<swim::CommandResult>(std::get_if<swim::Event>(&event));
     if (const auto* state = std::get_if<events::ConnectionState>(&event)) {
         m_kind = state->kind;
-        m_isStarting = m_isStarting && isJoining(m_kind);
-        m_isLeaving = m_isLeaving && m_kind != ConnectionKind::Observing;
+        if (!isJoining(m_kind)) {
+            m_isStarting = false;
+        }
+        if (m_kind == ConnectionKind::Observing) {
+            m_isLeaving = false;
+        }
     } else if (std::holds_alternative<events::SessionEnded>(event)) {
         m_kind = ConnectionKind::Left;
         m_isStarting = false;

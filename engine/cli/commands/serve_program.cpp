@@ -59,7 +59,8 @@ private:
         m_signals.async_wait([this](const asio::error_code&, int signal) {
             if (signal == SIGHUP) {
                 m_service->reload();
-                return awaitSignal();
+                awaitSignal();
+                return;
             }
             m_service.reset();
             m_loop.after(kServiceLogFlushTimeout, [this] { m_loop.stop(); });

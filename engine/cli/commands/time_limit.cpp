@@ -22,8 +22,9 @@ base::Duration oneShotTimeLimit(const diagnosis::ClusterStatus& status) {
             return check.kind == diagnosis::Check::Kind::Udp &&
                    check.state == diagnosis::Check::State::Failed;
         });
-    if (mayConverge(status) || hasUnexplainedFailure || !status.pendingNodes.empty() ||
-        status.hasUndecidedCause() || status.undecidedUntil) {
+    const bool isUndecided =
+        !status.pendingNodes.empty() || status.hasUndecidedCause() || status.undecidedUntil;
+    if (mayConverge(status) || hasUnexplainedFailure || isUndecided) {
         return kDiagnosisTimeLimit;
     }
     // Failed polls and probe requests precede the finding that reports them.

@@ -78,7 +78,9 @@ std::string connectivityText(const LinkMap& links, const TextStyle& style) {
     std::size_t unmeasured = 0;
     for (const auto& [pair, link] : links) {
         names.insert({pair.first, pair.second});
-        unmeasured += link.verdict == Verdict::HelperUnresponsive ? 1 : 0;
+        if (link.verdict == Verdict::HelperUnresponsive) {
+            ++unmeasured;
+        }
         if (link.verdict == Verdict::Reachable) {
             ++reach;
         } else {

@@ -21,6 +21,10 @@ std::string formatPayload(base::BytesView bytes) {
                : app_protocols::previewPayload(bytes, 4 * bytes.size()).english();
 }
 
+std::string formatElapsedTime(base::Duration time) {
+    return base::formatDuration(time, base::DurationStyle::Milliseconds, /*decimals=*/2).english();
+}
+
 std::string metadataSuffix(const swim::Member& member) {
     const std::string text = events::formatMetadata(member.identity->meta());
     return text.empty() ? text : " [" + text + "]";
@@ -78,30 +82,29 @@ struct EventLineWriter {
         if (e.kind != swim::ProbeKind::Application) {
             return {};
         }
-        return {formatEventLine(
-            "ping",
-            printableName(e.node) +
-                (e.rtt ? " " + base::formatDuration(*e.rtt, base::DurationStyle::Milliseconds, 2)
-                                   .english()
-                       : ""))};
+        std::string text = printableName(e.node);
+        if (e.rtt) {
+            text += " " + formatElapsedTime(*e.rtt);
+        }
+        return {formatEventLine("ping", text)};
     }
     EventLines operator()(const swim::CommandResult& e) const {
         const char* kind = "failed";
         if (e.ok) {
             kind = e.final ? "done" : "progress";
         }
-        return {formatEventLine(
-            kind, "#" + std::to_string(e.id) + " " + printable(e.text) +
-                      (e.elapsed ? " (" +
-                                       base::formatDuration(*e.elapsed,
-                                                            base::DurationStyle::Milliseconds, 2)
-                                           .english() +
-                                       ")"
-                                 : ""))};
+        std::string text = "#" + std::to_string(e.id) + " " + printable(e.text);
+        if (e.elapsed) {
+            text += " (" + formatElapsedTime(*e.elapsed) + ")";
+        }
+        return {formatEventLine(kind, text)};
     }
     EventLines operator()(const events::NodeMetrics& e) const {
+        if (e.id == 0) {
+            return {};
+        }
         EventLines lines;
-        for (const NamedMetric& metric : e.id == 0 ? std::vector<NamedMetric>{} : listMetrics(e)) {
+        for (const NamedMetric& metric : listMetrics(e)) {
             const std::string value =
                 metric.fractional ? base::formatFixed(metric.value, 2)
                                   : std::to_string(static_cast<std::uint64_t>(metric.value));

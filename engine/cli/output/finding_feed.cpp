@@ -15,13 +15,19 @@ std::string FindingFeed::format(const diagnosis::FindingEvent& event, const Wall
 std::string FindingFeed::setStatus(const diagnosis::ClusterStatusRef& status,
                                    const WallAnchor& at) {
     m_status = status;
-    return std::exchange(m_hasChange, false) ? finishRound(at) : "";
+    if (!m_hasChange) {
+        return {};
+    }
+    m_hasChange = false;
+    return finishRound(at);
 }
 
 std::string FindingFeed::finishRound(const WallAnchor& at) {
-    return m_json ? verdictsJson(*m_status, m_wall.removeJitter(at),
-                                 std::exchange(m_lastRound, m_status->members))
-                  : "";
+    if (!m_json) {
+        return {};
+    }
+    const auto previous = std::exchange(m_lastRound, m_status->members);
+    return verdictsJson(*m_status, m_wall.removeJitter(at), previous);
 }
 
 std::string FindingFeed::abbreviate(std::string text) const {

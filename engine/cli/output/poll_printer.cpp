@@ -76,10 +76,10 @@ std::string PollPrinter::formatStatusChange(const diagnosis::ClusterStatus& stat
     if (m_options.json) {
         // The texts of the checks are not compared, because they contain ages.
         const auto state = &diagnosis::Check::state;
+        const bool hasSameHeadline = headline.health == before.headline.health &&
+                                     (!headline.isAlarm() || headline.text == before.headline.text);
         const bool isSame = std::ranges::equal(status.checks, before.checks, {}, state, state) &&
-                            status.pools == before.pools &&
-                            headline.health == before.headline.health &&
-                            (!headline.isAlarm() || headline.text == before.headline.text);
+                            status.pools == before.pools && hasSameHeadline;
         return isSame ? "" : statusJson(status, m_now);
     }
     const std::string time = base::formatTime(m_now.wall, base::TimeStyle::Millisecond) + " ";
@@ -106,8 +106,10 @@ std::string PollPrinter::formatStatusChange(const diagnosis::ClusterStatus& stat
 
 std::string PollPrinter::pollerJson(const poller::PollerEvent& event) const {
     const auto* link = std::get_if<poller::LinkProbed>(&event);
-    if (isRepeatedResult(event) || (link && link->isAutomatic) ||
-        (std::holds_alternative<poller::GossipReceived>(event) && !m_options.printGossip)) {
+    const bool isAutomaticProbe = link && link->isAutomatic;
+    const bool isHiddenGossip =
+        std::holds_alternative<poller::GossipReceived>(event) && !m_options.printGossip;
+    if (isRepeatedResult(event) || isAutomaticProbe || isHiddenGossip) {
         return {};
     }
     const auto* fetched = std::get_if<poller::FetchSucceeded>(&event);

@@ -49,11 +49,18 @@ struct SeriesKeyVisitor {
     /// Scripts need the change of every node.
     SeriesKey operator()(const diagnosis::Change& e) const {
         using enum diagnosis::Change::Kind;
-        const bool isFailure =
-            e.kind == Suspected || e.kind == Died || e.kind == Disputed || e.kind == Returned;
-        return isFailure && !isJson
-                   ? SeriesKey{diagnosis::changeName(e.kind), "", kMaxSimilarChanges}
-                   : SeriesKey{};
+        if (isJson) {
+            return {};
+        }
+        switch (e.kind) {
+            case Suspected:
+            case Died:
+            case Disputed:
+            case Returned:
+                return {diagnosis::changeName(e.kind), "", kMaxSimilarChanges};
+            default:
+                return {};
+        }
     }
     template <typename Event>
     SeriesKey operator()(const Event&) const {
@@ -111,7 +118,8 @@ std::string RepeatFilter::filter(const events::EventRecord& report, std::string 
         }
         found = added;
     }
-    if (++found->second.printed < kind.limit) {
+    ++found->second.printed;
+    if (found->second.printed < kind.limit) {
         return line;
     }
     found->second.last = std::move(line);

@@ -63,11 +63,14 @@ std::string ReplayPrinter::formatEvent(const events::EventRecord& record) {
     std::string text = m_session->handle(record);
     const auto* polled = std::get_if<poller::PollerEvent>(&record.event);
     if (const auto* progress = std::get_if<poller::PollProgress>(polled)) {
-        m_isReportDue = m_isReportDue || progress->done;
+        if (progress->done) {
+            m_isReportDue = true;
+        }
     } else if (const auto* update = std::get_if<events::StatusUpdated>(&record.event)) {
-        if (std::exchange(m_isReportDue, false) && !update->status->members.empty()) {
+        if (m_isReportDue && !update->status->members.empty()) {
             text += m_session->finishRound();
         }
+        m_isReportDue = false;
     } else if (const auto* diagnosed = std::get_if<events::EndpointDiagnosed>(&record.event)) {
         text += m_json ? eventJson(record, {}) : m_session->reportDiagnosis(*diagnosed->finding);
     } else if (std::holds_alternative<events::SessionNotice>(record.event)) {

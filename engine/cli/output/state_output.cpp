@@ -44,7 +44,9 @@ std::vector<std::string> formatStates(std::span<const diagnosis::StateRow> rows)
         const std::string& text = texts.emplace_back(formatStatePayload(row, kMaxComparedBytes));
         const auto difference = std::ranges::mismatch(text, texts.front()).in1;
         shared = std::min(shared, static_cast<std::size_t>(difference - text.begin()));
-        isTooLong = isTooLong || text.size() > kMaxPrintedStateBytes;
+        if (text.size() > kMaxPrintedStateBytes) {
+            isTooLong = true;
+        }
     }
     for (std::string& text : texts) {
         if (isTooLong && shared > kContextBytes) {

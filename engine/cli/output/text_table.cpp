@@ -32,8 +32,18 @@ std::string elide(const std::string& text, std::size_t width) {
     if (displayWidth(text) <= width) {
         return text;
     }
-    const auto end = std::find_if(text.begin(), text.end(),
-                                  [&width](char c) { return startsCodePoint(c) && --width == 0; });
+    // The ellipsis replaces the code point in the last column.
+    std::size_t column = 0;
+    auto end = text.begin();
+    for (; end != text.end(); ++end) {
+        if (!startsCodePoint(*end)) {
+            continue;
+        }
+        ++column;
+        if (column == width) {
+            break;
+        }
+    }
     return std::string(text.begin(), end) + "…";
 }
 
@@ -43,7 +53,10 @@ std::vector<TableColumn> measureColumns(const std::vector<TableRow>& rows, std::
         TableColumn& column = columns.emplace_back(TableColumn{i});
         for (const TableRow& row : rows) {
             column.width = std::max(column.width, std::min(displayWidth(row[i].text), maxWidth));
-            column.isEmpty = column.isEmpty && (&row == &rows.front() || row[i].text.empty());
+            const bool isHeader = &row == &rows.front();
+            if (!isHeader && !row[i].text.empty()) {
+                column.isEmpty = false;
+            }
         }
     }
     return columns;

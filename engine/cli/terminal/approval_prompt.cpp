@@ -14,9 +14,10 @@ bool ApprovalPrompt::handle(const events::SessionEvent& event, session::Session&
     }
     const std::string request =
         state->approval == State::Approval::None ? "" : state->text.english();
-    if (std::exchange(m_request, request) == request) {
+    if (request == m_request) {
         return !request.empty();
     }
+    m_request = request;
     if (request.empty()) {
         m_loop.setAnswerHandler({});
         return false;

@@ -69,9 +69,10 @@ void EventLoop::setAnswerHandler(std::function<void(const std::string&)> handler
 }
 
 void EventLoop::interrupt() {
-    if (std::exchange(m_interrupted, true)) {
+    if (m_interrupted) {
         return;
     }
+    m_interrupted = true;
     if (m_stopped) {
         giveUpIfStuck();
         return;
@@ -81,9 +82,10 @@ void EventLoop::interrupt() {
 }
 
 void EventLoop::stop() {
-    if (std::exchange(m_stopped, true)) {
+    if (m_stopped) {
         return;
     }
+    m_stopped = true;
     printSuppressed();
     if (m_interrupted) {
         giveUpIfStuck();
@@ -115,9 +117,10 @@ void EventLoop::dispatch() {
 /// Takes at most one batch from the session, so that a flood of events cannot delay a signal.
 void EventLoop::dispatchEvents() {
     const auto canDispatch = [this] { return !m_stopped && (m_interrupted || !isBacklogged()); };
-    if (events::EventBatch batch;
-        m_events.empty() && canDispatch() && m_session->takeEvents(batch)) {
-        std::move(batch.records.begin(), batch.records.end(), std::back_inserter(m_events));
+    if (m_events.empty() && canDispatch()) {
+        if (events::EventBatch batch; m_session->takeEvents(batch)) {
+            std::ranges::move(batch.records, std::back_inserter(m_events));
+        }
     }
     while (!m_events.empty() && canDispatch()) {
         m_handlers.onEvent(m_events.front());
@@ -129,9 +132,14 @@ void EventLoop::dispatchEvents() {
     }
 }
 
+bool EventLoop::canDispatchLine() const {
+    const bool hasLineHandler = m_onAnswer || (m_handlers.onLine && !m_inputPaused);
+    const bool isExiting = m_interrupted || m_stopped;
+    return hasLineHandler && !isExiting && !isBacklogged();
+}
+
 void EventLoop::dispatchLines() {
-    while ((m_onAnswer || (m_handlers.onLine && !m_inputPaused)) && !m_interrupted && !m_stopped &&
-           !isBacklogged()) {
+    while (canDispatchLine()) {
         const auto line = m_lines.next();
         if (!line && m_lines.hasEnded()) {
             if (m_isInteractive) {

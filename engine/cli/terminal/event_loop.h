@@ -74,6 +74,7 @@ public:
 private:
     void dispatch();
     void dispatchEvents();
+    bool canDispatchLine() const;
     void dispatchLines();
     void scheduleSummaries();
     void giveUpIfStuck();

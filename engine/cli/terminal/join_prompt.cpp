@@ -89,8 +89,8 @@ void JoinPrompt::handleCommand(const session::SessionCommand& command, session::
 }
 
 void JoinPrompt::ask(session::Session& session) {
-    if (!m_mayAsk || !m_plan.needsConsent() || !m_loop.isInteractive() ||
-        !platform::isTerminal(m_stdio.errors)) {
+    const bool hasTerminal = m_loop.isInteractive() && platform::isTerminal(m_stdio.errors);
+    if (!m_mayAsk || !m_plan.needsConsent() || !hasTerminal) {
         return;
     }
     m_mayAsk = false;

@@ -39,7 +39,8 @@ void ProgressBar::show(double fraction, const std::string& text) {
 }
 
 void ProgressBar::finish() {
-    if (std::exchange(m_drawn, false)) {
+    if (m_drawn) {
+        m_drawn = false;
         writeText(m_descriptor, "\r\x1b[K");
     }
 }
