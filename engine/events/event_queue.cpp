@@ -197,8 +197,11 @@ bool EventQueue::isFull(std::size_t incomingBytes) const {
 /// the queue.
 void EventQueue::truncatePayload(EventRecord& record) const {
     const Payload payload = findPayload(record);
-    if (payload.bytes == nullptr || payload.bytes->size() <= kTruncatedPayloadSize ||
-        m_bytes == 0 || m_bytes + payload.bytes->size() <= m_maxBytes / 2) {
+    if (payload.bytes == nullptr || payload.bytes->size() <= kTruncatedPayloadSize) {
+        return;
+    }
+    const bool hasRoom = m_bytes == 0 || m_bytes + payload.bytes->size() <= m_maxBytes / 2;
+    if (hasRoom) {
         return;
     }
     *payload.omitted += payload.bytes->size() - kTruncatedPayloadSize;
