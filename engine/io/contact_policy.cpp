@@ -81,8 +81,8 @@ bool ContactPolicy::canContact(const base::Endpoint& address) const {
     if (scope == AddressScope::Routable || m_seeds.contains(unmapEndpoint(address))) {
         return true;
     }
-    return (scope == AddressScope::Loopback || scope == AddressScope::LinkLocal) &&
-           (m_clusterScopes.contains(scope) || isResponder(address));
+    const bool isLocalScope = scope == AddressScope::Loopback || scope == AddressScope::LinkLocal;
+    return isLocalScope && (m_clusterScopes.contains(scope) || isResponder(address));
 }
 
 bool ContactPolicy::isResponder(const base::Endpoint& address) const {

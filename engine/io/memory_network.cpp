@@ -108,9 +108,10 @@ void MemoryNetwork::Impl::deliver(Host& host, Input input) {
 }
 
 void MemoryNetwork::Impl::drain(Host& host) {
-    if (std::exchange(host.draining, true)) {
+    if (host.draining) {
         return;
     }
+    host.draining = true;
     std::vector<Action> actions;
     for (bool first = true; host.machine != nullptr; first = false) {
         host.machine->takeActions(actions);
