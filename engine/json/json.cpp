@@ -70,7 +70,8 @@ public:
 private:
     bool add(Value value) {
         m_open.back().add(std::exchange(m_key, {}), std::move(value));
-        return ++m_count <= kMaxValues;
+        ++m_count;
+        return m_count <= kMaxValues;
     }
     bool open(Type type) {
         m_open.push_back({type, {}, {}, std::exchange(m_key, {})});
@@ -95,8 +96,9 @@ bool isMisleading(char32_t code, bool isInLatinSpoof) {
     if (code < 0x7f) {
         return false;
     }
-    return code < 0xa0 || base::isDeceptiveCodePoint(code) ||
-           (isInLatinSpoof && base::isLatinHomoglyph(code));
+    const bool isControl = code < 0xa0;
+    const bool imitatesLatin = isInLatinSpoof && base::isLatinHomoglyph(code);
+    return isControl || imitatesLatin || base::isDeceptiveCodePoint(code);
 }
 
 bool isUnescapedAscii(char c) {
