@@ -15,14 +15,21 @@ bool matchesMoment(const Packet& packet, const PacketMoment& moment) {
     const auto isUpdate = [&moment](const Entry& update) {
         return update.subject == moment.update->subject && update.state == moment.update->state;
     };
-    return packet.kind == moment.kind.value_or(packet.kind) && packet.isTcp == moment.isTcp &&
-           packet.lostAt.has_value() == moment.isLost &&
-           (packet.isRetransmission || !moment.isRetransmission) &&
-           (moment.from == kNoHost || packet.from == moment.from) &&
-           (moment.to == kNoHost || packet.to == moment.to) &&
-           (!moment.update || std::ranges::any_of(packet.updates, isUpdate)) &&
-           (moment.data.empty() ||
-            std::ranges::count(packet.data, moment.data, &DataRecord::pair) > 0);
+    const bool matchesType =
+        packet.kind == moment.kind.value_or(packet.kind) && packet.isTcp == moment.isTcp;
+    const bool matchesDelivery = packet.lostAt.has_value() == moment.isLost &&
+                                 (packet.isRetransmission || !moment.isRetransmission);
+    const bool matchesSender = moment.from == kNoHost || packet.from == moment.from;
+    const bool matchesReceiver = moment.to == kNoHost || packet.to == moment.to;
+    const bool matchesRoute = matchesSender && matchesReceiver;
+    if (!matchesType || !matchesDelivery || !matchesRoute) {
+        return false;
+    }
+    if (moment.update && std::ranges::none_of(packet.updates, isUpdate)) {
+        return false;
+    }
+    return moment.data.empty() ||
+           std::ranges::count(packet.data, moment.data, &DataRecord::pair) > 0;
 }
 
 base::Error makeSizeError() {

@@ -38,8 +38,12 @@ bool hasJustDecided(const Run& run) {
 }  // namespace
 
 bool concernsNode(const Packet& packet, HostId host) {
-    return host == kNoHost || packet.from == host || packet.to == host || packet.target == host ||
-           !packet.data.empty() || std::ranges::count(packet.updates, host, &Entry::subject) > 0;
+    if (host == kNoHost) {
+        return true;
+    }
+    const bool isParticipant = packet.from == host || packet.to == host || packet.target == host;
+    return isParticipant || !packet.data.empty() ||
+           std::ranges::count(packet.updates, host, &Entry::subject) > 0;
 }
 
 void advanceInSlowMotion(Run& run, HostId host, base::Duration elapsed) {

@@ -73,7 +73,8 @@ Packet* Recorder::addPacket(const sim::MessageView& message) {
 
 void Recorder::trackProbe(Packet& packet) {
     const std::optional<Probe>& requested = findLog(packet.to).probe;
-    if (packet.kind == Packet::Kind::Ack && requested && requested->helpers > 0 &&
+    const bool isProbingIndirectly = requested && requested->helpers > 0;
+    if (packet.kind == Packet::Kind::Ack && isProbingIndirectly &&
         requested->target != packet.from) {
         packet.target = requested->target;
     }
