@@ -84,7 +84,9 @@ base::Status MemberThread::bind(Settings settings) {
     }
     const base::Endpoint bound = (*sockets)->localEndpoint();
     m_address = settings.advertise.value_or(bound);
-    m_address.port = m_address.port == 0 ? bound.port : m_address.port;
+    if (m_address.port == 0) {
+        m_address.port = bound.port;
+    }
     if (m_address.ip.isUnspecified()) {
         m_address.ip = net::chooseAdvertiseAddress(bound.ip, settings.routeHint);
         if (m_address.ip.isLoopback()) {
@@ -134,7 +136,8 @@ void MemberThread::postCommand(swim::Command command, CompletionCallback done) {
 void MemberThread::setMeta(std::string meta, CompletionCallback done) {
     m_loop.post([this, meta = std::move(meta), done = std::move(done)]() mutable {
         if (const base::Status status = checkMeta(meta); !status) {
-            return done(swim::CommandResult{0, /*final=*/true, /*ok=*/false, status.error(), {}});
+            done(swim::CommandResult{0, /*final=*/true, /*ok=*/false, status.error(), {}});
+            return;
         }
         m_delegate.meta = std::move(meta);
         submit(swim::UpdateNode{}, std::move(done));
@@ -227,8 +230,11 @@ void MemberThread::postNotice(std::string text) {
 }
 
 void MemberThread::joinSeedsIfIsolated() {
-    if (!m_joiningSeeds && !m_config.seeds.empty() && !m_node->hasLeft() &&
-        m_node->liveCount() <= 1) {
+    if (m_joiningSeeds || m_config.seeds.empty()) {
+        return;
+    }
+    const bool isIsolated = !m_node->hasLeft() && m_node->liveCount() <= 1;
+    if (isIsolated) {
         m_joiningSeeds = true;
         submit(swim::Join{m_config.seeds},
                [this](const swim::CommandResult& result) { handleSeedResult(result); });
@@ -239,7 +245,8 @@ void MemberThread::handleSeedResult(const swim::CommandResult& result) {
     if (m_node->liveCount() > 1) {
         m_joiningSeeds = false;
         m_backoff = kSeedBackoffMin;
-        if (!std::exchange(m_lastSeedError, {}).empty()) {
+        if (!m_lastSeedError.empty()) {
+            m_lastSeedError = {};
             postNotice(result.text);
         }
         return;

@@ -58,7 +58,9 @@ base::Status parseSeeds(const Config& config, Settings& settings) {
                 base::phrase("Invalid seed \"{0}\": {1}. Use HOST, HOST:PORT or NAME/HOST:PORT.",
                              text, seed.error().phrase())};
         }
-        settings.routeHint = settings.routeHint ? settings.routeHint : seed->ip;
+        if (!settings.routeHint) {
+            settings.routeHint = seed->ip;
+        }
     }
     return {};
 }
