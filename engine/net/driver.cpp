@@ -115,7 +115,9 @@ void Driver::Impl::onStreamFailed(io::ExchangeId id, const io::NetworkError& err
 
 base::Endpoint Driver::Impl::withScopeId(base::Endpoint at) {
     if (at.ip.isV6() && at.ip.isLinkLocal()) {
-        lastScopeId = at.ip.scopeId() != 0 ? at.ip.scopeId() : lastScopeId;
+        if (at.ip.scopeId() != 0) {
+            lastScopeId = at.ip.scopeId();
+        }
         at.ip = at.ip.withScopeId(lastScopeId);
     }
     return at;

@@ -25,10 +25,15 @@ bool isPrivate(const base::IpAddress& given) {
     const base::IpAddress ip = given.unmapped();
     const base::BytesView b = ip.bytes();
     if (ip.isV4()) {
-        return b[0] == 10 || (b[0] == 172 && (b[1] & 0xf0) == 16) || (b[0] == 192 && b[1] == 168) ||
-               (b[0] == 100 && (b[1] & 0xc0) == 64) || ip.isLinkLocal();
+        const bool isPrivateClassA = b[0] == 10;
+        const bool isPrivateClassB = b[0] == 172 && (b[1] & 0xf0) == 16;
+        const bool isPrivateClassC = b[0] == 192 && b[1] == 168;
+        const bool isRfc1918 = isPrivateClassA || isPrivateClassB || isPrivateClassC;
+        const bool isCarrierGradeNat = b[0] == 100 && (b[1] & 0xc0) == 64;
+        return isRfc1918 || isCarrierGradeNat || ip.isLinkLocal();
     }
-    return ip.isLinkLocal() || (ip.isV6() && (b[0] & 0xfe) == 0xfc);
+    const bool isUniqueLocal = ip.isV6() && (b[0] & 0xfe) == 0xfc;
+    return isUniqueLocal || ip.isLinkLocal();
 }
 
 std::vector<InterfaceAddress> listInterfaceAddresses() {
@@ -47,15 +52,17 @@ base::IpAddress pickInterfaceAddress(const std::vector<base::IpAddress>& interfa
     const bool onlyV6 = destination && !destination->isV4();
     const base::IpAddress* firstPublic = nullptr;
     for (const base::IpAddress& ip : interfaces) {
+        const bool isWrongFamily = ip.isV4() ? onlyV6 : onlyV4;
         // Skip link-local addresses, because a peer cannot use one without knowing the interface.
-        if (ip.isLoopback() || ip.isLinkLocal() || (onlyV4 && !ip.isV4()) ||
-            (onlyV6 && ip.isV4())) {
+        if (ip.isLoopback() || ip.isLinkLocal() || isWrongFamily) {
             continue;
         }
         if (isPrivate(ip)) {
             return ip;
         }
-        firstPublic = firstPublic ? firstPublic : &ip;
+        if (!firstPublic) {
+            firstPublic = &ip;
+        }
     }
     if (firstPublic) {
         return *firstPublic;
@@ -81,7 +88,10 @@ base::IpAddress chooseAdvertiseAddress(const base::IpAddress& bound,
     const auto defaultRouteProbe = base::IpAddress::parse(wantsV4 ? "192.0.2.1" : "2001:db8::1");
     for (const auto& destination : {peer, defaultRouteProbe}) {
         const auto source = destination ? findSourceAddress(*destination) : std::nullopt;
-        if (source && !source->isLoopback() && (source->isV4() || !wantsV4)) {
+        if (!source || source->isLoopback()) {
+            continue;
+        }
+        if (source->isV4() || !wantsV4) {
             return *source;
         }
     }

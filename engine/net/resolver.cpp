@@ -95,7 +95,8 @@ void Resolver::resolveSrvTargets(const std::vector<SrvTarget>& targets,
         for (const base::Endpoint& address : addresses) {
             addUnique(progress->addresses, address);
         }
-        if (--progress->pending == 0) {
+        --progress->pending;
+        if (progress->pending == 0) {
             done(progress->addresses, progress->addresses.empty() ? reason : base::LocalizedText());
         }
     };

@@ -120,8 +120,11 @@ bool TcpChannel::State::ensureAcceptCapacity() {
     }
     std::shared_ptr<TcpStream> idlest;
     for (const auto& [id, stream] : streams) {
-        if (isInboundId(id) && (!idlest || stream->activity() < idlest->activity()) &&
-            stream->isIdle()) {
+        if (!isInboundId(id)) {
+            continue;
+        }
+        const bool isLeastActive = !idlest || stream->activity() < idlest->activity();
+        if (isLeastActive && stream->isIdle()) {
             idlest = stream;
         }
     }

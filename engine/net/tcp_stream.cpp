@@ -147,7 +147,8 @@ void TcpStream::flush() {
                           const asio::error_code& error, std::size_t count) {
                           self->m_writing = false;
                           if (error) {
-                              return self->fail(toNetworkError(error));
+                              self->fail(toNetworkError(error));
+                              return;
                           }
                           self->m_queuedBytes -= count;
                           self->m_queue.erase(self->m_queue.begin(),
