@@ -72,8 +72,10 @@ std::string wrapHelp(const std::string& help, std::size_t width) {
     for (std::string line; std::getline(lines, line);) {
         // The source breaks the lines of a paragraph near this column.
         constexpr std::size_t kFullLine = 70;
-        for (std::string last = line; last.size() > kFullLine && !line.starts_with(' ') &&
-                                      std::islower(lines.peek()) && std::getline(lines, last);) {
+        const bool isParagraph = !line.starts_with(' ');
+        std::string last = line;
+        while (isParagraph && last.size() > kFullLine && std::islower(lines.peek())) {
+            std::getline(lines, last);
             line += " " + last;
         }
         // The description of an option continues in its own column.
