@@ -38,7 +38,8 @@ void ClusterRunner::startSession() {
         [&loop = m_loop, handle = bindWeakly(&ClusterRunner::handleEvents)] { loop.post(handle); },
         {.entrySink = m_feed});
     if (!session) {
-        return handleFailure(session.error());
+        handleFailure(session.error());
+        return;
     }
     m_session = *std::move(session);
     m_state.isSessionRunning = true;
@@ -67,7 +68,8 @@ void ClusterRunner::handleEvents() {
     }
     for (const events::EventRecord& record : batch.records) {
         if (const auto* ended = std::get_if<events::SessionEnded>(&record.event)) {
-            return handleFailure(ended->reason);
+            handleFailure(ended->reason);
+            return;
         }
         m_state.handle(record, m_log);
     }

@@ -72,7 +72,9 @@ void ClusterState::handle(const events::EventRecord& record, const LogHandler& l
             log(Level::Warning, "Cannot reach the cluster: no seed has responded yet");
         }
         lastRound = {record.wallTime, round->elapsed};
-        hasResponded = hasResponded || round->answered > 0;
+        if (round->answered > 0) {
+            hasResponded = true;
+        }
     } else if (const auto* update = std::get_if<events::StatusUpdated>(event)) {
         updateEpoch(*this, record);
         status = update->status;

@@ -121,12 +121,12 @@ private:
 };
 
 bool isValidClusterName(const std::string& name) {
-    const auto isAllowed = [](char c) {
-        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-               c == '-' || c == '_' || c == '.';
-    };
-    return !name.empty() && name.size() <= kMaxClusterNameLength && name.front() != '.' &&
-           std::ranges::all_of(name, isAllowed);
+    constexpr std::string_view kAllowed =
+        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.";
+    if (name.empty() || name.size() > kMaxClusterNameLength) {
+        return false;
+    }
+    return name.front() != '.' && name.find_first_not_of(kAllowed) == name.npos;
 }
 
 std::optional<base::Endpoint> parseListenAddress(const std::string& text) {

@@ -244,7 +244,8 @@ void addNodeDetails(MetricWriter& out, const ClusterStatus& status) {
         const diagnosis::NodeVerdict& node = member.nodeVerdict();
         const bool isNormal =
             node.verdict == diagnosis::Verdict::Alive || node.verdict == diagnosis::Verdict::Left;
-        if ((node.disputed || !isNormal) && count++ < kMaxNodeSeries) {
+        if ((node.disputed || !isNormal) && count < kMaxNodeSeries) {
+            ++count;
             out.add({"node_verdict", "Nodes that are not alive and have not left. Always 1."}, 1,
                     {{"node", member.name()}, {"verdict", memberStateName(node.state())}});
         }

@@ -65,7 +65,8 @@ base::Status Service::apply(const Config& config) {
         m_listen = config.listen;
         m_log(logging::Level::Info, "Serving http://" + m_http.address().toString() + "/metrics");
     }
-    if (std::exchange(m_socket, config.socket) != config.socket) {
+    if (config.socket != m_socket) {
+        m_socket = config.socket;
         m_attach = *std::move(attach);
     }
     updateClusters(config.clusters);
