@@ -43,7 +43,9 @@ void ConvergenceTracker::removeParticipant(HostId host, base::Instant now) {
 
 void ConvergenceTracker::markConverged(base::Instant now) {
     for (ListDigest& list : m_lists) {
-        list.liveSum = list.participates ? m_expected : list.liveSum;
+        if (list.participates) {
+            list.liveSum = m_expected;
+        }
     }
     recount(now);
 }
@@ -51,7 +53,9 @@ void ConvergenceTracker::markConverged(base::Instant now) {
 void ConvergenceTracker::recount(base::Instant now) {
     m_convergedCount = 0;
     for (const ListDigest& list : m_lists) {
-        m_convergedCount += list.participates && list.liveSum == m_expected ? 1 : 0;
+        if (list.participates && list.liveSum == m_expected) {
+            ++m_convergedCount;
+        }
     }
     updateConvergedSince(now);
 }
@@ -66,11 +70,13 @@ void ConvergenceTracker::updateConvergedSince(base::Instant now) {
 
 void ConvergenceTracker::adjustDigest(HostId observer, std::uint64_t delta, base::Instant now) {
     ListDigest& list = m_lists[indexOf(observer)];
-    const bool before = list.participates && list.liveSum == m_expected;
+    if (list.participates && list.liveSum == m_expected) {
+        --m_convergedCount;
+    }
     list.liveSum += delta;
-    const bool after = list.participates && list.liveSum == m_expected;
-    m_convergedCount += after ? 1 : 0;
-    m_convergedCount -= before ? 1 : 0;
+    if (list.participates && list.liveSum == m_expected) {
+        ++m_convergedCount;
+    }
     updateConvergedSince(now);
 }
 

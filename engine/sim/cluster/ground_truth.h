@@ -76,11 +76,17 @@ private:
     /// Extracts the host ID from a default name, for example 17 from "n-0017". This lets most
     /// lookups skip the name map.
     static HostId parseDefaultName(std::string_view name) {
-        if (name.size() < 3 || name[0] != 'n' || name[1] != '-' || name.size() > 9) {
+        constexpr std::string_view kPrefix = "n-";
+        constexpr std::size_t kMaxDigits = 7;
+        if (!name.starts_with(kPrefix)) {
+            return kNoHost;
+        }
+        const std::string_view digits = name.substr(kPrefix.size());
+        if (digits.empty() || digits.size() > kMaxDigits) {
             return kNoHost;
         }
         HostId number = 0;
-        for (const char digit : name.substr(2)) {
+        for (const char digit : digits) {
             if (digit < '0' || digit > '9') {
                 return kNoHost;
             }

@@ -142,11 +142,17 @@ public:
     /// step 1 loads the node, and later steps load the node's internal data.
     void prefetch(std::size_t step, bool forTimeout) const;
 
-    io::ExchangeId allocateInboundId() { return {m_nextInboundId += 2}; }
+    io::ExchangeId allocateInboundId() {
+        m_nextInboundId += 2;
+        return {m_nextInboundId};
+    }
 
     /// Returns true if new input must be queued, because the process is not ready or earlier input
     /// is waiting.
-    bool mustQueueInput() const { return m_paused || m_blocked || isSlow() || !m_inbox.empty(); }
+    bool mustQueueInput() const {
+        const bool isReady = !m_paused && !m_blocked && !isSlow();
+        return !isReady || !m_inbox.empty();
+    }
     /// Queues an input and returns the time at which it may be handled. Returns nullopt if the
     /// socket buffer is full and the packet was dropped.
     std::optional<base::Instant> queueInput(base::Instant now, Input input, base::Random& random) {

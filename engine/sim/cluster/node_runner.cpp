@@ -7,9 +7,10 @@
 namespace swimscope::sim {
 
 void NodeRunner::handleArrival(Host& host, InFlightPacket packet) {
-    if (packet.dropped || !host.isRunning() ||
-        (host.address() != packet.target && host.config().advertised != packet.target) ||
-        host.disabled == Disable::Subsystem::Gossip) {
+    const bool isListening = host.isRunning() && host.disabled != Disable::Subsystem::Gossip;
+    const bool isAddressedToHost =
+        host.address() == packet.target || host.config().advertised == packet.target;
+    if (packet.dropped || !isListening || !isAddressedToHost) {
         m_transport.recordLoss(packet);
         return;
     }
@@ -90,8 +91,11 @@ void NodeRunner::drainOutput(Host& host) {
 }
 
 void NodeRunner::scheduleDeadline(Host& host) {
-    if (!host.nextDeadline || areTimersStalled(host) ||
-        (host.armed.sequence != 0 && host.armed.at <= *host.nextDeadline)) {
+    if (!host.nextDeadline || areTimersStalled(host)) {
+        return;
+    }
+    const bool isArmedInTime = host.armed.sequence != 0 && host.armed.at <= *host.nextDeadline;
+    if (isArmedInTime) {
         return;
     }
     host.armed.at = std::max(*host.nextDeadline, m_clock.now());

@@ -32,7 +32,9 @@ void Statistics::handleEvent(const GroundTruth& truth, base::Instant now,
         return;
     }
     ++m_falseDeaths;
-    m_healthyNodeFalseDeaths += host.affected ? 0 : 1;
+    if (!host.affected) {
+        ++m_healthyNodeFalseDeaths;
+    }
 }
 
 std::optional<base::Duration> Statistics::detectionQuantile(double quantile) const {

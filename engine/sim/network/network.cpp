@@ -163,9 +163,10 @@ void Network::setSendRejected(HostId sender, bool on) {
 }
 
 bool Network::isBlocked(HostId from, HostId to, Transport transport) const {
-    return m_blocks.contains({transport, {kNoHost, kNoHost}}) ||
-           m_blocks.contains({transport, {kNoHost, from}}) ||
-           m_blocks.contains({transport, {kNoHost, to}}) ||
+    const bool isBlockedEverywhere = m_blocks.contains({transport, {kNoHost, kNoHost}});
+    const bool isEitherHostBlocked = m_blocks.contains({transport, {kNoHost, from}}) ||
+                                     m_blocks.contains({transport, {kNoHost, to}});
+    return isBlockedEverywhere || isEitherHostBlocked ||
            m_blocks.contains({transport, std::minmax(from, to)});
 }
 

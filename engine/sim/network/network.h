@@ -82,9 +82,12 @@ public:
     /// cluster's hosts, so a non-member on the simulated network, such as a poller, can reach every
     /// group.
     bool canReach(HostId from, HostId to) const {
-        return (m_groups.empty() || isAttachedMachine(from) || isAttachedMachine(to) ||
-                groupOf(from) == groupOf(to)) &&
-               (m_cuts.empty() || !m_cuts.contains({from, to}));
+        const bool isSubjectToPartition =
+            !m_groups.empty() && !isAttachedMachine(from) && !isAttachedMachine(to);
+        if (isSubjectToPartition && groupOf(from) != groupOf(to)) {
+            return false;
+        }
+        return m_cuts.empty() || !m_cuts.contains({from, to});
     }
     bool canReach(HostId from, HostId to, Transport transport) const {
         return canReach(from, to) && (m_blocks.empty() || !isBlocked(from, to, transport));

@@ -51,7 +51,9 @@ void TcpSimulator::releaseIfDone(std::uint32_t index) {
         return;
     }
     for (const End& end : connection.ends) {
-        if ((end.live && isProcessRunning(end)) || (end.established && !end.sendQueue.empty())) {
+        const bool isInUse = end.live && isProcessRunning(end);
+        const bool hasQueuedData = end.established && !end.sendQueue.empty();
+        if (isInUse || hasQueuedData) {
             return;
         }
     }

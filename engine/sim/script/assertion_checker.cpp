@@ -241,10 +241,11 @@ const swim::ProbeFailed* AssertionHistory::lastFailure(const std::string& subjec
 }
 
 bool needsHistory(const ScriptAssertion& assertion) {
-    return std::holds_alternative<PastStateAssertion>(assertion) ||
-           std::holds_alternative<FirstSuspicionAssertion>(assertion) ||
-           std::holds_alternative<NackCountAssertion>(assertion) ||
-           std::holds_alternative<ReceivedAssertion>(assertion);
+    const bool checksPastStates = std::holds_alternative<PastStateAssertion>(assertion) ||
+                                  std::holds_alternative<FirstSuspicionAssertion>(assertion);
+    const bool checksPastMessages = std::holds_alternative<NackCountAssertion>(assertion) ||
+                                    std::holds_alternative<ReceivedAssertion>(assertion);
+    return checksPastStates || checksPastMessages;
 }
 
 std::optional<base::Phrase> checkAssertion(const Cluster& cluster, const AssertionHistory& history,

@@ -29,8 +29,8 @@ HostId HostNames::find(std::string_view name) const {
     const auto number = parseScriptNumber(name.substr(2));
     // Accept only the exact spelling of a default host name: "n-0003", but not "n-03" or "n-00003".
     const bool canonical = name.size() == 6 || name[2] != '0';
-    return number && canonical && *number >= 1 && *number <= m_count ? static_cast<HostId>(*number)
-                                                                     : kNoHost;
+    const bool exists = number && *number >= 1 && *number <= m_count;
+    return canonical && exists ? static_cast<HostId>(*number) : kNoHost;
 }
 
 TokenReader::TokenReader(std::string_view line, const HostNames& names)
