@@ -202,7 +202,9 @@ base::Status CommandHandler::validateKeyChange(bool adding) const {
 
 void CommandHandler::perform(CommandId id, const KeyAdd& command) {
     auto status = validateKeyChange(/*adding=*/true);
-    status = status ? m_core.security.keyring.add(command.key) : status;
+    if (status) {
+        status = m_core.security.keyring.add(command.key);
+    }
     m_core.emitResult(id, static_cast<bool>(status),
                       status ? base::phrase("Key added")
                              : base::phrase("Cannot add the key: {0}", status.error().phrase()));
@@ -210,7 +212,9 @@ void CommandHandler::perform(CommandId id, const KeyAdd& command) {
 
 void CommandHandler::perform(CommandId id, const KeyUse& command) {
     auto status = validateKeyChange(/*adding=*/false);
-    status = status ? m_core.security.keyring.use(command.key) : status;
+    if (status) {
+        status = m_core.security.keyring.use(command.key);
+    }
     m_core.emitResult(
         id, static_cast<bool>(status),
         status ? base::phrase("Primary key changed")
@@ -219,7 +223,9 @@ void CommandHandler::perform(CommandId id, const KeyUse& command) {
 
 void CommandHandler::perform(CommandId id, const KeyRemove& command) {
     auto status = validateKeyChange(/*adding=*/false);
-    status = status ? m_core.security.keyring.remove(command.key) : status;
+    if (status) {
+        status = m_core.security.keyring.remove(command.key);
+    }
     m_core.emitResult(id, static_cast<bool>(status),
                       status ? base::phrase("Key removed")
                              : base::phrase("Cannot remove the key: {0}", status.error().phrase()));

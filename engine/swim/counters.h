@@ -19,7 +19,9 @@ struct DurationStats {
         ++count;
         total += elapsed;
         last = elapsed;
-        max = max < elapsed ? elapsed : max;
+        if (elapsed > max) {
+            max = elapsed;
+        }
     }
     bool operator==(const DurationStats&) const = default;
 };

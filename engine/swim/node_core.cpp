@@ -74,6 +74,14 @@ bool NodeCore::canContact(const base::Endpoint& to) const {
     return contacts->canContact(to) && (!needsResponse || contacts->isResponder(to));
 }
 
+bool NodeCore::isEligiblePeer(Slot row) const {
+    if (table.state(row) != State::Alive || row == self) {
+        return false;
+    }
+    return isSendable(destinationAddress(table.identity(row))) && canContactRow(row) &&
+           canGossipWithRow(row);
+}
+
 void NodeCore::recordName(std::string_view name) {
     if (options.contacts && io::hasControlCharacters(name)) {
         hasUnsafeName = true;

@@ -84,6 +84,8 @@ struct NodeCore {
     bool canGossipWithRow(Slot row) const {
         return !options.peerFilter || canGossipWith(table.identity(row).address());
     }
+    /// Returns true for an alive peer that may be chosen for a push/pull or an indirect probe.
+    bool isEligiblePeer(Slot row) const;
     bool withholdsMemberList() const {
         return options.peerFilter && options.peerFilter->withholdsMemberList();
     }

@@ -37,8 +37,10 @@ void applyLocalPreset(Options& options) {
 }
 
 base::Status checkVersions(const Versions& versions) {
-    if (versions.pCur < 1 || versions.pCur > 5 || versions.pMin < 1 ||
-        versions.pMin > versions.pCur || versions.pMax < versions.pCur) {
+    const bool isSupported = versions.pCur >= 1 && versions.pCur <= 5;
+    const bool isValidRange =
+        versions.pMin >= 1 && versions.pMin <= versions.pCur && versions.pCur <= versions.pMax;
+    if (!isSupported || !isValidRange) {
         return base::Error{
             base::phrase("the protocol version must be 1 to 5 and within the advertised range")};
     }
@@ -57,20 +59,22 @@ base::Status checkIntervals(const Options& options) {
     if (options.probeTimeout <= zero) {
         return base::Error{base::phrase("the probe timeout must be greater than 0")};
     }
-    if (options.probeInterval < zero || options.gossipInterval < zero ||
-        options.pushPullInterval < zero || options.gossipToTheDeadTime < zero ||
-        options.deadNodeReclaimTime < zero) {
+    const base::Duration shortestInterval =
+        std::min({options.probeInterval, options.gossipInterval, options.pushPullInterval,
+                  options.gossipToTheDeadTime, options.deadNodeReclaimTime});
+    if (shortestInterval < zero) {
         return base::Error{base::phrase("intervals must not be negative (0 disables an interval)")};
     }
     return {};
 }
 
 base::Status checkCounts(const Options& options) {
-    if (options.retransmitMult < 1 || options.retransmitMult > 100) {
+    const auto isValidMultiplier = [](auto value) { return value >= 1 && value <= 100; };
+    if (!isValidMultiplier(options.retransmitMult)) {
         return base::Error{base::phrase("the retransmit multiplier must be 1 to 100")};
     }
-    if (options.suspicionMult < 1 || options.suspicionMult > 100 ||
-        options.suspicionMaxTimeoutMult < 1 || options.suspicionMaxTimeoutMult > 100) {
+    if (!isValidMultiplier(options.suspicionMult) ||
+        !isValidMultiplier(options.suspicionMaxTimeoutMult)) {
         return base::Error{base::phrase("the suspicion multipliers must be 1 to 100")};
     }
     if (options.awarenessMaxMultiplier < 1 || options.awarenessMaxMultiplier > 1000) {

@@ -288,7 +288,8 @@ void PacketHandler::processAlive(const wire::Alive& alive, Slot row) {
 }
 
 bool PacketHandler::isStaleAlive(const wire::Alive& alive, Slot row) const {
-    if (row == MemberTable::kNone || row == m_core.self || m_core.options.allowed.isRestricted() ||
+    const bool isKnownPeer = row != MemberTable::kNone && row != m_core.self;
+    if (!isKnownPeer || m_core.options.allowed.isRestricted() ||
         alive.incarnation > m_core.table.incarnation(row)) {
         return false;
     }

@@ -158,8 +158,11 @@ std::size_t Gossip::packetCapacity() const {
 bool Gossip::hasPendingBroadcasts() const {
     // Without peers, broadcasts stay queued and no timer is needed.
     const bool hasTargets = m_core.table.size() > 1 || !m_restrictedTargets.empty();
-    return m_core.options.gossipInterval > base::Duration{} && hasTargets &&
-           (!m_queue.empty() || m_core.delegate.hasBroadcasts());
+    const bool isGossipEnabled = m_core.options.gossipInterval > base::Duration{};
+    if (!isGossipEnabled || !hasTargets) {
+        return false;
+    }
+    return !m_queue.empty() || m_core.delegate.hasBroadcasts();
 }
 
 base::Instant Gossip::nextRoundAfter(base::Instant when) const {
@@ -225,7 +228,10 @@ void Gossip::runRound() {
         if (m_core.buffers.messages.empty()) {
             return;
         }
-        m_core.counters.gossipRounds += std::exchange(counted, true) ? 0 : 1;
+        if (!counted) {
+            counted = true;
+            ++m_core.counters.gossipRounds;
+        }
         send(to, m_core.buffers.messages, /*crc=*/identity.versions().pMax >= 5);
     }
 }

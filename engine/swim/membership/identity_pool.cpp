@@ -84,7 +84,8 @@ void IdentityPool::release(std::uint32_t identity) {
         return;
     }
     base::check(m_identities[identity].refCount > 0);
-    if (--m_identities[identity].refCount > 0) {
+    --m_identities[identity].refCount;
+    if (m_identities[identity].refCount > 0) {
         return;
     }
     const std::uint32_t name = m_identities[identity].name;
@@ -94,7 +95,8 @@ void IdentityPool::release(std::uint32_t identity) {
     if (entry.latestId == identity) {
         entry.latestId = kNone;
     }
-    if (--entry.identities == 0) {
+    --entry.identities;
+    if (entry.identities == 0) {
         removeName(name);
     }
 }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -162,10 +163,7 @@ public:
         }
         for (std::size_t i = 0; i < 3 * m_probeOrder.size() && chosen.size() < count; ++i) {
             const Slot slot = m_probeOrder[random.nextBelow(m_probeOrder.size())];
-            bool taken = false;
-            for (const Slot other : chosen) {
-                taken = taken || other == slot;
-            }
+            const bool taken = std::ranges::find(chosen, slot) != chosen.end();
             if (!taken && filter(slot)) {
                 chosen.push_back(slot);
             }

@@ -368,7 +368,9 @@ void StateUpdater::reap() {
     };
     const auto removed = [this](Slot row) {
         endSuspicion(row);
-        m_core.self = row == m_core.self ? MemberTable::kNone : m_core.self;
+        if (row == m_core.self) {
+            m_core.self = MemberTable::kNone;
+        }
         m_gossip.releaseSubject(Gossip::subjectForRow(row));
         m_core.emit(
             NodeReaped{std::string(m_core.table.name(row)), m_core.table.identity(row).address()});
@@ -378,7 +380,8 @@ void StateUpdater::reap() {
 
 void StateUpdater::updateNameConflict(const base::Endpoint& holder) {
     if (holder == m_core.options.advertise) {
-        if (std::exchange(m_conflictingAddress, std::nullopt)) {
+        if (m_conflictingAddress) {
+            m_conflictingAddress.reset();
             m_core.emit(NameTaken{});
         }
     } else if (m_conflictingAddress != holder) {

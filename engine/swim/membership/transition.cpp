@@ -53,7 +53,13 @@ bool areVersionsValid(base::BytesView vsn) {
     if (vsn.empty()) {
         return true;
     }
-    return vsn.size() == 6 && vsn[0] != 0 && vsn[1] != 0 && vsn[0] <= vsn[1];
+    constexpr std::size_t kVersionFields = 6;
+    if (vsn.size() != kVersionFields) {
+        return false;
+    }
+    const std::uint8_t pMin = vsn[0];
+    const std::uint8_t pMax = vsn[1];
+    return pMin != 0 && pMax != 0 && pMin <= pMax;
 }
 
 Versions parseVersions(base::BytesView vsn) {

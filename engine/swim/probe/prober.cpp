@@ -38,8 +38,8 @@ Slot Prober::pickTarget() {
             continue;
         }
         const State state = m_core.table.state(row);
-        if (row != m_core.self && (state == State::Alive || state == State::Suspect) &&
-            m_core.canContactRow(row)) {
+        const bool isAliveOrSuspect = state == State::Alive || state == State::Suspect;
+        if (row != m_core.self && isAliveOrSuspect && m_core.canContactRow(row)) {
             return row;
         }
     }
@@ -88,9 +88,7 @@ void Prober::probeIndirectly() {
         return;
     }
     const auto canRelay = [this, row](Slot other) {
-        return m_core.table.state(other) == State::Alive && other != row && other != m_core.self &&
-               isSendable(destinationAddress(m_core.table.identity(other))) &&
-               m_core.canContactRow(other) && m_core.canGossipWithRow(other);
+        return other != row && m_core.isEligiblePeer(other);
     };
     const Identity& target = m_core.table.identity(row);
     for (const Slot slot :
@@ -137,7 +135,8 @@ void Prober::finishProbe() {
     if (stream) {
         m_exchanges.close(*stream);
     }
-    if (std::exchange(m_tickPending, false)) {
+    if (m_tickPending) {
+        m_tickPending = false;
         startProbe();
     }
 }
@@ -188,8 +187,9 @@ base::Bytes Prober::encodePing(std::uint32_t seqNo, std::string_view node) const
 void Prober::sendTcpPing() {
     const auto& disabled = m_core.options.disableTcpPingsFor;
     const base::Duration remaining = m_probe->deadline() - m_core.now;
-    if (m_core.options.disableTcpPings || (disabled && disabled(m_probe->targetName())) ||
-        remaining <= base::Duration{}) {
+    const bool isDisabled =
+        m_core.options.disableTcpPings || (disabled && disabled(m_probe->targetName()));
+    if (isDisabled || remaining <= base::Duration{}) {
         return;
     }
     m_probe->setStream(m_exchanges.ping(m_target, m_probe->seqNo(), m_probe->targetName(),

@@ -99,7 +99,9 @@ void ExchangeManager::remove(io::ExchangeId id) {
     if (found->second.kind() == Exchange::Kind::Inbound) {
         --m_inbound;
         m_inboundBytes -= found->second.decoder().bytesReceived();
-        m_inboundPushPulls -= found->second.isInboundPushPull() ? 1 : 0;
+        if (found->second.isInboundPushPull()) {
+            --m_inboundPushPulls;
+        }
     }
     if (found->second.kind() == Exchange::Kind::PushPull) {
         m_core.counters.pushPullTimes.add(m_core.now - found->second.startedAt());

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "engine/swim/reply_address.h"
-
 namespace swimscope::swim {
 
 void PushPullScheduler::start() {
@@ -43,11 +41,8 @@ void PushPullScheduler::syncNow(std::size_t count, std::span<const base::Endpoin
 }
 
 std::vector<Slot> PushPullScheduler::choosePeers(std::size_t count) {
-    return m_core.table.pickRandomRows(count, m_core.random, [this](Slot row) {
-        return m_core.table.state(row) == State::Alive && row != m_core.self &&
-               isSendable(destinationAddress(m_core.table.identity(row))) &&
-               m_core.canContactRow(row) && m_core.canGossipWithRow(row);
-    });
+    return m_core.table.pickRandomRows(count, m_core.random,
+                                       [this](Slot row) { return m_core.isEligiblePeer(row); });
 }
 
 io::ExchangeId PushPullScheduler::startPushPull(Slot row) {

@@ -43,8 +43,10 @@ const base::Bytes& StateExchange::encodeLocalState(bool join) const {
     EncodedState& last = m_core.buffers.state;
     base::Bytes userState = m_core.delegate.localState(join);
     const bool compress = m_core.options.enableCompression;
-    if (last.revision != m_core.table.revision() || last.join != join ||
-        last.compressed != compress || last.userState != userState) {
+    const bool hasSameState =
+        last.revision == m_core.table.revision() && last.userState == userState;
+    const bool hasSameFlags = last.join == join && last.compressed == compress;
+    if (!hasSameState || !hasSameFlags) {
         last.bytes = wire::encodePushPull(join, toWireState(m_core.table), userState);
         if (compress) {
             last.bytes = wire::compressStream(last.bytes);
