@@ -76,7 +76,8 @@ base::Result<std::unique_ptr<Cipher>> Cipher::create(base::BytesView key) {
     }
     std::unique_ptr<Cipher> cipher(new Cipher);
     Impl& impl = *cipher->m_impl;
-    if (!impl.sealing || !impl.opening ||
+    const bool hasContexts = impl.sealing && impl.opening;
+    if (!hasContexts ||
         EVP_EncryptInit_ex(impl.sealing.get(), algorithm, nullptr, key.data(), nullptr) != 1 ||
         EVP_DecryptInit_ex(impl.opening.get(), algorithm, nullptr, key.data(), nullptr) != 1) {
         return base::Error{base::phrase("OpenSSL rejected the key")};
@@ -101,11 +102,12 @@ void Cipher::seal(std::uint8_t version, const Nonce& nonce, base::BytesView plai
     std::array<std::uint8_t, kBlock> padding;
     padding.fill(static_cast<std::uint8_t>(pad));
     std::uint8_t* tag = next + plain.size() + pad;
-    base::check(EVP_EncryptInit_ex(context, nullptr, nullptr, nullptr, nonce.data()) == 1 &&
-                update(nullptr, aad) && update(next, plain) &&
-                update(next + plain.size(), {padding.data(), pad}) &&
-                EVP_EncryptFinal_ex(context, tag, &written) == 1 &&
-                EVP_CIPHER_CTX_ctrl(context, EVP_CTRL_GCM_GET_TAG, asInt(kTag), tag) == 1);
+    base::check(EVP_EncryptInit_ex(context, nullptr, nullptr, nullptr, nonce.data()) == 1);
+    base::check(update(nullptr, aad));
+    base::check(update(next, plain));
+    base::check(update(next + plain.size(), {padding.data(), pad}));
+    base::check(EVP_EncryptFinal_ex(context, tag, &written) == 1);
+    base::check(EVP_CIPHER_CTX_ctrl(context, EVP_CTRL_GCM_GET_TAG, asInt(kTag), tag) == 1);
 }
 
 bool Cipher::open(base::BytesView block, base::BytesView aad, base::Bytes& out) {
@@ -126,8 +128,10 @@ bool Cipher::open(base::BytesView block, base::BytesView aad, base::Bytes& out) 
         return from.empty() ||
                EVP_DecryptUpdate(context, to, &written, from.data(), asInt(from.size())) == 1;
     };
-    bool good = EVP_DecryptInit_ex(context, nullptr, nullptr, nullptr, nonce.data()) == 1 &&
-                update(nullptr, aad) && update(out.data() + start, text) &&
+    const bool isDecrypted =
+        EVP_DecryptInit_ex(context, nullptr, nullptr, nullptr, nonce.data()) == 1 &&
+        update(nullptr, aad) && update(out.data() + start, text);
+    bool good = isDecrypted &&
                 EVP_CIPHER_CTX_ctrl(context, EVP_CTRL_GCM_SET_TAG, asInt(kTag), tag.data()) == 1 &&
                 EVP_DecryptFinal_ex(context, &none, &written) == 1;
     std::size_t pad = 0;

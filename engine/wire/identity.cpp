@@ -45,13 +45,18 @@ base::IpAddress Identity::nonV4Address() const {
 }
 
 bool Identity::matches(const IdentityView& other) const {
-    return m_port == other.address.port && other.address.ip.equalsBytes(ipBytes()) &&
-           versions() == other.versions && base::equal(meta(), other.meta) && name() == other.name;
+    const bool hasSameAddress =
+        m_port == other.address.port && other.address.ip.equalsBytes(ipBytes());
+    if (!hasSameAddress) {
+        return false;
+    }
+    return versions() == other.versions && base::equal(meta(), other.meta) && name() == other.name;
 }
 
 bool Identity::operator==(const Identity& other) const {
-    return name() == other.name() && m_port == other.m_port &&
-           base::equal(ipBytes(), other.ipBytes()) && base::equal(meta(), other.meta()) &&
+    const bool isSameNode =
+        name() == other.name() && m_port == other.m_port && base::equal(ipBytes(), other.ipBytes());
+    return isSameNode && base::equal(meta(), other.meta()) &&
            base::equal(versionBytes(), other.versionBytes());
 }
 

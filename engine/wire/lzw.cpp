@@ -134,7 +134,8 @@ struct LzwEncoder::Run {
     /// Writes a data code. Returns false if the table became full and was reset.
     bool writeDataCode(std::uint32_t code) {
         bits.put(code, width);
-        if (++high == 1u << width) {
+        ++high;
+        if (high == 1u << width) {
             ++width;
         }
         if (high < kCodes - 1) {
@@ -276,7 +277,8 @@ struct LzwDecoder::Run {
     }
 
     void grow() {
-        if (++high < 1u << width) {
+        ++high;
+        if (high < 1u << width) {
             return;
         }
         if (width < kMaxWidth) {

@@ -98,7 +98,8 @@ bool MsgpackReader::readText(std::string_view& out) {
     }
     std::uint64_t length = 0;
     base::BytesView bytes;
-    if (!readStringHeader(*m_next++, length) || !takeBytes(length, bytes)) {
+    const std::uint8_t first = *m_next++;
+    if (!readStringHeader(first, length) || !takeBytes(length, bytes)) {
         return false;
     }
     out = base::asText(bytes);
@@ -130,8 +131,12 @@ bool MsgpackReader::readBytes(std::optional<base::BytesView>& out, Scratch& scra
 }
 
 bool MsgpackReader::readPartialString(base::BytesView& out) {
+    if (m_next == m_end) {
+        return false;
+    }
+    const std::uint8_t first = *m_next++;
     std::uint64_t length = 0;
-    return m_next != m_end && readStringHeader(*m_next++, length) &&
+    return readStringHeader(first, length) &&
            takeBytes(std::min<std::uint64_t>(length, remaining()), out);
 }
 

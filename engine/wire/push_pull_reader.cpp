@@ -29,7 +29,7 @@ std::optional<PushNodeState> PushPullReader::next() {
 }
 
 base::BytesView PushPullReader::userState() const {
-    if (!m_header || m_unreadNodeCount > 0 || m_corrupt || m_header->userStateLen <= 0) {
+    if (!hasReadAllNodes() || m_header->userStateLen <= 0) {
         return {};
     }
     const auto length = static_cast<std::uint64_t>(m_header->userStateLen);
@@ -37,7 +37,7 @@ base::BytesView PushPullReader::userState() const {
 }
 
 bool PushPullReader::isUserStateComplete() const {
-    return m_header && m_unreadNodeCount == 0 && !m_corrupt &&
+    return hasReadAllNodes() &&
            m_header->userStateLen == static_cast<std::int64_t>(userState().size());
 }
 

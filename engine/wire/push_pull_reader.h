@@ -33,6 +33,8 @@ public:
     bool isUserStateComplete() const;
 
 private:
+    bool hasReadAllNodes() const { return m_header && m_unreadNodeCount == 0 && !m_corrupt; }
+
     base::BytesView m_rest;
     Scratch m_scratch;
     std::optional<PushPullHeader> m_header;

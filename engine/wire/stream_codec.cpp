@@ -54,8 +54,10 @@ bool StreamDecoder::needsErrResponse() const {
     if (m_role != Role::Acceptor || m_progress != Progress::Failed) {
         return false;
     }
-    return fault() == StreamFault::Undecryptable || fault() == StreamFault::NotEncrypted ||
-           fault() == StreamFault::EncryptedWithoutKey || fault() == StreamFault::BadCompress;
+    const bool isEncryptionFault = fault() == StreamFault::Undecryptable ||
+                                   fault() == StreamFault::NotEncrypted ||
+                                   fault() == StreamFault::EncryptedWithoutKey;
+    return isEncryptionFault || fault() == StreamFault::BadCompress;
 }
 
 std::optional<MessageType> StreamDecoder::type() const {

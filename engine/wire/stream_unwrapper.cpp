@@ -174,7 +174,10 @@ void StreamUnwrapper::inflatePartial() {
         return;
     }
     std::string_view key;
-    while (fields-- > 0 && reader.readText(key)) {
+    for (std::uint32_t i = 0; i < fields; ++i) {
+        if (!reader.readText(key)) {
+            break;
+        }
         std::uint64_t algorithm = 0;
         if (key == "Algo") {
             if (!reader.readUnsigned(/*max=*/255, algorithm) || algorithm != 0) {
