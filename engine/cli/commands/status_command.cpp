@@ -119,7 +119,11 @@ void StatusCommand::awaitReport() {
     }
     if (m_isReachable && elapsed >= limit) {
         m_hasConcluded = true;
-        m_options.interval ? printReport() : finish();
+        if (m_options.interval) {
+            printReport();
+        } else {
+            finish();
+        }
         return;
     }
     if (m_firstPoll && elapsed < limit) {

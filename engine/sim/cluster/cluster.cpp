@@ -49,9 +49,11 @@ void Cluster::dispatch(const ScheduledEvent& event) {
     prefetchUpcoming();
     switch (event.kind) {
         case ScheduledEventKind::Deadline:
-            isAttachedMachine(event.index)
-                ? m_attached.expire(event.index, event.sequence)
-                : m_hosts.runner().handleDeadline(m_hosts.at(event.index), event.sequence);
+            if (isAttachedMachine(event.index)) {
+                m_attached.expire(event.index, event.sequence);
+            } else {
+                m_hosts.runner().handleDeadline(m_hosts.at(event.index), event.sequence);
+            }
             return;
         case ScheduledEventKind::Datagram:
             handleArrival(event);
