@@ -90,7 +90,9 @@ private:
         }
         base::Instant oldest = m_status.at;
         for (std::size_t i = 0; i < matrix.observers().size(); ++i) {
-            oldest = matrix.isResponding(i) ? std::min(oldest, matrix.view(i)->receivedAt) : oldest;
+            if (matrix.isResponding(i)) {
+                oldest = std::min(oldest, matrix.view(i)->receivedAt);
+            }
         }
         const std::size_t total = std::max(views, m_liveCount);
         const Phrase text =
@@ -182,8 +184,8 @@ private:
         }
         const std::size_t acking = countAliveNodes(
             m_status, m_store, [](const Reachability& reach) { return reach.isAckingPings(); });
-        const std::size_t hasSelf = m_status.find(m_store.self) != nullptr ? 1 : 0;
-        const std::size_t total = std::max(acking + hasSelf, m_liveCount) - hasSelf;
+        const std::size_t selfCount = m_status.find(m_store.self) ? 1 : 0;
+        const std::size_t total = std::max(acking + selfCount, m_liveCount) - selfCount;
         if (total > 0) {
             const std::size_t silent =
                 countAliveNodes(m_status, m_store, [](const Reachability& reach) {
@@ -207,7 +209,9 @@ private:
         std::size_t alive = 0;
         std::size_t expected = 0;
         for (const PoolSummary& pool : m_status.pools) {
-            hasRaft = hasRaft || pool.hasServers;
+            if (pool.hasServers) {
+                hasRaft = true;
+            }
             // A server is in both of Consul's pools, so the counts must not be added.
             if (std::pair(pool.expectedServers, pool.aliveServers) > std::pair(expected, alive)) {
                 alive = pool.aliveServers;

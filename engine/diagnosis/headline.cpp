@@ -13,8 +13,10 @@ namespace {
 /// Returns false for a node that left or was replaced. A dead node that a Swimscope instance ran is
 /// not expected either, because it was never part of the monitored service.
 bool isExpectedToRespond(const ClusterStatus& status, const MemberStatus& member) {
-    return member.verdict() != Verdict::Left && !status.successors.contains(member.name()) &&
-           !(member.isSwimscopeNode() && member.verdict() == Verdict::Dead);
+    if (member.isSwimscopeNode() && member.verdict() == Verdict::Dead) {
+        return false;
+    }
+    return member.verdict() != Verdict::Left && !status.successors.contains(member.name());
 }
 
 Headline describeStatus(Health health, const Phrase& detail, Headline::Page page,
@@ -230,9 +232,12 @@ Headline::Page pageForCause(CauseCode cause) {
 ResponseCount countResponses(const ClusterStatus& status) {
     ResponseCount responses;
     for (const MemberStatus& member : status.members) {
-        const bool answers = member.verdict() == Verdict::Alive && !member.nodeVerdict().indirect;
-        responses.expected += isExpectedToRespond(status, member) ? 1 : 0;
-        responses.responding += answers ? 1 : 0;
+        if (isExpectedToRespond(status, member)) {
+            ++responses.expected;
+        }
+        if (member.verdict() == Verdict::Alive && !member.nodeVerdict().indirect) {
+            ++responses.responding;
+        }
     }
     return responses;
 }

@@ -16,6 +16,13 @@ inline constexpr std::size_t kMaxFindingNodes = 256;
 inline constexpr std::size_t kMaxFindings = 1000;
 /// Maximum number of nodes for which reachability, pings and settings are tracked.
 inline constexpr std::size_t kMaxTracked = 16384;
+
+/// Returns true if `entries` already contains `key` or has fewer than kMaxTracked entries.
+template <typename Map, typename Key>
+bool canTrack(const Map& entries, const Key& key) {
+    return entries.size() < kMaxTracked || entries.contains(key);
+}
+
 /// Memory for the members that no list contains anymore. The oldest are removed first. Each counts
 /// with its name, its metadata and kMemberOverheadBytes.
 inline constexpr std::size_t kMaxUnlistedBytes = std::size_t{16} << 20;

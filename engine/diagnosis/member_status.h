@@ -169,8 +169,9 @@ public:
     /// Returns true if the member was restored from an earlier run, has not responded since, and no
     /// observer has listed it in any way. Acknowledging such a member removes it.
     bool isOnlyInHistory() const {
-        return reapedSince() && observerCount() == 0 && incarnation() == 0 &&
-               serfStatus().empty() && verdict() != Verdict::Unknown;
+        const bool isUnreported =
+            observerCount() == 0 && incarnation() == 0 && serfStatus().empty();
+        return reapedSince() && isUnreported && verdict() != Verdict::Unknown;
     }
     /// Compares the references, not the values. An unchanged member keeps the same references.
     bool operator==(const MemberStatus&) const = default;

@@ -347,7 +347,8 @@ std::vector<std::string> findObsoleteViews(base::Instant now, const ViewMatrix& 
     }
     std::size_t count = 0;
     for (const auto& entry : reaped) {
-        if (++count > kMaxReapedViews) {
+        ++count;
+        if (count > kMaxReapedViews) {
             obsolete.push_back(matrix.observers()[entry.second]);
         }
     }
@@ -431,11 +432,15 @@ void ObservationStore::updateResponders(base::Instant now) {
             continue;
         }
         const Reachability* reach = reachability.find(name);
-        const bool responding = reach && reach->fetchedAt() && !reach->isFetchFailing() &&
-                                !reach->isUnresponsive() && *reach->fetchedAt() >= from &&
-                                !(connectionLost && reachability.isOnThisHost(reach->address()));
+        const bool isViewFresh = reach && reach->fetchedAt() && *reach->fetchedAt() >= from;
+        const bool isReachable = reach && !reach->isFetchFailing() && !reach->isUnresponsive();
+        const bool isCutOffWithThisHost =
+            reach && connectionLost && reachability.isOnThisHost(reach->address());
+        const bool responding = isViewFresh && isReachable && !isCutOffWithThisHost;
         matrix.setResponding(i, responding);
-        anyPeerResponds = anyPeerResponds || responding;
+        if (responding) {
+            anyPeerResponds = true;
+        }
     }
     dropDuplicateViews(matrix);
     const auto localColumn = self.empty() ? std::nullopt : matrix.findObserver(self);

@@ -96,8 +96,9 @@ EndpointDiagnosis diagnoseEndpoint(const poller::EndpointCheckResult& check,
     }
     finding.responds =
         !(signs & Facts{Fact::MemberList, Fact::UdpAck, Fact::TcpAck, Fact::Truncated}).isEmpty();
-    if (const poller::CheckResponse* dskit = check.find(poller::CheckKind::Dskit)) {
-        finding.responds = finding.responds || dskit->reply == poller::CheckReply::MemberList;
+    const poller::CheckResponse* dskit = check.find(poller::CheckKind::Dskit);
+    if (dskit && dskit->reply == poller::CheckReply::MemberList) {
+        finding.responds = true;
     }
     finding.address = check.address;
     finding.node = poller::lookUpName(check).name;

@@ -65,9 +65,17 @@ Fact classifyResponse(const CheckResponse& first) {
 }
 
 bool isMemberlistReply(CheckReply reply) {
-    return reply == CheckReply::MemberList || reply == CheckReply::Err ||
-           reply == CheckReply::Encrypted || reply == CheckReply::KeyRefused ||
-           reply == CheckReply::WrongKey || reply == CheckReply::Plaintext;
+    switch (reply) {
+        case CheckReply::MemberList:
+        case CheckReply::Err:
+        case CheckReply::Encrypted:
+        case CheckReply::KeyRefused:
+        case CheckReply::WrongKey:
+        case CheckReply::Plaintext:
+            return true;
+        default:
+            return false;
+    }
 }
 
 /// Adds the observations from a follow-up request, that is, a request sent after the initial
@@ -116,15 +124,14 @@ void addFollowUpObservations(const CheckResponse& response, Facts& signs) {
 /// Returns true if the responding node is not the expected node, or if the member list has only
 /// other names for this address.
 bool hasUnexpectedName(const EndpointCheckResult& check, const poller::NameLookup& naming) {
-    const bool known = !naming.name.empty();
-    const bool denied =
-        !check.expectedName.empty() && check.countNamedPings(check.expectedName).rejected > 0;
-    const bool unexpected =
-        !check.expectedName.empty() && known && naming.name != check.expectedName;
-    const bool misplaced = known && !check.namesAtAddress.empty() &&
-                           std::find(check.namesAtAddress.begin(), check.namesAtAddress.end(),
-                                     naming.name) == check.namesAtAddress.end();
-    return (denied && !known) || unexpected || misplaced;
+    const bool expectsName = !check.expectedName.empty();
+    if (naming.name.empty()) {
+        return expectsName && check.countNamedPings(check.expectedName).rejected > 0;
+    }
+    const bool isUnexpected = expectsName && naming.name != check.expectedName;
+    const bool isMisplaced =
+        !check.namesAtAddress.empty() && std::ranges::count(check.namesAtAddress, naming.name) == 0;
+    return isUnexpected || isMisplaced;
 }
 
 void addNameObservations(const EndpointCheckResult& check, Facts& signs) {
@@ -160,8 +167,9 @@ void addPathObservations(const EndpointCheckResult& check, Facts& signs) {
     signs.add(Fact::PathLossy, series.loss.isSignificant(kMinBackgroundLoss));
     signs.add(Fact::LateAcks, !path.stalls.empty());
     signs.add(Fact::PingLoss, series.hasOutage);
-    signs.add(Fact::PathClean, !isSlow && path.stalls.empty() && !series.hasOutage &&
-                                   series.loss.rate() <= kMaxCleanLoss);
+    const bool areAcksTimely = !isSlow && path.stalls.empty();
+    const bool isLossNegligible = !series.hasOutage && series.loss.rate() <= kMaxCleanLoss;
+    signs.add(Fact::PathClean, areAcksTimely && isLossNegligible);
 }
 
 void addMemberObservations(const EndpointCheckResult& check, Facts& signs) {

@@ -24,9 +24,10 @@ std::string hashToFindingId(const std::string& key) {
 /// Returns how long a finding must be without a match before that shows that its cause is gone.
 base::Duration findRecoveryTime(const TrackedFinding& tracked) {
     const Rule& rule = findRule(tracked.finding.cause);
-    const bool needsSamples = isClusterWide(tracked.finding) ||
-                              (tracked.isUnconfirmed && rule.detection == Detection::Sampled &&
-                               rule.kind != RuleKind::Symptom);
+    const bool isSampledCause =
+        rule.detection == Detection::Sampled && rule.kind != RuleKind::Symptom;
+    const bool needsSamples =
+        isClusterWide(tracked.finding) || (tracked.isUnconfirmed && isSampledCause);
     return needsSamples ? kSporadicSampleTime : rule.recoveryTime;
 }
 
@@ -150,9 +151,11 @@ void FindingTracker::update(const Context& context, std::vector<Match> matches) 
         const Match* lead = findLeadingMatch(assignment[i]);
         if (lead && canLead(context, tracked, *lead, assignment[i])) {
             tracked.revise(now, summarizeMatches(*lead, assignment[i], context.conditions));
-        } else if (!tracked.finding.until &&
-                   (m_observedSince ||
-                    (isAccessFault(tracked.finding) && context.visibility == Visibility::Full))) {
+            continue;
+        }
+        const bool isAccessRestored =
+            isAccessFault(tracked.finding) && context.visibility == Visibility::Full;
+        if (!tracked.finding.until && (m_observedSince || isAccessRestored)) {
             withoutLead.push_back(i);
         }
     }
@@ -169,7 +172,8 @@ void FindingTracker::update(const Context& context, std::vector<Match> matches) 
             tracked.peak = tracked.finding;
         }
         const Finding& after = tracked.finding;
-        if (before[i].isAlarm() && after.isAlarm() && before[i].severity != after.severity &&
+        const bool isStillAlarm = before[i].isAlarm() && after.isAlarm();
+        if (isStillAlarm && before[i].severity != after.severity &&
             before[i].stages == after.stages) {
             tracked.addStage(now, after.severity == Severity::Critical
                                       ? phrase("Raised to critical")
@@ -326,27 +330,32 @@ bool FindingTracker::canLead(const Context& context, const TrackedFinding& track
         return match->finding.cause == current.cause &&
                isClusterWide(match->finding) == isClusterWide(current);
     };
+    if (current.until) {
+        return true;
+    }
     const base::Duration absence = observedTimeSince(tracked.matchedAt, context.now);
     for (const Transition& transition : kTransitions) {
-        if (!current.until && current.cause == transition.from && next.cause == transition.to &&
-            (!transition.needsSingleCulprit || current.nodes.size() == 1)) {
+        const bool matchesCauses = current.cause == transition.from && next.cause == transition.to;
+        if (matchesCauses && (!transition.needsSingleCulprit || current.nodes.size() == 1)) {
             return absence >= transition.delay;
         }
     }
-    if (current.until || isUnexplained(current) || isClusterWide(next) ||
+    if (isUnexplained(current) || isClusterWide(next) ||
         std::ranges::any_of(matches, hasCurrentCause)) {
         return true;
     }
     const bool isLeadGone = absence >= std::max(kRevisionTime, findRecoveryTime(tracked));
     if (!isUnexplained(next)) {
-        const bool hasWorsened =
-            next.severity > current.severity || lead.symptoms.has(Fact::FetchFailed) ||
-            (next.severity == current.severity && !tracked.symptoms.hasAll(lead.symptoms));
+        const bool addsSymptoms =
+            next.severity == current.severity && !tracked.symptoms.hasAll(lead.symptoms);
+        const bool hasWorsened = next.severity > current.severity ||
+                                 lead.symptoms.has(Fact::FetchFailed) || addsSymptoms;
         const bool isKnown =
             std::ranges::count(current.relatedCauses, next.cause) > 0 ||
             (next.severity == current.severity &&
              std::ranges::count(current.stages, next.text, &FindingStage::text) > 0);
-        return isLeadGone || hasWorsened || isKnown || next.cause < current.cause;
+        const bool takesPrecedence = hasWorsened || next.cause < current.cause;
+        return isLeadGone || isKnown || takesPrecedence;
     }
     using enum Fact;
     const bool isStillFailing =
@@ -413,11 +422,12 @@ NodeCondition FindingTracker::findWorstCondition(const Context& context,
             if (other.matchedAt != context.now || &other == &tracked || isOutage(other.finding)) {
                 return false;
             }
+            if (condition == NodeCondition::Disputed) {
+                return other.involved.contains(node) && other.symptoms.hasAny(kNoContactSymptoms);
+            }
             // A silent node without a cause may be the beginning of an outage of this host.
-            return condition == NodeCondition::Disputed
-                       ? other.involved.contains(node) && other.symptoms.hasAny(kNoContactSymptoms)
-                       : other.culprits.contains(node) &&
-                             (condition == NodeCondition::Down || !isUnexplained(other.finding));
+            return other.culprits.contains(node) &&
+                   (condition == NodeCondition::Down || !isUnexplained(other.finding));
         };
         if (condition > worst) {
             const bool isOwn = std::ranges::none_of(m_findings, accountsForNode);
@@ -446,8 +456,10 @@ const TrackedFinding* FindingTracker::findSuccessor(const Context& context,
                other.symptoms.hasAny(tracked.symptoms);
     };
     for (const TrackedFinding& other : m_findings) {
-        if (other.matchedAt == context.now && &other != &tracked && takesOver(other) &&
-            std::ranges::includes(other.involved, tracked.culprits)) {
+        if (&other == &tracked || other.matchedAt != context.now) {
+            continue;
+        }
+        if (takesOver(other) && std::ranges::includes(other.involved, tracked.culprits)) {
             return &other;
         }
     }
@@ -472,10 +484,13 @@ void FindingTracker::applyImpact(const Context& context) {
                               3 * conditions.downCount() > conditions.nodeCount();
     for (auto tracked = m_findings.rbegin(); tracked != m_findings.rend(); ++tracked) {
         Finding& finding = tracked->finding;
-        const bool reportsOutage = isOutageUnreported && finding.isAlarm() &&
-                                   canReportFailedNodes(finding) &&
-                                   std::ranges::any_of(tracked->culprits, isDown);
-        isOutageUnreported = isOutageUnreported && !reportsOutage;
+        const bool canReportOutage =
+            isOutageUnreported && finding.isAlarm() && canReportFailedNodes(finding);
+        const bool reportsOutage =
+            canReportOutage && std::ranges::any_of(tracked->culprits, isDown);
+        if (reportsOutage) {
+            isOutageUnreported = false;
+        }
         if (!finding.isAlarm() || tracked->matchedAt != context.now) {
             continue;
         }
@@ -527,8 +542,10 @@ void FindingTracker::restore(Finding finding, base::Instant observedUntil,
                              const std::vector<std::string>& members) {
     const auto hasSameId = [&finding](auto& tracked) { return tracked.finding.id == finding.id; };
     // Without its rule, a finding can be neither confirmed nor resolved.
-    if (finding.id.empty() || !hasRule(finding.cause) || m_findings.size() >= kMaxFindings ||
-        std::ranges::any_of(m_findings, hasSameId)) {
+    if (finding.id.empty() || !hasRule(finding.cause)) {
+        return;
+    }
+    if (m_findings.size() >= kMaxFindings || std::ranges::any_of(m_findings, hasSameId)) {
         return;
     }
     const std::vector<FindingStage> stages = std::exchange(finding.stages, {});
@@ -607,12 +624,17 @@ bool FindingTracker::checkInvariants() const {
     std::set<std::string_view> ids;
     const auto isValid = [&ids](const TrackedFinding& tracked) {
         const Finding& finding = tracked.finding;
-        return !finding.id.empty() && ids.insert(finding.id).second &&
-               finding.state != FindingState::Pending &&
-               finding.until.has_value() == (finding.state == FindingState::Resolved) &&
-               finding.until.value_or(finding.since) >= finding.since && !finding.stages.empty() &&
-               finding.stages.size() <= kMaxFindingStages &&
-               std::ranges::is_sorted(finding.stages, {}, &FindingStage::offset);
+        const bool isIdUnique = ids.insert(finding.id).second;
+        if (finding.id.empty() || !isIdUnique) {
+            return false;
+        }
+        const bool hasValidEnd =
+            finding.until.has_value() == (finding.state == FindingState::Resolved) &&
+            finding.until.value_or(finding.since) >= finding.since;
+        const bool hasValidStages =
+            !finding.stages.empty() && finding.stages.size() <= kMaxFindingStages &&
+            std::ranges::is_sorted(finding.stages, {}, &FindingStage::offset);
+        return finding.state != FindingState::Pending && hasValidEnd && hasValidStages;
     };
     return m_findings.size() <= kMaxFindings && std::ranges::all_of(m_findings, isValid);
 }

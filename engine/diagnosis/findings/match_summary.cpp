@@ -37,8 +37,11 @@ NodeGroup collectNodeGroup(const Match& lead, const std::vector<const Match*>& o
     std::set<std::string> peers;
     for (const Match* other : others) {
         const Finding& finding = other->finding;
-        if (finding.cause == lead.finding.cause && isAboutOneNode(*other) &&
-            finding.subject != lead.finding.subject && peers.insert(finding.subject).second) {
+        const bool isSameCauseOnPeer = finding.cause == lead.finding.cause &&
+                                       isAboutOneNode(*other) &&
+                                       finding.subject != lead.finding.subject;
+        if (isSameCauseOnPeer && !peers.contains(finding.subject)) {
+            peers.insert(finding.subject);
             group.titles.push_back(finding.text);
             group.symptoms = group.symptoms | other->symptoms;
         }
@@ -118,9 +121,12 @@ std::vector<Phrase> listSecondaryEvidence(const Match& lead,
 
 /// Returns true if overload or an unreliable network can produce the match.
 bool isSignOfInstability(const Match& match, const NodeConditions& conditions) {
-    return findRule(match.finding.cause).overloadSign != OverloadSign::No &&
-           !match.symptoms.hasAny({Fact::Reaped, Fact::PortClosed}) && !match.involved.empty() &&
-           conditions.of(match.involved.front()) != NodeCondition::Gone;
+    if (findRule(match.finding.cause).overloadSign == OverloadSign::No || match.involved.empty()) {
+        return false;
+    }
+    const bool isNodeGone = match.symptoms.hasAny({Fact::Reaped, Fact::PortClosed}) ||
+                            conditions.of(match.involved.front()) == NodeCondition::Gone;
+    return !isNodeGone;
 }
 
 }  // namespace
@@ -210,8 +216,9 @@ bool isTroubleWidespread(const std::vector<Match>& matches, const NodeConditions
     const auto sufficesByItself = [](CauseCode cause) {
         return findRule(cause).overloadSign == OverloadSign::ByItself;
     };
-    return (causes.size() > 1 || std::ranges::any_of(causes, sufficesByItself)) &&
-           measuredNodes.size() > kMaxSeparateSymptoms &&
+    const bool suggestsOverload =
+        causes.size() > 1 || std::ranges::any_of(causes, sufficesByItself);
+    return suggestsOverload && measuredNodes.size() > kMaxSeparateSymptoms &&
            nodes.size() >= std::min(conditions.nodeCount() / 3, kWidespreadNodeCount);
 }
 

@@ -69,6 +69,11 @@ public:
 
 private:
     bool sharesCulprit() const { return countIn(m_culprits, m_tracked.culprits) > 0; }
+    /// Returns true if the finding involves a culprit of the match.
+    bool isAnyCulpritInvolved() const { return countIn(m_culprits, m_tracked.involved) > 0; }
+    bool isEitherAccessRule() const {
+        return m_newRule.kind == RuleKind::Access || m_oldRule.kind == RuleKind::Access;
+    }
     bool beganWithin(base::Duration window) const { return m_new.since <= m_old.since + window; }
     bool beganNear(const Finding& other) const {
         return std::chrono::abs(m_new.since - other.since) <= kGroupingWindow ||
@@ -104,14 +109,15 @@ private:
             return Relation::None;
         }
         if (isSameRule()) {
+            if (isClusterWide(m_new) || isOutage(m_new)) {
+                return Relation::Relapse;
+            }
             // A rule that reports several nodes together uses one subject for any nodes.
-            const bool hasOtherCulprits = !m_culprits.empty() && !m_tracked.culprits.empty() &&
-                                          !sharesCulprit() && !isClusterWide(m_new) &&
-                                          !isOutage(m_new);
+            const bool hasOtherCulprits =
+                !m_culprits.empty() && !m_tracked.culprits.empty() && !sharesCulprit();
             return hasOtherCulprits ? Relation::None : Relation::Relapse;
         }
-        if (m_new.severity == Severity::Info || !areAkin() || m_newRule.kind == RuleKind::Access ||
-            m_oldRule.kind == RuleKind::Access) {
+        if (m_new.severity == Severity::Info || !areAkin() || isEitherAccessRule()) {
             return Relation::None;
         }
         if (isUnexplained(m_new) && !(m_new.since <= m_old.until && sharesCulprit())) {
@@ -138,14 +144,16 @@ private:
     }
 
     bool isSameGroup() const {
-        return !isUnexplained(m_new) && isAboutOneNode(m_match) &&
-               reportsForSingleNodes(m_new.cause) && hasBegunTogether();
+        const bool explainsOneNode = !isUnexplained(m_new) && isAboutOneNode(m_match);
+        return explainsOneNode && reportsForSingleNodes(m_new.cause) && hasBegunTogether();
     }
 
     bool isSimultaneous() const {
         if (!isUnexplained(m_new)) {
-            return isAboutOneNode(m_match) && m_assigned.empty() &&
-                   awaitsVerification(m_old, m_new.cause, m_conditions) && hasBegunTogether();
+            if (!isAboutOneNode(m_match) || !m_assigned.empty()) {
+                return false;
+            }
+            return awaitsVerification(m_old, m_new.cause, m_conditions) && hasBegunTogether();
         }
         const auto isUnexplainedToo = [](const Match* other) {
             return isUnexplained(other->finding);
@@ -153,9 +161,12 @@ private:
         if (isUnexplained(m_old) && std::ranges::all_of(m_assigned, isUnexplainedToo)) {
             return hasBegunTogether();
         }
-        return !m_new.candidates.empty() && reportsForSingleNodes(m_new.candidates.front().cause) &&
-               awaitsVerification(m_new, m_new.candidates.front().cause, m_conditions) &&
-               hasBegunTogether();
+        if (m_new.candidates.empty()) {
+            return false;
+        }
+        const CauseCode likelyCause = m_new.candidates.front().cause;
+        return reportsForSingleNodes(likelyCause) &&
+               awaitsVerification(m_new, likelyCause, m_conditions) && hasBegunTogether();
     }
 
     Relation relateImpact() const {
@@ -182,15 +193,16 @@ private:
         const bool isImpact = m_oldRule.kind == RuleKind::Impact;
         if (m_oldRule.kind == RuleKind::Access) {
             // Polls that began during an outage of this host fail after its end.
-            const bool isRemnant = m_assigned.empty() &&
-                                   countIn(m_culprits, m_tracked.involved) > 0 &&
-                                   m_new.since < m_tracked.matchedAt + kOutageRecoveryTime &&
-                                   !m_match.symptoms.hasAny(kGossipSymptoms);
+            const bool followsOutage = m_assigned.empty() && isAnyCulpritInvolved() &&
+                                       m_new.since < m_tracked.matchedAt + kOutageRecoveryTime;
+            const bool isRemnant = followsOutage && !m_match.symptoms.hasAny(kGossipSymptoms);
             return isRemnant ? Relation::SideEffect : Relation::None;
         }
+        const bool absorbsAnySymptom = isImpact || m_oldRule.effect == NodeEffect::Silence;
+        const bool explainsSymptoms =
+            areAkin() && (m_oldRule.explains | kGossipSymptoms).hasAll(m_match.symptoms);
         const bool fitsCause =
-            isImpact || m_oldRule.effect == NodeEffect::Silence || beganWithin(kGroupingWindow) ||
-            (areAkin() && (m_oldRule.explains | kGossipSymptoms).hasAll(m_match.symptoms));
+            absorbsAnySymptom || beganWithin(kGroupingWindow) || explainsSymptoms;
         if (isUnexplained(m_old) ? sharesCulprit()
                                  : fitsCause && areAllIn(m_culprits, m_tracked.culprits)) {
             return Relation::SameNodes;
@@ -199,8 +211,8 @@ private:
         // Until the cause is confirmed again, its symptoms are unexplained.
         const bool awaitsCause = m_assigned.empty() || isUnexplained(m_assigned.front()->finding);
         const bool coversMany = !m_tracked.culprits.contains(m_old.subject);
-        if (awaitsCause && coversMany && isExplained() &&
-            countIn(m_culprits, m_tracked.involved) > 0 && !isUnexplained(m_old)) {
+        const bool isExplainedByGroupCause = coversMany && !isUnexplained(m_old) && isExplained();
+        if (awaitsCause && isExplainedByGroupCause && isAnyCulpritInvolved()) {
             return Relation::SideEffect;
         }
         if (isAffected && beganWithin(kGroupingWindow) && areAkin()) {
@@ -209,12 +221,14 @@ private:
         const bool spreads =
             m_oldRule.spreadsSuspicions && m_conditions.of(m_old.subject) != NodeCondition::Down;
         const bool isInvolved = isAffected || countIn(m_match.involved, m_tracked.culprits) > 0;
-        return isOnlyGossip() && areAkin() && (spreads || isInvolved) ? Relation::SideEffect
-                                                                      : Relation::None;
+        if (!spreads && !isInvolved) {
+            return Relation::None;
+        }
+        return isOnlyGossip() && areAkin() ? Relation::SideEffect : Relation::None;
     }
 
     Relation relateCause() const {
-        if (m_newRule.kind == RuleKind::Access || m_oldRule.kind == RuleKind::Access) {
+        if (isEitherAccessRule()) {
             const bool isOnset = isUnexplained(m_old) && m_old.since >= m_new.since &&
                                  countIn(m_match.involved, m_tracked.culprits) > 0;
             return m_assigned.empty() && (isOnset || m_newRule.kind == m_oldRule.kind)
@@ -232,14 +246,17 @@ private:
         }
         if (!m_assigned.empty()) {
             const auto hasSameCulprits = [this](const Match* other) {
-                return std::ranges::equal(other->finding.nodes, m_culprits) &&
-                       isAboutOneNode(*other) && isAboutOneNode(m_match) &&
+                const bool isSameSingleNode =
+                    std::ranges::equal(other->finding.nodes, m_culprits) &&
+                    isAboutOneNode(*other) && isAboutOneNode(m_match);
+                return isSameSingleNode &&
                        findRule(other->finding.cause).explains.hasAny(m_newRule.explains);
             };
-            return std::ranges::any_of(m_assigned, hasSameCulprits) &&
-                           (isExplained() || beganWithin(kMaxConvergenceTime))
-                       ? Relation::SameNodes
-                       : Relation::None;
+            if (std::ranges::none_of(m_assigned, hasSameCulprits)) {
+                return Relation::None;
+            }
+            const bool isSameFault = isExplained() || beganWithin(kMaxConvergenceTime);
+            return isSameFault ? Relation::SameNodes : Relation::None;
         }
         const bool isSameNode =
             areAllIn(m_culprits, m_tracked.culprits) && m_tracked.culprits.contains(m_old.subject);
@@ -250,8 +267,8 @@ private:
     /// Returns true if the match is what a part of the finding's fault looks like, such as the
     /// broken links of a partition whose other links have not been tested or have recovered.
     bool isLesserExplanation() const {
-        if (isUnexplained(m_old) || m_new.cause <= m_old.cause || !areAkin() ||
-            !m_oldRule.explains.hasAll(m_match.symptoms)) {
+        const bool outranksMatch = !isUnexplained(m_old) && m_old.cause < m_new.cause;
+        if (!outranksMatch || !areAkin() || !m_oldRule.explains.hasAll(m_match.symptoms)) {
             return false;
         }
         if (areAllIn(m_culprits, m_tracked.culprits) &&
@@ -274,16 +291,19 @@ private:
         }
         const bool coversAll = covered > 0 && covered == m_tracked.culprits.size();
         if (isUnexplained(m_old)) {
-            const bool isInvolved = covered > 0 || countIn(m_culprits, m_tracked.involved) > 0;
+            const bool isInvolved = covered > 0 || isAnyCulpritInvolved();
+            const bool isJointFailure = isInvolved && beganWithin(kJointFailureWindow);
+            const bool wasOnlyGossip =
+                kGossipSymptoms.hasAll(m_tracked.symptoms) && !m_tracked.symptoms.has(Fact::Reaped);
             // The first suspicions of a network fault can concern any node.
-            const bool isOnset = beganNear(m_old) && isOnlyGossip() &&
-                                 kGossipSymptoms.hasAll(m_tracked.symptoms) &&
-                                 !m_tracked.symptoms.has(Fact::Reaped);
-            return coversAll || isOnset || (isInvolved && beganWithin(kJointFailureWindow));
+            const bool isOnset = beganNear(m_old) && isOnlyGossip() && wasOnlyGossip;
+            return coversAll || isOnset || isJointFailure;
+        }
+        if (!coversAll || !beganWithin(kMaxConvergenceTime)) {
+            return false;
         }
         const bool isSameNode = isAboutOneNode(m_match) && m_new.subject == m_old.subject;
-        return coversAll && beganWithin(kMaxConvergenceTime) &&
-               (isSameNode || m_newRule.explains.hasAll(m_tracked.symptoms));
+        return isSameNode || m_newRule.explains.hasAll(m_tracked.symptoms);
     }
 
     const Match& m_match;

@@ -47,8 +47,8 @@ void TrackedFinding::updateAcknowledgment(bool areCulpritsAcknowledged) {
     const auto isKnown = [this](const std::string& node) {
         return std::ranges::count(acknowledged->nodes, node) > 0;
     };
-    const bool isUnchanged = acknowledged && acknowledged->cause == finding.cause &&
-                             acknowledged->severity >= finding.severity &&
+    const bool isSameCause = acknowledged && acknowledged->cause == finding.cause;
+    const bool isUnchanged = isSameCause && acknowledged->severity >= finding.severity &&
                              std::ranges::all_of(finding.nodes, isKnown);
     if (areCulpritsAcknowledged || !isUnchanged) {
         acknowledged.reset();
@@ -87,7 +87,9 @@ void TrackedFinding::revise(base::Instant now, Match summary) {
     if (isUnexplained(finding) && !isUnexplained(next)) {
         criticalAt.reset();
     }
-    finding.occurrences += finding.state == FindingState::Resolved ? 1 : 0;
+    if (finding.state == FindingState::Resolved) {
+        ++finding.occurrences;
+    }
     finding.state = FindingState::Active;
     finding.until.reset();
     finding.endMargin = {};

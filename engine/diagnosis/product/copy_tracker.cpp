@@ -48,8 +48,7 @@ std::vector<CopyTracker::RecordTimes> dateRecords(const poller::RecordTable& tab
 }  // namespace
 
 void CopyTracker::handleView(const poller::MemberView& view) {
-    if (view.partial || view.observer.empty() ||
-        (m_copies.size() >= kMaxTracked && !m_copies.contains(view.observer))) {
+    if (view.partial || view.observer.empty() || !canTrack(m_copies, view.observer)) {
         return;
     }
     Copy& stored = m_copies[view.observer];
@@ -172,11 +171,14 @@ std::vector<CopyTracker::MissedUpdate> CopyTracker::findMissedUpdates(const std:
     }
     std::vector<MissedUpdate> all;
     for (const poller::RecordTable& table : own->second.state->tables) {
+        if (table.kind != kind) {
+            continue;
+        }
         // By index in `table`.
         std::map<std::size_t, MissedUpdate> missed;
         for (const auto& [peer, copy] : m_copies) {
             const poller::RecordTable* other = copy.state->findTable(kind, table.scope);
-            if (table.kind != kind || !other || peer == node || copy.receivedAt < cutoff) {
+            if (!other || peer == node || copy.receivedAt < cutoff) {
                 continue;
             }
             std::uint64_t newest = 0;

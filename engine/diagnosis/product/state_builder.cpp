@@ -33,8 +33,8 @@ void StateBuilder::addUndecoded(std::string_view name, std::size_t size) {
 }
 
 bool StateBuilder::charge(std::uint64_t bytes) {
-    m_state.isTruncated = m_state.isTruncated || bytes > m_budget;
-    if (m_state.isTruncated) {
+    if (m_state.isTruncated || bytes > m_budget) {
+        m_state.isTruncated = true;
         return false;
     }
     m_budget -= bytes;

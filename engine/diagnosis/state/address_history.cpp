@@ -20,15 +20,15 @@ void AddressHistory::handleView(const poller::MemberView& view) {
             recordName(view, name);
         }
     }
-    if (!view.partial && view.expectedName.empty() && !m_periods.contains(view.address) &&
-        m_unidentified.size() < kMaxTracked) {
+    const bool isNameUnknown = view.expectedName.empty() && !m_periods.contains(view.address);
+    if (!view.partial && isNameUnknown && m_unidentified.size() < kMaxTracked) {
         m_unidentified.try_emplace(view.address, view.receivedAt);
     }
 }
 
 void AddressHistory::recordName(const poller::MemberView& view, const std::string& name) {
     m_unidentified.erase(view.address);
-    if (m_periods.size() >= kMaxTracked && !m_periods.contains(view.address)) {
+    if (!canTrack(m_periods, view.address)) {
         return;
     }
     Periods& periods = m_periods[view.address];
@@ -55,7 +55,7 @@ void AddressHistory::handleGossip(base::Instant now, const poller::GossipReceive
 
 void AddressHistory::handleReverseProbe(base::Instant now,
                                         const poller::ReverseProbeReceived& probe) {
-    if (m_reverseProbes.size() >= kMaxTracked && !m_reverseProbes.contains(probe.node)) {
+    if (!canTrack(m_reverseProbes, probe.node)) {
         return;
     }
     const std::uint64_t earlierPings =

@@ -31,10 +31,12 @@ std::vector<DuplicateProcesses> findDuplicateProcesses(const ClusterSnapshot& sn
     for (const auto& [address, periods] : names.periods()) {
         const AddressHistory::Period& period = periods.back();
         const auto member = snapshot.matrix().findMember(period.name);
-        // Only one address per name is polled regularly, so the peers confirm the other one.
-        const bool isCurrent = snapshot.now() <= period.last + kNameConflictTime ||
-                               (member && snapshot.matrix().hasAddressConflict(*member) &&
-                                findListingStart(snapshot, *member, address));
+        bool isCurrent = snapshot.now() <= period.last + kNameConflictTime;
+        if (!isCurrent && member) {
+            // Only one address per name is polled regularly, so the peers confirm the other one.
+            isCurrent = snapshot.matrix().hasAddressConflict(*member) &&
+                        findListingStart(snapshot, *member, address);
+        }
         if (!period.isAdvertised || !isCurrent) {
             continue;
         }

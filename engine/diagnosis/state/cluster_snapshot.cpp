@@ -53,7 +53,8 @@ ClusterSnapshot::ClusterSnapshot(base::Instant now, const ViewMatrix& matrix,
     std::map<std::optional<std::size_t>, std::size_t> keys;
     for (const std::size_t responder : m_responders) {
         const auto key = matrix.view(responder)->key();
-        if (++keys[key] > keys[m_majorityKey]) {
+        ++keys[key];
+        if (keys[key] > keys[m_majorityKey]) {
             m_majorityKey = key;
         }
     }

@@ -129,8 +129,10 @@ inline const MemberStatus* findStatus(const ClusterSnapshot& snapshot, std::stri
 inline bool isRunningPeer(const ClusterSnapshot& snapshot, std::string_view name) {
     const MemberStatus* status = findStatus(snapshot, name);
     const Reachability* reach = snapshot.reachability().find(name);
-    return status && status->verdict() == Verdict::Alive && !status->isSwimscopeNode() &&
-           !(reach && reach->isFetchFailing());
+    if (reach && reach->isFetchFailing()) {
+        return false;
+    }
+    return status && status->verdict() == Verdict::Alive && !status->isSwimscopeNode();
 }
 
 /// Returns true if the node is run by a Swimscope instance, and so only monitors the cluster.

@@ -45,9 +45,11 @@ bool isFlapping(const MemberStatus& status, base::Instant now) {
         last = std::max(last, status.history()->disputes.back().until);
     }
     // A node that is down or in an unknown state is not reported as flapping.
-    return !status.isSwimscopeNode() && !status.history()->currentAbsence &&
-           status.verdict() != Verdict::Unknown && now < last + kFlapExpiry &&
-           countRecoveries(status, now) >= kFlapThreshold;
+    if (status.isSwimscopeNode() || status.history()->currentAbsence ||
+        status.verdict() == Verdict::Unknown) {
+        return false;
+    }
+    return now < last + kFlapExpiry && countRecoveries(status, now) >= kFlapThreshold;
 }
 
 }  // namespace swimscope::diagnosis

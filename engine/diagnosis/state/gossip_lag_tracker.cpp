@@ -32,8 +32,7 @@ std::optional<GossipLagTracker::Update> findMissingUpdate(const ViewMatrix& matr
 }  // namespace
 
 void GossipLagTracker::handleView(const ViewMatrix& matrix, const poller::MemberView& view) {
-    if (view.partial || view.observer.empty() ||
-        (lags.size() >= kMaxTracked && !lags.contains(view.observer))) {
+    if (view.partial || view.observer.empty() || !canTrack(lags, view.observer)) {
         return;
     }
     Lag& lag = lags[view.observer];

@@ -22,22 +22,30 @@ const LinkResults* PeerLink::findOnlyFailedDirection() const {
 
 void LinkTracker::handleLinkProbe(base::Instant now, const poller::LinkProbed& probe) {
     const bool isSuccess = probe.verdict == poller::LinkProbed::Verdict::Reachable;
-    if ((!isSuccess && !probe.isLinkFailure()) ||
-        (m_links.size() >= kMaxLinks && !find(probe.from, probe.to))) {
+    if (!isSuccess && !probe.isLinkFailure()) {
+        return;
+    }
+    if (m_links.size() >= kMaxLinks && !find(probe.from, probe.to)) {
         return;
     }
     PeerLink& link = m_links[std::minmax(probe.from, probe.to)];
     LinkResults& results = probe.from < probe.to ? link.forward : link.back;
     if (isSuccess) {
         if (results.failures > 0) {
-            (link.failures() > 1 ? link.repairedAt : link.briefLossAt) = now;
+            if (link.failures() > 1) {
+                link.repairedAt = now;
+            } else {
+                link.briefLossAt = now;
+            }
         }
         results.failures = 0;
         results.lastSuccess = now;
         results.oneWayDelivered.reset();
         return;
     }
-    results.firstFailure = results.failures == 0 ? now : results.firstFailure;
+    if (results.failures == 0) {
+        results.firstFailure = now;
+    }
     results.lastFailure = now;
     results.isOneWayTestPending = probe.isOneWayTestPending;
     if (probe.oneWayDelivered) {
@@ -64,8 +72,12 @@ const PeerLink* LinkTracker::find(const std::string& a, const std::string& b) co
 LinkCoverage LinkTracker::coverage(std::size_t possible) const {
     std::size_t tested = 0;
     for (const auto& [names, link] : m_links) {
-        tested += link.forward.lastResult() > base::Instant::min() ? 1 : 0;
-        tested += link.back.lastResult() > base::Instant::min() ? 1 : 0;
+        if (link.forward.hasResult()) {
+            ++tested;
+        }
+        if (link.back.hasResult()) {
+            ++tested;
+        }
     }
     return {std::min(tested, possible), possible};
 }

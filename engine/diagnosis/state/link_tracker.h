@@ -33,6 +33,7 @@ struct LinkResults {
     bool isOneWayTestPending = false;
 
     base::Instant lastResult() const { return std::max(lastFailure, lastSuccess); }
+    bool hasResult() const { return lastResult() > base::Instant::min(); }
 };
 
 /// The probe results for an unordered pair of nodes.

@@ -48,18 +48,26 @@ PeerComparison compareWithPeers(const EvaluationInputs& inputs, const RowUpdate&
         bool isBehind = local.state == Alive;
         if (entry) {
             const auto version = std::pair(entry->incarnation, state);
-            result.hasHigherIncarnation |= entry->incarnation > local.incarnation;
-            result.hasLaterState |= version > std::pair(local.incarnation, local.state);
+            if (entry->incarnation > local.incarnation) {
+                result.hasHigherIncarnation = true;
+            }
+            if (version > std::pair(local.incarnation, local.state)) {
+                result.hasLaterState = true;
+            }
             isBehind = state != local.state && version < std::pair(local.incarnation, local.state);
         }
         const base::Instant polledAt = matrix.view(i)->requestedAt;
         if (polledAt >= local.since) {
             ++result.recent;
-            result.recentlyDead += entry && state == Dead && !isBehind ? 1 : 0;
+            if (entry && state == Dead && !isBehind) {
+                ++result.recentlyDead;
+            }
         }
         if (polledAt >= (state == Alive ? aliveUntil : local.since) + propagation) {
             ++result.converged;
-            result.behind += isBehind ? 1 : 0;
+            if (isBehind) {
+                ++result.behind;
+            }
         }
     }
     return result;
@@ -109,7 +117,9 @@ void applyLocalReport(const EvaluationInputs& inputs, RowUpdate& update, Verdict
             const PeerComparison peers = compareWithPeers(inputs, update, local, local.since);
             if (!peers.hasLaterState && !peers.overridesEntry()) {
                 votes.localState = Alive;
-                votes.hasPersistentConflict &= peers.behind > 0;
+                if (peers.behind == 0) {
+                    votes.hasPersistentConflict = false;
+                }
             }
         }
         return;
@@ -117,11 +127,14 @@ void applyLocalReport(const EvaluationInputs& inputs, RowUpdate& update, Verdict
     LocalReport& report = update.tracking.localReport.emplace(
         updateLocalReport(before, local, inputs.isLocalNodeDegraded || !isConnected));
     const auto isPeer = [&inputs](const std::string& name) { return name != inputs.self; };
-    report.isTrusted = report.isTrusted || votes.tally.suspect + votes.tally.dead > 1 ||
-                       std::ranges::any_of(inputs.suspicions.suspectedBy(update.name), isPeer);
+    if (!report.isTrusted) {
+        report.isTrusted = votes.tally.suspect + votes.tally.dead > 1 ||
+                           std::ranges::any_of(inputs.suspicions.suspectedBy(update.name), isPeer);
+    }
     const PeerComparison peers = compareWithPeers(inputs, update, local, report.downSince);
-    report.isStanding = isConnected && report.isTrusted && !peers.overridesEntry() &&
-                        !(votes.responds && hasRespondedSinceReport(inputs, update, local, report));
+    const bool isCredible = isConnected && report.isTrusted && !peers.overridesEntry();
+    report.isStanding =
+        isCredible && !(votes.responds && hasRespondedSinceReport(inputs, update, local, report));
     if (!report.isStanding) {
         if (before && before->isStanding && peers.overridesEntry()) {
             // The previous verdict came from the overridden entry, so it must not break a tie.

@@ -83,15 +83,15 @@ void MemberChangeLog::addChanges(base::Instant at, const MemberStatus& before,
     if (lastKnown && lastKnown->verdict() != now.verdict()) {
         addVerdictChange(lastKnown->verdict(), now);
     }
+    const bool hasDisputeBegun = now.nodeVerdict().disputed && !before.nodeVerdict().disputed;
+    const bool hasDisputeEnded = before.nodeVerdict().disputed && !now.nodeVerdict().disputed;
+    const bool hasMajority = 2 * now.agreeingObserverCount() > now.observerCount();
     // A dispute that is found when monitoring begins is not a change.
-    if (now.nodeVerdict().disputed && !before.nodeVerdict().disputed &&
-        !now.isStartTimeEstimated()) {
+    if (hasDisputeBegun && !now.isStartTimeEstimated()) {
         add(Change::Kind::Disputed, Severity::Warning, at, now.name(),
             phrase("Inconsistent views: {2} of {3} nodes report {0} as {1}", now.name(),
                    formatVerdict(now.verdict()), now.agreeingObserverCount(), now.observerCount()));
-    } else if (before.nodeVerdict().disputed && !now.nodeVerdict().disputed &&
-               before.verdict() == now.verdict() &&
-               2 * now.agreeingObserverCount() > now.observerCount()) {
+    } else if (hasDisputeEnded && before.verdict() == now.verdict() && hasMajority) {
         add(Change::Kind::Returned, Severity::Info, at, now.name(),
             phrase("No longer disputed: {2} of {3} nodes report {0} as {1}", now.name(),
                    formatVerdict(now.verdict()), now.agreeingObserverCount(), now.observerCount()));

@@ -89,10 +89,12 @@ VerdictInputs collectVerdictInputs(const EvaluationInputs& inputs, RowUpdate& up
         // response stays valid for as long as all current views report the node alive.
         const bool isUncontested =
             inputs.isSampled && votes.tally.alive > 0 && votes.tally.alive == votes.tally.total();
-        votes.responds =
-            last && (*last >= inputs.freshnessCutoff || isUncontested) && !reach->isUnresponsive();
+        const bool hasValidResponse = last && (*last >= inputs.freshnessCutoff || isUncontested);
+        votes.responds = hasValidResponse && !reach->isUnresponsive();
     }
-    votes.responds = votes.responds || (!name.empty() && name == inputs.self);
+    if (!name.empty() && name == inputs.self) {
+        votes.responds = true;
+    }
     votes.isRecentJoin = isRecentJoin(inputs, update) && !(reach && reach->isFetchFailing());
     votes.reportsSelfAsLeft = reportsSelfAsLeft(inputs.matrix, row);
     if (const auto counts = inputs.retained.find(name); counts != inputs.retained.end()) {
@@ -126,7 +128,9 @@ VerdictInputs collectVerdictInputs(const EvaluationInputs& inputs, RowUpdate& up
     }
     tracking.conflictSince = tracking.conflictSince.value_or(inputs.now);
     const std::size_t members = inputs.matrix.members().size();
-    tracking.reportedGone = tracking.reportedGone || votes.tally.dead + votes.tally.left > 0;
+    if (votes.tally.dead + votes.tally.left > 0) {
+        tracking.reportedGone = true;
+    }
     const base::Duration timeout = tracking.reportedGone ? estimateGossipPropagationTime(members)
                                                          : estimateAntiEntropyTime(members);
     votes.hasPersistentConflict = inputs.topology.kind != Topology::Kind::SeparateClusters &&
@@ -165,8 +169,9 @@ void updateIdentity(const AppStateTracker& states, const poller::ViewRow* newest
     // identity is unchanged. Decode it again if it includes registry data, which can change
     // independently. Also decode it again for a node run by Swimscope, because another node may
     // have taken that name.
-    if (before && before->wasEverListed() && before->identity() == update.identity &&
-        !before->isRegistered() && !before->isSwimscopeNode()) {
+    const bool isIdentityUnchanged =
+        before && before->wasEverListed() && before->identity() == update.identity;
+    if (isIdentityUnchanged && !before->isRegistered() && !before->isSwimscopeNode()) {
         now.role = before->role();
         return;
     }
@@ -178,17 +183,22 @@ void updateIdentity(const AppStateTracker& states, const poller::ViewRow* newest
 /// node may stop before the others are polled again, and their older lists show no failure.
 bool isUnconfirmedArrival(const EvaluationInputs& inputs, const VerdictInputs& votes,
                           const RowUpdate& update) {
+    const bool isListed =
+        votes.localState || votes.tally.listedCount() > 0 || votes.serfFailed + votes.serfLeft > 0;
+    if (!votes.isRecentJoin || isListed) {
+        return false;
+    }
     const poller::ViewRow* newest = inputs.matrix.newestEntry(update.row);
-    return votes.isRecentJoin && !votes.localState && votes.tally.listedCount() == 0 &&
-           votes.serfFailed + votes.serfLeft == 0 && newest &&
-           newest->state == wire::NodeState::Alive &&
-           (!update.before || update.before->verdict() == Verdict::Alive);
+    const bool wasNewOrAlive = !update.before || update.before->verdict() == Verdict::Alive;
+    return newest && newest->state == wire::NodeState::Alive && wasNewOrAlive;
 }
 
 bool isKnownToCluster(const EvaluationInputs& inputs, const VerdictInputs& votes,
                       const RowUpdate& update) {
-    return votes.responds || votes.localState || inputs.matrix.newestEntry(update.row) ||
-           inputs.retained.contains(update.name) || update.evaluation.isRegistered;
+    const bool isKnownToMemberlist = votes.localState || inputs.matrix.newestEntry(update.row);
+    const bool isKnownToApplication =
+        inputs.retained.contains(update.name) || update.evaluation.isRegistered;
+    return votes.responds || isKnownToMemberlist || isKnownToApplication;
 }
 
 void countAgreeingObservers(const EvaluationInputs& inputs, const VerdictInputs& votes,
@@ -249,7 +259,9 @@ void updateAbsence(const EvaluationInputs& inputs, const RowUpdate& update,
     }
     // The member left and was restarted. The new process can respond before it has refuted the
     // leave with a higher incarnation, which shows a restart only if the leave was observed.
-    if (before && before->verdict() == Verdict::Left && now.verdict() == Verdict::Alive &&
+    const bool isBackAfterLeave =
+        before && before->verdict() == Verdict::Left && now.verdict() == Verdict::Alive;
+    if (isBackAfterLeave &&
         (now.incarnation > before->incarnation() || !before->isStartTimeEstimated())) {
         appendBounded(
             history.absences,
@@ -260,14 +272,15 @@ void updateAbsence(const EvaluationInputs& inputs, const RowUpdate& update,
     // Failed polls count as downtime only for a member that has responded before. Exclude a member
     // that responded at an address that it does not advertise, because its later polls are expected
     // to fail even while it runs.
-    const bool silent = reach && reach->lastResponseTime() && reach->isUnresponsive() &&
-                        !reach->unadvertisedAddress();
+    const bool shouldRespond = reach && reach->lastResponseTime() && !reach->unadvertisedAddress();
+    const bool silent = shouldRespond && reach->isUnresponsive();
     const bool isUnknown = now.verdict() == Verdict::Unknown;
     if (now.verdict() == Verdict::Dead || (silent && !isUnknown)) {
         history.currentAbsence = history.currentAbsence.value_or(
             Absence{silent ? reach->unresponsiveSince() : now.since, base::Instant{}, false});
-        history.currentAbsence->refused = history.currentAbsence->refused ||
-                                          (reach && reach->failsWith(poller::FetchError::Refused));
+        if (reach && reach->failsWith(poller::FetchError::Refused)) {
+            history.currentAbsence->refused = true;
+        }
         return;
     }
     if (history.currentAbsence && now.verdict() == Verdict::Alive && !now.nodeVerdict.indirect) {
@@ -281,19 +294,20 @@ void updateAbsence(const EvaluationInputs& inputs, const RowUpdate& update,
         return;
     }
     // A reverse probe reveals a new process late, so it can repeat a restart that polls have shown.
-    const bool restarted =
-        reach && reach->lastRestart() &&
+    const bool hasRestarted = reach && reach->lastRestart();
+    const bool isNewRestart =
+        hasRestarted &&
         (history.absences.empty() || reach->lastRestart()->after >= history.absences.back().until);
-    if (restarted) {
+    if (isNewRestart) {
         const base::Instant at = reach->lastRestart()->before;
-        appendBounded(history.absences,
-                      Absence{at, at, /*refused=*/true, /*graceful=*/update.tracking.leaveSeenAt >=
-                                                            reach->lastRestart()->after},
+        const bool isGraceful = update.tracking.leaveSeenAt >= reach->lastRestart()->after;
+        appendBounded(history.absences, Absence{at, at, /*refused=*/true, isGraceful},
                       kMaxAbsences);
         return;
     }
-    const bool refuted = before && before->identity() == update.identity &&
-                         before->incarnation() > 0 && now.incarnation > before->incarnation() &&
+    const bool hasRaisedIncarnation =
+        before && before->incarnation() > 0 && now.incarnation > before->incarnation();
+    const bool refuted = hasRaisedIncarnation && before->identity() == update.identity &&
                          now.verdict() == Verdict::Alive;
     // A restarted node refutes its own leave, even if no poll has found it absent.
     const bool hasJustLeft = update.tracking.leaveSeenAt >= inputs.now - kRejoinTime;
@@ -311,8 +325,9 @@ void updateAgentHistory(const EvaluationInputs& inputs, const RowUpdate& update,
     } else if (now.verdict() == Verdict::Suspect || now.serfStatus == "failed") {
         history.failedAt = history.failedAt.value_or(inputs.now);
     }
-    if (update.before && !update.before->role()->nodeId.empty() && !now.role->nodeId.empty() &&
-        update.before->role()->nodeId != now.role->nodeId) {
+    const bool areBothIdsKnown =
+        update.before && !update.before->role()->nodeId.empty() && !now.role->nodeId.empty();
+    if (areBothIdsKnown && update.before->role()->nodeId != now.role->nodeId) {
         history.previousNodeId = update.before->role()->nodeId;
         history.nodeIdChangedAt = inputs.now;
     }
@@ -384,18 +399,21 @@ void applyProductData(const AppStateTracker& states, RowUpdate& update) {
     }
 }
 
+/// Returns true if polls fail although the node's process still accepts connections.
+bool isListeningWithoutResponding(const Reachability& reach) {
+    return reach.isFetchFailing() && reach.isHostReachable() && !reach.isConnectionRefused();
+}
+
 /// Tracks how long a dead member has been missing from all lists, and returns true once it is gone.
 /// Serf keeps failed nodes for a day, so their removal is final. memberlist reaps them within a
 /// minute, which leaves an operator no time to notice the failure.
 bool updateReapState(const EvaluationInputs& inputs, bool unlisted, RowUpdate& update) {
     TrackingState& tracking = update.tracking;
     const NodeEvaluation& now = update.evaluation;
-    // A process that still accepts connections is not gone.
-    const bool isListening = update.reach && update.reach->isFetchFailing() &&
-                             update.reach->isHostReachable() &&
-                             !update.reach->isConnectionRefused();
-    if (!unlisted || now.verdict() != Verdict::Dead || !inputs.hasCompletedRound ||
-        (isListening && !now.isAcknowledged) || !inputs.apps.registryTags(update.name).empty()) {
+    const bool isReaped = unlisted && now.verdict() == Verdict::Dead && inputs.hasCompletedRound;
+    const bool mayStillRun =
+        !now.isAcknowledged && update.reach && isListeningWithoutResponding(*update.reach);
+    if (!isReaped || mayStillRun || !inputs.apps.registryTags(update.name).empty()) {
         tracking.unlistedSince.reset();
         return false;
     }
@@ -404,6 +422,35 @@ bool updateReapState(const EvaluationInputs& inputs, bool unlisted, RowUpdate& u
     const bool isForgotten = tracking.isOnlyRestored && now.isAcknowledged;
     return isForgotten ||
            inputs.now > *tracking.unlistedSince + (isFinal ? kLeftRetention : kDeadRetention);
+}
+
+/// Returns the verdict of the votes, corrected for member lists that are not available yet.
+NodeVerdict decideVerdict(const EvaluationInputs& inputs, const VerdictInputs& votes,
+                          const RowUpdate& update) {
+    // During the first poll round, few member lists are available. Leave the member's state unknown
+    // until the member itself has been polled.
+    const bool isFirstRound = inputs.isPolling && !inputs.hasCompletedRound;
+    const bool awaitsFirstPoll = isFirstRound && !votes.responds && !update.reach;
+    NodeVerdict result = awaitsFirstPoll ? NodeVerdict() : computeVerdict(votes);
+    if (result.verdict == Verdict::Dead && isUnconfirmedArrival(inputs, votes, update)) {
+        return {.verdict = Verdict::Alive, .indirect = true};
+    }
+    // The seed may be the node that is cut off, so its dead peers are contacted first.
+    const bool isUncontacted = !update.reach && !update.lastKnown && inputs.isAwaitingFirstContacts;
+    if (result.verdict == Verdict::Dead && isUncontacted) {
+        result = {};
+    }
+    const MemberStatus* before = update.before;
+    if (!before || result.verdict != Verdict::Unknown || inputs.hasCompletedRound) {
+        return result;
+    }
+    // A restored member stays down during the first round, unless a member list contradicts that.
+    const bool wasDown = before->verdict() == Verdict::Dead || before->verdict() == Verdict::Left;
+    const bool isUnobserved = awaitsFirstPoll || before->incarnation() == 0;
+    if (wasDown && isUnobserved && votes.tally.liveCount() == 0) {
+        return before->nodeVerdict();
+    }
+    return result;
 }
 
 }  // namespace
@@ -416,30 +463,12 @@ void computeEvaluation(const EvaluationInputs& inputs, RowUpdate& update) {
     TrackingState& tracking = update.tracking;
     updateIdentity(inputs.apps, selectNewestEntry(inputs, update.row), update);
     applyProductData(inputs.apps, update);
-    // During the first poll round, few member lists are available. Leave the member's state unknown
-    // until the member itself has been polled.
-    const bool early =
-        inputs.isPolling && !inputs.hasCompletedRound && !votes.responds && !update.reach;
-    now.nodeVerdict = early ? NodeVerdict() : computeVerdict(votes);
-    if (now.verdict() == Verdict::Dead && isUnconfirmedArrival(inputs, votes, update)) {
-        now.nodeVerdict = {Verdict::Alive, /*disputed=*/false, /*indirect=*/true};
-    }
-    // The seed may be the node that is cut off, so its dead peers are contacted first.
-    const bool isUncontacted = !update.reach && !update.lastKnown && inputs.isAwaitingFirstContacts;
-    if (now.verdict() == Verdict::Dead && isUncontacted) {
-        now.nodeVerdict = {};
-    }
-    // A restored member stays down during the first round, unless a member list contradicts that.
-    const bool wasDown =
-        before && (before->verdict() == Verdict::Dead || before->verdict() == Verdict::Left);
-    if (wasDown && now.verdict() == Verdict::Unknown && !inputs.hasCompletedRound &&
-        (early || before->incarnation == 0) && votes.tally.liveCount() == 0) {
-        now.nodeVerdict = before->nodeVerdict;
-    }
+    now.nodeVerdict = decideVerdict(inputs, votes, update);
     // The user's acknowledgment applies only to the current outage of the member. Keep it while the
     // verdict is unknown, which happens when the connection to the cluster is lost.
-    tracking.acknowledged = tracking.acknowledged &&
-                            (now.verdict() == Verdict::Dead || now.verdict() == Verdict::Unknown);
+    if (now.verdict() != Verdict::Dead && now.verdict() != Verdict::Unknown) {
+        tracking.acknowledged = false;
+    }
     now.isAcknowledged = tracking.acknowledged;
     const NodeEvaluation* known = update.lastKnown ? &*update.lastKnown : nullptr;
     const NodeEvaluation* last = now.verdict() == Verdict::Unknown ? before : known;
@@ -454,10 +483,14 @@ void computeEvaluation(const EvaluationInputs& inputs, RowUpdate& update) {
     } else {
         now.joinedAt = update.hasBaseline ? std::optional(inputs.now) : std::nullopt;
     }
-    const bool back = known && now.verdict() == Verdict::Alive &&
-                      (known->verdict() == Verdict::Dead || known->verdict() == Verdict::Suspect);
-    now.flapCount += back ? 1 : 0;
-    tracking.isOnlyRestored = tracking.isOnlyRestored && !isKnownToCluster(inputs, votes, update);
+    const bool wasFailing =
+        known && (known->verdict() == Verdict::Dead || known->verdict() == Verdict::Suspect);
+    if (wasFailing && now.verdict() == Verdict::Alive) {
+        ++now.flapCount;
+    }
+    if (tracking.isOnlyRestored && isKnownToCluster(inputs, votes, update)) {
+        tracking.isOnlyRestored = false;
+    }
     countAgreeingObservers(inputs, votes, update);
     if (inputs.apps.retainedMembers()) {
         if (votes.serfLeft > votes.serfFailed) {
@@ -471,30 +504,39 @@ void computeEvaluation(const EvaluationInputs& inputs, RowUpdate& update) {
     const bool isReaped =
         inputs.matrix.responderCount() > 0 && votes.tally.listedCount() == 0 && !votes.responds;
     if (isReaped) {
-        const bool longer = before && before->reapedSince;
-        now.reapedSince = longer ? before->reapedSince : inputs.now;
-        now.isReapTimeEstimated =
-            longer ? before->isReapTimeEstimated : isStartTimeUnknown(inputs, update);
+        if (before && before->reapedSince) {
+            now.reapedSince = before->reapedSince;
+            now.isReapTimeEstimated = before->isReapTimeEstimated;
+        } else {
+            now.reapedSince = inputs.now;
+            now.isReapTimeEstimated = isStartTimeUnknown(inputs, update);
+        }
     }
     if (update.reach) {
         now.lastResponse = update.reach->lastResponseTime();
         now.lossRate = update.reach->lossRate();
     }
-    now.isSwimscopeNode =
-        now.isSwimscopeNode || (!update.name.empty() && update.name == inputs.self);
+    if (!update.name.empty() && update.name == inputs.self) {
+        now.isSwimscopeNode = true;
+    }
     MemberHistory history = before ? *before->history : MemberHistory();
     history.firstSuspicion = inputs.suspicions.firstSuspicion(update.name);
     const bool isListedAsLeft =
         votes.tally.left + votes.serfLeft > 0 && now.verdict() != Verdict::Left;
-    tracking.leaveSeenAt = isListedAsLeft ? inputs.now
-                                          : std::max(tracking.leaveSeenAt,
-                                                     inputs.suspicions.findLastLeave(update.name));
+    if (isListedAsLeft) {
+        tracking.leaveSeenAt = inputs.now;
+    } else {
+        tracking.leaveSeenAt =
+            std::max(tracking.leaveSeenAt, inputs.suspicions.findLastLeave(update.name));
+    }
     updateAbsence(inputs, update, history);
     updateAgentHistory(inputs, update, history);
     updateDisagreement(inputs, votes.tally, update, history);
-    now.history = before && *before->history == history
-                      ? before->history
-                      : base::Shared<MemberHistory>(std::move(history));
+    if (before && *before->history == history) {
+        now.history = before->history;
+    } else {
+        now.history = base::Shared<MemberHistory>(std::move(history));
+    }
     updateLinkFailureCutoff(update);
 }
 
@@ -505,12 +547,13 @@ Expiry updateExpiry(const EvaluationInputs& inputs, RowUpdate& update) {
                           !inputs.retained.contains(update.name);
     const auto column = inputs.matrix.selfColumn(update.row);
     const bool answers = column && inputs.matrix.isResponding(*column);
-    const bool left = now.verdict() == Verdict::Left && now.reapedSince && !answers &&
-                      inputs.now > *now.reapedSince + kLeftRetention;
+    const bool hasLeft = now.verdict() == Verdict::Left && !answers;
+    const bool isLeaveExpired =
+        hasLeft && now.reapedSince && inputs.now > *now.reapedSince + kLeftRetention;
     if (updateReapState(inputs, unlisted, update)) {
         return Expiry::Reaped;
     }
-    return unlisted && left ? Expiry::Left : Expiry::None;
+    return unlisted && isLeaveExpired ? Expiry::Left : Expiry::None;
 }
 
 }  // namespace swimscope::diagnosis

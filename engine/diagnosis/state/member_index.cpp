@@ -22,7 +22,12 @@ void keepHashCollisions(std::vector<std::size_t>& rows, const std::vector<std::u
         return std::rotr(hashes[row], rotation) & (size - 1);
     };
     for (const std::size_t row : rows) {
-        (once[bitOf(row)] ? twice : once)[bitOf(row)] = true;
+        const std::size_t bit = bitOf(row);
+        if (once[bit]) {
+            twice[bit] = true;
+        } else {
+            once[bit] = true;
+        }
     }
     std::erase_if(rows, [&](std::size_t row) { return !twice[bitOf(row)]; });
 }
@@ -61,8 +66,8 @@ std::vector<std::size_t> selectOnePerVersion(const MemberStatuses& members) {
 }  // namespace
 
 bool isLivePeer(const MemberStatus& member) {
-    return member.wasEverListed() && !member.isSwimscopeNode() &&
-           member.verdict() != Verdict::Dead && member.verdict() != Verdict::Left;
+    const bool isDown = member.verdict() == Verdict::Dead || member.verdict() == Verdict::Left;
+    return member.wasEverListed() && !member.isSwimscopeNode() && !isDown;
 }
 
 bool isDialablePeer(const MemberStatus& member) {
@@ -72,7 +77,9 @@ bool isDialablePeer(const MemberStatus& member) {
 
 bool isNormalizedName(std::string_view name) {
     return !name.empty() && std::all_of(name.begin(), name.end(), [](char letter) {
-        return letter > ' ' && letter < 0x7f && !(letter >= 'A' && letter <= 'Z');
+        const bool isVisibleAscii = letter > ' ' && letter <= '~';
+        const bool isUppercase = letter >= 'A' && letter <= 'Z';
+        return isVisibleAscii && !isUppercase;
     });
 }
 
@@ -87,27 +94,34 @@ MemberIndex::MemberIndex(const MemberStatuses& members)
         if (isLivePeer(member) && (!isNormalizedName(member.name()) || !role.nodeId.empty())) {
             ambiguousIdentities.push_back(row);
         }
-        if (isDialablePeer(member)) {
-            loopbackCount += member.address().ip.isLoopback() ? 1 : 0;
-        } else {
+        if (!isDialablePeer(member)) {
             undialableOrAbsent.push_back(row);
+        } else if (member.address().ip.isLoopback()) {
+            ++loopbackCount;
         }
         if (role.isServer()) {
             servers.push_back(row);
         }
         if (!role.product.empty()) {
-            hasSingleProduct = hasSingleProduct && (product.empty() || product == role.product);
+            if (!product.empty() && product != role.product) {
+                hasSingleProduct = false;
+            }
             product = role.product;
         }
-        hasNewMembers = hasNewMembers || member.joinedAt();
+        if (member.joinedAt()) {
+            hasNewMembers = true;
+        }
     }
 }
 
 bool MemberIndex::isAffected(const MemberStatus& before, const MemberStatus& after) {
-    return before.identity() != after.identity() || before.nodeVerdict() != after.nodeVerdict() ||
-           before.role() != after.role() || before.joinedAt() != after.joinedAt() ||
-           before.wasEverListed() != after.wasEverListed() ||
-           before.isSwimscopeNode() != after.isSwimscopeNode();
+    const bool hasNodeChanged = before.identity() != after.identity() ||
+                                before.role() != after.role() ||
+                                before.isSwimscopeNode() != after.isSwimscopeNode();
+    const bool hasMembershipChanged = before.nodeVerdict() != after.nodeVerdict() ||
+                                      before.joinedAt() != after.joinedAt() ||
+                                      before.wasEverListed() != after.wasEverListed();
+    return hasNodeChanged || hasMembershipChanged;
 }
 
 }  // namespace swimscope::diagnosis

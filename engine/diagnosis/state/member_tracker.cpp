@@ -39,10 +39,10 @@ void MemberTracker::evaluate(const EvaluationInputs& inputs) {
     std::sort(rows.begin(), rows.end());
     rows.erase(std::unique(rows.begin(), rows.end()), rows.end());
     m_nontrivialRows.clear();
-    const bool sameViews =
-        std::exchange(m_matrixRevision, inputs.matrix.revision()) == inputs.matrix.revision();
-    if (sameMode && sameViews && !inputs.apps.instances() &&
-        kIncrementalRatio * rows.size() <= m_members.size()) {
+    const bool sameViews = m_matrixRevision == inputs.matrix.revision();
+    m_matrixRevision = inputs.matrix.revision();
+    const bool canSkipOtherRows = sameMode && sameViews && !inputs.apps.instances();
+    if (canSkipOtherRows && kIncrementalRatio * rows.size() <= m_members.size()) {
         for (const std::size_t row : rows) {
             evaluate(inputs, row);
             if (isNontrivialRow(row)) {
@@ -66,10 +66,12 @@ void MemberTracker::evaluateAll(const EvaluationInputs& inputs, bool sameMode) {
     std::optional<CachedResult> cached;
     for (std::size_t row = 0; row < m_members.size(); ++row) {
         const bool wasStable = m_tracking[row] && m_tracking[row]->stable;
-        const bool done =
-            (sameMode && wasStable && isStillTriviallyAlive(inputs, row, m_members[row])) ||
-            (cached && reuseEvaluation(inputs, row, *cached));
-        if (!done) {
+        bool isUpToDate =
+            sameMode && wasStable && isStillTriviallyAlive(inputs, row, m_members[row]);
+        if (!isUpToDate && cached) {
+            isUpToDate = reuseEvaluation(inputs, row, *cached);
+        }
+        if (!isUpToDate) {
             CachedResult next{row, m_tracking[row]};
             evaluate(inputs, row);
             if (m_tracking[row]->stable && (wasStable || !next.before)) {
@@ -212,7 +214,8 @@ void MemberTracker::evaluate(const EvaluationInputs& inputs, std::size_t row) {
     computeEvaluation(inputs, update);
     const Expiry expiry = updateExpiry(inputs, update);
     // A change of the topology evaluates the member again before its row is removed.
-    if (expiry == Expiry::Reaped && !std::exchange(update.tracking.isReapReported, true)) {
+    if (expiry == Expiry::Reaped && !update.tracking.isReapReported) {
+        update.tracking.isReapReported = true;
         m_changes.addReap(inputs.now, update.name, update.tracking.isOnlyRestored);
     }
     if (expiry != Expiry::None) {
@@ -252,9 +255,9 @@ bool MemberTracker::reuseEvaluation(const EvaluationInputs& inputs, std::size_t 
                                     const CachedResult& cached) {
     const MemberStatus& other = m_members[cached.row];
     const poller::ViewRow* newest = inputs.matrix.newestEntry(row);
+    const bool areBothTracked = m_tracking[row] && cached.before;
     const bool isSameTracking =
-        m_tracking[row] == cached.before ||
-        (m_tracking[row] && cached.before && *m_tracking[row] == *cached.before);
+        m_tracking[row] == cached.before || (areBothTracked && *m_tracking[row] == *cached.before);
     if (!newest || !isSameTracking) {
         return false;
     }
@@ -282,11 +285,17 @@ bool MemberTracker::isStillTriviallyAlive(const EvaluationInputs& inputs, std::s
                                           const MemberStatus& status) const {
     const Tally tally = inputs.matrix.tally(row);
     const poller::ViewRow* newest = inputs.matrix.newestEntry(row);
-    return newest && isSameIdentity(newest->identity, status.identity()) &&
-           newest->incarnation == status.incarnation() && tally.alive > 0 &&
-           tally.alive == tally.total() && tally.total() == status.observerCount() &&
-           !m_hasOtherEvidence[row] && !inputs.matrix.selfColumn(row) && !status.isRegistered() &&
-           inputs.apps.registryTags(status.name()).empty();
+    const bool isEntryUnchanged = newest && isSameIdentity(newest->identity, status.identity()) &&
+                                  newest->incarnation == status.incarnation();
+    const bool isStillUnanimous =
+        tally.alive > 0 && tally.alive == tally.total() && tally.total() == status.observerCount();
+    if (!isEntryUnchanged || !isStillUnanimous) {
+        return false;
+    }
+    if (m_hasOtherEvidence[row] || inputs.matrix.selfColumn(row)) {
+        return false;
+    }
+    return !status.isRegistered() && inputs.apps.registryTags(status.name()).empty();
 }
 
 std::string MemberTracker::findUniqueMemberByAddress(const base::Endpoint& address) const {

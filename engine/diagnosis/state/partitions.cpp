@@ -59,7 +59,10 @@ void Partitions::groupUnidentifiedNodes() {
 }
 
 bool Partitions::areMutuallyAlive(std::size_t a, std::size_t b) const {
-    return m_rows[a] && m_rows[b] && isAlive(m_snapshot.reportedState(*m_rows[b], a)) &&
+    if (!m_rows[a] || !m_rows[b]) {
+        return false;
+    }
+    return isAlive(m_snapshot.reportedState(*m_rows[b], a)) &&
            isAlive(m_snapshot.reportedState(*m_rows[a], b));
 }
 
@@ -178,7 +181,9 @@ bool Partitions::areSeparateClusters() const {
     bool hasSerfStatus = false;
     for (const std::size_t member : m_snapshot.nontrivialRows()) {
         const std::string_view serfStatus = m_snapshot.status(member).serfStatus();
-        hasSerfStatus = hasSerfStatus || !serfStatus.empty();
+        if (!serfStatus.empty()) {
+            hasSerfStatus = true;
+        }
         if (serfStatus == "failed" && answers[member]) {
             return false;
         }
@@ -203,7 +208,9 @@ std::size_t Partitions::countAlive(const Group& a, const Group& b) const {
     for (const std::size_t left : a) {
         const ViewMatrix::ColumnReader reader = m_snapshot.columnReader(left);
         for (const std::size_t right : b) {
-            alive += m_rows[right] && isAlive(reader.state(*m_rows[right])) ? 1 : 0;
+            if (m_rows[right] && isAlive(reader.state(*m_rows[right]))) {
+                ++alive;
+            }
         }
     }
     return alive;

@@ -37,8 +37,8 @@ std::optional<LossCount> findScatteredLoss(std::span<const poller::PingSample> p
         longestRun = std::max(longestRun, run);
         loss += {1, std::min<std::size_t>(run, 1), run == 1 ? 1u : 0u};
     }
-    return loss.runs >= kMinLossRuns && 3 * longestRun <= 2 * loss.lost ? std::optional(loss)
-                                                                        : std::nullopt;
+    const bool isScattered = loss.runs >= kMinLossRuns && 3 * longestRun <= 2 * loss.lost;
+    return isScattered ? std::optional(loss) : std::nullopt;
 }
 
 SeriesSummary summarizeSeries(const poller::PingSeriesCompleted& series) {
@@ -53,12 +53,16 @@ SeriesSummary summarizeSeries(const poller::PingSeriesCompleted& series) {
             continue;
         }
         rtts.push_back(*ping.rtt);
-        summary.hasOutage = summary.hasOutage || run >= kOutageRunLength;
+        if (run >= kOutageRunLength) {
+            summary.hasOutage = true;
+        }
         const std::size_t lost = run < kOutageRunLength ? run : 0;
         summary.loss += {lost + 1, lost, std::min<std::size_t>(lost, 1)};
         run = 0;
     }
-    summary.hasOutage = summary.hasOutage || run > 0;
+    if (run > 0) {
+        summary.hasOutage = true;
+    }
     summary.loss = findScatteredLoss(series.pings).value_or(summary.loss);
     if (!rtts.empty()) {
         summary.rtt = selectQuantile(std::move(rtts), 4);
@@ -153,7 +157,11 @@ void PathTracker::handlePing(base::Instant now, const poller::PingCompleted& pin
     }
     if (!ping.rtt || isLate(*ping.rtt)) {
         if (PathRecord* record = findOrAdd(ping.node, ping.address)) {
-            (ping.rtt ? record->lateAt : record->lostAt) = now;
+            if (ping.rtt) {
+                record->lateAt = now;
+            } else {
+                record->lostAt = now;
+            }
         }
     }
     if (ping.rtt) {
@@ -198,8 +206,10 @@ base::Duration PathTracker::probeTimeout() const {
 }
 
 bool PathTracker::isLate(base::Duration rtt) const {
-    return rtt > kMinLateRtt && rtt > probeTimeout() &&
-           (m_rtts.empty() || rtt > kOutlierFactor * selectQuantile(m_rtts, 4));
+    if (rtt <= kMinLateRtt || rtt <= probeTimeout()) {
+        return false;
+    }
+    return m_rtts.empty() || rtt > kOutlierFactor * selectQuantile(m_rtts, 4);
 }
 
 const PathRecord* PathTracker::find(std::string_view node) const {

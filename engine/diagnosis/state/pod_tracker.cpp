@@ -48,7 +48,8 @@ std::map<std::size_t, std::string> matchPods(const ClusterSnapshot& snapshot,
 }  // namespace
 
 bool showsPeer(const poller::MemberView& view) {
-    return view.rows.size() > 1 || view.partial || (view.state && view.state->namesPeer);
+    const bool stateNamesPeer = view.state && view.state->namesPeer;
+    return view.rows.size() > 1 || view.partial || stateNamesPeer;
 }
 
 void PodTracker::handleView(const poller::MemberView& view) {

@@ -26,8 +26,11 @@ public:
         const bool repeats = progress.done || progress.interval == base::Duration{};
         m_interval = repeats ? progress.interval : std::max(m_interval, progress.interval);
         m_currentRoundTime = progress.done ? base::Duration{} : progress.elapsed;
-        m_isCoveringSkipped =
-            !progress.done && progress.skipped == 0 && (m_isCoveringSkipped || m_skippedCount > 0);
+        if (progress.done || progress.skipped > 0) {
+            m_isCoveringSkipped = false;
+        } else if (m_skippedCount > 0) {
+            m_isCoveringSkipped = true;
+        }
         // The count varies during a round, so only the start and the end of skipping apply at once.
         if (progress.done || progress.skipped == 0 || m_skippedCount == 0) {
             m_skippedCount = progress.skipped;

@@ -28,7 +28,7 @@ std::optional<poller::ProbeCount> ProbeTiming::total() const {
 /// Returns the node's entry, or null if the limit is reached.
 ProbeTiming* ProbeTimingTracker::recordNack(const std::string& node,
                                             std::optional<base::Duration> delay) {
-    if (m_timings.size() >= kMaxTracked && !m_timings.contains(node)) {
+    if (!canTrack(m_timings, node)) {
         return nullptr;
     }
     ProbeTiming& timing = m_timings[node];

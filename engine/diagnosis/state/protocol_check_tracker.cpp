@@ -7,8 +7,9 @@ namespace swimscope::diagnosis {
 void ProtocolCheckTracker::handleFetchFailure(const poller::FetchFailed& failure) {
     using enum poller::FetchError;
     const poller::FetchError error = failure.error;
-    if (error == Closed || error == Unresponsive || error == KeyMismatch ||
-        error == InvalidResponse) {
+    const bool isUnanswered = error == Closed || error == Unresponsive;
+    const bool isUnreadable = error == KeyMismatch || error == InvalidResponse;
+    if (isUnanswered || isUnreadable) {
         if (m_entries.size() >= kMaxTracked) {
             m_entries.clear();
         }

@@ -61,7 +61,9 @@ std::vector<const ReachabilityTracker::Entry*> ReachabilityTracker::referenceNod
         all.push_back(&entry);
         if (!isOnThisHost(entry.second.address())) {
             remote.push_back(&entry);
-            answered = answered || entry.second.lastResponseTime();
+            if (entry.second.lastResponseTime()) {
+                answered = true;
+            }
         }
     }
     return answered ? remote : all;
@@ -72,9 +74,8 @@ void ReachabilityTracker::recordResponse(base::Instant now, const std::string& m
     if (isOnThisHost(address)) {
         return;
     }
-    const bool several = m_missed.size() > 1;
-    if (several && (m_missed.contains(member) || m_missed.size() >= kMaxMissed) &&
-        now > m_lastResponseAt + kMinLocalOutage) {
+    const bool mayHaveMissedMember = m_missed.contains(member) || m_missed.size() >= kMaxMissed;
+    if (m_missed.size() > 1 && mayHaveMissedMember && now > m_lastResponseAt + kMinLocalOutage) {
         m_outages.push_back({m_lastResponseAt, now});
         m_outages.erase(m_outages.begin(), m_outages.end() - static_cast<std::ptrdiff_t>(std::min(
                                                                  m_outages.size(), kMaxOutages)));
@@ -93,8 +94,12 @@ bool ReachabilityTracker::isUdpUnavailable() const {
         if (reach.isAckingPings()) {
             return false;
         }
-        responding += reach.fetchedAt() && !reach.isFetchFailing() ? 1 : 0;
-        tcpOnlyCount += reach.isTcpOnly() ? 1 : 0;
+        if (reach.fetchedAt() && !reach.isFetchFailing()) {
+            ++responding;
+        }
+        if (reach.isTcpOnly()) {
+            ++tcpOnlyCount;
+        }
     }
     return tcpOnlyCount > 1 || (responding == 1 && tcpOnlyCount == 1);
 }
@@ -161,8 +166,9 @@ void ReachabilityTracker::handleFetchFailure(base::Instant now,
     }
     // Many hosts have the same local addresses, such as 172.17.0.1 (Docker's bridge). A connection
     // to such an address never leaves this host, so a refusal is no evidence about the node.
-    const bool isRefusedByThisHost = failure.error == poller::FetchError::Refused &&
-                                     !failure.name.empty() && isOnThisHost(failure.address) &&
+    const bool isNamedPollRefused =
+        failure.error == poller::FetchError::Refused && !failure.name.empty();
+    const bool isRefusedByThisHost = isNamedPollRefused && isOnThisHost(failure.address) &&
                                      !isInClusterNetwork(failure.address.ip);
     reach->handlePollFailure(now, failure, isRefusedByThisHost);
 }

@@ -42,8 +42,9 @@ bool wasIsolated(const ClusterSnapshot& snapshot, std::string_view name, base::I
         return false;
     }
     const MemberHistory& history = status->history();
-    return (history.disputedSince && *history.disputedSince <= at + kOrderingTolerance) ||
-           overlapsAny(history.disputes, at) || wasDown(*status, at);
+    const bool isInCurrentDispute =
+        history.disputedSince && *history.disputedSince <= at + kOrderingTolerance;
+    return isInCurrentDispute || overlapsAny(history.disputes, at) || wasDown(*status, at);
 }
 
 }  // namespace
@@ -110,7 +111,8 @@ bool SuspicionTracker::handleAlive(std::string_view target, std::uint32_t incarn
 }
 
 void SuspicionTracker::endSuspicion(const std::string& target, TargetState& entry) {
-    if (std::exchange(entry.open, false)) {
+    if (entry.open) {
+        entry.open = false;
         m_changed.insert(target);
     }
 }
@@ -141,29 +143,35 @@ void SuspicionTracker::handleGossip(base::Instant now, const poller::GossipRecei
         return;
     }
     SuspicionSource source = SuspicionSource::Relayed;
-    if (gossip.from == gossip.node || (!dead && entry->open && entry->dead)) {
+    const bool suspectsDeadNode = !dead && entry->open && entry->dead;
+    if (gossip.from == gossip.node || suspectsDeadNode) {
         source = SuspicionSource::PushPull;
     } else if (gossip.from == gossip.sender) {
         source = SuspicionSource::Direct;
     }
     beginSuspicion(gossip.node, *entry, gossip.incarnation);
-    entry->dead = entry->dead || dead;
+    if (dead) {
+        entry->dead = true;
+    }
     entry->lastGossipAt = now;
     // Decide which node raised the suspicion first. If a node's member list showed the suspicion
     // well before this gossip arrived, keep that node as the origin. The gossip is less reliable,
     // because a node that learns of a suspicion through a push/pull gossips it under its own name.
-    const bool sooner = entry->first && now > entry->first->at + kGossipDelay;
-    if (!entry->isStartTimeUnknown &&
-        (!entry->first ||
-         (!entry->first->fromGossip && source != SuspicionSource::PushPull && !sooner))) {
+    const bool wasListedRecently =
+        entry->first && !entry->first->fromGossip && now <= entry->first->at + kGossipDelay;
+    const bool isOrigin =
+        !entry->first || (wasListedRecently && source != SuspicionSource::PushPull);
+    if (isOrigin && !entry->isStartTimeUnknown) {
         entry->first = FirstSuspicion{gossip.from, now, /*fromGossip=*/true};
     }
     for (SuspicionRecord& known : entry->suspicions) {
         if (known.suspecter == gossip.from && known.incarnation == gossip.incarnation) {
-            if (known.dead < dead || source < known.source) {
+            if ((dead && !known.dead) || source < known.source) {
                 m_changed.insert(gossip.node);
             }
-            known.dead = known.dead || dead;
+            if (dead) {
+                known.dead = true;
+            }
             known.source = std::min(known.source, source);
             return;
         }
@@ -191,7 +199,9 @@ void SuspicionTracker::handleView(const ViewMatrix& matrix, const poller::Member
             continue;
         }
         beginSuspicion(row.name(), *entry, row.incarnation);
-        entry->dead = entry->dead || row.state == wire::NodeState::Dead;
+        if (row.state == wire::NodeState::Dead) {
+            entry->dead = true;
+        }
         const bool hasChanged = matrix.hasEntryChanged(*member, *column);
         if (!entry->first && !entry->isStartTimeUnknown) {
             entry->isStartTimeUnknown = !hasChanged;
@@ -254,8 +264,9 @@ void SuspicionTracker::withdrawSuspicions(const ViewMatrix& matrix, const std::s
     bool isOpen = !entry.suspicions.empty();
     for (std::size_t column = 0; member && column < matrix.observers().size(); ++column) {
         const poller::ViewRow* row = matrix.row(*member, column);
-        isOpen =
-            isOpen || (row && isSuspectOrDead(row->state) && row->incarnation >= entry.incarnation);
+        if (row && isSuspectOrDead(row->state) && row->incarnation >= entry.incarnation) {
+            isOpen = true;
+        }
     }
     if (!isOpen) {
         endSuspicion(target, entry);
@@ -338,11 +349,14 @@ std::vector<std::string> SuspicionTracker::takeChangedNodes() {
 bool SuspicionTracker::isSuspectedInGossip(const ClusterSnapshot& snapshot,
                                            std::string_view target) const {
     const auto known = m_targets.find(target);
-    if (known == m_targets.end() || !known->second.open || known->second.suspicions.empty() ||
-        snapshot.now() > known->second.lastGossipAt + kMaxSuspicionAge) {
+    if (known == m_targets.end()) {
         return false;
     }
     const TargetState& entry = known->second;
+    if (!entry.open || entry.suspicions.empty() ||
+        snapshot.now() > entry.lastGossipAt + kMaxSuspicionAge) {
+        return false;
+    }
     if (!snapshot.matrix().findMember(target)) {
         return true;
     }
@@ -440,8 +454,10 @@ SuspicionTracker::TargetsBySuspecter SuspicionTracker::findFalseSuspicions(
         }
         for (const FirstSuspicion& suspicion : disproved) {
             // A member list does not show whether its node raised a suspicion or adopted it.
-            if (suspicion.fromGossip && suspicion.at > from &&
-                !wasDown(snapshot.status(*member), suspicion.at) &&
+            if (!suspicion.fromGossip || suspicion.at <= from) {
+                continue;
+            }
+            if (!wasDown(snapshot.status(*member), suspicion.at) &&
                 !wasIsolated(snapshot, suspicion.suspecter, suspicion.at)) {
                 found[suspicion.suspecter].insert(target);
             }

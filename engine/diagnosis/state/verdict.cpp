@@ -17,7 +17,9 @@ Tally dropSingleOutlier(Tally tally) {
                                            [](const auto* a, const auto* b) { return *a < *b; });
     if (**majority >= kMinMajority && tally.total() - **majority == 1) {
         for (std::uint32_t* count : counts) {
-            *count = count == *majority ? *count : 0;
+            if (count != *majority) {
+                *count = 0;
+            }
         }
     }
     return tally;
@@ -34,23 +36,24 @@ NodeVerdict verdictFromPeers(const VerdictInputs& votes) {
     // information than one that omits or suspects the member because it missed the leave.
     const bool leftGracefully =
         tally.left > 0 && (tally.alive == 0 || 2 * tally.left > tally.total());
-    if (votes.hasLeft || leftGracefully || (isDown && votes.serfLeft > votes.serfFailed)) {
-        return {Verdict::Left, false, false};
+    const bool hasLeftSerf = isDown && votes.serfLeft > votes.serfFailed;
+    if (votes.hasLeft || leftGracefully || hasLeftSerf) {
+        return {Verdict::Left};
     }
     if (tally.alive > 0 && tally.alive == tally.total()) {
-        return {Verdict::Alive, false, /*unread=*/true};
+        return {.verdict = Verdict::Alive, .indirect = true};
     }
     if (tally.alive == 0 && tally.suspect > 0) {
-        return {Verdict::Suspect, false, false};
+        return {Verdict::Suspect};
     }
     if (isDown) {
-        return {Verdict::Dead, false, false};
+        return {Verdict::Dead};
     }
     const Verdict majority =
         tally.alive >= tally.total() - tally.alive ? Verdict::Alive : Verdict::Dead;
     const bool known = votes.previous && *votes.previous != Verdict::Unknown;
     const Verdict verdict = known ? *votes.previous : majority;
-    return {verdict, votes.hasPersistentConflict, /*unread=*/verdict == Verdict::Alive};
+    return {verdict, votes.hasPersistentConflict, /*indirect=*/verdict == Verdict::Alive};
 }
 
 NodeVerdict verdictFromLocalNode(const VerdictInputs& votes) {
@@ -59,10 +62,10 @@ NodeVerdict verdictFromLocalNode(const VerdictInputs& votes) {
     }
     if (votes.localState == wire::NodeState::Left ||
         verdictFromPeers(votes).verdict == Verdict::Left) {
-        return {Verdict::Left, false, false};
+        return {Verdict::Left};
     }
     const bool isDead = votes.localState == wire::NodeState::Dead;
-    return {isDead ? Verdict::Dead : Verdict::Suspect, votes.hasPersistentConflict, false};
+    return {isDead ? Verdict::Dead : Verdict::Suspect, votes.hasPersistentConflict};
 }
 
 }  // namespace

@@ -18,9 +18,21 @@ namespace {
 constexpr std::size_t kMaxMetadataGroups = 32;
 
 bool isSameEntry(const poller::ViewRow& a, const poller::ViewRow& b) {
-    return a.state == b.state && a.incarnation == b.incarnation &&
-           (a.identity == b.identity || (a.identity->address() == b.identity->address() &&
-                                         isSameMetadata(a.identity->meta(), b.identity->meta())));
+    if (a.state != b.state || a.incarnation != b.incarnation) {
+        return false;
+    }
+    return a.identity == b.identity || (a.identity->address() == b.identity->address() &&
+                                        isSameMetadata(a.identity->meta(), b.identity->meta()));
+}
+
+bool haveDifferentAddresses(const poller::ViewRow& a, const poller::ViewRow& b) {
+    return a.identity != b.identity && !a.identity->address().isSameAddress(b.identity->address());
+}
+
+/// Compares the pointers first, because equal identities are usually the same object.
+bool haveConflictingMetadata(const poller::ViewRow& a, const poller::ViewRow& b) {
+    return a.incarnation == b.incarnation && a.identity != b.identity &&
+           !isSameMetadata(a.identity->meta(), b.identity->meta());
 }
 
 bool isLive(const poller::ViewRow& row) {
@@ -28,9 +40,10 @@ bool isLive(const poller::ViewRow& row) {
 }
 
 bool isNewer(const poller::ViewRow& row, const poller::ViewRow& than) {
-    return row.incarnation > than.incarnation ||
-           (row.incarnation == than.incarnation && row.state == wire::NodeState::Alive &&
-            than.state != wire::NodeState::Alive);
+    if (row.incarnation != than.incarnation) {
+        return row.incarnation > than.incarnation;
+    }
+    return row.state == wire::NodeState::Alive && than.state != wire::NodeState::Alive;
 }
 
 /// Compares the identity pointers first. Identities are shared, so most names need no string
@@ -110,13 +123,19 @@ void ViewMatrix::storeView(poller::MemberViewRef view, base::Instant first) {
     const std::string observer = observerKey(*view);
     Column& column = m_columns[findOrAddColumn(observer, first)];
     fillColumn(column, observer, *view);
-    m_revision += column.responding && column.view->partial == view->partial ? 0 : 1;
+    if (!column.responding || column.view->partial != view->partial) {
+        ++m_revision;
+    }
     if (column.responding) {
         --m_responderCount;
-        m_completeViewCount -= column.view->partial ? 0 : 1;
+        if (!column.view->partial) {
+            --m_completeViewCount;
+        }
     }
     ++m_responderCount;
-    m_completeViewCount += view->partial ? 0 : 1;
+    if (!view->partial) {
+        ++m_completeViewCount;
+    }
     column.responding = true;
     column.view = std::move(view);
     sortNames();
@@ -195,7 +214,11 @@ void ViewMatrix::fillColumn(Column& column, const std::string& observer,
         dropUntil(&row);
         const bool known = old < oldRows && hasSameName(before->rows[old], row);
         const Id id = known ? (*oldIds)[old] : findOrAddId(row.identity, from);
-        const poller::ViewRow* was = known ? &before->rows[old++] : nullptr;
+        const poller::ViewRow* was = nullptr;
+        if (known) {
+            was = &before->rows[old];
+            ++old;
+        }
         ids.push_back(id);
         if (slots.size() <= id) {
             slots.resize(std::max<std::size_t>(m_names->byId.size(), id + 1));
@@ -261,10 +284,14 @@ void ViewMatrix::setResponding(std::size_t observer, bool responding) {
     }
     ++m_revision;
     column.responding = responding;
-    const std::size_t isComplete = column.view->partial ? 0 : 1;
-    m_responderCount = responding ? m_responderCount + 1 : m_responderCount - 1;
-    m_completeViewCount =
-        responding ? m_completeViewCount + isComplete : m_completeViewCount - isComplete;
+    const std::size_t completeViews = column.view->partial ? 0 : 1;
+    if (responding) {
+        ++m_responderCount;
+        m_completeViewCount += completeViews;
+    } else {
+        --m_responderCount;
+        m_completeViewCount -= completeViews;
+    }
 }
 
 void ViewMatrix::removeObserver(std::string_view observer) {
@@ -451,8 +478,10 @@ Tally ViewMatrix::tally(std::size_t member) const {
     Tally tally{counts.alive, counts.suspect, counts.dead, counts.left, 0};
     const std::optional<std::size_t> self = selfColumn(member);
     const bool countsSelf = self && m_columns[*self].responding && !m_columns[*self].view->partial;
-    tally.absent = static_cast<std::uint32_t>(m_completeViewCount) - (countsSelf ? 1 : 0) -
-                   counts.completeViews;
+    tally.absent = static_cast<std::uint32_t>(m_completeViewCount) - counts.completeViews;
+    if (countsSelf) {
+        --tally.absent;
+    }
     return tally;
 }
 
@@ -488,8 +517,8 @@ const ViewMatrix::Summary& ViewMatrix::computeSummary(Id id) const {
         if (!row) {
             continue;
         }
-        const bool isRunning = column.responding && isLive(*row);
-        if (!newest || (isRunning && !isNewestCurrent) || isNewer(*row, *newest)) {
+        const bool replacesStaleEntry = !isNewestCurrent && column.responding && isLive(*row);
+        if (!newest || replacesStaleEntry || isNewer(*row, *newest)) {
             newest = row;
             isNewestCurrent = column.responding;
             summary.newestColumn = static_cast<ColumnIndex>(&column - m_columns.data());
@@ -498,17 +527,14 @@ const ViewMatrix::Summary& ViewMatrix::computeSummary(Id id) const {
             continue;
         }
         if (isLive(*row)) {
-            summary.hasAddressConflict =
-                summary.hasAddressConflict ||
-                (lastLive && lastLive->identity != row->identity &&
-                 !lastLive->identity->address().isSameAddress(row->identity->address()));
+            if (lastLive && haveDifferentAddresses(*lastLive, *row)) {
+                summary.hasAddressConflict = true;
+            }
             lastLive = row;
         }
         // Each entry is compared only with the newest entry so far, so a metadata difference at an
-        // older incarnation can be missed. Pointers are compared first, because equal identities
-        // are usually the same object. The flag only triggers a more detailed check.
-        if (first && first->incarnation == row->incarnation && first->identity != row->identity &&
-            !isSameMetadata(first->identity->meta(), row->identity->meta())) {
+        // older incarnation can be missed. The flag only triggers a more detailed check.
+        if (first && haveConflictingMetadata(*first, *row)) {
             summary.hasMetadataConflict = true;
         }
         if (!first || first->incarnation < row->incarnation) {
