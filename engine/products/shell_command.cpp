@@ -20,9 +20,11 @@ std::string shellQuote(std::string_view argument) {
                            argument.find("\\x") == std::string_view::npos;
     std::string text = printable ? "'" : "$'";
     for (const char c : argument) {
+        const bool isPrintableAscii = c >= ' ' && c <= '~';
+        const bool needsEscape = !isPrintableAscii || c == '\'' || c == '\\';
         if (printable && c == '\'') {
             text += "'\\''";
-        } else if (printable || (c >= ' ' && c < 0x7f && c != '\'' && c != '\\')) {
+        } else if (printable || !needsEscape) {
             text += c;
         } else {
             const auto byte = static_cast<std::uint8_t>(c);

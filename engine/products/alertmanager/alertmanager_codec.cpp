@@ -272,7 +272,9 @@ bool decodeAlertmanagerState(base::BytesView bytes, diagnosis::StateBuilder& out
             return false;
         }
         const std::optional<AlertmanagerKey> key = parsePartKey(part.key());
-        hasKnownKey = hasKnownKey || key;
+        if (key) {
+            hasKnownKey = true;
+        }
         if (key && !key->organization.empty()) {
             out.setProgramName("Grafana");
         }

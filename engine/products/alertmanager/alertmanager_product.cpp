@@ -99,7 +99,9 @@ StateTable describeSilences(const StateCopies& copies, StateReport& report) {
     std::size_t complete = 0;
     for (const RecordCopies& each : records) {
         const AlertmanagerSilence silence = readSilence(each.record);
-        complete += each.missingOn.empty() ? 1 : 0;
+        if (each.missingOn.empty()) {
+            ++complete;
+        }
         byEnd.emplace(silence.endsAt, StateRow{silence.id + each.firstNode,
                                                {{formatMatchers(silence)},
                                                 {describeSilenceState(silence, copies.wallTime)},

@@ -17,8 +17,11 @@ constexpr std::string_view kConsulLeaderTable = "leader";
 
 /// Returns true if `name` ends in "." and the datacenter, as in "db-1.dc1".
 bool hasDatacenterSuffix(std::string_view name, std::string_view datacenter) {
-    return !datacenter.empty() && name.size() > datacenter.size() + 1 &&
-           name.ends_with(datacenter) && name[name.size() - datacenter.size() - 1] == '.';
+    if (datacenter.empty() || !name.ends_with(datacenter)) {
+        return false;
+    }
+    name.remove_suffix(datacenter.size());
+    return name.size() > 1 && name.ends_with('.');
 }
 
 /// Agents add a node with this tag to the catalog.

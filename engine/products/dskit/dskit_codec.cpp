@@ -149,16 +149,20 @@ bool addPairRecords(const DskitPair& pair, diagnosis::StateBuilder& out) {
 }
 
 bool isRingValue(const DskitPair& pair) {
-    return pair.codec.ends_with("ringDesc") || pair.codec.ends_with("RingDesc") ||
-           pair.key.ends_with("ring") || pair.key.find("partition") != std::string::npos;
+    const bool hasRingCodec = pair.codec.ends_with("ringDesc") || pair.codec.ends_with("RingDesc");
+    const bool hasRingKey =
+        pair.key.ends_with("ring") || pair.key.find("partition") != std::string::npos;
+    return hasRingCodec || hasRingKey;
 }
 
 }  // namespace
 
 std::optional<DskitPair> decodeDskitMessage(base::BytesView bytes) {
     dskit::PairPb pb;
-    if (!parse(pb, bytes) || pb.key().empty() || pb.key().size() > kMaxIdentifierBytes ||
-        pb.codec().empty()) {
+    if (!parse(pb, bytes)) {
+        return std::nullopt;
+    }
+    if (pb.key().empty() || pb.key().size() > kMaxIdentifierBytes || pb.codec().empty()) {
         return std::nullopt;
     }
     return DskitPair{pb.key(), base::toBytes(std::string_view(pb.value())), pb.codec(),
@@ -181,7 +185,8 @@ bool decodeDskitState(base::BytesView bytes, diagnosis::StateBuilder& out) {
             continue;
         }
         if (!addPairRecords(*pair, out)) {
-            if (++undecodedCount <= kMaxDskitPairs) {
+            ++undecodedCount;
+            if (undecodedCount <= kMaxDskitPairs) {
                 out.addUndecoded(pair->key, pair->value.size());
             } else {
                 unnamedBytes += pair->value.size();
@@ -225,7 +230,8 @@ std::optional<std::vector<RingInstance>> decodeRing(base::BytesView value, std::
         }
         // The limit bounds the time and memory for sorting.
         for (const std::uint32_t token : from.tokens()) {
-            if (++tokenCount <= kMaxSortedTokens) {
+            ++tokenCount;
+            if (tokenCount <= kMaxSortedTokens) {
                 zones[from.zone()].emplace_back(token,
                                                 static_cast<std::uint32_t>(instances.size()));
             }

@@ -53,8 +53,11 @@ public:
 
     /// Only dskit has the TCP-only transport, so that identifies even a node without state.
     bool decodeState(const poller::MemberView& view, StateBuilder& out) const override {
-        return decodeDskitState(view.userState, out) ||
-               (view.tcpOnly && !view.partial && view.userState.empty() && view.omitted.size == 0);
+        if (decodeDskitState(view.userState, out)) {
+            return true;
+        }
+        const bool hasNoState = !view.partial && view.userState.empty() && view.omitted.size == 0;
+        return view.tcpOnly && hasNoState;
     }
 
     /// Decodes dskit's zone-aware routing metadata: version 1, the role and the length-prefixed

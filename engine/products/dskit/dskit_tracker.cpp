@@ -107,12 +107,18 @@ std::vector<std::string> findFormerProcesses(const ObservationStore& store,
                                   stripRandomSuffix(successor->second) == stripRandomSuffix(name);
         const auto row = store.matrix.findMember(name);
         const bool isDown = member.verdict() == Verdict::Dead || member.verdict() == Verdict::Left;
-        if ((hasRestarted || released.contains(name)) && isDown && row &&
-            store.matrix.tally(*row).listedCount() == 0) {
+        const bool isReaped = isDown && row && store.matrix.tally(*row).listedCount() == 0;
+        if (isReaped && (hasRestarted || released.contains(name))) {
             gone.push_back(name);
         }
     }
     return gone;
+}
+
+/// Returns true if the first ring is an ingester ring with one instance.
+bool hasSingleIngester(const DskitTracker& dskit) {
+    const auto& rings = dskit.rings();
+    return !rings.empty() && rings.front().isIngesterRing() && rings.front().rows.size() == 1;
 }
 
 }  // namespace
@@ -123,8 +129,9 @@ void DskitTracker::handleView(const poller::MemberView& view) {
     if (!isTruncated && !view.partial) {
         m_completeAt = view.receivedAt;
         m_isAlwaysTruncated = false;
-    } else if (!m_completeAt || view.receivedAt > *m_completeAt + kHeartbeatWatchTime) {
-        m_isAlwaysTruncated = m_isAlwaysTruncated || isTruncated;
+    } else if (isTruncated &&
+               (!m_completeAt || view.receivedAt > *m_completeAt + kHeartbeatWatchTime)) {
+        m_isAlwaysTruncated = true;
     }
     for (const poller::StateRecord ring : view.state->records(kUndecodedRingTable)) {
         if (m_undecodedRings.size() < kMaxDskitPairs ||
@@ -268,7 +275,9 @@ bool DskitTracker::describeGroups(const std::vector<std::vector<std::string>>& g
             if (row.isHealthy && isInGroup(row.node)) {
                 ++usable;
                 for (const auto& [node, heartbeat] : instances.at(row.entry.id).copies) {
-                    wereJoined = wereJoined || !isInGroup(node);
+                    if (!isInGroup(node)) {
+                        wereJoined = true;
+                    }
                 }
             }
         }
@@ -306,8 +315,8 @@ void DskitTracker::summarize(const ClusterStatus& status, const ObservationStore
         }
         addFailure(plural(keys.size(), "Rings: the ring {0} is not decoded",
                           "Rings: the rings {0} are not decoded", formatList(keys, 2)));
-    } else if (!hasPartitionRing() && !rings().empty() && rings().front().isIngesterRing() &&
-               rings().front().rows.size() == 1 && countResponses(status).expected > 1) {
+    } else if (!hasPartitionRing() && hasSingleIngester(*this) &&
+               countResponses(status).expected > 1) {
         addFailure(
             phrase("Rings: only one ingester, so writes fail unless the replication factor is 1"));
     } else if (!rings().empty() || !partitionRings().empty()) {

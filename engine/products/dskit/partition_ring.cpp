@@ -44,7 +44,9 @@ Phrase PartitionRing::summary() const {
     for (const RingPartition& partition : partitions) {
         if (partition.state == PartitionState::Active) {
             ++active;
-            readable += partition.hasHealthyOwner() ? 1 : 0;
+            if (partition.hasHealthyOwner()) {
+                ++readable;
+            }
         }
     }
     return phrase("{0} of {1} active partitions readable", readable, active);
@@ -74,7 +76,9 @@ void PartitionRingMerger::merge(const poller::DecodedState& state, base::Instant
             (m_entryCount >= kMaxStateRecords && !m_rings.contains(table.scope))) {
             continue;
         }
-        m_entryCount += m_rings.contains(table.scope) ? 0 : 1;
+        if (!m_rings.contains(table.scope)) {
+            ++m_entryCount;
+        }
         Ring& ring = m_rings[table.scope];
         ring.listedAt = now;
         // The owners come first, so that the limit cannot leave a partition without them.

@@ -38,9 +38,10 @@ void reportRingAddresses(const RuleContext& context, const std::string& key,
     std::set<base::IpAddress> hosts;
     for (const auto& [id, instance] : ring.instances) {
         // An entry keeps the address of a dead process until its successor sends a heartbeat.
-        if (!instance.liveAddress || instance.hasLeft() || instance.entry.state == "LEAVING" ||
-            instance.heartbeat == RingTracker::Heartbeat::Stopped ||
-            instance.heartbeatSince <= instance.nodeSince) {
+        const bool mayBeOutdated = instance.heartbeat == RingTracker::Heartbeat::Stopped ||
+                                   instance.heartbeatSince <= instance.nodeSince;
+        const bool isDeparting = instance.hasLeft() || instance.entry.state == "LEAVING";
+        if (!instance.liveAddress || isDeparting || mayBeOutdated) {
             continue;
         }
         const base::IpAddress& ip = instance.liveAddress->ip;
@@ -54,19 +55,22 @@ void reportRingAddresses(const RuleContext& context, const std::string& key,
     for (const auto& [address, nodes] : byAddress) {
         const auto endpoint = base::Endpoint::parse(address);
         const Phrase names = formatList(nodes, 3);
+        const bool hasUnroutableIp =
+            endpoint && (endpoint->ip.isLoopback() || endpoint->ip.isUnspecified());
+        const bool differsFromGossip = endpoint && !gossipAddresses.contains(address);
+        // If no instance uses its gossip address, the cluster may have a second network.
+        const bool isUnexpected =
+            differsFromGossip && (!gossipAddresses.empty() || findHostLocalNetwork(endpoint->ip));
         Phrase title;
-        if (address.starts_with("localhost:") ||
-            (endpoint && (endpoint->ip.isLoopback() || endpoint->ip.isUnspecified()))) {
+        if (address.starts_with("localhost:") || hasUnroutableIp) {
             title = phrase("Unroutable ring address: {0} ({1})", names, address);
         } else if (nodes.size() > 1) {
             title = phrase("Shared ring address: {0} ({1})", names, address);
-        } else if (endpoint && !gossipAddresses.contains(address) &&
-                   !isGossipAddressInDoubt(context, nodes.front()) &&
-                   (!gossipAddresses.empty() || findHostLocalNetwork(endpoint->ip))) {
-            // If no instance uses its gossip address, the cluster may have a second network.
+        } else if (isUnexpected && !isGossipAddressInDoubt(context, nodes.front())) {
             title = phrase("Unexpected ring address: {0} ({1})", names, address);
         }
-        if (hosts.size() > 1 && !title.empty() && reported.insert(nodes.front()).second) {
+        if (hosts.size() > 1 && !title.empty() && !reported.contains(nodes.front())) {
+            reported.insert(nodes.front());
             reportRingAddress(key, address, title, nodes, out);
         }
     }
@@ -106,11 +110,14 @@ void reportWrongGossipAddresses(const RuleContext& context, const DskitTracker& 
         if (!registered || !node || node->address().ip.empty()) {
             continue;
         }
+        const bool sendsHeartbeats =
+            instance.step && instance.heartbeat == RingTracker::Heartbeat::Current;
+        const bool isUnreachable = facts.hasAll({Fact::FetchFailed, Fact::NeverResponded});
         if (registered->ip == node->address().ip) {
-            hasMatchingInstance = hasMatchingInstance || facts.has(Fact::MemberList);
-        } else if (facts.hasAll({Fact::FetchFailed, Fact::NeverResponded}) &&
-                   !facts.has(Fact::AddressInvalid) && instance.step &&
-                   instance.heartbeat == RingTracker::Heartbeat::Current) {
+            if (facts.has(Fact::MemberList)) {
+                hasMatchingInstance = true;
+            }
+        } else if (sendsHeartbeats && isUnreachable && !facts.has(Fact::AddressInvalid)) {
             differing.emplace_back(&instance, node);
         }
     }

@@ -63,7 +63,9 @@ void addIsolationFacts(const RingStatus& ring, Evidence& evidence) {
         for (const RingRow& row : ring.rows) {
             if (row.isHealthy && row.node != node.name()) {
                 ++peers;
-                outdated += std::ranges::count(row.outdatedCopies, node.name()) > 0 ? 1 : 0;
+                if (std::ranges::count(row.outdatedCopies, node.name()) > 0) {
+                    ++outdated;
+                }
             }
         }
         node.facts.add(CutOffFromPeers,
@@ -87,9 +89,12 @@ void requestOrphanPolls(const Observations& observed, const RingTracker& tracker
     for (const auto& [key, ring] : tracker.rings()) {
         for (const auto& [id, instance] : ring.instances) {
             const auto address = base::Endpoint::parse(instance.entry.address);
-            if (address && !instance.hasLeft() && !instance.liveAddress &&
-                !findStatus(snapshot, instance.node) && polled.size() < kMaxPolls &&
-                polled.insert(id).second) {
+            if (!address || instance.hasLeft()) {
+                continue;
+            }
+            const bool hasKnownNode = instance.liveAddress || findStatus(snapshot, instance.node);
+            if (!hasKnownNode && polled.size() < kMaxPolls && !polled.contains(id)) {
+                polled.insert(id);
                 evidence.probeRequests.push_back({Probe::AddressPoll, id, {address->ip, port}});
             }
         }

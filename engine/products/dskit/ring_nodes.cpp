@@ -20,8 +20,9 @@ RingNodes::RingNodes(const ViewMatrix& matrix, const ReachabilityTracker& reacha
         const poller::ViewRow* entry = matrix.newestEntry(member);
         const Reachability* reach = reachability.find(name);
         const auto column = matrix.findObserver(name);
-        const bool hasExited = reach && reach->isConnectionRefused() &&
-                               (reach->respondsAsAdvertised() || matrix.tally(member).suspect > 0);
+        const bool isRefused = reach && reach->isConnectionRefused();
+        const bool hasExited =
+            isRefused && (reach->respondsAsAdvertised() || matrix.tally(member).suspect > 0);
         Node node{name, entry ? entry->identity->address() : base::Endpoint()};
         const poller::MemberView* lastView = lastViews[node.address];
         const bool isDisplaced = lastView && lastView->observer != name &&
@@ -54,7 +55,9 @@ const RingNodes::Node* RingNodes::findInstance(std::string_view id,
     const Node* best = find(id);
     for (auto [named, end] = m_namesById.equal_range(id); named != end; ++named) {
         const Node* node = find(named->second);
-        best = !best || rank(node) > rank(best) ? node : best;
+        if (!best || rank(node) > rank(best)) {
+            best = node;
+        }
     }
     return best && best->liveness != Liveness::NeverListed ? best : nullptr;
 }

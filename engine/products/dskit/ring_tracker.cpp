@@ -44,10 +44,10 @@ std::optional<base::Duration> findMedianStep(const RingTracker::Ring& ring) {
 /// Returns the state that the product's ring page shows with the default heartbeat timeout.
 std::string findDisplayedState(const RingTracker::Instance& instance) {
     using enum RingTracker::Heartbeat;
-    const bool hasTimedOut =
-        (instance.heartbeat == Stopped && instance.age > kRingHeartbeatTimeout) ||
-        (instance.heartbeat == Skewed && instance.skew < -kRingHeartbeatTimeout);
-    return hasTimedOut ? "UNHEALTHY" : instance.entry.state;
+    const bool hasTimedOut = instance.heartbeat == Stopped && instance.age > kRingHeartbeatTimeout;
+    const bool isClockTooFarBehind =
+        instance.heartbeat == Skewed && instance.skew < -kRingHeartbeatTimeout;
+    return hasTimedOut || isClockTooFarBehind ? "UNHEALTHY" : instance.entry.state;
 }
 
 base::Duration measureLag(const RingTracker::Instance& instance, std::uint32_t heartbeat) {
@@ -135,7 +135,9 @@ void RingTracker::merge(const std::string& sender, const poller::RecordTable& ta
         }
         const auto ownership = isNew || hasAllTokens ? entry.ownership : instance.entry.ownership;
         const std::uint32_t last = instance.entry.heartbeat;
-        if (isNew || entry.heartbeat > last || (entry.heartbeat == last && entry.state == "LEFT")) {
+        const bool supersedesEntry =
+            entry.heartbeat > last || (entry.heartbeat == last && entry.state == "LEFT");
+        if (isNew || supersedesEntry) {
             if (entry.state != instance.entry.state) {
                 instance.stateSince = m_updatedAt;
             } else if (m_updatedAt > instance.knownSince + kHeartbeatSlack && !instance.hasLeft()) {
@@ -255,7 +257,9 @@ void RingTracker::assignNodes(const RingNodes& nodes) {
         const RingNodes::Node* known = nodes.find(instance.node);
         const bool isAdvancing =
             instance.step && m_updatedAt <= instance.heartbeatSince + findOverdueAge(ring);
-        if ((known && known->isRunning()) || !(isAdvancing || (namedIds.empty() && !known))) {
+        const bool isRunning = known && known->isRunning();
+        const bool canMatchByAddress = isAdvancing || (namedIds.empty() && !known);
+        if (isRunning || !canMatchByAddress) {
             return known;
         }
         for (const RingNodes::Node* node : nodes.findRunningAt(instance.entry.address)) {
@@ -268,7 +272,9 @@ void RingTracker::assignNodes(const RingNodes& nodes) {
     for (auto& [key, ring] : m_rings) {
         for (auto& [id, instance] : ring.instances) {
             const RingNodes::Node* node = nodes.findInstance(id, instance.node);
-            node = node ? node : findByAddress(ring, instance);
+            if (!node) {
+                node = findByAddress(ring, instance);
+            }
             const std::string& name = node ? node->name : id;
             if (!instance.node.empty() && instance.node != name) {
                 instance.nodeSince = m_updatedAt;
@@ -291,8 +297,13 @@ std::optional<base::Duration> RingTracker::estimateClockOffset(
     std::vector<base::Duration> lowerBounds;
     for (const auto& [key, ring] : m_rings) {
         for (const auto& [id, instance] : ring.instances) {
-            if (instance.liveAddress && !instance.hasLeft()) {
-                (instance.step ? samples : lowerBounds).push_back(measureClockOffset(instance));
+            if (!instance.liveAddress || instance.hasLeft()) {
+                continue;
+            }
+            if (instance.step) {
+                samples.push_back(measureClockOffset(instance));
+            } else {
+                lowerBounds.push_back(measureClockOffset(instance));
             }
         }
     }
@@ -344,9 +355,9 @@ std::vector<std::string> RingTracker::listOutdatedCopies(const Ring& ring,
                              std::max(instance.knownSince, copy.firstAt) + kRingPropagationTime;
         } else if (const auto lag = measureLag(instance, heartbeat->second); lag > kMinRingLag) {
             // A copy that lacks only the latest heartbeat may be about to receive it.
+            const bool exceedsInterval = instance.step && lag > *instance.step;
             const bool lacksSeveral =
-                instance.step && lag > *instance.step &&
-                instance.stateSince < instance.heartbeatSince &&
+                exceedsInterval && instance.stateSince < instance.heartbeatSince &&
                 lag + sinceHeartbeat > std::max(kMinRingLag, findOverdueAge(ring));
             isOutdated =
                 (lacksSeveral && copy.receivedAt > instance.nodeSince + kRingPropagationTime) ||

@@ -42,19 +42,27 @@ void reportUnreadablePartitions(const RuleContext& context, const PartitionRing&
         if (partition.state != PartitionState::Active || partition.hasHealthyOwner()) {
             continue;
         }
-        finding = finding ? finding : &out.add(ring.key);
+        if (!finding) {
+            finding = &out.add(ring.key);
+        }
         ids.push_back(std::to_string(partition.id));
         std::vector<std::string> owners;
-        bool haveAllFailed = true;
         for (const PartitionOwner& owner : partition.owners) {
             owners.push_back(owner.id);
             finding->culprit(owner.node);
-            haveAllFailed = haveAllFailed && hasOwnerFailed(context, ring, owner, out.rechecks());
         }
-        isCertain = isCertain || haveAllFailed;
-        finding->evidence(owners.empty() ? phrase("Partition {0} has no owner", partition.id)
-                                         : phrase("Owners of partition {0}: {1}", partition.id,
-                                                  formatList(owners)));
+        const auto hasFailed = [&](const PartitionOwner& owner) {
+            return hasOwnerFailed(context, ring, owner, out.rechecks());
+        };
+        if (std::ranges::all_of(partition.owners, hasFailed)) {
+            isCertain = true;
+        }
+        if (owners.empty()) {
+            finding->evidence(phrase("Partition {0} has no owner", partition.id));
+        } else {
+            finding->evidence(
+                phrase("Owners of partition {0}: {1}", partition.id, formatList(owners)));
+        }
     }
     if (!finding) {
         return;
@@ -125,8 +133,10 @@ void reportFailingWrites(const RuleContext& context, const RingStatus& ring, Rep
             continue;
         }
         rows.push_back(&row);
-        if ((!row.isHealthy && hasInstanceFailed(context, instance, out.rechecks())) ||
-            (!group.empty() && std::ranges::none_of(group, isCurrent))) {
+        const bool hasFailed =
+            !row.isHealthy && hasInstanceFailed(context, instance, out.rechecks());
+        const bool isOutdatedInGroup = !group.empty() && std::ranges::none_of(group, isCurrent);
+        if (hasFailed || isOutdatedInGroup) {
             failed.push_back(&row);
         }
     }

@@ -19,7 +19,8 @@ void reportLaggingClocks(const RuleContext& context, const SerfStatusTracker& se
         for (std::size_t i = 0; i < agent.lags.size(); ++i) {
             const auto& lag = agent.lags[i];
             const auto* peer = lag ? serf.findAgent(lag->peer) : nullptr;
-            if (!peer || peer->clocks[i] < lag->target || !isRunningPeer(snapshot, name) ||
+            const bool isPeerStillAhead = peer && peer->clocks[i] >= lag->target;
+            if (!isPeerStillAhead || !isRunningPeer(snapshot, name) ||
                 !isRunningPeer(snapshot, lag->peer)) {
                 continue;
             }

@@ -170,7 +170,8 @@ bool decodeSerfState(base::BytesView state, StateBuilder& out,
         Field{"LTime", readClock(0)}, Field{"EventLTime", readClock(1)},
         Field{"QueryLTime", readClock(2)}, Field{"Events", readSlots},
         Field{"LeftMembers", readLeftMembers}, Field{"StatusLTimes", readStatusTimes});
-    if (!isValid || !clocks[0] || !clocks[1] || !memberCount) {
+    const bool hasRequiredFields = clocks[0] && clocks[1] && memberCount;
+    if (!isValid || !hasRequiredFields) {
         return false;
     }
     out.selectTable(kSerfClockTable);

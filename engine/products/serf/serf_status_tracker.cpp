@@ -1,7 +1,6 @@
 #include "engine/products/serf/serf_status_tracker.h"
 
 #include <algorithm>
-#include <tuple>
 
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/limits.h"
@@ -23,18 +22,40 @@ bool isBehind(std::uint64_t clock, std::uint64_t target) {
     return target > clock && target - clock >= kSerfClockLag;
 }
 
+/// Records the clocks in which `peer` is behind `agent`, the sender of `view`. A peer that was
+/// polled just before the agent would otherwise wait a whole rotation for its comparison.
+void recordPeerLags(const poller::MemberView& view, const SerfStatusTracker::Agent& agent,
+                    SerfStatusTracker::Agent& peer) {
+    if (peer.polledAt + kSettleTime <= view.requestedAt) {
+        return;
+    }
+    for (std::size_t i = 0; i < SerfStatusTracker::ClockCount; ++i) {
+        if (!peer.lags[i] && isBehind(peer.clocks[i], agent.clocks[i])) {
+            peer.lags[i] = {agent.clocks[i], view.observer, view.receivedAt};
+        }
+    }
+}
+
 }  // namespace
 
 std::optional<app_protocols::SerfStatus> SerfStatusTracker::Lists::findStatus(
     std::string_view node) const {
     const auto at = std::partition_point(departed.begin(), departed.end(),
                                          [node](const auto& entry) { return entry.first < node; });
-    return at != departed.end() && at->first == node ? std::optional(at->second) : std::nullopt;
+    if (at == departed.end() || at->first != node) {
+        return std::nullopt;
+    }
+    return at->second;
+}
+
+void SerfStatusTracker::Intent::addAgent(const std::string& name) {
+    if (agents.size() < kMaxNamedSuspecters) {
+        agents.insert(name);
+    }
 }
 
 void SerfStatusTracker::handleView(const poller::MemberView& view) {
-    if (!view.hasCompleteState() || view.observer.empty() ||
-        (m_agents.size() >= kMaxTracked && !m_agents.contains(view.observer))) {
+    if (!view.hasCompleteState() || view.observer.empty() || !canTrack(m_agents, view.observer)) {
         return;
     }
     ++m_responseNumber;
@@ -46,53 +67,67 @@ void SerfStatusTracker::handleView(const poller::MemberView& view) {
     if (Member* self = findOrAddMember(view.observer)) {
         self->agent = &agent;
     }
-    markLiveMembers(view, agent);
-    const auto lists = m_lists.emplace(readLists(view, agent), 0).first;
-    ++lists->second;
+    const HighestClocks highest = markLiveMembers(view, agent);
+    updateClockLags(view, highest, agent);
+    auto& [lists, agentCount] = *m_lists.emplace(readLists(view, agent), 0).first;
+    ++agentCount;
     releaseLists(agent);
-    agent.lists = &lists->first;
+    agent.lists = &lists;
 }
 
 SerfStatusTracker::Member* SerfStatusTracker::findOrAddMember(std::string_view name) {
     if (const auto known = m_members.find(name); known != m_members.end()) {
         return &known->second;
     }
-    return m_members.size() < kMaxTracked ? &m_members[std::string(name)] : nullptr;
+    if (m_members.size() >= kMaxTracked) {
+        return nullptr;
+    }
+    return &m_members[std::string(name)];
 }
 
-/// Also compares the agent's clocks with those of its live peers. Agents of other pools have
-/// unrelated clocks.
-void SerfStatusTracker::markLiveMembers(const poller::MemberView& view, Agent& agent) {
-    std::array<std::pair<std::uint64_t, std::string_view>, ClockCount> highest{};
+/// Also records the lags of the agent's live peers and returns their highest clocks. Other agents
+/// are ignored, because they may belong to another pool with unrelated clocks.
+SerfStatusTracker::HighestClocks SerfStatusTracker::markLiveMembers(const poller::MemberView& view,
+                                                                    const Agent& agent) {
+    HighestClocks highest{};
     for (const poller::ViewRow& row : view.rows) {
-        Member* member = wire::isLiveState(row.state) ? findOrAddMember(row.name()) : nullptr;
+        if (!wire::isLiveState(row.state)) {
+            continue;
+        }
+        Member* member = findOrAddMember(row.name());
         if (!member) {
             continue;
         }
         member->liveIn = m_responseNumber;
-        member->failedSince = member->leftSince = std::nullopt;
-        for (std::size_t i = 0; member->agent && i < ClockCount; ++i) {
-            if (member->agent->clocks[i] > highest[i].first) {
-                highest[i] = {member->agent->clocks[i], row.name()};
-            }
-            // A peer that was polled first may otherwise wait a whole rotation for its comparison.
-            Agent& peer = *member->agent;
-            if (!peer.lags[i] && isBehind(peer.clocks[i], agent.clocks[i]) &&
-                peer.polledAt + kSettleTime > view.requestedAt) {
-                peer.lags[i] = {agent.clocks[i], view.observer, view.receivedAt};
+        member->failedSince.reset();
+        member->leftSince.reset();
+        if (Agent* peer = member->agent) {
+            recordPeerLags(view, agent, *peer);
+            for (std::size_t i = 0; i < ClockCount; ++i) {
+                if (peer->clocks[i] > highest[i].value) {
+                    highest[i] = {peer->clocks[i], row.name()};
+                }
             }
         }
     }
+    return highest;
+}
+
+void SerfStatusTracker::updateClockLags(const poller::MemberView& view,
+                                        const HighestClocks& highest, Agent& agent) const {
     for (std::size_t i = 0; i < ClockCount; ++i) {
         std::optional<ClockLag>& lag = agent.lags[i];
-        const Agent* peer = lag ? findAgent(lag->peer) : nullptr;
-        // The clocks reset when the whole cluster restarts, so the peer must still have the value.
-        if (!peer || peer->clocks[i] < lag->target || !isBehind(agent.clocks[i], lag->target) ||
-            !view.find(lag->peer)) {
-            lag.reset();
+        if (lag) {
+            const Agent* peer = findAgent(lag->peer);
+            // A restart of the whole cluster resets the clocks, which ends the lag.
+            const bool peerHasTarget = peer && peer->clocks[i] >= lag->target;
+            const bool hasCaughtUp = !isBehind(agent.clocks[i], lag->target);
+            if (!peerHasTarget || hasCaughtUp || !view.find(lag->peer)) {
+                lag.reset();
+            }
         }
-        if (!lag && isBehind(agent.clocks[i], highest[i].first)) {
-            lag = {highest[i].first, std::string(highest[i].second), view.receivedAt};
+        if (!lag && isBehind(agent.clocks[i], highest[i].value)) {
+            lag = {highest[i].value, std::string(highest[i].peer), view.receivedAt};
         }
     }
 }
@@ -108,7 +143,9 @@ SerfStatusTracker::Lists SerfStatusTracker::readLists(const poller::MemberView& 
         departed.emplace(name, app_protocols::SerfStatus::Left);
         if (Member* member = findOrAddMember(name)) {
             member->leftIn = m_responseNumber;
-            member->leftSince = member->leftSince.value_or(view.receivedAt);
+            if (!member->leftSince) {
+                member->leftSince = view.receivedAt;
+            }
         }
     }
     for (const poller::StateRecord record : view.state->records(kSerfStatusTable)) {
@@ -122,14 +159,18 @@ SerfStatusTracker::Lists SerfStatusTracker::readLists(const poller::MemberView& 
             }
         } else if (member->liveIn == m_responseNumber && member->leftIn != m_responseNumber) {
             const bool isSelf = member->agent == &agent;
-            agent.selfTime = isSelf ? ltime : agent.selfTime;
+            if (isSelf) {
+                agent.selfTime = ltime;
+            }
             updateIntent(view, ltime, isSelf, *member);
         } else {
             if (member->intent) {
                 member->intent->agents.erase(view.observer);
             }
-            if (departed.emplace(name, app_protocols::SerfStatus::Failed).second) {
-                member->failedSince = member->failedSince.value_or(view.receivedAt);
+            // A member that is listed as left keeps that status.
+            const bool isFailed = departed.emplace(name, app_protocols::SerfStatus::Failed).second;
+            if (isFailed && !member->failedSince) {
+                member->failedSince = view.receivedAt;
             }
         }
     }
@@ -142,6 +183,8 @@ SerfStatusTracker::Lists SerfStatusTracker::readLists(const poller::MemberView& 
     return lists;
 }
 
+/// Handles the status time `ltime` that `view` reports for a live member. `isSelf` is true if the
+/// view is the member's own.
 void SerfStatusTracker::updateIntent(const poller::MemberView& view, std::uint64_t ltime,
                                      bool isSelf, Member& member) {
     if (ltime > member.statusTime) {
@@ -149,28 +192,41 @@ void SerfStatusTracker::updateIntent(const poller::MemberView& view, std::uint64
         member.statusSince = view.receivedAt;
         member.isStatusChecked = false;
     }
-    std::unique_ptr<Intent>& intent = member.intent;
-    if (intent && ltime < intent->ltime) {
-        if (isSelf) {
-            intent->isMissed =
-                view.requestedAt >= intent->since + estimateGossipPropagationTime(view.rows.size());
-        }
-        intent->agents.erase(view.observer);
+    if (member.intent) {
+        reviseIntent(view, ltime, isSelf, member);
     }
-    if (intent && (ltime > intent->ltime || intent->agents.empty() ||
-                   (isSelf && ltime == intent->ltime && !intent->isMissed))) {
-        intent.reset();
-    }
-    // Until the member has been polled, one agent is enough to remember the time.
-    const bool isKnown = member.agent && member.agent->selfTime;
-    if (isSelf || (isKnown ? ltime <= *member.agent->selfTime : intent != nullptr)) {
+    const bool isKnownToMember =
+        isSelf || (member.hasSelfTime() && ltime <= *member.agent->selfTime);
+    if (isKnownToMember) {
         return;
     }
-    if (!intent) {
-        intent = std::make_unique<Intent>(Intent{ltime, view.receivedAt, false, {}});
+    // Until the member has been polled, one agent is enough to remember the time.
+    if (member.intent && !member.hasSelfTime()) {
+        return;
     }
-    if (ltime == intent->ltime && intent->agents.size() < kMaxNamedSuspecters) {
-        intent->agents.insert(view.observer);
+    if (!member.intent) {
+        member.intent = std::make_unique<Intent>(Intent{.ltime = ltime, .since = view.receivedAt});
+    }
+    if (ltime == member.intent->ltime) {
+        member.intent->addAgent(view.observer);
+    }
+}
+
+/// Compares the member's stored intent with `ltime`, and removes the intent if it is obsolete.
+void SerfStatusTracker::reviseIntent(const poller::MemberView& view, std::uint64_t ltime,
+                                     bool isSelf, Member& member) {
+    Intent& intent = *member.intent;
+    if (ltime < intent.ltime) {
+        if (isSelf) {
+            intent.isMissed =
+                view.requestedAt >= intent.since + estimateGossipPropagationTime(view.rows.size());
+        }
+        intent.agents.erase(view.observer);
+    }
+    const bool isSuperseded = ltime > intent.ltime;
+    const bool hasArrivedInTime = isSelf && ltime == intent.ltime && !intent.isMissed;
+    if (isSuperseded || hasArrivedInTime || intent.agents.empty()) {
+        member.intent.reset();
     }
 }
 
@@ -195,26 +251,26 @@ void SerfStatusTracker::handleLookup(base::Instant now,
         return;
     }
     if (!member.intent) {
-        member.intent = std::make_unique<Intent>(
-            Intent{member.statusTime, now + kGracefulLeaveDuration, true, {}});
+        member.intent = std::make_unique<Intent>(Intent{
+            .ltime = member.statusTime, .since = now + kGracefulLeaveDuration, .isMissed = true});
     }
-    if (member.intent->agents.size() < kMaxNamedSuspecters) {
-        member.intent->agents.insert(reported.agent);
-    }
+    member.intent->addAgent(reported.agent);
 }
 
 void SerfStatusTracker::releaseLists(const Agent& agent) {
-    if (agent.lists) {
-        if (const auto lists = m_lists.find(*agent.lists); --lists->second == 0) {
-            m_lists.erase(lists);
-        }
+    if (!agent.lists) {
+        return;
+    }
+    const auto entry = m_lists.find(*agent.lists);
+    std::size_t& agentCount = entry->second;
+    --agentCount;
+    if (agentCount == 0) {
+        m_lists.erase(entry);
     }
 }
 
 void SerfStatusTracker::removeView(const std::string& node) {
-    if (const auto member = m_members.find(node); member != m_members.end()) {
-        m_members.erase(member);
-    }
+    m_members.erase(node);
     if (const auto agent = m_agents.find(node); agent != m_agents.end()) {
         releaseLists(agent->second);
         m_agents.erase(agent);
@@ -233,7 +289,11 @@ SerfStatusTracker::StatusCounts SerfStatusTracker::statusCounts(
     for (const auto& [lists, agents] : reporters) {
         for (const auto& [name, status] : lists->departed) {
             StatusCount& count = counts[name];
-            (status == app_protocols::SerfStatus::Left ? count.left : count.failed) += agents;
+            if (status == app_protocols::SerfStatus::Left) {
+                count.left += agents;
+            } else {
+                count.failed += agents;
+            }
         }
     }
     return counts;
@@ -248,8 +308,7 @@ std::map<std::string_view, const SerfStatusTracker::Intent*> SerfStatusTracker::
     const {
     std::map<std::string_view, const Intent*> intents;
     for (const auto& [name, member] : m_members) {
-        if (member.intent &&
-            (member.intent->isMissed || (member.agent && member.agent->selfTime))) {
+        if (member.intent && (member.intent->isMissed || member.hasSelfTime())) {
             intents.emplace(name, member.intent.get());
         }
     }
@@ -267,21 +326,26 @@ std::map<std::string_view, base::Instant> SerfStatusTracker::listStatusConflicts
 }
 
 std::vector<std::string_view> SerfStatusTracker::listUncheckedMembers(base::Instant now) const {
-    std::vector<const decltype(m_members)::value_type*> recent;
-    for (const auto& entry : m_members) {
-        if (entry.second.statusTime > 0 && now < entry.second.statusSince + kStatusLookupTime) {
-            recent.push_back(&entry);
+    struct RecentStatus {
+        std::string_view name;
+        std::uint64_t ltime = 0;
+        bool isChecked = false;
+    };
+    std::vector<RecentStatus> recent;
+    for (const auto& [name, member] : m_members) {
+        if (member.statusTime > 0 && now < member.statusSince + kStatusLookupTime) {
+            recent.push_back({name, member.statusTime, member.isStatusChecked});
         }
     }
-    const auto end =
-        recent.begin() + static_cast<std::ptrdiff_t>(std::min(recent.size(), kStatusLookupCount));
-    std::partial_sort(recent.begin(), end, recent.end(), [](const auto* a, const auto* b) {
-        return std::tie(b->second.statusTime, a->first) < std::tie(a->second.statusTime, b->first);
-    });
+    const auto latestFirst = [](const RecentStatus& a, const RecentStatus& b) {
+        return a.ltime != b.ltime ? a.ltime > b.ltime : a.name < b.name;
+    };
+    std::vector<RecentStatus> latest(std::min(recent.size(), kStatusLookupCount));
+    std::ranges::partial_sort_copy(recent, latest, latestFirst);
     std::vector<std::string_view> names;
-    for (auto entry = recent.begin(); entry != end; ++entry) {
-        if (!(*entry)->second.isStatusChecked) {
-            names.push_back((*entry)->first);
+    for (const RecentStatus& status : latest) {
+        if (!status.isChecked) {
+            names.push_back(status.name);
         }
     }
     return names;
@@ -313,7 +377,8 @@ void SerfStatusTracker::report(CauseCode rule, const RuleContext& context, Repor
 
 void SerfStatusTracker::summarize(const ClusterStatus& status, const ObservationStore& store,
                                   ProductSummary& summary) const {
-    if (!m_agents.empty() && (!store.probingSince || status.isForwarded)) {
+    const bool isTcpOnly = !store.probingSince || status.isForwarded;
+    if (!m_agents.empty() && isTcpOnly) {
         summary.checks.push_back(
             {Check::Kind::Product, Check::State::NotChecked,
              phrase("Serf statuses not looked up: TCP only, so a node stuck in leaving can "

@@ -59,7 +59,9 @@ public:
         /// lookup returned it. The member later adopts the time without refuting the intent.
         bool isMissed = false;
         /// The agents that report the time. At most kMaxNamedSuspecters.
-        std::set<std::string, std::less<>> agents;
+        std::set<std::string, std::less<>> agents{};
+
+        void addAgent(const std::string& name);
     };
 
     void handleView(const poller::MemberView& view) override;
@@ -107,7 +109,16 @@ private:
         wire::IdentityRef identity;
         std::optional<base::Instant> failedSince;
         std::optional<base::Instant> leftSince;
+
+        /// Returns true if the member has been polled and has reported its own status time.
+        bool hasSelfTime() const { return agent && agent->selfTime; }
     };
+    /// The highest value of a clock among the live peers of an agent.
+    struct HighestClock {
+        std::uint64_t value = 0;
+        std::string_view peer;
+    };
+    using HighestClocks = std::array<HighestClock, ClockCount>;
     struct NameHash {
         using is_transparent = void;
         /// Not noexcept, because libstdc++ would then recompute the hashes of the stored names in
@@ -119,9 +130,13 @@ private:
 
     /// Returns null if the member is new and kMaxTracked is reached.
     Member* findOrAddMember(std::string_view name);
-    void markLiveMembers(const poller::MemberView& view, Agent& agent);
+    HighestClocks markLiveMembers(const poller::MemberView& view, const Agent& agent);
+    void updateClockLags(const poller::MemberView& view, const HighestClocks& highest,
+                         Agent& agent) const;
     Lists readLists(const poller::MemberView& view, Agent& agent);
     static void updateIntent(const poller::MemberView& view, std::uint64_t ltime, bool isSelf,
+                             Member& member);
+    static void reviseIntent(const poller::MemberView& view, std::uint64_t ltime, bool isSelf,
                              Member& member);
     void releaseLists(const Agent& agent);
 
