@@ -9,6 +9,7 @@
 #include <variant>
 #include <vector>
 
+#include "engine/app_protocols/serf/serf_status.h"
 #include "engine/base/address.h"
 #include "engine/base/bytes.h"
 #include "engine/base/shared.h"
@@ -88,10 +89,10 @@ struct QueryReceived {
     std::size_t omitted = 0;
 };
 
-/// A member's Serf status changed to alive, leaving, left or failed.
+/// A member's Serf status changed.
 struct StatusChanged {
     std::string node;
-    std::string status;
+    SerfStatus status = SerfStatus::Alive;
 };
 
 /// A Serf query that the user sends. Agents handle it only if they match `nodes` and `tags`.

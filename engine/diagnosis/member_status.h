@@ -9,6 +9,7 @@
 
 #include "engine/app_protocols/event.h"
 #include "engine/app_protocols/member_role.h"
+#include "engine/app_protocols/serf/serf_status.h"
 #include "engine/base/cow_array.h"
 #include "engine/base/shared.h"
 #include "engine/base/time.h"
@@ -18,6 +19,8 @@
 #include "engine/wire/identity.h"
 
 namespace swimscope::diagnosis {
+
+using app_protocols::SerfStatus;
 
 /// A period in which a member did not respond or was reported dead by all observers.
 struct Absence {
@@ -87,9 +90,8 @@ struct NodeEvaluation {
     /// True if the member is the embedded node of this or another Swimscope instance. Such a node
     /// is never reported as faulty.
     bool isSwimscopeNode = false;
-    /// The status in Serf's member list: "alive", "leaving", "left" or "failed". Empty if there is
-    /// none.
-    std::string_view serfStatus;
+    /// The status in Serf's member list, if there is one.
+    std::optional<SerfStatus> serfStatus;
     /// Tags that only the product can read, such as the member's entries in hash rings.
     base::Shared<app_protocols::Tags> productTags;
     /// True if the member runs a registered instance; see InstanceRegistry.
@@ -147,7 +149,7 @@ public:
     const base::Shared<app_protocols::MemberRole>& role() const { return m_evaluation->role; }
     bool isAcknowledged() const { return m_evaluation->isAcknowledged; }
     bool isSwimscopeNode() const { return m_evaluation->isSwimscopeNode; }
-    std::string_view serfStatus() const { return m_evaluation->serfStatus; }
+    std::optional<SerfStatus> serfStatus() const { return m_evaluation->serfStatus; }
     const base::Shared<app_protocols::Tags>& productTags() const {
         return m_evaluation->productTags;
     }
@@ -169,8 +171,7 @@ public:
     /// Returns true if the member was restored from an earlier run, has not responded since, and no
     /// observer has listed it in any way. Acknowledging such a member removes it.
     bool isOnlyInHistory() const {
-        const bool isUnreported =
-            observerCount() == 0 && incarnation() == 0 && serfStatus().empty();
+        const bool isUnreported = observerCount() == 0 && incarnation() == 0 && !serfStatus();
         return reapedSince() && isUnreported && verdict() != Verdict::Unknown;
     }
     /// Compares the references, not the values. An unchanged member keeps the same references.

@@ -285,9 +285,11 @@ Description describe(const app_protocols::QueryResponse& event, const Context&) 
 }
 
 Description describe(const app_protocols::StatusChanged& event, const Context&) {
+    const bool hasFailed = event.status == app_protocols::SerfStatus::Failed;
+    const std::string status = app_protocols::serfStatusName(event.status);
     EventDescription result =
-        nodeEvent(phrase("status"), event.status == "failed" ? Severity::Notice : Severity::Info,
-                  event.node, phrase("Serf status: {0}", event.status), base::verbatim("Serf"));
+        nodeEvent(phrase("status"), hasFailed ? Severity::Notice : Severity::Info, event.node,
+                  phrase("Serf status: {0}", status), base::verbatim("Serf"));
     result.category = Category::Members;
     return result;
 }

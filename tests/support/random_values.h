@@ -216,7 +216,7 @@ private:
     void fill(events::StatusUpdated& event) {
         event.status = std::make_shared<diagnosis::ClusterStatus>();
     }
-    void fill(std::string_view& serfStatus) { serfStatus = "leaving"; }
+    void fill(app_protocols::SerfStatus& status) { status = app_protocols::SerfStatus::Leaving; }
 
     /// Establish the invariants between fields.
     template <typename T>

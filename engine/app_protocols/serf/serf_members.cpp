@@ -20,27 +20,13 @@ bool isLiveStatus(SerfStatus status) {
 
 }  // namespace
 
-const char* serfStatusName(SerfStatus status) {
-    switch (status) {
-        case SerfStatus::Alive:
-            return "alive";
-        case SerfStatus::Leaving:
-            return "leaving";
-        case SerfStatus::Left:
-            return "left";
-        case SerfStatus::Failed:
-            return "failed";
-    }
-    return "unknown";
-}
-
 void SerfMembers::setStatus(const std::string& name, Row& row, SerfStatus status) {
     if (row.status == status) {
         return;
     }
     m_liveCount = m_liveCount + (isLiveStatus(status) ? 1 : 0) - (isLiveStatus(row.status) ? 1 : 0);
     row.status = status;
-    m_changes.push_back({name, serfStatusName(status)});
+    m_changes.push_back({name, status});
 }
 
 void SerfMembers::handleJoined(base::Instant now, const std::string& name) {
@@ -65,7 +51,7 @@ void SerfMembers::handleJoined(base::Instant now, const std::string& name) {
         m_recent.erase(recent);
     }
     ++m_liveCount;
-    m_changes.push_back({name, serfStatusName(row.status)});
+    m_changes.push_back({name, row.status});
     m_members.emplace(name, row);
 }
 

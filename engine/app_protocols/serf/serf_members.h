@@ -8,13 +8,10 @@
 
 #include "engine/app_protocols/event.h"
 #include "engine/app_protocols/serf/serf_message.h"
+#include "engine/app_protocols/serf/serf_status.h"
 #include "engine/base/time.h"
 
 namespace swimscope::app_protocols {
-
-enum class SerfStatus : std::uint8_t { Alive = 1, Leaving = 2, Left = 3, Failed = 4 };
-/// Returns "alive", "leaving", "left" or "failed".
-const char* serfStatusName(SerfStatus status);
 
 /// Tracks the Serf status of each member, separately from its memberlist state (protocol.md 8.3).
 /// Serf distinguishes a graceful leave from a failure by a preceding leave intent. An intent

@@ -215,7 +215,10 @@ public:
             .finish();
     }
     std::string operator()(const app_protocols::StatusChanged& e) {
-        return beginLine("status").add("node", e.node).add("status", e.status).finish();
+        return beginLine("status")
+            .add("node", e.node)
+            .add("status", app_protocols::serfStatusName(e.status))
+            .finish();
     }
 
     // Session events.

@@ -391,7 +391,7 @@ private:
     bool haveCommonPast(const NodeGroups& groups) const {
         const auto lists = [this](const std::string& observer, const std::string& name) {
             const MemberStatus* status = findStatus(m_snapshot, name);
-            return (status && status->serfStatus() == "failed") ||
+            return (status && status->serfStatus() == SerfStatus::Failed) ||
                    m_snapshot.view(*m_snapshot.findResponder(observer)).find(name);
         };
         return std::any_of(groups.begin() + 1, groups.end(), [&](const auto& group) {
@@ -410,7 +410,7 @@ private:
         for (const std::string& name : names) {
             const auto member = m_snapshot.matrix().findMember(name);
             // Older versions of memberlist show a node that left as dead.
-            if (!member || m_snapshot.status(*member).serfStatus() == "left") {
+            if (!member || m_snapshot.status(*member).serfStatus() == SerfStatus::Left) {
                 continue;
             }
             for (const std::string& observer : observers) {
@@ -558,7 +558,8 @@ private:
         const bool isAbsenceExpected = status.verdict() == Verdict::Left ||
                                        status.isSwimscopeNode() ||
                                        entry.facts.has(Fact::HasSuccessor);
-        const bool hasFailed = status.verdict() == Verdict::Dead || status.serfStatus() == "failed";
+        const bool hasFailed =
+            status.verdict() == Verdict::Dead || status.serfStatus() == SerfStatus::Failed;
         return hasFailed && !isAbsenceExpected;
     }
 

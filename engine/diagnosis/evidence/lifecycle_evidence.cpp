@@ -71,7 +71,7 @@ bool isExitConfirmed(const ClusterSnapshot& snapshot, const NodeEvidence& node) 
     });
     const auto dead = std::ssize(sides.dead);
     const auto suspect = std::ssize(sides.suspect);
-    const bool hasLeft = !sides.left.empty() || node.status.serfStatus() == "left";
+    const bool hasLeft = !sides.left.empty() || node.status.serfStatus() == SerfStatus::Left;
     const bool isDownForMajority = dead > alive + suspect || (isOverdue && dead + suspect > alive);
     return isDownForMajority && !hasLeft;
 }

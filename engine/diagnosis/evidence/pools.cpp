@@ -340,8 +340,8 @@ std::map<std::string, MemberList> collectServers(const Observations& observed, P
     }
     for (const std::size_t member : snapshot.nontrivialRows()) {
         const MemberStatus& status = snapshot.status(member);
-        const bool hasOnlySerfStatus = !status.wasEverListed() && status.role()->product.empty() &&
-                                       !status.serfStatus().empty();
+        const bool hasOnlySerfStatus =
+            !status.wasEverListed() && status.role()->product.empty() && status.serfStatus();
         if (!hasOnlySerfStatus || isRunningServer(status) || !isInPool(member)) {
             continue;
         }

@@ -51,7 +51,7 @@ Phrase describeDeadReports(const MemberStatus& status, const Tally& tally) {
 }
 
 Phrase describeReapedNode(const MemberStatus& status) {
-    if (status.serfStatus() == "failed") {
+    if (status.serfStatus() == SerfStatus::Failed) {
         return phrase("Serf lists {0} as failed, and its peers no longer probe it", status.name());
     }
     return phrase("{0} is no longer listed by any node", status.name());

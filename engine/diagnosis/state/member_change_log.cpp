@@ -54,7 +54,7 @@ Phrase formatDeath(const MemberStatus& member) {
     if (member.isOnlyInHistory()) {
         return phrase("{0} is in the history, but no node lists it", member.name());
     }
-    if (member.reapedSince() && member.serfStatus() == "failed") {
+    if (member.reapedSince() && member.serfStatus() == SerfStatus::Failed) {
         return phrase("{0} is listed as failed; no leave was observed", member.name());
     }
     if (member.reapedSince()) {

@@ -322,7 +322,7 @@ void updateAgentHistory(const EvaluationInputs& inputs, const RowUpdate& update,
     const NodeEvaluation& now = update.evaluation;
     if (now.verdict() == Verdict::Alive) {
         history.failedAt.reset();
-    } else if (now.verdict() == Verdict::Suspect || now.serfStatus == "failed") {
+    } else if (now.verdict() == Verdict::Suspect || now.serfStatus == SerfStatus::Failed) {
         history.failedAt = history.failedAt.value_or(inputs.now);
     }
     const bool areBothIdsKnown =
@@ -344,7 +344,7 @@ void updateDisagreement(const EvaluationInputs& inputs, const Tally& tally, cons
         (!history.absences.empty() && inputs.now < history.absences.back().until + propagationTime);
     // A node that peers have reaped has not returned, even if Swimscope has only just reached it.
     const bool isReaped =
-        tally.listedCount() == 0 && (history.disputedSince || now.serfStatus == "failed");
+        tally.listedCount() == 0 && (history.disputedSince || now.serfStatus == SerfStatus::Failed);
     const std::uint32_t against =
         tally.dead + tally.suspect + (isNew && !isReaped ? 0 : tally.absent);
     const bool answers = now.verdict() == Verdict::Alive && !now.nodeVerdict.indirect;
@@ -424,6 +424,19 @@ bool updateReapState(const EvaluationInputs& inputs, bool unlisted, RowUpdate& u
            inputs.now > *tracking.unlistedSince + (isFinal ? kLeftRetention : kDeadRetention);
 }
 
+std::optional<SerfStatus> decideSerfStatus(const VerdictInputs& votes) {
+    if (votes.serfLeft > votes.serfFailed) {
+        return SerfStatus::Left;
+    }
+    if (votes.serfFailed > 0) {
+        return SerfStatus::Failed;
+    }
+    if (votes.tally.liveCount() > 0) {
+        return SerfStatus::Alive;
+    }
+    return std::nullopt;
+}
+
 /// Returns the verdict of the votes, corrected for member lists that are not available yet.
 NodeVerdict decideVerdict(const EvaluationInputs& inputs, const VerdictInputs& votes,
                           const RowUpdate& update) {
@@ -493,13 +506,7 @@ void computeEvaluation(const EvaluationInputs& inputs, RowUpdate& update) {
     }
     countAgreeingObservers(inputs, votes, update);
     if (inputs.apps.retainedMembers()) {
-        if (votes.serfLeft > votes.serfFailed) {
-            now.serfStatus = "left";
-        } else if (votes.serfFailed > 0) {
-            now.serfStatus = "failed";
-        } else {
-            now.serfStatus = votes.tally.liveCount() > 0 ? "alive" : "";
-        }
+        now.serfStatus = decideSerfStatus(votes);
     }
     const bool isReaped =
         inputs.matrix.responderCount() > 0 && votes.tally.listedCount() == 0 && !votes.responds;

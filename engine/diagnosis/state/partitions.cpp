@@ -180,11 +180,11 @@ bool Partitions::areSeparateClusters() const {
     // a partition.
     bool hasSerfStatus = false;
     for (const std::size_t member : m_snapshot.nontrivialRows()) {
-        const std::string_view serfStatus = m_snapshot.status(member).serfStatus();
-        if (!serfStatus.empty()) {
+        const std::optional<SerfStatus> serfStatus = m_snapshot.status(member).serfStatus();
+        if (serfStatus) {
             hasSerfStatus = true;
         }
-        if (serfStatus == "failed" && answers[member]) {
+        if (serfStatus == SerfStatus::Failed && answers[member]) {
             return false;
         }
     }

@@ -38,8 +38,7 @@ void recordPeerLags(const poller::MemberView& view, const SerfStatusTracker::Age
 
 }  // namespace
 
-std::optional<app_protocols::SerfStatus> SerfStatusTracker::Lists::findStatus(
-    std::string_view node) const {
+std::optional<SerfStatus> SerfStatusTracker::Lists::findStatus(std::string_view node) const {
     const auto at = std::partition_point(departed.begin(), departed.end(),
                                          [node](const auto& entry) { return entry.first < node; });
     if (at == departed.end() || at->first != node) {
@@ -137,10 +136,10 @@ void SerfStatusTracker::updateClockLags(const poller::MemberView& view,
 /// (serf/delegate.go, LocalState).
 SerfStatusTracker::Lists SerfStatusTracker::readLists(const poller::MemberView& view,
                                                       Agent& agent) {
-    std::map<std::string_view, app_protocols::SerfStatus> departed;
+    std::map<std::string_view, SerfStatus> departed;
     for (const poller::StateRecord record : view.state->records(kSerfLeftTable)) {
         const std::string_view name = record.key;
-        departed.emplace(name, app_protocols::SerfStatus::Left);
+        departed.emplace(name, SerfStatus::Left);
         if (Member* member = findOrAddMember(name)) {
             member->leftIn = m_responseNumber;
             if (!member->leftSince) {
@@ -155,7 +154,7 @@ SerfStatusTracker::Lists SerfStatusTracker::readLists(const poller::MemberView& 
         if (!member) {
             const poller::ViewRow* row = view.find(name);
             if (!row || !wire::isLiveState(row->state)) {
-                departed.emplace(name, app_protocols::SerfStatus::Failed);
+                departed.emplace(name, SerfStatus::Failed);
             }
         } else if (member->liveIn == m_responseNumber && member->leftIn != m_responseNumber) {
             const bool isSelf = member->agent == &agent;
@@ -168,7 +167,7 @@ SerfStatusTracker::Lists SerfStatusTracker::readLists(const poller::MemberView& 
                 member->intent->agents.erase(view.observer);
             }
             // A member that is listed as left keeps that status.
-            const bool isFailed = departed.emplace(name, app_protocols::SerfStatus::Failed).second;
+            const bool isFailed = departed.emplace(name, SerfStatus::Failed).second;
             if (isFailed && !member->failedSince) {
                 member->failedSince = view.receivedAt;
             }
@@ -289,7 +288,7 @@ SerfStatusTracker::StatusCounts SerfStatusTracker::statusCounts(
     for (const auto& [lists, agents] : reporters) {
         for (const auto& [name, status] : lists->departed) {
             StatusCount& count = counts[name];
-            if (status == app_protocols::SerfStatus::Left) {
+            if (status == SerfStatus::Left) {
                 count.left += agents;
             } else {
                 count.failed += agents;

@@ -9,7 +9,7 @@ namespace {
 /// Returns the agents whose Serf member list has `node` with this status.
 std::vector<std::string> findSerfReporters(const RuleContext& context,
                                            const SerfStatusTracker& serf, std::string_view node,
-                                           app_protocols::SerfStatus status) {
+                                           SerfStatus status) {
     std::vector<std::string> names;
     for (const auto& [name, agent] : serf.agents()) {
         if (agent.lists && agent.lists->findStatus(node) == status &&
@@ -22,10 +22,8 @@ std::vector<std::string> findSerfReporters(const RuleContext& context,
 
 void reportStaleFailedEntry(const RuleContext& context, const SerfStatusTracker& serf,
                             std::string_view node, base::Instant since, Reporter& out) {
-    const std::vector<std::string> left =
-        findSerfReporters(context, serf, node, app_protocols::SerfStatus::Left);
-    std::vector<std::string> failed =
-        findSerfReporters(context, serf, node, app_protocols::SerfStatus::Failed);
+    const std::vector<std::string> left = findSerfReporters(context, serf, node, SerfStatus::Left);
+    std::vector<std::string> failed = findSerfReporters(context, serf, node, SerfStatus::Failed);
     std::erase_if(failed, [&](const std::string& agent) {
         return context.isExcludedFromGossip(agent) ||
                !out.awaitPoll(context.snapshot, agent, serf.findAgent(agent)->polledAt,

@@ -285,7 +285,12 @@ void map(Mapper& mapper, pb::QueryFinished& pb, app_protocols::QueryFinished& va
 
 void map(Mapper& mapper, pb::StatusChanged& pb, app_protocols::StatusChanged& value) {
     PB_FIELD(node, node);
-    PB_FIELD(status, status);
+    std::optional<app_protocols::SerfStatus> status = value.status;
+    pb.set_status(convert(mapper, pb.status(), status));
+    mapper.require(status.has_value());
+    if (status) {
+        value.status = *status;
+    }
 }
 
 void map(Mapper& mapper, pb::BroadcastCoverage& pb, swim::BroadcastCoverage& value) {

@@ -37,6 +37,9 @@ Reference convert(Mapper& mapper, Reference stored, base::Phrase& value);
 Reference convert(Mapper& mapper, Reference stored, base::LocalizedText& value);
 /// A code that this version lacks is decoded as CauseCode::Unknown.
 Reference convert(Mapper& mapper, Reference stored, diagnosis::CauseCode& value);
+/// Stores the name of the status. An empty or unknown name is decoded as nullopt.
+Reference convert(Mapper& mapper, Reference stored,
+                  std::optional<app_protocols::SerfStatus>& value);
 
 /// Convert a field that is stored as the difference from its previous value.
 std::int64_t convertDelta(Mapper& mapper, FieldId field, std::int64_t stored, std::uint64_t& value);

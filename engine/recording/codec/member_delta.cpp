@@ -44,20 +44,6 @@ void map(Mapper& mapper, pb::MemberHistory& pb, diagnosis::MemberHistory& value)
     }
 }
 
-/// The decoded view refers to a literal, because it outlives the definitions.
-Reference convertSerfStatus(Mapper& mapper, Reference stored, std::string_view& status) {
-    if (mapper.isEncoding()) {
-        return mapper.define(status);
-    }
-    const std::string_view name = mapper.resolve(stored);
-    for (const std::string_view known : {"alive", "leaving", "left", "failed"}) {
-        if (name == known) {
-            status = known;
-        }
-    }
-    return stored;
-}
-
 /// Omits the fields that are numbers of a MemberRow.
 void map(Mapper& mapper, pb::NodeEvaluation& pb, NodeEvaluation& value) {
     PB_FIELD(verdict, nodeVerdict.verdict);
@@ -76,7 +62,7 @@ void map(Mapper& mapper, pb::NodeEvaluation& pb, NodeEvaluation& value) {
     });
     PB_FIELD(is_acknowledged, isAcknowledged);
     PB_FIELD(is_swimscope_node, isSwimscopeNode);
-    pb.set_serf_status(convertSerfStatus(mapper, pb.serf_status(), value.serfStatus));
+    PB_FIELD(serf_status, serfStatus);
     mapTags(mapper, *pb.mutable_product_tags(), value.productTags);
     PB_FIELD(is_registered, isRegistered);
     PB_REPEATED_MESSAGE(undecoded_parts, undecodedParts);

@@ -152,6 +152,15 @@ Reference convert(Mapper& mapper, Reference stored, std::string& value) {
     return stored;
 }
 
+Reference convert(Mapper& mapper, Reference stored,
+                  std::optional<app_protocols::SerfStatus>& value) {
+    if (mapper.isEncoding()) {
+        return mapper.define(value ? app_protocols::serfStatusName(*value) : "");
+    }
+    value = app_protocols::parseSerfStatus(mapper.resolve(stored));
+    return stored;
+}
+
 Reference convert(Mapper& mapper, Reference stored, base::Bytes& value) {
     if (mapper.isEncoding()) {
         return mapper.define(base::asText(value));

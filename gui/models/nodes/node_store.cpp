@@ -314,7 +314,8 @@ void NodeStore::applyMemberStatus(NodeRecord& record, const diagnosis::MemberSta
         std::exchange(record.memberStatus, status);
     record.isPolled = m_localName.isEmpty();
     record.isLocal = isLocalNode(record);
-    record.serfStatus = TextFormat::escapeForDisplay(std::string(status.serfStatus()));
+    const auto serfStatus = status.serfStatus();
+    record.serfStatus = serfStatus ? QString::fromLatin1(serfStatusName(*serfStatus)) : QString();
     const bool hasNewProductTags = before && !(status.productTags() == before->productTags());
     if (!before || hasNewProductTags || before->identity() != status.identity() ||
         before->incarnation() != status.incarnation()) {

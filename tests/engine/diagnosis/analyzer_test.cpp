@@ -189,7 +189,7 @@ TEST(Analyzer, SerfListAddsReapedMember) {
                      [](ViewBuilder& view) { view.state(serfState({"n1", "n2", "n3"})); });
     ASSERT_NE(scenario.status().find("n3"), nullptr);
     EXPECT_EQ(scenario.status().find("n3")->verdict(), Verdict::Dead);
-    EXPECT_EQ(scenario.status().find("n3")->serfStatus(), "failed");
+    EXPECT_EQ(scenario.status().find("n3")->serfStatus(), SerfStatus::Failed);
     EXPECT_EQ(scenario.count(CauseCode::Suspected), 1u) << scenario.dump();
 }
 

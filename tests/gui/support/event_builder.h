@@ -91,8 +91,8 @@ public:
     EventBuilder& notice(events::SessionNotice::Severity severity, const std::string& text) {
         return add(events::SessionNotice{severity, swimscope::base::verbatim(text)});
     }
-    EventBuilder& status(const std::string& node, const std::string& statusText) {
-        return addAppEvent(app_protocols::StatusChanged{node, statusText});
+    EventBuilder& status(const std::string& node, app_protocols::SerfStatus serfStatus) {
+        return addAppEvent(app_protocols::StatusChanged{node, serfStatus});
     }
     EventBuilder& message(const std::string& sender, const std::string& text,
                           swim::MessageTransport via = swim::MessageTransport::Stream) {

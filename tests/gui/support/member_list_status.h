@@ -53,12 +53,7 @@ public:
     }
 
     void setSerfStatus(const app_protocols::StatusChanged& change) {
-        // The evaluation stores a view, which must refer to a literal.
-        for (const std::string_view literal : {"alive", "leaving", "left", "failed"}) {
-            if (literal == change.status) {
-                edit(change.node, [literal](auto& evaluation) { evaluation.serfStatus = literal; });
-            }
-        }
+        edit(change.node, [&change](auto& evaluation) { evaluation.serfStatus = change.status; });
     }
 
     /// Returns null if nothing has changed since the last call.

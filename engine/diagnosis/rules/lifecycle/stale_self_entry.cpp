@@ -11,7 +11,7 @@ void reportStaleSelfEntries(const RuleContext& context, Reporter& out) {
          context.evidence.nodesWith({Fact::IsSwimscope, Fact::VerdictDead})) {
         const MemberStatus& status = node->status;
         if (context.snapshot.matrix().tally(node->member).dead == 0 &&
-            status.serfStatus() != "failed") {
+            status.serfStatus() != SerfStatus::Failed) {
             continue;
         }
         const std::string_view name = node->name();

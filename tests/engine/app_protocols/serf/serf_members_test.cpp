@@ -24,7 +24,7 @@ std::string takeChangesAsText(SerfMembers& members) {
     std::string text;
     for (const AppEvent& event : events) {
         const auto& change = std::get<StatusChanged>(event);
-        text += change.node + ":" + change.status + " ";
+        text += change.node + ":" + serfStatusName(change.status) + " ";
     }
     return text;
 }
@@ -144,6 +144,9 @@ TEST(SerfMembers, DetectsLivePeers) {
 TEST(SerfMembers, StatusNamesMatchSerf) {
     EXPECT_STREQ(serfStatusName(SerfStatus::Leaving), "leaving");
     EXPECT_STREQ(serfStatusName(SerfStatus::Failed), "failed");
+    EXPECT_EQ(parseSerfStatus("left"), SerfStatus::Left);
+    EXPECT_FALSE(parseSerfStatus(""));
+    EXPECT_FALSE(parseSerfStatus("dead"));
 }
 
 TEST(SerfMembers, IgnoresIntentsWithOversizedNames) {

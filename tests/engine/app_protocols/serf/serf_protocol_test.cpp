@@ -124,7 +124,7 @@ TEST(SerfProtocol, AppliesAndRebroadcastsIntents) {
     const base::Bytes intent = encode(SerfLeave{9, "x", false});
     const auto changes = filterEvents<StatusChanged>(agent.receive(intent));
     ASSERT_EQ(changes.size(), 1u);
-    EXPECT_EQ(changes[0].status, "leaving");
+    EXPECT_EQ(changes[0].status, SerfStatus::Leaving);
     EXPECT_EQ(agent.gossip(), std::vector<base::Bytes>{intent});
     agent.handle(swim::NodeLeft{TestAgent::member("x")});
     EXPECT_EQ(agent.status("x"), "left");

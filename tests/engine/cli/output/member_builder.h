@@ -46,7 +46,7 @@ inline std::vector<events::EventRecord> sampleRecords() {
                                        "text/plain", bytes, "text"},
              app_protocols::UserEvent{"deploy", bytes, 7, true},
              app_protocols::QueryReceived{"load", "n2", bytes},
-             app_protocols::StatusChanged{"n1", "leaving"}}) {
+             app_protocols::StatusChanged{"n1", app_protocols::SerfStatus::Leaving}}) {
         reports.push_back(makeRecord(std::move(event)));
     }
     reports.push_back(makeRecord(events::SessionStarted{"local", peer, "plain", "blue", true}));

@@ -185,7 +185,7 @@ private Q_SLOTS:
                  QStringLiteral("message /  / 2 bytes: hi / 10.0.0.7:7946 / 0"));
         QCOMPARE(line(EventBuilder().userEvent("deploy", "v42")),
                  QStringLiteral("user event /  / deploy: v42 / gossip / 0"));
-        QCOMPARE(line(EventBuilder().status("a", "failed")),
+        QCOMPARE(line(EventBuilder().status("a", swimscope::app_protocols::SerfStatus::Failed)),
                  QStringLiteral("status / a / Serf status: failed / Serf / 1"));
     }
 

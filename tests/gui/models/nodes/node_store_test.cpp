@@ -205,7 +205,8 @@ private Q_SLOTS:
 
     void storesSerfStatus() {
         EventBuilder events;
-        applyEvents(events.joined("web-1").status("web-1", "leaving"));
+        applyEvents(
+            events.joined("web-1").status("web-1", swimscope::app_protocols::SerfStatus::Leaving));
         QCOMPARE(node("web-1").serfStatus, QStringLiteral("leaving"));
     }
 
