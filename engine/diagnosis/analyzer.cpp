@@ -244,6 +244,7 @@ void Analyzer::Impl::compareStates(ClusterStatus& next) {
 }
 
 void Analyzer::Impl::evaluate(base::Instant now) {
+    store.reachability.settlePings(now);
     store.removeFailedLoneNodes();
     store.updateResponders(now);
     const RetainedMembers::StatusCounts retained = store.countRetainedMembers();

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "engine/diagnosis/formatting.h"
+#include "engine/diagnosis/ping/ping_statistics.h"
 #include "engine/diagnosis/thresholds.h"
 
 namespace swimscope::diagnosis {
@@ -182,26 +183,56 @@ private:
             add(Kind::Links, State::NotChecked, phrase("Links not tested: TCP only"));
             return;
         }
-        const std::size_t acking = countAliveNodes(
-            m_status, m_store, [](const Reachability& reach) { return reach.isAckingPings(); });
-        const std::size_t selfCount = m_status.find(m_store.self) ? 1 : 0;
-        const std::size_t total = std::max(acking + selfCount, m_liveCount) - selfCount;
-        if (total > 0) {
-            const std::size_t silent =
-                countAliveNodes(m_status, m_store, [](const Reachability& reach) {
-                    return reach.pingState() >= Reachability::PingState::Silent;
-                });
-            const State state = rateProbes(acking, total);
-            const bool hasFailed =
-                state == State::NotChecked || (state == State::Partial && silent > 0);
-            add(Kind::Udp, hasFailed ? State::Failed : state,
-                phrase("UDP: {0} of {1} acked pings", acking, formatObserverCount(total)));
-        }
+        addPings();
         if (links.possible > 0) {
             add(Kind::Links, rateProbes(links.tested, links.possible),
                 phrase("Links: {0} of {1} tested with indirect probes", links.tested,
                        links.possible));
         }
+    }
+
+    void addPings() {
+        const std::size_t acking = countAliveNodes(
+            m_status, m_store,
+            [](const Reachability& reach) { return reach.isAckingPings() || reach.lateAckRtt(); });
+        const std::size_t localCount = m_status.find(m_store.self) != nullptr ? 1 : 0;
+        const std::size_t total = std::max(acking + localCount, m_liveCount) - localCount;
+        if (total == 0) {
+            return;
+        }
+        // The rule slow-node compares a node with its peers, so it cannot report a common delay.
+        if (const PingStatistics late = collectLateAcks(); 2 * late.ackCount() > acking) {
+            add(Kind::Udp, State::Failed,
+                phrase("UDP: {0} of {1} acked pings late, after about {2}", late.ackCount(),
+                       formatObserverCount(total), formatDuration(*late.rttPercentile(50))));
+            return;
+        }
+        const std::size_t silent =
+            countAliveNodes(m_status, m_store, [](const Reachability& reach) {
+                return reach.pingState() >= Reachability::PingState::Silent && !reach.lateAckRtt();
+            });
+        const State state = rateProbes(acking, total);
+        const bool hasFailed =
+            state == State::NotChecked || (state == State::Partial && silent > 0);
+        add(Kind::Udp, hasFailed ? State::Failed : state,
+            phrase("UDP: {0} of {1} acked pings", acking, formatObserverCount(total)));
+    }
+
+    /// Returns one RTT for each alive node whose last ack was late and exceeded the cluster's probe
+    /// timeout.
+    PingStatistics collectLateAcks() const {
+        PingStatistics late;
+        const base::Duration timeout = m_store.paths.probeTimeout();
+        for (const auto& [name, reach] : m_store.reachability.all()) {
+            if (reach.lateAckRtt() <= timeout) {
+                continue;
+            }
+            const MemberStatus* member = m_status.find(name);
+            if (member != nullptr && member->verdict() == Verdict::Alive) {
+                late.add(reach.lateAckRtt());
+            }
+        }
+        return late;
     }
 
     void addServerChecks() {

@@ -209,10 +209,16 @@ struct InputVisitor {
             return hasConflict;
         }
         store.unansweredProbes.clear();
-        if (event.rtt) {
+        const std::optional<PingResult> report = readPing(now, event);
+        if (!report) {
+            return false;
+        }
+        if (report->rtt) {
             const Reachability* reach = store.reachability.find(event.node);
             const bool isRoutine = reach && !reach->hasAnyLoss();
-            (*this)(poller::PingCompleted{event.node, {}, event.rtt, event.payload});
+            poller::PingCompleted ack{event.node, {}, report->rtt, event.payload};
+            ack.isLate = report->outcome == PingOutcome::Late;
+            (*this)(ack);
             return !isRoutine;
         }
         store.paths.handlePing(now, makeLostPing(event.node));
@@ -220,7 +226,7 @@ struct InputVisitor {
             store.reachability.handlePing(
                 now, {event.node, {}, base::Duration::zero(), {}, /*viaTcp=*/true});
         }
-        if (event.kind == swim::ProbeKind::Indirect) {
+        if (report->outcome == PingOutcome::Indirect) {
             store.reachability.handleIndirectAck(now, makeLostPing(event.node));
         } else {
             store.reachability.handlePing(now, makeLostPing(event.node));

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/events/ping_results.h"
 #include "engine/service/limits.h"
 
 namespace swimscope::service {
@@ -40,11 +41,12 @@ void handleFinding(ClusterState& state, const diagnosis::FindingEvent& event,
     }
 }
 
-void updatePings(std::deque<ClusterState::Ping>& pings, const events::EventRecord& record) {
-    const auto* ping =
-        std::get_if<poller::PingCompleted>(std::get_if<poller::PollerEvent>(&record.event));
-    if (ping != nullptr && ping->rtt && !ping->viaTcp) {
-        pings.push_back({record.instant, *ping->rtt});
+void updatePings(ClusterState& state, const events::EventRecord& record) {
+    std::deque<diagnosis::PingResult>& pings = state.pings;
+    for (diagnosis::PingResult& result : events::classifyPings(state.pingClassifier, record)) {
+        const auto position =
+            std::ranges::upper_bound(pings, result.at, {}, &diagnosis::PingResult::at);
+        pings.insert(position, std::move(result));
     }
     while (!pings.empty() &&
            (pings.size() > kMaxRttSamples || record.instant - pings.front().at > kRttWindow)) {
@@ -64,7 +66,7 @@ void updateEpoch(ClusterState& state, const events::EventRecord& record) {
 
 void ClusterState::handle(const events::EventRecord& record, const LogHandler& log) {
     const bool wasUp = isUp();
-    updatePings(pings, record);
+    updatePings(*this, record);
     const events::SessionEvent* event = &record.event;
     const auto* round = std::get_if<poller::PollProgress>(std::get_if<poller::PollerEvent>(event));
     if (round != nullptr && round->done) {

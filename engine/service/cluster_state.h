@@ -11,6 +11,7 @@
 
 #include "engine/base/time.h"
 #include "engine/diagnosis/cluster_status.h"
+#include "engine/diagnosis/ping/ping_classifier.h"
 #include "engine/events/event_record.h"
 #include "engine/logging/log.h"
 #include "engine/recording/recording_settings.h"
@@ -26,10 +27,6 @@ struct ClusterState {
     struct Round {
         base::WallTime end;
         base::Duration duration{};
-    };
-    struct Ping {
-        base::Instant at{};
-        base::Duration rtt{};
     };
 
     std::string name;
@@ -49,8 +46,9 @@ struct ClusterState {
     /// True after the first poll round in which a node responded.
     bool hasResponded = false;
     events::PollerMetrics traffic;
-    /// The acked UDP pings within kRttWindow, oldest first.
-    std::deque<Ping> pings;
+    diagnosis::PingClassifier pingClassifier;
+    /// The results of the UDP pings within kRttWindow, oldest first.
+    std::deque<diagnosis::PingResult> pings;
 
     /// Returns true if `status` describes the present state of the cluster.
     bool isUp() const { return hasResponded && !status->connectionLostSince && !status->isPaused; }

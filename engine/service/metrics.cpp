@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "engine/diagnosis/cluster_status.h"
+#include "engine/diagnosis/ping/ping_statistics.h"
 #include "engine/diagnosis/rules/registry.h"
 #include "engine/products/products.h"
 #include "engine/service/limits.h"
@@ -252,15 +253,27 @@ void addNodeDetails(MetricWriter& out, const ClusterStatus& status) {
     }
 }
 
-void addRttMetrics(MetricWriter& out, std::deque<ClusterState::Ping> pings) {
-    if (pings.empty()) {
-        return;
+void addPingMetrics(MetricWriter& out, const ClusterState& cluster) {
+    const base::Instant settledUntil =
+        cluster.pingClassifier.pendingSince().value_or(base::Instant::max());
+    diagnosis::PingStatistics all;
+    diagnosis::PingStatistics settled;
+    for (const diagnosis::PingResult& ping : cluster.pings) {
+        all.add(ping.rtt);
+        // Later acks would lower the loss, because the timeouts of that period are still pending.
+        if (ping.at <= settledUntil) {
+            settled.add(ping.rtt);
+        }
     }
-    std::ranges::sort(pings, {}, &ClusterState::Ping::rtt);
     for (const std::size_t percent : {50U, 90U, 99U}) {
-        const std::size_t rank = (pings.size() * percent + 99) / 100;
-        out.add({"rtt_seconds", "Round-trip time of this host's UDP pings in the last minute."},
-                base::toSeconds(pings[rank - 1].rtt), {{"percentile", std::to_string(percent)}});
+        if (const auto rtt = all.rttPercentile(percent)) {
+            out.add({"rtt_seconds", "Round-trip time of this host's UDP pings in the last minute."},
+                    base::toSeconds(*rtt), {{"percentile", std::to_string(percent)}});
+        }
+    }
+    if (const auto loss = settled.lossRate()) {
+        out.add({"ping_loss_ratio", "Fraction of this host's UDP pings lost in the last minute."},
+                *loss);
     }
 }
 
@@ -278,7 +291,7 @@ void addDiagnosisMetrics(MetricWriter& out, const ClusterState& cluster) {
         addNodeCounts(out, status);
         addPartitionMetrics(out, status);
         addServerMetrics(out, status);
-        addRttMetrics(out, cluster.pings);
+        addPingMetrics(out, cluster);
     }
     // The details come last, so that only they can reach the series limit.
     addFindingDetails(out, cluster);

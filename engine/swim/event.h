@@ -94,7 +94,9 @@ struct MessageReceived {
     base::Bytes bytes;
 };
 
-enum class ProbeKind : std::uint8_t { Direct, Indirect, Stream, Application };
+/// Late is the ack of a direct ping whose probe has already been reported. See
+/// Options::lateAckTime.
+enum class ProbeKind : std::uint8_t { Direct, Indirect, Stream, Application, Late };
 struct ProbeAnswered {
     std::string node;
     ProbeKind kind = ProbeKind::Direct;

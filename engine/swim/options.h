@@ -71,6 +71,10 @@ struct Options {
     /// Reports joining peers as NodeJoinBatch instead of NodeJoined events. This is an extension to
     /// memberlist.
     bool bulkEvents = false;
+    /// Time after a probe during which the ack of its timed-out direct ping is reported, as
+    /// ProbeKind::Late. Such an ack does not affect failure detection. Zero disables this extension
+    /// to memberlist.
+    base::Duration lateAckTime{};
     bool enableCompression = true;
     std::size_t udpBufferSize = 1400;
     /// Announced versions. The default is protocol 2 in the range 1..5, and delegate version 0 in

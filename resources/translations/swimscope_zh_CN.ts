@@ -3592,6 +3592,10 @@
             <translation>UDP：{1}中有 {0} 个应答了 ping</translation>
         </message>
         <message>
+            <source>UDP: {0} of {1} acked pings late, after about {2}</source>
+            <translation>UDP：{1}中有 {0} 个延迟应答了 ping，用时约 {2}</translation>
+        </message>
+        <message>
             <source>Links: {0} of {1} tested with indirect probes</source>
             <translation>链路：已通过间接探测测试 {0} 条，共 {1} 条</translation>
         </message>

@@ -30,7 +30,9 @@ void updateCoordinates(CoordinateClient& coordinates, const swim::Event& event) 
         coordinates.forgetNode(std::string(left->member.name()));
     } else if (const auto* ack = std::get_if<swim::ProbeAnswered>(&event);
                ack != nullptr && ack->rtt && !ack->payload.empty()) {
-        if (const auto coordinate = decodeAckPayload(ack->payload)) {
+        // memberlist passes no late ack to Serf.
+        const auto coordinate = decodeAckPayload(ack->payload);
+        if (coordinate && ack->kind != swim::ProbeKind::Late) {
             coordinates.update(ack->node, *coordinate, *ack->rtt);
         }
     }

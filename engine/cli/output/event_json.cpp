@@ -38,6 +38,8 @@ const char* kindName(swim::ProbeKind kind) {
             return "indirect";
         case swim::ProbeKind::Stream:
             return "tcp";
+        case swim::ProbeKind::Late:
+            return "late";
         case swim::ProbeKind::Application:
             return "manual";
     }

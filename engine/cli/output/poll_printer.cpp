@@ -32,7 +32,7 @@ diagnosis::StateReport describeFetchedState(const PollResults& results, base::Wa
 std::string PollPrinter::handle(const events::EventRecord& record) {
     m_now = m_wall.removeJitter({record.instant, record.wallTime});
     std::string lines = eventLines(record.event);
-    m_results.add(record.event);
+    m_results.add(record);
     return lines;
 }
 

@@ -1,8 +1,30 @@
 #include "engine/cli/output/poll_results.h"
 
+#include "engine/events/ping_results.h"
+
 namespace swimscope::cli {
 
-void PollResults::add(const events::SessionEvent& event) {
+namespace {
+
+void updatePings(PollResults& results, const events::EventRecord& record) {
+    // A short run can end before the first timeout of a silent node is final.
+    if (const auto report = events::readPing(record.instant, record.event)) {
+        results.pings.try_emplace(report->node, *report);
+    }
+    for (const diagnosis::PingResult& ping :
+         events::classifyPings(results.pingClassifier, record)) {
+        diagnosis::PingResult& latest = results.pings[ping.node];
+        if (ping.at >= latest.at) {
+            latest = ping;
+        }
+    }
+}
+
+}  // namespace
+
+void PollResults::add(const events::EventRecord& record) {
+    updatePings(*this, record);
+    const events::SessionEvent& event = record.event;
     const auto* polled = std::get_if<poller::PollerEvent>(&event);
     if (const auto* update = std::get_if<events::StatusUpdated>(&event)) {
         status = update->status;
@@ -23,9 +45,6 @@ void PollResults::add(const events::SessionEvent& event) {
     } else if (const auto* link = std::get_if<poller::LinkProbed>(polled);
                link != nullptr && !link->isAutomatic) {
         links[{link->from, link->to}] = *link;
-    } else if (const auto* ping = std::get_if<poller::PingCompleted>(polled);
-               ping != nullptr && !ping->viaTcp) {
-        pings[ping->node] = ping->rtt;
     }
 }
 

@@ -6,6 +6,7 @@
 
 #include "engine/cli/output/connectivity_text.h"
 #include "engine/cli/output/status_text.h"
+#include "engine/diagnosis/ping/ping_classifier.h"
 #include "engine/events/event_record.h"
 
 namespace swimscope::cli {
@@ -21,10 +22,11 @@ struct PollResults {
     /// Addresses that an endpoint check has diagnosed.
     std::set<base::Endpoint> diagnosed;
     LinkMap links;
+    diagnosis::PingClassifier pingClassifier;
     PingResults pings;
     events::PollerMetrics traffic;
 
-    void add(const events::SessionEvent& event);
+    void add(const events::EventRecord& record);
 };
 
 }  // namespace swimscope::cli

@@ -30,6 +30,9 @@ std::string verdictJson(const diagnosis::ClusterStatus& status,
         .add("agree", member.agreeingObserverCount())
         .add("of", member.observerCount())
         .add("accusers", member.suspectedBy());
+    if (member.lossRate()) {
+        json.add("lossRate", *member.lossRate());
+    }
     if (member.isOnlyInHistory()) {
         json.add("onlyInHistory", true);
     }

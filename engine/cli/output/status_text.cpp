@@ -107,9 +107,10 @@ std::string rttText(const diagnosis::MemberStatus& member, const PingResults& pi
         member.verdict() == diagnosis::Verdict::Left) {
         return "-";
     }
-    return found->second
-               ? base::formatDuration(*found->second, base::DurationStyle::Milliseconds).english()
-               : "no ack";
+    if (!found->second.rtt) {
+        return "no ack";
+    }
+    return base::formatDuration(*found->second.rtt, base::DurationStyle::Milliseconds).english();
 }
 
 std::string agreementCell(const diagnosis::MemberStatus& member) {

@@ -10,12 +10,14 @@
 #include "engine/cli/output/wall_time.h"
 #include "engine/diagnosis/change.h"
 #include "engine/diagnosis/cluster_status.h"
+#include "engine/diagnosis/ping/ping_classifier.h"
 
-/// Functions that format the cluster status as human-readable text. All text from peers is escaped.
+/// Functions that format the cluster status as human-readable text. All text from peers is
+/// escaped.
 namespace swimscope::cli {
 
-/// RTT of the latest UDP ping by node name, or nullopt if that ping got no ack.
-using PingResults = std::map<std::string, std::optional<base::Duration>, std::less<>>;
+/// The result of the latest UDP ping by node name.
+using PingResults = std::map<std::string, diagnosis::PingResult, std::less<>>;
 
 inline constexpr std::size_t kNoLineLimit = std::numeric_limits<std::size_t>::max();
 

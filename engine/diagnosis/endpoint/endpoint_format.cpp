@@ -17,7 +17,6 @@ using poller::CheckKind;
 using poller::CheckReply;
 using poller::CheckResponse;
 using poller::EndpointCheckResult;
-using poller::PingResult;
 
 /// Removes control characters and invalid UTF-8 from a peer's text, so it is safe to print to a
 /// terminal.
@@ -106,7 +105,8 @@ Phrase formatResponse(const CheckResponse& response) {
                   base::formatDuration(response.elapsed, base::DurationStyle::Milliseconds));
 }
 
-void appendPingEvidence(const PingResult& pings, const Phrase& target, std::vector<Phrase>& out) {
+void appendPingEvidence(const poller::PingResult& pings, const Phrase& target,
+                        std::vector<Phrase>& out) {
     if (pings.sent == 0) {
         return;
     }

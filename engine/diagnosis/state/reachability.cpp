@@ -26,6 +26,14 @@ std::uint64_t clearLongestRun(std::uint64_t lost) {
     return lost;
 }
 
+std::uint64_t clearNewestLosses(std::uint64_t lost, std::size_t count) {
+    for (std::size_t i = 0; i < count; ++i) {
+        // This clears the lowest set bit.
+        lost &= lost - 1;
+    }
+    return lost;
+}
+
 /// Clears every run of lost pings that is long enough to count as downtime.
 std::uint64_t clearDowntimeRuns(std::uint64_t lost) {
     std::uint64_t rest = clearLongestRun(lost);
@@ -59,7 +67,9 @@ void Reachability::updateAddresses(const poller::MemberView& view) {
     Addresses& known = m_addresses;
     known.polled = view.address;
     known.fetched = view.address;
-    known.isShared = known.isShared || known.takenAt;
+    if (known.takenAt) {
+        known.isShared = true;
+    }
     known.takenAt.reset();
     if (!known.stable || view.address == *known.stable ||
         view.receivedAt > known.stableSeenAt + kAddressMoveTime) {
@@ -73,7 +83,9 @@ void Reachability::updateAddresses(const poller::MemberView& view) {
     } else if (selfRow) {
         known.unadvertised = view.address;
         // The node has restarted with another advertise address.
-        known.respondsAsAdvertised = known.respondsAsAdvertised && view.address != known.advertised;
+        if (view.address == known.advertised) {
+            known.respondsAsAdvertised = false;
+        }
     }
 }
 
@@ -91,9 +103,9 @@ void Reachability::handlePollFailure(base::Instant now, const poller::FetchFaile
     m_failure->isRefusedByThisHost = isRefusedByThisHost;
     // A timeout is the least informative error, so two reasons outlast it. A firewall on this host
     // that rejects pings also drops TCP, and a hung process fills its accept queue.
-    if (isTimeout &&
-        (failsWith(FetchError::Forbidden) ||
-         (failsWith(FetchError::Unresponsive) && m_failure->timeouts < kMaxDialTimeouts))) {
+    const bool mayBeHung =
+        failsWith(FetchError::Unresponsive) && m_failure->timeouts < kMaxDialTimeouts;
+    if (isTimeout && (failsWith(FetchError::Forbidden) || mayBeHung)) {
         return;
     }
     m_failure->kind = failure.error;
@@ -109,18 +121,19 @@ void Reachability::handlePollFailure(base::Instant now, const poller::FetchFaile
 }
 
 void Reachability::handlePing(base::Instant now, const poller::PingCompleted& ping) {
-    if (ping.viaTcp) {
-        m_tcpAckAt = ping.rtt ? std::optional(now) : m_tcpAckAt;
-        m_consecutiveTcpAcks = ping.rtt ? m_consecutiveTcpAcks + 1 : 0;
+    const std::optional<PingResult> report = readPing(now, ping);
+    if (!report) {
+        handleTcpPing(now, ping);
         return;
     }
+    m_pings.classifier.add(*report);
+    settlePings(now);
     if (ping.failure == io::Failure::Forbidden && m_failure) {
         m_failure->kind = poller::FetchError::Forbidden;
         m_failure->reason = base::phrase("this host blocks outbound pings");
     }
-    if (ping.isLate) {
-        // Withdraw the most recent loss.
-        m_pings.lostBits &= m_pings.lostBits - 1;
+    if (report->outcome == PingOutcome::Late) {
+        m_pings.lostBits = clearNewestLosses(m_pings.lostBits, 1);
     } else {
         ++m_pings.sent;
         m_pings.lostBits = m_pings.lostBits << 1 | (ping.rtt ? 0 : 1);
@@ -137,6 +150,25 @@ void Reachability::handlePing(base::Instant now, const poller::PingCompleted& pi
     // been unreachable when it was sent.
     if (m_pings.tcpOnly && now > m_pings.tcpOnly->since + kLostPingDelay) {
         ++m_pings.tcpOnly->count;
+    }
+}
+
+void Reachability::handleTcpPing(base::Instant now, const poller::PingCompleted& ping) {
+    if (ping.rtt) {
+        m_tcpAckAt = now;
+        ++m_consecutiveTcpAcks;
+    } else {
+        m_consecutiveTcpAcks = 0;
+    }
+}
+
+void Reachability::settlePings(base::Instant now) {
+    for (const PingResult& result : m_pings.classifier.takeResults(now)) {
+        if (result.outcome == PingOutcome::Late) {
+            m_pings.lateAckRtt = result.rtt;
+        } else if (result.at >= m_udpAckAt) {
+            m_pings.lateAckRtt.reset();
+        }
     }
 }
 
@@ -211,8 +243,10 @@ Reachability::PingState Reachability::pingState() const {
 }
 
 bool Reachability::checkInvariants() const {
-    return (!m_failure || m_failure->count > 0) && (!m_pings.losses || m_pings.losses->count > 0) &&
-           (!respondsAsAdvertised() || m_fetchedAt);
+    const bool isFailureValid = !m_failure || m_failure->count > 0;
+    const bool isLossRunValid = !m_pings.losses || m_pings.losses->count > 0;
+    const bool isAddressValid = !respondsAsAdvertised() || m_fetchedAt;
+    return isFailureValid && isLossRunValid && isAddressValid;
 }
 
 bool Reachability::respondsElsewhere(base::Instant now, const base::Endpoint& address) const {
@@ -230,8 +264,10 @@ bool Reachability::isFetchFailingPersistently(base::Instant now) const {
 
 bool Reachability::isHostReachable() const {
     using enum poller::FetchError;
-    return failsWith(Refused) || failsWith(Unresponsive) || failsWith(Closed) ||
-           failsWith(Truncated) || failsWith(KeyMismatch) || failsWith(InvalidResponse);
+    const bool hasSentData =
+        failsWith(Truncated) || failsWith(KeyMismatch) || failsWith(InvalidResponse);
+    const bool hasAccepted = failsWith(Unresponsive) || failsWith(Closed) || hasSentData;
+    return hasAccepted || failsWith(Refused);
 }
 
 std::optional<base::Instant> Reachability::lostSince() const {
@@ -243,8 +279,8 @@ std::optional<base::Instant> Reachability::tcpOnlySince() const {
 }
 
 bool Reachability::isAckingPings() const {
-    return m_udpAckAt && consecutiveLosses() < kSilentPings &&
-           (!m_failure || hasUdpAckSinceFailure());
+    const bool hasGoneDown = m_failure && !hasUdpAckSinceFailure();
+    return m_udpAckAt && consecutiveLosses() < kSilentPings && !hasGoneDown;
 }
 
 bool Reachability::hasRecentLoss() const {
@@ -261,7 +297,9 @@ bool Reachability::hasPacketLoss() const {
 }
 
 std::optional<double> Reachability::lossRate() const {
-    if (consecutiveLosses() >= kAbsenceRunLength || isTcpOnly()) {
+    const std::size_t pending = m_pings.classifier.pendingCount();
+    const bool acksNoPing = consecutiveLosses() >= kAbsenceRunLength || isTcpOnly();
+    if (acksNoPing && consecutiveLosses() > pending) {
         return 1;
     }
     if (m_pings.sent < kMinPingsForLoss) {
@@ -271,7 +309,14 @@ std::optional<double> Reachability::lossRate() const {
     // this host was down, which is not packet loss.
     const std::uint64_t lost =
         m_pings.losses ? m_pings.lostBits : clearDowntimeRuns(m_pings.lostBits);
-    return double(std::popcount(lost)) / double(std::min(m_pings.sent, kPingWindow));
+    const std::uint64_t pendingBits =
+        m_pings.lostBits ^ clearNewestLosses(m_pings.lostBits, pending);
+    const int settledCount =
+        static_cast<int>(std::min(m_pings.sent, kPingWindow)) - std::popcount(pendingBits);
+    if (settledCount <= 0) {
+        return std::nullopt;
+    }
+    return static_cast<double>(std::popcount(lost & ~pendingBits)) / settledCount;
 }
 
 std::optional<base::Instant> Reachability::lastResponseTime() const {
@@ -281,9 +326,11 @@ std::optional<base::Instant> Reachability::lastResponseTime() const {
 }
 
 bool Reachability::isUnresponsive() const {
-    const bool arePingsLost = pingState() == PingState::Silent && !m_pings.tcpOnly &&
-                              (!m_fetchedAt || m_lastLossAt > *m_fetchedAt + kFetchValidity);
-    return !hasTcpAckSinceFailure() && ((m_failure && !hasUdpAckSinceFailure()) || arePingsLost);
+    const bool isPollOutdated = !m_fetchedAt || m_lastLossAt > *m_fetchedAt + kFetchValidity;
+    const bool arePingsLost =
+        pingState() == PingState::Silent && !m_pings.tcpOnly && isPollOutdated;
+    const bool hasGoneDown = m_failure && !hasUdpAckSinceFailure();
+    return !hasTcpAckSinceFailure() && (hasGoneDown || arePingsLost);
 }
 
 }  // namespace swimscope::diagnosis

@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "engine/base/time.h"
+#include "engine/diagnosis/ping/ping_classifier.h"
 #include "engine/diagnosis/thresholds.h"
 #include "engine/poller/event.h"
 
@@ -19,6 +20,9 @@ namespace swimscope::diagnosis {
 /// Pings become Silent after kSilentPings consecutive losses. They become TcpOnly if a poll then
 /// succeeds and pings that were sent after that poll are lost too. A poll that succeeds after
 /// failed ones ends the run of losses instead, because the whole node was down.
+///
+/// These states change at the timeout of a ping. Only lossRate() and lateAckRtt() wait for its
+/// final result.
 ///
 /// Invariants, which checkInvariants() tests:
 ///  - A PollFailure exists exactly in the state Failing, and counts at least one poll.
@@ -55,6 +59,8 @@ public:
     void handlePollFailure(base::Instant now, const poller::FetchFailed& failure,
                            bool isRefusedByThisHost);
     void handlePing(base::Instant now, const poller::PingCompleted& ping);
+    /// Counts the timeouts as losses whose acks can no longer arrive.
+    void settlePings(base::Instant now);
     /// Records the latest ack of a series as a response, and a series without acks as a run of
     /// lost pings. The individual pings do not enter the ping statistics, because their high rate
     /// would turn packet loss into apparent downtime.
@@ -130,6 +136,8 @@ public:
     /// Returns the fraction of recent pings that were lost, or nullopt if there are too few.
     /// Returns 1 while the node acks none.
     std::optional<double> lossRate() const;
+    /// Returns the RTT of the newest ping that has a result, if its ack was late.
+    const std::optional<base::Duration>& lateAckRtt() const { return m_pings.lateAckRtt; }
 
     // All transports
 
@@ -167,14 +175,18 @@ private:
     };
     struct PingHistory {
         std::uint32_t sent = 0;
-        /// Results of the last 64 pings, newest in the lowest bit. A set bit is a lost ping.
+        /// Results of the last 64 pings, newest in the lowest bit. A set bit is a lost ping or a
+        /// pending timeout.
         std::uint64_t lostBits = 0;
+        PingClassifier classifier;
+        std::optional<base::Duration> lateAckRtt;
         /// The losses since the last ack, and those since a poll succeeded in the state Silent.
         std::optional<LossRun> losses;
         std::optional<LossRun> tcpOnly;
     };
 
     void updateAddresses(const poller::MemberView& view);
+    void handleTcpPing(base::Instant now, const poller::PingCompleted& ping);
     void endLossRun(base::Instant now);
 
     Addresses m_addresses;

@@ -197,6 +197,12 @@ void ReachabilityTracker::handlePing(base::Instant now, const poller::PingComple
     reach->handlePing(now, ping);
 }
 
+void ReachabilityTracker::settlePings(base::Instant now) {
+    for (auto& [name, reach] : m_members) {
+        reach.settlePings(now);
+    }
+}
+
 void ReachabilityTracker::handleSeries(const poller::PingSeriesCompleted& series) {
     if (const auto known = m_byName.find(series.node); known != m_byName.end()) {
         known->second->handleSeries(series);

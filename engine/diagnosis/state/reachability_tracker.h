@@ -30,6 +30,8 @@ public:
     void handleView(const poller::MemberView& view);
     void handleFetchFailure(base::Instant now, const poller::FetchFailed& failure);
     void handlePing(base::Instant now, const poller::PingCompleted& ping);
+    /// Call this before each evaluation. See Reachability::settlePings().
+    void settlePings(base::Instant now);
     void handleSeries(const poller::PingSeriesCompleted& series);
     /// Records a lost direct ping that was followed by an indirect ack, which shows that the node's
     /// UDP port is open.

@@ -176,6 +176,7 @@ struct Explainer {
                     "counts as a successful probe.",
                     context.name, event.node);
             case swim::ProbeKind::Application:
+            case swim::ProbeKind::Late:
                 break;
         }
         return std::nullopt;

@@ -214,6 +214,8 @@ std::optional<pb::ProbeKind> toWire(swim::ProbeKind value) {
             return pb::PROBE_KIND_STREAM;
         case swim::ProbeKind::Application:
             return pb::PROBE_KIND_APPLICATION;
+        case swim::ProbeKind::Late:
+            return pb::PROBE_KIND_LATE;
     }
     return std::nullopt;
 }

@@ -1,34 +1,21 @@
 #include "engine/recording/store/rtt_summarizer.h"
 
 #include <algorithm>
+#include <utility>
+
+#include "engine/events/ping_results.h"
 
 namespace swimscope::recording::storage {
 
 namespace {
 
-struct PingResult {
-    const std::string* node = nullptr;
-    std::optional<base::Duration> rtt{};
-    bool isLate = false;
-};
+/// The classifier runs on the history's wall time, so that its results fall into the right buckets.
+base::Instant toClassifierTime(base::WallTime time) {
+    return base::Instant(time.time_since_epoch());
+}
 
-/// Selects the same results as the node table. `node` is null for all other events.
-PingResult findPingResult(const events::SessionEvent& event) {
-    const auto* polled = std::get_if<poller::PollerEvent>(&event);
-    const auto* local = std::get_if<swim::Event>(&event);
-    if (const auto* ping = std::get_if<poller::PingCompleted>(polled)) {
-        return {&ping->node, ping->rtt, ping->isLate};
-    }
-    if (const auto* probe = std::get_if<swim::ProbeAnswered>(local); probe && probe->rtt) {
-        return {&probe->node, probe->rtt};
-    }
-    if (const auto* failed = std::get_if<swim::ProbeFailed>(local)) {
-        return {&failed->node};
-    }
-    if (const auto* blocked = std::get_if<swim::UdpBlocked>(local)) {
-        return {&blocked->node};
-    }
-    return {};
+base::WallTime fromClassifierTime(base::Instant time) {
+    return base::WallTime(time.time_since_epoch());
 }
 
 /// Returns about two seconds per node, which limits a day to 43,200 rows for up to 150 nodes.
@@ -41,33 +28,26 @@ std::chrono::milliseconds chooseNodeBucketLength(std::size_t nodeCount) {
     return kMaxNodeRttBucket;
 }
 
-/// Returns the nearest-rank percentile, or NULL if there are no values.
-Value findPercentile(const std::vector<std::uint32_t>& sorted, std::size_t percent) {
-    return sorted.empty() ? Value() : Value(sorted[(sorted.size() * percent + 99) / 100 - 1]);
+/// Returns microseconds, or NULL for nullopt.
+Value toStoredRtt(std::optional<base::Duration> rtt) {
+    if (!rtt) {
+        return {};
+    }
+    const base::Duration clamped = std::clamp<base::Duration>(*rtt, {}, kMaxStoredRtt);
+    return Value(std::chrono::round<std::chrono::microseconds>(clamped).count());
 }
 
 }  // namespace
 
-void RttSummarizer::Bucket::add(base::WallTime now, std::chrono::milliseconds length,
-                                const std::string& node, std::optional<base::Duration> rtt,
-                                bool isLate) {
+void RttSummarizer::Bucket::add(base::WallTime at, std::chrono::milliseconds length,
+                                const diagnosis::PingResult& ping) {
     if (pingCount == 0) {
-        const base::WallTime aligned = now - now.time_since_epoch() % length;
+        const base::WallTime aligned = at - at.time_since_epoch() % length;
         time = {std::max(aligned, time.until), aligned + length};
     }
-    if (++pingCount > kMaxBucketPings) {
-        return;
-    }
-    Pings& pings = nodes[node];
-    if (isLate && pings.lost > 0) {
-        --pings.lost;
-    }
-    if (rtt) {
-        const auto micros = std::chrono::round<std::chrono::microseconds>(*rtt);
-        pings.rtts.push_back(
-            static_cast<std::uint32_t>(std::clamp(micros, {}, kMaxStoredRtt).count()));
-    } else {
-        ++pings.lost;
+    if (pingCount < kMaxBucketPings) {
+        ++pingCount;
+        nodes[ping.node].add(ping.rtt);
     }
 }
 
@@ -76,22 +56,52 @@ RttSummarizer::RttSummarizer(Batch& batch, base::WallTime start)
 
 void RttSummarizer::add(base::WallTime now, const events::SessionEvent& event,
                         std::size_t nodeCount) {
-    if (const PingResult ping = findPingResult(event); ping.node) {
+    if (auto report = events::readPing(toClassifierTime(now), event)) {
+        m_nodeCount = nodeCount;
+        m_classifier.add(*std::move(report));
         advance(now);
-        m_cluster.add(now, kClusterRttBucket, *ping.node, ping.rtt, ping.isLate);
-        m_perNode.add(now, chooseNodeBucketLength(nodeCount), *ping.node, ping.rtt, ping.isLate);
     }
 }
 
 void RttSummarizer::advance(base::WallTime now) {
+    for (diagnosis::PingResult& result : m_classifier.takeResults(toClassifierTime(now))) {
+        if (m_results.size() < kMaxBucketPings) {
+            const base::WallTime at = fromClassifierTime(result.at);
+            m_results.emplace(at, std::move(result));
+        }
+    }
+    const auto pendingSince = m_classifier.pendingSince();
+    const base::WallTime settledUntil = pendingSince ? fromClassifierTime(*pendingSince) : now;
+    fillBuckets(settledUntil);
+    writeEndedBuckets(settledUntil);
+}
+
+void RttSummarizer::finish(base::WallTime now) {
+    advance(now);
+    fillBuckets(now);
+    m_cluster.time.until = std::min(m_cluster.time.until, now);
+    m_perNode.time.until = std::min(m_perNode.time.until, now);
+    writeEndedBuckets(now);
+}
+
+void RttSummarizer::fillBuckets(base::WallTime until) {
+    while (!m_results.empty() && m_results.begin()->first <= until) {
+        const auto& [at, result] = *m_results.begin();
+        writeEndedBuckets(at);
+        m_cluster.add(at, kClusterRttBucket, result);
+        m_perNode.add(at, chooseNodeBucketLength(m_nodeCount), result);
+        m_results.erase(m_results.begin());
+    }
+}
+
+void RttSummarizer::writeEndedBuckets(base::WallTime now) {
     if (m_cluster.pingCount > 0 && now >= m_cluster.time.until) {
-        Pings all;
-        std::pair<std::uint32_t, std::string> slowest;
+        diagnosis::PingStatistics all;
+        std::pair<base::Duration, std::string> slowest;
         for (const auto& [node, pings] : m_cluster.nodes) {
-            all.lost += pings.lost;
-            all.rtts.insert(all.rtts.end(), pings.rtts.begin(), pings.rtts.end());
-            if (!pings.rtts.empty()) {
-                slowest = std::max(slowest, {std::ranges::max(pings.rtts), node});
+            all.add(pings);
+            if (const auto peak = pings.rttPercentile(100)) {
+                slowest = std::max(slowest, {*peak, node});
             }
         }
         write("INSERT OR REPLACE INTO cluster_rtt VALUES (?, ?, ?, ?, ?, ?, ?)", m_cluster.time,
@@ -99,7 +109,7 @@ void RttSummarizer::advance(base::WallTime now) {
         m_cluster = {m_cluster.time};
     }
     if (m_perNode.pingCount > 0 && now >= m_perNode.time.until) {
-        for (auto& [node, pings] : m_perNode.nodes) {
+        for (const auto& [node, pings] : m_perNode.nodes) {
             write(
                 "INSERT OR REPLACE INTO node_rtt "
                 "SELECT ?1, id, ?2, ?3, ?4, ?5, ?6 FROM nodes WHERE name = ?7",
@@ -109,17 +119,12 @@ void RttSummarizer::advance(base::WallTime now) {
     }
 }
 
-void RttSummarizer::finish(base::WallTime now) {
-    m_cluster.time.until = std::min(m_cluster.time.until, now);
-    m_perNode.time.until = std::min(m_perNode.time.until, now);
-    advance(now);
-}
-
-void RttSummarizer::write(const char* sql, TimeRange time, Pings& pings, const std::string& node) {
-    std::ranges::sort(pings.rtts);
-    m_batch.push_back({sql,
-                       {time.from, time.until, pings.rtts.size(), pings.lost,
-                        findPercentile(pings.rtts, 50), findPercentile(pings.rtts, 99), node}});
+void RttSummarizer::write(const char* sql, TimeRange time, const diagnosis::PingStatistics& pings,
+                          const std::string& node) {
+    m_batch.push_back(
+        {sql,
+         {time.from, time.until, pings.ackCount(), pings.lostCount(),
+          toStoredRtt(pings.rttPercentile(50)), toStoredRtt(pings.rttPercentile(99)), node}});
 }
 
 }  // namespace swimscope::recording::storage

@@ -1,12 +1,11 @@
 #pragma once
 
 #include <chrono>
-#include <cstdint>
 #include <map>
-#include <optional>
 #include <string>
-#include <vector>
 
+#include "engine/diagnosis/ping/ping_classifier.h"
+#include "engine/diagnosis/ping/ping_statistics.h"
 #include "engine/events/event_record.h"
 #include "engine/recording/store/database.h"
 
@@ -18,7 +17,7 @@ inline constexpr std::chrono::milliseconds kMaxNodeRttBucket = std::chrono::minu
 inline constexpr std::chrono::microseconds kMaxStoredRtt = std::chrono::hours(1);
 
 /// Writes the tables `cluster_rtt` and `node_rtt` for one observed period. A bucket is written
-/// once, after it has ended.
+/// once, after it has ended and all its pings have a result.
 class RttSummarizer {
 public:
     /// `batch` must outlive the summarizer. No bucket begins before `start`.
@@ -29,27 +28,31 @@ public:
     void add(base::WallTime now, const events::SessionEvent& event, std::size_t nodeCount);
     /// Writes the buckets that have ended at `now`.
     void advance(base::WallTime now);
-    /// Ends the current buckets at `now` and writes them.
+    /// Ends the current buckets at `now` and writes them, without the pings that have no result
+    /// yet.
     void finish(base::WallTime now);
 
 private:
-    struct Pings {
-        /// In microseconds.
-        std::vector<std::uint32_t> rtts;
-        std::uint32_t lost = 0;
-    };
     struct Bucket {
         TimeRange time;
-        std::map<std::string, Pings> nodes{};
+        std::map<std::string, diagnosis::PingStatistics> nodes{};
         std::size_t pingCount = 0;
 
-        void add(base::WallTime now, std::chrono::milliseconds length, const std::string& node,
-                 std::optional<base::Duration> rtt, bool isLate);
+        void add(base::WallTime at, std::chrono::milliseconds length,
+                 const diagnosis::PingResult& ping);
     };
 
-    void write(const char* sql, TimeRange time, Pings& pings, const std::string& node);
+    /// Moves the results up to `until` into their buckets.
+    void fillBuckets(base::WallTime until);
+    void writeEndedBuckets(base::WallTime now);
+    void write(const char* sql, TimeRange time, const diagnosis::PingStatistics& pings,
+               const std::string& node);
 
     Batch& m_batch;
+    diagnosis::PingClassifier m_classifier;
+    /// The results that follow a pending timeout, at most kMaxBucketPings.
+    std::multimap<base::WallTime, diagnosis::PingResult> m_results;
+    std::size_t m_nodeCount = 0;
     Bucket m_cluster;
     Bucket m_perNode;
 };

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/poller/limits.h"
 #include "engine/products/products.h"
 #include "engine/session/limits.h"
 #include "engine/session/live/message_nodes.h"
@@ -98,6 +99,7 @@ base::Status LocalNode::createNode(std::vector<base::Endpoint> listen) {
     m_machine.setBound((*transport)->localEndpoint());
     options->advertise = m_machine.address().advertised();
     options->bulkEvents = true;
+    options->lateAckTime = poller::kLateAckTime;
     options->peerFilter = m_machine.filter();
     const NodeSetup setup = m_machine.setup();
     options->versions.pCur = security->protocolVersion = setup.protocolVersion;

@@ -130,6 +130,9 @@ void Prober::finishProbe() {
     m_core.timers.cancel({TimerKind::ProbeTimeout, 0});
     m_core.timers.cancel({TimerKind::ProbeDeadline, 0});
     m_core.counters.probeTimes.add(m_core.now - m_probe->sentAt());
+    if (m_probe->step() != Probe::Step::Direct) {
+        awaitLateAck();
+    }
     const auto stream = m_probe->stream();
     m_probe.reset();
     if (stream) {
@@ -139,6 +142,29 @@ void Prober::finishProbe() {
         m_tickPending = false;
         startProbe();
     }
+}
+
+void Prober::awaitLateAck() {
+    std::erase_if(m_overduePings,
+                  [this](const auto& entry) { return m_core.now >= entry.second.expiresAt; });
+    if (m_core.options.lateAckTime > base::Duration::zero()) {
+        m_overduePings[m_probe->seqNo()] = {m_probe->targetName(), m_target, m_probe->sentAt(),
+                                            m_core.now + m_core.options.lateAckTime};
+    }
+}
+
+void Prober::handleLateAck(std::uint32_t seqNo, base::BytesView payload) {
+    const auto found = m_overduePings.find(seqNo);
+    // A relayed ack has the same sequence number, but another source.
+    if (found == m_overduePings.end() || !m_core.source.isSameAddress(found->second.to)) {
+        return;
+    }
+    const OverduePing& ping = found->second;
+    if (m_core.now < ping.expiresAt) {
+        m_core.emit(ProbeAnswered{ping.node, ProbeKind::Late, m_core.now - ping.sentAt,
+                                  base::toBytes(payload)});
+    }
+    m_overduePings.erase(found);
 }
 
 void Prober::handleDeadline() {
@@ -239,8 +265,9 @@ void Prober::handleAck(std::uint32_t seqNo, base::BytesView payload) {
             m_core.options.peerFilter->handleAck(m_core.source, m_target);
         }
         handleProbeAck(payload);
-        return;
     }
+    // The ack that has just ended a probe in its indirect step can be a late one too.
+    handleLateAck(seqNo, payload);
     if (const auto found = m_appPings.find(seqNo); found != m_appPings.end()) {
         const RequestedPing ping = std::move(found->second);
         m_appPings.erase(found);

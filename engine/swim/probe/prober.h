@@ -62,6 +62,14 @@ private:
         base::Instant sentAt{};
     };
 
+    /// The direct ping of a finished probe, whose ack may still arrive.
+    struct OverduePing {
+        std::string node;
+        base::Endpoint to;
+        base::Instant sentAt{};
+        base::Instant expiresAt{};
+    };
+
     void startProbe();
     /// Returns the next member to probe, or kNone if there is none.
     Slot pickTarget();
@@ -69,6 +77,8 @@ private:
     base::Bytes encodePing(std::uint32_t seqNo, std::string_view node) const;
     void handleProbeAck(base::BytesView payload);
     void finishProbe();
+    void awaitLateAck();
+    void handleLateAck(std::uint32_t seqNo, base::BytesView payload);
 
     NodeCore& m_core;
     Gossip& m_gossip;
@@ -81,6 +91,7 @@ private:
     base::Instant m_tickAt{};
     std::map<std::uint32_t, Relay> m_relays;
     std::map<std::uint32_t, RequestedPing> m_appPings;
+    std::map<std::uint32_t, OverduePing> m_overduePings;
 };
 
 }  // namespace swimscope::swim

@@ -36,7 +36,7 @@ TEST(StatusText, PrintsCountsAndSortsBySeverity) {
 }
 
 TEST(StatusText, ShowsNoRttForDeadOrUnpingedNodes) {
-    const PingResults pings{{"dead", 1ms}};
+    const PingResults pings{{"dead", {"dead", {}, diagnosis::PingOutcome::Acked, 1ms}}};
     for (const auto& member :
          {makeMember("dead", {Verdict::Dead}), makeMember("unpinged", {Verdict::Alive})}) {
         const std::string text = membersText(makeStatus({member}), kAnchor, &pings);

@@ -203,6 +203,8 @@ TEST_F(SummaryTables, RollsUpPingsAndProbes) {
     emit(3s, makePing("b", 1500ms, /*isLate=*/true));
     emit(6s, makePing("a", 3ms));
     commit(10s);
+    EXPECT_TRUE(readAll().rtt.empty()) << "an ack of a can still arrive";
+    commit(13s);
     const auto rtt = readAll().rtt;
     ASSERT_EQ(rtt.size(), 2U);
     EXPECT_EQ(rtt[0].time, between(0s, 5s));
@@ -211,13 +213,13 @@ TEST_F(SummaryTables, RollsUpPingsAndProbes) {
     EXPECT_EQ(rtt[0].p50, 2ms);
     EXPECT_EQ(rtt[0].p99, 1500ms);
     EXPECT_EQ(rtt[0].slowestNode, "b");
-    emit(11s, makePing("a", 9ms));
-    commit(12s);
+    emit(13s, makePing("a", 9ms));
+    commit(14s);
     writer.reset();
     const auto node = valueOf(openReader()->readNodeRtt("a", kAllTime));
     ASSERT_EQ(node.size(), 2U);
     EXPECT_EQ(node[0].p99, 3ms);
-    EXPECT_EQ(node[1].time, between(10s, 12s));
+    EXPECT_EQ(node[1].time, between(10s, 14s));
 }
 
 TEST_F(SummaryTables, MergedRttBucketsKeepPeaksAndCounts) {
