@@ -202,6 +202,17 @@ void addAffectedNodes(const RuleContext& context, FindingBuilder& finding) {
     }
 }
 
+const MemberStatus* selectJoinTarget(const RuleContext& context,
+                                     const std::vector<std::string>& group) {
+    for (const std::string& name : group) {
+        const MemberStatus* node = findStatus(context.snapshot, name);
+        if (node && !node->isSwimscopeNode()) {
+            return node;
+        }
+    }
+    return group.empty() ? nullptr : findStatus(context.snapshot, group.front());
+}
+
 Phrase formatMergeAdvice(const RuleContext& context) {
     if (const Phrase& advice = context.product().traits().mergeAdvice; !advice.empty()) {
         return advice;

@@ -37,6 +37,10 @@ void addGroups(const RuleContext& context, FindingBuilder& finding);
 /// Adds every running node that has a symptom. Any node can be suspected while groups cannot reach
 /// each other, and a large cluster has nodes whose group is not known yet.
 void addAffectedNodes(const RuleContext& context, FindingBuilder& finding);
+/// Returns the node through which to join a group, or null if none is known. A Swimscope node is
+/// the last choice, because it refuses the members of another group.
+const MemberStatus* selectJoinTarget(const RuleContext& context,
+                                     const std::vector<std::string>& group);
 /// Returns the sentence that explains how separated nodes merge again with the detected product.
 Phrase formatMergeAdvice(const RuleContext& context);
 

@@ -20,8 +20,10 @@ void describeUnjoinedNode(const RuleContext& context, const NodeEvidence& node,
     if (node.status.joinedAt() && node.status.history()->absences.empty()) {
         finding.since(*node.status.joinedAt()).markStartUnobserved();
     }
-    const std::size_t peer = context.partitions.groups().front().front();
-    const std::string address = context.snapshot.view(peer).address.toString();
+    const std::vector<std::size_t>& group = context.partitions.groups().front();
+    const MemberStatus* target = selectJoinTarget(context, context.snapshot.responderNames(group));
+    const std::string address =
+        (target ? target->address() : context.snapshot.view(group.front()).address).toString();
     const std::string command = context.productOf(node.status).formatJoin(address);
     finding.text(phrase("Node isolated: {0} (running, but lists no peer)", node.name()))
         .evidence(phrase("The node never joined, did not rejoin after a restart, or was cut off "

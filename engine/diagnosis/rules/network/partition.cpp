@@ -9,7 +9,7 @@ namespace {
 /// Reports groups that do not list each other as alive, without evidence of a network failure.
 void reportDisjointGroups(const RuleContext& context, FindingBuilder& finding) {
     const NodeGroups& groups = context.evidence.connectivity.groups;
-    const MemberStatus* first = findStatus(context.snapshot, groups.front().front());
+    const MemberStatus* first = selectJoinTarget(context, groups.front());
     const std::string command =
         first ? context.productOf(*first).formatJoin(first->address().toString()) : "";
     finding.advice(

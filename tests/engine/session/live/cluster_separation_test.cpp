@@ -247,6 +247,24 @@ TEST(SerfRejoin, RefusesAnAgentThatRestartsFromTheSnapshotOfAnotherCluster) {
     EXPECT_FALSE(world.hasBListedLaptop());
 }
 
+TEST(SerfRejoin, AdviceNamesAnAgentInsteadOfTheLocalNode) {
+    TwoClusters world(/*isSerf=*/true);
+    Laptop& laptop = world.laptop;
+    world.startRange(1, 4, 'a');
+    world.start(5, 'b');
+    laptop.start();
+    ASSERT_TRUE(world.awaitLaptopInA());
+    world.find(1)->leave();
+    laptop.cluster.runFor(90s);
+    world.start(1, 'b');
+    laptop.cluster.runFor(90s);
+    std::string advice;
+    for (const diagnosis::Finding& finding : laptop.host.status().findings) {
+        advice += finding.advice.english();
+    }
+    EXPECT_NE(advice.find("join 10.8.0.2"), std::string::npos) << advice;
+}
+
 TEST(SerfRejoin, SendsOnlyItsOwnStatusAndKeepsItsClocks) {
     TwoClusters world(/*isSerf=*/true);
     Laptop& laptop = world.laptop;
