@@ -84,7 +84,8 @@ Description describe(const swim::NodeJoined& event, const Context&) {
 
 Description describe(const swim::NodeSuspected& event, const Context& context) {
     return stateChange(phrase("suspect"), Severity::Warning, event.member,
-                       phrase("Suspected by {0}; will be declared dead in {1} unless refuted",
+                       phrase("Suspected by {0}; will be declared dead in at most {1} unless "
+                              "refuted",
                               event.from, base::formatDuration(event.deadline - context.now)),
                        gossipSource(event.from, context));
 }
@@ -92,8 +93,8 @@ Description describe(const swim::NodeSuspected& event, const Context& context) {
 Description describe(const swim::SuspicionConfirmed& event, const Context& context) {
     return stateChange(
         phrase("confirm"), Severity::Notice, event.member,
-        phrase("Suspicion confirmed by {0} (confirmations: {1}); will be declared dead in {2} "
-               "unless refuted",
+        phrase("Suspicion confirmed by {0} (confirmations: {1}); will be declared dead in at "
+               "most {2} unless refuted",
                event.from, event.confirmations, base::formatDuration(event.deadline - context.now)),
         gossipSource(event.from, context));
 }

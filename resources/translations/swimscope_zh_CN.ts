@@ -2530,8 +2530,8 @@
             <translation>{0} 收到确认：{1} 也怀疑 {2}</translation>
         </message>
         <message>
-            <source>{0}. Without a refutation, the suspect will be declared dead in {1}.</source>
-            <translation>{0}。若无反驳，该可疑节点将在 {1}后被判定失效。</translation>
+            <source>{0}. Without a refutation, the suspect will be declared dead in at most {1}.</source>
+            <translation>{0}。若无反驳，该可疑节点最迟将在 {1}后被判定失效。</translation>
         </message>
         <message>
             <source>{0} cleared its suspicion: {1} refuted it with incarnation {2}.</source>
@@ -3298,16 +3298,16 @@
             <translation>存活，地址 {0}（incarnation {1}）</translation>
         </message>
         <message>
-            <source>Suspected by {0}; will be declared dead in {1} unless refuted</source>
-            <translation>被 {0} 怀疑；若不反驳，将在 {1}后判定失效</translation>
+            <source>Suspected by {0}; will be declared dead in at most {1} unless refuted</source>
+            <translation>被 {0} 怀疑；若不反驳，最迟将在 {1}后判定失效</translation>
         </message>
         <message>
             <source>confirm</source>
             <translation>确认</translation>
         </message>
         <message>
-            <source>Suspicion confirmed by {0} (confirmations: {1}); will be declared dead in {2} unless refuted</source>
-            <translation>{0} 确认了怀疑（确认次数：{1}）；若未反驳，将在 {2} 后被判定失效</translation>
+            <source>Suspicion confirmed by {0} (confirmations: {1}); will be declared dead in at most {2} unless refuted</source>
+            <translation>{0} 确认了怀疑（确认次数：{1}）；若不反驳，最迟将在 {2}后判定失效</translation>
         </message>
         <message>
             <source>refute</source>
@@ -11173,8 +11173,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>可疑，持续时间：%1。</translation>
         </message>
         <message>
-            <source>Will be declared dead in %1 unless it refutes the suspicion.</source>
-            <translation>如果不反驳怀疑，将在 %1后被判定失效。</translation>
+            <source>Will be declared dead in at most %1 unless it refutes the suspicion.</source>
+            <translation>如果不反驳怀疑，最迟将在 %1后被判定失效。</translation>
         </message>
         <message>
             <source>Suspected by %1.</source>

@@ -85,8 +85,9 @@ struct Explainer {
                 ? phrase("{0} independently confirmed the suspicion of {1}", context.name, node)
                 : phrase("{0} received a confirmation that {1} also suspects {2}", context.name,
                          event.from, node);
-        return phrase("{0}. Without a refutation, the suspect will be declared dead in {1}.", cause,
-                      formatDuration(event.deadline - context.now));
+        return phrase(
+            "{0}. Without a refutation, the suspect will be declared dead in at most {1}.", cause,
+            formatDuration(event.deadline - context.now));
     }
     MaybeExplanation operator()(const swim::NodeRefuted& event) const {
         return phrase("{0} cleared its suspicion: {1} refuted it with incarnation {2}.",

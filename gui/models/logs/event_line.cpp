@@ -101,9 +101,8 @@ std::optional<EventLine> makeEventLine(const events::EventRecord& report, const 
     line.state = event->state;
     line.isMergeable = event->isRepeatable;
     const auto* pushPull = eventAs<swim::PushPullDone>(report);
-    line.isRoutine = (pushPull != nullptr && !pushPull->join) ||
-                     eventAs<swim::HealthChanged>(report) != nullptr ||
-                     eventAs<swim::SuspicionConfirmed>(report) != nullptr;
+    line.isRoutine =
+        (pushPull != nullptr && !pushPull->join) || eventAs<swim::HealthChanged>(report) != nullptr;
     line.kind = translatePhrase(event->kind);
     line.source = translatePhrase(event->source);
     const auto* change = std::get_if<diagnosis::Change>(&report.event);

@@ -29,7 +29,8 @@ QString describeSuspectNode(const NodeRecord& record, qint64 now) {
     QString text = bold(NodeStatusText::tr("Suspect for %1.")
                             .arg(TextFormat::age(now - record.since, record.isStartTimeEstimated)));
     if (record.suspicionDeadline && *record.suspicionDeadline > now) {
-        text += NodeStatusText::tr("Will be declared dead in %1 unless it refutes the suspicion.")
+        text += NodeStatusText::tr(
+                    "Will be declared dead in at most %1 unless it refutes the suspicion.")
                     .arg(TextFormat::duration(*record.suspicionDeadline - now)) +
                 QLatin1Char(' ');
     }

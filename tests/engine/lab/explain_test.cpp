@@ -47,10 +47,10 @@ TEST(Explain, SuspicionIncludesIndirectProbeCount) {
 TEST(Explain, DistinguishesLocalAndRemoteConfirmation) {
     EXPECT_EQ(explanationText(swim::SuspicionConfirmed{memberNamed("c"), "b-3", 1, atSecond(14)}),
               "b-3 independently confirmed the suspicion of c. Without a refutation, the suspect "
-              "will be declared dead in 4 s.");
+              "will be declared dead in at most 4 s.");
     EXPECT_EQ(explanationText(swim::SuspicionConfirmed{memberNamed("c"), "a", 1, atSecond(14)}),
               "b-3 received a confirmation that a also suspects c. Without a refutation, the "
-              "suspect will be declared dead in 4 s.");
+              "suspect will be declared dead in at most 4 s.");
 }
 
 TEST(Explain, NamesPeerWithEphemeralPort) {

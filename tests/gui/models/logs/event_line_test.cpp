@@ -44,12 +44,13 @@ private Q_SLOTS:
                  QStringLiteral(
                      "join / web-1 / Alive at 10.0.0.1:7946 (incarnation 3) / local node / 0"));
         QCOMPARE(line(EventBuilder().after(50).suspected("web-1", "db-1", 5000)),
-                 QStringLiteral("suspect / web-1 / Suspected by db-1; will be declared dead in 5 "
-                                "s unless refuted / gossip from db-1 / 2"));
+                 QStringLiteral("suspect / web-1 / Suspected by db-1; will be declared dead in at "
+                                "most 5 s unless refuted / gossip from db-1 / 2"));
         QCOMPARE(
             line(EventBuilder().confirmed("web-1", "db-2", 2000)),
             QStringLiteral("confirm / web-1 / Suspicion confirmed by db-2 (confirmations: 1); will "
-                           "be declared dead in 2 s unless refuted / gossip from db-2 / 1"));
+                           "be declared dead in at most 2 s unless refuted / "
+                           "gossip from db-2 / 1"));
         QCOMPARE(line(EventBuilder().refuted("web-1", 4)),
                  QStringLiteral(
                      "refute / web-1 / Refuted the suspicion with incarnation 4 / local node / 1"));

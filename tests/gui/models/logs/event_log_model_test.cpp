@@ -227,6 +227,12 @@ private Q_SLOTS:
         QCOMPARE(m_model->rowCount(), 3);
     }
 
+    void showsConfirmationsThatShortenASuspicion() {
+        EventBuilder events;
+        applyEvents(events.suspected("a", "b", 24000).confirmed("a", "c", 4000));
+        QCOMPARE(log(), (QStringList{"suspect a", "confirm a"}));
+    }
+
     void hidesRoutinePushPullsByDefault() {
         EventBuilder events;
         swim::PushPullDone exchange;

@@ -63,7 +63,7 @@ private Q_SLOTS:
         applyEvents(m_builder.suspected("web-1", "db-7", 5000).after(2000));
         m_view->tick(m_builder.now());
         QVERIFY2(bannerText().contains("Suspect for 2.0 s"), qPrintable(bannerText()));
-        QVERIFY2(bannerText().contains("dead in 3.0 s"), qPrintable(bannerText()));
+        QVERIFY2(bannerText().contains("dead in at most 3.0 s"), qPrintable(bannerText()));
         QVERIFY(bannerText().contains("db-7"));
         QCOMPARE(text("suspectedByValue"), QStringLiteral("Suspected by db-7 (via gossip)"));
         QVERIFY(text("historyNumbers").contains("1"));
