@@ -8472,6 +8472,10 @@
             <translation>被 %1 判定失效（%2）</translation>
         </message>
         <message>
+            <source>Listed as dead by %1</source>
+            <translation>在 %1 的成员列表中为失效</translation>
+        </message>
+        <message>
             <source>Suspected by %1 (%2)</source>
             <translation>被 %1 怀疑（%2）</translation>
         </message>

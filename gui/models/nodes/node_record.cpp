@@ -72,7 +72,10 @@ void NodeRecord::addSuspecter(Suspecter suspecter) {
         std::find_if(suspectedBy.begin(), suspectedBy.end(),
                      [&](const Suspecter& other) { return other.name == suspecter.name; });
     if (existing != suspectedBy.end() && existing->source <= suspecter.source) {
-        existing->declaredDead = existing->declaredDead || suspecter.declaredDead;
+        // A dead entry in a member list does not turn a suspect message into a dead message.
+        if (suspecter.hasSentDeadMessage()) {
+            existing->declaredDead = true;
+        }
         return;
     }
     if (existing != suspectedBy.end()) {

@@ -46,9 +46,11 @@ struct Suspecter {
     };
     QString name;
     Source source = Source::Gossip;
-    /// True if the suspecter declared the node dead rather than only suspecting it.
+    /// True if the suspecter declared or lists the node dead rather than only suspecting it.
     bool declaredDead = false;
 
+    /// Returns false if only the member list has the node as dead, which every survivor's does.
+    bool hasSentDeadMessage() const { return declaredDead && source != Source::MemberList; }
     bool operator==(const Suspecter&) const = default;
 };
 

@@ -33,6 +33,9 @@ QString stateText(const NodeRecord& record) {
 }
 
 QString describeSuspecter(const Suspecter& suspecter) {
+    if (suspecter.declaredDead && !suspecter.hasSentDeadMessage()) {
+        return NodeRow::tr("Listed as dead by %1").arg(suspecter.name);
+    }
     QString sourceText;
     switch (suspecter.source) {
         case Suspecter::Source::Direct:

@@ -18,9 +18,10 @@ QString bold(const QString& text) {
     return QStringLiteral("<b>%1</b> ").arg(text.toHtmlEscaped());
 }
 
-QString formatSuspecters(const NodeRecord& record) {
-    const QStringList names = record.suspecterNames().mid(0, kMaxSuspectersNamed);
-    const auto more = record.suspecterCount - static_cast<int>(names.size());
+/// `total` includes the nodes whose names are not known.
+QString formatSuspecters(const QStringList& knownNames, qsizetype total) {
+    const QStringList names = knownNames.mid(0, kMaxSuspectersNamed);
+    const auto more = static_cast<int>(total - names.size());
     const QString all = TextFormat::joinList(names);
     return more > 0 ? NodeStatusText::tr("%1 and %n more", nullptr, more).arg(all) : all;
 }
@@ -35,8 +36,8 @@ QString describeSuspectNode(const NodeRecord& record, qint64 now) {
                 QLatin1Char(' ');
     }
     if (!record.suspectedBy.empty()) {
-        text +=
-            NodeStatusText::tr("Suspected by %1.").arg(formatSuspecters(record)).toHtmlEscaped();
+        const QString names = formatSuspecters(record.suspecterNames(), record.suspecterCount);
+        text += NodeStatusText::tr("Suspected by %1.").arg(names).toHtmlEscaped();
     }
     return text;
 }
@@ -61,10 +62,17 @@ QString describeDeadNode(const NodeRecord& record) {
     const QString since =
         bold(NodeStatusText::tr("Dead since %1.")
                  .arg(TextFormat::startTime(record.since, record.isStartTimeEstimated)));
-    return record.suspectedBy.empty() ? since
-                                      : since + NodeStatusText::tr("Declared dead by %1.")
-                                                    .arg(formatSuspecters(record))
-                                                    .toHtmlEscaped();
+    QStringList declaredBy;
+    for (const Suspecter& suspecter : record.suspectedBy) {
+        if (suspecter.hasSentDeadMessage()) {
+            declaredBy << suspecter.name;
+        }
+    }
+    if (declaredBy.isEmpty()) {
+        return since;
+    }
+    const QString names = formatSuspecters(declaredBy, declaredBy.size());
+    return since + NodeStatusText::tr("Declared dead by %1.").arg(names).toHtmlEscaped();
 }
 
 QString describeState(const NodeRecord& record, qint64 now) {

@@ -144,8 +144,7 @@ private Q_SLOTS:
         QVERIFY2(
             toolTip(NodeTableModel::SuspectedBy).contains("Suspected by db-1 (reported directly)"),
             qPrintable(toolTip(NodeTableModel::SuspectedBy)));
-        QVERIFY(toolTip(NodeTableModel::SuspectedBy)
-                    .contains("Declared dead by db-2 (from its member list)"));
+        QVERIFY(toolTip(NodeTableModel::SuspectedBy).contains("Listed as dead by db-2"));
         QVERIFY(accessibleSummary(record, 9000).contains("2 of 5 nodes agree"));
     }
 

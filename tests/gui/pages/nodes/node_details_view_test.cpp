@@ -156,8 +156,15 @@ private Q_SLOTS:
         }
         m_view->setNode("x");
         m_view->tick(m_builder.now());
-        QVERIFY2(bannerText().contains("Declared dead by o0, o1, o2, o3, o4 and 2 more"),
-                 qPrintable(bannerText()));
+        QVERIFY2(!bannerText().contains("Declared dead"), qPrintable(bannerText()));
+
+        const auto source = swimscope::diagnosis::SuspicionSource::Direct;
+        applyEvents(m_builder.add(
+            swimscope::diagnosis::SuspectedNode{"x",
+                                                {{"o1", 1, source, /*dead=*/false, "o1", {}},
+                                                 {"o2", 1, source, /*dead=*/true, "o2", {}}}}));
+        const QString status = nodeStatusText(*m_model->record("x"), m_builder.now());
+        QVERIFY2(status.contains("Declared dead by o2."), qPrintable(status));
     }
 
     void showsWhenNodeWasReaped() {
@@ -186,7 +193,7 @@ private Q_SLOTS:
         applyEvents(m_builder.suspected("web-1", "db-7").died("web-1").after(4000));
         m_view->tick(m_builder.now());
         QVERIFY2(bannerText().contains("Dead since"), qPrintable(bannerText()));
-        QVERIFY(bannerText().contains("Declared dead by db-7, db-1."));
+        QVERIFY(bannerText().contains("Declared dead by db-1."));
     }
 
     void distinguishesLeftFromDead() {
