@@ -195,6 +195,31 @@ bool isQuorumInDoubt(const ClusterStatus& status) {
            0;
 }
 
+/// Counts the dead nodes of a healthy cluster by the reason why they are not expected to respond.
+/// Returns an empty phrase if there are none.
+Phrase describeUncountedNodes(const ClusterStatus& status) {
+    if (status.counts.dead == 0) {
+        return {};
+    }
+    std::size_t replaced = 0;
+    for (const auto& [name, successor] : status.successors) {
+        const MemberStatus* member = status.find(name);
+        if (member && member->nodeVerdict().state() == MemberState::Dead) {
+            ++replaced;
+        }
+    }
+    std::vector<Phrase> parts;
+    if (replaced > 0) {
+        parts.push_back(counted(replaced, "{0} dead node that was replaced",
+                                "{0} dead nodes that were replaced"));
+    }
+    if (status.counts.dead > replaced) {
+        parts.push_back(counted(status.counts.dead - replaced, "{0} dead Swimscope node",
+                                "{0} dead Swimscope nodes"));
+    }
+    return formatList(std::move(parts));
+}
+
 Headline describeNormalOperation(const ClusterStatus& status, const ProductTraits& traits,
                                  const ProductSummary& product) {
     const std::size_t count = countResponses(status).expected;
@@ -206,7 +231,12 @@ Headline describeNormalOperation(const ClusterStatus& status, const ProductTrait
             Headline::Page::Checks);
     }
     Phrase detail = phrase("all {0} nodes alive, member views consistent", count);
-    if (traits.servers && isQuorumInDoubt(status)) {
+    const Phrase uncounted = describeUncountedNodes(status);
+    const bool advisesQuorumCheck = traits.servers && isQuorumInDoubt(status);
+    if (advisesQuorumCheck && !uncounted.empty()) {
+        detail = phrase("{0} nodes alive and {1}, but the quorum is in doubt. Run: {2}", count,
+                        uncounted, traits.servers->raftPeersCommand);
+    } else if (advisesQuorumCheck) {
         detail = phrase("all {0} nodes alive, but the quorum is in doubt. Run: {1}", count,
                         traits.servers->raftPeersCommand);
     } else if (!product.condition.empty()) {
@@ -214,6 +244,9 @@ Headline describeNormalOperation(const ClusterStatus& status, const ProductTrait
     } else if (views < count) {
         detail = phrase("all {0} nodes alive, {1} sampled", count,
                         counted(views, "{0} member view", "{0} member views"));
+    }
+    if (!advisesQuorumCheck && !uncounted.empty()) {
+        detail = phrase("{0} (not counting {1})", detail, uncounted);
     }
     Headline headline = describeStatus(Health::Healthy, detail, Headline::Page::Checks);
     // The service depends on Raft, which gossip does not show.

@@ -5993,6 +5993,26 @@
             <source>all {0} nodes alive, {1}</source>
             <translation>全部 {0} 个节点存活，{1}</translation>
         </message>
+        <message numerus="yes">
+            <source>{0} dead Swimscope nodes</source>
+            <translation>
+                <numerusform>{0} 个失效的 Swimscope 节点</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} dead nodes that were replaced</source>
+            <translation>
+                <numerusform>{0} 个已被替换的失效节点</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>{0} nodes alive and {1}, but the quorum is in doubt. Run: {2}</source>
+            <translation>{0} 个节点存活，另有 {1}，但法定人数存疑。请运行：{2}</translation>
+        </message>
+        <message>
+            <source>{0} (not counting {1})</source>
+            <translation>{0}（不含 {1}）</translation>
+        </message>
         <message>
             <source>{0} of {1} ingesters healthy</source>
             <translation>{1} 个 ingester 中有 {0} 个健康</translation>

@@ -95,6 +95,16 @@ TEST(Analyzer, UpdatesSingleMemberInLargeStableCluster) {
     EXPECT_EQ(scenario.status().find("m-70")->verdict(), Verdict::Alive);
 }
 
+TEST(Analyzer, HealthyHeadlineExplainsReplacedNodes) {
+    AnalyzerFixture scenario;
+    scenario.pollRound(memberNames("a", 3), [](ViewBuilder& view) {
+        view.dead("old").address(test::addressForName("a-01").toString());
+    });
+    EXPECT_EQ(scenario.status().headline.text.english(),
+              "Healthy: all 3 nodes alive, member views consistent (not counting 1 dead node "
+              "that was replaced)");
+}
+
 TEST(Analyzer, DeadSwimscopeNodeIsCountedAndReportedAsInfo) {
     AnalyzerFixture scenario;
     scenario.pollRound(memberNames("a", 3),
@@ -105,7 +115,8 @@ TEST(Analyzer, DeadSwimscopeNodeIsCountedAndReportedAsInfo) {
     EXPECT_TRUE(scenario.status().headline.isHealthy());
     EXPECT_EQ(scenario.status().counts.dead, 1u);
     EXPECT_EQ(scenario.status().headline.text.english(),
-              "Healthy: all 3 nodes alive, member views consistent");
+              "Healthy: all 3 nodes alive, member views consistent (not counting 1 dead "
+              "Swimscope node)");
 }
 
 TEST(Analyzer, UnreachableSwimscopeNodeIsNotAdvisedForRemoval) {
