@@ -12383,6 +12383,10 @@ Samples: %4 (latest %5 ago)</source>
             <source>Nodes alive and undisputed</source>
             <translation>存活且无争议的节点</translation>
         </message>
+        <message>
+            <source>Nodes responding</source>
+            <translation>有响应的节点</translation>
+        </message>
     </context>
     <context>
         <name>OverviewTimeline</name>

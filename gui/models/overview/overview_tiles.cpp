@@ -4,6 +4,7 @@
 #include <QStringList>
 #include <algorithm>
 
+#include "engine/diagnosis/headline.h"
 #include "gui/models/common/text_format.h"
 
 namespace swimscope::gui {
@@ -41,7 +42,11 @@ OverviewTile OverviewTiles::nodes(const diagnosis::ClusterStatus& status) {
     }
     const diagnosis::VerdictCounts& counts = status.counts;
     tile.value = formatShare(counts.alive, counts.total());
-    if (counts.disputed > 0) {
+    if (counts.disputed > 0 && counts.alive == 0) {
+        // A tie in a partition disputes every node, so a count of 0 would suggest a total outage.
+        tile.title = tr("Nodes responding");
+        tile.value = formatShare(diagnosis::countResponses(status).responding, counts.total());
+    } else if (counts.disputed > 0) {
         tile.title = tr("Nodes alive and undisputed");
     }
     if (counts.dead + counts.suspect + counts.disputed > 0) {

@@ -35,6 +35,9 @@ class NodeCountsTest : public QObject {
     }
     static Counts readTile(const swimscope::diagnosis::ClusterStatus& status) {
         const auto tile = swimscope::gui::OverviewTiles::nodes(status);
+        if (tile.title == "Nodes responding") {
+            return readProse(tile.detail);
+        }
         return readProse(tile.value.section(' ', 0, 0) + " alive, " +
                          (tile.node.isEmpty() ? tile.detail : "1 dead"));
     }

@@ -27,6 +27,21 @@ private Q_SLOTS:
                  "connection lost");
     }
 
+    void countsRespondingNodesInATie() {
+        using namespace swimscope;
+        diagnosis::ClusterStatus status;
+        for (const char* name : {"a", "b", "c", "d"}) {
+            diagnosis::NodeEvaluation member;
+            member.nodeVerdict = {.verdict = diagnosis::Verdict::Alive, .disputed = true};
+            status.counts.add(member.nodeVerdict);
+            status.members.append({wire::Identity::create({name}), std::move(member)});
+        }
+        const OverviewTile tile = OverviewTiles::nodes(status);
+        QCOMPARE(tile.title, "Nodes responding");
+        QCOMPARE(tile.value, "4 / 4");
+        QCOMPARE(tile.detail, "4 disputed");
+    }
+
     void showsServersOnlyIfTheProductHasThem() {
         swimscope::diagnosis::ClusterStatus status;
         auto& pool = status.pools.emplace_back();
