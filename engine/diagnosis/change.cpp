@@ -7,6 +7,10 @@ Change makeJoinChange(const wire::Identity& newcomer, base::Instant at) {
             base::phrase("{0} joined ({1})", newcomer.name(), newcomer.address().toString())};
 }
 
+base::Phrase markAsFirstObservation(const base::Phrase& text) {
+    return base::phrase("{0} (first observation; may have occurred earlier)", text);
+}
+
 const char* changeName(Change::Kind kind) {
     switch (kind) {
         case Change::Kind::Joined:

@@ -42,6 +42,8 @@ struct Change {
 };
 /// Creates the change for a single joined node.
 Change makeJoinChange(const wire::Identity& newcomer, base::Instant at);
+/// Adds to the text of an event that its time is only that of the first observation.
+base::Phrase markAsFirstObservation(const base::Phrase& text);
 /// Returns the stable name of a change kind for use in scripts, for example "died".
 const char* changeName(Change::Kind kind);
 

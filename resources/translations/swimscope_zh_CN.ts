@@ -276,6 +276,14 @@
             <translation>{0} 已加入（{1}）</translation>
         </message>
         <message>
+            <source>{0} (exact end not observed)</source>
+            <translation>{0}（未观察到确切的结束时间）</translation>
+        </message>
+        <message>
+            <source>{0} (first observation; may have occurred earlier)</source>
+            <translation>{0}（首次观察到；实际发生时间可能更早）</translation>
+        </message>
+        <message>
             <source>This is a Nomad server cluster, which only Nomad servers can join.</source>
             <translation>这是 Nomad 服务器集群，只有 Nomad 服务器才能加入。</translation>
         </message>

@@ -75,6 +75,9 @@ void MemberChangeLog::addJoin(base::Instant at, const MemberStatus& now) {
         add(Change::Kind::Joined, Severity::Info, at, {}, {});
     }
     m_changes.back().newcomers.push_back(now.identity());
+    if (now.isStartTimeEstimated()) {
+        m_unobservedJoins.emplace(now.name());
+    }
 }
 
 void MemberChangeLog::addChanges(base::Instant at, const MemberStatus& before,
@@ -121,15 +124,19 @@ std::vector<Change> MemberChangeLog::take() {
         }
         for (const wire::IdentityRef& newcomer : change.newcomers) {
             all.push_back(makeJoinChange(*newcomer, change.at));
+            if (m_unobservedJoins.contains(all.back().node)) {
+                all.back().text = markAsFirstObservation(all.back().text);
+            }
         }
     }
+    m_unobservedJoins.clear();
     return all;
 }
 
 void MemberChangeLog::addVerdictChange(Verdict before, const MemberStatus& now) {
     switch (now.verdict()) {
         case Verdict::Unknown:
-            break;
+            return;
         case Verdict::Alive:
             add(Change::Kind::Returned, Severity::Info, now.verdictSince(), now.name(),
                 phrase("{0} recovered (was {1})", now.name(), formatVerdict(before)));
@@ -148,6 +155,9 @@ void MemberChangeLog::addVerdictChange(Verdict before, const MemberStatus& now) 
             add(Change::Kind::Left, Severity::Info, now.verdictSince(), now.name(),
                 phrase("{0} left", now.name()));
             break;
+    }
+    if (now.isStartTimeEstimated()) {
+        m_changes.back().text = markAsFirstObservation(m_changes.back().text);
     }
 }
 

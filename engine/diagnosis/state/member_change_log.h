@@ -1,5 +1,6 @@
 #pragma once
 
+#include <set>
 #include <string_view>
 #include <vector>
 
@@ -31,6 +32,8 @@ private:
              base::Phrase text);
 
     std::vector<Change> m_changes;
+    /// The newcomers in m_changes that may have joined before they were first observed.
+    std::set<std::string> m_unobservedJoins;
 };
 
 }  // namespace swimscope::diagnosis

@@ -50,6 +50,19 @@ bool isOmittedFromLog(const events::SessionEvent& event) {
            (failure != nullptr && failure->presumedDown);
 }
 
+/// Adds a note to `text` if the time of the line is not when the finding began or ended.
+base::Phrase markUnobservedTime(const diagnosis::FindingEvent& event, const base::Phrase& text) {
+    using Kind = diagnosis::FindingEvent::Kind;
+    const bool isFirstStart = event.kind == Kind::Began && event.finding->occurrences <= 1;
+    if (isFirstStart && !event.finding->isStartObserved()) {
+        return diagnosis::markAsFirstObservation(text);
+    }
+    if (event.kind == Kind::Ended && !event.finding->isEndObserved()) {
+        return base::phrase("{0} (exact end not observed)", text);
+    }
+    return text;
+}
+
 }  // namespace
 
 std::size_t EventLine::memoryUsage() const {
@@ -121,6 +134,7 @@ std::optional<EventLine> makeEventLine(const events::EventRecord& report, const 
         line.at = WallClock::fromEvent(report).toWallTime(change->at);
     } else if (const auto* update = eventAs<diagnosis::FindingEvent>(report)) {
         line.nodeNames = TextFormat::nodeNames(update->finding->nodes);
+        line.detail = translatePhrase(markUnobservedTime(*update, event->text()));
     }
     line.node = line.nodeNames.join(QStringLiteral(", "));
     return line;

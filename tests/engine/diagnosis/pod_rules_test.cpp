@@ -309,6 +309,10 @@ TEST(PodRules, PodDeletedDuringAGapHasAnEstimatedStart) {
     ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
     EXPECT_FALSE(scenario.findings()[0].isStartObserved());
     EXPECT_TRUE(scenario.status().find("c")->isStartTimeEstimated());
+    const auto changes = scenario.analyzer().takeChanges();
+    const auto death = std::ranges::find(changes, Change::Kind::Died, &Change::kind);
+    ASSERT_NE(death, changes.end());
+    EXPECT_TRUE(death->text.english().ends_with("(first observation; may have occurred earlier)"));
 }
 
 TEST(PodRules, DeadNodeKeepsItsPodIfItsAddressIsReused) {

@@ -203,6 +203,16 @@ private Q_SLOTS:
         }
     }
 
+    void marksFindingThatPredatesMonitoring() {
+        swimscope::diagnosis::Finding finding;
+        finding.text = base::verbatim("Node down: a");
+        finding.startMargin = swimscope::diagnosis::kUnboundedMargin;
+        const QString text =
+            line(EventBuilder().add(swimscope::diagnosis::FindingEvent{.finding = finding}));
+        QVERIFY2(text.contains("Node down: a (first observation; may have occurred earlier)"),
+                 qPrintable(text));
+    }
+
     void logsOnlyFailedCommands() {
         QCOMPARE(line(EventBuilder().commandResult(1, true, "fine")), QStringLiteral("no line"));
         QCOMPARE(line(EventBuilder().commandResult(1, false, "soon", /*final=*/false)),
