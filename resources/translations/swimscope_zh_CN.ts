@@ -9601,6 +9601,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>%1：单向不通</translation>
         </message>
         <message>
+            <source>%1 ↔ %2: some probes fail</source>
+            <translation>%1 ↔ %2：部分探测失败</translation>
+        </message>
+        <message>
             <source>%1: unreachable</source>
             <translation>%1：不可达</translation>
         </message>

@@ -22,7 +22,7 @@ TableCell linkCell(const poller::LinkProbed* link) {
         return {"?", Color::Yellow};
     }
     if (link->verdict == Verdict::Unreachable) {
-        return {link->oneWayDelivered.value_or(false) ? "one-way" : "FAIL", Color::Red};
+        return {link->oneWayDelivered.value_or(false) ? "no ack" : "FAIL", Color::Red};
     }
     return link->rtt ? base::formatFixed(base::toMilliseconds(*link->rtt), 1) : "ok";
 }
@@ -58,7 +58,7 @@ std::string failedLinkText(const poller::LinkProbed& link) {
         return pair + (*link.oneWayDelivered ? ": packets arrive, but acks do not return"
                                              : ": packets do not arrive");
     }
-    return pair + ": no ack";
+    return pair + ": no ack (the ping or the ack was lost)";
 }
 
 /// Returns true if the reverse direction has a different result.

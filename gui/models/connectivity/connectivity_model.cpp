@@ -49,10 +49,12 @@ std::optional<LinkAnomaly::Kind> classifyAnomaly(const LinkMeasurement& forward,
                                                  const LinkMeasurement* reverse) {
     if (forward.verdict == Verdict::Unreachable) {
         if (forward.delivers && reverse != nullptr && reverse->delivers) {
-            return *forward.delivers != *reverse->delivers ? LinkAnomaly::OneWay
-                                                           : LinkAnomaly::Unreachable;
+            if (*forward.delivers != *reverse->delivers) {
+                return LinkAnomaly::OneWay;
+            }
+            return *forward.delivers ? LinkAnomaly::PartialFailure : LinkAnomaly::Unreachable;
         }
-        return reverse != nullptr && isReachable(*reverse) ? LinkAnomaly::OneWay
+        return reverse != nullptr && isReachable(*reverse) ? LinkAnomaly::PartialFailure
                                                            : LinkAnomaly::Unreachable;
     }
     if (isReachable(forward) && reverse != nullptr && isReachable(*reverse) &&

@@ -42,7 +42,10 @@ enum class LinkFreshness {
 
 /// A pair of nodes whose link is asymmetric or fails in both directions.
 struct LinkAnomaly {
-    enum Kind { OneWay, Unreachable, AsymmetricRtt };
+    /// A probe needs both directions, so only one-way tests establish OneWay. PartialFailure means
+    /// that a probe failed although packets have arrived in both directions, as with packet loss or
+    /// a stateful firewall.
+    enum Kind { OneWay, Unreachable, PartialFailure, AsymmetricRtt };
     QString from;
     QString to;
     Kind kind = OneWay;
@@ -90,7 +93,7 @@ public:
     /// Returns whether the pair's result is still current. The pair must have been measured.
     LinkFreshness freshness(int from, int to) const;
     /// Returns up to kMaxAnomalies anomalies: one-way links, then unreachable pairs, then
-    /// asymmetric round-trip times.
+    /// partial failures, then asymmetric round-trip times.
     const std::vector<LinkAnomaly>& anomalies() const { return m_anomalies; }
     qint64 measuredPairCount() const {
         return static_cast<qint64>(m_links.size()) - m_untestedPairCount;

@@ -84,6 +84,8 @@ QString describeAnomaly(const LinkAnomaly& anomaly, const QString& from, const Q
             return ConnectivityPage::tr("%1: one-way failure").arg(pair);
         case LinkAnomaly::Unreachable:
             return ConnectivityPage::tr("%1: unreachable").arg(pair);
+        case LinkAnomaly::PartialFailure:
+            return ConnectivityPage::tr("%1 ↔ %2: some probes fail").arg(from, to);
         case LinkAnomaly::AsymmetricRtt:
             break;
     }

@@ -41,6 +41,14 @@ TEST(ConnectivityText, AsymmetricPairsComeFirst) {
     EXPECT_LT(oneWay, both);
 }
 
+TEST(ConnectivityText, DoesNotBlameTheDirectionThatDelivers) {
+    const std::string text =
+        connectivityText(makeLinkMap({{"a", "b", LinkVerdict::Unreachable, {}, {}, true},
+                                      {"b", "a", LinkVerdict::Unreachable, {}, {}, false}}));
+    EXPECT_NE(text.find("a               -     no ack\n"), std::string::npos) << text;
+    EXPECT_NE(text.find("b               FAIL  -\n"), std::string::npos) << text;
+}
+
 TEST(ConnectivityText, OmitsMatrixForLargeCluster) {
     LinkMap map;
     for (int i = 0; i < 200; ++i) {

@@ -109,7 +109,7 @@ private Q_SLOTS:
         addProbeResult(events, "b", "a", Verdict::Reachable, 2);
         model.apply(events.take());
         QCOMPARE(model.anomalies().size(), std::size_t{1});
-        QCOMPARE(model.anomalies()[0].kind, LinkAnomaly::OneWay);
+        QCOMPARE(model.anomalies()[0].kind, LinkAnomaly::PartialFailure);
         addProbeResult(events, "a", "b", Verdict::Reachable, 400);
         model.apply(events.take());
         QVERIFY2(model.anomalies().empty(),

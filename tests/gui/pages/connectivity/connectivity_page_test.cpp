@@ -88,6 +88,8 @@ private Q_SLOTS:
         addProbeResult(builder, "a", "c", Verdict::Reachable);
         model.apply(builder.take());
         QCOMPARE(view.findChild<QListWidget*>("linkProblems")->count(), 1);
+        QCOMPARE(view.findChild<QListWidget*>("linkProblems")->item(0)->text(),
+                 QStringLiteral("b ↔ a: some probes fail"));
         QCOMPARE(view.findChild<QLabel*>("linkPair")->text(), QStringLiteral("b to a"));
         QCOMPARE(view.findChild<QLabel*>("linkReverse")->text(), QStringLiteral("reachable"));
         QCOMPARE(view.findChild<QLabel*>("linksProgress")->text(), QStringLiteral("3 of 6 pairs"));
