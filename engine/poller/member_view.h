@@ -95,7 +95,8 @@ struct MemberView {
     /// Size of the response on the wire.
     std::size_t wireBytes = 0;
     bool encrypted = false;
-    /// Zero-based index of the key that decrypted the response.
+    /// Zero-based index of the key that decrypted the response. A session that has reloaded its key
+    /// file replaces the index into the keyring with the position in the file.
     std::size_t keyIndex = 0;
     /// True if a key is configured and the settings do not allow for plaintext peers.
     bool expectsEncryption = false;

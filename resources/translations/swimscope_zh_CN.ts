@@ -1176,8 +1176,8 @@
             <translation>已加密</translation>
         </message>
         <message>
-            <source>Move the cluster&apos;s primary key to the top of Swimscope&apos;s key list before the other nodes remove the key that is now first.</source>
-            <translation>请在其他节点移除当前的第 1 个密钥之前，将集群的主密钥移到 Swimscope 密钥列表的首位。</translation>
+            <source>Move the cluster&apos;s primary key to the top of Swimscope&apos;s key list and reconnect before the other nodes remove key #{0}.</source>
+            <translation>请在其他节点移除第 {0} 个密钥之前，将集群的主密钥移到 Swimscope 密钥列表的首位并重新连接。</translation>
         </message>
         <message>
             <source>Configured key #{0} decrypts responses from {1}</source>
@@ -4796,8 +4796,8 @@
             <translation>请检查该节点使用哪个密钥作为主密钥，并确认其他所有节点都有该密钥。轮换密钥期间，还需将新密钥添加到 Swimscope。</translation>
         </message>
         <message>
-            <source>Key order mismatch: {0} uses key #1, its peers use key #{1}</source>
-            <translation>密钥顺序不一致：{0} 使用第 1 个密钥，其他节点使用第 {1} 个</translation>
+            <source>Key order mismatch: {0} uses key #{1}, its peers use key #{2}</source>
+            <translation>密钥顺序不一致：{0} 使用第 {1} 个密钥，其他节点使用第 {2} 个</translation>
         </message>
         <message>
             <source>Upgrade or reconfigure the incompatible node. All joins and push/pull syncs fail while that node is listed. If the node is dead, they resume once it is reaped.</source>

@@ -19,13 +19,12 @@ void KeyReloader::handlePolls(base::Instant now, const ClusterMonitor::Output& o
     if (output.hasKeyMismatch && !m_nextRead) {
         m_nextRead = now;
     }
-    const std::vector<base::Bytes>& keys = m_monitor.settings().keys;
+    const std::vector<base::Bytes>& keys = m_monitor.fileKeys();
     for (const join::Input& input : output.inputs) {
         const auto* view = std::get_if<poller::MemberViewRef>(&input);
         const auto index = view ? (*view)->key() : std::nullopt;
         if (index && *index < keys.size() && std::erase(m_unusedKeys, keys[*index]) > 0) {
-            install(now, base::Bytes(keys[*index]), /*isPrimary=*/true);
-            // The other indexes refer to the previous order of the keys.
+            install(now, keys[*index], /*isPrimary=*/true);
             return;
         }
     }
@@ -66,6 +65,7 @@ void KeyReloader::reload(base::Instant now) {
         }
     }
     if (count > 0) {
+        m_monitor.setFileKeys(*keys);
         m_nextRead.reset();
         m_interval = kKeyReloadMin;
         m_monitor.polls().requestPoll();

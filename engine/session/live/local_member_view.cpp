@@ -32,8 +32,8 @@ void LocalMemberView::publish(base::Instant now, app_protocols::AppNode& appNode
         m_deadline.reset();
     } else if (isDue(now, std::as_const(appNode).node().table())) {
         const base::Endpoint& at = std::as_const(appNode).node().options().advertise;
-        monitor.analyzer().handle(
-            now, poller::PollerEvent(poller::FetchSucceeded{makeView(now, appNode, at)}));
+        const poller::MemberViewRef view = monitor.renumberKey(makeView(now, appNode, at));
+        monitor.analyzer().handle(now, poller::PollerEvent(poller::FetchSucceeded{view}));
         // The analyzer's own delay grows to seconds in a large cluster.
         if (m_deadline) {
             m_deadline.reset();

@@ -182,6 +182,7 @@ TEST(ConfigurationRules, ReportsWrongLocalKeyOrder) {
         return scenario.text(CauseCode::KeyOrder);
     };
     EXPECT_EQ(poll(0), "Key order mismatch: a-03 uses key #1, its peers use key #2");
+    EXPECT_EQ(poll(2), "Key order mismatch: a-03 uses key #3, its peers use key #2");
     EXPECT_EQ(poll(1), "");
 }
 

@@ -8,19 +8,22 @@ namespace {
 void reportLocalKeyOrder(const RuleContext& context, Reporter& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
     const RespondersByKey byKey = groupRespondersByKey(snapshot);
-    if (byKey.size() != 1 || byKey.begin()->first.value_or(0) == 0) {
+    if (byKey.size() != 1 || !byKey.begin()->first) {
         return;
     }
-    // The remaining responders that use the first key are run by Swimscope.
+    const std::size_t peerKey = *byKey.begin()->first;
+    // The responders that use another key are run by Swimscope.
     for (std::size_t responder = 0; responder < snapshot.responderCount(); ++responder) {
-        if (const std::string& name = snapshot.responderName(responder);
-            snapshot.view(responder).key() == 0u) {
+        const std::size_t key = snapshot.view(responder).key().value_or(peerKey);
+        if (key != peerKey) {
+            const std::string& name = snapshot.responderName(responder);
             out.add(name)
                 .severity(Severity::Info)
-                .text(phrase("Key order mismatch: {0} uses key #1, its peers use key #{1}", name,
-                             *byKey.begin()->first + 1))
+                .text(phrase("Key order mismatch: {0} uses key #{1}, its peers use key #{2}", name,
+                             key + 1, peerKey + 1))
                 .advice(phrase("Move the cluster's primary key to the top of Swimscope's key list "
-                               "before the other nodes remove the key that is now first."))
+                               "and reconnect before the other nodes remove key #{0}.",
+                               key + 1))
                 .culprit(name);
         }
     }

@@ -164,6 +164,23 @@ void ClusterMonitor::setSecurity(wire::Security security) {
     m_poller.poller().setSecurity(std::move(security));
 }
 
+poller::MemberViewRef ClusterMonitor::renumberKey(poller::MemberViewRef view) const {
+    const std::vector<base::Bytes>& keyring = m_config.settings.keys;
+    if (m_fileKeys.empty() || !view->encrypted || view->keyIndex >= keyring.size()) {
+        return view;
+    }
+    std::vector<base::Bytes> keys = m_fileKeys;
+    for (const base::Bytes& key : keyring) {
+        if (std::ranges::count(keys, key) == 0) {
+            keys.push_back(key);
+        }
+    }
+    const auto position = std::ranges::find(keys, keyring[view->keyIndex]);
+    auto renumbered = std::make_shared<poller::MemberView>(*view);
+    renumbered->keyIndex = static_cast<std::size_t>(position - keys.begin());
+    return renumbered;
+}
+
 void ClusterMonitor::attachLocalNode(base::Instant now, const std::string& name,
                                      const base::Endpoint& address,
                                      std::function<poller::MemberViewRef(base::Instant)> readView) {
@@ -235,7 +252,7 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
     }
     auto* fetched = std::get_if<poller::FetchSucceeded>(&event);
     if (fetched) {
-        fetched->view = m_analyzer.decodeState(fetched->view);
+        fetched->view = m_analyzer.decodeState(renumberKey(fetched->view));
     }
     // A round starts the continuous probes, which must not outlast a refresh during a pause.
     if (!m_polls.isPaused() || !std::holds_alternative<poller::PollProgress>(event)) {

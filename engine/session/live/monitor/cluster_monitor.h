@@ -56,6 +56,12 @@ public:
     void submitInternal(poller::PollerCommand command);
     /// Updates the poller's keys after the cluster's keys have changed.
     void setSecurity(wire::Security security);
+    /// The keys of the reloaded key file in the file's order. Empty before the first reload.
+    const std::vector<base::Bytes>& fileKeys() const { return m_fileKeys; }
+    void setFileKeys(std::vector<base::Bytes> keys) { m_fileKeys = std::move(keys); }
+    /// Converts the view's index into the keyring, which starts with the primary key, to the index
+    /// into fileKeys(). Keys that are not in the file follow the keys of the file.
+    poller::MemberViewRef renumberKey(poller::MemberViewRef view) const;
 
     /// Adds the local node as a poll seed, or updates its address. Poll rounds call `readView`
     /// instead of connecting to `address`.
@@ -112,6 +118,7 @@ private:
     /// The last diagnosis. The poller emits a check's result right after the check.
     events::EndpointDiagnosed m_lastDiagnosis;
     std::optional<std::pair<std::string, base::Endpoint>> m_ignoredNode;
+    std::vector<base::Bytes> m_fileKeys;
     bool m_hasView = false;
     /// True if the first member list came with the state of Serf.
     bool m_isSerf = false;

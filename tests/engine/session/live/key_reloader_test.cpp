@@ -72,6 +72,25 @@ TEST_F(KeyReloadTest, ObserveModeFollowsARotation) {
     EXPECT_TRUE(readsMemberListWithin(6s));
 }
 
+TEST_F(KeyReloadTest, FindingsNumberKeysAsInTheFile) {
+    start(AccessMode::Observe);
+    appendNewKey();
+    for (sim::HostId id = 1; id <= cluster.size(); ++id) {
+        cluster.sendCommand(id, swim::KeyAdd{newKey});
+    }
+    cluster.sendCommand(3, swim::KeyUse{newKey});
+    cluster.runFor(2min);
+    std::string evidence;
+    for (const diagnosis::Finding& finding : host.status().findings) {
+        for (const base::Phrase& line : finding.evidence) {
+            evidence += line.english() + "\n";
+        }
+    }
+    const std::string expected =
+        "key #2 decrypts responses from " + cluster.node(3)->options().name;
+    EXPECT_NE(evidence.find(expected), std::string::npos) << evidence;
+}
+
 TEST_F(KeyReloadTest, RecoversWhenTheFileIsUpdatedLate) {
     start(AccessMode::ObserveTcp);
     rotate(3s);
