@@ -11,7 +11,7 @@ namespace swimscope::gui {
 
 namespace {
 
-constexpr int kDrainIntervalMs = 50;
+constexpr std::chrono::milliseconds kDoctorDrainInterval{50};
 /// Checking more seeds than this adds no information about the cluster.
 constexpr std::size_t kMaxCheckedSeeds = 8;
 
@@ -26,7 +26,7 @@ poller::CheckEndpoint makeCheckCommand(const std::string& seed, bool joins) {
 }  // namespace
 
 ConnectionDoctor::ConnectionDoctor(QObject* parent) : QObject(parent) {
-    m_timer.setInterval(kDrainIntervalMs);
+    m_timer.setInterval(kDoctorDrainInterval);
     connect(&m_timer, &QTimer::timeout, this, &ConnectionDoctor::processSessionEvents);
 }
 

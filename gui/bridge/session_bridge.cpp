@@ -23,10 +23,10 @@ namespace {
 
 /// Interval at which the GUI fetches session events. 20 updates per second look smooth, and a fixed
 /// rate limits repainting under heavy traffic.
-constexpr int kDrainMilliseconds = 50;
+constexpr std::chrono::milliseconds kDrainInterval{50};
 
 /// Slightly longer than the engine's own timeout for a graceful leave.
-constexpr int kLeaveMilliseconds = 7000;
+constexpr std::chrono::seconds kLeaveTimeout{7};
 
 /// Unescapes the node name in a console command. The user may have typed the escaped form that the
 /// GUI displays.
@@ -107,7 +107,7 @@ QString formatQueryReply(const events::EventRecord& record) {
 SessionBridge::SessionBridge(QObject* parent) : QObject(parent), m_factory(createSession) {
     connect(&m_timer, &QTimer::timeout, this, &SessionBridge::processSessionEvents);
     m_leaveTimer.setSingleShot(true);
-    m_leaveTimer.setInterval(kLeaveMilliseconds);
+    m_leaveTimer.setInterval(kLeaveTimeout);
     connect(&m_leaveTimer, &QTimer::timeout, this, &SessionBridge::shutdownAsync);
     m_tasks.setMaxThreadCount(1);
     m_models.memberViews.setTaskExecutor(
@@ -140,7 +140,7 @@ void SessionBridge::connectHistory() {
         m_models.findings.setHistory(m_history);
         if (const std::optional<base::WallTime> cursor = m_history.cursor()) {
             m_models.suspendLive();
-            return m_status.clock().setReplayTime(base::toUnixMilliseconds(*cursor));
+            return m_status.clock().setReplayTime(*cursor);
         }
         m_models.resumeLive();
         m_status.clock().setReplayTime(std::nullopt);
@@ -226,7 +226,7 @@ QString SessionBridge::startSession(ConnectionSettings settings) {
     m_recorder.attach(*m_session, settings);
     m_history.setSource(HistoryModel::Source::RunningSession);
     m_historyBridge.setGrowing(true);
-    m_timer.start(kDrainMilliseconds);
+    m_timer.start(kDrainInterval);
     Q_EMIT started();
     return {};
 }
@@ -409,7 +409,7 @@ void SessionBridge::processSessionEvents() {
         shutdownAsync();
     }
     if (m_timer.isActive()) {
-        m_timer.start(m_feed.isEmpty() ? kDrainMilliseconds : 0);
+        m_timer.start(m_feed.isEmpty() ? kDrainInterval : std::chrono::milliseconds::zero());
     }
     maybeFinishShutdown();
 }
@@ -471,9 +471,9 @@ void SessionBridge::handleEvent(const events::EventRecord& record) {
             Q_EMIT commandFinished(*result);
         }
     } else if (eventAs<diagnosis::Change>(record) || eventAs<diagnosis::SuspectedNode>(record)) {
-        m_historyBridge.noteChange(base::fromUnixMilliseconds(wallTime(record)));
+        m_historyBridge.noteChange(wallTime(record));
     } else if (const auto* event = eventAs<diagnosis::FindingEvent>(record)) {
-        m_historyBridge.noteChange(base::fromUnixMilliseconds(wallTime(record)));
+        m_historyBridge.noteChange(wallTime(record));
         Q_EMIT findingChanged(*event);
     } else if (const auto* listing = eventAs<events::MemberListing>(record)) {
         if (m_consoleCommands.count(listing->id) > 0) {

@@ -44,7 +44,7 @@ session::LiveSettings applyJoinConsent(const ConnectionSettings& settings) {
 }  // namespace
 
 void resolveKubeContext(ConnectionSettings& settings) {
-    constexpr int kTimeoutMs = 5000;
+    constexpr std::chrono::seconds kTimeout{5};
     if (!settings.kube() || !settings.kube()->context.empty()) {
         return;
     }
@@ -55,7 +55,7 @@ void resolveKubeContext(ConnectionSettings& settings) {
     QObject::connect(&kubectl, &QProcess::finished, &loop, &QEventLoop::exit);
     QObject::connect(
         &kubectl, &QProcess::errorOccurred, &loop, [&loop] { loop.exit(1); }, Qt::QueuedConnection);
-    QTimer::singleShot(kTimeoutMs, &loop, [&loop] { loop.exit(1); });
+    QTimer::singleShot(kTimeout, &loop, [&loop] { loop.exit(1); });
     kubectl.start(QStringLiteral("kubectl"), {"config", "current-context"});
     if (loop.exec(QEventLoop::ExcludeUserInputEvents) == 0) {
         const bool wasApproved = !settings.needsApproval();

@@ -122,9 +122,10 @@ void ticks(benchmark::State& state) {
     if (state.range(1) != 0) {
         model.setFilter(QStringLiteral("lastseen>10s | agree:all"));
     }
-    qint64 now = 0;
+    swimscope::base::WallTime now{};
     for (auto unused : state) {
-        model.tick(now += 1000);
+        now += std::chrono::seconds(1);
+        model.tick(now);
         benchmark::DoNotOptimize(unused);
     }
 }

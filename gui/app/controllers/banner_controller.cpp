@@ -105,8 +105,9 @@ Banner::Message BannerController::describeConnection() const {
         return {};
     }
     if (m_status.phase() == Phase::Ended) {
-        const qint64 until =
-            remote.isConnected() ? m_status.clock().liveTime() : remote.lostSince();
+        const bool wasConnectionLost = remote.state() == RemoteStatus::State::Reconnecting;
+        const base::WallTime until =
+            wasConnectionLost ? *remote.lostSince() : m_status.clock().liveTime();
         return {Banner::Severity::Info, tr("Disconnected"),
                 m_status.hasReachedCluster()
                     ? tr("Showing data as of %1.").arg(TextFormat::shortTime(until))

@@ -1,7 +1,6 @@
 #include "gui/app/controllers/connection_controller.h"
 
 #include <QApplication>
-#include <QDateTime>
 #include <QWidget>
 #include <algorithm>
 #include <utility>
@@ -10,6 +9,7 @@
 #include "gui/bridge/session_bridge.h"
 #include "gui/bridge/settings_mapping.h"
 #include "gui/models/common/engine_text.h"
+#include "gui/models/common/wall_clock.h"
 #include "gui/models/connection/key_store.h"
 #include "gui/pages/connect/connection_check.h"
 #include "gui/pages/connect/connection_dialog.h"
@@ -195,7 +195,7 @@ void ConnectionController::addToRecents() {
     if (m_persistent) {
         m_recents.restore();
     }
-    m_recents.add(m_cluster.id, settings, QDateTime::currentMSecsSinceEpoch());
+    m_recents.add(m_cluster.id, settings, currentWallTime());
     // Save now, so that the entry survives a crash.
     if (m_persistent) {
         m_recents.save();

@@ -32,7 +32,7 @@ QString describeCursor(const HistoryModel& history) {
     if (next != observed.begin() && next != observed.end() && next[-1].until < cursor) {
         return HistoryController::tr(
                    "The cluster was not observed at this time. Showing the state at %1.")
-            .arg(TextFormat::shortTime(base::toUnixMilliseconds(next[-1].until)));
+            .arg(TextFormat::shortTime(next[-1].until));
     }
     switch (history.source()) {
         case HistoryModel::Source::RunningSession:
@@ -110,10 +110,11 @@ HistoryActions HistoryController::addActions() {
 }
 
 void HistoryController::connectPages() {
-    connect(&m_widgets.pages->events(), &EventsPage::timeRequested, this, [this](qint64 time) {
-        m_player.pause();
-        m_bridge.history().seek(base::fromUnixMilliseconds(time));
-    });
+    connect(&m_widgets.pages->events(), &EventsPage::timeRequested, this,
+            [this](base::WallTime time) {
+                m_player.pause();
+                m_bridge.history().seek(time);
+            });
     connect(&m_widgets.pages->findings(), &FindingsPage::startRequested, this,
             [this](const QString& id) {
                 m_player.pause();
@@ -192,11 +193,9 @@ void HistoryController::refreshBanner() {
     m_liveHeadline->setVisible(history.source() == HistoryModel::Source::RunningSession &&
                                live.isAvailable());
     const QString error = translatePhrase(m_bridge.historyBridge().replayError());
-    m_banner->setMessage(
-        {Banner::Severity::Replay,
-         tr("Replay of %1")
-             .arg(TextFormat::dayAndTime(base::toUnixMilliseconds(*history.cursor()))),
-         error.isEmpty() ? describeCursor(history) : error});
+    m_banner->setMessage({Banner::Severity::Replay,
+                          tr("Replay of %1").arg(TextFormat::dayAndTime(*history.cursor())),
+                          error.isEmpty() ? describeCursor(history) : error});
 }
 
 }  // namespace swimscope::gui

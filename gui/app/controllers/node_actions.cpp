@@ -275,10 +275,9 @@ void NodeActions::handleResult(const swim::CommandResult& result) {
 
 void NodeActions::showPingResult(const swim::CommandResult& result) {
     const QString time = TextFormat::timeOfDay(m_bridge.status().clock().liveTime());
-    const std::chrono::duration<double, std::milli> rtt = result.elapsed.value_or(base::Duration());
     const QString text = result.ok && result.elapsed
                              ? tr("%1: Ack from %2 (RTT %3)", "time, node, round-trip time")
-                                   .arg(time, m_pingCommand.node, TextFormat::rtt(rtt.count()))
+                                   .arg(time, m_pingCommand.node, TextFormat::rtt(result.elapsed))
                              : tr("%1: %2", "time, result of a ping")
                                    .arg(time, translateCapitalized(result.text.phrase()));
     NodeDetailsView& details = *m_widgets.details;

@@ -9,6 +9,7 @@
 #include "gui/app/window/window_menus.h"
 #include "gui/app/window/window_widgets.h"
 #include "gui/bridge/session_bridge.h"
+#include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 #include "gui/pages/connectivity/connectivity_page.h"
 #include "gui/pages/findings/findings_page.h"
@@ -128,15 +129,15 @@ void PollingController::refreshBanner() {
     const SessionStatus& status = m_bridge.status();
     const bool isPolling = status.metrics().pollingState() && status.remote().isConnected();
     const bool isPaused = isPolling && status.metrics().isPaused();
-    const qint64 polled = status.metrics().lastPollTime();
+    const std::optional<base::WallTime> polled = status.metrics().lastPollTime();
     QString text;
     m_ageTimer.stop();
-    if (isPaused && polled == 0) {
+    if (isPaused && !polled) {
         text = tr("Polling is paused.");
     } else if (isPaused) {
-        const qint64 age = std::max<qint64>(0, status.clock().liveTime() - polled);
+        const base::Duration age = timeBetween(*polled, status.clock().liveTime());
         text = tr("Polling is paused. The data is from %1 (%2 ago).")
-                   .arg(TextFormat::shortTime(polled), TextFormat::duration(age));
+                   .arg(TextFormat::shortTime(*polled), TextFormat::duration(age));
         m_ageTimer.start(std::chrono::seconds(1));
     } else if (isPolling && status.cluster().skippedNodeCount > 0) {
         text =

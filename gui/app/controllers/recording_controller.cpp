@@ -175,7 +175,7 @@ void RecordingController::fillHistoriesMenu(QMenu& menu, const Histories& histor
         const QString text =
             tr("%1 (until %2, %3)", "cluster, time, size")
                 .arg(name.isEmpty() ? tr("Cluster") : name,
-                     TextFormat::dayAndTime(base::toUnixMilliseconds(history.info.extent->until)),
+                     TextFormat::dayAndTime(history.info.extent->until),
                      TextFormat::byteSize(static_cast<qint64>(history.info.sizeBytes)));
         menu.addAction(text, this, [this, path = QFile::decodeName(history.path.c_str())] {
             openRecording(path);

@@ -1,6 +1,5 @@
 #include "gui/app/controllers/send_controller.h"
 
-#include <QDateTime>
 #include <QMainWindow>
 #include <QStatusBar>
 #include <QToolButton>
@@ -15,6 +14,7 @@
 #include "gui/bridge/session_bridge.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
+#include "gui/models/common/wall_clock.h"
 #include "gui/pages/connectivity/connectivity_page.h"
 #include "gui/pages/findings/findings_page.h"
 #include "gui/pages/frame/console_view.h"
@@ -52,7 +52,7 @@ SendController::SendController(SessionBridge& bridge, const WindowWidgets& parts
     MessageComposer& composer = parts.pages->messages().composer();
     composer.setNodeMatcher([&bridge](const NodeFilter& filter, const QString& name) {
         const NodeRecord* record = bridge.nodes().record(name);
-        return record != nullptr && filter.matches(*record, QDateTime::currentMSecsSinceEpoch());
+        return record != nullptr && filter.matches(*record, currentWallTime());
     });
     connect(&composer, &MessageComposer::sendRequested, this, &SendController::send);
     connect(&composer, &MessageComposer::unlockRequested, this,

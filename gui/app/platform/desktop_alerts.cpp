@@ -16,7 +16,7 @@
 namespace swimscope::gui {
 namespace {
 
-constexpr int kEvaluateIntervalMs = 1000;
+constexpr std::chrono::seconds kEvaluateInterval{1};
 
 QString enabledSettingsKey() {
     return QStringLiteral("alerts/wanted");
@@ -44,7 +44,7 @@ DesktopAlerts::DesktopAlerts(const ClusterHeadline& headline, const SessionStatu
     });
     connect(&m_notifier, &DesktopNotifier::activated, this, [this] { raiseWindow(m_notifiedId); });
     connect(&m_timer, &QTimer::timeout, this, &DesktopAlerts::evaluateAlerts);
-    m_timer.setInterval(kEvaluateIntervalMs);
+    m_timer.setInterval(kEvaluateInterval);
     m_clock.start();
 }
 
@@ -59,7 +59,7 @@ void DesktopAlerts::resetForSession() {
 }
 
 void DesktopAlerts::handle(const diagnosis::FindingEvent& event) {
-    m_policy.handle(event, m_clock.elapsed());
+    m_policy.handle(event, base::Instant(std::chrono::milliseconds(m_clock.elapsed())));
 }
 
 QString DesktopAlerts::title() const {
@@ -78,7 +78,8 @@ void DesktopAlerts::evaluateAlerts() {
 
     updateTray();
     const bool windowActive = QApplication::activeWindow() != nullptr;
-    const auto alert = m_policy.evaluate(m_clock.elapsed(), windowActive);
+    const auto alert = m_policy.evaluate(
+        base::Instant(std::chrono::milliseconds(m_clock.elapsed())), windowActive);
     if (windowActive) {
         m_notifier.close();
     }

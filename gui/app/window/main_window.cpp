@@ -3,7 +3,6 @@
 #include <QApplication>
 #include <QClipboard>
 #include <QCloseEvent>
-#include <QDateTime>
 #include <QDockWidget>
 #include <QMenu>
 #include <QTimer>
@@ -27,6 +26,7 @@
 #include "gui/bridge/session_bridge.h"
 #include "gui/bridge/settings_mapping.h"
 #include "gui/lab/lab_window.h"
+#include "gui/models/common/wall_clock.h"
 #include "gui/pages/connect/connection_fields.h"
 #include "gui/pages/connect/welcome_page.h"
 #include "gui/pages/connectivity/connectivity_page.h"
@@ -51,7 +51,7 @@
 namespace swimscope::gui {
 namespace {
 
-constexpr int kTickMilliseconds = 1000;
+constexpr std::chrono::seconds kTickInterval{1};
 constexpr int kMaxRecent = 5;
 
 }  // namespace
@@ -123,7 +123,7 @@ void MainWindow::connectSession() {
     connect(&m_navigator, &PageNavigator::pageShown, this, &MainWindow::tick);
     auto* ticker = new QTimer(this);
     connect(ticker, &QTimer::timeout, this, &MainWindow::tick);
-    ticker->start(kTickMilliseconds);
+    ticker->start(kTickInterval);
 }
 
 /// Connects the start page, the demo bar and the banner of a failed connection.
@@ -333,15 +333,14 @@ void MainWindow::goToStartPage() {
 void MainWindow::updateRecentClusters() {
     const QList<RecentCluster> recent = m_connections.recents().list(kMaxRecent);
     QList<RecentCluster> unused = m_connections.recents().savedClusters();
-    unused.removeIf([](const RecentCluster& cluster) { return cluster.lastUsedAt != 0; });
-    m_widgets.welcome->setRecentClusters((recent + unused).mid(0, kMaxRecent),
-                                         QDateTime::currentMSecsSinceEpoch());
+    unused.removeIf([](const RecentCluster& cluster) { return cluster.lastUsedAt.has_value(); });
+    m_widgets.welcome->setRecentClusters((recent + unused).mid(0, kMaxRecent), currentWallTime());
 }
 
 void MainWindow::tick() {
-    const qint64 now = m_bridge.status().clock().now();
+    const base::WallTime now = m_bridge.status().clock().now();
     m_bridge.nodes().tick(now);
-    const qint64 clock = m_bridge.nodes().referenceTime();
+    const base::WallTime clock = m_bridge.nodes().referenceTime();
     if (m_widgets.detailsDock->isVisible()) {
         m_widgets.details->tick(clock);
     }

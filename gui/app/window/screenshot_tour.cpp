@@ -28,7 +28,7 @@ constexpr const char* kPageFiles[] = {"overview", "nodes",  "member-views", "con
 static_assert(std::size(kPageFiles) == SideBar::ViewCount);
 
 constexpr int kEventLines = 20;
-constexpr int kRetryMilliseconds = 500;
+constexpr std::chrono::milliseconds kRetryInterval{500};
 /// Limits the wait for the killed node to become suspect. After that, screenshots are taken anyway.
 constexpr int kMaxRetries = 40;
 
@@ -54,8 +54,8 @@ QString formatField(const QString& name, const QString& value) {
     return name.leftJustified(14) + value + QLatin1Char('\n');
 }
 
-QString formatThreeDecimals(std::optional<double> value) {
-    return value ? QString::number(*value, 'f', 3) : TextFormat::placeholder();
+QString formatMilliseconds(std::optional<base::Duration> rtt) {
+    return rtt ? QString::number(base::toMilliseconds(*rtt), 'f', 3) : TextFormat::placeholder();
 }
 
 QString formatMembers(const NodeTableModel& nodes) {
@@ -69,8 +69,8 @@ QString formatMembers(const NodeTableModel& nodes) {
                     .arg(name.leftJustified(16), record->address.leftJustified(22),
                          QString::fromLatin1(memberStateName(record->state())).leftJustified(8))
                     .arg(record->incarnation)
-                    .arg(formatThreeDecimals(rtt.min), formatThreeDecimals(rtt.median),
-                         formatThreeDecimals(rtt.peak))
+                    .arg(formatMilliseconds(rtt.min), formatMilliseconds(rtt.median),
+                         formatMilliseconds(rtt.peak))
                     .arg(rtt.samples)
                     .arg(record->lossPercent() ? QString::number(*record->lossPercent(), 'f', 1)
                                                : TextFormat::placeholder());
@@ -149,7 +149,7 @@ void ScreenshotTour::captureAll() {
         nodes.countByState(MemberState::Suspect) + nodes.countByState(MemberState::Dead);
     if (!m_killedNode.isEmpty() && unhealthy == 0 && m_retries < kMaxRetries) {
         ++m_retries;
-        QTimer::singleShot(kRetryMilliseconds, this, &ScreenshotTour::captureAll);
+        QTimer::singleShot(kRetryInterval, this, &ScreenshotTour::captureAll);
         return;
     }
     if (!m_killedNode.isEmpty()) {

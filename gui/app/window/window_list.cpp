@@ -7,7 +7,7 @@
 namespace swimscope::gui {
 namespace {
 
-constexpr int kRemovalRetryMs = 100;
+constexpr std::chrono::milliseconds kRemovalRetryDelay{100};
 
 SessionBridge& setHistoryFolder(SessionBridge& bridge, const QString& folder) {
     bridge.recorder().setFolder(folder);
@@ -65,7 +65,7 @@ void WindowList::scheduleRemoval() {
 void WindowList::removeClosedWindows() {
     // Below a nested event loop, the stack can contain dialogs and functions of a closed window.
     if (QThread::currentThread()->loopLevel() > 1) {
-        QTimer::singleShot(kRemovalRetryMs, this, &WindowList::scheduleRemoval);
+        QTimer::singleShot(kRemovalRetryDelay, this, &WindowList::scheduleRemoval);
         return;
     }
     if (!std::ranges::all_of(m_entries, &Entry::isClosed)) {

@@ -11,13 +11,14 @@
 #include "engine/diagnosis/formatting.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/member_state.h"
+#include "gui/models/common/wall_clock.h"
 
 namespace swimscope::gui {
 
 namespace {
 
 /// Smaller round-trip times are shown as "< 0.1 ms", because "0.0" would be misleading.
-constexpr double kMinDisplayedRttMs = 0.1;
+constexpr base::Duration kMinDisplayedRtt = std::chrono::microseconds(100);
 
 /// Translates a duration or a size, and converts its leading number to the user's locale.
 QString localizeQuantity(const base::Phrase& quantity) {
@@ -40,21 +41,13 @@ QString TextFormat::duration(base::Duration length, base::DurationStyle style, i
     return localizeQuantity(base::formatDuration(length, style, decimals));
 }
 
-QString TextFormat::duration(qint64 milliseconds, base::DurationStyle style) {
-    constexpr qint64 kLongest = base::Duration::max() / std::chrono::milliseconds(1);
-    return duration(std::chrono::milliseconds(std::clamp<qint64>(milliseconds, 0, kLongest)),
-                    style);
-}
-
-QString TextFormat::rtt(std::optional<double> milliseconds) {
-    if (!milliseconds) {
+QString TextFormat::rtt(std::optional<base::Duration> length) {
+    if (!length) {
         return placeholder();
     }
-    const std::chrono::duration<double, std::milli> shown(
-        std::max(*milliseconds, kMinDisplayedRttMs));
     const QString text =
-        duration(std::chrono::round<base::Duration>(shown), base::DurationStyle::Milliseconds);
-    return *milliseconds < kMinDisplayedRttMs ? QStringLiteral("< ") + text : text;
+        duration(std::max(*length, kMinDisplayedRtt), base::DurationStyle::Milliseconds);
+    return *length < kMinDisplayedRtt ? QStringLiteral("< ") + text : text;
 }
 
 QString TextFormat::percent(std::optional<double> percent) {
@@ -79,55 +72,50 @@ QString TextFormat::time(base::WallTime at, base::TimeStyle style) {
     return QString::fromStdString(base::formatTime(at, style));
 }
 
-QString TextFormat::isoTime(qint64 millisecondsSinceEpoch) {
-    return time(base::fromUnixMilliseconds(millisecondsSinceEpoch), base::TimeStyle::Iso);
+QString TextFormat::isoTime(base::WallTime at) {
+    return time(at, base::TimeStyle::Iso);
 }
 
-QString TextFormat::timeOfDay(qint64 millisecondsSinceEpoch, bool withMilliseconds) {
-    return time(base::fromUnixMilliseconds(millisecondsSinceEpoch),
-                withMilliseconds ? base::TimeStyle::Millisecond : base::TimeStyle::Second);
+QString TextFormat::timeOfDay(base::WallTime at, bool withMilliseconds) {
+    return time(at, withMilliseconds ? base::TimeStyle::Millisecond : base::TimeStyle::Second);
 }
 
-QString TextFormat::dateAndTime(qint64 millisecondsSinceEpoch) {
-    return QLocale().toString(QDateTime::fromMSecsSinceEpoch(millisecondsSinceEpoch),
-                              QLocale::LongFormat);
+QString TextFormat::dateAndTime(base::WallTime at) {
+    return QLocale().toString(toDateTime(at), QLocale::LongFormat);
 }
 
-QString TextFormat::dayPrefix(qint64 millisecondsSinceEpoch) {
-    const QDate day = QDateTime::fromMSecsSinceEpoch(millisecondsSinceEpoch).date();
+QString TextFormat::dayPrefix(base::WallTime at) {
+    const QDate day = toDateTime(at).date();
     return day == QDate::currentDate() ? QString() : formatDay(day) + QLatin1Char(' ');
 }
 
-QString TextFormat::dayAndTime(qint64 millisecondsSinceEpoch) {
-    return formatDay(QDateTime::fromMSecsSinceEpoch(millisecondsSinceEpoch).date()) +
-           QLatin1Char(' ') + timeOfDay(millisecondsSinceEpoch);
+QString TextFormat::dayAndTime(base::WallTime at) {
+    return formatDay(toDateTime(at).date()) + QLatin1Char(' ') + timeOfDay(at);
 }
 
-QString TextFormat::shortTime(qint64 millisecondsSinceEpoch) {
-    return dayPrefix(millisecondsSinceEpoch) + timeOfDay(millisecondsSinceEpoch);
+QString TextFormat::shortTime(base::WallTime at) {
+    return dayPrefix(at) + timeOfDay(at);
 }
 
-QString TextFormat::startTime(qint64 millisecondsSinceEpoch, bool isStartTimeEstimated) {
-    const QString at = shortTime(millisecondsSinceEpoch);
-    return isStartTimeEstimated ? tr("before %1", "a time of day").arg(at) : at;
+QString TextFormat::startTime(base::WallTime at, bool isStartTimeEstimated) {
+    const QString text = shortTime(at);
+    return isStartTimeEstimated ? tr("before %1", "a time of day").arg(text) : text;
 }
 
 static std::string formatShortTime(base::WallTime time) {
-    return TextFormat::shortTime(base::toUnixMilliseconds(time)).toStdString();
+    return TextFormat::shortTime(time).toStdString();
 }
 
-QString TextFormat::findingStart(qint64 millisecondsSinceEpoch, base::Duration margin) {
-    return translatePhrase(diagnosis::formatStart(
-        base::fromUnixMilliseconds(millisecondsSinceEpoch), margin, formatShortTime));
+QString TextFormat::findingStart(base::WallTime at, base::Duration margin) {
+    return translatePhrase(diagnosis::formatStart(at, margin, formatShortTime));
 }
 
-QString TextFormat::findingEnd(qint64 millisecondsSinceEpoch, base::Duration margin) {
-    return translatePhrase(diagnosis::formatEnd(base::fromUnixMilliseconds(millisecondsSinceEpoch),
-                                                margin, formatShortTime));
+QString TextFormat::findingEnd(base::WallTime at, base::Duration margin) {
+    return translatePhrase(diagnosis::formatEnd(at, margin, formatShortTime));
 }
 
-QString TextFormat::age(qint64 milliseconds, bool isStartTimeEstimated) {
-    const QString least = duration(milliseconds);
+QString TextFormat::age(base::Duration length, bool isStartTimeEstimated) {
+    const QString least = duration(length);
     return isStartTimeEstimated ? tr("more than %1", "a duration").arg(least) : least;
 }
 

@@ -24,14 +24,14 @@ class TextFormat {
     Q_DECLARE_TR_FUNCTIONS(TextFormat)
 
 public:
+    /// Formats a negative length as zero.
     static QString duration(base::Duration length,
                             base::DurationStyle style = base::DurationStyle::TwoUnits,
                             int decimals = 1);
-    static QString duration(qint64 milliseconds,
-                            base::DurationStyle style = base::DurationStyle::TwoUnits);
+
     /// Formats a round-trip time with one decimal, as in "0.8 ms", so that columns line up. Returns
     /// placeholder() for nullopt.
-    static QString rtt(std::optional<double> milliseconds);
+    static QString rtt(std::optional<base::Duration> length);
     /// Formats a percentage with at most one decimal and no unit, as in "0.8" or "100". Returns
     /// placeholder() for nullopt.
     static QString percent(std::optional<double> percent);
@@ -40,27 +40,27 @@ public:
     static QString byteSize(qint64 bytes);
     static QString time(base::WallTime at, base::TimeStyle style);
     /// Formats a time for exports, as in "2026-01-31T12:00:00.123Z".
-    static QString isoTime(qint64 millisecondsSinceEpoch);
+    static QString isoTime(base::WallTime at);
     /// Formats local time as "14:06:41" or, with milliseconds, "14:06:41.250".
-    static QString timeOfDay(qint64 millisecondsSinceEpoch, bool withMilliseconds = false);
-    static QString dateAndTime(qint64 millisecondsSinceEpoch);
+    static QString timeOfDay(base::WallTime at, bool withMilliseconds = false);
+    static QString dateAndTime(base::WallTime at);
     /// Returns the prefix for a time of day: empty for today, otherwise the date ("26 Dec ").
-    static QString dayPrefix(qint64 millisecondsSinceEpoch);
+    static QString dayPrefix(base::WallTime at);
     /// Formats a time as "03:12:05" for today or "26 Dec 03:12:05" for another day.
-    static QString shortTime(qint64 millisecondsSinceEpoch);
+    static QString shortTime(base::WallTime at);
     /// Formats a time as "26 Dec 03:12:05", with the year unless it is the current one.
-    static QString dayAndTime(qint64 millisecondsSinceEpoch);
+    static QString dayAndTime(base::WallTime at);
 
     /// Returns shortTime(). If `isStartTimeEstimated` is true, the actual start may be earlier, so
     /// the text has the form "before 03:12:05".
-    static QString startTime(qint64 millisecondsSinceEpoch, bool isStartTimeEstimated);
+    static QString startTime(base::WallTime at, bool isStartTimeEstimated);
     /// Return "at T", "between T and T" or "before T" with shortTime(); see
     /// diagnosis::Finding::since.
-    static QString findingStart(qint64 millisecondsSinceEpoch, base::Duration margin);
-    static QString findingEnd(qint64 millisecondsSinceEpoch, base::Duration margin);
+    static QString findingStart(base::WallTime at, base::Duration margin);
+    static QString findingEnd(base::WallTime at, base::Duration margin);
     /// Returns duration(). If `isStartTimeEstimated` is true, the actual start may be earlier, so
     /// the text has the form "more than 3 min 08 s".
-    static QString age(qint64 milliseconds, bool isStartTimeEstimated);
+    static QString age(base::Duration length, bool isStartTimeEstimated);
 
     /// See app_protocols::previewPayload().
     static QString preview(base::BytesView bytes, int maxChars);

@@ -1,29 +1,43 @@
 #pragma once
 
-#include <QtGlobal>
+#include <QDateTime>
 #include <chrono>
 
 #include "engine/events/event_record.h"
+#include "gui/models/common/saturating.h"
 
 namespace swimscope::gui {
 
+inline QDateTime toDateTime(base::WallTime time) {
+    return QDateTime::fromMSecsSinceEpoch(base::toUnixMilliseconds(time));
+}
+
+inline base::WallTime fromDateTime(const QDateTime& time) {
+    return base::fromUnixMilliseconds(time.toMSecsSinceEpoch());
+}
+
+inline base::WallTime currentWallTime() {
+    return base::fromUnixMilliseconds(QDateTime::currentMSecsSinceEpoch());
+}
+
+/// Returns the wall-clock time of an event. It is rounded down to milliseconds, the resolution of
+/// the history, so that live and recorded times compare equal.
+inline base::WallTime wallTime(const events::EventRecord& report) {
+    return base::fromUnixMilliseconds(base::toUnixMilliseconds(report.wallTime));
+}
+
 /// Pairs a monotonic instant with its wall-clock time, in order to convert nearby instants.
-/// Wall-clock times are in milliseconds since the epoch.
 struct WallClock {
     base::Instant instant{};
-    qint64 wall = 0;
+    base::WallTime wall{};
 
     static WallClock fromEvent(const events::EventRecord& report) {
-        return {report.instant, base::toUnixMilliseconds(report.wallTime)};
+        return {report.instant, wallTime(report)};
     }
-    qint64 toWallTime(base::Instant time) const {
-        return wall + std::chrono::duration_cast<std::chrono::milliseconds>(time - instant).count();
+    base::WallTime toWallTime(base::Instant time) const {
+        return addSaturating(wall,
+                             std::chrono::duration_cast<std::chrono::milliseconds>(time - instant));
     }
 };
-
-/// Returns the wall-clock time of an event, in milliseconds since the epoch.
-inline qint64 wallTime(const events::EventRecord& report) {
-    return WallClock::fromEvent(report).wall;
-}
 
 }  // namespace swimscope::gui

@@ -1,11 +1,12 @@
 #include "gui/models/connection/recent_clusters.h"
 
-#include <QDateTime>
 #include <QLocale>
 #include <QSettings>
 #include <algorithm>
 
+#include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
+#include "gui/models/common/wall_clock.h"
 #include "gui/models/connection/profile_store.h"
 
 namespace swimscope::gui {
@@ -13,8 +14,6 @@ namespace swimscope::gui {
 namespace {
 
 constexpr qsizetype kMaxRecent = 12;
-constexpr qint64 kAgoMinute = 60'000;
-constexpr qint64 kAgoDay = 24 * 60 * kAgoMinute;
 
 QString settingsKey(const char* name) {
     return QLatin1String(name);
@@ -72,7 +71,8 @@ QList<RecentCluster> RecentClusters::savedClusters() const {
     return all;
 }
 
-void RecentClusters::add(const QString& profile, const ConnectionSettings& settings, qint64 now) {
+void RecentClusters::add(const QString& profile, const ConnectionSettings& settings,
+                         base::WallTime now) {
     RecentCluster recent;
     recent.profile = profile;
     recent.settings = settings;
@@ -100,7 +100,9 @@ void RecentClusters::restore() {
         settings.setArrayIndex(i);
         RecentCluster recent;
         recent.profile = settings.value(settingsKey("profile")).toString();
-        recent.lastUsedAt = settings.value(settingsKey("at")).toLongLong();
+        if (const qint64 at = settings.value(settingsKey("at")).toLongLong(); at != 0) {
+            recent.lastUsedAt = base::fromUnixMilliseconds(at);
+        }
         QString error;
         const ClusterProfile stored =
             profileFromJson(settings.value(settingsKey("settings")).toByteArray(), error);
@@ -125,7 +127,8 @@ void RecentClusters::save() const {
         settings.setArrayIndex(i);
         const RecentCluster& recent = m_recent[i];
         settings.setValue(settingsKey("profile"), recent.profile);
-        settings.setValue(settingsKey("at"), recent.lastUsedAt);
+        const qint64 at = recent.lastUsedAt ? base::toUnixMilliseconds(*recent.lastUsedAt) : 0;
+        settings.setValue(settingsKey("at"), at);
         ClusterProfile stored;
         stored.name = recent.name;
         stored.settings = recent.settings;
@@ -135,19 +138,19 @@ void RecentClusters::save() const {
     settings.endArray();
 }
 
-QString formatTimeAgo(qint64 time, qint64 now) {
-    if (time == 0) {
+QString formatTimeAgo(std::optional<base::WallTime> time, base::WallTime now) {
+    if (!time) {
         return {};
     }
-    const qint64 age = std::max<qint64>(0, now - time);
-    if (age < kAgoMinute) {
+    const base::Duration age = timeBetween(*time, now);
+    if (age < std::chrono::minutes(1)) {
         return RecentClusters::tr("just now");
     }
-    if (age < kAgoDay) {
+    if (age < std::chrono::days(1)) {
         return RecentClusters::tr("%1 ago").arg(
             TextFormat::duration(age, base::DurationStyle::OneUnit));
     }
-    return QLocale().toString(QDateTime::fromMSecsSinceEpoch(time).date(), QLocale::ShortFormat);
+    return QLocale().toString(toDateTime(*time).date(), QLocale::ShortFormat);
 }
 
 QString accessModeLabel(AccessMode mode) {

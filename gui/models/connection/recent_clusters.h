@@ -4,6 +4,7 @@
 #include <QObject>
 #include <QString>
 
+#include "engine/base/time.h"
 #include "gui/models/connection/connection_settings.h"
 
 namespace swimscope::gui {
@@ -20,8 +21,8 @@ struct RecentCluster {
     QString color;
     bool production = false;
     ConnectionSettings settings;
-    /// Time of the last connection in milliseconds since the epoch, or 0 for never.
-    qint64 lastUsedAt = 0;
+    /// Time of the last connection, or nullopt for never.
+    std::optional<base::WallTime> lastUsedAt;
 };
 
 /// List of recently used clusters, most recent first.
@@ -34,7 +35,7 @@ public:
     QList<RecentCluster> list(int maxCount) const;
     /// Returns all saved profiles, with recently used ones first.
     QList<RecentCluster> savedClusters() const;
-    void add(const QString& profile, const ConnectionSettings& settings, qint64 now);
+    void add(const QString& profile, const ConnectionSettings& settings, base::WallTime now);
     /// Loads the list from QSettings, or saves it there. Keys are never included.
     void restore();
     void save() const;
@@ -47,8 +48,8 @@ private:
     QList<RecentCluster> m_recent;
 };
 
-/// Returns "just now", "5 min ago", "3 h ago", or the date after a day. Empty if `time` is 0.
-QString formatTimeAgo(qint64 time, qint64 now);
+/// Returns "just now", "5 min ago", "3 h ago", or the date after a day. Empty if `time` is unset.
+QString formatTimeAgo(std::optional<base::WallTime> time, base::WallTime now);
 /// Returns the translated name of an access mode.
 QString accessModeLabel(AccessMode mode);
 /// Like the overload above, but returns "Attach" for the settings of an attached session.

@@ -7,6 +7,7 @@
 
 #include "engine/diagnosis/cluster_status.h"
 #include "gui/models/common/event_access.h"
+#include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 
 namespace swimscope::gui {
@@ -15,20 +16,16 @@ namespace {
 
 using Verdict = poller::LinkProbed::Verdict;
 
-/// A link is asymmetric only if one direction is slower by both this factor and this many
-/// milliseconds. Smaller differences are caused by processing delay on the node that relays the
+/// A link is asymmetric only if one direction is slower by both this factor and this
+/// duration. Smaller differences are caused by processing delay on the node that relays the
 /// indirect probe, which reaches tens of milliseconds on a busy host.
 constexpr double kAsymmetryFactor = 3;
-constexpr double kMinAsymmetryMs = 50;
+constexpr std::chrono::milliseconds kMinAsymmetry{50};
 /// The results of a reaped node stay visible for this long, as evidence about its failure.
-constexpr qint64 kDepartedRetentionMs = 10 * 60'000;
+constexpr std::chrono::minutes kDepartedRetention{10};
 
 std::uint64_t pairKey(std::uint32_t from, std::uint32_t to) {
     return (std::uint64_t{from} << 32) | to;
-}
-
-double toMillisecondsOrNegative(const std::optional<base::Duration>& duration) {
-    return duration ? std::chrono::duration<double, std::milli>(*duration).count() : -1;
 }
 
 bool isReachable(const LinkMeasurement& link) {
@@ -38,9 +35,12 @@ bool isReachable(const LinkMeasurement& link) {
 /// Returns true if `forward` is much slower than `reverse`. Both the current and the previous
 /// forward measurement must be slow, because a single slow ping may be transient.
 bool isMuchSlower(const LinkMeasurement& forward, const LinkMeasurement& reverse) {
-    const double minimum = std::min(forward.rttMs, forward.previousRttMs);
-    return minimum >= 0 && reverse.rttMs >= 0 && minimum > reverse.rttMs * kAsymmetryFactor &&
-           minimum - reverse.rttMs > kMinAsymmetryMs;
+    if (!forward.rtt || !forward.previousRtt || !reverse.rtt) {
+        return false;
+    }
+    const std::chrono::duration<double, std::nano> minimum =
+        std::min(*forward.rtt, *forward.previousRtt);
+    return minimum > *reverse.rtt * kAsymmetryFactor && minimum - *reverse.rtt > kMinAsymmetry;
 }
 
 /// Returns the kind of anomaly of a pair, if any. `reverse` is null if that direction has not been
@@ -88,10 +88,10 @@ void ConnectivityModel::addMeasurement(const events::EventRecord& report,
                                        const poller::LinkProbed& probed) {
     LinkMeasurement link;
     link.verdict = probed.verdict;
-    link.rttMs = toMillisecondsOrNegative(probed.rtt);
-    link.probeTimeoutMs = toMillisecondsOrNegative(probed.probeTimeout);
+    link.rtt = probed.rtt;
+    link.probeTimeout = probed.probeTimeout;
     link.delivers = probed.oneWayDelivered;
-    link.at = base::toUnixMilliseconds(report.wallTime);
+    link.at = wallTime(report);
     const std::uint32_t from = internName(probed.from);
     const std::uint32_t to = internName(probed.to);
     m_members.insert({from, to});
@@ -100,9 +100,9 @@ void ConnectivityModel::addMeasurement(const events::EventRecord& report,
     const auto [slot, inserted] = m_links.try_emplace(pairKey(from, to));
     const auto before = m_previousLinks.find(pairKey(from, to));
     if (!inserted) {
-        link.previousRttMs = slot->second.rttMs;
+        link.previousRtt = slot->second.rtt;
     } else if (before != m_previousLinks.end()) {
-        link.previousRttMs = before->second.rttMs;
+        link.previousRtt = before->second.rtt;
     }
     m_untestedPairCount +=
         (link.verdict == Verdict::HelperUnresponsive ? 1 : 0) -
@@ -131,10 +131,11 @@ void ConnectivityModel::apply(const std::vector<events::EventRecord>& reports) {
     }
 }
 
-void ConnectivityModel::removeDepartedNodes(qint64 now, const diagnosis::ClusterStatus& status) {
+void ConnectivityModel::removeDepartedNodes(base::WallTime now,
+                                            const diagnosis::ClusterStatus& status) {
     std::set<std::uint32_t> departed;
     for (const auto& [name, id] : m_ids) {
-        if (now - m_lastResultTimes[id] > kDepartedRetentionMs) {
+        if (timeBetween(m_lastResultTimes[id], now) > kDepartedRetention) {
             const diagnosis::MemberStatus* member = status.find(name);
             if (member == nullptr || member->reapedSince()) {
                 departed.insert(id);
@@ -191,7 +192,7 @@ bool ConnectivityModel::updateAvailability(const WallClock& clock,
                                                       : member.verdictSince());
         }
         if (status.connectionLostSince) {
-            nodeInfo.failuresValidFrom = std::numeric_limits<qint64>::max();
+            nodeInfo.failuresValidFrom = base::WallTime::max();
         } else if (member.evaluation()->linkFailureCutoff) {
             nodeInfo.failuresValidFrom = clock.toWallTime(*member.evaluation()->linkFailureCutoff);
         }
@@ -379,9 +380,7 @@ ExportTable ConnectivityModel::exportRows(const QList<int>& from) const {
             }
         }
     }
-    const auto time = [](double milliseconds) {
-        return milliseconds < 0 ? QVariant() : makeNumberCell(milliseconds);
-    };
+
     const std::vector<ExportField<Pair>> fields{
         {"from", [](const Pair& pair) { return pair.from; }},
         {"to", [](const Pair& pair) { return pair.to; }},
@@ -390,12 +389,13 @@ ExportTable ConnectivityModel::exportRows(const QList<int>& from) const {
              const bool tested = pair.link.verdict != Verdict::HelperUnresponsive;
              return tested ? QVariant(isReachable(pair.link)) : QVariant();
          }},
-        {"rttMs", [time](const Pair& pair) { return time(pair.link.rttMs); }},
+        {"rttMs", [](const Pair& pair) { return makeMillisecondsCell(pair.link.rtt); }},
         {"oneWayDelivered",
          [](const Pair& pair) {
              return pair.link.delivers ? QVariant(*pair.link.delivers) : QVariant();
          }},
-        {"probeTimeoutMs", [time](const Pair& pair) { return time(pair.link.probeTimeoutMs); }},
+        {"probeTimeoutMs",
+         [](const Pair& pair) { return makeMillisecondsCell(pair.link.probeTimeout); }},
         {"at", [](const Pair& pair) { return makeTimeCell(pair.link.at); }},
     };
     return makeExportTable(QStringLiteral("connectivity"), fields, std::move(pairs));

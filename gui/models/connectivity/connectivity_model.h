@@ -19,14 +19,13 @@ namespace swimscope::gui {
 /// Result of probing the link from one node to another.
 struct LinkMeasurement {
     poller::LinkProbed::Verdict verdict = poller::LinkProbed::Verdict::HelperUnresponsive;
-    /// Round-trip time in milliseconds; negative if not measured.
-    double rttMs = -1;
+    /// Round-trip time, if measured.
+    std::optional<base::Duration> rtt;
     /// Round-trip time from the previous measurement.
-    double previousRttMs = -1;
-    double probeTimeoutMs = -1;
+    std::optional<base::Duration> previousRtt;
+    std::optional<base::Duration> probeTimeout;
     std::optional<bool> delivers;
-    /// Milliseconds since the epoch.
-    qint64 at = 0;
+    base::WallTime at{};
 };
 
 /// Whether a link measurement still reflects the current state.
@@ -114,7 +113,7 @@ private:
     void addMeasurement(const events::EventRecord& report, const poller::LinkProbed& probed);
     bool handleResult(const swim::CommandResult& result);
     void clearLinks();
-    void removeDepartedNodes(qint64 now, const diagnosis::ClusterStatus& status);
+    void removeDepartedNodes(base::WallTime now, const diagnosis::ClusterStatus& status);
     /// Updates node availability from `status`. Returns false if nothing changed.
     bool updateAvailability(const WallClock& clock, const diagnosis::ClusterStatus& status);
     LinkFreshness freshness(std::uint32_t from, std::uint32_t to,
@@ -123,9 +122,9 @@ private:
     void rebuildDisplayData();
     const LinkMeasurement* findLink(std::uint32_t from, std::uint32_t to) const;
 
-    /// By ID: the name, and the time of the node's last result in milliseconds since the epoch.
+    /// By ID: the name, and the time of the node's last result.
     std::vector<std::string> m_names;
-    std::vector<qint64> m_lastResultTimes;
+    std::vector<base::WallTime> m_lastResultTimes;
     std::vector<std::uint32_t> m_freeIds;
     std::unordered_map<std::string, std::uint32_t> m_ids;
     std::unordered_map<std::uint64_t, LinkMeasurement> m_links;
@@ -134,12 +133,12 @@ private:
     std::unordered_map<std::uint64_t, LinkMeasurement> m_previousLinks;
     std::optional<swim::CommandId> m_commandId;
     base::Phrase m_failure;
-    /// Outage times of one node, in milliseconds since the epoch. `downSince` is when the node went
+    /// Outage times of one node. `downSince` is when the node went
     /// down. Probes of the node that failed before `failuresValidFrom` are attributed to an outage
     /// rather than to a broken link.
     struct Availability {
-        std::optional<qint64> downSince;
-        std::optional<qint64> failuresValidFrom;
+        std::optional<base::WallTime> downSince;
+        std::optional<base::WallTime> failuresValidFrom;
         bool operator==(const Availability&) const = default;
     };
     std::map<std::uint32_t, Availability> m_availability;

@@ -8,13 +8,14 @@
 
 #include "engine/json/json.h"
 #include "gui/models/common/text_format.h"
+#include "gui/models/common/wall_clock.h"
 
 namespace swimscope::gui {
 
 namespace {
 
 QString formatTimeCell(const QVariant& cell) {
-    return TextFormat::isoTime(cell.toDateTime().toMSecsSinceEpoch());
+    return TextFormat::isoTime(fromDateTime(cell.toDateTime()));
 }
 
 json::Value cellToJson(const QVariant& cell) {
@@ -126,8 +127,15 @@ QVariant makeTextCell(const QString& text) {
     return text.isEmpty() ? QVariant() : text;
 }
 
-QVariant makeTimeCell(qint64 milliseconds) {
-    return milliseconds == 0 ? QVariant() : QDateTime::fromMSecsSinceEpoch(milliseconds).toUTC();
+QVariant makeTimeCell(std::optional<base::WallTime> time) {
+    if (!time || *time == base::WallTime()) {
+        return {};
+    }
+    return toDateTime(*time).toUTC();
+}
+
+QVariant makeMillisecondsCell(std::optional<base::Duration> duration) {
+    return duration ? makeNumberCell(base::toMilliseconds(*duration)) : QVariant();
 }
 
 QVariant makeNumberCell(std::optional<double> value) {

@@ -69,8 +69,11 @@ ExportTable makeExportTable(const QString& name, std::vector<ExportField<Row>> f
 
 /// Returns `text` as a cell, or an invalid cell if it is empty.
 QVariant makeTextCell(const QString& text);
-/// Converts milliseconds since the epoch to a UTC timestamp cell. 0 yields an invalid cell.
-QVariant makeTimeCell(qint64 milliseconds);
+/// Returns a UTC timestamp cell. The cell is invalid for nullopt and for the Unix epoch, which
+/// applications send for an unset time.
+QVariant makeTimeCell(std::optional<base::WallTime> time);
+/// Returns a number cell in milliseconds, or an invalid cell for nullopt.
+QVariant makeMillisecondsCell(std::optional<base::Duration> duration);
 /// Returns `value` as a cell, rounded to three decimals.
 QVariant makeNumberCell(std::optional<double> value);
 /// makePrintableCell() returns the bytes as text, or an invalid cell if any byte is unprintable.

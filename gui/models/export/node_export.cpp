@@ -16,14 +16,14 @@ struct NodeExportRow {
     QString name;
     QString address;
     diagnosis::NodeVerdict verdict;
-    qint64 since = 0;
+    base::WallTime since{};
     bool isStartTimeEstimated = false;
     std::optional<diagnosis::MemberStatus> memberStatus;
     QStringList suspectedBy;
-    std::optional<double> rtt;
+    std::optional<base::Duration> rtt;
     std::optional<double> loss;
-    std::optional<qint64> lastSeen;
-    std::optional<qint64> reapedAt;
+    std::optional<base::WallTime> lastSeen;
+    std::optional<base::WallTime> reapedAt;
     std::uint32_t incarnation = 0;
     QString status;
     base::Bytes meta;
@@ -35,7 +35,7 @@ struct NodeExportRow {
 
 using NodeField = ExportField<NodeExportRow>;
 
-NodeExportRow makeNodeExportRow(const NodeRecord& node, qint64 now) {
+NodeExportRow makeNodeExportRow(const NodeRecord& node, base::WallTime now) {
     QStringList texts;
     for (const NodeColumn& column : nodeColumns()) {
         if (column.exportName != nullptr) {
@@ -93,10 +93,10 @@ std::vector<NodeField> nodeFields() {
         makeCountField("agree", &diagnosis::NodeEvaluation::agreeingObserverCount),
         makeCountField("observers", &diagnosis::NodeEvaluation::observerCount),
         {"suspectedBy", [](const NodeExportRow& n) { return n.suspectedBy; }},
-        {"rttMs", [](const NodeExportRow& n) { return makeNumberCell(n.rtt); }},
+        {"rttMs", [](const NodeExportRow& n) { return makeMillisecondsCell(n.rtt); }},
         {"lossPercent", [](const NodeExportRow& n) { return makeNumberCell(n.loss); }},
-        {"lastSeen", [](const NodeExportRow& n) { return makeTimeCell(n.lastSeen.value_or(0)); }},
-        {"reapedAt", [](const NodeExportRow& n) { return makeTimeCell(n.reapedAt.value_or(0)); }},
+        {"lastSeen", [](const NodeExportRow& n) { return makeTimeCell(n.lastSeen); }},
+        {"reapedAt", [](const NodeExportRow& n) { return makeTimeCell(n.reapedAt); }},
         {"flaps",
          [](const NodeExportRow& n) {
              return n.memberStatus ? QVariant(n.memberStatus->flapCount()) : QVariant();

@@ -24,7 +24,7 @@ QStringList stateKeywords() {
     return keywords << QStringLiteral("failed");
 }
 
-bool matchesNode(const FilterTerm& term, const NodeRecord& node, qint64 now) {
+bool matchesNode(const FilterTerm& term, const NodeRecord& node, base::WallTime now) {
     switch (term.field) {
         case FilterTerm::kFreeText:
             return term.matchesText(node.name) || term.matchesText(node.address) ||
@@ -56,7 +56,7 @@ bool matchesNode(const FilterTerm& term, const NodeRecord& node, qint64 now) {
 
 }  // namespace
 
-bool NodeFilter::matches(const NodeRecord& record, qint64 now) const {
+bool NodeFilter::matches(const NodeRecord& record, base::WallTime now) const {
     return Filter::matches([&](const FilterTerm& term) { return matchesNode(term, record, now); });
 }
 
@@ -89,7 +89,7 @@ FilterFields NodeFilter::fields(const FilterVocabulary& vocabulary) {
     return all;
 }
 
-QString makeCellFilterTerm(const NodeRecord& record, int column, qint64 now) {
+QString makeCellFilterTerm(const NodeRecord& record, int column, base::WallTime now) {
     const NodeColumn& spec = nodeColumn(column);
     const QString field = QLatin1String(spec.field);
     QString term;

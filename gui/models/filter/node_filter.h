@@ -2,6 +2,7 @@
 
 #include <QMap>
 
+#include "engine/base/time.h"
 #include "gui/models/filter/filter.h"
 #include "gui/models/nodes/node_record.h"
 
@@ -20,8 +21,7 @@ class NodeFilter : public Filter {
 public:
     explicit NodeFilter(const QString& text = {}) : Filter(text, fields()) {}
 
-    /// `now` is in milliseconds since the epoch.
-    bool matches(const NodeRecord& record, qint64 now) const;
+    bool matches(const NodeRecord& record, base::WallTime now) const;
     /// Returns the fields, with the names and tags of `vocabulary` as completions.
     static FilterFields fields(const FilterVocabulary& vocabulary = {});
 };
@@ -29,6 +29,6 @@ public:
 /// Returns a filter term that matches nodes with a value like the one in this table cell. For a
 /// measurement, the term matches nodes with the same or a worse value. Returns an empty string if
 /// no such term exists.
-QString makeCellFilterTerm(const NodeRecord& record, int column, qint64 now);
+QString makeCellFilterTerm(const NodeRecord& record, int column, base::WallTime now);
 
 }  // namespace swimscope::gui

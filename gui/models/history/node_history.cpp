@@ -15,23 +15,22 @@ std::vector<RttSample> mergeRtt(const HistoryModel& history,
     std::vector<RttSample> merged;
     for (RttSample sample : samples) {
         if (showsEnd) {
-            sample.at = std::min<qint64>(sample.at, base::toUnixMilliseconds(range.until));
+            sample.at = std::min(sample.at, range.until);
         }
-        if (range.contains(base::fromUnixMilliseconds(sample.at))) {
+        if (range.contains(sample.at)) {
             merged.push_back(sample);
         }
     }
     for (const recording::RttRollup& rollup : history.focusedNodeRtt()) {
         const base::WallTime middle = rollup.time.from + rollup.time.length() / 2;
-        const bool hasSamples = !samples.empty() &&
-                                samples.front().at <= base::toUnixMilliseconds(middle) &&
-                                samples.back().at >= base::toUnixMilliseconds(middle);
+        const bool hasSamples =
+            !samples.empty() && samples.front().at <= middle && samples.back().at >= middle;
         if (hasSamples || !overlaps(rollup.time, range)) {
             continue;
         }
-        merged.push_back({base::toUnixMilliseconds(std::clamp(middle, range.from, range.until)),
-                          rollup.answered > 0 ? base::toMilliseconds(rollup.p50) : -1,
-                          base::toMilliseconds(rollup.p99)});
+        merged.push_back({std::clamp(middle, range.from, range.until),
+                          rollup.answered > 0 ? std::optional(rollup.p50) : std::nullopt,
+                          rollup.p99});
     }
     std::ranges::stable_sort(merged, {}, &RttSample::at);
     return merged;

@@ -84,11 +84,11 @@ QString EventLine::detailText() const {
 }
 
 QString EventLine::detailWithCount() const {
-    if (repeatCount < 2) {
+    if (!lastAt) {
         return detailText();
     }
     return tr("%1 (%2 times, last at %3)")
-        .arg(detailText(), TextFormat::number(repeatCount), TextFormat::timeOfDay(lastAt));
+        .arg(detailText(), TextFormat::number(repeatCount), TextFormat::timeOfDay(*lastAt));
 }
 
 void EventLine::convertToOverflowLine() {

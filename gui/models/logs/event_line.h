@@ -15,10 +15,9 @@ struct EventLine {
     Q_DECLARE_TR_FUNCTIONS(EventLine)
 
 public:
-    /// Milliseconds since the epoch.
-    qint64 at = 0;
+    base::WallTime at{};
     /// When the session reported the event. A change can be reported later than `at`.
-    qint64 reportedAt = 0;
+    base::WallTime reportedAt{};
     base::Instant instant{};
     QString kind;
     /// `nodeNames`, separated by commas.
@@ -41,8 +40,8 @@ public:
     /// True if the line comes from the history instead of the event stream.
     bool isRecorded = false;
     int repeatCount = 1;
-    /// Time of the last repetition, in milliseconds since the epoch.
-    qint64 lastAt = 0;
+    /// Time of the last repetition.
+    std::optional<base::WallTime> lastAt;
     /// The start of the payload of a message.
     QByteArray payload;
 

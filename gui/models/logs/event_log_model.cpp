@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "gui/models/common/event_access.h"
+#include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/common/wall_clock.h"
 #include "gui/models/logs/event_line.h"
@@ -15,11 +16,11 @@ namespace {
 
 /// Maximum age of a line into which repeated events are merged. A later repetition starts a new
 /// line, so that the log shows roughly when the repetitions occurred.
-constexpr qint64 kMergeWindowMs = 60000;
+constexpr std::chrono::seconds kMergeWindow{60};
 
 /// Upper bound on the time that gossip takes to spread. If a state change is reported again after
 /// this time, it counts as a separate event.
-constexpr qint64 kDuplicateWindowMs = 30000;
+constexpr std::chrono::seconds kDuplicateWindow{30};
 
 /// Maximum number of changes taken from the history. Each jump of a replay formats them again.
 constexpr std::size_t kMaxRecordedChanges = 3000;
@@ -34,9 +35,7 @@ std::vector<events::EventRecord> collectRecordedEvents(const recording::Summary&
                                                        const WallClock& clock,
                                                        const std::set<std::string>& omittedEnds) {
     using diagnosis::FindingEvent;
-    const auto toInstant = [&](base::WallTime time) {
-        return clock.instant + (time - base::fromUnixMilliseconds(clock.wall));
-    };
+    const auto toInstant = [&](base::WallTime time) { return clock.instant + (time - clock.wall); };
     std::vector<events::EventRecord> records;
     for (auto event = summary.events.rbegin();
          event != summary.events.rend() && records.size() < kMaxRecordedChanges; ++event) {
@@ -70,8 +69,8 @@ std::vector<events::EventRecord> collectRecordedEvents(const recording::Summary&
     return records;
 }
 
-bool isWithinDuplicateWindow(qint64 loggedAt, const events::EventRecord& report) {
-    return wallTime(report) - loggedAt <= kDuplicateWindowMs;
+bool isWithinDuplicateWindow(base::WallTime loggedAt, const events::EventRecord& report) {
+    return timeBetween(loggedAt, wallTime(report)) <= kDuplicateWindow;
 }
 
 const char* severityName(EventLogModel::Severity severity) {
@@ -142,9 +141,9 @@ QVariant EventLogModel::data(const QModelIndex& index, int role) const {
         case MembersRole:
             return line.nodeNames;
         case TimeRole:
-            return line.at;
+            return QVariant::fromValue(line.at);
         case ReportedAtRole:
-            return line.reportedAt;
+            return QVariant::fromValue(line.reportedAt);
         case StateRole:
             return line.state ? QVariant(static_cast<int>(*line.state)) : QVariant();
         case GroupRole:
@@ -222,10 +221,10 @@ void EventLogModel::apply(const std::vector<events::EventRecord>& reports) {
         m_clock = WallClock::fromEvent(report);
         const auto* update = eventAs<diagnosis::FindingEvent>(report);
         if (line && (update != nullptr || eventAs<diagnosis::Change>(report) != nullptr)) {
-            m_streamStart = std::min(m_streamStart, base::fromUnixMilliseconds(m_clock.wall));
+            m_streamStart = std::min(m_streamStart, m_clock.wall);
         }
         if (update != nullptr && update->finding->until &&
-            m_clock.toWallTime(update->finding->since) < base::toUnixMilliseconds(m_streamStart)) {
+            m_clock.toWallTime(update->finding->since) < m_streamStart) {
             m_endedFindings.insert(update->finding->id);
         }
         if (!line || isDuplicate(report, *line) ||
@@ -248,7 +247,7 @@ void EventLogModel::setHistory(const HistoryModel& history) {
     if (std::exchange(m_range, history.listedRange()) != history.listedRange()) {
         changeLines([this] { m_log->setFilter(std::bind_front(&EventLogModel::matches, this)); });
     }
-    const base::WallTime end = std::min(m_streamStart, base::fromUnixMilliseconds(m_clock.wall));
+    const base::WallTime end = std::min(m_streamStart, m_clock.wall);
     const std::vector<events::EventRecord> records = collectRecordedEvents(
         *history.summary(),
         {history.summary()->range.from,
@@ -256,8 +255,7 @@ void EventLogModel::setHistory(const HistoryModel& history) {
         m_clock, m_endedFindings);
     recording::TimeRange period;
     if (!records.empty()) {
-        period = {base::fromUnixMilliseconds(wallTime(records.front())),
-                  base::fromUnixMilliseconds(wallTime(records.back()))};
+        period = {wallTime(records.front()), wallTime(records.back())};
     }
     // While a range slides forward, the lines stay, and so does the selection.
     const bool isLoaded = period.until == m_recorded.until && period.from >= m_recorded.from &&
@@ -292,8 +290,9 @@ bool EventLogModel::isDuplicate(const events::EventRecord& report, const EventLi
 }
 
 bool EventLogModel::mergeRepeatedLine(EventLine& line, std::vector<EventLine>& batch) {
-    std::erase_if(m_repeatGroups,
-                  [&](const auto& entry) { return line.at - entry.second.since > kMergeWindowMs; });
+    std::erase_if(m_repeatGroups, [&](const auto& entry) {
+        return timeBetween(entry.second.since, line.at) > kMergeWindow;
+    });
     auto found = m_repeatGroups.find({line.source, line.detail});
     if (found == m_repeatGroups.end() && m_repeatGroups.size() >= kMaxRepeatGroups) {
         line.convertToOverflowLine();
@@ -378,11 +377,11 @@ bool EventLogModel::hasDroppedLines() const {
     return m_log->hasDroppedLines() || m_recordedCount >= kMaxRecordedChanges;
 }
 
-std::optional<qint64> EventLogModel::recordedUntil() const {
+std::optional<base::WallTime> EventLogModel::recordedUntil() const {
     if (m_recordedCount == 0) {
         return std::nullopt;
     }
-    return base::toUnixMilliseconds(m_recorded.until);
+    return m_recorded.until;
 }
 
 ExportTable EventLogModel::exportRows(const QList<int>& rows) const {
@@ -396,7 +395,7 @@ ExportTable EventLogModel::exportRows(const QList<int>& rows) const {
 
 bool EventLogModel::matches(const EventLine& line) const {
     if ((m_group != All && line.group != m_group) || (line.isRoutine && !m_isRoutineVisible) ||
-        !m_range.contains(base::fromUnixMilliseconds(line.at))) {
+        !m_range.contains(line.at)) {
         return false;
     }
     return m_filter.matches([&](const FilterTerm& term) {

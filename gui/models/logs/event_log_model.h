@@ -39,7 +39,7 @@ public:
         /// QStringList: the nodes that the line refers to. A finding can name several.
         MembersRole,
         TimeRole,
-        /// qint64: see EventLine::reportedAt.
+        /// base::WallTime: see EventLine::reportedAt.
         ReportedAtRole,
         StateRole,
         GroupRole,
@@ -73,9 +73,9 @@ public:
     int totalCount() const;
     /// Returns true if old lines were dropped to stay within the size limits.
     bool hasDroppedLines() const;
-    /// Returns the time, in milliseconds since the epoch, before which the log has only the changes
+    /// Returns the time before which the log has only the changes
     /// and findings of the history. Nullopt if it has no such lines.
-    std::optional<qint64> recordedUntil() const;
+    std::optional<base::WallTime> recordedUntil() const;
     ExportTable exportRows(const QList<int>& rows) const;
 
 Q_SIGNALS:
@@ -86,7 +86,7 @@ private:
     /// Refers to a log line into which later repetitions are merged.
     struct RepeatGroup {
         std::uint64_t number = 0;
-        qint64 since = 0;
+        base::WallTime since{};
         /// Index of the line within the batch in which it arrived.
         std::size_t batchIndex = 0;
     };
@@ -123,9 +123,8 @@ private:
     Group m_group = All;
     RepetitionTracker m_repetitions;
     bool m_isRoutineVisible = false;
-    /// Time at which the local node last reported each node and state, in milliseconds since the
-    /// epoch.
-    std::map<std::pair<QString, swim::State>, qint64> m_localStateTimes;
+    /// Time at which the local node last reported each node and state.
+    std::map<std::pair<QString, swim::State>, base::WallTime> m_localStateTimes;
     QString m_localName;
 };
 

@@ -69,8 +69,7 @@ public:
     /// Returns an estimate in bytes.
     std::size_t memoryUsage() const;
 
-    /// Milliseconds since the epoch.
-    qint64 at = 0;
+    base::WallTime at{};
     base::Instant instant{};
     bool outgoing = false;
     /// True for a response to a query of the local node.

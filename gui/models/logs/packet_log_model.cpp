@@ -46,7 +46,7 @@ QString formatPacketCell(const LoggedPacket& logged, int column) {
     const capture::Packet& packet = logged.packet;
     switch (column) {
         case PacketLogModel::Time:
-            return TextFormat::timeOfDay(base::toUnixMilliseconds(packet.time),
+            return TextFormat::timeOfDay(packet.time,
                                          /*withMilliseconds=*/true);
         case PacketLogModel::Direction:
             return packet.isOutgoing ? PacketLogModel::tr("Sent") : PacketLogModel::tr("Received");
@@ -302,9 +302,9 @@ ExportTable PacketLogModel::exportRows(const QList<int>& rows) const {
     std::vector<QVariantList> cells;
     for (const int row : rows) {
         const capture::Packet& captured = packet(row).packet;
-        cells.push_back({makeTimeCell(base::toUnixMilliseconds(captured.time)),
-                         directionName(captured), peerAddress(captured),
-                         transportName(captured).toLower(), static_cast<qint64>(captured.size()),
+        cells.push_back({makeTimeCell(captured.time), directionName(captured),
+                         peerAddress(captured), transportName(captured).toLower(),
+                         static_cast<qint64>(captured.size()),
                          formatPacketCell(packet(row), Summary)});
     }
     return {

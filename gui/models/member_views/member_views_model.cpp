@@ -15,7 +15,7 @@ namespace {
 
 /// Minimum interval between refreshes. After a slow refresh, the model instead waits
 /// kIdleToWorkRatio times as long as that refresh took, which limits the CPU load.
-constexpr int kMinRefreshIntervalMs = 100;
+constexpr std::chrono::milliseconds kMinRefreshInterval{100};
 constexpr int kIdleToWorkRatio = 9;
 
 /// One cell of the matrix, prepared for export.
@@ -67,7 +67,7 @@ std::vector<ExportField<MemberViewExportRow>> cellExportFields(const WallClock& 
 MemberViewsModel::MemberViewsModel(QObject* parent)
     : MatrixModel(parent), m_snapshot(std::make_shared<const MemberViewsSnapshot>()) {
     m_timer.setSingleShot(true);
-    m_timer.setInterval(kMinRefreshIntervalMs);
+    m_timer.setInterval(kMinRefreshInterval);
     connect(&m_timer, &QTimer::timeout, this, &MemberViewsModel::startPendingBuild);
 }
 
@@ -115,7 +115,7 @@ void MemberViewsModel::clear() {
     ++m_session;
     m_suspicions.clear();
     m_timer.stop();
-    m_timer.setInterval(kMinRefreshIntervalMs);
+    m_timer.setInterval(kMinRefreshInterval);
     m_building = false;
     m_pollProgress = {};
     m_polling = false;
@@ -141,7 +141,7 @@ void MemberViewsModel::startPendingBuild() {
         std::function<SnapshotPtr()> build;
         SnapshotPtr snapshot;
         /// Minimum delay before the following build.
-        int delayMs = 0;
+        std::chrono::milliseconds delay{};
     };
     auto work = std::make_shared<BuildJob>();
     work->build = std::exchange(m_pendingBuild, {});
@@ -151,14 +151,14 @@ void MemberViewsModel::startPendingBuild() {
             timer.start();
             work->snapshot = work->build();
             work->build = nullptr;
-            work->delayMs = std::max(kMinRefreshIntervalMs,
-                                     kIdleToWorkRatio * static_cast<int>(timer.elapsed()));
+            work->delay = std::max(kMinRefreshInterval,
+                                   kIdleToWorkRatio * std::chrono::milliseconds(timer.elapsed()));
         },
         [this, work, session = m_session] {
             // Discard the result if a new session has started in the meantime.
             if (session == m_session) {
                 m_building = false;
-                m_timer.setInterval(work->delayMs);
+                m_timer.setInterval(work->delay);
                 if (m_pendingBuild) {
                     m_timer.start();
                 }
@@ -197,8 +197,8 @@ int MemberViewsModel::findRow(const QString& name) const {
     return at == last ? -1 : static_cast<int>(at - m_snapshot->rows.begin());
 }
 
-qint64 MemberViewsModel::referenceTime(qint64 wall) const {
-    qint64 latest = wall;
+base::WallTime MemberViewsModel::referenceTime(base::WallTime wall) const {
+    base::WallTime latest = wall;
     for (int column = 0; column < columnCount(); ++column) {
         latest = std::max(latest, m_snapshot->responseTime(column));
     }

@@ -19,14 +19,14 @@
 
 namespace swimscope::gui {
 
-/// Details of one cell of the member view matrix. Times are in milliseconds since the epoch.
+/// Details of one cell of the member view matrix.
 struct ViewCellDetails {
     QString observer;
     QString node;
     diagnosis::ViewCell cell;
     bool isSelf = false;
-    qint64 since = 0;
-    qint64 responseTime = 0;
+    base::WallTime since{};
+    base::WallTime responseTime{};
     /// True if the observer's member view is too old to count toward the verdict.
     bool isStale = false;
     /// The node's entry in its own member list, if the node was polled.
@@ -38,7 +38,7 @@ struct ViewCellDetails {
     diagnosis::NodeVerdict verdict;
     /// First node to report this node as suspect or dead. Empty if the transition was not observed.
     QString firstReporter;
-    qint64 firstReportAt = 0;
+    base::WallTime firstReportAt{};
     bool firstReportViaGossip = false;
     QStringList suspectedBy;
     /// Reason why the observer's response is incomplete. Empty if it is complete.
@@ -83,7 +83,7 @@ public:
     const MemberViewsSnapshot& snapshot() const { return *m_snapshot; }
     /// Returns the time from which ages are measured, which is the later of `wall` and the
     /// latest member view.
-    qint64 referenceTime(qint64 wall) const;
+    base::WallTime referenceTime(base::WallTime wall) const;
     ViewCellDetails cellDetails(int row, int column) const;
     /// Returns how many observers responded. The cluster summary (ClusterHeadline) uses the same
     /// counts.

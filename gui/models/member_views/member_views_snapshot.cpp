@@ -224,7 +224,7 @@ QString MemberViewsSnapshot::partialResponseReason(int column) const {
     return view.partial ? translatePhrase(view.reason) : QString();
 }
 
-qint64 MemberViewsSnapshot::responseTime(int column) const {
+base::WallTime MemberViewsSnapshot::responseTime(int column) const {
     return clock.toWallTime(matrix().view(observerAt(column))->receivedAt);
 }
 

@@ -73,8 +73,8 @@ struct MemberViewsSnapshot {
     const diagnosis::MemberStatus& memberStatus(int row) const {
         return views.members[nodeAt(row)];
     }
-    /// Returns the time of the observer's last response, in milliseconds since the epoch.
-    qint64 responseTime(int column) const;
+    /// Returns the time of the observer's last response.
+    base::WallTime responseTime(int column) const;
 };
 
 /// Sorts the rows and columns for display. This visits every cell of the disputed rows,

@@ -23,7 +23,7 @@ QString MemberViewsText::describeCell(const diagnosis::ViewCell& cell) {
                        : tr("not listed");
 }
 
-QString MemberViewsText::describeOldView(qint64 responseTime) {
+QString MemberViewsText::describeOldView(base::WallTime responseTime) {
     return tr("This member view is from %1 and does not count toward the verdict.")
         .arg(TextFormat::shortTime(responseTime));
 }
@@ -87,15 +87,15 @@ QString MemberViewsText::pollSummary(const diagnosis::ResponseCount& responses,
         .arg(answered, TextFormat::duration(progress.elapsed, base::DurationStyle::Seconds));
 }
 
-QString MemberViewsText::formatShortAge(qint64 milliseconds) {
-    const qint64 age = std::max<qint64>(milliseconds, 0);
-    if (age < 10000) {
-        return QLocale().toString(static_cast<double>(age) / 1000, 'f', 1);
+QString MemberViewsText::formatShortAge(base::Duration age) {
+    using namespace std::chrono_literals;
+    if (age < 10s) {
+        return QLocale().toString(std::max(base::toSeconds(age), 0.0), 'f', 1);
     }
-    if (age < 100000) {
-        return QString::number(age / 1000);
+    if (age < 100s) {
+        return QString::number(age / 1s);
     }
-    return age < 6000000 ? tr("%1m").arg(age / 60000) : tr("%1h").arg(age / 3600000);
+    return age < 100min ? tr("%1m").arg(age / 1min) : tr("%1h").arg(age / 1h);
 }
 
 }  // namespace swimscope::gui

@@ -3,6 +3,7 @@
 #include <QCoreApplication>
 #include <QString>
 
+#include "engine/base/time.h"
 #include "gui/models/member_views/member_views_model.h"
 
 namespace swimscope::gui {
@@ -24,10 +25,9 @@ public:
     static QString pollSummary(const diagnosis::ResponseCount& responses,
                                const poller::PollProgress& progress);
     /// Formats an age to fit above a narrow column: "1.8", "45", "12m", "3h".
-    static QString formatShortAge(qint64 milliseconds);
-    /// Dates a member view that does not count toward the verdicts. `responseTime` is in
-    /// milliseconds since the epoch.
-    static QString describeOldView(qint64 responseTime);
+    static QString formatShortAge(base::Duration age);
+    /// Dates a member view that does not count toward the verdicts.
+    static QString describeOldView(base::WallTime responseTime);
 };
 
 }  // namespace swimscope::gui

@@ -5,6 +5,7 @@
 #include <array>
 #include <cstdlib>
 
+#include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/filter/filter_tokens.h"
 #include "gui/models/nodes/node_order.h"
@@ -21,31 +22,31 @@ struct NodeColumns {
     Q_DECLARE_TR_FUNCTIONS(NodeColumns)
 };
 
-QString rttText(const Node& node, qint64) {
+QString rttText(const Node& node, base::WallTime) {
     if (node.state() == MemberState::Dead && !node.isLocal && !node.reapedAt) {
         return NodeColumns::tr("no response");
     }
     return TextFormat::rtt(displayedRtt(node));
 }
 
-QString rttToolTip(const Node& node, qint64 now) {
+QString rttToolTip(const Node& node, base::WallTime now) {
     if (node.rtt.empty()) {
         return NodeColumns::tr("No RTT samples yet");
     }
     const RttSummary summary = summarizeRtt(node.rtt);
-    const QString age = TextFormat::duration(std::max<qint64>(0, now - node.rtt.back().at));
+    const QString age = TextFormat::duration(timeBetween(node.rtt.back().at, now));
     return NodeColumns::tr("Min %1, median %2, peak %3\nSamples: %4 (latest %5 ago)")
         .arg(TextFormat::rtt(summary.min), TextFormat::rtt(summary.median),
              TextFormat::rtt(summary.peak),
              TextFormat::number(static_cast<qint64>(summary.samples)), age);
 }
 
-QString lossText(const Node& node, qint64) {
+QString lossText(const Node& node, base::WallTime) {
     const auto loss = displayedLoss(node);
     return loss ? TextFormat::percent(*loss) : TextFormat::placeholder();
 }
 
-QString agreementText(const Node& node, qint64) {
+QString agreementText(const Node& node, base::WallTime) {
     if (node.isOnlyInHistory()) {
         return NodeColumns::tr("history", "source of a node's state");
     }
@@ -55,7 +56,7 @@ QString agreementText(const Node& node, qint64) {
                                     : TextFormat::placeholder();
 }
 
-QString agreementToolTip(const Node& node, qint64) {
+QString agreementToolTip(const Node& node, base::WallTime) {
     if (node.observerCount() == 0) {
         return NodeColumns::tr("No responding node reports a state for this node");
     }
@@ -64,7 +65,7 @@ QString agreementToolTip(const Node& node, qint64) {
              TextFormat::stateLabel(toMemberState(toNodeState(node.verdict.verdict))));
 }
 
-QString suspectedByToolTip(const Node& node, qint64) {
+QString suspectedByToolTip(const Node& node, base::WallTime) {
     QStringList lines;
     for (const Suspecter& suspecter : node.suspectedBy) {
         lines << describeSuspecter(suspecter);
@@ -77,13 +78,13 @@ QString suspectedByToolTip(const Node& node, qint64) {
                            : lines.join(QLatin1Char('\n'));
 }
 
-QString lastSeenText(const Node& node, qint64 now) {
-    return node.lastSeen ? TextFormat::duration(std::max<qint64>(0, now - *node.lastSeen),
+QString lastSeenText(const Node& node, base::WallTime now) {
+    return node.lastSeen ? TextFormat::duration(timeBetween(*node.lastSeen, now),
                                                 base::DurationStyle::OneUnit)
                          : TextFormat::placeholder();
 }
 
-QString lastSeenToolTip(const Node& node, qint64) {
+QString lastSeenToolTip(const Node& node, base::WallTime) {
     return node.lastSeen
                ? NodeColumns::tr("Last seen: %1").arg(TextFormat::dateAndTime(*node.lastSeen))
                : NodeColumns::tr("No direct response from this node yet");
@@ -91,12 +92,12 @@ QString lastSeenToolTip(const Node& node, qint64) {
 
 /// Formats the time that the node has spent in its state. If the state may have begun earlier, the
 /// text starts with ">", which fits the narrow column. The tool tip explains the sign.
-QString ageText(const Node& node, qint64 now) {
+QString ageText(const Node& node, base::WallTime now) {
     return (node.isStartTimeEstimated ? QStringLiteral("> ") : QString()) +
-           TextFormat::duration(std::max<qint64>(0, now - node.since));
+           TextFormat::duration(timeBetween(node.since, now));
 }
 
-QString ageToolTip(const Node& node, qint64) {
+QString ageToolTip(const Node& node, base::WallTime) {
     return (node.isStartTimeEstimated
                 ? NodeColumns::tr(
                       "The node was already in this state when Swimscope first observed it (%1)")
@@ -119,7 +120,7 @@ bool hasSegment(const Node& node) {
 /// Returns a field as a command such as `consul members` would show it, or an empty string if the
 /// node's metadata lacks the field.
 template <std::string app_protocols::MemberRole::* Part>
-QString roleText(const Node& node, qint64) {
+QString roleText(const Node& node, base::WallTime) {
     return node.memberStatus ? TextFormat::escapeForDisplay((*node.memberStatus->role()).*Part)
                              : QString();
 }
@@ -131,7 +132,7 @@ QString makeEqualsTerm(const char* field, const QString& value) {
 /// Builds the filter term for a product-specific column, such as Type or Datacenter. The column's
 /// value is derived from the node's tags, so the term searches all tags for that value.
 template <std::string app_protocols::MemberRole::* Part>
-QString makeRoleFilterTerm(const Node& node, qint64 now) {
+QString makeRoleFilterTerm(const Node& node, base::WallTime now) {
     return makeFilterTerm(QStringLiteral("tags"), QStringLiteral("~"), roleText<Part>(node, now));
 }
 
@@ -152,30 +153,30 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
     {.column = Model::StateColumn,
      .title = [] { return NodeColumns::tr("State"); },
      .changeFlag = NodeStore::State,
-     .text = [](const Node& node, qint64) { return stateText(node); },
+     .text = [](const Node& node, base::WallTime) { return stateText(node); },
      .toolTip = &accessibleSummary,
      .accessibleText = &accessibleSummary,
      .sortKey = [](const Node& node) -> double { return stateRank(node.state()); },
      .field = "state",
      .fieldType = FilterField::Keyword,
      .filter =
-         [](const Node& node, qint64) {
+         [](const Node& node, base::WallTime) {
              return makeEqualsTerm("state", QLatin1String(memberStateName(node.state())));
          }},
     {.column = Model::Name,
      .title = [] { return NodeColumns::tr("Name"); },
-     .text = [](const Node& node, qint64) { return node.name; },
+     .text = [](const Node& node, base::WallTime) { return node.name; },
      .field = "name"},
     {.column = Model::Pod,
      .title = [] { return NodeColumns::tr("Pod"); },
      .hasData = [](const Node& node) { return !node.pod.isEmpty() && node.pod != node.name; },
      .exportName = "pod",
-     .text = [](const Node& node, qint64) { return node.pod; },
+     .text = [](const Node& node, base::WallTime) { return node.pod; },
      .field = "pod"},
     {.column = Model::Address,
      .title = [] { return NodeColumns::tr("Address"); },
      .changeFlag = NodeStore::Address,
-     .text = [](const Node& node, qint64) { return node.address; },
+     .text = [](const Node& node, base::WallTime) { return node.address; },
      .field = "address"},
     {.column = Model::Type,
      .title = [] { return NodeColumns::tr("Type"); },
@@ -212,7 +213,11 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
      .hiddenIn = NodeColumn::ObserveTcp,
      .text = &rttText,
      .toolTip = &rttToolTip,
-     .number = [](const Node& node, qint64) { return displayedRtt(node); },
+     .number =
+         [](const Node& node, base::WallTime) {
+             const std::optional<base::Duration> rtt = displayedRtt(node);
+             return rtt ? std::optional(base::toMilliseconds(*rtt)) : std::nullopt;
+         },
      .field = "rtt"},
     {.column = Model::Loss,
      .title = [] { return NodeColumns::tr("Loss %"); },
@@ -225,7 +230,7 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
      .hiddenIn = NodeColumn::Observe | NodeColumn::ObserveTcp,
      .text = &lossText,
      .toolTip = &rttToolTip,
-     .number = [](const Node& node, qint64) { return displayedLoss(node); },
+     .number = [](const Node& node, base::WallTime) { return displayedLoss(node); },
      .field = "loss"},
     {.column = Model::Agreement,
      .title = [] { return NodeColumns::tr("Agreement"); },
@@ -240,11 +245,11 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
      .text = &agreementText,
      .toolTip = &agreementToolTip,
      .accessibleText = &agreementToolTip,
-     .number = [](const Node& node, qint64) { return node.agreementPercent(); },
+     .number = [](const Node& node, base::WallTime) { return node.agreementPercent(); },
      .field = "agree",
      .fieldType = FilterField::Percentage,
      .filter =
-         [](const Node& node, qint64) {
+         [](const Node& node, base::WallTime) {
              return makeEqualsTerm("agree", node.hasDisagreement() ? QStringLiteral("partial")
                                                                    : QStringLiteral("all"));
          }},
@@ -259,12 +264,12 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
      .isFreeText = true,
      .changeFlag = NodeStore::Suspicion,
      .hiddenIn = NodeColumn::Join,
-     .text = [](const Node& node, qint64) { return suspectedByText(node); },
+     .text = [](const Node& node, base::WallTime) { return suspectedByText(node); },
      .toolTip = &suspectedByToolTip,
      .sortKey = [](const Node& node) -> double { return -node.suspecterCount; },
      .field = "suspectedby",
      .filter =
-         [](const Node& node, qint64) {
+         [](const Node& node, base::WallTime) {
              return makeEqualsTerm("suspectedby", node.suspecterNames().value(0));
          }},
     {.column = Model::TimeInState,
@@ -275,7 +280,8 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
      .hiddenIn = NodeColumn::Observe,
      .text = &ageText,
      .toolTip = &ageToolTip,
-     .sortKey = [](const Node& node) { return -static_cast<double>(node.since); }},
+     .sortKey =
+         [](const Node& node) { return -base::toMilliseconds(node.since.time_since_epoch()); }},
     {.column = Model::LastSeen,
      .title =
          [] {
@@ -292,10 +298,12 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
      .hiddenIn = NodeColumn::Join | NodeColumn::Observe | NodeColumn::Product,
      .text = &lastSeenText,
      .toolTip = &lastSeenToolTip,
-     .number =
-         [](const Node& node, qint64 now) {
-             return node.lastSeen ? std::optional<double>(now - *node.lastSeen) : std::nullopt;
-         },
+     .number = [](const Node& node, base::WallTime now) -> std::optional<double> {
+         if (!node.lastSeen) {
+             return std::nullopt;
+         }
+         return base::toMilliseconds(timeBetween(*node.lastSeen, now));
+     },
      .field = "lastseen",
      .fieldType = FilterField::Duration},
     {.column = Model::Flaps,
@@ -308,8 +316,9 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
          },
      .isNumber = true,
      .hiddenIn = NodeColumn::AllModes,
-     .text = [](const Node& node, qint64) { return TextFormat::number(flapCount(node)); },
-     .number = [](const Node& node, qint64) { return std::optional<double>(flapCount(node)); },
+     .text = [](const Node& node, base::WallTime) { return TextFormat::number(flapCount(node)); },
+     .number = [](const Node& node,
+                  base::WallTime) { return std::optional<double>(flapCount(node)); },
      .sortKey = [](const Node& node) -> double { return -flapCount(node); },
      .field = "flaps"},
     {.column = Model::Incarnation,
@@ -324,14 +333,17 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
      .changeFlag = NodeStore::Incarnation,
      .hiddenIn = NodeColumn::Observe | NodeColumn::ObserveTcp,
      .text =
-         [](const Node& node, qint64) {
+         [](const Node& node, base::WallTime) {
              // The incarnation is unknown until a member list has the node.
              return node.incarnation == 0 ? QString() : TextFormat::number(node.incarnation);
          },
-     .number = [](const Node& node, qint64) { return std::optional<double>(node.incarnation); },
+     .number = [](const Node& node,
+                  base::WallTime) { return std::optional<double>(node.incarnation); },
      .field = "inc",
-     .filter = [](const Node& node,
-                  qint64) { return makeEqualsTerm("inc", QString::number(node.incarnation)); }},
+     .filter =
+         [](const Node& node, base::WallTime) {
+             return makeEqualsTerm("inc", QString::number(node.incarnation));
+         }},
     {.column = Model::Tags,
      .title = [] { return NodeColumns::tr("Tags"); },
      .headerToolTip =
@@ -339,9 +351,11 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
      .isFreeText = true,
      .changeFlag = NodeStore::Metadata,
      .hiddenIn = NodeColumn::Product,
-     .text = [](const Node& node, qint64) { return tagsText(node); },
-     .toolTip = [](const Node& node,
-                   qint64) { return tagsText(node).replace(QLatin1Char(' '), QLatin1Char('\n')); },
+     .text = [](const Node& node, base::WallTime) { return tagsText(node); },
+     .toolTip =
+         [](const Node& node, base::WallTime) {
+             return tagsText(node).replace(QLatin1Char(' '), QLatin1Char('\n'));
+         },
      .field = "tags"},
     // Add new columns here. See "Adding a node table column" in docs/CONTRIBUTING.md.
 }));
@@ -363,7 +377,7 @@ const NodeColumn& nodeColumn(int column) {
     return kColumns.at(static_cast<std::size_t>(column));
 }
 
-QVariant nodeCellData(const NodeRecord& record, int column, int role, qint64 now) {
+QVariant nodeCellData(const NodeRecord& record, int column, int role, base::WallTime now) {
     const NodeColumn& spec = nodeColumn(column);
     const auto textOrDefault = [&](NodeColumn::Text text) {
         return (text != nullptr ? text : spec.text)(record, now);
@@ -408,7 +422,7 @@ QVariant tagCellData(const NodeRecord& record, const QString& key, int role) {
         case Qt::ToolTipRole:
             return TextFormat::toolTip(tagValueText(record, key));
         default:
-            return nodeCellData(record, Model::Tags, role, /*now=*/0);
+            return nodeCellData(record, Model::Tags, role, /*now=*/{});
     }
 }
 

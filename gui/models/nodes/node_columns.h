@@ -3,15 +3,15 @@
 #include <QVariant>
 #include <span>
 
+#include "engine/base/time.h"
 #include "gui/models/nodes/node_record.h"
 #include "gui/models/nodes/node_table_model.h"
 
 namespace swimscope::gui {
 
-/// Definition of one node table column. Optional functions may be null. `now` is in milliseconds
-/// since the epoch.
+/// Definition of one node table column. Optional functions may be null.
 struct NodeColumn {
-    using Text = QString (*)(const NodeRecord& record, qint64 now);
+    using Text = QString (*)(const NodeRecord& record, base::WallTime now);
     /// Flags for the column layouts: one per access mode, and one for Consul and Nomad clusters.
     enum Layout : unsigned { Join = 1, Observe = 2, ObserveTcp = 4, AllModes = 7, Product = 8 };
 
@@ -42,7 +42,7 @@ struct NodeColumn {
     /// Text for screen readers. Defaults to `text`.
     Text accessibleText = nullptr;
     /// The value of a numeric column, for sorting and filtering.
-    std::optional<double> (*number)(const NodeRecord& record, qint64 now) = nullptr;
+    std::optional<double> (*number)(const NodeRecord& record, base::WallTime now) = nullptr;
     /// Overrides the sort order, which is by `number` or else by `text` in natural order.
     double (*sortKey)(const NodeRecord& record) = nullptr;
     /// Name of the filter field that tests `number`, or else `text`. Lowercase letters only.
@@ -59,7 +59,7 @@ std::span<const NodeColumn> nodeColumns();
 const NodeColumn& nodeColumn(int column);
 
 /// Returns a cell's data for any NodeTableModel role except RecordRole.
-QVariant nodeCellData(const NodeRecord& record, int column, int role, qint64 now);
+QVariant nodeCellData(const NodeRecord& record, int column, int role, base::WallTime now);
 /// Returns a column's title, alignment or tool tip, depending on `role`.
 QVariant nodeHeaderData(int column, int role);
 /// Like nodeCellData() and nodeHeaderData(), for the column of the tag `key`.

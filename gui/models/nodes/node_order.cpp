@@ -63,12 +63,12 @@ std::vector<int> sortNodes(const NodeStore& store, std::vector<int> indexes, int
         if (spec.sortKey != nullptr) {
             number = spec.sortKey(record);
         } else if (spec.number != nullptr) {
-            number = spec.number(record, /*now=*/0).value_or(std::numeric_limits<double>::max());
+            number = spec.number(record, /*now=*/{}).value_or(std::numeric_limits<double>::max());
         }
         keys.push_back({number, rank, index});
         if (byText) {
             texts[static_cast<std::size_t>(index)] =
-                byTag ? tagValueText(record, tag) : spec.text(record, /*now=*/0);
+                byTag ? tagValueText(record, tag) : spec.text(record, /*now=*/{});
         }
     }
     std::sort(keys.begin(), keys.end(), [&](const NodeSortKey& a, const NodeSortKey& b) {

@@ -8,7 +8,7 @@ namespace swimscope::gui {
 namespace {
 
 bool isAnswered(const RttSample& sample) {
-    return sample.rttMs >= 0;
+    return sample.rtt.has_value();
 }
 
 }  // namespace
@@ -16,11 +16,12 @@ bool isAnswered(const RttSample& sample) {
 RttSummary summarizeRtt(const std::vector<RttSample>& samples) {
     RttSummary summary;
     summary.samples = samples.size();
-    std::vector<double> answered;
+    std::vector<base::Duration> answered;
     for (const RttSample& sample : samples) {
         if (isAnswered(sample)) {
-            answered.push_back(sample.rttMs);
-            summary.peak = std::max(summary.peak.value_or(0), sample.peakMs.value_or(sample.rttMs));
+            answered.push_back(*sample.rtt);
+            summary.peak = std::max(summary.peak.value_or(base::Duration::zero()),
+                                    sample.peak.value_or(*sample.rtt));
         }
     }
     if (!answered.empty()) {
@@ -31,15 +32,15 @@ RttSummary summarizeRtt(const std::vector<RttSample>& samples) {
     return summary;
 }
 
-std::optional<double> NodeRecord::lastRtt() const {
+std::optional<base::Duration> NodeRecord::lastRtt() const {
     const auto found = std::find_if(rtt.rbegin(), rtt.rend(), isAnswered);
     if (found == rtt.rend()) {
         return std::nullopt;
     }
-    return found->rttMs;
+    return found->rtt;
 }
 
-std::optional<double> NodeRecord::currentRtt() const {
+std::optional<base::Duration> NodeRecord::currentRtt() const {
     constexpr qsizetype kMaxConsecutiveLosses = 3;
     const auto lost = std::find_if(rtt.rbegin(), rtt.rend(), isAnswered) - rtt.rbegin();
     return lost < kMaxConsecutiveLosses ? lastRtt() : std::nullopt;

@@ -16,17 +16,16 @@ namespace swimscope::gui {
 
 /// Result of one ping, or of all pings in a time bucket of a recording.
 struct RttSample {
-    /// Milliseconds since the epoch.
-    qint64 at = 0;
-    /// Round-trip time in milliseconds; negative if the ping timed out. The median of a bucket.
-    double rttMs = -1;
+    base::WallTime at{};
+    /// Unset if the ping timed out. The median of a bucket.
+    std::optional<base::Duration> rtt{};
     /// The highest round-trip time of a bucket.
-    std::optional<double> peakMs{};
+    std::optional<base::Duration> peak{};
 };
 
 /// A period in a node's state history, starting at `at`.
 struct StateSpan {
-    qint64 at = 0;
+    base::WallTime at{};
     diagnosis::NodeVerdict verdict{diagnosis::Verdict::Alive};
     std::uint32_t incarnation = 0;
 
@@ -54,13 +53,13 @@ struct Suspecter {
     bool operator==(const Suspecter&) const = default;
 };
 
-/// Ping statistics of a node. Times are in milliseconds and cover successful pings only.
+/// Ping statistics of a node. Times cover successful pings only.
 struct RttSummary {
     std::size_t samples = 0;
     /// Unset if no ping has succeeded.
-    std::optional<double> min;
-    std::optional<double> median;
-    std::optional<double> peak;
+    std::optional<base::Duration> min;
+    std::optional<base::Duration> median;
+    std::optional<base::Duration> peak;
 };
 RttSummary summarizeRtt(const std::vector<RttSample>& samples);
 
@@ -72,9 +71,9 @@ struct NodeRecord {
     diagnosis::NodeVerdict verdict{diagnosis::Verdict::Alive};
     bool isLocal = false;
     std::uint32_t incarnation = 0;
-    /// Start of the current state, in milliseconds since the epoch. If the node was already in this
+    /// Start of the current state. If the node was already in this
     /// state when first seen, the actual start may be earlier.
-    qint64 since = 0;
+    base::WallTime since{};
     bool isStartTimeEstimated = false;
     base::Bytes meta;
     /// Tags or fields of `meta` (see app_protocols::readDisplayTags()). For products such as Loki,
@@ -87,11 +86,10 @@ struct NodeRecord {
     /// kMaxSuspecters are stored.
     std::vector<Suspecter> suspectedBy;
     int suspecterCount = 0;
-    /// Time at which the local node's suspicion timer expires, in milliseconds since the epoch.
-    std::optional<qint64> suspicionDeadline;
-    /// Time of the last sign of life (an ack, a member list or a reverse probe), in milliseconds
-    /// since the epoch.
-    std::optional<qint64> lastSeen;
+    /// Time at which the local node's suspicion timer expires.
+    std::optional<base::WallTime> suspicionDeadline;
+    /// Time of the last sign of life (an ack, a member list or a reverse probe).
+    std::optional<base::WallTime> lastSeen;
     /// Member status in a Serf cluster: alive, leaving, left or failed.
     QString serfStatus;
     /// Display name of the node that has replaced this dead node, or an empty string.
@@ -104,8 +102,8 @@ struct NodeRecord {
     std::optional<diagnosis::MemberStatus> memberStatus;
     /// True if the record comes from a session in Observe mode.
     bool isPolled = false;
-    /// Time since which no member list contains the node, in milliseconds since the epoch.
-    std::optional<qint64> reapedAt;
+    /// Time since which no member list contains the node.
+    std::optional<base::WallTime> reapedAt;
     bool isReapTimeEstimated = false;
     /// True if the node is no longer known. Its row is removed when the model applies the change.
     bool pendingRemoval = false;
@@ -145,10 +143,10 @@ struct NodeRecord {
         const bool justLeft = isLocal && state() == MemberState::Left;
         return memberStatus && !(justLeft && memberStatus->verdict() != diagnosis::Verdict::Left);
     }
-    /// Returns the round-trip time of the last successful ping, in milliseconds.
-    std::optional<double> lastRtt() const;
+    /// Returns the round-trip time of the last successful ping.
+    std::optional<base::Duration> lastRtt() const;
     /// Returns lastRtt(), or nullopt if the last three pings all timed out.
-    std::optional<double> currentRtt() const;
+    std::optional<base::Duration> currentRtt() const;
     /// Returns the percentage of pings that timed out (0-100), or nullopt if there are too few
     /// samples.
     std::optional<double> lossPercent() const;

@@ -27,7 +27,7 @@ Suspecter::Source toSuspecterSource(diagnosis::SuspicionSource source) {
     return Suspecter::Source::SecondHand;
 }
 
-void updateLastSeen(NodeRecord& record, qint64 at) {
+void updateLastSeen(NodeRecord& record, base::WallTime at) {
     record.lastSeen = std::max(record.lastSeen.value_or(at), at);
 }
 
@@ -161,7 +161,8 @@ void NodeStore::clear() {
 }
 
 void NodeStore::applyNodeEvent(const events::EventRecord& report) {
-    const auto setDeadline = [this](const swim::Member& member, std::optional<qint64> deadline) {
+    const auto setDeadline = [this](const swim::Member& member,
+                                    std::optional<base::WallTime> deadline) {
         if (NodeRecord* record = findForUpdate(member.name())) {
             record->suspicionDeadline = deadline;
         }
@@ -378,8 +379,8 @@ bool NodeStore::isLocalNode(const NodeRecord& record) const {
            !(m_isRefused && record.memberStatus && !record.memberStatus->isSwimscopeNode());
 }
 
-qint64 NodeStore::toWallTime(base::Instant instant) const {
-    return m_clock.wall == 0 ? 0 : m_clock.toWallTime(instant);
+base::WallTime NodeStore::toWallTime(base::Instant instant) const {
+    return m_clock.toWallTime(instant);
 }
 
 /// Rebuilds the list of suspecters. Gossip identifies the nodes that raised a suspicion, and the
@@ -435,11 +436,12 @@ void NodeStore::addSample(const std::string& node, std::optional<base::Duration>
     if (rtt && ackPayload) {
         record.ackPayload = *ackPayload;
     }
-    record.addSample({m_clock.wall, rtt ? base::toMilliseconds(*rtt) : -1});
+    record.addSample({m_clock.wall, rtt});
     m_changes.rttsChanged = true;
 }
 
-void NodeStore::setVerdict(NodeRecord& record, const diagnosis::NodeVerdict& verdict, qint64 at) {
+void NodeStore::setVerdict(NodeRecord& record, const diagnosis::NodeVerdict& verdict,
+                           base::WallTime at) {
     const MemberState state = verdict.state();
     if (record.history.empty() || record.history.back().state() != state) {
         record.addStateSpan({at, verdict, record.incarnation});

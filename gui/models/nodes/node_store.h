@@ -63,13 +63,12 @@ public:
     /// Returns each record's rank in natural name order, by record index. Recomputed lazily after
     /// records are added or removed.
     const std::vector<int>& nameRanks() const;
-    /// Returns the latest event time in milliseconds since the epoch.
-    qint64 now() const { return m_now; }
-    /// Converts a monotonic instant to milliseconds since the epoch. Returns 0 before the first
-    /// event.
-    qint64 toWallTime(base::Instant instant) const;
-    /// Returns the time since which no node has responded, in milliseconds since the epoch.
-    std::optional<qint64> connectionLostSince() const { return m_connectionLostSince; }
+    /// Returns the latest event time.
+    base::WallTime now() const { return m_now; }
+    /// Converts a monotonic instant with the clock of the latest event.
+    base::WallTime toWallTime(base::Instant instant) const;
+    /// Returns the time since which no node has responded.
+    std::optional<base::WallTime> connectionLostSince() const { return m_connectionLostSince; }
 
     /// Returns one flag per record, which is set if the record is marked for removal.
     std::vector<bool> pendingRemovalMask() const;
@@ -94,7 +93,7 @@ private:
     /// Records the result of a ping. `rtt` is unset if the ping timed out.
     void addSample(const std::string& node, std::optional<base::Duration> rtt,
                    const base::Bytes* ackPayload = nullptr);
-    void setVerdict(NodeRecord& record, const diagnosis::NodeVerdict& verdict, qint64 at);
+    void setVerdict(NodeRecord& record, const diagnosis::NodeVerdict& verdict, base::WallTime at);
 
     /// Returns the index of the member's record, which is created if necessary.
     int findOrCreate(const diagnosis::MemberStatus& status);
@@ -121,11 +120,11 @@ private:
     /// For each node in `m_status->members`, the index of its record in this store, or -1 if the
     /// record was removed.
     std::vector<int> m_recordIndices;
-    std::optional<qint64> m_connectionLostSince;
+    std::optional<base::WallTime> m_connectionLostSince;
     /// Suspicions received through gossip, by suspected node.
     std::map<std::string, std::vector<diagnosis::SuspicionRecord>, std::less<>> m_suspicions;
     WallClock m_clock;
-    qint64 m_now = 0;
+    base::WallTime m_now{};
 };
 
 }  // namespace swimscope::gui

@@ -47,17 +47,17 @@ FilterVocabulary collectFilterVocabulary(const NodeStore& store) {
     return vocabulary;
 }
 
-std::optional<double> computeSparklineScale(const NodeStore& store) {
+std::optional<base::Duration> computeSparklineScale(const NodeStore& store) {
     const auto nodes = static_cast<std::size_t>(std::max(1, store.size()));
     const std::size_t samplesPerNode =
         std::clamp<std::size_t>(kScaleBudget / nodes, 1, kScaleSamples);
-    std::vector<double> samples;
+    std::vector<base::Duration> samples;
     for (int i = 0; i < store.size(); ++i) {
         const auto& rtt = store.at(i).rtt;
         for (std::size_t k = rtt.size() - std::min(samplesPerNode, rtt.size()); k < rtt.size();
              ++k) {
-            if (rtt[k].rttMs >= 0) {
-                samples.push_back(rtt[k].rttMs);
+            if (rtt[k].rtt) {
+                samples.push_back(*rtt[k].rtt);
             }
         }
     }
@@ -70,7 +70,10 @@ std::optional<double> computeSparklineScale(const NodeStore& store) {
         std::nth_element(samples.begin(), samples.begin() + rank, samples.end());
         return samples[static_cast<std::size_t>(rank)];
     };
-    return std::max({at(0.99), 2 * at(0.5), 0.001});
+    constexpr base::Duration kMinScale = std::chrono::microseconds(1);
+    const base::Duration median =
+        std::clamp(at(0.5), base::Duration::zero(), base::Duration::max() / 2);
+    return std::max({at(0.99), 2 * median, kMinScale});
 }
 
 }  // namespace swimscope::gui

@@ -89,7 +89,7 @@ void NodeTableModel::clear() {
     m_highlighted.clear();
     m_fading.clear();
     endResetModel();
-    m_scale = 1;
+    m_scale = kDefaultScale;
     updateCounts();
     Q_EMIT countsChanged();
 }
@@ -142,7 +142,7 @@ void NodeTableModel::emitHighlightsChanged(const ChangedCells& cells) {
     }
 }
 
-void NodeTableModel::tick(qint64 now) {
+void NodeTableModel::tick(base::WallTime now) {
     m_now = std::max(now, m_store.now());
     const bool hasNewSamples = std::exchange(m_scaleStale, false);
     if (hasNewSamples) {
@@ -216,7 +216,7 @@ std::vector<ReportedStateRow> NodeTableModel::reportedStates(const QString& name
     return m_store.reportedStates(name);
 }
 
-double NodeTableModel::sparklineScale() const {
+base::Duration NodeTableModel::sparklineScale() const {
     return m_scale;
 }
 

@@ -79,10 +79,10 @@ public:
     FilterVocabulary filterVocabulary() const;
 
     /// Re-sorts the rows and refreshes the time columns. Called from the window's coarse timer with
-    /// the current time in milliseconds since the epoch.
-    void tick(qint64 now);
-    /// Returns the time from which ages are measured, in milliseconds since the epoch.
-    qint64 referenceTime() const { return m_now; }
+    /// the current time.
+    void tick(base::WallTime now);
+    /// Returns the time from which ages are measured.
+    base::WallTime referenceTime() const { return m_now; }
     /// Advances the fading of highlighted cells. Call at a fixed interval while hasHighlights() is
     /// true.
     void fadeHighlights();
@@ -90,9 +90,11 @@ public:
     /// Suspends or resumes re-sorting. The view suspends it while the pointer is over the table.
     void setOrderFrozen(bool frozen);
 
-    /// Returns the time since which no node has responded, in milliseconds since the epoch. The
+    /// Returns the time since which no node has responded. The
     /// table has not been updated since that time.
-    std::optional<qint64> connectionLostSince() const { return m_store.connectionLostSince(); }
+    std::optional<base::WallTime> connectionLostSince() const {
+        return m_store.connectionLostSince();
+    }
     /// Returns true if NodeColumn::hasData of `column` is true for some node.
     bool hasColumnData(int column) const { return m_counts.populatedColumns.contains(column); }
 
@@ -108,8 +110,8 @@ public:
     /// first. Linear in the number of observers.
     std::vector<ReportedStateRow> reportedStates(const QString& name) const;
     QStringList nodeNames() const;
-    /// Returns the common scale of all sparklines (99th percentile), in milliseconds.
-    double sparklineScale() const;
+    /// Returns the common scale of all sparklines (99th percentile).
+    base::Duration sparklineScale() const;
 
 Q_SIGNALS:
     void countsChanged();
@@ -150,12 +152,13 @@ private:
     /// True if cells have changed since the last sort.
     bool m_orderStale = false;
     bool m_scaleStale = false;
-    double m_scale = 1;
+    static constexpr base::Duration kDefaultScale = std::chrono::milliseconds(1);
+    base::Duration m_scale = kDefaultScale;
     /// NodeStore::Field bits by record index, for changes in the current and the previous fade
     /// interval.
     ChangedCells m_highlighted;
     ChangedCells m_fading;
-    qint64 m_now = 0;
+    base::WallTime m_now{};
     struct Counts {
         std::array<int, kMemberStates.size()> states{};
         /// The columns for which hasColumnData() is true.

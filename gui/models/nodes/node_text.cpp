@@ -3,6 +3,7 @@
 #include <QCoreApplication>
 #include <algorithm>
 
+#include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 
 namespace swimscope::gui {
@@ -14,10 +15,6 @@ constexpr int kTagsChars = 200;
 struct NodeRow {
     Q_DECLARE_TR_FUNCTIONS(NodeRow)
 };
-
-qint64 timeInState(const NodeRecord& record, qint64 now) {
-    return std::max<qint64>(0, now - record.since);
-}
 
 bool hasLeftOrBeenReaped(const NodeRecord& record) {
     return record.state() == MemberState::Left || record.reapedAt;
@@ -78,7 +75,7 @@ QString tagsText(const NodeRecord& record) {
                                : TextFormat::tags(record.tags);
 }
 
-std::optional<double> displayedRtt(const NodeRecord& record) {
+std::optional<base::Duration> displayedRtt(const NodeRecord& record) {
     if (record.isLocal || hasLeftOrBeenReaped(record) || record.state() == MemberState::Dead) {
         return std::nullopt;
     }
@@ -92,10 +89,11 @@ std::optional<double> displayedLoss(const NodeRecord& record) {
     return record.state() == MemberState::Dead ? std::optional<double>(100) : record.lossPercent();
 }
 
-QString accessibleSummary(const NodeRecord& record, qint64 now) {
-    QString text = NodeRow::tr("%1, %2 for %3")
-                       .arg(record.name, stateText(record),
-                            TextFormat::age(timeInState(record, now), record.isStartTimeEstimated));
+QString accessibleSummary(const NodeRecord& record, base::WallTime now) {
+    QString text =
+        NodeRow::tr("%1, %2 for %3")
+            .arg(record.name, stateText(record),
+                 TextFormat::age(timeBetween(record.since, now), record.isStartTimeEstimated));
     if (record.isLocal) {
         text += NodeRow::tr(", local node");
     }

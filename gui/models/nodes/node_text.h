@@ -3,6 +3,7 @@
 #include <QString>
 #include <optional>
 
+#include "engine/base/time.h"
 #include "gui/models/nodes/node_record.h"
 
 namespace swimscope::gui {
@@ -21,10 +22,10 @@ QString suspectedByText(const NodeRecord& record);
 QString describeSuspecter(const Suspecter& suspecter);
 /// Returns the value for the RTT column. There is none for the local node and for dead, left or
 /// reaped nodes.
-std::optional<double> displayedRtt(const NodeRecord& record);
+std::optional<base::Duration> displayedRtt(const NodeRecord& record);
 /// Returns the value for the loss column in percent. Dead nodes show 100.
 std::optional<double> displayedLoss(const NodeRecord& record);
 /// Returns a summary for screen readers, with the node's name, state, time in state and suspecters.
-QString accessibleSummary(const NodeRecord& record, qint64 now);
+QString accessibleSummary(const NodeRecord& record, base::WallTime now);
 
 }  // namespace swimscope::gui

@@ -6,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 
 namespace swimscope::gui {
@@ -54,7 +55,7 @@ std::optional<Suspecter::Source> findSuspicionSource(const ReportedStateRow& ent
 
 std::vector<ReportedStateRow> collectReportedStates(
     const diagnosis::ViewMatrix& matrix, std::size_t member, const NodeRecord& record,
-    const std::function<qint64(base::Instant)>& toWallTime) {
+    const std::function<base::WallTime(base::Instant)>& toWallTime) {
     std::vector<ReportedStateRow> entries;
     std::map<StateKey, int> groups;
     std::uint32_t newest = 0;
@@ -107,8 +108,10 @@ int ReportedStateModel::rowCount(const QModelIndex& parent) const {
     return parent.isValid() ? 0 : static_cast<int>(m_entries.size());
 }
 
-void ReportedStateModel::setEntries(std::vector<ReportedStateRow> entries, qint64 now) {
-    const bool aged = std::exchange(m_now, now) / 1000 != now / 1000;
+void ReportedStateModel::setEntries(std::vector<ReportedStateRow> entries, base::WallTime now) {
+    using std::chrono::seconds;
+    const bool aged = std::chrono::floor<seconds>(m_now) != std::chrono::floor<seconds>(now);
+    m_now = now;
     if (entries != m_entries) {
         changeRows([&] { m_entries = std::move(entries); },
                    [this](int row) { return m_entries[static_cast<std::size_t>(row)].observer; },
@@ -164,11 +167,12 @@ QString reportedStateText(const ReportedStateRow& entry) {
 }  // namespace
 
 QString ReportedStateModel::accessibleText(const ReportedStateRow& entry) const {
-    QString text = entry.listed
-                       ? tr("%1: %2 for %3")
-                             .arg(entry.observer, reportedStateText(entry),
-                                  TextFormat::age(m_now - entry.since, entry.isStartTimeEstimated))
-                       : tr("%1: %2").arg(entry.observer, reportedStateText(entry));
+    QString text =
+        entry.listed
+            ? tr("%1: %2 for %3")
+                  .arg(entry.observer, reportedStateText(entry),
+                       TextFormat::age(timeBetween(entry.since, m_now), entry.isStartTimeEstimated))
+            : tr("%1: %2").arg(entry.observer, reportedStateText(entry));
     if (const QString remark = remarkText(entry); !remark.isEmpty()) {
         text += tr(", %1").arg(remark);
     }
@@ -192,7 +196,7 @@ QVariant ReportedStateModel::data(const QModelIndex& index, int role) const {
             // Show no age if the observer does not list the node, because the time at which it
             // removed the node is unknown.
             return entry.listed ? (entry.isStartTimeEstimated ? QStringLiteral("> ") : QString()) +
-                                      TextFormat::duration(std::max<qint64>(0, m_now - entry.since),
+                                      TextFormat::duration(timeBetween(entry.since, m_now),
                                                            base::DurationStyle::OneUnit)
                                 : QString();
         case EntryRole:
@@ -203,7 +207,7 @@ QVariant ReportedStateModel::data(const QModelIndex& index, int role) const {
             return TextFormat::toolTip(
                 accessibleText(entry) + QLatin1Char('\n') +
                 tr("Member list polled %1 ago")
-                    .arg(TextFormat::duration(std::max<qint64>(0, m_now - entry.responseTime))));
+                    .arg(TextFormat::duration(timeBetween(entry.responseTime, m_now))));
         default:
             return {};
     }

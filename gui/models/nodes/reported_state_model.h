@@ -5,12 +5,13 @@
 #include <optional>
 #include <vector>
 
+#include "engine/base/time.h"
 #include "gui/models/common/keyed_model.h"
 #include "gui/models/nodes/node_record.h"
 
 namespace swimscope::gui {
 
-/// The state that one observer reports for a node. Times are in milliseconds since the epoch.
+/// The state that one observer reports for a node.
 struct ReportedStateRow {
     QString observer;
     /// The observer is the node itself.
@@ -25,9 +26,9 @@ struct ReportedStateRow {
     bool differsFromMajority = false;
     /// True if another observer reports a higher incarnation.
     bool hasOldIncarnation = false;
-    qint64 since = 0;
+    base::WallTime since{};
     bool isStartTimeEstimated = false;
-    qint64 responseTime = 0;
+    base::WallTime responseTime{};
     /// Source of the suspicion, if the observer reports the node as suspect or dead.
     std::optional<Suspecter::Source> suspicionSource;
 
@@ -39,7 +40,7 @@ struct ReportedStateRow {
 /// come last.
 std::vector<ReportedStateRow> collectReportedStates(
     const diagnosis::ViewMatrix& matrix, std::size_t member, const NodeRecord& record,
-    const std::function<qint64(base::Instant)>& toWallTime);
+    const std::function<base::WallTime(base::Instant)>& toWallTime);
 
 /// List of the states that observers report for one node, with one row per observer.
 class ReportedStateModel final : public KeyedModel<QAbstractListModel> {
@@ -62,14 +63,14 @@ public:
     QVariant data(const QModelIndex& index, int role) const override;
 
     /// Replaces the rows. The selection follows the observer.
-    void setEntries(std::vector<ReportedStateRow> entries, qint64 now);
+    void setEntries(std::vector<ReportedStateRow> entries, base::WallTime now);
     int disagreeingCount() const;
 
 private:
     QString accessibleText(const ReportedStateRow& entry) const;
 
     std::vector<ReportedStateRow> m_entries;
-    qint64 m_now = 0;
+    base::WallTime m_now{};
 };
 
 }  // namespace swimscope::gui

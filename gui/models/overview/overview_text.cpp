@@ -12,8 +12,7 @@ namespace swimscope::gui {
 
 QString OverviewText::period(const recording::TimeRange& time) {
     return tr("%1 to %2 (%3)")
-        .arg(TextFormat::shortTime(base::toUnixMilliseconds(time.from)),
-             TextFormat::shortTime(base::toUnixMilliseconds(time.until)),
+        .arg(TextFormat::shortTime(time.from), TextFormat::shortTime(time.until),
              TextFormat::duration(time.length()));
 }
 
@@ -39,7 +38,7 @@ QString OverviewText::describeGap(const recording::TimeRange& gap) {
 
 QString OverviewText::describeSuspicion(const recording::SummarySuspicion& suspicion) {
     const QString node = TextFormat::nodeName(suspicion.node);
-    const QString time = TextFormat::shortTime(base::toUnixMilliseconds(suspicion.at));
+    const QString time = TextFormat::shortTime(suspicion.at);
     return suspicion.suspectedBy.empty()
                ? tr("%1 suspected at %2").arg(node, time)
                : tr("%1 suspected by %2 at %3")
@@ -47,12 +46,9 @@ QString OverviewText::describeSuspicion(const recording::SummarySuspicion& suspi
 }
 
 QString OverviewText::describeRtt(const recording::RttRollup& rollup) {
-    using Milliseconds = std::chrono::duration<double, std::milli>;
     QStringList lines{period(rollup.time)};
     if (rollup.answered > 0) {
-        lines << tr("p50 %1, p99 %2")
-                     .arg(TextFormat::rtt(Milliseconds(rollup.p50).count()),
-                          TextFormat::rtt(Milliseconds(rollup.p99).count()))
+        lines << tr("p50 %1, p99 %2").arg(TextFormat::rtt(rollup.p50), TextFormat::rtt(rollup.p99))
               << tr("Slowest node: %1").arg(TextFormat::nodeName(rollup.slowestNode));
     }
     lines << tr("Pings: %1 acked, %2 lost")
@@ -62,8 +58,7 @@ QString OverviewText::describeRtt(const recording::RttRollup& rollup) {
 
 QString OverviewText::describeMark(const recording::SummaryEvent& event) {
     return tr("%1: %2", "time and event")
-        .arg(TextFormat::shortTime(base::toUnixMilliseconds(event.at)),
-             translatePhrase(event.text));
+        .arg(TextFormat::shortTime(event.at), translatePhrase(event.text));
 }
 
 QString OverviewText::bandTitle(const recording::FindingBand& band) {
@@ -74,9 +69,8 @@ QString OverviewText::bandTitle(const recording::FindingBand& band) {
 
 QString OverviewText::findingTime(const recording::FindingSpan& span,
                                   const recording::TimeRange& range, bool isLive) {
-    const auto format = [&range](base::WallTime time) {
-        const qint64 at = base::toUnixMilliseconds(time);
-        return (range.contains(time) ? TextFormat::timeOfDay(at) : TextFormat::shortTime(at))
+    const auto format = [&range](base::WallTime at) {
+        return (range.contains(at) ? TextFormat::timeOfDay(at) : TextFormat::shortTime(at))
             .toStdString();
     };
     const QString start =
@@ -107,13 +101,9 @@ QString OverviewText::describeBand(const recording::FindingBand& band, bool isLi
     }
     const recording::TimeRange& time = band.span->time;
     QStringList lines{bandTitle(band), pattern.arg(FindingsModel::severityLabel(finding.severity)),
-                      tr("Began %1")
-                          .arg(TextFormat::findingStart(base::toUnixMilliseconds(time.from),
-                                                        finding.startMargin))};
+                      tr("Began %1").arg(TextFormat::findingStart(time.from, finding.startMargin))};
     if (band.span->isResolved) {
-        lines << tr("Ended %1")
-                     .arg(TextFormat::findingEnd(base::toUnixMilliseconds(time.until),
-                                                 finding.endMargin));
+        lines << tr("Ended %1").arg(TextFormat::findingEnd(time.until, finding.endMargin));
     }
     return lines.join(QLatin1Char('\n'));
 }

@@ -8,7 +8,7 @@ namespace {
 
 QString stateValueText(const diagnosis::StateValue& value) {
     if (const auto* time = std::get_if<base::WallTime>(&value)) {
-        return TextFormat::shortTime(base::toUnixMilliseconds(*time));
+        return TextFormat::shortTime(*time);
     }
     if (const auto* size = std::get_if<diagnosis::ByteCount>(&value)) {
         return TextFormat::byteSize(static_cast<qint64>(size->bytes));
@@ -38,9 +38,7 @@ struct StateValueExporter {
     QVariant operator()(std::uint64_t number) const { return qulonglong{number}; }
     QVariant operator()(double percent) const { return makeNumberCell(percent); }
     QVariant operator()(diagnosis::ByteCount size) const { return qulonglong{size.bytes}; }
-    QVariant operator()(base::WallTime time) const {
-        return makeTimeCell(base::toUnixMilliseconds(time));
-    }
+    QVariant operator()(base::WallTime time) const { return makeTimeCell(time); }
     QVariant operator()(base::Duration age) const {
         return makeNumberCell(base::toMilliseconds(age));
     }

@@ -6,7 +6,7 @@
 
 namespace swimscope::gui {
 
-void AlertPolicy::handle(const diagnosis::FindingEvent& event, qint64 now) {
+void AlertPolicy::handle(const diagnosis::FindingEvent& event, base::Instant now) {
     using Kind = diagnosis::FindingEvent::Kind;
     if (event.kind == Kind::Ended) {
         m_entries.erase(event.finding->id);
@@ -23,7 +23,7 @@ void AlertPolicy::handle(const diagnosis::FindingEvent& event, qint64 now) {
     }
 }
 
-std::optional<Alert> AlertPolicy::evaluate(qint64 now, bool windowActive) {
+std::optional<Alert> AlertPolicy::evaluate(base::Instant now, bool windowActive) {
     std::vector<Entry*> pending;
     bool isDue = false;
     for (auto& [id, entry] : m_entries) {
@@ -31,10 +31,12 @@ std::optional<Alert> AlertPolicy::evaluate(qint64 now, bool windowActive) {
             entry.reported = entry.finding->severity;
         } else if (entry.isPending()) {
             pending.push_back(&entry);
-            isDue = isDue || now - entry.pendingSince >= kBatchDelayMs;
+            if (now - entry.pendingSince >= kBatchDelay) {
+                isDue = true;
+            }
         }
     }
-    if (!isDue || (m_lastAlert && now - *m_lastAlert < kMinIntervalMs)) {
+    if (!isDue || (m_lastAlert && now - *m_lastAlert < kMinInterval)) {
         return std::nullopt;
     }
     std::ranges::stable_sort(pending, std::greater(),

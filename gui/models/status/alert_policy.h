@@ -22,20 +22,20 @@ struct Alert {
 /// Decides which desktop notifications to show and when. A finding causes an alert when it becomes
 /// an alarm, and another one if it becomes critical. Findings that begin within a few seconds share
 /// one alert. A finding causes no alert if it is restored or acknowledged, or if the window
-/// was active in the meantime. Times are milliseconds from any monotonic clock.
+/// was active in the meantime. Times come from any monotonic clock.
 class AlertPolicy {
     Q_DECLARE_TR_FUNCTIONS(AlertPolicy)
 
 public:
     static constexpr int kMaxLines = 4;
     /// Delay before an alert, so that related findings are batched and brief ones are dropped.
-    static constexpr qint64 kBatchDelayMs = 3000;
+    static constexpr std::chrono::seconds kBatchDelay{3};
     /// Minimum time between two alerts.
-    static constexpr qint64 kMinIntervalMs = 10000;
+    static constexpr std::chrono::seconds kMinInterval{10};
 
-    void handle(const diagnosis::FindingEvent& event, qint64 now);
+    void handle(const diagnosis::FindingEvent& event, base::Instant now);
     /// Returns an alert if one is due. Call about once per second.
-    std::optional<Alert> evaluate(qint64 now, bool windowActive);
+    std::optional<Alert> evaluate(base::Instant now, bool windowActive);
     /// Clears the alert history. Call when connecting to another cluster.
     void reset();
 
@@ -44,14 +44,14 @@ private:
         base::Shared<diagnosis::Finding> finding;
         /// The highest severity that needs no further alert.
         diagnosis::Severity reported = diagnosis::Severity::Info;
-        qint64 pendingSince = 0;
+        base::Instant pendingSince{};
 
         bool isPending() const { return finding->isAlarm() && finding->severity > reported; }
     };
 
     /// The unresolved findings by ID.
     std::map<std::string, Entry> m_entries;
-    std::optional<qint64> m_lastAlert;
+    std::optional<base::Instant> m_lastAlert;
 };
 
 }  // namespace swimscope::gui

@@ -9,6 +9,7 @@
 #include "engine/diagnosis/headline.h"
 #include "engine/recording/timeline/wall_time_scale.h"
 #include "gui/models/common/engine_text.h"
+#include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 
 namespace swimscope::gui {
@@ -19,8 +20,8 @@ constexpr std::size_t kMaxEndedFindings = 1000;
 
 }  // namespace
 
-qint64 FindingsModel::Row::timeOf(const diagnosis::FindingStage& stage) const {
-    return since + std::chrono::floor<std::chrono::milliseconds>(stage.offset).count();
+base::WallTime FindingsModel::Row::timeOf(const diagnosis::FindingStage& stage) const {
+    return addSaturating(since, stage.offset);
 }
 
 FindingsModel::FindingsModel(QObject* parent) : KeyedModel(parent) {}
@@ -53,9 +54,9 @@ QString FindingsModel::summarize(const Row& row) {
     const diagnosis::Finding& finding = *row.finding;
     const QString severity = severityLabel(finding.severity);
     const QString since = TextFormat::findingStart(row.since, finding.startMargin);
-    if (row.until != 0) {
+    if (row.until) {
         return tr("%1 · Resolved · Began %2 · Ended %3")
-            .arg(severity, since, TextFormat::findingEnd(row.until, row.endMargin));
+            .arg(severity, since, TextFormat::findingEnd(*row.until, row.endMargin));
     }
     if (finding.state == diagnosis::FindingState::Recovering) {
         return tr("%1 · Recovering · Began %2").arg(severity, since);
@@ -84,11 +85,11 @@ QVariant FindingsModel::data(const QModelIndex& index, int role) const {
         case SeverityRole:
             return static_cast<int>(finding.severity);
         case SinceRole:
-            return row.since;
+            return QVariant::fromValue(row.since);
         case DurationEstimatedRole:
             return !finding.isStartObserved() || row.endMargin != base::Duration();
         case UntilRole:
-            return row.until;
+            return row.until ? QVariant::fromValue(*row.until) : QVariant();
         case SummaryRole:
             return summarize(row);
         case StageTimesRole:
@@ -103,7 +104,7 @@ QVariant FindingsModel::data(const QModelIndex& index, int role) const {
         case EvidenceRole:
             return translatePhrase(finding.evidence);
         case AdviceRole:
-            return row.until != 0 ? QString() : translatePhrase(finding.advice);
+            return row.until ? QString() : translatePhrase(finding.advice);
         case NodesRole:
             return TextFormat::nodeNames(finding.nodes);
         case CandidatesRole:
@@ -111,8 +112,8 @@ QVariant FindingsModel::data(const QModelIndex& index, int role) const {
         case OccurrencesRole:
             return static_cast<int>(finding.occurrences);
         case AcknowledgmentRole:
-            return QVariant::fromValue(row.until != 0 ? Acknowledgment()
-                                                      : Acknowledgment(finding, *m_status));
+            return QVariant::fromValue(row.until ? Acknowledgment()
+                                                 : Acknowledgment(finding, *m_status));
         case IsConnectivityRole:
             return diagnosis::pageForCause(finding.cause) ==
                    diagnosis::Headline::Page::Connectivity;
@@ -170,10 +171,12 @@ std::vector<FindingsModel::Row> FindingsModel::collectRows() const {
         }
     }
     const auto addEnded = [&](const Row& row) {
-        const recording::TimeRange time{base::fromUnixMilliseconds(row.since),
-                                        base::fromUnixMilliseconds(row.until)};
-        if (row.until != 0 && time.until <= m_cursor && overlaps(time, m_range) &&
-            ids.insert(row.finding->id).second) {
+        if (*row.until > m_cursor ||
+            !overlaps(recording::TimeRange{row.since, *row.until}, m_range)) {
+            return;
+        }
+        const bool isNew = ids.insert(row.finding->id).second;
+        if (isNew) {
             rows.push_back(row);
         }
     };
@@ -182,8 +185,8 @@ std::vector<FindingsModel::Row> FindingsModel::collectRows() const {
         // Before the first status, an unresolved finding may still be restored.
         if (span.isResolved || m_status) {
             addEnded({{m_summary, &span.finding},
-                      base::toUnixMilliseconds(span.time.from),
-                      base::toUnixMilliseconds(span.time.until),
+                      span.time.from,
+                      span.time.until,
                       span.isResolved ? span.finding.endMargin : diagnosis::kUnboundedMargin});
         }
     }
@@ -199,7 +202,7 @@ void FindingsModel::updateRows() {
         return a.finding->id == b.finding->id && a.finding->text == b.finding->text &&
                a.finding->state == b.finding->state &&
                a.finding->isAcknowledged == b.finding->isAcknowledged &&
-               (a.until == 0) == (b.until == 0);
+               a.until.has_value() == b.until.has_value();
     };
     if (!std::ranges::equal(rows, m_rows, hasSameLayout)) {
         changeRows(
@@ -258,18 +261,14 @@ int FindingsModel::findRow(const QString& key) const {
 QString FindingsModel::toPlainText(int row) const {
     const Row& entry = m_rows[static_cast<std::size_t>(row)];
     const diagnosis::Finding& item = *entry.finding;
-    const auto format = [](base::WallTime time) {
-        return TextFormat::isoTime(base::toUnixMilliseconds(time)).toStdString();
-    };
+    const auto format = [](base::WallTime time) { return TextFormat::isoTime(time).toStdString(); };
     QString text =
         QStringLiteral("[%1] %2\nbegan %3\n")
             .arg(QLatin1String(diagnosis::severityName(item.severity)), englishText(item.text),
-                 englishText(diagnosis::formatStart(base::fromUnixMilliseconds(entry.since),
-                                                    item.startMargin, format)));
-    if (entry.until != 0) {
+                 englishText(diagnosis::formatStart(entry.since, item.startMargin, format)));
+    if (entry.until) {
         text += QStringLiteral("ended %1\n")
-                    .arg(englishText(diagnosis::formatEnd(base::fromUnixMilliseconds(entry.until),
-                                                          entry.endMargin, format)));
+                    .arg(englishText(diagnosis::formatEnd(*entry.until, entry.endMargin, format)));
     }
     for (const diagnosis::FindingStage& stage : item.stages) {
         text += QStringLiteral("%1  %2\n")
@@ -296,8 +295,8 @@ ExportTable FindingsModel::exportRows(const QList<int>& rows) const {
         {"id", [](const Row& r) { return TextFormat::nodeName(r.finding->id); }},
         {"state",
          [](const Row& r) {
-             return findingStateName(r.until != 0 ? diagnosis::FindingState::Resolved
-                                                  : r.finding->state);
+             return findingStateName(r.until ? diagnosis::FindingState::Resolved
+                                             : r.finding->state);
          }},
         {"cause", [](const Row& r) { return r.finding->code(); }},
         {"severity", [](const Row& r) { return severityName(r.finding->severity); }},

@@ -20,7 +20,8 @@ class FindingsModel final : public KeyedModel<QAbstractTableModel> {
 
 public:
     enum Column { Severity, Text, Since, ColumnCount };
-    /// Times are in milliseconds since the epoch. UntilRole is 0 until the finding is resolved.
+    /// SinceRole and UntilRole are base::WallTime. UntilRole is invalid until the finding is
+    /// resolved.
     enum Role {
         SeverityRole = Qt::UserRole + 1,
         SinceRole,
@@ -72,9 +73,10 @@ public:
     int findRow(const QString& key) const;
     /// Marks the session as ended, so the headline is shown as historical.
     void markEnded();
-    /// Returns the time of the latest status update in milliseconds since the epoch, or 0 before
-    /// the first.
-    qint64 updatedAt() const { return m_clock.wall; }
+    /// Returns the time of the latest status update, or nullopt before the first.
+    std::optional<base::WallTime> updatedAt() const {
+        return m_status ? std::optional(m_clock.wall) : std::nullopt;
+    }
     /// Formats a finding for pasting into a ticket: title, stages, evidence and advice, in UTC.
     QString toPlainText(int row) const;
     ExportTable exportRows(const QList<int>& rows) const;
@@ -91,12 +93,12 @@ private:
     struct Row {
         std::shared_ptr<const diagnosis::Finding> finding;
         /// See Role.
-        qint64 since = 0;
-        qint64 until = 0;
+        base::WallTime since{};
+        std::optional<base::WallTime> until{};
         /// Unbounded if observation ended before the finding did.
         base::Duration endMargin{};
 
-        qint64 timeOf(const diagnosis::FindingStage& stage) const;
+        base::WallTime timeOf(const diagnosis::FindingStage& stage) const;
     };
 
     std::vector<Row> collectRows() const;

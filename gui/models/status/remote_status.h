@@ -30,9 +30,8 @@ public:
     bool isAttached() const { return m_isAttached; }
     /// Returns ConnectionSettings::routeText(), or an empty string without a command.
     const QString& command() const { return m_command; }
-    /// Returns when the connection broke, in milliseconds since the epoch. Valid while
-    /// reconnecting.
-    qint64 lostSince() const { return m_lostSince; }
+    /// Returns when the connection broke, or nullopt if it never did.
+    std::optional<base::WallTime> lostSince() const { return m_lostSince; }
     /// Returns why the session cannot execute commands, or an empty string if it can.
     QString commandBlockReason() const;
 
@@ -42,7 +41,7 @@ private:
     State m_state = State::Connected;
     QString m_command;
     bool m_isAttached = false;
-    qint64 m_lostSince = 0;
+    std::optional<base::WallTime> m_lostSince;
 };
 
 }  // namespace swimscope::gui

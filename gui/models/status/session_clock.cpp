@@ -1,11 +1,12 @@
 #include "gui/models/status/session_clock.h"
 
-#include <QDateTime>
 #include <utility>
+
+#include "gui/models/common/wall_clock.h"
 
 namespace swimscope::gui {
 
-qint64 SessionClock::liveTime() const {
+base::WallTime SessionClock::liveTime() const {
     return m_endTime.value_or(readTime());
 }
 
@@ -13,11 +14,11 @@ QString SessionClock::replayReason() const {
     return isReplaying() ? tr("Not available while viewing the past") : QString();
 }
 
-qint64 SessionClock::readTime() const {
-    return m_timeSource ? m_timeSource() : QDateTime::currentMSecsSinceEpoch();
+base::WallTime SessionClock::readTime() const {
+    return m_timeSource ? m_timeSource() : currentWallTime();
 }
 
-void SessionClock::setTimeSource(std::function<qint64()> source) {
+void SessionClock::setTimeSource(std::function<base::WallTime()> source) {
     m_timeSource = std::move(source);
 }
 
@@ -29,7 +30,7 @@ void SessionClock::stop() {
     m_endTime = readTime();
 }
 
-void SessionClock::setReplayTime(std::optional<qint64> time) {
+void SessionClock::setReplayTime(std::optional<base::WallTime> time) {
     if (std::exchange(m_replayTime, time).has_value() != time.has_value()) {
         Q_EMIT replayingChanged();
     }

@@ -5,6 +5,7 @@
 
 #include "engine/diagnosis/cluster_status.h"
 #include "gui/models/common/event_access.h"
+#include "gui/models/common/saturating.h"
 #include "gui/models/common/wall_clock.h"
 
 namespace swimscope::gui {
@@ -12,18 +13,18 @@ namespace swimscope::gui {
 namespace {
 
 /// Time window over which traffic rates are averaged. It spans two rounds at the default interval.
-constexpr qint64 kRateWindowMs = 10'000;
+constexpr std::chrono::seconds kRateWindow{10};
 
 }  // namespace
 
-SessionMetrics::TrafficRate SessionMetrics::trafficRate(qint64 now) const {
+SessionMetrics::TrafficRate SessionMetrics::trafficRate(base::WallTime now) const {
     // Counters are reported only while they change, so no recent sample means no traffic.
-    if (m_traffic.size() < 2 || now - m_traffic.back().at >= kRateWindowMs) {
+    if (m_traffic.size() < 2 || timeBetween(m_traffic.back().at, now) >= kRateWindow) {
         return {};
     }
     const TrafficSample& first = m_traffic.front();
     const TrafficSample& last = m_traffic.back();
-    const double seconds = static_cast<double>(std::max(now, last.at) - first.at) / 1000;
+    const double seconds = base::toSeconds(timeBetween(first.at, std::max(now, last.at)));
     return seconds > 0 ? TrafficRate{static_cast<double>(last.in - first.in) / seconds,
                                      static_cast<double>(last.out - first.out) / seconds}
                        : TrafficRate();
@@ -58,12 +59,14 @@ bool SessionMetrics::applyStatus(const events::EventRecord& report,
     const auto before = std::tuple(m_observerCount, m_connectionLostSince);
     const WallClock clock = WallClock::fromEvent(report);
     for (std::size_t i = 0; i < status.matrix.observers().size(); ++i) {
-        m_lastPollTime =
-            std::max(m_lastPollTime, clock.toWallTime(status.matrix.view(i)->receivedAt));
+        const base::WallTime received = clock.toWallTime(status.matrix.view(i)->receivedAt);
+        m_lastPollTime = std::max(m_lastPollTime.value_or(received), received);
     }
     m_observerCount = static_cast<int>(status.matrix.responderCount());
-    m_connectionLostSince =
-        status.connectionLostSince ? clock.toWallTime(*status.connectionLostSince) : 0;
+    m_connectionLostSince.reset();
+    if (status.connectionLostSince) {
+        m_connectionLostSince = clock.toWallTime(*status.connectionLostSince);
+    }
     return before != std::tuple(m_observerCount, m_connectionLostSince);
 }
 
@@ -74,7 +77,7 @@ void SessionMetrics::addTrafficSample(TrafficSample point) {
         m_traffic.clear();
     }
     m_traffic.push_back(point);
-    while (m_traffic.size() > 2 && point.at - m_traffic[1].at >= kRateWindowMs) {
+    while (m_traffic.size() > 2 && timeBetween(m_traffic[1].at, point.at) >= kRateWindow) {
         m_traffic.pop_front();
     }
 }

@@ -9,8 +9,7 @@
 
 namespace swimscope::gui {
 
-/// Metrics of a session for the status bar. Times are in milliseconds
-/// since the epoch.
+/// Metrics of a session for the status bar.
 class SessionMetrics {
 public:
     struct TrafficRate {
@@ -19,7 +18,7 @@ public:
     };
 
     /// Returns the traffic of the session in the seconds before `now`, in bytes per second.
-    TrafficRate trafficRate(qint64 now) const;
+    TrafficRate trafficRate(base::WallTime now) const;
     std::uint32_t healthScore() const { return m_health; }
     /// Returns the number of events dropped before they reached the GUI.
     std::uint64_t droppedEventCount() const { return m_droppedEventCount; }
@@ -29,10 +28,10 @@ public:
     bool isPaused() const { return m_pollingState && m_pollingState->isPaused; }
     /// Returns the number of nodes whose member view is current.
     int observerCount() const { return m_observerCount; }
-    /// Returns when the latest member view arrived, or 0 before the first.
-    qint64 lastPollTime() const { return m_lastPollTime; }
-    /// Returns the time since which no node has responded, or 0 while connected.
-    qint64 connectionLostSince() const { return m_connectionLostSince; }
+    /// Returns when the latest member view arrived, or nullopt before the first.
+    std::optional<base::WallTime> lastPollTime() const { return m_lastPollTime; }
+    /// Returns the time since which no node has responded, or nullopt while connected.
+    std::optional<base::WallTime> connectionLostSince() const { return m_connectionLostSince; }
 
     /// Returns true if the event has changed a metric.
     bool apply(const events::EventRecord& report);
@@ -41,7 +40,7 @@ public:
 
 private:
     struct TrafficSample {
-        qint64 at = 0;
+        base::WallTime at{};
         std::uint64_t in = 0;
         std::uint64_t out = 0;
     };
@@ -56,8 +55,8 @@ private:
     std::uint64_t m_rejectedByPoller = 0;
     std::optional<events::PollingState> m_pollingState;
     int m_observerCount = 0;
-    qint64 m_lastPollTime = 0;
-    qint64 m_connectionLostSince = 0;
+    std::optional<base::WallTime> m_lastPollTime;
+    std::optional<base::WallTime> m_connectionLostSince;
 };
 
 }  // namespace swimscope::gui

@@ -90,7 +90,7 @@ void SessionStatus::setStarting(const ConnectionSettings& settings) {
     if (!isObserving()) {
         m_connectionState.kind = events::ConnectionState::Kind::Connecting;
     }
-    m_connectionStateStartTime = 0;
+    m_connectionStateStartTime.reset();
     m_clock.start();
     m_phase = isFile ? Phase::Offline : Phase::Starting;
     m_hasReachedCluster = isFile;

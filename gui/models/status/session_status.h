@@ -60,9 +60,10 @@ public:
     bool hasReachedCluster() const { return m_hasReachedCluster; }
     /// Returns the state of the connection to the cluster.
     const events::ConnectionState& connectionState() const { return m_connectionState; }
-    /// Returns when the current connection state began, in milliseconds since the epoch, or 0
-    /// before the first state.
-    qint64 connectionStateStartTime() const { return m_connectionStateStartTime; }
+    /// Returns when the current connection state began, or nullopt before the first state.
+    std::optional<base::WallTime> connectionStateStartTime() const {
+        return m_connectionStateStartTime;
+    }
     QString nodeName() const { return m_name; }
     QString address() const { return m_address; }
     const ClusterProperties& cluster() const { return m_cluster; }
@@ -108,7 +109,7 @@ private:
 
     Phase m_phase = Phase::Offline;
     events::ConnectionState m_connectionState{AccessMode::Join, {}, {}, 0, 0, 0, {}};
-    qint64 m_connectionStateStartTime = 0;
+    std::optional<base::WallTime> m_connectionStateStartTime;
     QString m_name;
     QString m_address;
     ClusterProperties m_cluster;

@@ -233,7 +233,7 @@ void WelcomePage::setError(const QString& message) {
     setTextOrHide(*m_error, message);
 }
 
-void WelcomePage::setRecentClusters(const QList<RecentCluster>& recent, qint64 now) {
+void WelcomePage::setRecentClusters(const QList<RecentCluster>& recent, base::WallTime now) {
     m_recents = recent;
     m_now = now;
     populateRecentList();
@@ -242,7 +242,7 @@ void WelcomePage::setRecentClusters(const QList<RecentCluster>& recent, qint64 n
 void WelcomePage::populateRecentList() {
     const bool allUsed =
         std::all_of(m_recents.begin(), m_recents.end(),
-                    [](const RecentCluster& recent) { return recent.lastUsedAt != 0; });
+                    [](const RecentCluster& recent) { return recent.lastUsedAt.has_value(); });
     m_recentTitle->setText(allUsed ? tr("Recent") : tr("Recent and saved"));
     m_recent->setAccessibleName(allUsed ? tr("Recent clusters") : tr("Recent and saved clusters"));
     m_recent->clear();

@@ -4,6 +4,7 @@
 #include <QStringList>
 #include <QWidget>
 
+#include "engine/base/time.h"
 #include "gui/models/connection/recent_clusters.h"
 
 class QLabel;
@@ -20,8 +21,8 @@ class WelcomePage final : public QWidget {
 
 public:
     explicit WelcomePage(QWidget* parent = nullptr);
-    /// Sets the recently used and saved clusters. `now` is in milliseconds since the epoch.
-    void setRecentClusters(const QList<RecentCluster>& recent, qint64 now);
+    /// Sets the recently used and saved clusters.
+    void setRecentClusters(const QList<RecentCluster>& recent, base::WallTime now);
 
     /// Shows why the entered address is invalid, until the user edits it.
     void setError(const QString& message);
@@ -46,7 +47,7 @@ private:
     void requestSession(AccessMode mode);
 
     QList<RecentCluster> m_recents;
-    qint64 m_now = 0;
+    base::WallTime m_now{};
     QLineEdit* m_seed;
     QPushButton* m_observeButton;
     QPushButton* m_joinButton;

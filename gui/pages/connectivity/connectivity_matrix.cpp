@@ -56,8 +56,8 @@ QString ConnectivityMatrix::describeLink(int from, int to) const {
         text = tr("no response from the source node");
     } else if (link->verdict == Verdict::Unreachable) {
         text = tr("unreachable");
-    } else if (link->rttMs >= 0) {
-        text = tr("reachable (RTT %1)").arg(TextFormat::rtt(link->rttMs));
+    } else if (link->rtt) {
+        text = tr("reachable (RTT %1)").arg(TextFormat::rtt(link->rtt));
     }
     return age == LinkFreshness::BeforeNodeDown
                ? tr("%1, measured before one of the nodes went down").arg(text)
@@ -113,11 +113,12 @@ void ConnectivityMatrix::paintCell(QPainter& painter, const QRect& cell, int row
 void ConnectivityMatrix::paintLink(QPainter& painter, const QRect& box,
                                    const LinkMeasurement& link) const {
     if (link.verdict == Verdict::Reachable) {
-        const auto level = std::ranges::upper_bound(kHeatThresholdsMs, link.rttMs);
+        const auto level =
+            std::ranges::upper_bound(kHeatThresholds, link.rtt.value_or(base::Duration::zero()));
         painter.fillRect(box,
-                         theme().heat[static_cast<std::size_t>(level - kHeatThresholdsMs.begin())]);
-        if (link.rttMs >= 0) {
-            paintLinkText(painter, box, TextFormat::rtt(link.rttMs), theme().text);
+                         theme().heat[static_cast<std::size_t>(level - kHeatThresholds.begin())]);
+        if (link.rtt) {
+            paintLinkText(painter, box, TextFormat::rtt(link.rtt), theme().text);
         }
         return;
     }

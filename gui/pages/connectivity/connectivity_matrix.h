@@ -2,6 +2,7 @@
 
 #include <array>
 
+#include "engine/base/time.h"
 #include "gui/models/connectivity/connectivity_model.h"
 #include "gui/widgets/tables/matrix_view.h"
 
@@ -9,7 +10,9 @@ namespace swimscope::gui {
 
 /// The round-trip times at which the cell color changes to the next level of Theme::heat. They are
 /// fixed, so that a fast network always has pale cells.
-inline constexpr std::array kHeatThresholdsMs{2, 5, 20, 50, 150};
+inline constexpr std::array kHeatThresholds{
+    std::chrono::milliseconds(2), std::chrono::milliseconds(5), std::chrono::milliseconds(20),
+    std::chrono::milliseconds(50), std::chrono::milliseconds(150)};
 
 /// Matrix of measured round-trip times. Rows are the probing nodes and columns are the targets.
 /// A cell shows its RTT or failure as text if the text fits.

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "gui/models/common/engine_text.h"
+#include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/connectivity/connectivity_model.h"
 #include "gui/pages/connectivity/connectivity_matrix.h"
@@ -69,8 +70,9 @@ private:
         painter.setFont(fontForRole(FontRole::Tiny));
         painter.setPen(theme().text2);
         for (int i = 1; i < steps; ++i) {
-            painter.drawText(QRect(width() * i / steps - 25, 11, 50, 15), Qt::AlignCenter,
-                             QString::number(kHeatThresholdsMs[static_cast<std::size_t>(i - 1)]));
+            painter.drawText(
+                QRect(width() * i / steps - 25, 11, 50, 15), Qt::AlignCenter,
+                QString::number(kHeatThresholds[static_cast<std::size_t>(i - 1)].count()));
         }
     }
 
@@ -216,7 +218,7 @@ TablePage::RowContext ConnectivityPage::rowContext() const {
     return {selectedCellNodes(*m_matrix), {}};
 }
 
-void ConnectivityPage::tick(qint64 now) {
+void ConnectivityPage::tick(base::WallTime now) {
     m_now = now;
     showLinkDetails();
 }
@@ -329,15 +331,15 @@ void ConnectivityPage::showLinkDetails() {
     m_summary->setText(tr("Status: %1").arg(m_matrix->describeLink(row, column)));
     m_grid->setRow(Forward, tr("Forward"), m_matrix->describeLink(row, column));
     m_grid->setRow(Reverse, tr("Reverse"), m_matrix->describeLink(column, row));
-    m_grid->setRow(
-        Measured, tr("Measured"),
-        forward == nullptr
-            ? QString()
-            : tr("%1 ago, via indirect probe").arg(TextFormat::duration(m_now - forward->at)));
-    m_grid->setRow(Timeout, tr("Probe timeout"),
-                   forward == nullptr || forward->probeTimeoutMs < 0
+    m_grid->setRow(Measured, tr("Measured"),
+                   forward == nullptr
                        ? QString()
-                       : TextFormat::rtt(forward->probeTimeoutMs));
+                       : tr("%1 ago, via indirect probe")
+                             .arg(TextFormat::duration(timeBetween(forward->at, m_now))));
+    m_grid->setRow(Timeout, tr("Probe timeout"),
+                   forward == nullptr || !forward->probeTimeout
+                       ? QString()
+                       : TextFormat::rtt(forward->probeTimeout));
     QString delivery;
     if (forward != nullptr && forward->delivers) {
         delivery = *forward->delivers ? tr("delivered") : tr("not delivered");

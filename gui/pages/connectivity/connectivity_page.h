@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/base/time.h"
 #include "gui/pages/table_page.h"
 
 class QLabel;
@@ -24,7 +25,7 @@ public:
     void selectPair(const QString& from, const QString& to);
     ExportTable exportRows(RowScope which) const override;
     RowContext rowContext() const override;
-    void tick(qint64 now);
+    void tick(base::WallTime now);
     /// Sets the reason why links cannot be measured now. An empty string enables measuring.
     void setUnavailableReason(const QString& reason);
 
@@ -63,7 +64,7 @@ private:
     QLabel* m_summary;
     PropertyGrid* m_grid;
     QWidget* m_legend;
-    qint64 m_now = 0;
+    base::WallTime m_now{};
     QString m_unavailableReason;
 };
 

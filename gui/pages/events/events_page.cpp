@@ -127,7 +127,8 @@ EventsPage::EventsPage(EventLogModel& model, QWidget* parent) : TablePage(parent
     connect(m_newEventsButton, &QPushButton::clicked, this, &EventsPage::followTail);
     onRowActivated(*m_table, [this] {
         const QModelIndex index = m_table->currentIndex();
-        const qint64 time = index.data(EventLogModel::ReportedAtRole).toLongLong();
+        const base::WallTime time =
+            index.data(EventLogModel::ReportedAtRole).value<base::WallTime>();
         if (index.data(EventLogModel::GroupRole).toInt() == EventLogModel::Findings) {
             Q_EMIT findingsRequested();
         } else {
@@ -224,7 +225,7 @@ void EventsPage::refresh() {
                                              : tr("%1 of the last %n event(s)", nullptr, total))
                                    .arg(visibleCount));
     }
-    const std::optional<qint64> recordedUntil = m_model.recordedUntil();
+    const std::optional<base::WallTime> recordedUntil = m_model.recordedUntil();
     m_historyNote->setVisible(recordedUntil.has_value());
     if (recordedUntil) {
         m_historyNote->setText(

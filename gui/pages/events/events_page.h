@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/base/time.h"
 #include "gui/pages/table_page.h"
 
 class QLabel;
@@ -28,8 +29,8 @@ public:
 Q_SIGNALS:
     void nodeActivated(const QString& name);
     void findingsRequested();
-    /// Emitted to go to the time of an activated event, in milliseconds since the epoch.
-    void timeRequested(qint64 time);
+    /// Emitted to go to the time of an activated event.
+    void timeRequested(base::WallTime time);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;

@@ -4,6 +4,7 @@
 #include <QPushButton>
 #include <QScrollArea>
 
+#include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/status/findings_model.h"
 #include "gui/pages/row_menu.h"
@@ -120,16 +121,16 @@ QWidget* FindingCard::makeFooter() {
     return footer;
 }
 
-void FindingCard::showFinding(const QModelIndex& finding, qint64 now) {
-    const qint64 since = finding.data(FindingsModel::SinceRole).toLongLong();
-    const qint64 until = finding.data(FindingsModel::UntilRole).toLongLong();
+void FindingCard::showFinding(const QModelIndex& finding, base::WallTime now) {
+    const base::WallTime since = finding.data(FindingsModel::SinceRole).value<base::WallTime>();
+    const QVariant resolvedAt = finding.data(FindingsModel::UntilRole);
+    const base::WallTime until = resolvedAt.isValid() ? resolvedAt.value<base::WallTime>() : now;
     const auto severity =
         static_cast<diagnosis::Severity>(finding.data(FindingsModel::SeverityRole).toInt());
     m_glyph->setGlyph(severityGlyph(severity));
     m_title->setText(finding.data().toString());
-    const QString length =
-        TextFormat::age((until != 0 ? until : now) - since,
-                        finding.data(FindingsModel::DurationEstimatedRole).toBool());
+    const QString length = TextFormat::age(
+        timeBetween(since, until), finding.data(FindingsModel::DurationEstimatedRole).toBool());
     m_since->setText(tr("%1 (%2)", "period and duration")
                          .arg(finding.data(FindingsModel::SummaryRole).toString(), length));
     if (const int count = finding.data(FindingsModel::OccurrencesRole).toInt(); count > 1) {

@@ -3,6 +3,7 @@
 #include <QFrame>
 #include <QModelIndex>
 
+#include "engine/base/time.h"
 #include "gui/models/status/cluster_headline.h"
 
 class QLabel;
@@ -19,9 +20,9 @@ class FindingCard final : public QFrame {
 
 public:
     explicit FindingCard(QWidget* parent = nullptr);
-    /// Shows a row of FindingsModel. `now`, in milliseconds since the epoch, is used to compute the
+    /// Shows a row of FindingsModel. `now` is used to compute the
     /// finding's age.
-    void showFinding(const QModelIndex& finding, qint64 now);
+    void showFinding(const QModelIndex& finding, base::WallTime now);
     void setPollEnabled(bool enabled);
     /// Disables the Acknowledge button with `reason` as its tooltip. An empty string enables it.
     void setAcknowledgeDisabledReason(const QString& reason);

@@ -9,6 +9,7 @@
 #include <QToolButton>
 #include <utility>
 
+#include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/status/findings_model.h"
 #include "gui/pages/findings/checks_panel.h"
@@ -89,7 +90,7 @@ public:
 
 private:
     static bool isResolved(const QModelIndex& index) {
-        return index.data(FindingsModel::UntilRole).toLongLong() != 0;
+        return index.data(FindingsModel::UntilRole).isValid();
     }
     int dividerHeight(const QModelIndex& index) const {
         return index.row() == m_model.activeCount() && isResolved(index) ? scaled(kDividerHeight)
@@ -212,12 +213,15 @@ QString FindingsPage::selectedText() const {
     return selectedRow() < 0 ? QString() : m_model.toPlainText(selectedRow());
 }
 
-void FindingsPage::tick(qint64 now) {
-    m_now = std::max(now, m_model.updatedAt());
-    m_checked->setText(
-        m_model.updatedAt() == 0
-            ? QString()
-            : tr("Updated %1 ago").arg(TextFormat::duration(m_now - m_model.updatedAt())));
+void FindingsPage::tick(base::WallTime now) {
+    if (const auto updatedAt = m_model.updatedAt()) {
+        m_now = std::max(now, *updatedAt);
+        m_checked->setText(
+            tr("Updated %1 ago").arg(TextFormat::duration(timeBetween(*updatedAt, m_now))));
+    } else {
+        m_now = now;
+        m_checked->setText({});
+    }
     showSelectedFinding();
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/base/time.h"
 #include "gui/pages/table_page.h"
 
 class QLabel;
@@ -28,7 +29,7 @@ public:
     RowContext rowContext() const override;
     /// Returns the selected finding as plain text, suitable for a ticket.
     QString selectedText() const override;
-    void tick(qint64 now);
+    void tick(base::WallTime now);
     void setPollEnabled(bool enabled);
     /// Disables the Acknowledge button with `reason` as its tooltip. An empty string enables it.
     void setAcknowledgeDisabledReason(const QString& reason);
@@ -60,7 +61,7 @@ private:
     ChecksPanel* m_checks;
     /// The finding to select again once the replay has reached it. Its row is removed in between.
     QString m_replayedId;
-    qint64 m_now = 0;
+    base::WallTime m_now{};
 };
 
 }  // namespace swimscope::gui

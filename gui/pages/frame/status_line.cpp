@@ -8,6 +8,7 @@
 #include "engine/diagnosis/formatting.h"
 #include "engine/products/products.h"
 #include "gui/models/common/engine_text.h"
+#include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/status/session_status.h"
 #include "gui/widgets/style/zoom.h"
@@ -20,7 +21,7 @@ constexpr int kStatusHeight = 23;
 constexpr int kMaxApplicationWidth = 400;
 constexpr int kMaxLocalNameWidth = 240;
 constexpr int kMaxRouteWidth = 200;
-constexpr int kMessageTimeoutMs = 10'000;
+constexpr std::chrono::seconds kMessageTimeout{10};
 
 using Phase = SessionStatus::Phase;
 
@@ -66,7 +67,7 @@ void StatusLine::setProgress(const QString& text) {
 
 void StatusLine::showTemporaryMessage(const QString& message) {
     setProgress(message);
-    QTimer::singleShot(kMessageTimeoutMs, this, [this, message] {
+    QTimer::singleShot(kMessageTimeout, this, [this, message] {
         if (m_progress == message) {
             setProgress({});
         }
@@ -82,7 +83,7 @@ QString StatusLine::connectionText() const {
         return remote.state() == RemoteStatus::State::Connecting
                    ? tr("Connecting…")
                    : tr("Connection lost at %1, reconnecting…")
-                         .arg(TextFormat::shortTime(remote.lostSince()));
+                         .arg(TextFormat::shortTime(*remote.lostSince()));
     }
     if (remote.isAttached() && m_status.phase() != Phase::Ended) {
         return tr("Attached to a service");
@@ -129,7 +130,7 @@ QString StatusLine::connectionToolTip() const {
     if (!m_status.isMember()) {
         return {};
     }
-    const QString since = TextFormat::shortTime(m_status.connectionStateStartTime());
+    const QString since = TextFormat::shortTime(*m_status.connectionStateStartTime());
     return TextFormat::toolTip(
         tr("Joined as %1 (%2) at %3").arg(m_status.nodeName(), m_status.address(), since) +
         QLatin1Char('\n') + translateCapitalized(state.text));
@@ -144,13 +145,13 @@ QString StatusLine::observeHealthText() const {
     if (metrics.isPaused()) {
         return tr("Polling paused");
     }
-    if (metrics.connectionLostSince() > 0) {
-        return tr("No response since %1").arg(TextFormat::shortTime(metrics.connectionLostSince()));
+    if (const auto lostSince = metrics.connectionLostSince()) {
+        return tr("No response since %1").arg(TextFormat::shortTime(*lostSince));
     }
-    if (metrics.observerCount() == 0) {
+    if (metrics.observerCount() == 0 || !metrics.lastPollTime()) {
         return tr("Waiting for a response");
     }
-    const qint64 age = std::max<qint64>(0, m_status.clock().liveTime() - metrics.lastPollTime());
+    const base::Duration age = timeBetween(*metrics.lastPollTime(), m_status.clock().liveTime());
     return tr("%n member view(s), last poll %1 ago", nullptr, metrics.observerCount())
         .arg(TextFormat::duration(age));
 }

@@ -114,10 +114,9 @@ void HistoryBar::placeSlider() {
 
 void HistoryBar::updateTime() {
     const std::optional<recording::TimeRange>& extent = m_history.info().extent;
-    const qint64 end = extent ? base::toUnixMilliseconds(extent->until) : 0;
-    const QString endText = extent ? TextFormat::dayAndTime(end) : QString();
+    const QString endText = extent ? TextFormat::dayAndTime(extent->until) : QString();
     if (m_history.cursor()) {
-        m_time->setText(TextFormat::dayAndTime(base::toUnixMilliseconds(*m_history.cursor())));
+        m_time->setText(TextFormat::dayAndTime(*m_history.cursor()));
     } else {
         m_time->setText(m_history.source() == HistoryModel::Source::RunningSession ? tr("Live")
                                                                                    : endText);

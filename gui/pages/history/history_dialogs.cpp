@@ -9,6 +9,7 @@
 #include <algorithm>
 
 #include "gui/models/common/text_format.h"
+#include "gui/models/common/wall_clock.h"
 #include "gui/models/history/history_model.h"
 #include "gui/widgets/confirm_dialog.h"
 #include "gui/widgets/style/zoom.h"
@@ -76,9 +77,8 @@ QDateTimeEdit* makeTimeEdit(QDialog& dialog, const char* name, base::WallTime ti
 /// Returns the entered range within `extent`, including the whole last second.
 recording::TimeRange readTimeRange(const QDateTimeEdit& from, const QDateTimeEdit& until,
                                    const recording::TimeRange& extent) {
-    return {std::max(base::fromUnixMilliseconds(from.dateTime().toMSecsSinceEpoch()), extent.from),
-            std::min(base::fromUnixMilliseconds(until.dateTime().toMSecsSinceEpoch() + 999),
-                     extent.until)};
+    return {std::max(fromDateTime(from.dateTime()), extent.from),
+            std::min(fromDateTime(until.dateTime().addMSecs(999)), extent.until)};
 }
 
 /// Disables `accept` while the entered range has no instant within `extent`.
@@ -111,8 +111,7 @@ void openTimeRangeDialog(HistoryModel& history, QWidget* parent) {
     const QString note =
         TimeRangeText::tr(
             "Overview, Findings and Events show this range. The history covers %1 to %2.")
-            .arg(TextFormat::dayAndTime(base::toUnixMilliseconds(extent.from)),
-                 TextFormat::dayAndTime(base::toUnixMilliseconds(extent.until)));
+            .arg(TextFormat::dayAndTime(extent.from), TextFormat::dayAndTime(extent.until));
     QPushButton* accept = layOutHistoryDialog(
         *dialog, TimeRangeText::tr("Time range"),
         {makeHistoryForm({{TimeRangeText::tr("From"), from}, {TimeRangeText::tr("To"), until}}),
@@ -213,12 +212,11 @@ ExportRecordingDialog::ExportRecordingDialog(const recording::RecordingInfo& inf
     QPushButton* accept = layOutHistoryDialog(
         *this, tr("Export recording"),
         {makeHistoryForm({{tr("From"), m_from}, {tr("To"), m_until}}),
-         makeHistoryNote(
-             *this, "exportExtent",
-             tr("The history covers %1 to %2. The file can extend up to 10 minutes "
-                "beyond the selected range.")
-                 .arg(TextFormat::dayAndTime(base::toUnixMilliseconds(m_extent.from)),
-                      TextFormat::dayAndTime(base::toUnixMilliseconds(m_extent.until)))),
+         makeHistoryNote(*this, "exportExtent",
+                         tr("The history covers %1 to %2. The file can extend up to 10 minutes "
+                            "beyond the selected range.")
+                             .arg(TextFormat::dayAndTime(m_extent.from),
+                                  TextFormat::dayAndTime(m_extent.until))),
          makeHistoryNote(
              *this, "exportContents",
              tr("The file contains the names, addresses, tags and metadata of the "

@@ -44,11 +44,8 @@ private:
 HistoryBinding::HistoryBinding(HistoryModel& history, std::function<void(bool)> stepToEvent,
                                QWidget* parent)
     : m_history(history), m_stepToEvent(std::move(stepToEvent)) {
-    m_slider = new TimeSlider(
-        [this](int value) {
-            return TextFormat::shortTime(base::toUnixMilliseconds(toTime(value)));
-        },
-        parent);
+    m_slider =
+        new TimeSlider([this](int value) { return TextFormat::shortTime(toTime(value)); }, parent);
     m_slider->setObjectName(QStringLiteral("historySlider"));
     m_slider->setAccessibleName(tr("Recorded time"));
     setParent(m_slider);
@@ -99,8 +96,7 @@ void HistoryBinding::showOutline() {
         const recording::FindingSpan& span = *m_marked[index];
         return tr("%1 at %2: %3", "severity, time, finding")
             .arg(FindingsModel::severityLabel(span.finding.severity),
-                 TextFormat::shortTime(base::toUnixMilliseconds(span.time.from)),
-                 translateCapitalized(span.finding.text));
+                 TextFormat::shortTime(span.time.from), translateCapitalized(span.finding.text));
     });
     showCursor();
 }

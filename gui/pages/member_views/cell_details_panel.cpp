@@ -5,6 +5,7 @@
 #include <QPushButton>
 #include <QScrollArea>
 
+#include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/member_views/member_views_text.h"
 #include "gui/pages/member_views/member_views_matrix.h"
@@ -151,7 +152,8 @@ QWidget* CellDetailsPanel::makeLegend() {
     return legend;
 }
 
-void CellDetailsPanel::setDetails(const std::optional<ViewCellDetails>& details, qint64 now) {
+void CellDetailsPanel::setDetails(const std::optional<ViewCellDetails>& details,
+                                  base::WallTime now) {
     m_details = details;
     m_now = now;
     showDetails();
@@ -164,8 +166,9 @@ void CellDetailsPanel::showDetails() {
         return;
     }
     const ViewCellDetails& details = *m_details;
-    const auto ago = [this](qint64 at) {
-        return tr("%1, %2 ago").arg(TextFormat::timeOfDay(at), TextFormat::duration(m_now - at));
+    const auto ago = [this](base::WallTime at) {
+        return tr("%1, %2 ago")
+            .arg(TextFormat::timeOfDay(at), TextFormat::duration(timeBetween(at, m_now)));
     };
     m_pair->setText(details.isSelf
                         ? tr("%1 (self-reported)").arg(details.observer)

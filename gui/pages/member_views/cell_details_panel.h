@@ -3,6 +3,7 @@
 #include <QFrame>
 #include <optional>
 
+#include "engine/base/time.h"
 #include "gui/models/member_views/member_views_model.h"
 
 class QLabel;
@@ -19,7 +20,7 @@ class CellDetailsPanel final : public QFrame {
 
 public:
     explicit CellDetailsPanel(QWidget* parent = nullptr);
-    void setDetails(const std::optional<ViewCellDetails>& details, qint64 now);
+    void setDetails(const std::optional<ViewCellDetails>& details, base::WallTime now);
 
 Q_SIGNALS:
     void nodeRequested(const QString& name);
@@ -40,7 +41,7 @@ private:
     void showDetails();
 
     std::optional<ViewCellDetails> m_details;
-    qint64 m_now = 0;
+    base::WallTime m_now{};
     QLabel* m_title;
     QLabel* m_hint;
     QWidget* m_cell;

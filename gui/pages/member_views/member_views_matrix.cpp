@@ -3,6 +3,7 @@
 #include <QPainter>
 #include <algorithm>
 
+#include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/member_views/member_views_text.h"
 #include "gui/widgets/style/theme.h"
@@ -50,7 +51,7 @@ void MemberViewsMatrix::setMode(Mode mode) {
     viewport()->update();
 }
 
-void MemberViewsMatrix::tick(qint64 now) {
+void MemberViewsMatrix::tick(base::WallTime now) {
     m_now = now;
     viewport()->update();
 }
@@ -221,8 +222,8 @@ QColor MemberViewsMatrix::rowNoteColor(int row) const {
 }
 
 QString MemberViewsMatrix::columnNote(int column) const {
-    const QString age =
-        MemberViewsText::formatShortAge(m_now - m_model.snapshot().responseTime(column));
+    const QString age = MemberViewsText::formatShortAge(
+        timeBetween(m_model.snapshot().responseTime(column), m_now));
     return m_model.snapshot().isPartialResponse(column) ? age + QLatin1Char('*') : age;
 }
 

@@ -3,6 +3,7 @@
 #include <QPixmap>
 #include <map>
 
+#include "engine/base/time.h"
 #include "gui/models/member_views/member_views_model.h"
 #include "gui/widgets/style/state_glyph.h"
 #include "gui/widgets/tables/matrix_view.h"
@@ -20,8 +21,8 @@ public:
     explicit MemberViewsMatrix(MemberViewsModel& model, QWidget* parent = nullptr);
     void setMode(Mode mode);
     Mode mode() const { return m_mode; }
-    /// Sets the current time used to display ages, in milliseconds since the epoch.
-    void tick(qint64 now);
+    /// Sets the current time used to display ages.
+    void tick(base::WallTime now);
     /// Adopts the model's new row and column order.
     void syncWithModel();
     QString cellText(int row, int column) const override;
@@ -47,7 +48,7 @@ private:
 
     const MemberViewsModel& m_model;
     Mode m_mode = State;
-    qint64 m_now = 0;
+    base::WallTime m_now{};
     std::map<std::pair<int, bool>, QPixmap> m_stateIconCache;
 };
 

@@ -123,7 +123,7 @@ TablePage::RowContext MemberViewsPage::rowContext() const {
     return {selectedCellNodes(*m_matrix), {}};
 }
 
-void MemberViewsPage::tick(qint64 now) {
+void MemberViewsPage::tick(base::WallTime now) {
     m_now = m_model.referenceTime(now);
     if (!isVisible()) {
         return;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/base/time.h"
 #include "gui/pages/table_page.h"
 
 class QCheckBox;
@@ -30,8 +31,8 @@ public:
     void selectCell(const QString& node, const QString& observer);
     ExportTable exportRows(RowScope which) const override;
     RowContext rowContext() const override;
-    /// Sets the current time used to display ages, in milliseconds since the epoch.
-    void tick(qint64 now);
+    /// Sets the current time used to display ages.
+    void tick(base::WallTime now);
     /// Enables the buttons that request a new poll. Only a polling session supports this.
     void setPollEnabled(bool enabled);
 
@@ -58,7 +59,7 @@ private:
     QLabel* m_empty;
     QPushButton* m_emptyPollButton;
     CellDetailsPanel* m_panel;
-    qint64 m_now = 0;
+    base::WallTime m_now{};
 };
 
 }  // namespace swimscope::gui

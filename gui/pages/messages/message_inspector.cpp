@@ -79,8 +79,7 @@ private:
             return result.node;
         }
         if (column == Elapsed) {
-            return result.elapsed ? TextFormat::rtt(base::toMilliseconds(*result.elapsed))
-                                  : TextFormat::placeholder();
+            return TextFormat::rtt(result.elapsed);
         }
         if (!result.preview.isEmpty()) {
             return MessageInspector::tr("Response: %1").arg(result.preview);

@@ -86,7 +86,7 @@ void paintAddress(QPainter& painter, const QRect& content, Record record) {
 
 double sparklineScale(const QModelIndex& index) {
     const auto* model = qobject_cast<const NodeTableModel*>(index.model());
-    return model != nullptr ? model->sparklineScale() : 1.0;
+    return model != nullptr ? base::toMilliseconds(model->sparklineScale()) : 1.0;
 }
 
 /// Returns whether the connection is lost, in which case the row may be out of date.
@@ -101,9 +101,9 @@ void paintSparkline(QPainter& painter, const QRectF& rect, Record record, double
                                                                       : &Theme::series6};
     const std::size_t count = record.rtt.size();
     for (std::size_t i = count - std::min(count, kSparkSamples); i < count; ++i) {
-        const double rtt = record.rtt[i].rttMs;
-        series.points.push_back(
-            {-static_cast<double>(count - i), rtt >= 0 ? std::optional(rtt) : std::nullopt});
+        const std::optional<base::Duration> rtt = record.rtt[i].rtt;
+        series.points.push_back({-static_cast<double>(count - i),
+                                 rtt ? std::optional(base::toMilliseconds(*rtt)) : std::nullopt});
     }
     paintSeries(painter, series, {-double{kSparkSamples}, -1, rect.left(), rect.right()},
                 {0, scale, rect.bottom(), rect.top()}, /*lineWidth=*/1);

@@ -94,7 +94,7 @@ void NodeDetailsView::showPingResult(const QString& text, bool failed) {
     setStyleProperty(*m_pingResult, "tone", failed ? QStringLiteral("error") : QString());
 }
 
-void NodeDetailsView::tick(qint64 now) {
+void NodeDetailsView::tick(base::WallTime now) {
     m_now = now;
     const NodeRecord* record = m_node.isEmpty() ? nullptr : m_model.record(m_node);
     m_body->setVisible(record != nullptr);

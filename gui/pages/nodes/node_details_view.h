@@ -3,6 +3,8 @@
 #include <QFrame>
 #include <QLabel>
 
+#include "engine/base/time.h"
+
 class QToolButton;
 
 namespace swimscope::gui {
@@ -26,8 +28,8 @@ public:
     void setActions(QAction& ping, QAction& message, QAction& editMetadata);
     /// Shows `text` above the Ping button until another node is selected.
     void showPingResult(const QString& text, bool failed);
-    /// Refreshes the view. `now` is in milliseconds since the epoch.
-    void tick(qint64 now);
+    /// Refreshes the view.
+    void tick(base::WallTime now);
     /// Leaves room for the full labels of all buttons.
     QSize minimumSizeHint() const override;
 
@@ -42,7 +44,7 @@ private:
     const NodeTableModel& m_model;
     HistoryModel* m_history = nullptr;
     QString m_node;
-    qint64 m_now = 0;
+    base::WallTime m_now{};
 
     NodeReportView* m_body;
     QLabel* m_empty;

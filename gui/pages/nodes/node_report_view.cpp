@@ -72,7 +72,7 @@ QWidget* NodeReportView::makeHistorySection() {
 }
 
 void NodeReportView::showNode(const NodeTableModel& model, const NodeRecord& record,
-                              const std::optional<NodeHistory>& recorded, qint64 now) {
+                              const std::optional<NodeHistory>& recorded, base::WallTime now) {
     m_glyph->setGlyph(severityGlyph(record.state()));
     m_glyph->setAccessibleName(TextFormat::stateLabel(record.state()));
     m_name->setText(record.name);
@@ -115,7 +115,7 @@ void NodeReportView::showNode(const NodeTableModel& model, const NodeRecord& rec
     m_reportedStates->setReportedStates(reports, now);
 }
 
-void NodeReportView::showStatusBanner(const NodeRecord& record, qint64 now) {
+void NodeReportView::showStatusBanner(const NodeRecord& record, base::WallTime now) {
     const QString text = nodeStatusText(record, now);
     setStyleProperty(*m_statusText->parentWidget(), "banner",
                      QString::fromLatin1(memberStateName(record.state())));

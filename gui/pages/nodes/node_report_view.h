@@ -3,6 +3,8 @@
 #include <QWidget>
 #include <optional>
 
+#include "engine/base/time.h"
+
 class QLabel;
 
 namespace swimscope::gui {
@@ -22,10 +24,9 @@ class NodeReportView final : public QWidget {
 
 public:
     explicit NodeReportView(QWidget* parent = nullptr);
-    /// Shows a record of `model`. The charts prefer the `recorded` history. `now` is in
-    /// milliseconds since the epoch.
+    /// Shows a record of `model`. The charts prefer the `recorded` history.
     void showNode(const NodeTableModel& model, const NodeRecord& record,
-                  const std::optional<NodeHistory>& recorded, qint64 now);
+                  const std::optional<NodeHistory>& recorded, base::WallTime now);
 
 Q_SIGNALS:
     /// Emitted when the user picks one of the observers that report a state for the node.
@@ -34,7 +35,7 @@ Q_SIGNALS:
 private:
     QWidget* makeHeader();
     QWidget* makeHistorySection();
-    void showStatusBanner(const NodeRecord& record, qint64 now);
+    void showStatusBanner(const NodeRecord& record, base::WallTime now);
 
     GlyphLabel* m_glyph;
     QLabel* m_name;

@@ -2,6 +2,7 @@
 
 #include <QCoreApplication>
 
+#include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 
 namespace swimscope::gui {
@@ -26,13 +27,14 @@ QString formatSuspecters(const QStringList& knownNames, qsizetype total) {
     return more > 0 ? NodeStatusText::tr("%1 and %n more", nullptr, more).arg(all) : all;
 }
 
-QString describeSuspectNode(const NodeRecord& record, qint64 now) {
-    QString text = bold(NodeStatusText::tr("Suspect for %1.")
-                            .arg(TextFormat::age(now - record.since, record.isStartTimeEstimated)));
+QString describeSuspectNode(const NodeRecord& record, base::WallTime now) {
+    QString text = bold(
+        NodeStatusText::tr("Suspect for %1.")
+            .arg(TextFormat::age(timeBetween(record.since, now), record.isStartTimeEstimated)));
     if (record.suspicionDeadline && *record.suspicionDeadline > now) {
         text += NodeStatusText::tr(
                     "Will be declared dead in at most %1 unless it refutes the suspicion.")
-                    .arg(TextFormat::duration(*record.suspicionDeadline - now)) +
+                    .arg(TextFormat::duration(timeBetween(now, *record.suspicionDeadline))) +
                 QLatin1Char(' ');
     }
     if (!record.suspectedBy.empty()) {
@@ -42,8 +44,9 @@ QString describeSuspectNode(const NodeRecord& record, qint64 now) {
     return text;
 }
 
-QString describeDisputedNode(const NodeRecord& record, qint64 now) {
-    const QString age = TextFormat::age(now - record.since, record.isStartTimeEstimated);
+QString describeDisputedNode(const NodeRecord& record, base::WallTime now) {
+    const QString age =
+        TextFormat::age(timeBetween(record.since, now), record.isStartTimeEstimated);
     const bool answers =
         record.verdict.verdict == diagnosis::Verdict::Alive && !record.verdict.indirect;
     return bold(NodeStatusText::tr("Disputed for %1.").arg(age)) +
@@ -75,16 +78,16 @@ QString describeDeadNode(const NodeRecord& record) {
     return since + NodeStatusText::tr("Declared dead by %1.").arg(names).toHtmlEscaped();
 }
 
-QString describeState(const NodeRecord& record, qint64 now) {
+QString describeState(const NodeRecord& record, base::WallTime now) {
     switch (record.state()) {
         case MemberState::Suspect:
             return describeSuspectNode(record, now);
         case MemberState::Dead:
             return describeDeadNode(record);
         case MemberState::Left:
-            return bold(
-                       NodeStatusText::tr("Left %1 ago.")
-                           .arg(TextFormat::age(now - record.since, record.isStartTimeEstimated))) +
+            return bold(NodeStatusText::tr("Left %1 ago.")
+                            .arg(TextFormat::age(timeBetween(record.since, now),
+                                                 record.isStartTimeEstimated))) +
                    NodeStatusText::tr("The node left gracefully and is no longer probed.");
         case MemberState::Disputed:
             return describeDisputedNode(record, now);
@@ -103,7 +106,7 @@ QString describeState(const NodeRecord& record, qint64 now) {
 
 }  // namespace
 
-QString nodeStatusText(const NodeRecord& record, qint64 now) {
+QString nodeStatusText(const NodeRecord& record, base::WallTime now) {
     QString text = describeState(record, now);
     if (!record.successor.isEmpty()) {
         text = text.trimmed() + QLatin1Char(' ') +

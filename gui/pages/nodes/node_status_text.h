@@ -2,12 +2,13 @@
 
 #include <QString>
 
+#include "engine/base/time.h"
 #include "gui/models/nodes/node_record.h"
 
 namespace swimscope::gui {
 
 /// Returns one or two sentences of rich text about an unhealthy node, or an empty string for a
-/// healthy one. `now` is in milliseconds since the epoch.
-QString nodeStatusText(const NodeRecord& record, qint64 now);
+/// healthy one.
+QString nodeStatusText(const NodeRecord& record, base::WallTime now);
 
 }  // namespace swimscope::gui

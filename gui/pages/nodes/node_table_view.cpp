@@ -21,10 +21,10 @@ NodeColumn::Layout layoutForMode(AccessMode mode) {
 }
 
 /// The row order is unfrozen after the pointer has been idle this long.
-constexpr int kUnfreezeDelayMs = 4000;
+constexpr std::chrono::seconds kUnfreezeDelay{4};
 /// Interval of the highlight timer. A changed value stays highlighted for between one and two
 /// intervals.
-constexpr int kHighlightIntervalMs = 250;
+constexpr std::chrono::milliseconds kHighlightInterval{250};
 /// Limits of the menu of tag columns: the number of keys, and the width of a key in pixels.
 constexpr int kMaxOfferedTags = 100;
 constexpr int kMaxTagMenuWidth = 320;
@@ -38,9 +38,9 @@ NodeTableView::NodeTableView(QWidget* parent) : QTableView(parent) {
     setItemDelegate(new NodeDelegate(this));
     setSelectionMode(QAbstractItemView::ExtendedSelection);
     m_unfreezeTimer.setSingleShot(true);
-    m_unfreezeTimer.setInterval(kUnfreezeDelayMs);
+    m_unfreezeTimer.setInterval(kUnfreezeDelay);
     connect(&m_unfreezeTimer, &QTimer::timeout, this, [this] { setOrderFrozen(false); });
-    m_highlightTimer.setInterval(kHighlightIntervalMs);
+    m_highlightTimer.setInterval(kHighlightInterval);
     connect(&m_highlightTimer, &QTimer::timeout, this, [this] {
         m_model->fadeHighlights();
         if (!m_model->hasHighlights()) {

@@ -130,7 +130,8 @@ ReportedStatesView::ReportedStatesView(QWidget* parent) : QWidget(parent) {
     updateCountLabel();
 }
 
-void ReportedStatesView::setReportedStates(std::vector<ReportedStateRow> reports, qint64 now) {
+void ReportedStatesView::setReportedStates(std::vector<ReportedStateRow> reports,
+                                           base::WallTime now) {
     m_model.setEntries(std::move(reports), now);
     const int rows = m_model.rowCount();
     setVisible(rows > 0);

@@ -3,6 +3,7 @@
 #include <QWidget>
 #include <vector>
 
+#include "engine/base/time.h"
 #include "gui/models/nodes/reported_state_model.h"
 
 class QLabel;
@@ -19,7 +20,7 @@ class ReportedStatesView final : public QWidget {
 public:
     explicit ReportedStatesView(QWidget* parent = nullptr);
     /// Sets the rows. The list hides itself if there are none.
-    void setReportedStates(std::vector<ReportedStateRow> reports, qint64 now);
+    void setReportedStates(std::vector<ReportedStateRow> reports, base::WallTime now);
 
 Q_SIGNALS:
     /// Emitted when a row is activated. An empty `observer` requests all observers.

@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "engine/recording/timeline/wall_time_scale.h"
+#include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/nodes/node_text.h"
 #include "gui/widgets/charts/time_series_chart.h"
@@ -17,17 +18,20 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kRttChartHeight = 112;
-/// Limits of the time axis without a recording, in milliseconds.
-constexpr qint64 kMinRttSpan = 60'000;
-constexpr qint64 kMaxRttSpan = 600'000;
+/// Limits of the time axis without a recording.
+constexpr base::Duration kMinRttSpan = std::chrono::minutes(1);
+constexpr base::Duration kMaxRttSpan = std::chrono::minutes(10);
 
-/// The times of the result are seconds since `origin`, which is in milliseconds since the epoch.
-TimeSeries toRttSeries(const std::vector<RttSample>& samples, qint64 origin) {
+std::optional<double> toChartValue(std::optional<base::Duration> rtt) {
+    return rtt ? std::optional(base::toMilliseconds(*rtt)) : std::nullopt;
+}
+
+/// The times of the result are seconds since `origin`.
+TimeSeries toRttSeries(const std::vector<RttSample>& samples, base::WallTime origin) {
     TimeSeries series{RoundTripSection::tr("RTT"), {}, TimeSeries::Kind::Samples};
     for (const RttSample& sample : samples) {
-        series.points.push_back({static_cast<double>(sample.at - origin) / 1000,
-                                 sample.rttMs >= 0 ? std::optional(sample.rttMs) : std::nullopt,
-                                 sample.peakMs});
+        series.points.push_back({base::toSeconds(timeBetween(origin, sample.at)),
+                                 toChartValue(sample.rtt), toChartValue(sample.peak)});
     }
     return series;
 }
@@ -51,14 +55,18 @@ RoundTripSection::RoundTripSection(QWidget* parent) : QWidget(parent) {
 }
 
 void RoundTripSection::showNode(const NodeRecord& record,
-                                const std::optional<NodeHistory>& recorded, qint64 now) {
+                                const std::optional<NodeHistory>& recorded, base::WallTime now) {
     std::vector<RttSample> samples = recorded ? recorded->rtt : record.rtt;
     if (recorded) {
-        m_chart->setSeries({toRttSeries(samples, 0)}, recorded->range, recorded->gaps);
+        m_chart->setSeries({toRttSeries(samples, base::WallTime())}, recorded->range,
+                           recorded->gaps);
     } else {
-        std::erase_if(samples, [now](const RttSample& old) { return now - old.at > kMaxRttSpan; });
-        const qint64 span = std::max(kMinRttSpan, samples.empty() ? 0 : now - samples.front().at);
-        m_chart->setSeries({toRttSeries(samples, now)}, -static_cast<double>(span) / 1000, 0);
+        std::erase_if(samples, [now](const RttSample& old) {
+            return timeBetween(old.at, now) > kMaxRttSpan;
+        });
+        const base::WallTime oldest = samples.empty() ? now : samples.front().at;
+        const base::Duration span = std::max(kMinRttSpan, timeBetween(oldest, now));
+        m_chart->setSeries({toRttSeries(samples, now)}, -base::toSeconds(span), 0);
     }
     const bool hasCursor = recorded && recorded->cursor;
     m_chart->setPlayhead(hasCursor ? std::optional(recording::toEpochSeconds(*recorded->cursor))

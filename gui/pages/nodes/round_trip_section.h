@@ -2,6 +2,7 @@
 
 #include <QWidget>
 
+#include "engine/base/time.h"
 #include "gui/models/history/node_history.h"
 
 class QLabel;
@@ -17,9 +18,9 @@ class RoundTripSection final : public QWidget {
 
 public:
     explicit RoundTripSection(QWidget* parent = nullptr);
-    /// Shows the samples of `recorded`, or without a recording the last minutes of `record`. `now`
-    /// is in milliseconds since the epoch.
-    void showNode(const NodeRecord& record, const std::optional<NodeHistory>& recorded, qint64 now);
+    /// Shows the samples of `recorded`, or without a recording the last minutes of `record`.
+    void showNode(const NodeRecord& record, const std::optional<NodeHistory>& recorded,
+                  base::WallTime now);
 
 private:
     static QString formatStatistics(const RttSummary& summary, std::optional<double> lossPercent);

@@ -3,6 +3,7 @@
 #include <QLabel>
 #include <QPushButton>
 
+#include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/nodes/node_table_model.h"
 #include "gui/models/nodes/node_text.h"
@@ -17,13 +18,14 @@ namespace {
 constexpr int kSummaryHeight = 34;
 
 /// Returns the node's status text or, for a healthy node, its state, age and address.
-QString summaryText(const NodeRecord& record, qint64 now) {
+QString summaryText(const NodeRecord& record, base::WallTime now) {
     QString text = nodeStatusText(record, now);
     if (!text.isEmpty()) {
         return text;
     }
     return QStringLiteral("%1 %2  ·  %3")
-        .arg(stateText(record), TextFormat::age(now - record.since, record.isStartTimeEstimated),
+        .arg(stateText(record),
+             TextFormat::age(timeBetween(record.since, now), record.isStartTimeEstimated),
              record.address)
         .toHtmlEscaped();
 }
@@ -59,7 +61,7 @@ void SelectionSummary::setDetailsOpen(bool open) {
     tick(m_model.referenceTime());
 }
 
-void SelectionSummary::tick(qint64 now) {
+void SelectionSummary::tick(base::WallTime now) {
     const NodeRecord* record = m_node.isEmpty() ? nullptr : m_model.record(m_node);
     setVisible(record != nullptr && !m_detailsOpen);
     if (record == nullptr) {

@@ -2,6 +2,8 @@
 
 #include <QFrame>
 
+#include "engine/base/time.h"
+
 class QLabel;
 class QPushButton;
 
@@ -19,8 +21,8 @@ public:
     void setNode(const QString& name);
     /// Sets whether the details dock is open, in which case the summary is hidden.
     void setDetailsOpen(bool open);
-    /// Refreshes the summary. `now` is in milliseconds since the epoch.
-    void tick(qint64 now);
+    /// Refreshes the summary.
+    void tick(base::WallTime now);
 
 Q_SIGNALS:
     void detailsRequested();

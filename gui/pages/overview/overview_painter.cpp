@@ -341,7 +341,11 @@ void OverviewPainter::paintRttPeaks(const TimeSeries& series, const base::Axis& 
         }
     }
     if (highest != nullptr) {
-        const QString text = TextFormat::rtt(*highest->bound);
+        // The limit keeps a damaged recording from overflowing the conversion.
+        const double limit = base::toMilliseconds(base::Duration::max() / 2);
+        const std::chrono::duration<double, std::milli> peak(
+            std::clamp(*highest->bound, 0.0, limit));
+        const QString text = TextFormat::rtt(std::chrono::round<base::Duration>(peak));
         const QFont font = fontForRole(FontRole::TinyStrong);
         QRectF label({}, QFontMetrics(font).size(0, text) + QSize(4, 0));
         const bool isOnLeft = 2 * highest->seconds < m_scene.scale.left + m_scene.scale.right;
@@ -358,7 +362,7 @@ void OverviewPainter::paintTimeMarker(base::WallTime time, const QColor& color,
     const double x = std::round(m_scene.scale.toX(time));
     m_painter.fillRect(QRectF(x, 0, 1, axis.center().y()), color);
     const QFont font = fontForRole(FontRole::Tiny);
-    const QString text = TextFormat::timeOfDay(base::toUnixMilliseconds(time));
+    const QString text = TextFormat::timeOfDay(time);
     const double width = QFontMetrics(font).horizontalAdvance(text) + scaled(14);
     const QRectF pill(std::min(x - width / 2, axis.right() - width - 2), axis.top() + 2, width,
                       axis.height() - 4);

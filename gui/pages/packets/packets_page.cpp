@@ -152,7 +152,7 @@ void PacketsPage::inspectSelection() {
     m_counterpart->setVisible(other != nullptr);
     if (other != nullptr) {
         const base::Duration delay = other->packet.time - m_model.packet(row).packet.time;
-        const QString length = TextFormat::rtt(base::toMilliseconds(std::chrono::abs(delay)));
+        const QString length = TextFormat::rtt(std::chrono::abs(delay));
         m_counterpart->setText((other->packet.number > number ? tr("Show the response (%1 later)")
                                                               : tr("Show the ping (%1 earlier)"))
                                    .arg(length));

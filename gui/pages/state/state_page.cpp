@@ -151,7 +151,7 @@ void StatePage::startUpdate() {
     }
     m_isOutdated = false;
     m_isUpdating = true;
-    const base::WallTime now = base::fromUnixMilliseconds(m_findings.updatedAt());
+    const base::WallTime now = m_findings.updatedAt().value_or(base::WallTime());
     m_worker.start([this, status, now, generation = m_generation] {
         QElapsedTimer timer;
         timer.start();

@@ -51,16 +51,13 @@ StateHistoryBar::StateHistoryBar(QWidget* parent) : QWidget(parent) {
     setScaledHeight(*this, sizeHint().height());
 }
 
-void StateHistoryBar::setHistory(const std::vector<StateSpan>& history, qint64 now) {
-    m_history = {{base::fromUnixMilliseconds(history.empty() ? now : history.front().at),
-                  base::fromUnixMilliseconds(now)}};
+void StateHistoryBar::setHistory(const std::vector<StateSpan>& history, base::WallTime now) {
+    m_history = {{history.empty() ? now : history.front().at, now}};
     m_incarnations.clear();
     m_isRecording = false;
     for (std::size_t i = 0; i < history.size(); ++i) {
-        const qint64 end = i + 1 < history.size() ? history[i + 1].at : now;
-        m_history.intervals.push_back(
-            {{base::fromUnixMilliseconds(history[i].at), base::fromUnixMilliseconds(end)},
-             toLaneState(history[i].state())});
+        const base::WallTime end = i + 1 < history.size() ? history[i + 1].at : now;
+        m_history.intervals.push_back({{history[i].at, end}, toLaneState(history[i].state())});
         m_incarnations.push_back(history[i].incarnation);
     }
     setAccessibleDescription(accessibleSummary());
@@ -80,8 +77,7 @@ QString StateHistoryBar::describeInterval(std::size_t i) const {
         return OverviewText::describeInterval(interval);
     }
     return tr("%1 for %3 starting at %2, incarnation %4")
-        .arg(TextFormat::stateLabel(interval.state),
-             TextFormat::timeOfDay(base::toUnixMilliseconds(interval.time.from)),
+        .arg(TextFormat::stateLabel(interval.state), TextFormat::timeOfDay(interval.time.from),
              TextFormat::duration(interval.time.length()))
         .arg(m_incarnations[i]);
 }
@@ -126,11 +122,10 @@ void StateHistoryBar::paintEvent(QPaintEvent*) {
     const QRect footer(0, height() - scaled(15), width(), scaled(15));
     const recording::TimeRange& range = mapping.range;
     painter.drawText(footer, Qt::AlignLeft | Qt::AlignBottom,
-                     m_isRecording ? TextFormat::shortTime(base::toUnixMilliseconds(range.from))
+                     m_isRecording ? TextFormat::shortTime(range.from)
                                    : tr("%1 ago").arg(TextFormat::duration(range.length())));
-    painter.drawText(
-        footer, Qt::AlignRight | Qt::AlignBottom,
-        m_isRecording ? TextFormat::shortTime(base::toUnixMilliseconds(range.until)) : tr("now"));
+    painter.drawText(footer, Qt::AlignRight | Qt::AlignBottom,
+                     m_isRecording ? TextFormat::shortTime(range.until) : tr("now"));
     if (hasFocus()) {
         painter.setRenderHint(QPainter::Antialiasing);
         painter.setPen(QPen(theme().focus, 2));

@@ -14,9 +14,9 @@ class StateHistoryBar final : public QWidget {
 
 public:
     explicit StateHistoryBar(QWidget* parent = nullptr);
-    /// Shows the spans of a node record, oldest first. `now`, in milliseconds since the epoch, is
+    /// Shows the spans of a node record, oldest first. `now` is
     /// the right edge of the bar. The mouse wheel and the + and - keys zoom the time axis.
-    void setHistory(const std::vector<StateSpan>& history, qint64 now);
+    void setHistory(const std::vector<StateSpan>& history, base::WallTime now);
     /// Shows a recorded history in its time range.
     void setRecording(const NodeHistory& history);
     /// Returns how many times the node was suspected.

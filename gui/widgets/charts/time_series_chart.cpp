@@ -115,7 +115,7 @@ void TimeSeriesChart::moveCrosshair(std::optional<double> seconds) {
 
 QString TimeSeriesChart::formatTime(double seconds) const {
     if (m_wallScale) {
-        return TextFormat::shortTime(base::toUnixMilliseconds(m_wallScale->toTime(seconds)));
+        return TextFormat::shortTime(m_wallScale->toTime(seconds));
     }
     return tr("%1 s").arg(QLocale().toString(seconds, 'f', std::abs(seconds) < 10 ? 2 : 1));
 }

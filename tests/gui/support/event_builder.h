@@ -16,7 +16,7 @@ namespace swimscope::gui::test {
 
 /// Fixed start time (2026-01-02 03:04:05 UTC, in ms), so that tests do not depend on the current
 /// time.
-constexpr qint64 kStart = 1767323045000;
+constexpr base::WallTime kStart = base::fromUnixMilliseconds(1767323045000);
 
 inline swim::Member member(const std::string& name, swim::State state = swim::State::Alive,
                            std::uint32_t incarnation = 1, const std::string& meta = {}) {
@@ -146,7 +146,7 @@ public:
     }
 
     base::Instant instant() const { return base::Instant(std::chrono::milliseconds(m_now)); }
-    qint64 now() const { return kStart + m_now; }
+    base::WallTime now() const { return kStart + std::chrono::milliseconds(m_now); }
     /// Cluster status computed by the latest addPollRound() call.
     diagnosis::ClusterStatusRef lastStatus = std::make_shared<const diagnosis::ClusterStatus>();
 
@@ -158,8 +158,7 @@ public:
 
 private:
     void append(events::SessionEvent event) {
-        const base::WallTime wall(std::chrono::milliseconds{now()});
-        m_records.push_back({.instant = instant(), .wallTime = wall, .event = std::move(event)});
+        m_records.push_back({.instant = instant(), .wallTime = now(), .event = std::move(event)});
     }
     void appendStatus() {
         if (auto status = m_members.takeStatus(instant())) {

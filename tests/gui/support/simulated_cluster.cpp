@@ -210,8 +210,7 @@ SimulatedCluster::~SimulatedCluster() = default;
 
 void SimulatedCluster::attach(SessionBridge& bridge) {
     m_bridges << &bridge;
-    bridge.status().clock().setTimeSource(
-        [time = m_wallTime] { return base::toUnixMilliseconds(*time); });
+    bridge.status().clock().setTimeSource([time = m_wallTime] { return *time; });
     bridge.setSessionFactory(
         [this](const ConnectionSettings& settings) { return startSession(settings); });
     bridge.setDemoFactory([this](const session::LiveSettings& settings) {

@@ -44,9 +44,7 @@ class HistoryEndToEndTest : public QObject {
     bool isRecorded(swimscope::base::WallTime time) const {
         return history().isAvailable() && history().info().extent->until >= time;
     }
-    swimscope::base::WallTime now() const {
-        return swimscope::base::fromUnixMilliseconds(bridge().status().clock().liveTime());
-    }
+    swimscope::base::WallTime now() const { return bridge().status().clock().liveTime(); }
     bool hasActiveFinding(const QString& key) const {
         const int row = bridge().findings().findRow(key);
         return row >= 0 && row < bridge().findings().activeCount();
@@ -132,7 +130,7 @@ private Q_SLOTS:
         seek(m_healthy);
         QCOMPARE(deadCount(), 0);
         QCOMPARE(bridge().nodes().record(m_killed)->state(), MemberState::Alive);
-        QCOMPARE(bridge().status().clock().now(), swimscope::base::toUnixMilliseconds(m_healthy));
+        QCOMPARE(bridge().status().clock().now(), m_healthy);
         QVERIFY(bridge().events().totalCount() < eventCount);
         QCOMPARE(m_fixture->find<NodeTableView>("nodeTable").selectedNode(), m_killed);
         QCOMPARE(m_fixture->find<SessionPages>("sessionPages").currentIndex(), int{SideBar::Nodes});

@@ -14,6 +14,7 @@
 #include "tests/gui/support/session_settings.h"
 #include "tests/gui/support/status_builder.h"
 #include "tests/gui/support/test_program.h"
+#include "tests/gui/support/times.h"
 
 using namespace swimscope;
 using namespace swimscope::gui;
@@ -139,7 +140,7 @@ private Q_SLOTS:
 
     void notifiesDuringReplay() {
         startSession();
-        m_status.clock().setReplayTime(1);
+        m_status.clock().setReplayTime(unixTime(1ms));
         applyStatus(StatusBuilder().dead("new"));
         QTRY_COMPARE_WITH_TIMEOUT(m_service.notifications.size(), 1, kNotifyTimeoutMs);
         QCOMPARE(m_service.notifications.first().body, QStringLiteral("Node new is down"));

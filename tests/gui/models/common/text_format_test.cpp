@@ -5,6 +5,7 @@
 
 #include "gui/models/common/engine_text.h"
 #include "tests/gui/support/test_program.h"
+#include "tests/gui/support/times.h"
 
 using swimscope::gui::TextFormat;
 namespace base = swimscope::base;
@@ -28,14 +29,15 @@ private Q_SLOTS:
     }
     void formatsDurations() {
         QFETCH(qint64, milliseconds);
-        QTEST(TextFormat::duration(milliseconds), "text");
-        QVERIFY(TextFormat::duration(milliseconds)
-                    .startsWith(TextFormat::duration(milliseconds, base::DurationStyle::OneUnit)));
+        QTEST(TextFormat::duration(milliseconds * 1ms), "text");
+        QVERIFY(TextFormat::duration(milliseconds * 1ms)
+                    .startsWith(
+                        TextFormat::duration(milliseconds * 1ms, base::DurationStyle::OneUnit)));
     }
 
     void keepsOneDecimalForRoundTrips() {
-        QCOMPARE(TextFormat::rtt(0.84), QStringLiteral("0.8 ms"));
-        QCOMPARE(TextFormat::rtt(12), QStringLiteral("12.0 ms"));
+        QCOMPARE(TextFormat::rtt(840us), QStringLiteral("0.8 ms"));
+        QCOMPARE(TextFormat::rtt(12ms), QStringLiteral("12.0 ms"));
     }
 
     void dropsTheDecimalOfWholePercents() {
@@ -46,10 +48,10 @@ private Q_SLOTS:
 
     void followsTheLocale() {
         QLocale::setDefault(QLocale(QLocale::German, QLocale::Germany));
-        const QString german = TextFormat::rtt(1234.5);
+        const QString german = TextFormat::rtt(1234500us);
         QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
         QCOMPARE(german, QStringLiteral("1.234,5 ms"));
-        QCOMPARE(TextFormat::rtt(1234.5), QStringLiteral("1,234.5 ms"));
+        QCOMPARE(TextFormat::rtt(1234500us), QStringLiteral("1,234.5 ms"));
     }
 
     void formatsSizes() {

@@ -7,6 +7,7 @@
 
 #include "gui/models/connection/profile_store.h"
 #include "tests/gui/support/test_program.h"
+#include "tests/gui/support/times.h"
 
 using namespace swimscope::gui;
 
@@ -55,18 +56,18 @@ private Q_SLOTS:
         profile("b");
         RecentClusters recents(*m_store);
         QSignalSpy changed(&recents, &RecentClusters::changed);
-        recents.add(a, makeSettings("a:1"), 1000);
-        recents.add({}, makeSettings("10.0.0.1:7946", AccessMode::Observe), 2000);
+        recents.add(a, makeSettings("a:1"), unixTime(1000ms));
+        recents.add({}, makeSettings("10.0.0.1:7946", AccessMode::Observe), unixTime(2000ms));
         QCOMPARE(changed.count(), 2);
         QCOMPARE(names(recents), (QStringList{"10.0.0.1:7946", "a"}));
-        recents.add(a, makeSettings("a:1"), 3000);
+        recents.add(a, makeSettings("a:1"), unixTime(3000ms));
         QCOMPARE(names(recents), (QStringList{"a", "10.0.0.1:7946"}));
         QCOMPARE(recents.list(1).size(), 1);
         const QList<RecentCluster> saved = recents.savedClusters();
         QCOMPARE(saved.size(), 2);
         QCOMPARE(saved[0].name, QStringLiteral("a"));
         QCOMPARE(saved[1].name, QStringLiteral("b"));
-        QCOMPARE(saved[1].lastUsedAt, qint64(0));
+        QCOMPARE(saved[1].lastUsedAt, std::nullopt);
         m_store->remove(a);
         QCOMPARE(names(recents), QStringList{"10.0.0.1:7946"});
     }
@@ -78,7 +79,7 @@ private Q_SLOTS:
             settings.name = "scope";
             settings.bind = "10.0.0.9:7946";
             settings.tags = {{"role", "monitor"}};
-            recents.add({}, settings, 2000);
+            recents.add({}, settings, unixTime(2000ms));
             QVERIFY(recents.list(1).first().settings.keys.empty());
             recents.save();
         }
@@ -94,15 +95,15 @@ private Q_SLOTS:
         QCOMPARE(recent.settings.name, "scope");
         QCOMPARE(recent.settings.bind, "10.0.0.9:7946");
         QCOMPARE(recent.settings.tags.at("role"), "monitor");
-        QCOMPARE(recent.lastUsedAt, qint64(2000));
+        QCOMPARE(recent.lastUsedAt.value(), unixTime(2s));
     }
 
     void formatsTimeAgo() {
-        QCOMPARE(formatTimeAgo(0, 5000), QString());
-        QCOMPARE(formatTimeAgo(1000, 5000), QStringLiteral("just now"));
-        QCOMPARE(formatTimeAgo(1, 180'001), QStringLiteral("3 min ago"));
-        QCOMPARE(formatTimeAgo(1, 2 * 3'600'000 + 1), QStringLiteral("2 h ago"));
-        QVERIFY(!formatTimeAgo(1, 90'000'000).contains("ago"));
+        QCOMPARE(formatTimeAgo({}, unixTime(5000ms)), QString());
+        QCOMPARE(formatTimeAgo(unixTime(1000ms), unixTime(5000ms)), QStringLiteral("just now"));
+        QCOMPARE(formatTimeAgo(unixTime(1ms), unixTime(180'001ms)), QStringLiteral("3 min ago"));
+        QCOMPARE(formatTimeAgo(unixTime(1ms), unixTime(2h + 1ms)), QStringLiteral("2 h ago"));
+        QVERIFY(!formatTimeAgo(unixTime(1ms), unixTime(90'000'000ms)).contains("ago"));
         QCOMPARE(accessModeLabel(AccessMode::Observe), QStringLiteral("Observe"));
     }
 };

@@ -8,6 +8,7 @@
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/status_builder.h"
 #include "tests/gui/support/test_program.h"
+#include "tests/gui/support/times.h"
 
 using namespace swimscope;
 using namespace swimscope::gui;
@@ -45,7 +46,7 @@ private Q_SLOTS:
         QCOMPARE(model.nodeNameAt(0), QStringLiteral("a"));
         QCOMPARE(model.indexOf("b"), 1);
         QCOMPARE(model.indexOf("nobody"), -1);
-        QCOMPARE(model.link(1, 0)->rttMs, 4.0);
+        QCOMPARE(model.link(1, 0)->rtt.value(), 4ms);
         QVERIFY(model.link(0, 1) == nullptr);
         QCOMPARE(model.measuredPairCount(), 1);
         model.clear();

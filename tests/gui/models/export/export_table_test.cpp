@@ -9,6 +9,7 @@
 #include <QtTest>
 
 #include "tests/gui/support/test_program.h"
+#include "tests/gui/support/times.h"
 
 using namespace swimscope::gui;
 
@@ -46,9 +47,9 @@ private Q_SLOTS:
         QTest::newRow("boolean") << QVariant(true) << QByteArray("true");
         QTest::newRow("number") << makeNumberCell(12.34567) << QByteArray("12.346");
         QTest::newRow("negative") << QVariant(-3) << QByteArray("-3");
-        QTest::newRow("time") << makeTimeCell(1767323045678)
+        QTest::newRow("time") << makeTimeCell(unixTime(1767323045678ms))
                               << QByteArray("2026-01-02T03:04:05.678Z");
-        QTest::newRow("no time") << makeTimeCell(0) << QByteArray();
+        QTest::newRow("no time") << makeTimeCell({}) << QByteArray();
         QTest::newRow("list") << QVariant(QStringList{"a", "b"})
                               << QByteArray(R"("[""a"",""b""]")");
         QTest::newRow("empty list") << QVariant(QStringList()) << QByteArray();

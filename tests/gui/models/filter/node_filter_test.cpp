@@ -4,6 +4,7 @@
 
 #include "gui/models/nodes/node_table_model.h"
 #include "tests/gui/support/test_program.h"
+#include "tests/gui/support/times.h"
 
 using namespace swimscope::gui;
 namespace swim = swimscope::swim;
@@ -11,7 +12,7 @@ namespace swim = swimscope::swim;
 class NodeFilterTest : public QObject {
     Q_OBJECT
 
-    static constexpr qint64 kNow = 1000000;
+    static constexpr auto kNow = unixTime(1000s);
 
     /// Returns a suspect node in zone "b" that has a 60 ms RTT and was last seen 12 s ago. Two of
     /// three observers agree on its state.
@@ -22,10 +23,10 @@ class NodeFilterTest : public QObject {
         record.verdict = {swimscope::diagnosis::Verdict::Suspect};
         record.incarnation = 14;
         record.tags = {{"role", "db"}, {"zone", "b"}};
-        record.addSample({1, 60});
-        record.addSample({2, -1});
+        record.addSample({unixTime(1ms), 60ms});
+        record.addSample({unixTime(2ms), std::nullopt});
         record.serfStatus = QStringLiteral("alive");
-        record.lastSeen = kNow - 12000;
+        record.lastSeen = kNow - 12000ms;
         swimscope::diagnosis::NodeEvaluation status;
         status.agreeingObserverCount = 2;
         status.observerCount = 3;

@@ -5,6 +5,7 @@
 #include "gui/models/common/text_format.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/test_program.h"
+#include "tests/gui/support/times.h"
 #include "tests/support/diagnosis_builder.h"
 
 using namespace swimscope::gui;
@@ -137,7 +138,7 @@ private Q_SLOTS:
 
     void usesWallClockTime() {
         QCOMPARE(makeEventLine(EventBuilder().after(1500).left("a").take().front(), {})->at,
-                 kStart + 1500);
+                 kStart + 1500ms);
     }
 
     void assignsSeverities() {

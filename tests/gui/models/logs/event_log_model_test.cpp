@@ -8,6 +8,7 @@
 #include "tests/gui/support/status_builder.h"
 #include "tests/gui/support/summary_builder.h"
 #include "tests/gui/support/test_program.h"
+#include "tests/gui/support/times.h"
 
 using namespace swimscope::gui;
 using swimscope::gui::test::EventBuilder;
@@ -52,7 +53,8 @@ private Q_SLOTS:
         QCOMPARE(cell.data(EventLogModel::SeverityRole).toInt(),
                  int(EventLogModel::Severity::Warning));
         QCOMPARE(cell.data(EventLogModel::MembersRole).toString(), QStringLiteral("a"));
-        QCOMPARE(cell.data(EventLogModel::TimeRole).toLongLong(), kStart + 250);
+        QCOMPARE(cell.data(EventLogModel::TimeRole).value<swimscope::base::WallTime>(),
+                 kStart + 250ms);
         QCOMPARE(cell.data(EventLogModel::StateRole).toInt(), int(swim::State::Dead));
         QVERIFY(m_model->index(0, EventLogModel::Time).data().toString().endsWith(":05.250"));
         for (int column = 0; column < EventLogModel::ColumnCount; ++column) {
@@ -71,7 +73,7 @@ private Q_SLOTS:
         const auto cell = [&](const char* field) {
             return cells[table.fields.indexOf(QLatin1String(field))];
         };
-        QCOMPARE(cell("at"), makeTimeCell(kStart + 250));
+        QCOMPARE(cell("at"), makeTimeCell(kStart + 250ms));
         QCOMPARE(cell("severity").toString(), QStringLiteral("warning"));
         QCOMPARE(cell("node").toString(), QStringLiteral("a"));
         QCOMPARE(cell("state").toString(), QStringLiteral("dead"));
@@ -135,7 +137,7 @@ private Q_SLOTS:
                                                  swimscope::base::phrase("node unreachable")}));
         QCOMPARE(log(), QStringList{"dead a"});
         const QModelIndex cell = m_model->index(0, EventLogModel::Detail);
-        QCOMPARE(cell.data(EventLogModel::TimeRole).toLongLong(), kStart);
+        QCOMPARE(cell.data(EventLogModel::TimeRole).value<swimscope::base::WallTime>(), kStart);
         QCOMPARE(cell.data().toString(), QStringLiteral("Node unreachable"));
         QCOMPARE(cell.data(EventLogModel::StateRole).toInt(), int(swim::State::Dead));
     }
@@ -184,13 +186,12 @@ private Q_SLOTS:
             .finding(diagnosis::CauseCode::Dead, "a", diagnosis::Severity::Warning, 20, 40)
             .load(history);
         EventBuilder events;
-        events.after(swimscope::base::toUnixMilliseconds(SummaryBuilder::at(500)) - kStart);
+        events.after((SummaryBuilder::at(500) - kStart) / 1ms);
         applyEvents(events.add(diagnosis::Change{Kind::Died, events.instant(), "b", {}, {}}));
         QVERIFY(!m_model->recordedUntil());
         for (int i = 0; i < 2; ++i) {
             m_model->setHistory(history);
-            QCOMPARE(m_model->recordedUntil().value_or(0),
-                     swimscope::base::toUnixMilliseconds(SummaryBuilder::at(40)));
+            QCOMPARE(m_model->recordedUntil().value(), SummaryBuilder::at(40));
             QCOMPARE(log(),
                      (QStringList{"dead a", "finding a", "restart a", "resolved a", "dead b"}));
         }

@@ -90,7 +90,7 @@ private Q_SLOTS:
                               MemberViewBuilder("b").add("a").add("b")});
         events.after(1000);
         addPollRound(events, {MemberViewBuilder("a").add("a").add("b", wire::NodeState::Suspect)});
-        const qint64 noticed = events.now();
+        const auto noticed = events.now();
         events.after(1000);
         addPollRound(events, {MemberViewBuilder("b").add("a").add("b")});
         applyAndRefresh(model, events);

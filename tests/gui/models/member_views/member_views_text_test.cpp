@@ -3,6 +3,7 @@
 #include <QLocale>
 
 #include "tests/gui/support/test_program.h"
+#include "tests/gui/support/times.h"
 
 using namespace swimscope;
 using namespace swimscope::gui;
@@ -46,11 +47,11 @@ private Q_SLOTS:
     }
 
     void formatsShortAges() {
-        QCOMPARE(MemberViewsText::formatShortAge(1840), QStringLiteral("1.8"));
-        QCOMPARE(MemberViewsText::formatShortAge(45000), QStringLiteral("45"));
-        QCOMPARE(MemberViewsText::formatShortAge(600000), QStringLiteral("10m"));
-        QCOMPARE(MemberViewsText::formatShortAge(36000000), QStringLiteral("10h"));
-        QCOMPARE(MemberViewsText::formatShortAge(-5), QStringLiteral("0.0"));
+        QCOMPARE(MemberViewsText::formatShortAge(1840ms), QStringLiteral("1.8"));
+        QCOMPARE(MemberViewsText::formatShortAge(45000ms), QStringLiteral("45"));
+        QCOMPARE(MemberViewsText::formatShortAge(600000ms), QStringLiteral("10m"));
+        QCOMPARE(MemberViewsText::formatShortAge(36000000ms), QStringLiteral("10h"));
+        QCOMPARE(MemberViewsText::formatShortAge(-5ms), QStringLiteral("0.0"));
     }
 
     void summarizesPollRound() {

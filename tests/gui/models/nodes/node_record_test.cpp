@@ -3,6 +3,7 @@
 #include <QtTest>
 
 #include "tests/gui/support/test_program.h"
+#include "tests/gui/support/times.h"
 
 using swimscope::gui::NodeRecord;
 namespace diagnosis = swimscope::diagnosis;
@@ -21,50 +22,51 @@ private Q_SLOTS:
     void summarizesRttWithLostPings() {
         NodeRecord record;
         for (int i = 100; i >= 1; --i) {
-            record.addSample({i, static_cast<double>(i)});
+            record.addSample({unixTime(i * 1ms), i * 1ms});
         }
         for (int i = 0; i < 25; ++i) {
-            record.addSample({200, -1});
+            record.addSample({unixTime(200ms), std::nullopt});
         }
         const auto summary = summarizeRtt(record.rtt);
         QCOMPARE(summary.samples, std::size_t(125));
-        QCOMPARE(*summary.min, 1.0);
-        QCOMPARE(*summary.median, 50.0);
-        QCOMPARE(*summary.peak, 100.0);
+        QCOMPARE(*summary.min, 1ms);
+        QCOMPARE(*summary.median, 50ms);
+        QCOMPARE(*summary.peak, 100ms);
     }
 
     void keepsLastRttAfterLostPing() {
         NodeRecord record;
-        record.addSample({1, 0.5});
-        record.addSample({2, 0.7});
-        record.addSample({3, -1});
-        QCOMPARE(record.lastRtt().value(), 0.7);
-        QCOMPARE(record.currentRtt().value(), 0.7);
+        record.addSample({unixTime(1ms), 500us});
+        record.addSample({unixTime(2ms), 700us});
+        record.addSample({unixTime(3ms), std::nullopt});
+        QCOMPARE(record.lastRtt().value(), 700us);
+        QCOMPARE(record.currentRtt().value(), 700us);
         for (int lost = 0; lost < 3; ++lost) {
-            record.addSample({100 + lost, -1});
+            record.addSample({unixTime(100ms + lost * 1ms), std::nullopt});
         }
         QCOMPARE(record.currentRtt(), std::nullopt);
-        QCOMPARE(record.lastRtt().value(), 0.7);
+        QCOMPARE(record.lastRtt().value(), 700us);
     }
 
     void summarizesTotalLoss() {
         NodeRecord record;
-        record.addSample({1, -1});
+        record.addSample({unixTime(1ms), std::nullopt});
         QVERIFY(!summarizeRtt(record.rtt).median);
     }
 
     void dropsOldestSamplesAtLimit() {
         NodeRecord record;
         for (std::size_t i = 0; i < NodeRecord::kMaxRttSamples + 1; ++i) {
-            record.addSample({static_cast<qint64>(i), 1});
+            record.addSample({unixTime(std::chrono::milliseconds(i)), 1ms});
         }
         for (std::size_t i = 0; i < NodeRecord::kMaxStateSpans + 1; ++i) {
-            record.addStateSpan({static_cast<qint64>(i), {diagnosis::Verdict::Alive}, 0});
+            record.addStateSpan(
+                {unixTime(std::chrono::milliseconds(i)), {diagnosis::Verdict::Alive}, 0});
         }
         QCOMPARE(record.rtt.size(), NodeRecord::kMaxRttSamples);
-        QCOMPARE(record.rtt.front().at, qint64(1));
+        QCOMPARE(record.rtt.front().at, unixTime(1ms));
         QCOMPARE(record.history.size(), NodeRecord::kMaxStateSpans);
-        QCOMPARE(record.history.front().at, qint64(1));
+        QCOMPARE(record.history.front().at, unixTime(1ms));
     }
 };
 

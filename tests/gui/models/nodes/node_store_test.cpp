@@ -4,6 +4,7 @@
 
 #include "tests/gui/support/member_view_builder.h"
 #include "tests/gui/support/test_program.h"
+#include "tests/gui/support/times.h"
 
 using swimscope::gui::MemberState;
 using swimscope::gui::NodeRecord;
@@ -44,9 +45,9 @@ private Q_SLOTS:
         QVERIFY(node("me").isLocal);
         QCOMPARE(node("web-1").address, QStringLiteral("10.0.0.1:7946"));
         QCOMPARE(node("web-1").incarnation, 3u);
-        QCOMPARE(node("web-1").since, kStart + 250);
+        QCOMPARE(node("web-1").since, kStart + 250ms);
         QCOMPARE(node("web-1").history.size(), std::size_t(1));
-        QCOMPARE(m_store.now(), kStart + 250);
+        QCOMPARE(m_store.now(), kStart + 250ms);
     }
 
     void distinguishesUnprintableNames() {
@@ -113,13 +114,13 @@ private Q_SLOTS:
         applyEvents(events.joined("web-1").after(1000).suspected("web-1", "db-1", 5000));
         QCOMPARE(node("web-1").state(), MemberState::Suspect);
         QCOMPARE(node("web-1").suspecterNames(), QStringList{"db-1"});
-        QCOMPARE(node("web-1").suspicionDeadline.value(), kStart + 6000);
+        QCOMPARE(node("web-1").suspicionDeadline.value(), kStart + 6000ms);
 
         applyEvents(
             events.after(1000).confirmed("web-1", "db-2", 2000).confirmed("web-1", "db-2", 1500));
         QCOMPARE(node("web-1").suspecterNames(), (QStringList{"db-1", "db-2"}));
-        QCOMPARE(node("web-1").suspicionDeadline.value(), kStart + 3500);
-        QCOMPARE(node("web-1").since, kStart + 1000);
+        QCOMPARE(node("web-1").suspicionDeadline.value(), kStart + 3500ms);
+        QCOMPARE(node("web-1").since, kStart + 1000ms);
 
         applyEvents(events.after(1500).died("web-1"));
         QCOMPARE(node("web-1").state(), MemberState::Dead);
@@ -134,10 +135,10 @@ private Q_SLOTS:
         applyEvents(events.joined("web-1"));
         QVERIFY(!node("web-1").lastSeen);
         applyEvents(events.after(100).probeAcked("web-1", 1).after(50).probeFailed("web-1"));
-        QCOMPARE(*node("web-1").lastSeen, kStart + 100);
+        QCOMPARE(*node("web-1").lastSeen, kStart + 100ms);
         applyEvents(
             events.addSwimEvent(swim::ProbeAnswered{"web-1", swim::ProbeKind::Indirect, {}, {}}));
-        QCOMPARE(*node("web-1").lastSeen, kStart + 150);
+        QCOMPARE(*node("web-1").lastSeen, kStart + 150ms);
     }
 
     void localSuspicionIsDirect() {
@@ -155,7 +156,7 @@ private Q_SLOTS:
             events.joined("web-1").suspected("web-1", "db-1").after(10).refuted("web-1", 2));
         QCOMPARE(node("web-1").state(), MemberState::Alive);
         QCOMPARE(node("web-1").incarnation, 2u);
-        QCOMPARE(node("web-1").since, kStart + 10);
+        QCOMPARE(node("web-1").since, kStart + 10ms);
         QVERIFY(node("web-1").suspectedBy.empty());
     }
 
@@ -184,8 +185,8 @@ private Q_SLOTS:
                         .probeAcked("nobody", 1));
         QCOMPARE(m_store.size(), 1);
         QCOMPARE(node("web-1").rtt.size(), std::size_t(2));
-        QCOMPARE(node("web-1").rtt[0].rttMs, 0.5);
-        QVERIFY(node("web-1").rtt[1].rttMs < 0);
+        QCOMPARE(node("web-1").rtt[0].rtt.value(), 500us);
+        QVERIFY(!node("web-1").rtt[1].rtt);
     }
 
     void skipsProbeWithoutRtt() {
@@ -243,7 +244,7 @@ private Q_SLOTS:
         QVERIFY(node("x").suspectedBy[0].declaredDead && node("x").isPolled);
         applyEvents(addPollRound(events.after(500), {MemberViewBuilder("a").add("a").add("b")}));
         QCOMPARE(node("x").state(), MemberState::Dead);
-        QCOMPARE(node("x").since, kStart + 500);
+        QCOMPARE(node("x").since, kStart + 500ms);
     }
 
     void keepsAReapedNodeUntilTheEngineDropsIt() {
@@ -252,7 +253,7 @@ private Q_SLOTS:
             events, {MemberViewBuilder("a").add("a").add("x", wire::NodeState::Dead)}));
         applyEvents(addPollRound(events.after(1000), {MemberViewBuilder("a").add("a")}));
         QCOMPARE(node("x").state(), MemberState::Dead);
-        QCOMPARE(node("x").reapedAt.value(), kStart + 1000);
+        QCOMPARE(node("x").reapedAt.value(), kStart + 1000ms);
         QVERIFY(!m_store.takeChanges().hasPendingRemovals);
         auto without = std::make_shared<diagnosis::ClusterStatus>(*events.lastStatus);
         const diagnosis::MemberStatuses all = std::exchange(without->members, {});
@@ -304,7 +305,7 @@ private Q_SLOTS:
     void tcpOnlyNodeHasNoRtt() {
         EventBuilder events;
         applyEvents(events.started("me").joined("me").joined("x").probeAcked("x", 2));
-        QCOMPARE(node("x").currentRtt().value(), 2.0);
+        QCOMPARE(node("x").currentRtt().value(), 2ms);
         for (int i = 0; i < 3; ++i) {
             applyEvents(events.add(swim::Event(swim::UdpBlocked{"x"})));
         }
@@ -320,12 +321,12 @@ private Q_SLOTS:
         // A local suspicion does not change the verdict, but it supplies the suspicion deadline.
         applyEvents(events.suspected("x", "me", 4000).probeAcked("x", 2));
         QCOMPARE(node("x").state(), MemberState::Alive);
-        QCOMPARE(node("x").suspicionDeadline.value(), kStart + 4000);
-        QCOMPARE(node("x").lastRtt().value(), 2.0);
+        QCOMPARE(node("x").suspicionDeadline.value(), kStart + 4000ms);
+        QCOMPARE(node("x").lastRtt().value(), 2ms);
         applyEvents(addPollRound(
             events, {MemberViewBuilder("me").add("me").add("x", wire::NodeState::Suspect)}));
         QCOMPARE(node("x").state(), MemberState::Suspect);
-        QCOMPARE(node("x").suspicionDeadline.value(), kStart + 4000);
+        QCOMPARE(node("x").suspicionDeadline.value(), kStart + 4000ms);
         applyEvents(events.refuted("x"));
         QVERIFY(!node("x").suspicionDeadline);
     }
@@ -369,7 +370,7 @@ private Q_SLOTS:
         QCOMPARE(entries.size(), std::size_t{3});
         QCOMPARE(entries[0].observer, QStringLiteral("c"));
         QVERIFY(entries[0].differsFromMajority && !entries[1].differsFromMajority);
-        QCOMPARE(entries[0].since, kStart + 500);
+        QCOMPARE(entries[0].since, kStart + 500ms);
         QVERIFY(m_store.reportedStates("nobody").empty());
     }
 

@@ -4,6 +4,7 @@
 
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/test_program.h"
+#include "tests/gui/support/times.h"
 
 using namespace swimscope::gui;
 using swimscope::gui::test::EventBuilder;
@@ -39,12 +40,12 @@ private Q_SLOTS:
             events.probeAcked("a", 2).probeFailed("b");
         }
         applyEvents(events);
-        QCOMPARE(*computeSparklineScale(m_store), 4.0);
+        QCOMPARE(*computeSparklineScale(m_store), 4ms);
         for (int i = 0; i < 60; ++i) {
             events.probeAcked("b", 50);
         }
         applyEvents(events);
-        QCOMPARE(*computeSparklineScale(m_store), 50.0);
+        QCOMPARE(*computeSparklineScale(m_store), 50ms);
     }
 };
 

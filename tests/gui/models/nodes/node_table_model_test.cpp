@@ -9,6 +9,7 @@
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/member_view_builder.h"
 #include "tests/gui/support/test_program.h"
+#include "tests/gui/support/times.h"
 
 using namespace swimscope::gui;
 using swimscope::gui::test::addPollRound;
@@ -213,7 +214,7 @@ private Q_SLOTS:
         EventBuilder events;
         applyEvents(events.joined("a"));
         QSignalSpy changed(m_model.get(), &QAbstractItemModel::dataChanged);
-        m_model->tick(kStart + 12345);
+        m_model->tick(kStart + 12345ms);
         QVERIFY(!changed.isEmpty());
         QCOMPARE(rows(*m_model, {NodeTableModel::TimeInState}), QStringList{"12.3 s"});
     }
@@ -222,7 +223,7 @@ private Q_SLOTS:
         EventBuilder events;
         applyEvents(events.joined("a").joined("b").probeAcked("a", 1));
         QSignalSpy changed(m_model.get(), &QAbstractItemModel::dataChanged);
-        m_model->tick(kStart + 3000);
+        m_model->tick(kStart + 3000ms);
         QCOMPARE(changed.count(), 4);
         QCOMPARE(changed[2].at(0).toModelIndex().column(), int(NodeTableModel::TimeInState));
         QCOMPARE(changed[3].at(1).toModelIndex().column(), int(NodeTableModel::LastSeen));
@@ -236,7 +237,7 @@ private Q_SLOTS:
             events.joined("a").joined("b").probeAcked("a", 1).after(5000).probeAcked("b", 1));
         QCOMPARE(m_model->setFilter("lastseen>10s").message, QString());
         QCOMPARE(m_model->rowCount(), 0);
-        m_model->tick(kStart + 11000);
+        m_model->tick(kStart + 11000ms);
         QCOMPARE(rows(*m_model, {NodeTableModel::Name}), QStringList{"a"});
         applyEvents(events.after(7000).probeAcked("a", 1));
         m_model->tick(events.now());
@@ -303,7 +304,7 @@ private Q_SLOTS:
         }
         applyEvents(events);
         m_model->tick(events.now());
-        QCOMPARE(m_model->sparklineScale(), 10.0);
+        QCOMPARE(m_model->sparklineScale(), 10ms);
     }
 
     void listsNamesInOrderAndClears() {

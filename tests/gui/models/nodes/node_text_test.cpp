@@ -5,6 +5,7 @@
 #include "gui/models/common/text_format.h"
 #include "gui/models/nodes/node_columns.h"
 #include "tests/gui/support/test_program.h"
+#include "tests/gui/support/times.h"
 
 using namespace swimscope::gui;
 namespace base = swimscope::base;
@@ -18,11 +19,11 @@ class NodeTextTest : public QObject {
         record.name = QStringLiteral("web-07");
         record.address = QStringLiteral("10.0.1.17:7946");
         record.incarnation = 14;
-        record.since = 1000;
+        record.since = unixTime(1000ms);
         return record;
     }
     static QString cellText(const NodeRecord& record, int column) {
-        return nodeCellData(record, column, Qt::DisplayRole, 4200).toString();
+        return nodeCellData(record, column, Qt::DisplayRole, unixTime(4200ms)).toString();
     }
 
 private Q_SLOTS:
@@ -30,7 +31,7 @@ private Q_SLOTS:
 
     void showsLiveNode() {
         NodeRecord record = makeWebNode();
-        record.addSample({1, 0.84});
+        record.addSample({unixTime(1ms), 840us});
         swimscope::diagnosis::NodeEvaluation status;
         status.lossRate = 0;
         record.memberStatus.emplace(swimscope::wire::Identity::create({}), status);
@@ -49,7 +50,7 @@ private Q_SLOTS:
         NodeRecord record = makeWebNode();
         QCOMPARE(cellText(record, NodeTableModel::Rtt), QStringLiteral("–"));
         QCOMPARE(cellText(record, NodeTableModel::Loss), QStringLiteral("–"));
-        record.addSample({1, 0.8});
+        record.addSample({unixTime(1ms), 800us});
         record.verdict = {diagnosis::Verdict::Dead};
         QCOMPARE(cellText(record, NodeTableModel::Rtt), QStringLiteral("no response"));
         QCOMPARE(cellText(record, NodeTableModel::Loss), QStringLiteral("100"));
@@ -107,20 +108,21 @@ private Q_SLOTS:
         record.verdict = {diagnosis::Verdict::Suspect};
         record.addSuspecter({"db-1", Suspecter::Source::Gossip, false});
         record.addSuspecter({"db-2", Suspecter::Source::Gossip, false});
-        QCOMPARE(accessibleSummary(record, 4200),
+        QCOMPARE(accessibleSummary(record, unixTime(4200ms)),
                  QStringLiteral("web-07, suspect for 3.2 s, suspected by db-1, db-2"));
-        QCOMPARE(nodeCellData(record, NodeTableModel::StateColumn, Qt::AccessibleTextRole, 4200)
+        QCOMPARE(nodeCellData(record, NodeTableModel::StateColumn, Qt::AccessibleTextRole,
+                              unixTime(4200ms))
                      .toString(),
-                 accessibleSummary(record, 4200));
+                 accessibleSummary(record, unixTime(4200ms)));
     }
 
     void showsAgreementSuspectersAndLastSeen() {
         NodeRecord record = makeWebNode();
         const auto display = [&](int column) {
-            return nodeCellData(record, column, Qt::DisplayRole, 9000).toString();
+            return nodeCellData(record, column, Qt::DisplayRole, unixTime(9000ms)).toString();
         };
         const auto toolTip = [&](int column) {
-            return nodeCellData(record, column, Qt::ToolTipRole, 9000).toString();
+            return nodeCellData(record, column, Qt::ToolTipRole, unixTime(9000ms)).toString();
         };
         record.clearSuspecters();
         QCOMPARE(display(NodeTableModel::Agreement), TextFormat::placeholder());
@@ -131,13 +133,13 @@ private Q_SLOTS:
         status.agreeingObserverCount = 2;
         status.observerCount = 5;
         record.memberStatus.emplace(swimscope::wire::Identity::create({}), status);
-        record.lastSeen = 6000;
+        record.lastSeen = unixTime(6000ms);
         record.addSuspecter({"db-2", Suspecter::Source::MemberList, true});
         record.addSuspecter({"db-1", Suspecter::Source::Direct, false});
         record.suspecterCount = 9;
         QCOMPARE(display(NodeTableModel::Agreement), QStringLiteral("2/5"));
         QCOMPARE(
-            nodeCellData(record, NodeTableModel::Agreement, Qt::AccessibleTextRole, 0).toString(),
+            nodeCellData(record, NodeTableModel::Agreement, Qt::AccessibleTextRole, {}).toString(),
             QStringLiteral("Reported as suspect by 2 of 5 nodes"));
         QCOMPARE(display(NodeTableModel::LastSeen), QStringLiteral("3.0 s"));
         QCOMPARE(display(NodeTableModel::SuspectedBy), QStringLiteral("db-1, db-2 +7"));
@@ -145,7 +147,7 @@ private Q_SLOTS:
             toolTip(NodeTableModel::SuspectedBy).contains("Suspected by db-1 (reported directly)"),
             qPrintable(toolTip(NodeTableModel::SuspectedBy)));
         QVERIFY(toolTip(NodeTableModel::SuspectedBy).contains("Listed as dead by db-2"));
-        QVERIFY(accessibleSummary(record, 9000).contains("2 of 5 nodes agree"));
+        QVERIFY(accessibleSummary(record, unixTime(9000ms)).contains("2 of 5 nodes agree"));
     }
 
     void omitsAnUnknownIncarnation() {
@@ -159,7 +161,8 @@ private Q_SLOTS:
             const bool number = column >= NodeTableModel::Rtt &&
                                 column <= NodeTableModel::Incarnation &&
                                 column != NodeTableModel::SuspectedBy;
-            const auto cell = nodeCellData(makeWebNode(), column, Qt::TextAlignmentRole, 0).toInt();
+            const auto cell =
+                nodeCellData(makeWebNode(), column, Qt::TextAlignmentRole, {}).toInt();
             QCOMPARE((cell & Qt::AlignRight) != 0, number);
             QCOMPARE(nodeHeaderData(column, Qt::TextAlignmentRole).toInt(), cell);
             QVERIFY(!nodeHeaderData(column, Qt::DisplayRole).toString().isEmpty());
@@ -172,19 +175,20 @@ private Q_SLOTS:
         record.name = QStringLiteral("<img src=x>");
         record.tags = {{"<b>role</b>", "db"}};
         for (int column = 0; column < NodeTableModel::ColumnCount; ++column) {
-            const QString tip = nodeCellData(record, column, Qt::ToolTipRole, 4200).toString();
+            const QString tip =
+                nodeCellData(record, column, Qt::ToolTipRole, unixTime(4200ms)).toString();
             QVERIFY2(!tip.contains("<img") && !tip.contains("<b>"), qPrintable(tip));
         }
     }
 
     void rttToolTipShowsStatistics() {
         NodeRecord record = makeWebNode();
-        QVERIFY(nodeCellData(record, NodeTableModel::Rtt, Qt::ToolTipRole, 0)
+        QVERIFY(nodeCellData(record, NodeTableModel::Rtt, Qt::ToolTipRole, {})
                     .toString()
                     .contains("No RTT samples"));
-        record.addSample({1000, 2});
+        record.addSample({unixTime(1000ms), 2ms});
         const QString tip =
-            nodeCellData(record, NodeTableModel::Rtt, Qt::ToolTipRole, 4200).toString();
+            nodeCellData(record, NodeTableModel::Rtt, Qt::ToolTipRole, unixTime(4200ms)).toString();
         QVERIFY2(tip.contains("median 2.0 ms") && tip.contains("3.2 s ago"), qPrintable(tip));
     }
 };

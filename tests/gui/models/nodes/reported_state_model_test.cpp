@@ -6,6 +6,7 @@
 
 #include "tests/gui/support/member_view_builder.h"
 #include "tests/gui/support/test_program.h"
+#include "tests/gui/support/times.h"
 
 using namespace swimscope::gui;
 using swimscope::gui::test::MemberViewBuilder;
@@ -36,11 +37,8 @@ class ReportedStateModelTest : public QObject {
         }
         matrix.addMember("x");
         return collectReportedStates(
-            matrix, *matrix.findMember("x"), record, [](base::Instant instant) {
-                return qint64(std::chrono::duration_cast<std::chrono::milliseconds>(
-                                  instant.time_since_epoch())
-                                  .count());
-            });
+            matrix, *matrix.findMember("x"), record,
+            [](base::Instant instant) { return unixTime(instant.time_since_epoch()); });
     }
     static QStringList names(const std::vector<ReportedStateRow>& entries) {
         QStringList all;
@@ -106,7 +104,7 @@ private Q_SLOTS:
         }
         matrix.setResponding(0, false);
         const auto entries =
-            collectReportedStates(matrix, 0, {}, [](base::Instant) { return qint64(0); });
+            collectReportedStates(matrix, 0, {}, [](base::Instant) { return base::WallTime(); });
         QCOMPARE(names(entries), (QStringList{"b", "c", "a"}));
         QVERIFY(!entries[2].isResponding && !entries[2].differsFromMajority &&
                 !entries[0].differsFromMajority);
@@ -123,7 +121,7 @@ private Q_SLOTS:
                                       PolledView::make("c", wire::NodeState::Alive, 4, 1),
                                       PolledView::make("b", wire::NodeState::Suspect, 4, 2)},
                                      record);
-        model.setEntries(entries, 5000);
+        model.setEntries(entries, unixTime(5000ms));
         QCOMPARE(model.rowCount(), 3);
         QCOMPARE(model.disagreeingCount(), 1);
         const QModelIndex first = model.index(0);
@@ -135,17 +133,17 @@ private Q_SLOTS:
         QCOMPARE(first.data(Qt::AccessibleTextRole).toString(),
                  QStringLiteral("b: suspect (4) for more than 3.0 s, direct"));
         ReportedStateModel silent;
-        silent.setEntries(collect({{MemberViewBuilder("d")}}, record), 5000);
+        silent.setEntries(collect({{MemberViewBuilder("d")}}, record), unixTime(5000ms));
         QCOMPARE(silent.index(0).data(ReportedStateModel::AgeRole).toString(), QString());
         QCOMPARE(silent.index(0).data(Qt::AccessibleTextRole).toString(),
                  QStringLiteral("d: not listed"));
         QSignalSpy changed(&model, &QAbstractItemModel::dataChanged);
-        model.setEntries(entries, 5100);
+        model.setEntries(entries, unixTime(5100ms));
         QCOMPARE(changed.count(), 0);
-        model.setEntries(entries, 6100);
+        model.setEntries(entries, unixTime(6100ms));
         QCOMPARE(changed.count(), 1);
         const QPersistentModelIndex last = model.index(model.rowCount() - 1);
-        model.setEntries({entries.back()}, 7000);
+        model.setEntries({entries.back()}, unixTime(7000ms));
         QCOMPARE(last.row(), 0);
     }
 };

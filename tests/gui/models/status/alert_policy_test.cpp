@@ -2,6 +2,7 @@
 
 #include "tests/gui/support/status_builder.h"
 #include "tests/gui/support/test_program.h"
+#include "tests/gui/support/times.h"
 
 using namespace swimscope;
 using namespace swimscope::gui;
@@ -13,7 +14,7 @@ class AlertPolicyTest : public QObject {
     Q_OBJECT
 
     std::unique_ptr<AlertPolicy> m_policy;
-    qint64 m_now = 0;
+    swimscope::base::Instant m_now{};
 
     using Kind = diagnosis::FindingEvent::Kind;
 
@@ -28,7 +29,7 @@ class AlertPolicyTest : public QObject {
             if (const auto alert = m_policy->evaluate(m_now, windowActive)) {
                 lines << alert->lines.join('|');
             }
-            m_now += 1000;
+            m_now += 1s;
         }
         return lines;
     }
@@ -36,7 +37,7 @@ class AlertPolicyTest : public QObject {
 private Q_SLOTS:
     void init() {
         m_policy = std::make_unique<AlertPolicy>();
-        m_now = 0;
+        m_now = {};
     }
 
     void alertsOncePerFindingAndSeverity() {

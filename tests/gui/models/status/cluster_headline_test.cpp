@@ -15,7 +15,8 @@ class ClusterHeadlineTest : public QObject {
 
     /// Returns a clock set to noon today, so that no test time falls on another day.
     static WallClock noon() {
-        return {base::Instant{}, QDateTime(QDate::currentDate(), QTime(12, 0)).toMSecsSinceEpoch()};
+        return {base::Instant{},
+                swimscope::gui::fromDateTime(QDateTime(QDate::currentDate(), QTime(12, 0)))};
     }
     static ClusterHeadline makeHeadline(const StatusBuilder& status) {
         return {status.build(), noon()};

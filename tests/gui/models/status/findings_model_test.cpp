@@ -9,6 +9,7 @@
 #include "tests/gui/support/status_builder.h"
 #include "tests/gui/support/summary_builder.h"
 #include "tests/gui/support/test_program.h"
+#include "tests/gui/support/times.h"
 
 using namespace swimscope;
 using namespace swimscope::gui;
@@ -37,14 +38,14 @@ private Q_SLOTS:
         QCOMPARE(text.data().toString(), QStringLiteral("Node g is down"));
         QCOMPARE(model.index(0, FindingsModel::Severity).data().toString(),
                  QStringLiteral("Warning"));
-        QCOMPARE(text.data(FindingsModel::SinceRole).toLongLong(), kStart);
-        QCOMPARE(text.data(FindingsModel::UntilRole).toLongLong(), 0);
+        QCOMPARE(text.data(FindingsModel::SinceRole).value<swimscope::base::WallTime>(), kStart);
+        QCOMPARE(text.data(FindingsModel::UntilRole), QVariant());
         QCOMPARE(text.data(FindingsModel::NodesRole).toStringList(), QStringList({"g"}));
         QCOMPARE(text.data(FindingsModel::EvidenceRole).toStringList().size(), 2);
         QVERIFY(text.data(Qt::AccessibleTextRole).toString().startsWith("Warning · Active"));
         QCOMPARE(model.countBySeverity(diagnosis::Severity::Warning), 1);
         QCOMPARE(model.countBySeverity(diagnosis::Severity::Critical), 0);
-        QCOMPARE(model.updatedAt(), events.now());
+        QCOMPARE(model.updatedAt().value(), events.now());
     }
 
     void listsResolvedAfterActive() {
@@ -60,8 +61,10 @@ private Q_SLOTS:
         QCOMPARE(model.activeCount(), 1);
         QCOMPARE(model.countBySeverity(diagnosis::Severity::Warning), 1);
         const QModelIndex resolved = model.index(1, FindingsModel::Text);
-        QCOMPARE(resolved.data(FindingsModel::SinceRole).toLongLong(), kStart);
-        QCOMPARE(resolved.data(FindingsModel::UntilRole).toLongLong(), kStart + 60000);
+        QCOMPARE(resolved.data(FindingsModel::SinceRole).value<swimscope::base::WallTime>(),
+                 kStart);
+        QCOMPARE(resolved.data(FindingsModel::UntilRole).value<swimscope::base::WallTime>(),
+                 kStart + 60000ms);
         QCOMPARE(exported(model, 1)["until"].toString(),
                  QStringLiteral("2026-01-02T03:05:05.000Z"));
         QVERIFY(model.toPlainText(1).contains("ended at 2026-01-02"));

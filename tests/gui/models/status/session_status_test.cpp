@@ -7,6 +7,7 @@
 #include "tests/gui/support/member_view_builder.h"
 #include "tests/gui/support/session_settings.h"
 #include "tests/gui/support/test_program.h"
+#include "tests/gui/support/times.h"
 #include "tests/support/diagnosis_builder.h"
 
 using namespace swimscope::gui;
@@ -95,7 +96,7 @@ private Q_SLOTS:
                      {MemberViewBuilder("a").add("a"), MemberViewBuilder("b").add("a")});
         status.apply(events.take());
         QCOMPARE(status.metrics().observerCount(), 2);
-        QVERIFY(status.metrics().lastPollTime() >= swimscope::gui::test::kStart + 1000);
+        QVERIFY(status.metrics().lastPollTime() >= swimscope::gui::test::kStart + 1000ms);
     }
 
     void keepsTheProductWhileNoNodeResponds() {
@@ -250,10 +251,10 @@ private Q_SLOTS:
         totals.totalBytesReceived = 8000;
         totals.totalBytesSent = 2000;
         status.apply(events.add(totals).take());
-        const qint64 now = swimscope::gui::test::kStart + 2000;
+        const auto now = swimscope::gui::test::kStart + 2000ms;
         QCOMPARE(status.metrics().trafficRate(now).in, 4000.0);
         QCOMPARE(status.metrics().trafficRate(now).out, 1000.0);
-        QCOMPARE(status.metrics().trafficRate(now + 60'000).in, 0.0);
+        QCOMPARE(status.metrics().trafficRate(now + 60'000ms).in, 0.0);
     }
 
     void reportsNodeMetrics() {

@@ -10,6 +10,7 @@
 #include "gui/widgets/style/theme.h"
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/test_program.h"
+#include "tests/gui/support/times.h"
 #include "tests/gui/support/truncated_text.h"
 
 using namespace swimscope::gui;
@@ -56,8 +57,8 @@ private Q_SLOTS:
         recent.profile = "id";
         recent.name = "prod-eu";
         recent.settings.mode = AccessMode::Observe;
-        recent.lastUsedAt = 1;
-        m_view->setRecentClusters({recent, recent}, 120'001);
+        recent.lastUsedAt = unixTime(1ms);
+        m_view->setRecentClusters({recent, recent}, unixTime(120'001ms));
         QVERIFY(list->isVisible());
         QCOMPARE(list->count(), 2);
         QCOMPARE(list->item(0)->data(Qt::AccessibleTextRole).toString(),
@@ -69,8 +70,8 @@ private Q_SLOTS:
         QCOMPARE(requested.at(0).at(0).value<RecentCluster>().profile, QStringLiteral("id"));
         auto* title = m_view->findChild<QLabel*>("recentTitle");
         QCOMPARE(title->text(), QStringLiteral("Recent"));
-        recent.lastUsedAt = 0;
-        m_view->setRecentClusters({recent}, 120'001);
+        recent.lastUsedAt = {};
+        m_view->setRecentClusters({recent}, unixTime(120'001ms));
         QCOMPARE(title->text(), QStringLiteral("Recent and saved"));
         QCOMPARE(findUnnamedWidgets(*m_view).join('\n'), QString());
     }
@@ -80,9 +81,9 @@ private Q_SLOTS:
         recent.name = "consul-server-3.node.eu-west.cluster.local";
         recent.production = true;
         recent.settings.seeds = {"10.0.0.1:7946"};
-        recent.lastUsedAt = 1;
+        recent.lastUsedAt = unixTime(1ms);
         m_view->setStyleSheet(styleSheet(Theme::light()));
-        m_view->setRecentClusters(QList<RecentCluster>(5, recent), 120'001);
+        m_view->setRecentClusters(QList<RecentCluster>(5, recent), unixTime(120'001ms));
         for (const QSize size : {QSize(1280, 770), QSize(1024, 770), QSize(1024, 570)}) {
             m_view->resize(size);
             QCoreApplication::sendPostedEvents();
@@ -103,7 +104,7 @@ private Q_SLOTS:
         m_view->setStyleSheet(styleSheet(Theme::light()));
         RecentCluster recent;
         recent.name = "prod-eu";
-        m_view->setRecentClusters({recent, recent}, 0);
+        m_view->setRecentClusters({recent, recent}, {});
         auto* list = m_view->findChild<QListWidget*>("recentList");
         m_view->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_view.get(), kTimeoutMs));

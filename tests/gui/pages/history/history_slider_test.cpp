@@ -8,6 +8,7 @@
 
 #include "engine/recording/timeline/wall_time_scale.h"
 #include "gui/models/common/text_format.h"
+#include "gui/models/common/wall_clock.h"
 #include "gui/pages/history/history_bar.h"
 #include "gui/pages/history/history_dialogs.h"
 #include "tests/gui/support/history_builder.h"
@@ -61,8 +62,8 @@ private Q_SLOTS:
     void followsTheRangeFromTheDialog() {
         openTimeRangeDialog(*m_history, m_slider.get());
         const auto enter = [this](const char* name, int second) {
-            m_slider->findChild<QDateTimeEdit*>(name)->setDateTime(QDateTime::fromMSecsSinceEpoch(
-                swimscope::base::toUnixMilliseconds(recordedAt(second))));
+            m_slider->findChild<QDateTimeEdit*>(name)->setDateTime(
+                swimscope::gui::toDateTime(recordedAt(second)));
         };
         auto& apply = *m_slider->findChild<QPushButton*>("historyAccept");
         enter("rangeFrom", 20);
@@ -89,8 +90,7 @@ private Q_SLOTS:
         QVERIFY(m_history->cursor() == recordedAt(0));
         QVERIFY(QAccessible::queryAccessibleInterface(m_slider.get())
                     ->text(QAccessible::Description)
-                    .contains(
-                        TextFormat::shortTime(swimscope::base::toUnixMilliseconds(recordedAt(0)))));
+                    .contains(TextFormat::shortTime(recordedAt(0))));
         QTest::keyClick(m_slider.get(), Qt::Key_Left);
         QCOMPARE(m_steps, QList<bool>{false});
         QTest::keyClick(m_slider.get(), Qt::Key_End);

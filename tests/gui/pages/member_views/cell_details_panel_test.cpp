@@ -5,6 +5,7 @@
 
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/test_program.h"
+#include "tests/gui/support/times.h"
 
 using namespace swimscope;
 using namespace swimscope::gui;
@@ -38,7 +39,7 @@ private Q_SLOTS:
         facts.suspectedBy = QStringList{"c", "a"};
         CellDetailsPanel panel;
         panel.show();
-        panel.setDetails(facts, 1000);
+        panel.setDetails(facts, unixTime(1000ms));
         QCOMPARE(text(panel, "viewPair"), QStringLiteral("b as reported by a"));
         QCOMPARE(text(panel, "viewCaption"), QStringLiteral("suspect at incarnation 3"));
         QVERIFY(text(panel, "viewFirst").startsWith("c at "));
@@ -46,7 +47,7 @@ private Q_SLOTS:
         QCOMPARE(text(panel, "viewSuspectedBy"), QStringLiteral("c, a"));
         QCOMPARE(text(panel, "viewAgree"), QStringLiteral("2 of 3"));
         QVERIFY(!panel.findChild<QLabel*>("viewSelfReported")->isVisible());
-        panel.setDetails(std::nullopt, 1000);
+        panel.setDetails(std::nullopt, unixTime(1000ms));
         QVERIFY(!panel.findChild<QLabel*>("viewPair")->isVisible());
     }
 };

@@ -92,7 +92,7 @@ private Q_SLOTS:
         m_view->selectCell("x", "c");
         m_view->hide();
         m_model->clear();
-        m_view->tick(0);
+        m_view->tick({});
         m_view->show();
         QVERIFY(find<QLabel>("memberViewsEmpty").isVisible());
         QVERIFY(m_view->selectedText().isEmpty());

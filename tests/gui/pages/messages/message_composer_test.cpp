@@ -276,7 +276,7 @@ private Q_SLOTS:
         m_composer->setNodeMatcher([](const NodeFilter& filter, const QString& name) {
             NodeRecord record;
             record.tags = {{"role", name.section('-', 0, 0).toStdString()}};
-            return filter.matches(record, 0);
+            return filter.matches(record, {});
         });
         editor().setPlainText("x");
         QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);

@@ -7,6 +7,7 @@
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/summary_builder.h"
 #include "tests/gui/support/test_program.h"
+#include "tests/gui/support/times.h"
 
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
@@ -56,7 +57,7 @@ private Q_SLOTS:
         QVERIFY(chart->valueAxis().to >= 22.94);
 
         // This ping is later than the end of the recording.
-        events.after(swimscope::base::toUnixMilliseconds(SummaryBuilder::at(601)) - events.now());
+        events.after((SummaryBuilder::at(601) - events.now()) / 1ms);
         nodes.apply(events.probeAcked("n1", 61.5).take());
         view.tick(events.now());
         QCOMPARE(nodes.index(nodes.findRow("n1"), NodeTableModel::Rtt).data(), "61.5 ms");
@@ -67,7 +68,7 @@ private Q_SLOTS:
     void reportsUnansweredPingsInsteadOfEmptyStatistics() {
         RoundTripSection section;
         NodeRecord record;
-        record.rtt = {{1000, -1}, {2000, -1}};
+        record.rtt = {{unixTime(1s), std::nullopt}, {unixTime(2s), std::nullopt}};
         section.showNode(record, std::nullopt, 3000);
         QVERIFY(section.findChild<QLabel*>("rttNumbers")->text().startsWith("No response"));
     }

@@ -8,6 +8,7 @@
 
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/test_program.h"
+#include "tests/gui/support/times.h"
 
 using namespace swimscope::gui;
 namespace poller = swimscope::poller;
@@ -33,9 +34,9 @@ class ReportedStatesViewTest : public QObject {
 private Q_SLOTS:
     void isHiddenWithoutReports() {
         ReportedStatesView list;
-        list.setReportedStates({}, 0);
+        list.setReportedStates({}, {});
         QVERIFY(list.isHidden());
-        list.setReportedStates(makeReports(3), 0);
+        list.setReportedStates(makeReports(3), {});
         QVERIFY(!list.isHidden());
         QCOMPARE(list.findChild<QLabel*>("reportedByCount")->text(),
                  QStringLiteral("1 of 3 node(s) disagree with the majority"));
@@ -43,10 +44,10 @@ private Q_SLOTS:
 
     void limitsVisibleRows() {
         ReportedStatesView list;
-        list.setReportedStates(makeReports(4), 0);
+        list.setReportedStates(makeReports(4), {});
         const auto* view = list.findChild<QListView*>("reportedByList");
         const int four = view->height();
-        list.setReportedStates(makeReports(200), 0);
+        list.setReportedStates(makeReports(200), {});
         QCOMPARE(view->height(), four * 2);
         QCOMPARE(view->model()->rowCount(), 200);
     }
@@ -55,7 +56,7 @@ private Q_SLOTS:
         ReportedStatesView list;
         list.resize(300, 260);
         list.setVisible(true);
-        list.setReportedStates(makeReports(3), 0);
+        list.setReportedStates(makeReports(3), {});
         QSignalSpy selected(&list, &ReportedStatesView::observerSelected);
         auto* view = list.findChild<QListView*>("reportedByList");
         const QRect second = view->visualRect(view->model()->index(1, 0));
@@ -74,7 +75,7 @@ private Q_SLOTS:
         std::vector<ReportedStateRow> some = makeReports(3);
         some[1].listed = false;
         some[2].metadataDiffers = true;
-        list.setReportedStates(some, 5000);
+        list.setReportedStates(some, unixTime(5000ms));
         QVERIFY(!list.grab().isNull());
     }
 };

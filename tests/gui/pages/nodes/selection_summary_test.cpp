@@ -9,6 +9,7 @@
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/status_builder.h"
 #include "tests/gui/support/test_program.h"
+#include "tests/gui/support/times.h"
 
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
@@ -53,7 +54,7 @@ private Q_SLOTS:
         const auto* message = summary.findChild<QLabel*>("summaryMessage");
         QVERIFY(message->text().contains("10.0.0.1:7946"));
         summary.setNode("db-1");
-        summary.tick(m_builder.now() + 1000);
+        summary.tick(m_builder.now() + 1000ms);
         QCOMPARE(summary.findChild<QLabel*>("summaryName")->text(), QStringLiteral("db-1"));
         QVERIFY2(message->text().contains("Suspect for"), qPrintable(message->text()));
         QCOMPARE(summary.property("banner").toString(), QStringLiteral("suspect"));

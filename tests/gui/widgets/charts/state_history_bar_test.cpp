@@ -2,6 +2,7 @@
 
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/test_program.h"
+#include "tests/gui/support/times.h"
 
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
@@ -11,11 +12,11 @@ class StateHistoryBarTest : public QObject {
     Q_OBJECT
 
     static std::vector<StateSpan> unhealthyHistory() {
-        return {{0, {Verdict::Alive}, 1},
-                {100'000, {Verdict::Suspect}, 1},
-                {150'000, {Verdict::Alive}, 2},
-                {180'000, {Verdict::Suspect}, 2},
-                {190'000, {Verdict::Dead}, 2}};
+        return {{unixTime(0s), {Verdict::Alive}, 1},
+                {unixTime(100s), {Verdict::Suspect}, 1},
+                {unixTime(150s), {Verdict::Alive}, 2},
+                {unixTime(180s), {Verdict::Suspect}, 2},
+                {unixTime(190s), {Verdict::Dead}, 2}};
     }
 
 private Q_SLOTS:
@@ -28,7 +29,7 @@ private Q_SLOTS:
 
     void countsSuspicions() {
         StateHistoryBar strip;
-        strip.setHistory(unhealthyHistory(), 200'000);
+        strip.setHistory(unhealthyHistory(), unixTime(200'000ms));
         QCOMPARE(strip.suspicionCount(), 2);
         QVERIFY(strip.accessibleDescription().contains("2"));
         QVERIFY(!strip.accessibleName().isEmpty());
@@ -36,7 +37,7 @@ private Q_SLOTS:
 
     void describesRecentSpansForScreenReader() {
         StateHistoryBar strip;
-        strip.setHistory(unhealthyHistory(), 200'000);
+        strip.setHistory(unhealthyHistory(), unixTime(200'000ms));
         const QString description = strip.accessibleDescription();
         QVERIFY2(description.indexOf("dead for") > 0 &&
                      description.indexOf("dead for") < description.indexOf("suspect for"),
@@ -44,18 +45,18 @@ private Q_SLOTS:
         QVERIFY(description.contains("incarnation 2"));
         std::vector<StateSpan> years;
         for (int i = 0; i < 150; ++i) {
-            years.push_back({i * 1000, {Verdict::Suspect}, 1});
+            years.push_back({unixTime(i * 1s), {Verdict::Suspect}, 1});
         }
-        strip.setHistory(years, 200'000);
+        strip.setHistory(years, unixTime(200'000ms));
         QCOMPARE(strip.accessibleDescription().count("suspect for"), 10);
     }
 
     void drawsUnhealthySpansThicker() {
         StateHistoryBar strip;
         strip.resize(300, strip.height());
-        strip.setHistory({{0, {Verdict::Alive}, 1}}, 200'000);
+        strip.setHistory({{unixTime(0s), {Verdict::Alive}, 1}}, unixTime(200'000ms));
         const QImage baseline = grabImage(strip);
-        strip.setHistory(unhealthyHistory(), 200'000);
+        strip.setHistory(unhealthyHistory(), unixTime(200'000ms));
         const QImage image = grabImage(strip);
         const QColor background = baseline.pixelColor(0, 0);
         QVERIFY(countPaintedPixels(image, background) > countPaintedPixels(baseline, background));
@@ -64,7 +65,7 @@ private Q_SLOTS:
     void zoomsByKeyAndWheel() {
         StateHistoryBar strip;
         strip.resize(300, strip.height());
-        strip.setHistory(unhealthyHistory(), 200'000);
+        strip.setHistory(unhealthyHistory(), unixTime(200'000ms));
         const QImage full = grabImage(strip);
         QTest::keyClick(&strip, Qt::Key_Plus);
         QVERIFY(grabImage(strip) != full);
