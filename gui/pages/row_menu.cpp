@@ -74,7 +74,7 @@ void RowMenu::open(QAbstractScrollArea& view, TablePage& page, const QPoint& at)
 }
 
 void RowMenu::updateAcknowledgeButton(QAbstractButton& button, const Acknowledgment& state) {
-    button.setVisible(!state.findingId.isEmpty());
+    button.setVisible(state.findingId.has_value());
     if (state.isSet) {
         button.setText(tr("Undo acknowledgment"));
     } else {

@@ -54,8 +54,8 @@ QString MessageDraft::error() const {
         return message.delivery == Delivery::Query ? tr("Enter a name for the query.")
                                                    : tr("Enter a name for the user event.");
     }
-    if (!payloadError.isEmpty()) {
-        return payloadError;
+    if (payloadError) {
+        return *payloadError;
     }
     if (message.payload.isEmpty() && (isDirect || message.delivery == Delivery::Broadcast)) {
         return tr("The message is empty.");

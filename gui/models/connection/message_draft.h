@@ -23,8 +23,8 @@ public:
     static constexpr qsizetype kMaxTotalBytes = 64 << 20;
 
     OutgoingMessage message;
-    /// Why the payload could not be read from the editor, or an empty string.
-    QString payloadError;
+    /// Why the payload could not be read from the editor.
+    std::optional<QString> payloadError;
     MessageSizeLimits limits;
     NodeApplicationMap applications;
 

@@ -46,7 +46,7 @@ QString describeExpectedValue(const FilterField& field) {
 }  // namespace
 
 bool FilterTerm::matchesText(const QString& text) const {
-    if (field == kFreeText || token.comparison == u"~") {
+    if (!field || token.comparison == u"~") {
         return text.contains(token.value, Qt::CaseInsensitive);
     }
     return text.compare(token.value, Qt::CaseInsensitive) == 0;
@@ -133,7 +133,7 @@ private:
             }
             return inner;
         }
-        FilterTerm term{FilterTerm::kFreeText, m_tokens[m_pos++], {}};
+        FilterTerm term{std::nullopt, m_tokens[m_pos++], {}};
         if (!term.token.field.isEmpty()) {
             resolveField(term);
         }

@@ -14,7 +14,7 @@ struct FilterField {
     /// A Keyword is one of `values`. A Duration is in seconds or has a suffix (ms, s, m, h, d).
     enum Type { Text, Keyword, Number, Percentage, Duration };
 
-    /// Copied to FilterTerm::field. Not negative.
+    /// Copied to FilterTerm::field.
     int id = 0;
     /// Lowercase. The name "tag.NAME" stands for every field that starts with "tag.".
     QString name;
@@ -26,15 +26,14 @@ using FilterFields = std::vector<FilterField>;
 
 /// One condition of a filter.
 struct FilterTerm {
-    static constexpr int kFreeText = -1;
-
     /// Ignores case. Free text and the operator `~` match a substring.
     bool matchesText(const QString& text) const;
     bool matchesAny(const QStringList& texts) const;
     /// A missing value never matches. A duration is in milliseconds.
     bool matchesNumber(std::optional<double> actual) const;
 
-    int field = kFreeText;
+    /// A FilterField::id. Unset for free text.
+    std::optional<int> field;
     FilterToken token;
     /// Set if the value is a number.
     std::optional<double> number;

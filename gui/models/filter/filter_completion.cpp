@@ -20,13 +20,13 @@ qsizetype findTermStart(const QString& text) {
     return start;
 }
 
-qsizetype findOperator(const QString& term) {
+std::optional<qsizetype> findOperator(const QString& term) {
     for (qsizetype i = 0; i < term.size(); ++i) {
         if (QStringLiteral(":=~<>").contains(term[i])) {
             return i;
         }
     }
-    return -1;
+    return std::nullopt;
 }
 
 /// Returns the field's name with the operator that a user most likely wants.
@@ -48,8 +48,9 @@ FilterCompletion completeFilter(const QString& text, const FilterFields& fields)
     FilterCompletion completion;
     const qsizetype start = findTermStart(text);
     const QString term = text.mid(start);
-    const qsizetype comparison = findOperator(term);
-    completion.from = start + comparison + 1;
+    const std::optional<qsizetype> comparison = findOperator(term);
+    completion.from = comparison ? start + *comparison + 1 : start;
+    const QString fieldName = comparison ? term.left(*comparison) : term;
     if (term.isEmpty()) {
         return completion;
     }
@@ -57,16 +58,16 @@ FilterCompletion completeFilter(const QString& text, const FilterFields& fields)
     typed.remove(QLatin1Char('"'));
     QStringList candidates;
     for (const FilterField& field : fields) {
-        if (comparison < 0 && field.name != u"tag.NAME") {
+        if (!comparison && field.name != u"tag.NAME") {
             candidates << makeFieldCandidate(field);
-        } else if (field.name.compare(term.left(comparison), Qt::CaseInsensitive) == 0) {
+        } else if (field.name.compare(fieldName, Qt::CaseInsensitive) == 0) {
             candidates << field.values;
         }
     }
     for (const QString& candidate : candidates) {
         const bool matches = candidate.startsWith(typed, Qt::CaseInsensitive) && candidate != typed;
         if (matches && completion.candidates.size() < kMaxCandidates) {
-            completion.candidates << (comparison < 0 ? candidate : quoteFilterValue(candidate));
+            completion.candidates << (comparison ? quoteFilterValue(candidate) : candidate);
         }
     }
     return completion;

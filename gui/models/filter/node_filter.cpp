@@ -24,12 +24,20 @@ QStringList stateKeywords() {
     return keywords << QStringLiteral("failed");
 }
 
+bool matchesNodeText(const FilterTerm& term, const NodeRecord& node) {
+    if (term.matchesText(node.name) || term.matchesText(node.address)) {
+        return true;
+    }
+    const bool matchesState =
+        term.matchesText(stateText(node)) || term.matchesText(node.serfStatus);
+    return matchesState || term.matchesText(node.pod) || term.matchesText(tagsText(node));
+}
+
 bool matchesNode(const FilterTerm& term, const NodeRecord& node, base::WallTime now) {
-    switch (term.field) {
-        case FilterTerm::kFreeText:
-            return term.matchesText(node.name) || term.matchesText(node.address) ||
-                   term.matchesText(stateText(node)) || term.matchesText(node.serfStatus) ||
-                   term.matchesText(node.pod) || term.matchesText(tagsText(node));
+    if (!term.field) {
+        return matchesNodeText(term, node);
+    }
+    switch (*term.field) {
         case NodeTableModel::StateColumn:
             return term.matchesText(QLatin1String(memberStateName(node.state()))) ||
                    (node.state() == MemberState::Dead &&
@@ -49,7 +57,7 @@ bool matchesNode(const FilterTerm& term, const NodeRecord& node, base::WallTime 
         return node.observerCount() > 0 &&
                term.matchesText(QLatin1String(node.hasDisagreement() ? "partial" : "all"));
     }
-    const NodeColumn& column = nodeColumn(term.field);
+    const NodeColumn& column = nodeColumn(*term.field);
     return column.number != nullptr ? term.matchesNumber(column.number(node, now))
                                     : term.matchesText(column.text(node, now));
 }

@@ -399,12 +399,12 @@ bool EventLogModel::matches(const EventLine& line) const {
         return false;
     }
     return m_filter.matches([&](const FilterTerm& term) {
-        if (term.field == FilterTerm::kFreeText) {
+        if (!term.field) {
             return term.matchesAny({line.detailText(), line.node, line.kind, line.source}) ||
                    term.matchesText(cellText(line, Time));
         }
         return term.field == Node ? term.matchesAny(line.nodeNames)
-                                  : term.matchesText(cellText(line, term.field));
+                                  : term.matchesText(cellText(line, *term.field));
     });
 }
 

@@ -308,7 +308,7 @@ QString MessageLogModel::displayText(const LoggedMessage& logged, int column) co
 }
 
 bool MessageLogModel::matches(const LoggedMessage& logged, const FilterTerm& term) const {
-    if (term.field != FilterTerm::kFreeText) {
+    if (term.field) {
         const bool isPeer = term.matchesAny(logged.content.nodes);
         const bool isFrom =
             !logged.outgoing &&

@@ -104,7 +104,10 @@ bool matchesFreeText(const LoggedPacket& logged, const FilterTerm& term) {
 
 bool matchesPacket(const LoggedPacket& logged, const FilterTerm& term) {
     const capture::Packet& packet = logged.packet;
-    switch (term.field) {
+    if (!term.field) {
+        return matchesFreeText(logged, term);
+    }
+    switch (*term.field) {
         case PacketLogModel::Direction:
             return term.matchesText(directionName(packet));
         case PacketLogModel::Peer:

@@ -239,9 +239,8 @@ void MemberViewsModel::findFirstReport(std::size_t member, ViewCellDetails& deta
     const auto consider = [&](const std::string& reporter, base::Instant at, bool viaGossip) {
         if (!first || at < *first) {
             first = at;
-            details.firstReporter = TextFormat::nodeName(reporter);
-            details.firstReportAt = m_snapshot->clock.toWallTime(at);
-            details.firstReportViaGossip = viaGossip;
+            details.firstReport = ViewCellDetails::FirstReport{
+                TextFormat::nodeName(reporter), m_snapshot->clock.toWallTime(at), viaGossip};
         }
     };
     if (const auto suspected = m_suspicions.find(matrix.members()[member]);

@@ -36,13 +36,16 @@ struct ViewCellDetails {
     int agreeing = 0;
     int observers = 0;
     diagnosis::NodeVerdict verdict;
-    /// First node to report this node as suspect or dead. Empty if the transition was not observed.
-    QString firstReporter;
-    base::WallTime firstReportAt{};
-    bool firstReportViaGossip = false;
+    struct FirstReport {
+        QString reporter;
+        base::WallTime at{};
+        bool viaGossip = false;
+    };
+    /// First report of this node as suspect or dead. Unset if the transition was not observed.
+    std::optional<FirstReport> firstReport;
     QStringList suspectedBy;
-    /// Reason why the observer's response is incomplete. Empty if it is complete.
-    QString partialResponseReason;
+    /// Reason why the observer's response is incomplete. Unset if it is complete.
+    std::optional<QString> partialResponseReason;
 };
 
 /// Model of the member view matrix. Each row is a node. Disputed nodes come first and are ordered

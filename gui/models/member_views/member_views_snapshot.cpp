@@ -219,9 +219,12 @@ bool MemberViewsSnapshot::hasEntryChanged(int row, int column) const {
     return matrix().hasEntryChanged(nodeAt(row), observerAt(column));
 }
 
-QString MemberViewsSnapshot::partialResponseReason(int column) const {
+std::optional<QString> MemberViewsSnapshot::partialResponseReason(int column) const {
     const poller::MemberView& view = *matrix().view(observerAt(column));
-    return view.partial ? translatePhrase(view.reason) : QString();
+    if (!view.partial || view.reason.empty()) {
+        return std::nullopt;
+    }
+    return translatePhrase(view.reason);
 }
 
 base::WallTime MemberViewsSnapshot::responseTime(int column) const {

@@ -64,8 +64,8 @@ struct MemberViewsSnapshot {
     bool isSelf(int row, int column) const;
     /// Returns true if the entry differs from the observer's previous member list.
     bool hasEntryChanged(int row, int column) const;
-    /// Returns the reason why the observer's response is incomplete, or an empty string.
-    QString partialResponseReason(int column) const;
+    /// Returns the reason why the observer's response is incomplete, if there is one.
+    std::optional<QString> partialResponseReason(int column) const;
     bool isPartialResponse(int column) const { return matrix().view(observerAt(column))->partial; }
     /// Returns true if the column's observer has stopped responding, so its view no longer counts.
     bool isStale(int column) const { return !matrix().isResponding(observerAt(column)); }

@@ -66,13 +66,13 @@ QString MemberViewsText::stateExplanation(const ViewCellDetails& details) {
 }
 
 QString MemberViewsText::describeFirstReport(const ViewCellDetails& details) {
-    if (details.firstReporter.isEmpty()) {
+    if (!details.firstReport) {
         return {};
     }
-    const QString time = TextFormat::timeOfDay(details.firstReportAt);
-    return details.firstReportViaGossip
-               ? tr("%1 at %2 (via gossip)").arg(details.firstReporter, time)
-               : tr("%1 at %2 (via push/pull)").arg(details.firstReporter, time);
+    const ViewCellDetails::FirstReport& report = *details.firstReport;
+    const QString time = TextFormat::timeOfDay(report.at);
+    return report.viaGossip ? tr("%1 at %2 (via gossip)").arg(report.reporter, time)
+                            : tr("%1 at %2 (via push/pull)").arg(report.reporter, time);
 }
 
 QString MemberViewsText::pollSummary(const diagnosis::ResponseCount& responses,

@@ -23,9 +23,10 @@ bool matchesStateRow(const FilterTerm& term, const diagnosis::StateRow& row) {
         return names ? term.matchesAny(TextFormat::nodeNames(*names))
                      : term.matchesText(stateValueText(cell.value));
     };
-    return term.field == FilterTerm::kFreeText
-               ? std::ranges::any_of(row.cells, matches)
-               : matches(row.cells[static_cast<std::size_t>(term.field)]);
+    if (!term.field) {
+        return std::ranges::any_of(row.cells, matches);
+    }
+    return matches(row.cells[static_cast<std::size_t>(*term.field)]);
 }
 
 struct StateValueExporter {

@@ -16,8 +16,8 @@ struct Acknowledgment {
     Acknowledgment() = default;
     Acknowledgment(const diagnosis::Finding& finding, const diagnosis::ClusterStatus& status);
 
-    /// Empty if there is no active finding to acknowledge.
-    QString findingId;
+    /// Unset if there is no active finding to acknowledge.
+    std::optional<QString> findingId;
     /// If true, the button undoes the acknowledgment.
     bool isSet = false;
     /// True if all culprits are known only from the history. The button then removes them.

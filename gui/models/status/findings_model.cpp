@@ -207,7 +207,7 @@ void FindingsModel::updateRows() {
     if (!std::ranges::equal(rows, m_rows, hasSameLayout)) {
         changeRows(
             update, [this](int row) { return keyAt(row); },
-            [this](const QString& key) { return findRow(key); });
+            [this](const std::optional<QString>& key) { return key ? findRow(*key) : -1; });
     } else if (!rows.empty()) {
         update();
         Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));
@@ -242,9 +242,9 @@ int FindingsModel::countBySeverity(diagnosis::Severity severity) const {
         }));
 }
 
-QString FindingsModel::keyAt(int row) const {
+std::optional<QString> FindingsModel::keyAt(int row) const {
     if (row < 0 || row >= rowCount()) {
-        return {};
+        return std::nullopt;
     }
     return TextFormat::nodeName(m_rows[static_cast<std::size_t>(row)].finding->id);
 }

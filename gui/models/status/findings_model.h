@@ -67,8 +67,8 @@ public:
     int activeCount() const;
     /// Returns the number of active findings with the given severity.
     int countBySeverity(diagnosis::Severity severity) const;
-    /// Returns the ID of the row's finding, or an empty string if `row` is out of range.
-    QString keyAt(int row) const;
+    /// Returns the ID of the row's finding, or nullopt if `row` is out of range.
+    std::optional<QString> keyAt(int row) const;
     /// Returns the row with the given key, or -1 if there is none.
     int findRow(const QString& key) const;
     /// Marks the session as ended, so the headline is shown as historical.

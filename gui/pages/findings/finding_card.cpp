@@ -70,7 +70,9 @@ QWidget* FindingCard::makeBody() {
         makeCardSection(body, QStringLiteral("findingCandidates"), tr("Possible causes"));
     m_acknowledge = makeButton(body, QStringLiteral("findingAcknowledge"));
     connect(m_acknowledge, &QPushButton::clicked, this, [this] {
-        Q_EMIT acknowledgeRequested({m_acknowledgment.findingId}, !m_acknowledgment.isSet);
+        if (m_acknowledgment.findingId) {
+            Q_EMIT acknowledgeRequested({*m_acknowledgment.findingId}, !m_acknowledgment.isSet);
+        }
     });
     for (QLabel* label : {m_title, m_stages, m_evidence, m_candidates, m_advice}) {
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);

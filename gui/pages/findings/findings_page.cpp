@@ -142,7 +142,7 @@ FindingsPage::FindingsPage(FindingsModel& model, QWidget* parent)
     const auto requestStart = [this] {
         if (selectedRow() >= 0) {
             m_replayedId = m_model.keyAt(selectedRow());
-            Q_EMIT startRequested(QString(m_replayedId));
+            Q_EMIT startRequested(m_replayedId.value_or(QString()));
         }
     };
     onRowActivated(*m_list, requestStart);
@@ -280,8 +280,9 @@ void FindingsPage::applyFilter() {
     m_list->setVisible(first >= 0);
     m_card->setVisible(first >= 0);
     m_checks->setVisible(first < 0);
-    if (const int row = m_model.findRow(m_replayedId); row >= 0 && row < activeCount) {
-        m_replayedId.clear();
+    if (const int row = m_replayedId ? m_model.findRow(*m_replayedId) : -1;
+        row >= 0 && row < activeCount) {
+        m_replayedId.reset();
         select(row);
     }
     if (first >= 0 && (selectedRow() < 0 || m_list->isRowHidden(selectedRow()))) {

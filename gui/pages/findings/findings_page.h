@@ -60,7 +60,7 @@ private:
     FindingCard* m_card;
     ChecksPanel* m_checks;
     /// The finding to select again once the replay has reached it. Its row is removed in between.
-    QString m_replayedId;
+    std::optional<QString> m_replayedId;
     base::WallTime m_now{};
 };
 

@@ -90,7 +90,9 @@ HeadlineBar::HeadlineBar(const FindingsModel& model, QWidget* parent)
     m_acknowledge->hide();
     connect(m_acknowledge, &QPushButton::clicked, this, [this] {
         const Acknowledgment current = m_model.headline().acknowledgment();
-        Q_EMIT acknowledgeRequested({current.findingId}, !current.isSet);
+        if (current.findingId) {
+            Q_EMIT acknowledgeRequested({*current.findingId}, !current.isSet);
+        }
     });
     connect(&model, &FindingsModel::statusUpdated, this, &HeadlineBar::refresh);
     connect(&Zoom::instance(), &Zoom::changed, this, &HeadlineBar::fitHeight);

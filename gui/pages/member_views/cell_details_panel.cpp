@@ -193,7 +193,7 @@ void CellDetailsPanel::showDetails() {
     m_grid->setRow(SuspectedBy, tr("Suspected by"), TextFormat::joinList(details.suspectedBy));
     m_grid->setRow(Agree, tr("Agreement"),
                    tr("%1 of %2").arg(details.agreeing).arg(details.observers));
-    m_grid->setRow(Partial, tr("Partial"), details.partialResponseReason);
+    m_grid->setRow(Partial, tr("Partial"), details.partialResponseReason.value_or(QString()));
     m_explanation->setText(MemberViewsText::stateExplanation(details));
     m_banner->setVisible(!m_explanation->text().isEmpty());
 }

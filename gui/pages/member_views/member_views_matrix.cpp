@@ -96,9 +96,8 @@ QString MemberViewsMatrix::cellText(int row, int column) const {
     if (m_model.snapshot().hasEntryChanged(row, column)) {
         text += QLatin1Char('\n') + tr("Changed since the previous response");
     }
-    if (const QString reason = m_model.snapshot().partialResponseReason(column);
-        !reason.isEmpty()) {
-        text += QLatin1Char('\n') + tr("Partial response: %1").arg(reason);
+    if (const auto reason = m_model.snapshot().partialResponseReason(column)) {
+        text += QLatin1Char('\n') + tr("Partial response: %1").arg(*reason);
     }
     return text;
 }

@@ -278,7 +278,9 @@ MessageDraft MessageComposer::draft() const {
         message.nodes = isQuery && recipients.isAll ? QStringList() : recipients.nodes;
     }
     MessageDraft result = toDraft(message);
-    result.payloadError = payload ? QString() : m_editor->inputError();
+    if (!payload) {
+        result.payloadError = m_editor->inputError();
+    }
     return result;
 }
 
@@ -329,9 +331,8 @@ void MessageComposer::refresh() {
     m_unlock->setVisible(!m_unlock->text().isEmpty());
     // Do not style the text as an error if the user has not entered a payload yet or sending is
     // locked.
-    const bool isInputError =
-        !lock && !error.isEmpty() &&
-        (refused || !message.payload.isEmpty() || !current.payloadError.isEmpty());
+    const bool isInputError = !lock && !error.isEmpty() &&
+                              (refused || !message.payload.isEmpty() || current.payloadError);
     const bool showsGuarantees =
         message.delivery == events::Delivery::Broadcast && !lock && !isInputError;
     m_editor->setError(showsGuarantees

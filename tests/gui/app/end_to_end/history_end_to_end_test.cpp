@@ -149,7 +149,7 @@ private Q_SLOTS:
         QVERIFY(!m_fixture->find<QWidget>("replayBanner").isVisible());
         QVERIFY2(QDir(m_folder->path()).isEmpty(), "A demo must be recorded in memory");
 
-        const QString key = bridge().findings().keyAt(0);
+        const QString key = bridge().findings().keyAt(0).value();
         m_fixture->window->showView(SideBar::Findings);
         moveCursor([this] { m_fixture->find<QPushButton>("findingStart").click(); });
         QVERIFY(hasActiveFinding(key));
@@ -337,7 +337,7 @@ private Q_SLOTS:
         m_fixture->advance(kDetectionTime);
         QCOMPARE(deadCount(), 1);
         QVERIFY(bridge().findings().headline().isAlarm());
-        const QString id = bridge().findings().keyAt(0);
+        const QString id = bridge().findings().keyAt(0).value();
         const auto countDeaths = [this] {
             return rows(bridge().events(), {EventLogModel::Kind}).count("dead");
         };

@@ -111,7 +111,9 @@ private Q_SLOTS:
         memberViewsPage().selectNode(QStringLiteral("s3"));
         QTRY_VERIFY_WITH_TIMEOUT(model.findRow(QStringLiteral("s3")) >= 0, kTimeoutMs);
         const auto firstReporter = [&] {
-            return model.cellDetails(model.findRow(QStringLiteral("s3")), 0).firstReporter;
+            const auto report =
+                model.cellDetails(model.findRow(QStringLiteral("s3")), 0).firstReport;
+            return report ? report->reporter : QString();
         };
         QTRY_VERIFY_WITH_TIMEOUT(!firstReporter().isEmpty(), kTimeoutMs);
         QVERIFY2(firstReporter() == "s1" || firstReporter() == "s2", qPrintable(firstReporter()));

@@ -96,8 +96,8 @@ private Q_SLOTS:
         applyAndRefresh(model, events);
         const ViewCellDetails details =
             model.cellDetails(model.findRow("b"), model.snapshot().findColumn("a"));
-        QCOMPARE(details.firstReporter, QStringLiteral("a"));
-        QCOMPARE(details.firstReportAt, noticed);
+        QCOMPARE(details.firstReport.value().reporter, QStringLiteral("a"));
+        QCOMPARE(details.firstReport.value().at, noticed);
         QCOMPARE(details.since, noticed);
         QVERIFY(details.selfReported && details.selfReported->state == wire::NodeState::Alive);
     }
@@ -160,8 +160,9 @@ private Q_SLOTS:
         applyAndRefresh(model, events);
         QVERIFY(model.snapshot().isPartialResponse(model.snapshot().findColumn("a")));
         QVERIFY(!model.snapshot().isPartialResponse(model.snapshot().findColumn("b")));
-        QCOMPARE(model.cellDetails(0, model.snapshot().findColumn("a")).partialResponseReason,
-                 QStringLiteral("truncated response"));
+        QCOMPARE(
+            model.cellDetails(0, model.snapshot().findColumn("a")).partialResponseReason.value(),
+            QStringLiteral("truncated response"));
         QVERIFY(toTsv(model.exportRows({0})).contains("truncated response"));
     }
 

@@ -38,10 +38,10 @@ private Q_SLOTS:
     void describesFirstReporter() {
         ViewCellDetails details;
         QCOMPARE(MemberViewsText::describeFirstReport(details), QString());
-        details.firstReporter = QStringLiteral("db-1");
+        details.firstReport = ViewCellDetails::FirstReport{QStringLiteral("db-1")};
         QVERIFY(MemberViewsText::describeFirstReport(details).startsWith("db-1 at "));
         QVERIFY(MemberViewsText::describeFirstReport(details).endsWith("(via push/pull)"));
-        details.firstReportViaGossip = true;
+        details.firstReport->viaGossip = true;
         QVERIFY(MemberViewsText::describeFirstReport(details).startsWith("db-1 at "));
         QVERIFY(MemberViewsText::describeFirstReport(details).endsWith("(via gossip)"));
     }

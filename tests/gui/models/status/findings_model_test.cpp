@@ -106,7 +106,7 @@ private Q_SLOTS:
         const QPersistentModelIndex selected = model.index(0, 0);
         model.apply(events.add(events::StatusUpdated{StatusBuilder().dead("g")}).take());
         QCOMPARE(selected.row(), 0);
-        const QString key = model.keyAt(0);
+        const QString key = model.keyAt(0).value();
         model.apply(events.add(events::StatusUpdated{StatusBuilder().dead("f").dead("g")}).take());
         QCOMPARE(selected.row(), 1);
         QCOMPARE(model.findRow(key), 1);

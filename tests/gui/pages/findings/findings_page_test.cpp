@@ -125,7 +125,7 @@ private Q_SLOTS:
         QVERIFY(button.isVisible());
         QSignalSpy requested(&view, &FindingsPage::acknowledgeRequested);
         button.click();
-        QCOMPARE(requested.at(0).at(0).toStringList(), QStringList{model.keyAt(0)});
+        QCOMPARE(requested.at(0).at(0).toStringList(), QStringList{model.keyAt(0).value()});
         QVERIFY(requested.at(0).at(1).toBool());
         model.apply(builder
                         .add(events::StatusUpdated{

@@ -103,7 +103,7 @@ private Q_SLOTS:
         QSignalSpy pressed(m_bar, &QAbstractButton::clicked);
         QSignalSpy requested(m_bar, &HeadlineBar::acknowledgeRequested);
         QTest::mouseClick(m_bar->findChild<QPushButton*>("headlineAcknowledge"), Qt::LeftButton);
-        QCOMPARE(requested.at(0).at(0).toStringList(), QStringList{m_model.keyAt(0)});
+        QCOMPARE(requested.at(0).at(0).toStringList(), QStringList{m_model.keyAt(0).value()});
         QCOMPARE(pressed.count(), 0);
     }
 

@@ -35,7 +35,7 @@ private Q_SLOTS:
         facts.cell.incarnation = 3;
         facts.observers = 3;
         facts.agreeing = 2;
-        facts.firstReporter = QStringLiteral("c");
+        facts.firstReport = ViewCellDetails::FirstReport{QStringLiteral("c")};
         facts.suspectedBy = QStringList{"c", "a"};
         CellDetailsPanel panel;
         panel.show();
