@@ -169,10 +169,13 @@ void SessionBridge::shutdown() {
     if (m_shutdownThread.joinable()) {
         m_shutdownThread.join();
     }
+    if (m_state != State::Idle) {
+        m_state = State::Draining;
+    }
 }
 
 bool SessionBridge::isRunning() const {
-    return m_session != nullptr && !m_leaving;
+    return m_state == State::Running || m_state == State::LeaveSubmitted;
 }
 
 QString SessionBridge::start(const ConnectionSettings& settings) {
@@ -181,7 +184,7 @@ QString SessionBridge::start(const ConnectionSettings& settings) {
         return error;
     }
     stop();
-    if (m_active) {
+    if (m_state != State::Idle) {
         m_pendingSettings = settings;
         maybeFinishShutdown();
         return {};
@@ -219,8 +222,7 @@ QString SessionBridge::startSession(ConnectionSettings settings) {
     }
     resetModels(settings);
     m_packets.setHasSource(m_packetQueue != nullptr);
-    m_active = true;
-    m_leaveRequested = false;
+    m_state = State::Running;
     m_demoCluster = std::move(demo);
     m_session = *std::move(session);
     m_recorder.attach(*m_session, settings);
@@ -261,10 +263,10 @@ void SessionBridge::stop() {
     }
     const bool member = m_status.connectionState().mode == AccessMode::Join &&
                         m_status.remote().commandBlockReason().isEmpty();
-    if (!m_leaveRequested && member) {
+    if (m_state == State::Running && member) {
         submit(session::LeaveCommand{});
     }
-    m_leaving = true;
+    m_state = State::Leaving;
     m_status.setLeaving();
     if (!member) {
         // There is no leave to wait for, because there is no local node or it is unreachable.
@@ -385,7 +387,9 @@ swim::CommandId SessionBridge::submit(session::SessionCommand command) {
     if (!isRunning()) {
         return 0;
     }
-    m_leaveRequested = m_leaveRequested || std::holds_alternative<session::LeaveCommand>(command);
+    if (std::holds_alternative<session::LeaveCommand>(command)) {
+        m_state = State::LeaveSubmitted;
+    }
     const bool isMeasurement = std::holds_alternative<session::ConnectivityCommand>(command);
     const swim::CommandId id = m_session->submit(std::move(command));
     if (isMeasurement) {
@@ -397,14 +401,14 @@ swim::CommandId SessionBridge::submit(session::SessionCommand command) {
 void SessionBridge::processSessionEvents() {
     // During a leave, fetch new events even if the feed is not empty yet, so that the session's
     // final event is detected promptly.
-    if (m_feed.isEmpty() || m_leaving) {
+    if (m_feed.isEmpty() || m_state == State::Leaving) {
         fetchEvents();
     }
     if (!m_feed.isEmpty()) {
         applyEvents(m_feed.takeBatch());
     }
     fetchPackets();
-    const bool isLeaveInterrupted = m_leaving && !m_status.remote().isConnected();
+    const bool isLeaveInterrupted = m_state == State::Leaving && !m_status.remote().isConnected();
     if ((m_feed.hasEnded() || isLeaveInterrupted) && m_session) {
         shutdownAsync();
     }
@@ -415,8 +419,9 @@ void SessionBridge::processSessionEvents() {
 }
 
 bool SessionBridge::hasPendingWork() const {
-    return !m_feed.isEmpty() || m_models.memberViews.isUpdating() || m_historyBridge.isLoading() ||
-           m_shutdownThread.joinable();
+    const bool isWorkerBusy = m_models.memberViews.isUpdating() || m_historyBridge.isLoading() ||
+                              m_state == State::ShuttingDown;
+    return !m_feed.isEmpty() || isWorkerBusy;
 }
 
 void SessionBridge::fetchEvents() {
@@ -503,9 +508,9 @@ void SessionBridge::printResult(const swim::CommandResult& result) {
 
 void SessionBridge::shutdownAsync() {
     m_leaveTimer.stop();
-    m_leaving = false;
     fetchEvents();
     m_recorder.detach();
+    m_state = State::ShuttingDown;
     const auto notify = [this] {
         QMetaObject::invokeMethod(this, &SessionBridge::onShutdownFinished, Qt::QueuedConnection);
     };
@@ -526,6 +531,9 @@ void SessionBridge::onShutdownFinished() {
     if (m_shutdownThread.joinable()) {
         m_shutdownThread.join();
     }
+    if (m_state == State::ShuttingDown) {
+        m_state = State::Draining;
+    }
     fetchPackets();
     m_packetQueue.reset();
     m_packets.setHasSource(false);
@@ -538,10 +546,11 @@ void SessionBridge::onShutdownFinished() {
 }
 
 void SessionBridge::maybeFinishShutdown() {
-    if (!m_active || !isIdle() || (!m_feed.isEmpty() && !m_pendingSettings)) {
+    const bool awaitsEvents = !m_feed.isEmpty() && !m_pendingSettings;
+    if (m_state != State::Draining || awaitsEvents) {
         return;
     }
-    m_active = false;
+    m_state = State::Idle;
     m_timer.stop();
     const QString failure = std::exchange(m_failure, {});
     // A session that ended by itself has already reported the reason.

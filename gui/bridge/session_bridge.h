@@ -73,7 +73,7 @@ public:
 
     bool isRunning() const;
     /// Returns true if no session is running or shutting down.
-    bool isIdle() const { return !m_session && !m_shutdownThread.joinable(); }
+    bool isIdle() const { return m_state == State::Idle || m_state == State::Draining; }
     /// Validates `settings` and starts a session, or opens a recording without checking it. A
     /// running session is stopped first, because it may use the same port. The new one then starts
     /// asynchronously, and a failure appears in the status. Returns an error message, or an empty
@@ -131,6 +131,22 @@ Q_SIGNALS:
     void quitRequested();
 
 private:
+    /// Life cycle of a session, in order. The two leave states can be skipped.
+    enum class State {
+        /// No session exists. A recording may be open.
+        Idle,
+        Running,
+        /// Still running, but a leave was submitted. The session would reject a second one.
+        LeaveSubmitted,
+        /// stop() was called, and the graceful leave is in progress.
+        Leaving,
+        /// m_shutdownThread is destroying the session.
+        ShuttingDown,
+        /// The session is destroyed. stopped() follows once its last events have reached the
+        /// models.
+        Draining,
+    };
+
     void connectHistory();
     QString startSession(ConnectionSettings settings);
     /// Clears everything that belongs to the previous session or recording.
@@ -172,13 +188,7 @@ private:
     EventFeed m_feed;
     /// Console commands that are still waiting for their final result.
     std::set<swim::CommandId> m_consoleCommands;
-    /// True from the start of a session until stopped() is emitted.
-    bool m_active = false;
-    /// True from stop() until the session ends.
-    bool m_leaving = false;
-    /// True if a leave was submitted, from the console or by stop(). A second one would be
-    /// rejected.
-    bool m_leaveRequested = false;
+    State m_state = State::Idle;
     std::thread m_shutdownThread;
     std::optional<ConnectionSettings> m_pendingSettings;
     /// See fail().
