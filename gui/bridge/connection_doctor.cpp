@@ -43,7 +43,8 @@ QString ConnectionDoctor::checkSeeds(const ConnectionSettings& settings) {
     // Clear the bind address, because a running session may already use its port. Also clear the
     // advertised address, which a check does not use.
     liveSettings.bind.clear();
-    if (!std::exchange(liveSettings.advertise, {}).empty()) {
+    if (!liveSettings.advertise.empty()) {
+        liveSettings.advertise.clear();
         // An advertised address usually forwards only to the local node's configured port, and the
         // check uses a different port. Pings from the seed would never arrive, so skip the inbound
         // UDP test.

@@ -12,11 +12,11 @@ void EventFeed::fetchEvents(session::Session& session) {
         return;
     }
     events::expandBulkJoins(m_fetched.records);
-    m_ended = m_ended ||
-              std::any_of(m_fetched.records.begin(), m_fetched.records.end(),
-                          [](const events::EventRecord& record) {
-                              return std::holds_alternative<events::SessionEnded>(record.event);
-                          });
+    for (const events::EventRecord& record : m_fetched.records) {
+        if (std::holds_alternative<events::SessionEnded>(record.event)) {
+            m_ended = true;
+        }
+    }
     if (isEmpty()) {
         m_next = 0;
         std::swap(m_records, m_fetched.records);

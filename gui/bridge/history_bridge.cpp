@@ -142,8 +142,9 @@ void HistoryBridge::submit(Request& request, void (HistoryBridge::*repeat)(), Jo
 
 void HistoryBridge::refreshIfDue() {
     const recording::Summary& summary = *m_model.summary();
-    if (summary.range.until <= m_lastChange ||
-        ++m_skippedRefreshes > summary.nodes.size() / kNodesPerSkippedRefresh) {
+    ++m_skippedRefreshes;
+    const bool hasNewChange = summary.range.until <= m_lastChange;
+    if (hasNewChange || m_skippedRefreshes > summary.nodes.size() / kNodesPerSkippedRefresh) {
         m_skippedRefreshes = 0;
         refresh();
     }
@@ -171,7 +172,8 @@ void HistoryBridge::refresh() {
     };
     submit(m_infoRequest, &HistoryBridge::refresh, load, [this](Loaded loaded) {
         if (!loaded) {
-            return reportError(loaded.error().phrase());
+            reportError(loaded.error().phrase());
+            return;
         }
         m_model.setInfo(std::move(loaded->first), std::move(loaded->second));
         if (isOutdated(*m_model.summary(), m_model.range(), m_lastChange)) {
@@ -202,7 +204,8 @@ void HistoryBridge::loadSummary() {
     };
     submit(m_summaryRequest, &HistoryBridge::loadSummary, load, [this, node](Loaded loaded) {
         if (!loaded) {
-            return reportError(loaded.error().phrase());
+            reportError(loaded.error().phrase());
+            return;
         }
         m_model.setSummary(std::move(loaded->first),
                            node == m_model.focusedNode() ? std::move(loaded->second) : Rtts());
@@ -225,7 +228,8 @@ void HistoryBridge::replay() {
     submit(m_replayRequest, &HistoryBridge::replay, seek,
            [this](const base::Result<recording::ReplayStep>& step) {
                // The consumer may have gone live since the request.
-               if (!m_model.cursor() || (step && !step->isReset && !m_canContinueReplay)) {
+               const bool continuesAbandonedReplay = step && !step->isReset && !m_canContinueReplay;
+               if (!m_model.cursor() || continuesAbandonedReplay) {
                    return;
                }
                m_canContinueReplay = static_cast<bool>(step);
@@ -270,7 +274,8 @@ void HistoryBridge::takeStep() {
 }
 
 void HistoryBridge::reportError(const base::Phrase& error) {
-    if (std::exchange(m_readError, error) != error) {
+    if (m_readError != error) {
+        m_readError = error;
         Q_EMIT failed(translatePhrase(error));
     }
 }

@@ -22,7 +22,9 @@ QString deleteHistoriesExcept(const QString& folder, const QString& keptFile) {
         if (file != QFileInfo(keptFile)) {
             const base::Status deleted =
                 recording::deleteHistory(QFile::encodeName(file.filePath()).toStdString());
-            error = deleted ? error : translatePhrase(deleted.error().phrase());
+            if (!deleted) {
+                error = translatePhrase(deleted.error().phrase());
+            }
         }
     }
     return error;

@@ -73,9 +73,9 @@ base::Result<std::unique_ptr<session::Session>> createSession(const ConnectionSe
 
 /// Returns true if `command` neither acts on the cluster nor depends on what the pages show.
 bool isAllowedDuringReplay(const session::SessionCommand& command) {
-    return std::holds_alternative<session::LeaveCommand>(command) ||
-           std::holds_alternative<session::MembersCommand>(command) ||
-           std::holds_alternative<session::HealthCommand>(command) ||
+    const bool isReadOnly = std::holds_alternative<session::MembersCommand>(command) ||
+                            std::holds_alternative<session::HealthCommand>(command);
+    return isReadOnly || std::holds_alternative<session::LeaveCommand>(command) ||
            std::holds_alternative<session::SetPollingCommand>(command);
 }
 
@@ -140,7 +140,8 @@ void SessionBridge::connectHistory() {
         m_models.findings.setHistory(m_history);
         if (const std::optional<base::WallTime> cursor = m_history.cursor()) {
             m_models.suspendLive();
-            return m_status.clock().setReplayTime(*cursor);
+            m_status.clock().setReplayTime(*cursor);
+            return;
         }
         m_models.resumeLive();
         m_status.clock().setReplayTime(std::nullopt);
@@ -292,7 +293,9 @@ void SessionBridge::send(const OutgoingMessage& message) {
             const swim::CommandId id =
                 submit(session::SendCommand{TextFormat::unescapeNodeName(node), payload, type,
                                             reliable, message.envelope, group});
-            group = group == 0 ? id : group;
+            if (group == 0) {
+                group = id;
+            }
         }
     }
 }

@@ -66,7 +66,9 @@ void SessionModels::applyLive(const std::vector<events::EventRecord>& records) {
         if (const auto* update = eventAs<events::StatusUpdated>(record)) {
             m_liveHeadline = {update->status, WallClock::fromEvent(record)};
         }
-        m_appliedUntil = m_isLive ? std::max(m_appliedUntil, record.instant) : m_appliedUntil;
+        if (m_isLive) {
+            m_appliedUntil = std::max(m_appliedUntil, record.instant);
+        }
     }
     if (m_isLive) {
         apply(records);
@@ -90,9 +92,10 @@ void SessionModels::markEnded() {
 }
 
 void SessionModels::suspendLive() {
-    if (std::exchange(m_isLive, false) && messages.unreadCount() == 0) {
+    if (m_isLive && messages.unreadCount() == 0) {
         m_readUntil = m_appliedUntil;
     }
+    m_isLive = false;
 }
 
 void SessionModels::prepareJump(const std::vector<events::EventRecord>& records) {
@@ -123,9 +126,10 @@ void SessionModels::applyReplayed(const std::vector<events::EventRecord>& record
 }
 
 void SessionModels::resumeLive() {
-    if (std::exchange(m_isLive, true)) {
+    if (m_isLive) {
         return;
     }
+    m_isLive = true;
     const std::vector<events::EventRecord> records = m_digests.all.records();
     prepareJump(records);
     if (m_digests.measurement) {

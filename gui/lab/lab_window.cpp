@@ -241,9 +241,10 @@ void LabWindow::openUserLessonsFolder() {
 }
 
 void LabWindow::setProjectorMode(bool isOn) {
-    if (std::exchange(m_isProjectorMode, isOn) == isOn) {
+    if (m_isProjectorMode == isOn) {
         return;
     }
+    m_isProjectorMode = isOn;
     m_projector->setChecked(isOn);
     setProjectorStyle(isOn);
     menuBar()->setVisible(!isOn);

@@ -261,9 +261,9 @@ lab::Display LabWorkspace::chooseDisplay() const {
     const lab::HostId selected = m_playback.selection().node;
     const bool exists = selected != lab::kNoHost && selected <= m_playback.scene().nodes.size();
     if (m_mode == Mode::FreeLab) {
-        std::erase_if(display.items, [](lab::Display::Item item) {
-            return item == Lists || item == Heartbeats || item == Probes || item == Suspicions;
-        });
+        for (const lab::Display::Item item : {Lists, Heartbeats, Probes, Suspicions}) {
+            display.items.erase(item);
+        }
         display.items.insert({Timer, Messages, Links, Time});
         if (m_lesson->script.cluster.hasKeyValueStore) {
             display.items.insert(Data);
@@ -295,7 +295,9 @@ void LabWorkspace::reportProblems() {
         return;
     }
     const std::vector<base::Phrase> problems = run.problems();
-    if (std::exchange(m_reportedProblems, problems.size()) < problems.size()) {
+    const bool hasNewProblem = problems.size() > m_reportedProblems;
+    m_reportedProblems = problems.size();
+    if (hasNewProblem) {
         Q_EMIT m_playback.failed(
             tr("The run differs from its script: %1").arg(translatePhrase(problems.back())));
     }

@@ -90,7 +90,8 @@ PayloadView::PayloadView(QWidget* parent, QPushButton* action, const QString& pr
 void PayloadView::setPayload(const QByteArray& payload, const QString& placeholder,
                              const std::optional<QByteArray>& base, std::string_view productId) {
     m_editor->setPlaceholderText(placeholder);
-    if (m_defaultFormat && payload == m_payload && base == m_base && productId == m_productId) {
+    const bool isUnchanged = payload == m_payload && base == m_base && productId == m_productId;
+    if (m_defaultFormat && isUnchanged) {
         return;
     }
     m_payload = payload;
@@ -101,7 +102,8 @@ void PayloadView::setPayload(const QByteArray& payload, const QString& placehold
     if (!m_json) {
         best = base::isPrintableUtf8(toBytesView(payload)) ? Text : Hex;
     }
-    if (std::exchange(m_defaultFormat, best) != best) {
+    if (m_defaultFormat != best) {
+        m_defaultFormat = best;
         m_formats[best]->setChecked(true);
     }
     setDisabledReason(*m_formats[Json],

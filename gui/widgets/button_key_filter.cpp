@@ -65,8 +65,9 @@ bool ButtonKeyFilter::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::FocusIn) {
         const auto& focus = static_cast<const QFocusEvent&>(*event);
         QAbstractButton* checked = checkedButtonInGroup(*button);
-        if (!isTabFocus(focus) || checked == nullptr || checked == button ||
-            !checked->isEnabled() || !checked->isVisible()) {
+        const bool canFocusChecked =
+            checked != nullptr && checked->isEnabled() && checked->isVisible();
+        if (!isTabFocus(focus) || !canFocusChecked || checked == button) {
             return false;
         }
         checked->setFocus(focus.reason());

@@ -355,8 +355,10 @@ QScrollArea* makeScrollArea(QWidget* parent, const QString& objectName, QWidget*
     // QScrollArea follows the Tab key only between its own children.
     QObject::connect(qApp, &QApplication::focusChanged, scroll,
                      [scroll](QWidget* from, QWidget* to) {
-                         if (from != nullptr && to != nullptr && !QApplication::mouseButtons() &&
-                             scroll->widget() != nullptr && scroll->widget()->isAncestorOf(to)) {
+                         const bool isKeyboardMove =
+                             from != nullptr && to != nullptr && !QApplication::mouseButtons();
+                         if (isKeyboardMove && scroll->widget() != nullptr &&
+                             scroll->widget()->isAncestorOf(to)) {
                              scroll->ensureWidgetVisible(to);
                          }
                      });

@@ -63,15 +63,17 @@ BannerController::BannerController(SessionBridge& bridge, ConnectionController& 
 
 const diagnosis::EndpointDiagnosis* BannerController::findFailure() const {
     const diagnosis::EndpointDiagnosis* failure = m_status.notices().failure();
-    if (failure == nullptr || !m_bridge.isRunning() || !m_status.remote().isConnected() ||
-        m_status.phase() == SessionStatus::Phase::Ended) {
+    const bool isSessionActive = m_bridge.isRunning() && m_status.remote().isConnected() &&
+                                 m_status.phase() != SessionStatus::Phase::Ended;
+    if (failure == nullptr || !isSessionActive) {
         return nullptr;
     }
     // The headline reports an outage, and an address that has worked needs no correction.
     const ClusterHeadline& headline = m_bridge.liveHeadline();
-    if (headline.isAlarm() && m_status.hasReachedCluster() && m_status.isObserving() &&
-        findFaultyField(*failure, m_connections.clusterProfile().settings) ==
-            ConnectionForm::Field::Seeds) {
+    const bool isOutage =
+        headline.isAlarm() && m_status.hasReachedCluster() && m_status.isObserving();
+    if (isOutage && findFaultyField(*failure, m_connections.clusterProfile().settings) ==
+                        ConnectionForm::Field::Seeds) {
         return nullptr;
     }
     return m_status.isJoinRefused() && !diagnosis::preventsJoin(*failure) ? nullptr : failure;
@@ -202,9 +204,10 @@ void BannerController::refresh() {
 
 void BannerController::showEditor(std::optional<ConnectionForm::Field> field) {
     m_editor->setVisible(field.has_value());
-    if (std::exchange(m_editedField, field) == field) {
+    if (m_editedField == field) {
         return;
     }
+    m_editedField = field;
     const ConnectionSettings& settings = m_connections.clusterProfile().settings;
     const bool isKey = field == ConnectionForm::Field::Keys;
     m_editor->setText({});

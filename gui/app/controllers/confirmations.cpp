@@ -133,8 +133,8 @@ WindowChoice chooseWindow(const QString& currentCluster, QWidget* window) {
 
 bool confirmEndMonitoring(SessionBridge& bridge, QWidget* window) {
     const SessionStatus& status = bridge.status();
-    if (!bridge.isRunning() || status.isDemo() || !status.hasReachedCluster() ||
-        status.remote().isAttached()) {
+    const bool isMonitoring = bridge.isRunning() && status.hasReachedCluster() && !status.isDemo();
+    if (!isMonitoring || status.remote().isAttached()) {
         return true;
     }
     return ConfirmDialog::confirm(

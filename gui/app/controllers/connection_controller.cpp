@@ -108,8 +108,9 @@ void ConnectionController::onSessionStopped() {
     const SessionStatus& status = m_bridge.status();
     // There is no notice if the user has disconnected.
     const QString reason = status.notices().text();
-    if (m_bridge.isIdle() && status.remote().state() == RemoteStatus::State::Connecting &&
-        !reason.isEmpty() && QApplication::activeModalWidget() == nullptr) {
+    const bool hasFailedToConnect =
+        status.remote().state() == RemoteStatus::State::Connecting && !reason.isEmpty();
+    if (m_bridge.isIdle() && hasFailedToConnect && QApplication::activeModalWidget() == nullptr) {
         using Field = ConnectionForm::Field;
         openDialog(m_cluster, reason, m_cluster.settings.kube() ? Field::Kube : Field::Via);
     }
@@ -131,8 +132,10 @@ QString ConnectionController::clusterName() const {
 bool ConnectionController::wouldEndMonitoring(const ClusterProfile& cluster) const {
     const SessionStatus& status = m_bridge.status();
     const bool isSameProfile = !cluster.id.isEmpty() && cluster.id == m_cluster.id;
-    return m_bridge.isRunning() && status.hasReachedCluster() && !status.isDemo() &&
-           !isSameProfile && describeTarget(cluster.settings) != describeTarget(m_cluster.settings);
+    const bool isMonitoring =
+        m_bridge.isRunning() && status.hasReachedCluster() && !status.isDemo();
+    return isMonitoring && !isSameProfile &&
+           describeTarget(cluster.settings) != describeTarget(m_cluster.settings);
 }
 
 QString ConnectionController::start(const ClusterProfile& cluster) {
@@ -340,7 +343,9 @@ void ConnectionController::openDialog(ClusterProfile cluster, const QString& fai
                                           &m_window);
             cluster.settings.allowServerTags = confirmed;
         }
-        confirmed = confirmed && approveCommand(cluster, m_window);
+        if (confirmed) {
+            confirmed = approveCommand(cluster, m_window);
+        }
         problem = confirmed ? start(cluster) : QString();
         started = confirmed && problem.isEmpty();
     }
@@ -394,16 +399,16 @@ void ConnectionController::retry() {
 
 ConfirmationContext ConnectionController::confirmationContext() const {
     const NodeTableModel& nodes = m_bridge.nodes();
-    const auto isLive = [](const NodeRecord* node) {
-        return node != nullptr &&
-               (node->state() == MemberState::Alive || node->state() == MemberState::Suspect ||
-                node->state() == MemberState::Disputed);
-    };
-    const int liveCount = nodes.countByState(MemberState::Alive) +
-                          nodes.countByState(MemberState::Suspect) +
-                          nodes.countByState(MemberState::Disputed);
-    const bool localNodeIsLive = isLive(nodes.record(m_bridge.status().nodeName()));
-    ConfirmationContext context(m_cluster, liveCount - (localNodeIsLive ? 1 : 0));
+    const NodeRecord* localNode = nodes.record(m_bridge.status().nodeName());
+    int livePeers = 0;
+    for (const MemberState state :
+         {MemberState::Alive, MemberState::Suspect, MemberState::Disputed}) {
+        livePeers += nodes.countByState(state);
+        if (localNode != nullptr && localNode->state() == state) {
+            --livePeers;
+        }
+    }
+    ConfirmationContext context(m_cluster, livePeers);
     context.usesSerfProtocol = m_bridge.status().cluster().product().traits().usesSerfProtocol();
     return context;
 }
@@ -441,8 +446,8 @@ bool ConnectionController::confirmMeasurement() {
     // Ask only in TCP-only Observe mode, and only once per session. Do not ask if the measurement
     // would send nothing, which is the case with fewer than two peers or in a cluster that does not
     // use UDP.
-    if (!tcpOnlyMode || m_measurementConfirmed || cluster.livePeers < 2 ||
-        m_bridge.status().cluster().isTcpOnly) {
+    const bool sendsNothing = cluster.livePeers < 2 || m_bridge.status().cluster().isTcpOnly;
+    if (!tcpOnlyMode || m_measurementConfirmed || sendsNothing) {
         return true;
     }
     m_measurementConfirmed = gui::confirmMeasureConnectivity(cluster, &m_window);

@@ -152,9 +152,10 @@ QString HistoryController::atEndReason() const {
     if (history.source() == HistoryModel::Source::RunningSession) {
         return reasonIf(!history.cursor(), tr("The pages already show the live cluster"));
     }
-    const bool isAtEnd = !history.cursor() ||
-                         (history.source() == HistoryModel::Source::File && history.info().extent &&
-                          history.cursor() == history.info().extent->until);
+    const bool isAtEndOfFile = history.source() == HistoryModel::Source::File &&
+                               history.info().extent &&
+                               history.cursor() == history.info().extent->until;
+    const bool isAtEnd = !history.cursor() || isAtEndOfFile;
     return reasonIf(isAtEnd, tr("The pages already show the end of the recording"));
 }
 
@@ -169,7 +170,8 @@ void HistoryController::refresh() {
             ? tr("Range…")
             : tr("Range: %1").arg(TextFormat::duration(length, base::DurationStyle::OneUnit)));
     m_actions.play->setText(isAdvancing() ? tr("&Freeze display") : tr("Pl&ay"));
-    if (std::exchange(m_showsPause, isAdvancing()) != isAdvancing()) {
+    if (m_showsPause != isAdvancing()) {
+        m_showsPause = isAdvancing();
         m_actions.play->setIcon(
             icon(m_showsPause ? QStringLiteral("pause") : QStringLiteral("run")));
     }

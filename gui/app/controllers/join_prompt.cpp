@@ -12,9 +12,10 @@ JoinPrompt::JoinPrompt(SessionBridge& bridge, const ClusterProfile& cluster, QWi
     connect(&bridge.status(), &SessionStatus::changed, this, [this, wasJoined = false]() mutable {
         const bool isJoined =
             m_bridge.status().connectionState().kind == events::ConnectionState::Kind::Joined;
-        if (!std::exchange(wasJoined, isJoined) && isJoined) {
+        if (isJoined && !wasJoined) {
             m_isRequested = false;
         }
+        wasJoined = isJoined;
         update();
     });
     connect(&bridge, &SessionBridge::started, this, &JoinPrompt::request);
@@ -36,7 +37,9 @@ void JoinPrompt::update() {
         std::exchange(m_dialog, nullptr)->close();
         Q_EMIT openChanged();
     }
-    if (std::exchange(m_plan, plan) == plan || !plan.needsConsent() || !m_isRequested) {
+    const bool isNewPlan = plan != m_plan;
+    m_plan = plan;
+    if (!isNewPlan || !plan.needsConsent() || !m_isRequested) {
         return;
     }
     m_dialog =

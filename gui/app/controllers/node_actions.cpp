@@ -194,9 +194,9 @@ void NodeActions::addAcknowledgeActions(QMenu& menu, const QStringList& names) {
         QStringList nodes = names;
         nodes.removeIf([this, acknowledge](const QString& name) {
             const NodeRecord* node = m_bridge.nodes().record(name);
-            return node == nullptr || !node->memberStatus ||
-                   node->memberStatus->verdict() != diagnosis::Verdict::Dead ||
-                   node->isAcknowledged() == acknowledge;
+            const bool isDead = node != nullptr && node->memberStatus &&
+                                node->memberStatus->verdict() == diagnosis::Verdict::Dead;
+            return !isDead || node->isAcknowledged() == acknowledge;
         });
         if (nodes.isEmpty()) {
             continue;

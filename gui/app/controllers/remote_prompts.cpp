@@ -39,9 +39,10 @@ ConfirmDialog* RemotePrompts::open(Confirmation question) {
 void RemotePrompts::showApproval(const events::ConnectionState& state) {
     using Approval = events::ConnectionState::Approval;
     const QString text = state.approval == Approval::None ? QString() : translatePhrase(state.text);
-    if (std::exchange(m_approvalText, text) == text) {
+    if (m_approvalText == text) {
         return;
     }
+    m_approvalText = text;
     if (m_approvalDialog) {
         m_approvalDialog->disconnect(this);
         m_approvalDialog->deleteLater();

@@ -78,7 +78,8 @@ SendController::SendController(SessionBridge& bridge, const WindowWidgets& parts
         const SessionStatus& status = m_bridge.status();
         const std::pair now(status.rawPayloadLimits().broadcastIsUserEvent,
                             static_cast<int>(status.connectionState().kind));
-        if (std::exchange(last, now) != now) {
+        if (last != now) {
+            last = now;
             updateRecipients();
         }
     });

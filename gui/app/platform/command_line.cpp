@@ -149,8 +149,8 @@ std::optional<ConnectionSettings> readCluster(const CLI::App& app,
         return settings;
     }
     // --bind without --join starts a new cluster that other nodes can join.
-    if (!settings.hasSeeds() && !settings.attach() && !settings.isDemo() &&
-        app.count("--bind") == 0) {
+    const bool hasTarget = settings.hasSeeds() || settings.attach() || settings.isDemo();
+    if (!hasTarget && app.count("--bind") == 0) {
         if (const std::string option = findSettingOption(given); !option.empty()) {
             reject(option + " requires a connection, such as --observe HOST[:PORT]");
         }

@@ -33,8 +33,10 @@ QDBusMessage makeMethodCall(const char* method) {
 }  // namespace
 
 void DesktopNotifier::subscribe() {
-    m_subscribed = m_subscribed ||
-                   QDBusConnection::sessionBus().connect(serviceName(), objectPath(), serviceName(),
+    if (m_subscribed) {
+        return;
+    }
+    m_subscribed = QDBusConnection::sessionBus().connect(serviceName(), objectPath(), serviceName(),
                                                          QStringLiteral("ActionInvoked"), this,
                                                          SLOT(onAction(quint32, QString)));
 }

@@ -90,7 +90,8 @@ void ClusterTitle::refreshButton() {
     QPushButton& button = m_widgets.toolBar->clusterButton();
     button.setText(elideText(name(), button.font(), scaled(kMaxClusterNameWidth)));
     // Setting an icon lays out the whole window again.
-    if (std::exchange(m_color, color) != color) {
+    if (m_color != color) {
+        m_color = color;
         // The style leaves almost no space after an icon, so the image gets a transparent margin.
         const QImage swatch = clusterSwatch(color, kButtonSwatch).toImage();
         button.setIcon(
@@ -106,7 +107,8 @@ void ClusterTitle::onStatusUpdated() {
     const Badge badge = makeFindingsBadge(findings);
     m_widgets.sideBar->setBadge(SideBar::Findings, badge.count, badge.mark);
     const diagnosis::Health health = findings.headline().health();
-    if (std::exchange(m_health, health) != health) {
+    if (m_health != health) {
+        m_health = health;
         m_window.setWindowIcon(badgedAppIcon(health));
     }
     refresh();

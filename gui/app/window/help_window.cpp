@@ -148,7 +148,8 @@ void HelpWindow::styleHeadings() {
         QTextCursor heading(block);
         QTextBlockFormat format = block.blockFormat();
         const bool first = block.blockNumber() == 0;
-        format.setTopMargin(first ? 0 : scaled(level == 1 ? kChapterGap : kTopicGap));
+        const int gap = level == 1 ? kChapterGap : kTopicGap;
+        format.setTopMargin(first ? 0 : scaled(gap));
         format.setBottomMargin(scaled(4));
         heading.setBlockFormat(format);
         heading.select(QTextCursor::BlockUnderCursor);
@@ -183,8 +184,9 @@ void HelpWindow::highlightMatches(const QStringList& terms) {
 bool HelpWindow::eventFilter(QObject* watched, QEvent* event) {
     if (watched == m_search && event->type() == QEvent::KeyPress) {
         const int key = static_cast<QKeyEvent*>(event)->key();
-        if (key == Qt::Key_Up || key == Qt::Key_Down || key == Qt::Key_PageUp ||
-            key == Qt::Key_PageDown) {
+        const bool scrollsLine = key == Qt::Key_Up || key == Qt::Key_Down;
+        const bool scrollsPage = key == Qt::Key_PageUp || key == Qt::Key_PageDown;
+        if (scrollsLine || scrollsPage) {
             return QCoreApplication::sendEvent(m_text, event);
         }
     }
@@ -198,8 +200,9 @@ DialogHelpFilter::DialogHelpFilter(std::function<int()> page, QObject* parent)
 
 bool DialogHelpFilter::eventFilter(QObject* watched, QEvent* event) {
     QWidget* dialog = QApplication::activeModalWidget();
-    if (dialog == nullptr || event->type() != QEvent::KeyPress || !watched->isWidgetType() ||
-        !static_cast<QKeyEvent*>(event)->matches(QKeySequence::HelpContents)) {
+    const bool isHelpKey = event->type() == QEvent::KeyPress &&
+                           static_cast<QKeyEvent*>(event)->matches(QKeySequence::HelpContents);
+    if (dialog == nullptr || !isHelpKey || !watched->isWidgetType()) {
         return QObject::eventFilter(watched, event);
     }
     HelpWindow::forWindow(*dialog).showPage(topicForDialog(*dialog, m_page()));

@@ -101,14 +101,16 @@ void WindowLayout::updateDocks() {
 }
 
 void WindowLayout::setNodeSelected(bool isSelected) {
-    if (std::exchange(m_hasSelectedNode, isSelected) != isSelected) {
+    if (m_hasSelectedNode != isSelected) {
+        m_hasSelectedNode = isSelected;
         updateDocks();
     }
 }
 
 bool WindowLayout::shouldShowDetails() const {
-    return m_detailsEnabled && m_hasSelectedNode && !m_isProjectorMode &&
-           m_window.width() >= scaled(kCompactWidth) &&
+    const bool isWanted = m_detailsEnabled && m_hasSelectedNode;
+    const bool hasRoom = !m_isProjectorMode && m_window.width() >= scaled(kCompactWidth);
+    return isWanted && hasRoom &&
            m_widgets.pages->currentPage().traits().nodeInfo == Page::NodeInfo::Details;
 }
 
@@ -142,9 +144,10 @@ void WindowLayout::setDetailsVisible(bool visible) {
 }
 
 void WindowLayout::setProjectorMode(bool on) {
-    if (std::exchange(m_isProjectorMode, on) == on) {
+    if (m_isProjectorMode == on) {
         return;
     }
+    m_isProjectorMode = on;
     setProjectorStyle(on);
     m_window.menuBar()->setVisible(!on);
     m_window.statusBar()->setVisible(!on);

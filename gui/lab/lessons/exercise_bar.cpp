@@ -118,7 +118,9 @@ void ExerciseBar::refresh() {
     m_hint->setVisible(!result && !m_lesson->exercise->hint.empty());
     setDisabledReason(*m_retry, reasonIf(m_playback.run().actions().empty(),
                                          tr("No action has been applied yet")));
-    if (!std::exchange(m_hasResult, result.has_value()) && result) {
+    const bool isNewResult = result && !m_hasResult;
+    m_hasResult = result.has_value();
+    if (isNewResult) {
         m_playback.setPlaying(false);
         (result->isSolved && m_next->isVisible() ? m_next : m_retry)->setFocus();
     }

@@ -297,8 +297,9 @@ private:
         }
         const auto fits = [&](const QPointF& center) {
             box.moveCenter(center);
-            return isFree(box) && !coversNode(box) && m_layout.clusterArea().contains(box) &&
-                   !box.adjusted(-10, -10, 10, 10).contains(path.p2());
+            const bool coversPathEnd = box.adjusted(-10, -10, 10, 10).contains(path.p2());
+            const bool coversNothing = isFree(box) && !coversNode(box) && !coversPathEnd;
+            return coversNothing && m_layout.clusterArea().contains(box);
         };
         if (std::ranges::none_of(centers, fits)) {
             if (packet.id != m_scene.focus.front()) {

@@ -59,8 +59,8 @@ void SceneView::showStep(const lab::Step& step, const lab::Step* previous) {
     const lab::Packet* last = findFocusPacket(previous->scene);
     // The new caption is already visible, so the old packet flies on only if the step results from
     // it.
-    const bool isResult = last && !last->lostAt && last->arrival <= step.scene.at &&
-                          step.scene.at - last->arrival <= last->arrival - last->sent;
+    const bool hasArrived = last && !last->lostAt && last->arrival <= step.scene.at;
+    const bool isResult = hasArrived && step.scene.at - last->arrival <= last->arrival - last->sent;
     const int from = isResult ? -1 : 0;
     const int to = step.scene.focus.empty() ? 0 : 1;
     m_animation.setStartValue(double(from));
@@ -79,7 +79,9 @@ void SceneView::showScene(lab::Scene scene, lab::Display display, SceneSelection
         setFocusPolicy(Qt::StrongFocus);
         setAccessibleDescription(tr("Press the arrow keys to select a node or a packet."));
     }
-    if (std::exchange(m_selection, selection) != selection && hasFocus() && currentItem() >= 0) {
+    const bool isNewSelection = selection != m_selection;
+    m_selection = selection;
+    if (isNewSelection && hasFocus() && currentItem() >= 0) {
         QAccessibleEvent event(this, QAccessible::Focus);
         event.setChild(currentItem());
         QAccessible::updateAccessibility(&event);

@@ -62,7 +62,9 @@ void Playback::seek(base::Instant time) {
 
 void Playback::select(const SceneSelection& selection) {
     m_selection = selection;
-    m_isPlaying = m_isPlaying && selection.packet == 0;
+    if (selection.packet != 0) {
+        m_isPlaying = false;
+    }
     publish();
 }
 
@@ -146,7 +148,9 @@ void Playback::tick() {
 void Playback::publish() {
     m_scene = m_run->recorder().captureScene();
     m_end = std::max(m_end, targetTime());
-    m_isPlaying = m_isPlaying && m_run->now() < kLastRunInstant;
+    if (m_run->now() >= kLastRunInstant) {
+        m_isPlaying = false;
+    }
     if (!m_scene.findPacket(m_selection.packet)) {
         m_selection.packet = 0;
     }

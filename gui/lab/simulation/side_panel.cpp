@@ -171,9 +171,10 @@ void SidePanel::showDecisions(lab::HostId host) {
     for (const lab::Decision& decision : decisions) {
         key += std::to_string(decision.at.time_since_epoch().count()) + decision.text.english();
     }
-    if (std::exchange(m_decisionsKey, key) == key) {
+    if (m_decisionsKey == key) {
         return;
     }
+    m_decisionsKey = key;
     // The items are reused, so that the list keeps its scroll position.
     while (m_decisions->count() > std::ssize(decisions)) {
         delete m_decisions->item(m_decisions->count() - 1);

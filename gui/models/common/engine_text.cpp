@@ -41,12 +41,14 @@ bool isChineseCharacter(QChar letter) {
 /// Chinese uses spaces only next to Latin letters and digits. The check runs here because a
 /// translator cannot know whether an argument will be Chinese or Latin text.
 void appendWithCjkSpacing(QString& text, const QString& piece) {
-    if (!piece.isEmpty() && text.size() > 1 && text.back() == QLatin1Char(' ') &&
-        isChineseCharacter(text.at(text.size() - 2)) && isChineseCharacter(piece.front())) {
+    const bool endsWithChineseAndSpace = text.size() > 1 && text.back() == QLatin1Char(' ') &&
+                                         isChineseCharacter(text.at(text.size() - 2));
+    if (endsWithChineseAndSpace && !piece.isEmpty() && isChineseCharacter(piece.front())) {
         text.chop(1);
     }
-    if (piece.size() > 1 && !text.isEmpty() && piece.front() == QLatin1Char(' ') &&
-        isChineseCharacter(text.back()) && isChineseCharacter(piece.at(1))) {
+    const bool startsWithSpaceAndChinese =
+        piece.size() > 1 && piece.front() == QLatin1Char(' ') && isChineseCharacter(piece.at(1));
+    if (startsWithSpaceAndChinese && !text.isEmpty() && isChineseCharacter(text.back())) {
         text += piece.mid(1);
         return;
     }

@@ -155,11 +155,13 @@ QStringList TextFormat::nodeNames(const std::vector<std::string>& raw) {
 
 std::string TextFormat::unescapeNodeName(const QString& visible) {
     const std::string text = visible.toStdString();
+    const auto hasHexDigitAt = [&text](std::size_t at) {
+        return at < text.size() && std::isxdigit(static_cast<unsigned char>(text[at])) != 0;
+    };
     std::string raw;
     for (std::size_t i = 0; i < text.size(); ++i) {
-        const bool isEscape = text.compare(i, 2, "\\x") == 0 && i + 3 < text.size() &&
-                              std::isxdigit(static_cast<unsigned char>(text[i + 2])) != 0 &&
-                              std::isxdigit(static_cast<unsigned char>(text[i + 3])) != 0;
+        const bool isEscape =
+            text.compare(i, 2, "\\x") == 0 && hasHexDigitAt(i + 2) && hasHexDigitAt(i + 3);
         if (isEscape) {
             raw += static_cast<char>(std::stoi(text.substr(i + 2, 2), nullptr, 16));
             i += 3;

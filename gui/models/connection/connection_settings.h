@@ -67,10 +67,13 @@ struct ConnectionSettings : session::LiveSettings {
     /// Returns true if the cluster is encrypted but no keys are set, so connecting would send
     /// plaintext.
     bool isMissingKeys() const {
-        return encrypted && keys.empty() && remoteKeyFile.empty() && !attach();
+        const bool hasKeys = !keys.empty() || !remoteKeyFile.empty();
+        return encrypted && !hasKeys && !attach();
     }
     void clearKeys() {
-        encrypted = encrypted || !keys.empty();
+        if (!keys.empty()) {
+            encrypted = true;
+        }
         keys.clear();
         keyFile.clear();
     }

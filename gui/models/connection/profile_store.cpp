@@ -157,10 +157,22 @@ QString readProfileFile(const QString& path, QByteArray& text) {
     return text.size() > kMaxFileBytes ? ProfileStore::tr("file is too large") : QString();
 }
 
+bool saveOwnerOnly(QSaveFile& file, const QByteArray& text) {
+    if (!file.open(QIODevice::WriteOnly)) {
+        return false;
+    }
+    if (!file.setPermissions(kOwnerOnly)) {
+        return false;
+    }
+    if (file.write(text) != text.size()) {
+        return false;
+    }
+    return file.commit();
+}
+
 QString writeProfileFile(const QString& path, const QByteArray& text) {
     QSaveFile file(path);
-    if (!file.open(QIODevice::WriteOnly) || !file.setPermissions(kOwnerOnly) ||
-        file.write(text) != text.size() || !file.commit()) {
+    if (!saveOwnerOnly(file, text)) {
         return ProfileStore::tr("Cannot write %1: %2").arg(path, file.errorString());
     }
     return {};

@@ -27,9 +27,13 @@ void copyProfileFields(RecentCluster& recent, const ClusterProfile& profile) {
 }
 
 bool isSameCluster(const RecentCluster& a, const RecentCluster& b) {
-    return a.profile == b.profile &&
-           (!a.profile.isEmpty() || (describeTarget(a.settings) == describeTarget(b.settings) &&
-                                     (!a.settings.attach() || a.name == b.name)));
+    if (!a.profile.isEmpty() || !b.profile.isEmpty()) {
+        return a.profile == b.profile;
+    }
+    if (a.settings.attach() && a.name != b.name) {
+        return false;
+    }
+    return describeTarget(a.settings) == describeTarget(b.settings);
 }
 
 }  // namespace

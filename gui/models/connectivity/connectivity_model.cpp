@@ -57,8 +57,8 @@ std::optional<LinkAnomaly::Kind> classifyAnomaly(const LinkMeasurement& forward,
         return reverse != nullptr && isReachable(*reverse) ? LinkAnomaly::PartialFailure
                                                            : LinkAnomaly::Unreachable;
     }
-    if (isReachable(forward) && reverse != nullptr && isReachable(*reverse) &&
-        isMuchSlower(forward, *reverse)) {
+    const bool worksBothWays = isReachable(forward) && reverse != nullptr && isReachable(*reverse);
+    if (worksBothWays && isMuchSlower(forward, *reverse)) {
         return LinkAnomaly::AsymmetricRtt;
     }
     return std::nullopt;
@@ -104,9 +104,12 @@ void ConnectivityModel::addMeasurement(const events::EventRecord& report,
     } else if (before != m_previousLinks.end()) {
         link.previousRtt = before->second.rtt;
     }
-    m_untestedPairCount +=
-        (link.verdict == Verdict::HelperUnresponsive ? 1 : 0) -
-        (!inserted && slot->second.verdict == Verdict::HelperUnresponsive ? 1 : 0);
+    if (!inserted && slot->second.verdict == Verdict::HelperUnresponsive) {
+        --m_untestedPairCount;
+    }
+    if (link.verdict == Verdict::HelperUnresponsive) {
+        ++m_untestedPairCount;
+    }
     slot->second = link;
     updateAnomaly(from, to);
     updateAnomaly(to, from);
@@ -176,10 +179,12 @@ bool ConnectivityModel::updateAvailability(const WallClock& clock,
     int unmeasured = 0;
     for (const diagnosis::MemberStatus& member : status.members) {
         const auto known = m_ids.find(std::string(member.name()));
-        const bool isNew = member.joinedAt() && member.verdict() == diagnosis::Verdict::Alive &&
-                           !member.isSwimscopeNode() &&
-                           (known == m_ids.end() || !m_members.contains(known->second));
-        unmeasured += isNew ? 1 : 0;
+        const bool isNewPeer = member.joinedAt() && member.verdict() == diagnosis::Verdict::Alive &&
+                               !member.isSwimscopeNode();
+        const bool isMeasured = known != m_ids.end() && m_members.contains(known->second);
+        if (isNewPeer && !isMeasured) {
+            ++unmeasured;
+        }
         if (known == m_ids.end()) {
             continue;
         }

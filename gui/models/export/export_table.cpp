@@ -91,13 +91,13 @@ QString cellToText(const QVariant& cell) {
 }
 
 QString escapeCsv(QString text) {
-    const bool plain = std::none_of(text.begin(), text.end(), [](QChar c) {
-        return c == QLatin1Char(',') || c == QLatin1Char(';') || c == QLatin1Char('"') ||
-               c == QLatin1Char('\n') || c == QLatin1Char('\r');
-    });
-    return plain ? text
-                 : QLatin1Char('"') + text.replace(QLatin1Char('"'), QLatin1String("\"\"")) +
-                       QLatin1Char('"');
+    const bool plain = std::none_of(text.begin(), text.end(),
+                                    [](QChar c) { return QStringView(u",;\"\n\r").contains(c); });
+    if (plain) {
+        return text;
+    }
+    text.replace(QLatin1Char('"'), QLatin1String("\"\""));
+    return QLatin1Char('"') + text + QLatin1Char('"');
 }
 
 QString escapeTsv(QString text) {

@@ -88,7 +88,9 @@ private:
     bool hasFailed() const { return !m_filter.m_error.message.isEmpty(); }
     bool accept(Kind kind) {
         const bool isNext = m_pos < m_tokens.size() && m_tokens[m_pos].kind == kind;
-        m_pos += isNext ? 1 : 0;
+        if (isNext) {
+            ++m_pos;
+        }
         return isNext;
     }
     bool hasOperand() const {
@@ -160,8 +162,9 @@ private:
         FilterToken& token = term.token;
         const bool isNumeric =
             field.type != FilterField::Text && field.type != FilterField::Keyword;
-        if (isNumeric && token.comparison == u":" &&
-            (token.value.startsWith(u'<') || token.value.startsWith(u'>'))) {
+        const bool startsWithOperator =
+            token.value.startsWith(u'<') || token.value.startsWith(u'>');
+        if (isNumeric && token.comparison == u":" && startsWithOperator) {
             token.comparison = token.value.left(token.value.mid(1, 1) == u"=" ? 2 : 1);
             token.value.remove(0, token.comparison.size());
         }

@@ -11,7 +11,7 @@ bool isComparison(QChar c) {
 }
 
 bool isDelimiter(QChar c) {
-    return c.isSpace() || c == u'(' || c == u')' || c == u'|';
+    return c.isSpace() || QStringView(u"()|").contains(c);
 }
 
 QString addQuotes(QString value) {
@@ -153,8 +153,13 @@ QString makeFilterTerm(const QString& field, const QString& comparison, const QS
     for (const QString& written : {value, addQuotes(value)}) {
         QString term = field + comparison + written;
         const std::vector<FilterToken> parsed = tokenizeFilter(term).tokens;
-        if (parsed.size() == 1 && parsed[0].field == field && parsed[0].comparison == comparison &&
-            parsed[0].value == value && !value.isEmpty()) {
+        if (parsed.size() != 1) {
+            continue;
+        }
+        const FilterToken& token = parsed.front();
+        const bool roundTrips =
+            token.field == field && token.comparison == comparison && token.value == value;
+        if (roundTrips && !value.isEmpty()) {
             return term;
         }
     }

@@ -44,7 +44,8 @@ void HistoryModel::seek(base::WallTime time) {
     // The cursor has the resolution of the recording, so that a step cannot skip an event.
     time = std::chrono::floor<std::chrono::milliseconds>(
         std::clamp(time, m_info.extent->from, m_info.extent->until));
-    if (std::exchange(m_cursor, time) != time) {
+    if (m_cursor != time) {
+        m_cursor = time;
         if (revealCursor()) {
             Q_EMIT selectionChanged();
         }
@@ -53,13 +54,15 @@ void HistoryModel::seek(base::WallTime time) {
 }
 
 void HistoryModel::goLive() {
-    if (std::exchange(m_rangeEnd, std::nullopt)) {
+    if (m_rangeEnd) {
+        m_rangeEnd.reset();
         m_rangeLength = m_presetLength;
         Q_EMIT selectionChanged();
     }
     if (m_source == Source::File && isAvailable()) {
         seek(m_info.extent->until);
-    } else if (std::exchange(m_cursor, std::nullopt)) {
+    } else if (m_cursor) {
+        m_cursor.reset();
         Q_EMIT cursorChanged();
     }
 }
@@ -116,7 +119,8 @@ void HistoryModel::setRange(recording::TimeRange range) {
 }
 
 void HistoryModel::setFocusedNode(const std::string& node) {
-    if (std::exchange(m_focusedNode, node) != node) {
+    if (m_focusedNode != node) {
+        m_focusedNode = node;
         m_focusedNodeRtt.clear();
         Q_EMIT selectionChanged();
     }

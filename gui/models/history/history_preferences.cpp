@@ -9,7 +9,9 @@ HistoryPreferences HistoryPreferences::load() {
     settings.beginGroup("history");
     const auto readLimit = [&settings](const char* key, int minimum, int maximum, int& value) {
         const int stored = settings.value(key).toInt();
-        value = minimum <= stored && stored <= maximum ? stored : value;
+        if (minimum <= stored && stored <= maximum) {
+            value = stored;
+        }
     };
     HistoryPreferences loaded;
     loaded.isEnabled = settings.value("enabled", loaded.isEnabled).toBool();

@@ -31,23 +31,28 @@ EventLogModel::Group toLogGroup(EventDescription::Category category) {
     }
 }
 
-/// The status line shows the connection state and the poller's traffic. A failed poll is expected
-/// if the node is dead or has left. A restored finding already has its line in the history. The
-/// diagnosis reports a metadata update with the old and new values.
-bool isOmittedFromLog(const events::SessionEvent& event) {
-    const auto* pollerEvent = std::get_if<poller::PollerEvent>(&event);
-    const auto* failure = std::get_if<poller::FetchFailed>(pollerEvent);
-    const auto* finding = std::get_if<diagnosis::FindingEvent>(&event);
-    // The Messages page lists the replies to a query, of which there can be thousands.
-    return std::holds_alternative<events::ConnectionState>(event) ||
-           std::holds_alternative<events::SessionStarted>(event) ||
-           std::holds_alternative<events::SessionEnded>(event) ||
-           std::get_if<app_protocols::QueryResponse>(
-               std::get_if<app_protocols::AppEvent>(&event)) != nullptr ||
-           std::get_if<swim::NodeUpdated>(std::get_if<swim::Event>(&event)) != nullptr ||
-           std::get_if<poller::InputRejected>(pollerEvent) != nullptr ||
-           (finding != nullptr && finding->kind == diagnosis::FindingEvent::Kind::Restored) ||
-           (failure != nullptr && failure->presumedDown);
+bool isOmittedFromLog(const events::EventRecord& report) {
+    if (const auto* failure = eventAs<poller::FetchFailed>(report)) {
+        // A failed poll is expected if the node is dead or has left.
+        return failure->presumedDown;
+    }
+    if (const auto* finding = eventAs<diagnosis::FindingEvent>(report)) {
+        // A restored finding already has its line in the history.
+        return finding->kind == diagnosis::FindingEvent::Kind::Restored;
+    }
+    if (const auto* appEvent = eventAs<app_protocols::AppEvent>(report)) {
+        // The Messages page lists the replies to a query, of which there can be thousands.
+        return std::holds_alternative<app_protocols::QueryResponse>(*appEvent);
+    }
+    if (eventAs<swim::NodeUpdated>(report)) {
+        // The diagnosis reports a metadata update with the old and new values.
+        return true;
+    }
+    // The status line shows the session's state and the poller's traffic.
+    const bool isSessionState = eventAs<events::ConnectionState>(report) ||
+                                eventAs<events::SessionStarted>(report) ||
+                                eventAs<events::SessionEnded>(report);
+    return isSessionState || eventAs<poller::InputRejected>(report);
 }
 
 /// Adds a note to `text` if the time of the line is not when the finding began or ended.
@@ -99,7 +104,7 @@ void EventLine::convertToOverflowLine() {
 }
 
 std::optional<EventLine> makeEventLine(const events::EventRecord& report, const QString& reporter) {
-    if (isOmittedFromLog(report.event)) {
+    if (isOmittedFromLog(report)) {
         return std::nullopt;
     }
     const auto event = events::describeEvent(report, TextFormat::unescapeNodeName(reporter));

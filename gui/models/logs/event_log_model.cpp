@@ -215,7 +215,8 @@ void EventLogModel::apply(const std::vector<events::EventRecord>& reports) {
             m_localName = TextFormat::nodeName(started->name);
         }
         auto line = makeEventLine(report, m_localName);
-        if (m_repetitions.add(report) && line) {
+        const bool isRepetition = m_repetitions.add(report);
+        if (isRepetition && line) {
             line->isRoutine = true;
         }
         m_clock = WallClock::fromEvent(report);
@@ -227,11 +228,20 @@ void EventLogModel::apply(const std::vector<events::EventRecord>& reports) {
             m_clock.toWallTime(update->finding->since) < m_streamStart) {
             m_endedFindings.insert(update->finding->id);
         }
-        if (!line || isDuplicate(report, *line) ||
-            (line->isMergeable && mergeRepeatedLine(*line, lines))) {
+        if (!line || isDuplicate(report, *line)) {
             continue;
         }
-        (line->instant < report.instant ? late : lines).push_back(std::move(*line));
+        if (line->isMergeable) {
+            const bool wasMerged = mergeRepeatedLine(*line, lines);
+            if (wasMerged) {
+                continue;
+            }
+        }
+        if (line->instant < report.instant) {
+            late.push_back(std::move(*line));
+        } else {
+            lines.push_back(std::move(*line));
+        }
     }
     m_log->append(std::move(lines));
     // A change can be detected after later events were logged. Insert its line in chronological
@@ -244,7 +254,8 @@ void EventLogModel::apply(const std::vector<events::EventRecord>& reports) {
 }
 
 void EventLogModel::setHistory(const HistoryModel& history) {
-    if (std::exchange(m_range, history.listedRange()) != history.listedRange()) {
+    if (m_range != history.listedRange()) {
+        m_range = history.listedRange();
         changeLines([this] { m_log->setFilter(std::bind_front(&EventLogModel::matches, this)); });
     }
     const base::WallTime end = std::min(m_streamStart, m_clock.wall);
@@ -353,7 +364,8 @@ void EventLogModel::setGroup(Group group) {
 }
 
 void EventLogModel::setRoutineVisible(bool visible) {
-    if (std::exchange(m_isRoutineVisible, visible) != visible) {
+    if (m_isRoutineVisible != visible) {
+        m_isRoutineVisible = visible;
         reapplyFilter();
     }
 }
@@ -394,8 +406,9 @@ ExportTable EventLogModel::exportRows(const QList<int>& rows) const {
 }
 
 bool EventLogModel::matches(const EventLine& line) const {
-    if ((m_group != All && line.group != m_group) || (line.isRoutine && !m_isRoutineVisible) ||
-        !m_range.contains(line.at)) {
+    const bool isInGroup = m_group == All || line.group == m_group;
+    const bool isHiddenRoutine = line.isRoutine && !m_isRoutineVisible;
+    if (!isInGroup || isHiddenRoutine || !m_range.contains(line.at)) {
         return false;
     }
     return m_filter.matches([&](const FilterTerm& term) {

@@ -253,13 +253,17 @@ private:
             ++retained;
         }
         const std::size_t skipped = lines.size() - retained;
-        m_hasDroppedLines = m_hasDroppedLines || skipped > 0;
+        if (skipped > 0) {
+            m_hasDroppedLines = true;
+        }
         m_nextNumber = nextLineNumber(skipped);
         lines.erase(lines.begin(), lines.begin() + static_cast<std::ptrdiff_t>(skipped));
     }
 
     void dropOldest(std::size_t count) {
-        m_hasDroppedLines = m_hasDroppedLines || count > 0;
+        if (count > 0) {
+            m_hasDroppedLines = true;
+        }
         const auto retained =
             std::lower_bound(m_matching.begin(), m_matching.end(),
                              count < m_lines.size() ? m_lines[count].number : m_nextNumber);

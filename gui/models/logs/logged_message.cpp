@@ -65,7 +65,9 @@ base::Phrase summarizeGroup(const QMap<QString, SendResult>& results) {
     std::size_t sent = 0;
     std::vector<std::string> failed;
     for (const SendResult& result : results) {
-        sent += result.status == SendStatus::Done ? 1 : 0;
+        if (result.status == SendStatus::Done) {
+            ++sent;
+        }
         if (result.status == SendStatus::Failed) {
             failed.push_back(TextFormat::unescapeNodeName(result.node));
         }

@@ -310,11 +310,12 @@ QString MessageLogModel::displayText(const LoggedMessage& logged, int column) co
 bool MessageLogModel::matches(const LoggedMessage& logged, const FilterTerm& term) const {
     if (term.field) {
         const bool isPeer = term.matchesAny(logged.content.nodes);
-        const bool isFrom =
-            !logged.outgoing &&
-            (isPeer || term.matchesAny({logged.address, logged.address.section(u':', 0, -2)}));
-        const bool isTo = logged.outgoing && isPeer;
-        return (isFrom && term.field != ToField) || (isTo && term.field != FromField);
+        if (logged.outgoing) {
+            return isPeer && term.field != FromField;
+        }
+        const bool isSender =
+            isPeer || term.matchesAny({logged.address, logged.address.section(u':', 0, -2)});
+        return isSender && term.field != ToField;
     }
     for (int column = 0; column < ColumnCount; ++column) {
         if (term.matchesText(displayText(logged, column))) {

@@ -213,13 +213,15 @@ int PacketLogModel::findRow(std::uint64_t number) const {
 }
 
 void PacketLogModel::setCapture(Capture capture) {
-    if (std::exchange(m_capture, capture) != capture) {
+    if (m_capture != capture) {
+        m_capture = capture;
         Q_EMIT stateChanged();
     }
 }
 
 void PacketLogModel::setHasSource(bool hasSource) {
-    if (std::exchange(m_hasSource, hasSource) != hasSource) {
+    if (m_hasSource != hasSource) {
+        m_hasSource = hasSource;
         Q_EMIT stateChanged();
     }
 }
@@ -243,9 +245,10 @@ void PacketLogModel::append(capture::PacketBatch batch, const diagnosis::Cluster
 }
 
 void PacketLogModel::updatePeerNames(const diagnosis::ClusterStatusRef& status) {
-    if (std::exchange(m_status, status) == status) {
+    if (m_status == status) {
         return;
     }
+    m_status = status;
     m_peerNames.clear();
     if (!status) {
         return;
@@ -254,7 +257,10 @@ void PacketLogModel::updatePeerNames(const diagnosis::ClusterStatusRef& status) 
         if (member.verdict() != diagnosis::Verdict::Left &&
             !status->successors.contains(member.name())) {
             const auto [entry, isNew] = m_peerNames.emplace(member.address(), member.name());
-            entry->second = isNew ? entry->second : std::string_view();
+            if (!isNew) {
+                // Several nodes share the address, so it identifies none of them.
+                entry->second = {};
+            }
         }
     }
 }

@@ -14,7 +14,9 @@ bool storeLatest(Map& map, const typename Map::key_type& key, typename Map::mapp
         map.clear();
     }
     const auto [entry, isNew] = map.try_emplace(key, value);
-    return !isNew && std::exchange(entry->second, value) == value;
+    const bool wasStored = !isNew && entry->second == value;
+    entry->second = value;
+    return wasStored;
 }
 
 }  // namespace

@@ -66,8 +66,10 @@ std::vector<std::size_t> countDisagreements(const diagnosis::ViewMatrix& matrix,
         const bool partial = matrix.view(observer)->partial;
         for (const DisputedNode& node : disputed) {
             const poller::ViewRow* row = matrix.row(node.member, observer);
-            disagreements[observer] +=
-                (row != nullptr || !partial) && toLiveness(row) != node.majority ? 1 : 0;
+            const bool isConclusive = row != nullptr || !partial;
+            if (isConclusive && toLiveness(row) != node.majority) {
+                ++disagreements[observer];
+            }
         }
     }
     return disagreements;
@@ -153,7 +155,9 @@ void computePartitionBlocks(MemberViewsSnapshot& snapshot,
             continue;
         }
         PartitionBlock& group = snapshot.groups[number];
-        group.firstColumn = group.columns == 0 ? static_cast<int>(i) : group.firstColumn;
+        if (group.columns == 0) {
+            group.firstColumn = static_cast<int>(i);
+        }
         ++group.columns;
         if (snapshot.observerNodeIndices[i]) {
             rowGroups[*snapshot.observerNodeIndices[i]] = number;
@@ -163,7 +167,9 @@ void computePartitionBlocks(MemberViewsSnapshot& snapshot,
         const std::size_t number = rowGroups[snapshot.rows[static_cast<std::size_t>(at)]];
         if (number < snapshot.groups.size()) {
             PartitionBlock& group = snapshot.groups[number];
-            group.firstRow = group.rows == 0 ? at : group.firstRow;
+            if (group.rows == 0) {
+                group.firstRow = at;
+            }
             ++group.rows;
         }
     }

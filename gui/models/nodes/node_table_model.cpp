@@ -61,7 +61,9 @@ void NodeTableModel::setTagColumnShown(const QString& key, bool shown) {
         }
         beginRemoveColumns({}, column, column);
         m_tagColumns.removeAt(position);
-        m_sortColumn -= m_sortColumn > column ? 1 : 0;
+        if (m_sortColumn > column) {
+            --m_sortColumn;
+        }
         endRemoveColumns();
     }
 }
@@ -222,7 +224,9 @@ base::Duration NodeTableModel::sparklineScale() const {
 
 void NodeTableModel::applyStoreChanges() {
     const NodeStore::Changes changes = m_store.takeChanges();
-    m_scaleStale = m_scaleStale || changes.rttsChanged;
+    if (changes.rttsChanged) {
+        m_scaleStale = true;
+    }
     if (changes.touched.empty() && !changes.connectionChanged) {
         return;
     }

@@ -73,7 +73,10 @@ std::vector<ReportedStateRow> collectReportedStates(
         entry.isStartTimeEstimated = cell.isStartTimeEstimated;
         entry.responseTime = toWallTime(matrix.view(observer)->receivedAt);
         entry.suspicionSource = findSuspicionSource(entry, record);
-        groups[makeStateKey(entry)] += entry.isResponding ? 1 : 0;
+        int& groupSize = groups[makeStateKey(entry)];
+        if (entry.isResponding) {
+            ++groupSize;
+        }
         newest = std::max(newest, entry.incarnation);
         entries.push_back(std::move(entry));
     }
@@ -195,10 +198,12 @@ QVariant ReportedStateModel::data(const QModelIndex& index, int role) const {
         case AgeRole:
             // Show no age if the observer does not list the node, because the time at which it
             // removed the node is unknown.
-            return entry.listed ? (entry.isStartTimeEstimated ? QStringLiteral("> ") : QString()) +
-                                      TextFormat::duration(timeBetween(entry.since, m_now),
-                                                           base::DurationStyle::OneUnit)
-                                : QString();
+            if (!entry.listed) {
+                return QString();
+            }
+            return QString((entry.isStartTimeEstimated ? QStringLiteral("> ") : QString()) +
+                           TextFormat::duration(timeBetween(entry.since, m_now),
+                                                base::DurationStyle::OneUnit));
         case EntryRole:
             return QVariant::fromValue(static_cast<void*>(const_cast<ReportedStateRow*>(&entry)));
         case Qt::AccessibleTextRole:

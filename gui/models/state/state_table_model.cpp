@@ -17,16 +17,43 @@ QString stateValueText(const diagnosis::StateValue& value) {
     return text.empty() ? TextFormat::placeholder() : translatePhrase(text);
 }
 
-bool matchesStateRow(const FilterTerm& term, const diagnosis::StateRow& row) {
-    const auto matches = [&term](const diagnosis::StateCell& cell) {
-        const auto* names = std::get_if<std::vector<std::string>>(&cell.value);
-        return names ? term.matchesAny(TextFormat::nodeNames(*names))
-                     : term.matchesText(stateValueText(cell.value));
-    };
-    if (!term.field) {
-        return std::ranges::any_of(row.cells, matches);
+bool matchesStateCell(const FilterTerm& term, const diagnosis::StateCell& cell) {
+    if (const auto* names = std::get_if<std::vector<std::string>>(&cell.value)) {
+        return term.matchesAny(TextFormat::nodeNames(*names));
     }
-    return matches(row.cells[static_cast<std::size_t>(*term.field)]);
+    return term.matchesText(stateValueText(cell.value));
+}
+
+bool matchesStateRow(const FilterTerm& term, const diagnosis::StateRow& row) {
+    if (!term.field) {
+        return std::ranges::any_of(row.cells, [&term](const diagnosis::StateCell& cell) {
+            return matchesStateCell(term, cell);
+        });
+    }
+    return matchesStateCell(term, row.cells[static_cast<std::size_t>(*term.field)]);
+}
+
+QList<std::size_t> findDisplayedColumns(const diagnosis::StateTable& table) {
+    QList<std::size_t> columns;
+    for (std::size_t i = 0; i < table.columns.size(); ++i) {
+        if (table.isDisplayed(i)) {
+            columns << i;
+        }
+    }
+    return columns;
+}
+
+QList<std::size_t> findMatchingRows(const diagnosis::StateTable& table, const Filter& filter) {
+    QList<std::size_t> rows;
+    for (std::size_t i = 0; i < table.rows.size(); ++i) {
+        const auto matchesTerm = [&](const FilterTerm& term) {
+            return matchesStateRow(term, table.rows[i]);
+        };
+        if (filter.matches(matchesTerm)) {
+            rows << i;
+        }
+    }
+    return rows;
 }
 
 struct StateValueExporter {
@@ -40,9 +67,7 @@ struct StateValueExporter {
     QVariant operator()(double percent) const { return makeNumberCell(percent); }
     QVariant operator()(diagnosis::ByteCount size) const { return qulonglong{size.bytes}; }
     QVariant operator()(base::WallTime time) const { return makeTimeCell(time); }
-    QVariant operator()(base::Duration age) const {
-        return makeNumberCell(base::toMilliseconds(age));
-    }
+    QVariant operator()(base::Duration age) const { return makeMillisecondsCell(age); }
     QVariant operator()(const std::vector<std::string>& names) const {
         return TextFormat::nodeNames(names);
     }
@@ -51,59 +76,70 @@ struct StateValueExporter {
 }  // namespace
 
 void StateTableModel::setTable(diagnosis::StateTable table, const Filter& filter) {
-    QList<std::size_t> columns;
-    for (std::size_t i = 0; i < table.columns.size(); ++i) {
-        if (table.isDisplayed(i)) {
-            columns << i;
-        }
-    }
-    const auto change = [&] {
+    const QList<std::size_t> columns = findDisplayedColumns(table);
+    const bool isSameTable = columns == m_columns && table.title == m_table.title;
+    const bool isGrouped = table.payloads == diagnosis::StateTable::Payloads::States;
+    const auto replaceTable = [&] {
         m_table = std::move(table);
         m_columns = columns;
-        m_rows.clear();
-        for (std::size_t i = 0; i < m_table.rows.size(); ++i) {
-            if (filter.matches([&](const FilterTerm& term) {
-                    return matchesStateRow(term, m_table.rows[i]);
-                })) {
-                m_rows << i;
-            }
-        }
+        m_rows = findMatchingRows(m_table, filter);
     };
-    if (columns != m_columns || table.title != m_table.title) {
+    if (!isSameTable) {
         beginResetModel();
-        change();
+        replaceTable();
         endResetModel();
-        return;
+    } else if (isGrouped) {
+        // The key of a group changes with its content, so the selection follows the first node.
+        changeRows(
+            replaceTable, [this](int row) { return rowAt(row)->nodes.front(); },
+            [this](const std::string& node) { return findRowByNode(node); });
+    } else {
+        changeRows(
+            replaceTable, [this](int row) { return rowAt(row)->key; },
+            [this](const std::string& key) { return findRowByKey(key); });
     }
-    // The key of a group changes with its content, so the selection follows the first node.
-    const bool isGrouped = table.payloads == diagnosis::StateTable::Payloads::States;
-    changeRows(
-        change, [&](int row) { return isGrouped ? rowAt(row)->nodes.front() : rowAt(row)->key; },
-        [&](const std::string& key) {
-            return findRowOf(m_rows, true, [&](std::size_t i) {
-                const diagnosis::StateRow& row = m_table.rows[i];
-                return isGrouped ? findRowOf(row.nodes, key) >= 0 : row.key == key;
-            });
-        });
+}
+
+int StateTableModel::findRowByKey(const std::string& key) const {
+    for (int row = 0; row < rowCount(); ++row) {
+        if (rowAt(row)->key == key) {
+            return row;
+        }
+    }
+    return -1;
+}
+
+int StateTableModel::findRowByNode(const std::string& node) const {
+    for (int row = 0; row < rowCount(); ++row) {
+        const auto& nodes = rowAt(row)->nodes;
+        if (std::ranges::find(nodes, node) != nodes.end()) {
+            return row;
+        }
+    }
+    return -1;
 }
 
 const diagnosis::StateRow* StateTableModel::rowAt(int row) const {
-    return row >= 0 && row < m_rows.size() ? &m_table.rows[m_rows[row]] : nullptr;
+    if (row < 0 || row >= m_rows.size()) {
+        return nullptr;
+    }
+    return &m_table.rows[m_rows[row]];
 }
 
 bool StateTableModel::isFreeText(int column) const {
-    static const QByteArrayList kKeys{"nodes",   "name",      "left",      "matchers",
-                                      "comment", "missingOn", "outdatedOn"};
-    return column < m_columns.size() && kKeys.contains(m_table.columns[m_columns[column]].key);
+    static const QByteArrayList kFreeTextKeys{"nodes",   "name",      "left",      "matchers",
+                                              "comment", "missingOn", "outdatedOn"};
+    return column < m_columns.size() &&
+           kFreeTextKeys.contains(m_table.columns[m_columns[column]].key);
 }
 
 ExportTable StateTableModel::exportRows(const QList<int>& rows) const {
     std::vector<ExportField<diagnosis::StateRow>> fields;
     for (std::size_t i = 0; i < m_table.columns.size(); ++i) {
-        fields.push_back(
-            {QLatin1String(m_table.columns[i].key), [i](const diagnosis::StateRow& row) {
-                 return std::visit(StateValueExporter(), row.cells[i].value);
-             }});
+        const auto exportCell = [i](const diagnosis::StateRow& row) {
+            return std::visit(StateValueExporter(), row.cells[i].value);
+        };
+        fields.push_back({QLatin1String(m_table.columns[i].key), exportCell});
     }
     std::vector<diagnosis::StateRow> copies;
     for (const int row : rows) {
@@ -147,8 +183,10 @@ QVariant StateTableModel::data(const QModelIndex& index, int role) const {
 }
 
 QVariant StateTableModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (orientation != Qt::Horizontal || role != Qt::DisplayRole || section < 0 ||
-        section >= m_columns.size()) {
+    if (orientation != Qt::Horizontal || role != Qt::DisplayRole) {
+        return {};
+    }
+    if (section < 0 || section >= m_columns.size()) {
         return {};
     }
     return translatePhrase(m_table.columns[m_columns[section]].title);

@@ -32,6 +32,10 @@ public:
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
 private:
+    /// Return the row with the given StateRow::key or node, or -1.
+    int findRowByKey(const std::string& key) const;
+    int findRowByNode(const std::string& node) const;
+
     diagnosis::StateTable m_table;
     /// Indexes into the rows and columns of `m_table`.
     QList<std::size_t> m_rows;

@@ -199,10 +199,10 @@ void FindingsModel::updateRows() {
     const auto update = [&] { m_rows = std::move(rows); };
     // The title and the state determine the height of a row.
     const auto hasSameLayout = [](const Row& a, const Row& b) {
-        return a.finding->id == b.finding->id && a.finding->text == b.finding->text &&
-               a.finding->state == b.finding->state &&
-               a.finding->isAcknowledged == b.finding->isAcknowledged &&
-               a.until.has_value() == b.until.has_value();
+        const bool hasSameState = a.finding->state == b.finding->state &&
+                                  a.finding->isAcknowledged == b.finding->isAcknowledged &&
+                                  a.until.has_value() == b.until.has_value();
+        return hasSameState && a.finding->id == b.finding->id && a.finding->text == b.finding->text;
     };
     if (!std::ranges::equal(rows, m_rows, hasSameLayout)) {
         changeRows(

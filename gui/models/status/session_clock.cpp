@@ -31,7 +31,9 @@ void SessionClock::stop() {
 }
 
 void SessionClock::setReplayTime(std::optional<base::WallTime> time) {
-    if (std::exchange(m_replayTime, time).has_value() != time.has_value()) {
+    const bool wasReplaying = isReplaying();
+    m_replayTime = time;
+    if (isReplaying() != wasReplaying) {
         Q_EMIT replayingChanged();
     }
 }

@@ -25,9 +25,11 @@ SessionMetrics::TrafficRate SessionMetrics::trafficRate(base::WallTime now) cons
     const TrafficSample& first = m_traffic.front();
     const TrafficSample& last = m_traffic.back();
     const double seconds = base::toSeconds(timeBetween(first.at, std::max(now, last.at)));
-    return seconds > 0 ? TrafficRate{static_cast<double>(last.in - first.in) / seconds,
-                                     static_cast<double>(last.out - first.out) / seconds}
-                       : TrafficRate();
+    if (seconds <= 0) {
+        return {};
+    }
+    return {static_cast<double>(last.in - first.in) / seconds,
+            static_cast<double>(last.out - first.out) / seconds};
 }
 
 bool SessionMetrics::apply(const events::EventRecord& report) {
@@ -72,9 +74,12 @@ bool SessionMetrics::applyStatus(const events::EventRecord& report,
 
 void SessionMetrics::addTrafficSample(TrafficSample point) {
     // The counters of a restarted engine begin at zero again.
-    if (!m_traffic.empty() && (point.at < m_traffic.back().at || point.in < m_traffic.back().in ||
-                               point.out < m_traffic.back().out)) {
-        m_traffic.clear();
+    if (!m_traffic.empty()) {
+        const TrafficSample& last = m_traffic.back();
+        const bool hasRestarted = point.at < last.at || point.in < last.in || point.out < last.out;
+        if (hasRestarted) {
+            m_traffic.clear();
+        }
     }
     m_traffic.push_back(point);
     while (m_traffic.size() > 2 && timeBetween(m_traffic[1].at, point.at) >= kRateWindow) {

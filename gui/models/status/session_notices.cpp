@@ -55,8 +55,10 @@ bool SessionNotices::apply(const events::EventRecord& report) {
             m_abortReason = {};
         }
     } else if (const auto* exchange = eventAs<swim::PushPullDone>(report);
-               exchange != nullptr && exchange->join &&
-               (!m_text.isEmpty() || !m_failures.empty())) {
+               exchange != nullptr && exchange->join) {
+        if (m_text.isEmpty() && m_failures.empty()) {
+            return false;
+        }
         m_failures.clear();
         clearWarning();
     } else if (const auto* fetched = eventAs<poller::FetchSucceeded>(report)) {

@@ -25,7 +25,26 @@ void updateFromStart(ClusterProperties& cluster, const events::SessionStarted& e
     }
     cluster.label = TextFormat::escapeForDisplay(event.label);
     cluster.isEncrypted = event.encrypted;
-    cluster.isTcpOnly = cluster.isTcpOnly || products::all().find(event.app).traits().isTcpOnly;
+    if (products::all().find(event.app).traits().isTcpOnly) {
+        cluster.isTcpOnly = true;
+    }
+}
+
+/// Returns true if a property has changed.
+bool updateFromStatus(ClusterProperties& cluster, const diagnosis::ClusterStatus& status) {
+    const int skipped = static_cast<int>(status.skippedNodeCount);
+    // A status has no pools while no node responds, so the last pools stay.
+    const bool hasNewPools = !status.pools.empty() && status.pools != cluster.pools;
+    const bool hasNewDeployment =
+        cluster.productId != status.productId || cluster.enginePod != status.enginePod;
+    const bool hasChanged = hasNewPools || hasNewDeployment || cluster.skippedNodeCount != skipped;
+    if (hasNewPools) {
+        cluster.pools = status.pools;
+    }
+    cluster.productId = status.productId;
+    cluster.enginePod = status.enginePod;
+    cluster.skippedNodeCount = skipped;
+    return hasChanged;
 }
 
 void updateFromView(ClusterProperties& cluster, const poller::MemberView& view) {
@@ -142,22 +161,14 @@ bool SessionStatus::applyEvent(const events::EventRecord& report) {
     } else if (const auto* fetched = eventAs<poller::FetchSucceeded>(report)) {
         // Only in Observe mode does a successful poll mean that the session is connected. Polls
         // also run after a refused join, and must not change the phase then.
-        advancePhase(isObserving() ? Phase::Observing : m_phase);
+        if (isObserving()) {
+            advancePhase(Phase::Observing);
+        }
         updateFromView(m_cluster, *fetched->view);
         m_hasReachedCluster |=
             isObserving() || TextFormat::nodeName(fetched->view->observer) != m_name;
     } else if (const auto* update = eventAs<events::StatusUpdated>(report)) {
-        const int skipped = static_cast<int>(update->status->skippedNodeCount);
-        // A status has no pools while no node responds, so the last pools stay.
-        const auto& pools = update->status->pools.empty() ? m_cluster.pools : update->status->pools;
-        const bool isSame = m_cluster.pools == pools && m_cluster.skippedNodeCount == skipped &&
-                            m_cluster.productId == update->status->productId &&
-                            m_cluster.enginePod == update->status->enginePod;
-        m_cluster.enginePod = update->status->enginePod;
-        m_cluster.productId = update->status->productId;
-        m_cluster.pools = pools;
-        m_cluster.skippedNodeCount = skipped;
-        return !isSame;
+        return updateFromStatus(m_cluster, *update->status);
     } else if (const auto* metrics = eventAs<events::NodeMetrics>(report)) {
         m_cluster.isEncrypted = metrics->encrypted;
         m_payloadLimits = metrics->payloadLimits;

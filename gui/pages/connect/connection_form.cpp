@@ -97,8 +97,9 @@ bool hasAdvancedSettings(const ConnectionSettings& settings) {
             return true;
         }
     }
-    return settings.timing || !settings.bind.empty() || !settings.advertise.empty() ||
-           !settings.tags.empty() || settings.meta;
+    const bool hasAddress = !settings.bind.empty() || !settings.advertise.empty();
+    const bool hasMetadata = !settings.tags.empty() || settings.meta;
+    return settings.timing || hasAddress || hasMetadata;
 }
 
 }  // namespace

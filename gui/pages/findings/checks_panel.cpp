@@ -79,7 +79,8 @@ void ChecksPanel::showChecks(const std::vector<diagnosis::Check>& checks) {
     }
     std::size_t index = 0;
     for (const Row& row : std::as_const(m_rows)) {
-        const diagnosis::Check* check = index < checks.size() ? &checks[index++] : nullptr;
+        const diagnosis::Check* check = index < checks.size() ? &checks[index] : nullptr;
+        ++index;
         if (check != nullptr) {
             const auto [glyph, state] = describeCheckState(check->state);
             row.glyph->setGlyph(glyph);

@@ -263,12 +263,15 @@ void FindingsPage::applyFilter() {
         if (hidden != m_list->isRowHidden(row)) {
             m_list->setRowHidden(row, hidden);
         }
-        first = first < 0 && !hidden ? row : first;
+        if (first < 0 && !hidden) {
+            first = row;
+        }
     }
     const diagnosis::ClusterStatus* status = m_model.status().get();
     QString note;
-    if (status == nullptr ||
-        (activeCount == 0 && status->members.empty() && !status->headline.isHealthy())) {
+    const bool hasResponse =
+        status != nullptr && (!status->members.empty() || status->headline.isHealthy());
+    if (!hasResponse && activeCount == 0) {
         note = tr("Findings will appear here once nodes start responding.");
     } else if (m_filterButtons[Resolved]->isChecked()) {
         note = tr("No resolved findings in this time range.");

@@ -143,7 +143,8 @@ void MessageComposer::setMessage(const OutgoingMessage& message) {
 void MessageComposer::setSendingAllowed(bool allowed, const QString& reason,
                                         const QString& unlockLabel) {
     const auto lock = allowed ? std::nullopt : std::optional(SendLock{reason, unlockLabel});
-    if (std::exchange(m_sendLock, lock) != lock) {
+    if (m_sendLock != lock) {
+        m_sendLock = lock;
         refresh();
         Q_EMIT conditionsChanged();
     }
@@ -163,7 +164,8 @@ void MessageComposer::setPayloadLimits(const MessageSizeLimits& raw,
 }
 
 void MessageComposer::setMember(bool isMember) {
-    if (std::exchange(m_isMember, isMember) != isMember) {
+    if (m_isMember != isMember) {
+        m_isMember = isMember;
         refresh();
         Q_EMIT conditionsChanged();
     }
@@ -185,9 +187,10 @@ void MessageComposer::adaptToPage(const QSize& page) {
         kPayloadRow,
         std::clamp(page.height() / 7, scaled(kMinPayloadRowHeight), scaled(kMaxEditorHeight)));
     const bool isNarrow = page.width() < scaled(kWidePageWidth);
-    if (std::exchange(m_isNarrow, isNarrow) == isNarrow) {
+    if (m_isNarrow == isNarrow) {
         return;
     }
+    m_isNarrow = isNarrow;
     const auto rowAt = [&grid](int row) {
         return static_cast<QBoxLayout*>(grid.itemAtPosition(row, 1)->layout());
     };
@@ -331,8 +334,9 @@ void MessageComposer::refresh() {
     m_unlock->setVisible(!m_unlock->text().isEmpty());
     // Do not style the text as an error if the user has not entered a payload yet or sending is
     // locked.
-    const bool isInputError = !lock && !error.isEmpty() &&
-                              (refused || !message.payload.isEmpty() || current.payloadError);
+    const bool hasInput = !message.payload.isEmpty() || current.payloadError;
+    const bool isRejected = !lock && !error.isEmpty();
+    const bool isInputError = isRejected && (refused || hasInput);
     const bool showsGuarantees =
         message.delivery == events::Delivery::Broadcast && !lock && !isInputError;
     m_editor->setError(showsGuarantees

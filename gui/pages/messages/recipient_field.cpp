@@ -148,7 +148,9 @@ RecipientField::Recipients RecipientField::recipients() const {
         if (QString error = resolve(entry, result.nodes); !error.isEmpty()) {
             return {{}, false, std::move(error)};
         }
-        result.isAll = result.isAll || entry.kind == Entry::Kind::All;
+        if (entry.kind == Entry::Kind::All) {
+            result.isAll = true;
+        }
     }
     result.nodes.sort();
     result.nodes.erase(std::unique(result.nodes.begin(), result.nodes.end()), result.nodes.end());

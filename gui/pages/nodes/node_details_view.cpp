@@ -80,7 +80,8 @@ void NodeDetailsView::setHistory(HistoryModel& history) {
 }
 
 void NodeDetailsView::setNode(const QString& name) {
-    if (std::exchange(m_node, name) != name) {
+    if (m_node != name) {
+        m_node = name;
         showPingResult({}, /*failed=*/false);
     }
     if (m_history != nullptr) {

@@ -239,7 +239,9 @@ void OverviewPainter::paintRowLabel(const recording::LaneRow& row, const QRectF&
     for (const recording::FindingSpan* span : row.findings) {
         const bool isActive = m_highlights.cursor ? span->time.contains(*m_highlights.cursor)
                                                   : !span->isResolved && span->finding.isAlarm();
-        severity = isActive ? std::max(severity, span->finding.severity) : severity;
+        if (isActive) {
+            severity = std::max(severity, span->finding.severity);
+        }
     }
     if (severity != diagnosis::Severity::Info) {
         const double size = scaled(12);
@@ -337,7 +339,9 @@ void OverviewPainter::paintRttPeaks(const TimeSeries& series, const base::Axis& 
         if (point.bound > values.to) {
             m_painter.drawPolygon(
                 QPolygonF{{-r, r}, {0, -r}, {r, r}}.translated(point.seconds, values.end));
-            highest = highest == nullptr || point.bound > highest->bound ? &point : highest;
+            if (highest == nullptr || point.bound > highest->bound) {
+                highest = &point;
+            }
         }
     }
     if (highest != nullptr) {

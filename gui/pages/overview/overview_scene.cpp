@@ -35,7 +35,9 @@ int measureGutter(const recording::Summary& summary, const std::string& groupTag
     std::string_view name;
     std::string_view value;
     for (const recording::NodeLane& lane : summary.nodes) {
-        name = lane.name.size() > name.size() ? lane.name : name;
+        if (lane.name.size() > name.size()) {
+            name = lane.name;
+        }
         if (const auto tag = lane.tags.find(groupTag);
             tag != lane.tags.end() && tag->second.size() > value.size()) {
             value = tag->second;
@@ -100,10 +102,11 @@ int layOutLegend(OverviewScene& scene) {
 bool hidesProblemLanes(const std::vector<recording::LaneRow>& rows, int capacity) {
     for (const recording::LaneRow& row : rows) {
         const bool isHidden =
-            capacity-- <= 0 || (row.kind == recording::LaneRow::Kind::Remainder && !row.isExpanded);
+            capacity <= 0 || (row.kind == recording::LaneRow::Kind::Remainder && !row.isExpanded);
         if (isHidden && row.problemCount > 0) {
             return true;
         }
+        --capacity;
     }
     return false;
 }

@@ -41,7 +41,8 @@ void TileButton::setTile(const std::optional<OverviewTile>& tile) {
 }
 
 void TileButton::setCompact(bool compact) {
-    if (std::exchange(m_isCompact, compact) != compact) {
+    if (m_isCompact != compact) {
+        m_isCompact = compact;
         updateGeometry();
     }
 }

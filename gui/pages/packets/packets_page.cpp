@@ -144,7 +144,8 @@ int PacketsPage::selectedRow() const {
 void PacketsPage::inspectSelection() {
     const int row = selectedRow();
     const std::uint64_t number = row < 0 ? 0 : m_model.packet(row).packet.number;
-    if (std::exchange(m_inspected, number) != number) {
+    if (m_inspected != number) {
+        m_inspected = number;
         const capture::Field root = row < 0 ? capture::Field() : m_model.describe(row);
         m_inspector->setPacket(row < 0 ? nullptr : &root);
     }

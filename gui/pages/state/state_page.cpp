@@ -299,7 +299,8 @@ void StatePage::showSelection() {
     }
     // An equal state can arrive with its keys in another order, which must not move the text.
     const std::pair keys(row->key, other ? other->key : std::string());
-    if (std::exchange(m_shownKeys, keys) != keys) {
+    if (m_shownKeys != keys) {
+        m_shownKeys = keys;
         m_payload->setPayload(toByteArray(*row->payload), tr("The payload is empty."),
                               other ? std::optional(toByteArray(*other->payload)) : std::nullopt);
     }

@@ -95,10 +95,12 @@ void TimeSeriesChart::setSeries(std::vector<TimeSeries> series, recording::TimeR
 }
 
 void TimeSeriesChart::setPlayhead(std::optional<double> seconds) {
-    if (m_wallScale && seconds && *seconds > m_from && *seconds < m_to) {
+    const bool isInRange = seconds && *seconds > m_from && *seconds < m_to;
+    if (m_wallScale && isInRange) {
         seconds = m_wallScale->toX(base::fromUnixMilliseconds(std::llround(1000 * *seconds)));
     }
-    if (std::exchange(m_playhead, seconds) != seconds) {
+    if (m_playhead != seconds) {
+        m_playhead = seconds;
         update();
     }
 }

@@ -236,7 +236,8 @@ void ThemeNotifier::refreshDesktopTheme() {
 }
 
 void ThemeNotifier::setHighContrast(bool enabled) {
-    if (std::exchange(m_highContrast, enabled) != enabled) {
+    if (m_highContrast != enabled) {
+        m_highContrast = enabled;
         apply(m_choice);
     }
 }

@@ -105,9 +105,10 @@ QString elideMiddle(const QString& text, const QFont& font, int width) {
     const QString last = text.mid(text.lastIndexOf(QLatin1Char('.')) + 1);
     // Treat the text as a hostname with a domain only if the part after the last dot consists of
     // letters. A trailing number identifies the node and must not be dropped as a domain.
+    const bool isDottedName =
+        dot > 0 && text.front().isLetter() && !text.contains(QLatin1Char(' '));
     const bool hasDomain =
-        dot > 0 && text.front().isLetter() && !text.contains(QLatin1Char(' ')) &&
-        std::all_of(last.begin(), last.end(), [](QChar c) { return c.isLetter(); });
+        isDottedName && std::all_of(last.begin(), last.end(), [](QChar c) { return c.isLetter(); });
     if (!hasDomain || metrics.horizontalAdvance(text) <= width) {
         return metrics.elidedText(text, Qt::ElideMiddle, width);
     }
@@ -115,9 +116,10 @@ QString elideMiddle(const QString& text, const QFont& font, int width) {
     // tight.
     const bool isTight = width < kTightLetters * metrics.averageCharWidth();
     const QString host = text.left(dot) + QChar(0x2026);
-    return metrics.horizontalAdvance(host) <= width
-               ? metrics.elidedText(text, Qt::ElideRight, width)
-               : metrics.elidedText(host, isTight ? Qt::ElideLeft : Qt::ElideMiddle, width);
+    if (metrics.horizontalAdvance(host) <= width) {
+        return metrics.elidedText(text, Qt::ElideRight, width);
+    }
+    return metrics.elidedText(host, isTight ? Qt::ElideLeft : Qt::ElideMiddle, width);
 }
 
 QString elideText(const QString& text, const QFont& font, int width) {

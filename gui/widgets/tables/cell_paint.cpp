@@ -23,8 +23,11 @@ constexpr char kHoverRow[] = "hoverRow";
 /// style option has no index until it is initialized, so the row is found by position.
 bool isHovered(const QStyleOptionViewItem& option) {
     const auto* table = qobject_cast<const QTableView*>(option.widget);
-    const QVariant row = table != nullptr ? table->property(kHoverRow) : QVariant();
-    return table != nullptr && row.isValid() && row.toInt() >= 0 &&
+    if (table == nullptr) {
+        return false;
+    }
+    const QVariant row = table->property(kHoverRow);
+    return row.isValid() && row.toInt() >= 0 &&
            row.toInt() == table->rowAt(option.rect.center().y());
 }
 
@@ -104,7 +107,10 @@ QColor backgroundColor(const QStyleOptionViewItem& option) {
 /// the table.
 bool isUnselectedCurrentRow(const QStyleOptionViewItem& option) {
     const auto* view = qobject_cast<const QAbstractItemView*>(option.widget);
-    return view != nullptr && view->hasFocus() && !option.state.testFlag(QStyle::State_Selected) &&
+    if (view == nullptr || !view->hasFocus()) {
+        return false;
+    }
+    return !option.state.testFlag(QStyle::State_Selected) &&
            view->currentIndex().row() == option.index.row();
 }
 

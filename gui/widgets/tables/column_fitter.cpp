@@ -74,7 +74,9 @@ void distributeSpareWidth(std::vector<FittedColumn>& columns, int spare) {
     for (FittedColumn& column : columns) {
         column.width += spacing;
         spare -= spacing;
-        stretched = column.isFreeText ? &column : stretched;
+        if (column.isFreeText) {
+            stretched = &column;
+        }
     }
     stretched->width += spare;
 }

@@ -137,7 +137,9 @@ QAccessibleInterface* MatrixAccessible::focusChild() const {
 }
 
 QAccessibleInterface* MatrixAccessible::cellAt(int row, int column) const {
-    if (row < 0 || column < 0 || row >= rowCount() || column >= columnCount()) {
+    const bool hasRow = row >= 0 && row < rowCount();
+    const bool hasColumn = column >= 0 && column < columnCount();
+    if (!hasRow || !hasColumn) {
         return nullptr;
     }
     return m_cells.item(view(), {row, column});
