@@ -69,7 +69,7 @@ private Q_SLOTS:
         RoundTripSection section;
         NodeRecord record;
         record.rtt = {{unixTime(1s), std::nullopt}, {unixTime(2s), std::nullopt}};
-        section.showNode(record, std::nullopt, 3000);
+        section.showNode(record, std::nullopt, unixTime(3000ms));
         QVERIFY(section.findChild<QLabel*>("rttNumbers")->text().startsWith("No response"));
     }
 };
