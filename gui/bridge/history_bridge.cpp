@@ -188,7 +188,7 @@ void HistoryBridge::loadSummary() {
     }
     using Rtts = std::vector<recording::RttRollup>;
     using Loaded = base::Result<std::pair<HistoryModel::SummaryRef, Rtts>>;
-    const std::string node = m_model.focusedNode();
+    const std::optional<NodeName> node = m_model.focusedNode();
     // Selecting another node does not require a new summary.
     const auto load = [summary = m_model.summary(), range = m_model.range(), node,
                        lastChange = m_lastChange](StoreReader& store) mutable -> Loaded {
@@ -199,7 +199,7 @@ void HistoryBridge::loadSummary() {
             }
             summary = std::make_shared<const recording::Summary>(*std::move(loaded));
         }
-        auto rtts = node.empty() ? base::Result<Rtts>(Rtts()) : store.readNodeRtt(node, range);
+        auto rtts = node ? store.readNodeRtt(node->wireBytes(), range) : base::Result<Rtts>(Rtts());
         return rtts ? Loaded(std::pair(summary, *std::move(rtts))) : base::Error{rtts.error()};
     };
     submit(m_summaryRequest, &HistoryBridge::loadSummary, load, [this, node](Loaded loaded) {

@@ -24,7 +24,7 @@ using Row = std::array<QString, 5>;
 
 Row makeListingRow(const swim::Member& member) {
     const auto tags = app_protocols::readTags(member.identity->meta());
-    return {TextFormat::nodeName(member.name()),
+    return {TextFormat::escapeName(member.name()),
             TextFormat::escapeForDisplay(member.identity->address().toString()),
             TextFormat::stateLabel(member.state), QString::number(member.incarnation),
             tags.empty() ? TextFormat::metadata(member.identity->meta(), kMetaChars)

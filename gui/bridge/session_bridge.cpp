@@ -34,7 +34,8 @@ void unescapeNodeName(session::SessionCommand& command) {
     std::visit(
         [](auto& which) {
             if constexpr (requires { which.node; }) {
-                which.node = TextFormat::unescapeNodeName(TextFormat::escapeForDisplay(which.node));
+                which.node =
+                    NodeName::fromUserInput(TextFormat::escapeForDisplay(which.node)).wireBytes();
             }
         },
         command);
@@ -95,7 +96,7 @@ const char* contentType(bool text) {
 QString formatQueryReply(const events::EventRecord& record) {
     constexpr int kMaxChars = 1024;
     const events::EventDescription reply = *events::describeEvent(record);
-    QStringList parts{TextFormat::nodeName(reply.node), translatePhrase(reply.text())};
+    QStringList parts{TextFormat::escapeName(reply.node), translatePhrase(reply.text())};
     if (reply.payload) {
         parts << TextFormat::preview(*reply.payload, kMaxChars);
     }
@@ -289,10 +290,9 @@ void SessionBridge::send(const OutgoingMessage& message) {
     } else {
         const bool reliable = message.delivery == events::Delivery::Reliable;
         swim::CommandId group = 0;
-        for (const QString& node : message.nodes) {
-            const swim::CommandId id =
-                submit(session::SendCommand{TextFormat::unescapeNodeName(node), payload, type,
-                                            reliable, message.envelope, group});
+        for (const NodeName& node : message.nodes) {
+            const swim::CommandId id = submit(session::SendCommand{
+                node.wireBytes(), payload, type, reliable, message.envelope, group});
             if (group == 0) {
                 group = id;
             }
@@ -300,8 +300,8 @@ void SessionBridge::send(const OutgoingMessage& message) {
     }
 }
 
-swim::CommandId SessionBridge::ping(const QString& node) {
-    return submit(session::PingCommand{TextFormat::unescapeNodeName(node)});
+swim::CommandId SessionBridge::ping(const NodeName& node) {
+    return submit(session::PingCommand{node.wireBytes()});
 }
 
 void SessionBridge::pollNow() {
@@ -321,10 +321,14 @@ void SessionBridge::setAccessMode(AccessMode mode) {
     submit(session::SetModeCommand{mode});
 }
 
-void SessionBridge::setAcknowledged(const QStringList& subjects, bool acknowledged) {
-    for (const QString& subject : subjects) {
-        submit(session::AcknowledgeCommand{TextFormat::unescapeNodeName(subject), acknowledged});
+void SessionBridge::setAcknowledged(const NodeNames& nodes, bool acknowledged) {
+    for (const NodeName& node : nodes) {
+        submit(session::AcknowledgeCommand{node.wireBytes(), acknowledged});
     }
+}
+
+void SessionBridge::setFindingAcknowledged(const std::string& findingId, bool acknowledged) {
+    submit(session::AcknowledgeCommand{findingId, acknowledged});
 }
 
 void SessionBridge::submitLine(const QString& line, const CommandFilter& approve) {
@@ -352,8 +356,8 @@ void SessionBridge::submitLine(const QString& line, const CommandFilter& approve
 
 ConsoleCompletion SessionBridge::completionsForLine(const QString& line) const {
     std::vector<std::string> names;
-    for (const QString& name : m_models.nodes.nodeNames()) {
-        names.push_back(name.toStdString());
+    for (const NodeName& name : m_models.nodes.nodeNames()) {
+        names.push_back(name.escaped().toStdString());
     }
     const std::string typed = line.toStdString();
     const session::Completion found = session::completeConsoleLine(typed, names);

@@ -2,7 +2,6 @@
 
 #include <QObject>
 #include <QString>
-#include <QStringList>
 #include <QThreadPool>
 #include <QTimer>
 #include <functional>
@@ -19,6 +18,7 @@
 #include "gui/bridge/history_bridge.h"
 #include "gui/bridge/recording_bridge.h"
 #include "gui/bridge/session_models.h"
+#include "gui/models/common/node_name.h"
 #include "gui/models/connection/connection_settings.h"
 #include "gui/models/connection/outgoing_message.h"
 #include "gui/models/history/history_model.h"
@@ -94,7 +94,7 @@ public:
     bool hasPendingWork() const;
 
     void send(const OutgoingMessage& message);
-    swim::CommandId ping(const QString& node);
+    swim::CommandId ping(const NodeName& node);
     /// Returns the ID that commandFinished() will report, or 0 if the command was not submitted.
     swim::CommandId submit(session::SessionCommand command);
     /// Polls all nodes once, even while polling is paused.
@@ -104,8 +104,9 @@ public:
     void includeSkippedNodes();
     /// Changes the access mode of the running session. In Join mode, this contacts the seeds again.
     void setAccessMode(AccessMode mode);
-    /// Sets or clears the acknowledgment of findings or dead nodes, by ID or display name.
-    void setAcknowledged(const QStringList& subjects, bool acknowledged);
+    /// Sets or clears the acknowledgment of dead nodes.
+    void setAcknowledged(const NodeNames& nodes, bool acknowledged);
+    void setFindingAcknowledged(const std::string& findingId, bool acknowledged);
     /// Executes one console line. The output appears in the console model.
     void submitLine(const QString& line, const CommandFilter& approve = {});
     ConsoleCompletion completionsForLine(const QString& line) const;

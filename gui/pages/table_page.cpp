@@ -33,14 +33,13 @@ QList<int> rowIndexes(const MatrixView& matrix, TablePage::RowScope which) {
     return matrix.selectedRow() < 0 ? QList<int>() : QList<int>{matrix.selectedRow()};
 }
 
-QStringList selectedCellNodes(const MatrixView& matrix) {
+NodeNames selectedCellNodes(const MatrixView& matrix) {
     if (matrix.selectedRow() < 0) {
         return {};
     }
-    QStringList names{matrix.rowName(matrix.selectedRow()),
-                      matrix.columnName(matrix.selectedColumn())};
-    names.removeDuplicates();
-    return names;
+    const NodeName row = matrix.rowName(matrix.selectedRow());
+    const NodeName column = matrix.columnName(matrix.selectedColumn());
+    return row == column ? NodeNames{row} : NodeNames{row, column};
 }
 
 QList<int> allRows(int count) {

@@ -1,8 +1,8 @@
 #pragma once
 
-#include <QStringList>
 #include <optional>
 
+#include "gui/models/common/node_name.h"
 #include "gui/models/export/export_table.h"
 #include "gui/pages/page.h"
 
@@ -18,9 +18,8 @@ public:
     enum class RowScope { Visible, Selected };
     /// The nodes and the filter term that the current row or cell refers to.
     struct RowContext {
-        /// Display names of the nodes. The nodes that the row is about come first, followed by the
-        /// nodes that reported it.
-        QStringList members;
+        /// The nodes that the row is about, followed by the nodes that reported it.
+        NodeNames members;
         /// Filter term that matches similar rows. Empty if the filter cannot express this; nullopt
         /// if the page has no filter.
         std::optional<QString> filterTerm;
@@ -31,7 +30,7 @@ public:
     virtual ExportTable exportRows(RowScope which) const = 0;
     virtual RowContext rowContext() const = 0;
     /// Returns the nodes that the selected rows refer to.
-    virtual QStringList selectedNodes() const { return rowContext().members; }
+    virtual NodeNames selectedNodes() const { return rowContext().members; }
     /// Adds a term to the page's filter, so that rows must match both the existing filter and the
     /// term. The page must have a filter.
     void addFilterTerm(const QString& term);
@@ -43,7 +42,7 @@ public:
 QList<int> rowIndexes(const QAbstractItemView& view, TablePage::RowScope which);
 QList<int> rowIndexes(const MatrixView& matrix, TablePage::RowScope which);
 /// Returns the names of the selected cell's row and column, without duplicates.
-QStringList selectedCellNodes(const MatrixView& matrix);
+NodeNames selectedCellNodes(const MatrixView& matrix);
 /// Returns the indexes 0 to `count` - 1.
 QList<int> allRows(int count);
 

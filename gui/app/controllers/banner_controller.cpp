@@ -123,7 +123,7 @@ Banner::Message BannerController::describeJoin() const {
     const events::ConnectionState& state = m_status.connectionState();
     if (m_status.phase() == SessionStatus::Phase::Leaving || state.kind == Kind::Leaving) {
         return {Banner::Severity::Info, tr("Leaving"),
-                tr("%1 is leaving the cluster.").arg(m_status.nodeName())};
+                tr("%1 is leaving the cluster.").arg(escapeOrEmpty(m_status.nodeName()))};
     }
     const QString reason = translateCapitalized(state.text);
     switch (state.kind) {

@@ -28,7 +28,7 @@ ConfirmationContext::ConfirmationContext(const ClusterProfile& cluster, int live
         name = Confirmations::tr("this cluster");
     }
     if (cluster.settings.kube()) {
-        kubeTarget = TextFormat::nodeName(cluster.settings.kube()->target);
+        kubeTarget = TextFormat::escapeName(cluster.settings.kube()->target);
     }
 }
 

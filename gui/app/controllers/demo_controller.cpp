@@ -76,13 +76,13 @@ void DemoController::addButtons() {
     m_bar->addWidget(m_examples);
 }
 
-QString DemoController::findTarget(NodeState state) const {
-    QString target;
+std::optional<NodeName> DemoController::findTarget(NodeState state) const {
+    std::optional<NodeName> target;
     for (const session::DemoNode& node : m_nodes) {
         if (node.state != state) {
             continue;
         }
-        target = QString::fromStdString(node.name);
+        target = NodeName(node.name);
         if (target == m_navigator.selectedNode()) {
             break;
         }
@@ -91,20 +91,23 @@ QString DemoController::findTarget(NodeState state) const {
 }
 
 void DemoController::changeNode(NodeState state, NodeChange change, const QString& report) {
-    const QString name = findTarget(state);
-    const base::Status status = (m_bridge.demoCluster()->*change)(name.toStdString());
+    const std::optional<NodeName> name = findTarget(state);
+    if (!name) {
+        return;
+    }
+    const base::Status status = (m_bridge.demoCluster()->*change)(name->wireBytes());
     if (!status) {
         m_widgets.status->showTemporaryMessage(translatePhrase(status.error().phrase()));
         return;
     }
     reload();
     m_navigator.selectNode(name);
-    m_widgets.status->showTemporaryMessage(report.arg(name));
+    m_widgets.status->showTemporaryMessage(report.arg(name->escaped()));
 }
 
 void DemoController::toggleIsolation() {
     using session::DemoCluster;
-    if (findTarget(NodeState::Isolated).isEmpty()) {
+    if (!findTarget(NodeState::Isolated)) {
         changeNode(NodeState::Running, &DemoCluster::isolate, tr("Isolated %1"));
     } else {
         changeNode(NodeState::Isolated, &DemoCluster::heal, tr("Reconnected %1"));
@@ -162,17 +165,17 @@ void DemoController::updateActions() {
     const QString blocked = firstReason({reasonIf(!m_bridge.isRunning(), tr("Not connected")),
                                          m_bridge.status().commandBlockReason()});
     const auto update = [&](QAction& action, NodeState state, const QString& effect) {
-        const QString target = findTarget(state);
+        const std::optional<NodeName> target = findTarget(state);
         const QString noTarget =
             state == NodeState::Killed ? tr("No node has been killed") : tr("No node is running");
-        setDisabledReason(action, firstReason({blocked, reasonIf(target.isEmpty(), noTarget)}));
+        setDisabledReason(action, firstReason({blocked, reasonIf(!target, noTarget)}));
         if (action.isEnabled()) {
-            action.setToolTip(effect.arg(target));
+            action.setToolTip(effect.arg(target->escaped()));
         }
     };
     update(*m_kill, NodeState::Running, tr("Stop %1 without a graceful leave"));
     update(*m_restart, NodeState::Killed, tr("Start %1 again"));
-    if (findTarget(NodeState::Isolated).isEmpty()) {
+    if (!findTarget(NodeState::Isolated)) {
         m_isolate->setText(tr("Isolate"));
         update(*m_isolate, NodeState::Running, tr("Drop all traffic to and from %1"));
     } else {

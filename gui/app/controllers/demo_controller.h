@@ -2,9 +2,11 @@
 
 #include <QObject>
 #include <QString>
+#include <optional>
 #include <vector>
 
 #include "engine/session/demo/demo_cluster.h"
+#include "gui/models/common/node_name.h"
 
 class QAction;
 class QToolButton;
@@ -35,8 +37,8 @@ private:
 
     void start();
     void addButtons();
-    /// Returns the name of the node in `state` on which a button acts, or an empty string.
-    QString findTarget(NodeState state) const;
+    /// Returns the name of the node in `state` on which a button acts, if there is one.
+    std::optional<NodeName> findTarget(NodeState state) const;
     /// Applies `change` to the target in `state`. `report` has a placeholder for the node's name.
     void changeNode(NodeState state, NodeChange change, const QString& report);
     void toggleIsolation();

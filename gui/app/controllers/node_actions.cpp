@@ -54,26 +54,35 @@ NodeActions::NodeActions(SessionBridge& bridge, WindowMenus& menus, const Window
       m_navigator(navigator),
       m_window(window) {
     using Section = WindowMenus::Section;
+    const auto withTarget = [this](auto action) {
+        return [this, action] {
+            if (const std::optional<NodeName> node = target()) {
+                action(*node);
+            }
+        };
+    };
     m_showDetails = menus.createAction({"actionShowDetails", tr("Show d&etails"), "", "details"},
                                        [&layout] { layout.setDetailsVisible(true); });
-    m_showInNodes = menus.createAction({"actionShowInNodes", tr("Show in &Nodes"), "", "nodes"},
-                                       [this] { m_navigator.showNode(target()); });
+    m_showInNodes = menus.createAction(
+        {"actionShowInNodes", tr("Show in &Nodes"), "", "nodes"},
+        withTarget([this](const NodeName& node) { m_navigator.showNode(node); }));
     m_showInMemberViews = menus.createAction(
         {"actionShowInMemberViews", tr("Show in Member &views"), "", "member-views"},
-        [this] { m_navigator.showReportedState(target(), target()); });
-    m_fetch = menus.createAction({"actionFetch", tr("Fetch member &list"), "", "observe"},
-                                 [this] { fetchMemberList(); });
+        withTarget([this](const NodeName& node) { m_navigator.showReportedState(node, node); }));
+    m_fetch =
+        menus.createAction({"actionFetch", tr("Fetch member &list"), "", "observe"},
+                           withTarget([this](const NodeName& node) { fetchMemberList(node); }));
     m_copyAddress =
         menus.createAction({"actionCopyNodeAddress", tr("Copy &address"), "", "copy"}, [this] {
             if (const NodeRecord* node = m_bridge.nodes().record(target())) {
                 QGuiApplication::clipboard()->setText(node->address);
             }
         });
-    m_ping =
-        menus.add(Section::Node, {"actionPing", tr("P&ing node"), "", "send"}, [this] { ping(); });
+    m_ping = menus.add(Section::Node, {"actionPing", tr("P&ing node"), "", "send"},
+                       withTarget([this](const NodeName& node) { ping(node); }));
     m_message =
         menus.add(Section::Node, {"actionMessage", tr("Send &message to node…"), "", "messages"},
-                  [this] { m_navigator.composeMessage(target()); });
+                  withTarget([this](const NodeName& node) { m_navigator.composeMessage(node); }));
     m_editMetadata =
         menus.add(Section::LocalNode, {"actionEditMetadata", tr("Edit local node &tags…")},
                   [this] { editMetadata(); });
@@ -106,33 +115,35 @@ NodeActions::NodeActions(SessionBridge& bridge, WindowMenus& menus, const Window
     updateActions();
 }
 
-QString NodeActions::target() const {
-    return m_menuTarget.value_or(m_navigator.selectedNode());
+std::optional<NodeName> NodeActions::target() const {
+    return m_isRowMenuOpen ? m_menuTarget : m_navigator.selectedNode();
 }
 
-void NodeActions::setMenuTarget(std::optional<QString> node) {
+void NodeActions::setMenuTarget(std::optional<NodeName> node) {
+    m_isRowMenuOpen = true;
     m_menuTarget = std::move(node);
     updateActions();
 }
 
 void NodeActions::updateActions() {
     const SessionStatus& status = m_bridge.status();
-    const QString name = target();
+    const std::optional<NodeName> name = target();
     const NodeRecord* node = m_bridge.nodes().record(name);
     const NodeRecord* local = m_bridge.nodes().record(status.nodeName());
 
     const QString noSession = firstReason(
         {status.commandBlockReason(), reasonIf(!m_bridge.isRunning(), tr("Not connected"))});
     const QString noNode =
-        firstReason({reasonIf(name.isEmpty(), tr("No node is selected")),
+        firstReason({reasonIf(!name, tr("No node is selected")),
                      reasonIf(node == nullptr, tr("This node is not listed on the Nodes page"))});
     const QString noAddress =
         reasonIf(node != nullptr && node->address.isEmpty(), tr("The node's address is unknown"));
     const QString noPeer = firstReason(
         {noSession, noNode,
          reasonIf(node != nullptr && node->isLocal, tr("Not available for the local node"))});
-    const QString notPolled = reasonIf(!m_bridge.memberViews().snapshot().containsNode(name),
-                                       tr("This node is not in any polled member list"));
+    const QString notPolled =
+        reasonIf(!name || !m_bridge.memberViews().snapshot().containsNode(*name),
+                 tr("This node is not in any polled member list"));
     const QString noPing =
         firstReason({noPeer,
                      reasonIf(status.isObserving() && status.cluster().isTcpOnly,
@@ -156,16 +167,19 @@ void NodeActions::updateActions() {
 
 void NodeActions::fillRowMenu(QMenu* menu, const TablePage* page) {
     // The menu is destroyed after the chosen action has run.
-    connect(menu, &QObject::destroyed, this, [this] { setMenuTarget(std::nullopt); });
-    const QStringList names = page->rowContext().members;
+    connect(menu, &QObject::destroyed, this, [this] {
+        m_isRowMenuOpen = false;
+        updateActions();
+    });
+    const NodeNames names = page->rowContext().members;
     if (names.size() < 2) {
-        setMenuTarget(names.value(0));
+        setMenuTarget(firstNode(names));
         addToRowMenu(*menu);
     } else {
-        for (const QString& name : names.mid(0, kMaxMenuNodes)) {
-            QMenu* submenu = menu->addMenu(RowMenu::toItemText(*menu, name));
+        for (const NodeName& name : names.mid(0, kMaxMenuNodes)) {
+            QMenu* submenu = menu->addMenu(RowMenu::toItemText(*menu, name.escaped()));
             submenu->setToolTipsVisible(true);
-            submenu->menuAction()->setToolTip(TextFormat::toolTip(name));
+            submenu->menuAction()->setToolTip(TextFormat::toolTip(name.escaped()));
             connect(submenu, &QMenu::aboutToShow, this, [this, name] { setMenuTarget(name); });
             addToRowMenu(*submenu);
             addAcknowledgeActions(*submenu, {name});
@@ -189,10 +203,10 @@ void NodeActions::addToRowMenu(QMenu& menu) {
     menu.addActions({m_ping, m_message});
 }
 
-void NodeActions::addAcknowledgeActions(QMenu& menu, const QStringList& names) {
+void NodeActions::addAcknowledgeActions(QMenu& menu, const NodeNames& names) {
     for (const bool acknowledge : {true, false}) {
-        QStringList nodes = names;
-        nodes.removeIf([this, acknowledge](const QString& name) {
+        NodeNames nodes = names;
+        nodes.removeIf([this, acknowledge](const NodeName& name) {
             const NodeRecord* node = m_bridge.nodes().record(name);
             const bool isDead = node != nullptr && node->memberStatus &&
                                 node->memberStatus->verdict() == diagnosis::Verdict::Dead;
@@ -201,7 +215,7 @@ void NodeActions::addAcknowledgeActions(QMenu& menu, const QStringList& names) {
         if (nodes.isEmpty()) {
             continue;
         }
-        const bool isOnlyInHistory = std::ranges::all_of(nodes, [this](const QString& name) {
+        const bool isOnlyInHistory = std::ranges::all_of(nodes, [this](const NodeName& name) {
             return m_bridge.nodes().record(name)->isOnlyInHistory();
         });
         const QString label = isOnlyInHistory ? tr("F&orget") : tr("Ackn&owledge");
@@ -216,17 +230,17 @@ void NodeActions::addAcknowledgeActions(QMenu& menu, const QStringList& names) {
     }
 }
 
-void NodeActions::ping() {
-    m_pingCommand = {m_bridge.ping(target()), target()};
-    const bool isShown = m_pingCommand.id != 0 && target() == m_widgets.details->node();
+void NodeActions::ping(const NodeName& name) {
+    m_pingCommand = {m_bridge.ping(name), name};
+    const bool isShown = m_pingCommand.id != 0 && name == m_widgets.details->node();
     m_widgets.details->showPingResult(isShown ? tr("Waiting for an ack…") : QString(),
                                       /*failed=*/false);
 }
 
-void NodeActions::fetchMemberList() {
-    if (const NodeRecord* node = m_bridge.nodes().record(target())) {
+void NodeActions::fetchMemberList(const NodeName& name) {
+    if (const NodeRecord* node = m_bridge.nodes().record(name)) {
         m_fetchCommand = m_bridge.submit(poller::FetchMembers{node->address.toStdString()});
-        m_navigator.showReportedState(target(), target());
+        m_navigator.showReportedState(name, name);
     }
 }
 
@@ -275,11 +289,12 @@ void NodeActions::handleResult(const swim::CommandResult& result) {
 
 void NodeActions::showPingResult(const swim::CommandResult& result) {
     const QString time = TextFormat::timeOfDay(m_bridge.status().clock().liveTime());
-    const QString text = result.ok && result.elapsed
-                             ? tr("%1: Ack from %2 (RTT %3)", "time, node, round-trip time")
-                                   .arg(time, m_pingCommand.node, TextFormat::rtt(result.elapsed))
-                             : tr("%1: %2", "time, result of a ping")
-                                   .arg(time, translateCapitalized(result.text.phrase()));
+    const QString text =
+        result.ok && result.elapsed
+            ? tr("%1: Ack from %2 (RTT %3)", "time, node, round-trip time")
+                  .arg(time, m_pingCommand.node.escaped(), TextFormat::rtt(result.elapsed))
+            : tr("%1: %2", "time, result of a ping")
+                  .arg(time, translateCapitalized(result.text.phrase()));
     NodeDetailsView& details = *m_widgets.details;
     if (details.node() == m_pingCommand.node) {
         details.showPingResult(text, !result.ok);

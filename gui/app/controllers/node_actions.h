@@ -2,10 +2,10 @@
 
 #include <QObject>
 #include <QPointer>
-#include <QStringList>
 #include <optional>
 
 #include "engine/swim/event.h"
+#include "gui/models/common/node_name.h"
 
 class QAction;
 class QMenu;
@@ -37,21 +37,21 @@ public:
 private:
     struct PendingCommand {
         swim::CommandId id = 0;
-        QString node = {};
+        NodeName node = {};
     };
 
-    QString target() const;
-    void setMenuTarget(std::optional<QString> node);
+    std::optional<NodeName> target() const;
+    void setMenuTarget(std::optional<NodeName> node);
     /// Enables the actions that apply to the target.
     void updateActions();
     void fillRowMenu(QMenu* menu, const TablePage* page);
     void addToRowMenu(QMenu& menu);
     /// Adds Acknowledge for the unacknowledged dead nodes among `names`, and Undo acknowledgment
     /// for the acknowledged ones.
-    void addAcknowledgeActions(QMenu& menu, const QStringList& names);
+    void addAcknowledgeActions(QMenu& menu, const NodeNames& names);
 
-    void ping();
-    void fetchMemberList();
+    void ping(const NodeName& name);
+    void fetchMemberList(const NodeName& name);
     void editMetadata();
     void applyMetadata(const MetadataChange& change);
     void handleResult(const swim::CommandResult& result);
@@ -62,7 +62,9 @@ private:
     const WindowWidgets& m_widgets;
     PageNavigator& m_navigator;
     QWidget& m_window;
-    std::optional<QString> m_menuTarget;
+    bool m_isRowMenuOpen = false;
+    /// The node of the open row menu. A row may have none.
+    std::optional<NodeName> m_menuTarget;
 
     QAction* m_showDetails;
     QAction* m_showInNodes;

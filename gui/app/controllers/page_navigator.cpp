@@ -79,9 +79,9 @@ void PageNavigator::connectPages() {
     connect(&pages.memberViews(), &MemberViewsPage::nodeRequested, this, &PageNavigator::showNode);
     connect(&pages.findings(), &FindingsPage::nodeRequested, this, &PageNavigator::showNode);
     connect(&pages.findings(), &FindingsPage::acknowledgeRequested, &m_bridge,
-            &SessionBridge::setAcknowledged);
+            &SessionBridge::setFindingAcknowledged);
     connect(m_widgets.headline, &HeadlineBar::acknowledgeRequested, &m_bridge,
-            &SessionBridge::setAcknowledged);
+            &SessionBridge::setFindingAcknowledged);
     connect(m_widgets.details, &NodeDetailsView::memberViewRequested, this,
             &PageNavigator::showReportedState);
     connect(m_widgets.headline, &HeadlineBar::clicked, this, &PageNavigator::showHeadlinePage);
@@ -89,13 +89,14 @@ void PageNavigator::connectPages() {
 
 void PageNavigator::connectOverview() {
     OverviewPage& overview = m_widgets.pages->overview();
-    connect(&overview, &OverviewPage::pageRequested, this, [this](int page, const QString& node) {
-        if (node.isEmpty()) {
-            showPage(page);
-        } else {
-            showNode(node);
-        }
-    });
+    connect(&overview, &OverviewPage::pageRequested, this,
+            [this](int page, const std::optional<NodeName>& node) {
+                if (!node) {
+                    showPage(page);
+                } else {
+                    showNode(*node);
+                }
+            });
     const OverviewTimeline* timeline = &overview.timeline();
     connect(timeline, &OverviewTimeline::nodeSelected, this, &PageNavigator::selectNode);
     connect(timeline, &OverviewTimeline::nodeActivated, this, &PageNavigator::showNode);
@@ -134,27 +135,28 @@ void PageNavigator::showPage(int page) {
     Q_EMIT pageShown();
 }
 
-void PageNavigator::selectNode(const QString& name) {
+void PageNavigator::selectNode(const std::optional<NodeName>& name) {
     m_node = name;
     m_widgets.pages->nodes().table().selectNode(name);
     m_widgets.details->setNode(name);
     m_widgets.pages->selectionSummary().setNode(name);
-    m_layout.setNodeSelected(!name.isEmpty());
+    m_layout.setNodeSelected(name.has_value());
     Q_EMIT nodeSelected();
 }
 
-void PageNavigator::showNode(const QString& name) {
+void PageNavigator::showNode(const NodeName& name) {
     showPage(SideBar::Nodes);
     m_widgets.pages->nodes().revealNode(name);
     selectNode(name);
 }
 
-void PageNavigator::showReportedState(const QString& nodeName, const QString& observer) {
+void PageNavigator::showReportedState(const NodeName& nodeName,
+                                      const std::optional<NodeName>& observer) {
     showPage(SideBar::MemberViews);
     m_widgets.pages->memberViews().selectCell(nodeName, observer);
 }
 
-void PageNavigator::composeMessage(const QString& nodeName) {
+void PageNavigator::composeMessage(const NodeName& nodeName) {
     showPage(SideBar::Messages);
     m_widgets.pages->messages().composer().setTarget(nodeName);
 }
@@ -162,19 +164,19 @@ void PageNavigator::composeMessage(const QString& nodeName) {
 void PageNavigator::showHeadlinePage() {
     using TargetPage = diagnosis::Headline::Page;
     const ClusterHeadline& headline = m_bridge.findings().headline();
-    const QStringList nodes = headline.affectedNodes();
-    const QString first = nodes.value(0);
+    const NodeNames nodes = headline.affectedNodes();
+    const std::optional<NodeName> first = firstNode(nodes);
     switch (headline.targetPage()) {
         case TargetPage::MemberViews:
             showPage(SideBar::MemberViews);
-            if (!first.isEmpty()) {
-                m_widgets.pages->memberViews().selectNode(first);
+            if (first) {
+                m_widgets.pages->memberViews().selectNode(*first);
             }
             return;
         case TargetPage::Connectivity:
             showPage(SideBar::Connectivity);
             if (nodes.size() > 1) {
-                m_widgets.pages->connectivity().selectPair(first, nodes[1]);
+                m_widgets.pages->connectivity().selectPair(nodes[0], nodes[1]);
             }
             return;
         case TargetPage::Findings:
@@ -189,7 +191,7 @@ void PageNavigator::showHeadlinePage() {
             break;
     }
     showPage(SideBar::Nodes);
-    if (!first.isEmpty()) {
+    if (first) {
         selectNode(first);
     }
 }
@@ -208,7 +210,7 @@ void PageNavigator::moveSelection(int rows) {
     const NodeTableModel& nodes = m_bridge.nodes();
     const int row = nodes.findRow(m_node) + rows;
     if (row >= 0 && row < nodes.rowCount()) {
-        selectNode(nodes.index(row, 0).data(NodeTableModel::NodeNameRole).toString());
+        selectNode(nodes.index(row, 0).data(NodeTableModel::NodeNameRole).value<NodeName>());
     }
 }
 

@@ -2,6 +2,9 @@
 
 #include <QObject>
 #include <QString>
+#include <optional>
+
+#include "gui/models/common/node_name.h"
 
 namespace swimscope::gui {
 
@@ -19,17 +22,17 @@ public:
     PageNavigator(SessionBridge& bridge, const WindowWidgets& parts, WindowMenus& menus,
                   WindowLayout& layout, QObject* parent);
 
-    /// Returns the selected node's name, or an empty string while no node is known.
-    const QString& selectedNode() const { return m_node; }
+    /// Returns the selected node's name, or nullopt while no node is known.
+    const std::optional<NodeName>& selectedNode() const { return m_node; }
     /// Switches to `page`, a SideBar::View value.
     void showPage(int page);
-    void selectNode(const QString& name);
+    void selectNode(const std::optional<NodeName>& name);
     /// Shows the node's row on the Nodes page, even if a filter hides it.
-    void showNode(const QString& name);
+    void showNode(const NodeName& name);
     /// Opens the Member views page at the cell that shows the state that `observer` reports for
     /// `nodeName`.
-    void showReportedState(const QString& nodeName, const QString& observer);
-    void composeMessage(const QString& nodeName);
+    void showReportedState(const NodeName& nodeName, const std::optional<NodeName>& observer);
+    void composeMessage(const NodeName& nodeName);
     /// Opens the page that best explains the headline (the one-line cluster status) and selects the
     /// affected nodes.
     void showHeadlinePage();
@@ -51,7 +54,7 @@ private:
     SessionBridge& m_bridge;
     const WindowWidgets& m_widgets;
     WindowLayout& m_layout;
-    QString m_node;
+    std::optional<NodeName> m_node;
 };
 
 }  // namespace swimscope::gui

@@ -29,7 +29,7 @@ namespace {
 diagnosis::Recipient findRecipient(const NodeRecord& record, const diagnosis::Product& cluster) {
     const bool hasRole = record.memberStatus && !app_protocols::isSwimscope(record.meta);
     return diagnosis::findRecipient(
-        products::all(), cluster, TextFormat::unescapeNodeName(record.name),
+        products::all(), cluster, record.name.wireBytes(),
         hasRole ? *record.memberStatus->role() : products::all().describeMember(record.meta));
 }
 
@@ -50,7 +50,7 @@ SendController::SendController(SessionBridge& bridge, const WindowWidgets& parts
     window.statusBar()->addPermanentWidget(m_allowSending);
     connect(m_allowSending, &QToolButton::clicked, this, &SendController::setSendingAllowed);
     MessageComposer& composer = parts.pages->messages().composer();
-    composer.setNodeMatcher([&bridge](const NodeFilter& filter, const QString& name) {
+    composer.setNodeMatcher([&bridge](const NodeFilter& filter, const NodeName& name) {
         const NodeRecord* record = bridge.nodes().record(name);
         return record != nullptr && filter.matches(*record, currentWallTime());
     });
@@ -155,16 +155,18 @@ QString SendController::noRecipientsReason() const {
 }
 
 void SendController::updateRecipients() {
-    QStringList peers = m_bridge.nodes().nodeNames();
-    peers.removeAll(m_bridge.status().nodeName());
+    NodeNames peers = m_bridge.nodes().nodeNames();
+    if (const std::optional<NodeName>& local = m_bridge.status().nodeName()) {
+        peers.removeAll(*local);
+    }
     // Nodes that left or were reaped stay in the table but cannot receive messages.
-    peers.removeIf([this](const QString& name) {
+    peers.removeIf([this](const NodeName& name) {
         const NodeRecord* record = m_bridge.nodes().record(name);
         return record == nullptr || record->state() == MemberState::Left || record->reapedAt;
     });
     const diagnosis::Product& cluster = m_bridge.status().cluster().product();
     NodeApplicationMap applications;
-    for (const QString& name : std::as_const(peers)) {
+    for (const NodeName& name : std::as_const(peers)) {
         applications.insert(name, findRecipient(*m_bridge.nodes().record(name), cluster));
     }
     m_widgets.pages->messages().composer().setNodes(peers, applications);

@@ -59,7 +59,7 @@ ClusterTitle::ClusterTitle(SessionBridge& bridge, const WindowWidgets& parts,
 
 QString ClusterTitle::name() const {
     if (m_bridge.history().source() == HistoryModel::Source::File) {
-        const QString recorded = TextFormat::nodeName(m_bridge.history().info().clusterName);
+        const QString recorded = TextFormat::escapeName(m_bridge.history().info().clusterName);
         return recorded.isEmpty() ? tr("Recording") : recorded.left(kMaxRecordedNameLength);
     }
     if (m_bridge.status().isDemo()) {

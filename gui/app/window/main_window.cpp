@@ -103,7 +103,7 @@ void MainWindow::connectSession() {
     connect(&m_bridge, &SessionBridge::started, this, [this] {
         m_layout.setSessionVisible(true);
         if (m_bridge.history().source() == HistoryModel::Source::File) {
-            m_navigator.selectNode({});
+            m_navigator.selectNode(std::nullopt);
             m_navigator.showPage(SideBar::Overview);
         }
     });
@@ -115,7 +115,7 @@ void MainWindow::connectSession() {
     connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, this, &MainWindow::refresh);
     connect(&m_connections, &ConnectionController::started, this, [this](bool isSameCluster) {
         if (!isSameCluster) {
-            m_navigator.selectNode({});
+            m_navigator.selectNode(std::nullopt);
             m_navigator.showPage(SideBar::Overview);
         }
         refresh();

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <QMainWindow>
+#include <optional>
 
 #include "gui/app/controllers/connection_controller.h"
 #include "gui/app/controllers/graceful_shutdown.h"
@@ -12,6 +13,7 @@
 #include "gui/app/window/window_layout.h"
 #include "gui/app/window/window_menus.h"
 #include "gui/app/window/window_widgets.h"
+#include "gui/models/common/node_name.h"
 
 namespace swimscope::gui {
 
@@ -38,7 +40,7 @@ public:
     void openConnectionDialog(const ConnectionSettings& settings, const QString& failure = {});
     LabController& lab() { return m_lab; }
     void showView(int view) { m_navigator.showPage(view); }
-    void selectNode(const QString& name) { m_navigator.selectNode(name); }
+    void selectNode(const std::optional<NodeName>& name) { m_navigator.selectNode(name); }
     void setConsoleVisible(bool visible) { m_layout.setConsoleVisible(visible); }
     /// Refreshes all time-dependent text.
     void tick();

@@ -60,13 +60,13 @@ QString formatMilliseconds(std::optional<base::Duration> rtt) {
 
 QString formatMembers(const NodeTableModel& nodes) {
     QString text;
-    for (const QString& name : nodes.nodeNames()) {
+    for (const NodeName& name : nodes.nodeNames()) {
         const NodeRecord* record = nodes.record(name);
         const RttSummary rtt = summarizeRtt(record->rtt);
         text += QStringLiteral(
                     "  %1 %2 %3 incarnation %4  rtt min %5 median %6 peak %7 ms, %8 samples, loss "
                     "%9 %\n")
-                    .arg(name.leftJustified(16), record->address.leftJustified(22),
+                    .arg(name.escaped().leftJustified(16), record->address.leftJustified(22),
                          QString::fromLatin1(memberStateName(record->state())).leftJustified(8))
                     .arg(record->incarnation)
                     .arg(formatMilliseconds(rtt.min), formatMilliseconds(rtt.median),
@@ -129,9 +129,9 @@ void ScreenshotTour::runScenario() {
         return;
     }
     const std::vector<session::DemoNode> nodes = demo->nodes();
-    const QString peer = QString::fromStdString(nodes.front().name);
+    const NodeName peer(nodes.front().name);
     if (demo->kill(nodes.back().name)) {
-        m_killedNode = QString::fromStdString(nodes.back().name);
+        m_killedNode = NodeName(nodes.back().name);
     }
     m_bridge.send({{peer}, QByteArrayLiteral("{\"cmd\":\"flush\",\"cache\":\"sessions\"}")});
     m_bridge.send({{peer},
@@ -147,12 +147,12 @@ void ScreenshotTour::captureAll() {
     const NodeTableModel& nodes = m_bridge.nodes();
     const int unhealthy =
         nodes.countByState(MemberState::Suspect) + nodes.countByState(MemberState::Dead);
-    if (!m_killedNode.isEmpty() && unhealthy == 0 && m_retries < kMaxRetries) {
+    if (m_killedNode && unhealthy == 0 && m_retries < kMaxRetries) {
         ++m_retries;
         QTimer::singleShot(kRetryInterval, this, &ScreenshotTour::captureAll);
         return;
     }
-    if (!m_killedNode.isEmpty()) {
+    if (m_killedNode) {
         m_window.selectNode(m_killedNode);
     }
     const ThemeChoice before = ThemeNotifier::instance().choice();
@@ -201,8 +201,9 @@ void ScreenshotTour::capture(const QString& name) {
 QString ScreenshotTour::summary(SessionBridge& bridge) {
     const NodeTableModel& nodes = bridge.nodes();
     const SessionStatus& status = bridge.status();
-    QString text = formatField(QStringLiteral("local node"),
-                               status.nodeName() + QStringLiteral(" at ") + status.address());
+    QString text =
+        formatField(QStringLiteral("local node"),
+                    escapeOrEmpty(status.nodeName()) + QStringLiteral(" at ") + status.address());
     text += formatField(QStringLiteral("application"), status.cluster().application);
     text +=
         formatField(QStringLiteral("encrypted"),

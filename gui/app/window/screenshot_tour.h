@@ -3,6 +3,9 @@
 #include <QDir>
 #include <QObject>
 #include <QString>
+#include <optional>
+
+#include "gui/models/common/node_name.h"
 
 namespace swimscope::gui {
 
@@ -34,7 +37,7 @@ private:
     SessionBridge& m_bridge;
     QDir m_directory;
     int m_seconds;
-    QString m_killedNode;
+    std::optional<NodeName> m_killedNode;
     int m_retries = 0;
 };
 

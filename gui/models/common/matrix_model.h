@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "gui/models/common/keyed_model.h"
+#include "gui/models/common/node_name.h"
 
 namespace swimscope::gui {
 
@@ -14,10 +15,10 @@ public:
     using KeyedModel::KeyedModel;
 
     QVariant data(const QModelIndex&, int) const override { return {}; }
-    virtual QString rowName(int row) const = 0;
-    virtual QString columnName(int column) const = 0;
+    virtual NodeName rowName(int row) const = 0;
+    virtual NodeName columnName(int column) const = 0;
     /// Returns an invalid index if the matrix lacks one of the nodes.
-    virtual QModelIndex findCell(const QString& row, const QString& column) const = 0;
+    virtual QModelIndex findCell(const NodeName& row, const NodeName& column) const = 0;
 
 protected:
     /// Calls `change`, which may add, remove and move rows and columns.

@@ -4,7 +4,6 @@
 #include <QLocale>
 #include <QTextDocument>
 #include <algorithm>
-#include <cctype>
 
 #include "engine/app_protocols/app_protocol.h"
 #include "engine/app_protocols/payload.h"
@@ -138,38 +137,19 @@ QString TextFormat::escapeForDisplay(const std::string& raw) {
     return QString::fromStdString(visible);
 }
 
-QString TextFormat::nodeName(std::string_view raw) {
+QString TextFormat::escapeName(std::string_view raw) {
     if (raw.empty()) {
         return {};
     }
     return QString::fromStdString(base::printableName(raw));
 }
 
-QStringList TextFormat::nodeNames(const std::vector<std::string>& raw) {
+QStringList TextFormat::escapeNames(const std::vector<std::string>& raw) {
     QStringList names;
     for (const std::string& name : raw) {
-        names << nodeName(name);
+        names << escapeName(name);
     }
     return names;
-}
-
-std::string TextFormat::unescapeNodeName(const QString& visible) {
-    const std::string text = visible.toStdString();
-    const auto hasHexDigitAt = [&text](std::size_t at) {
-        return at < text.size() && std::isxdigit(static_cast<unsigned char>(text[at])) != 0;
-    };
-    std::string raw;
-    for (std::size_t i = 0; i < text.size(); ++i) {
-        const bool isEscape =
-            text.compare(i, 2, "\\x") == 0 && hasHexDigitAt(i + 2) && hasHexDigitAt(i + 3);
-        if (isEscape) {
-            raw += static_cast<char>(std::stoi(text.substr(i + 2, 2), nullptr, 16));
-            i += 3;
-        } else {
-            raw += text[i];
-        }
-    }
-    return raw;
 }
 
 namespace {

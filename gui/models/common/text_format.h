@@ -15,6 +15,7 @@
 #include "engine/base/localized_text.h"
 #include "engine/swim/member.h"
 #include "gui/models/common/member_state.h"
+#include "gui/models/common/node_name.h"
 
 namespace swimscope::gui {
 
@@ -73,14 +74,11 @@ public:
     /// Deleted to prevent translatable engine messages from being displayed untranslated. Use
     /// translatePhrase() for them.
     static QString escapeForDisplay(const base::LocalizedText& localized) = delete;
-    /// Returns the display name of a node, with unprintable bytes escaped as in "\xff". Different
-    /// node names always have different display names, so the GUI also uses the display name as a
-    /// lookup key.
-    static QString nodeName(std::string_view raw);
-    /// Applies nodeName() to each name.
-    static QStringList nodeNames(const std::vector<std::string>& raw);
-    /// Reverses nodeName(). Unescaped characters are encoded as UTF-8.
-    static std::string unescapeNodeName(const QString& visible);
+    /// Converts an untrusted name or ID to one line of text, with unprintable bytes escaped as in
+    /// "\xff". To store a node name or to pass it on, use NodeName.
+    static QString escapeName(std::string_view raw);
+    /// Applies escapeName() to each name.
+    static QStringList escapeNames(const std::vector<std::string>& raw);
     /// Escapes untrusted text so that a tool tip never interprets it as HTML.
     static QString toolTip(const QString& text);
     /// Returns a tool tip with the line `first` above `tip`, which may be plain text or a result of

@@ -12,10 +12,10 @@ std::string ConnectionSettings::remoteCommand() const {
 QString ConnectionSettings::routeText() const {
     if (!kube()) {
         // A long run of spaces would move the rest of the command out of view.
-        return TextFormat::nodeName(via()).replace(QLatin1String("  "), QLatin1String(" \\x20"));
+        return TextFormat::escapeName(via()).replace(QLatin1String("  "), QLatin1String(" \\x20"));
     }
-    return TextFormat::nodeName(kube()->context.empty() ? "kubectl"
-                                                        : "kubectl --context " + kube()->context);
+    return TextFormat::escapeName(kube()->context.empty() ? "kubectl"
+                                                          : "kubectl --context " + kube()->context);
 }
 
 }  // namespace swimscope::gui

@@ -77,7 +77,7 @@ QString MessageDraft::recipientError() const {
         return {};
     }
     std::set<diagnosis::Recipient> recipients;
-    for (const QString& node : message.nodes) {
+    for (const NodeName& node : message.nodes) {
         recipients.insert(applications.value(node));
     }
     if (!isDirectDelivery(message.delivery)) {

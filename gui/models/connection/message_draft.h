@@ -2,8 +2,10 @@
 
 #include <QCoreApplication>
 #include <QHash>
+#include <optional>
 
 #include "engine/diagnosis/product/recipient.h"
+#include "gui/models/common/node_name.h"
 #include "gui/models/connection/message_size_limits.h"
 #include "gui/models/connection/outgoing_message.h"
 
@@ -11,7 +13,7 @@ namespace swimscope::gui {
 
 /// The application protocol of each node, by node name. A missing node counts as
 /// Application::Unknown.
-using NodeApplicationMap = QHash<QString, diagnosis::Recipient>;
+using NodeApplicationMap = QHash<NodeName, diagnosis::Recipient>;
 
 /// A message that the user is composing, with the rules that decide whether it can be sent.
 struct MessageDraft {

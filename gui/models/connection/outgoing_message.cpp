@@ -7,8 +7,8 @@ namespace swimscope::gui {
 app_protocols::UserQuery OutgoingMessage::toQuery() const {
     app_protocols::UserQuery query{
         name.toStdString(), base::toBytes(toBytesView(payload)), {}, tags, timeout};
-    for (const QString& node : nodes) {
-        query.nodes.push_back(TextFormat::unescapeNodeName(node));
+    for (const NodeName& node : nodes) {
+        query.nodes.push_back(node.wireBytes());
     }
     return query;
 }

@@ -1,9 +1,9 @@
 #pragma once
 
 #include <QByteArray>
-#include <QStringList>
 
 #include "engine/events/event_record.h"
+#include "gui/models/common/node_name.h"
 
 namespace swimscope::gui {
 
@@ -14,8 +14,8 @@ inline bool isDirectDelivery(events::Delivery delivery) {
 
 /// A message, user event or query that the user sends.
 struct OutgoingMessage {
-    /// Display names of the recipients. Empty if the message is gossiped to all nodes.
-    QStringList nodes{};
+    /// The recipients. Empty if the message is gossiped to all nodes.
+    NodeNames nodes{};
     QByteArray payload{};
     events::Delivery delivery = events::Delivery::Reliable;
     /// True if the payload is text rather than binary data.

@@ -32,7 +32,7 @@ constexpr auto kProfileRoute = session::SettingRoute::Profile;
 
 QString describeInvalidField(const std::string& field) {
     return ProfileStore::tr("invalid value for field “%1”")
-        .arg(TextFormat::nodeName(field.substr(0, kMaxNameChars)));
+        .arg(TextFormat::escapeName(field.substr(0, kMaxNameChars)));
 }
 
 std::optional<json::Value> parseProfileText(const QByteArray& text) {
@@ -241,13 +241,13 @@ QString profileDisplayName(const ClusterProfile& cluster) {
     }
     if (const session::AttachSource* attach = settings.attach()) {
         return attach->cluster.empty() ? ProfileStore::tr("Service")
-                                       : TextFormat::nodeName(attach->cluster);
+                                       : TextFormat::escapeName(attach->cluster);
     }
     if (!settings.label.empty()) {
         return QString::fromStdString(settings.label);
     }
     if (settings.kube()) {
-        return TextFormat::nodeName(settings.kube()->target);
+        return TextFormat::escapeName(settings.kube()->target);
     }
     return settings.seeds.empty() ? QString() : QString::fromStdString(settings.seeds.front());
 }
@@ -255,11 +255,11 @@ QString profileDisplayName(const ClusterProfile& cluster) {
 QStringList describeTarget(const ConnectionSettings& settings) {
     QStringList lines;
     if (settings.attach()) {
-        lines << TextFormat::nodeName(settings.attach()->socket);
+        lines << TextFormat::escapeName(settings.attach()->socket);
     } else if (settings.kube()) {
-        lines << TextFormat::nodeName(settings.kube()->target);
+        lines << TextFormat::escapeName(settings.kube()->target);
     } else {
-        lines = TextFormat::nodeNames(settings.seeds);
+        lines = TextFormat::escapeNames(settings.seeds);
     }
     if (settings.isRemote()) {
         lines << ProfileStore::tr("via %1").arg(settings.routeText());

@@ -338,8 +338,7 @@ void ConnectivityModel::updateAnomaly(std::uint32_t from, std::uint32_t to) {
         !failsBothWays ||
         (*kind == LinkAnomaly::OneWay ? forward->delivers == false : m_names[from] < m_names[to]);
     if (kind && isCanonical) {
-        const LinkAnomaly anomaly{TextFormat::nodeName(m_names[from]),
-                                  TextFormat::nodeName(m_names[to]), *kind};
+        const LinkAnomaly anomaly{NodeName(m_names[from]), NodeName(m_names[to]), *kind};
         m_anomalyByPair.emplace(pairKey(from, to), anomaly);
         m_sortedAnomalies.insert(anomaly);
     }
@@ -354,12 +353,12 @@ const LinkMeasurement* ConnectivityModel::findLink(std::uint32_t from, std::uint
     return found == m_links.end() ? nullptr : &found->second;
 }
 
-QString ConnectivityModel::nodeNameAt(int at) const {
-    return TextFormat::nodeName(m_names[m_order[static_cast<std::size_t>(at)]]);
+NodeName ConnectivityModel::nodeNameAt(int at) const {
+    return NodeName(m_names[m_order[static_cast<std::size_t>(at)]]);
 }
 
-int ConnectivityModel::indexOf(const QString& name) const {
-    const std::string raw = TextFormat::unescapeNodeName(name);
+int ConnectivityModel::indexOf(const NodeName& name) const {
+    const std::string& raw = name.wireBytes();
     const auto found = std::lower_bound(m_order.begin(), m_order.end(), raw,
                                         [this](auto id, const auto& n) { return m_names[id] < n; });
     return found != m_order.end() && m_names[*found] == raw
@@ -373,8 +372,8 @@ const LinkMeasurement* ConnectivityModel::link(int from, int to) const {
 
 ExportTable ConnectivityModel::exportRows(const QList<int>& from) const {
     struct Pair {
-        QString from;
-        QString to;
+        NodeName from;
+        NodeName to;
         LinkMeasurement link;
     };
     std::vector<Pair> pairs;
@@ -387,8 +386,8 @@ ExportTable ConnectivityModel::exportRows(const QList<int>& from) const {
     }
 
     const std::vector<ExportField<Pair>> fields{
-        {"from", [](const Pair& pair) { return pair.from; }},
-        {"to", [](const Pair& pair) { return pair.to; }},
+        {"from", [](const Pair& pair) { return pair.from.escaped(); }},
+        {"to", [](const Pair& pair) { return pair.to.escaped(); }},
         {"reachable",
          [](const Pair& pair) {
              const bool tested = pair.link.verdict != Verdict::HelperUnresponsive;

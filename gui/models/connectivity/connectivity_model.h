@@ -1,7 +1,5 @@
 #pragma once
 
-#include <QString>
-#include <QStringList>
 #include <map>
 #include <optional>
 #include <set>
@@ -11,6 +9,7 @@
 
 #include "engine/events/event_record.h"
 #include "gui/models/common/matrix_model.h"
+#include "gui/models/common/node_name.h"
 #include "gui/models/common/wall_clock.h"
 #include "gui/models/export/export_table.h"
 
@@ -45,8 +44,8 @@ struct LinkAnomaly {
     /// that a probe failed although packets have arrived in both directions, as with packet loss or
     /// a stateful firewall.
     enum Kind { OneWay, Unreachable, PartialFailure, AsymmetricRtt };
-    QString from;
-    QString to;
+    NodeName from;
+    NodeName to;
     Kind kind = OneWay;
 
     /// Orders by kind (one-way links first), then by name.
@@ -76,17 +75,17 @@ public:
     const base::Phrase& failureReason() const { return m_failure; }
 
     int nodeCount() const { return static_cast<int>(m_order.size()); }
-    QString nodeNameAt(int at) const;
+    NodeName nodeNameAt(int at) const;
     int rowCount(const QModelIndex& parent = {}) const override {
         return parent.isValid() ? 0 : nodeCount();
     }
     int columnCount(const QModelIndex& parent = {}) const override { return rowCount(parent); }
-    QString rowName(int row) const override { return nodeNameAt(row); }
-    QString columnName(int column) const override { return nodeNameAt(column); }
-    QModelIndex findCell(const QString& from, const QString& to) const override {
+    NodeName rowName(int row) const override { return nodeNameAt(row); }
+    NodeName columnName(int column) const override { return nodeNameAt(column); }
+    QModelIndex findCell(const NodeName& from, const NodeName& to) const override {
         return index(indexOf(from), indexOf(to));
     }
-    int indexOf(const QString& name) const;
+    int indexOf(const NodeName& name) const;
     /// Returns null if the pair has not been measured.
     const LinkMeasurement* link(int from, int to) const;
     /// Returns whether the pair's result is still current. The pair must have been measured.

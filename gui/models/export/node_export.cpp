@@ -13,13 +13,13 @@ namespace {
 /// because there may be tens of thousands of nodes. Derived values are computed later, on the
 /// thread that writes the table.
 struct NodeExportRow {
-    QString name;
+    NodeName name;
     QString address;
     diagnosis::NodeVerdict verdict;
     base::WallTime since{};
     bool isStartTimeEstimated = false;
     std::optional<diagnosis::MemberStatus> memberStatus;
-    QStringList suspectedBy;
+    NodeNames suspectedBy;
     std::optional<base::Duration> rtt;
     std::optional<double> loss;
     std::optional<base::WallTime> lastSeen;
@@ -83,7 +83,7 @@ base::BytesView nonTagMetadata(const NodeExportRow& node) {
 
 std::vector<NodeField> nodeFields() {
     std::vector<NodeField> fields{
-        {"node", [](const NodeExportRow& n) { return n.name; }},
+        {"node", [](const NodeExportRow& n) { return n.name.escaped(); }},
         {"address", [](const NodeExportRow& n) { return makeTextCell(n.address); }},
         {"verdict", [](const NodeExportRow& n) { return memberStateName(n.verdict.state()); }},
         {"state", [](const NodeExportRow& n) { return verdictName(n.verdict.verdict); }},
@@ -92,7 +92,7 @@ std::vector<NodeField> nodeFields() {
         {"sinceBefore", [](const NodeExportRow& n) { return n.isStartTimeEstimated; }},
         makeCountField("agree", &diagnosis::NodeEvaluation::agreeingObserverCount),
         makeCountField("observers", &diagnosis::NodeEvaluation::observerCount),
-        {"suspectedBy", [](const NodeExportRow& n) { return n.suspectedBy; }},
+        {"suspectedBy", [](const NodeExportRow& n) { return escapeAll(n.suspectedBy); }},
         {"rttMs", [](const NodeExportRow& n) { return makeMillisecondsCell(n.rtt); }},
         {"lossPercent", [](const NodeExportRow& n) { return makeNumberCell(n.loss); }},
         {"lastSeen", [](const NodeExportRow& n) { return makeTimeCell(n.lastSeen); }},

@@ -25,7 +25,7 @@ QStringList stateKeywords() {
 }
 
 bool matchesNodeText(const FilterTerm& term, const NodeRecord& node) {
-    if (term.matchesText(node.name) || term.matchesText(node.address)) {
+    if (term.matchesText(node.name.escaped()) || term.matchesText(node.address)) {
         return true;
     }
     const bool matchesState =
@@ -43,7 +43,7 @@ bool matchesNode(const FilterTerm& term, const NodeRecord& node, base::WallTime 
                    (node.state() == MemberState::Dead &&
                     term.matchesText(QStringLiteral("failed")));
         case NodeTableModel::SuspectedBy:
-            return term.matchesAny(node.suspecterNames());
+            return term.matchesAny(escapeAll(node.suspecterNames()));
         case SerfStatusField:
             return term.matchesText(node.serfStatus);
         case MetaField:

@@ -118,7 +118,7 @@ void HistoryModel::setRange(recording::TimeRange range) {
     Q_EMIT selectionChanged();
 }
 
-void HistoryModel::setFocusedNode(const std::string& node) {
+void HistoryModel::setFocusedNode(const std::optional<NodeName>& node) {
     if (m_focusedNode != node) {
         m_focusedNode = node;
         m_focusedNodeRtt.clear();

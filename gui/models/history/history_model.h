@@ -1,12 +1,12 @@
 #pragma once
 
 #include <QObject>
-#include <QString>
 #include <memory>
 #include <optional>
 #include <vector>
 
 #include "engine/recording/summary.h"
+#include "gui/models/common/node_name.h"
 
 namespace swimscope::gui {
 
@@ -44,8 +44,8 @@ public:
     const SummaryRef& summary() const { return m_summary; }
     /// Returns the observed periods and findings of the whole recording. Never null.
     const SummaryRef& outline() const { return m_outline; }
-    /// Returns the node whose RTTs are loaded, as its wire name, and its RTTs in a recent range().
-    const std::string& focusedNode() const { return m_focusedNode; }
+    /// Returns the node whose RTTs are loaded, and its RTTs in a recent range().
+    const std::optional<NodeName>& focusedNode() const { return m_focusedNode; }
     const std::vector<recording::RttRollup>& focusedNodeRtt() const { return m_focusedNodeRtt; }
 
     /// Moves all pages to `time`, clamped to the recording, and scrolls the range to include it.
@@ -60,7 +60,7 @@ public:
     void setRangeLength(base::Duration length);
     /// Zooms or scrolls to `range`. A range that reaches the end of the recording follows it.
     void setRange(recording::TimeRange range);
-    void setFocusedNode(const std::string& node);
+    void setFocusedNode(const std::optional<NodeName>& node);
 
     void setSource(Source source);
     void setInfo(recording::RecordingInfo info, SummaryRef outline);
@@ -92,7 +92,7 @@ private:
     base::Duration m_presetLength{};
     /// Unset while the range follows the end of the recording.
     std::optional<base::WallTime> m_rangeEnd;
-    std::string m_focusedNode;
+    std::optional<NodeName> m_focusedNode;
     std::vector<recording::RttRollup> m_focusedNodeRtt;
 };
 

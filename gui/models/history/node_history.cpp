@@ -40,9 +40,12 @@ std::vector<RttSample> mergeRtt(const HistoryModel& history,
 
 std::optional<NodeHistory> NodeHistory::ofFocusedNode(const HistoryModel& history,
                                                       const NodeRecord& record) {
+    if (!history.focusedNode()) {
+        return std::nullopt;
+    }
     const recording::Summary& summary = *history.summary();
-    const auto lane =
-        std::ranges::find(summary.nodes, history.focusedNode(), &recording::NodeLane::name);
+    const auto lane = std::ranges::find(summary.nodes, history.focusedNode()->wireBytes(),
+                                        &recording::NodeLane::name);
     if (!history.isAvailable() || lane == summary.nodes.end()) {
         return std::nullopt;
     }

@@ -103,11 +103,13 @@ void EventLine::convertToOverflowLine() {
     source = translatePhrase(base::phrase("multiple addresses"));
 }
 
-std::optional<EventLine> makeEventLine(const events::EventRecord& report, const QString& reporter) {
+std::optional<EventLine> makeEventLine(const events::EventRecord& report,
+                                       const std::optional<NodeName>& reporter) {
     if (isOmittedFromLog(report)) {
         return std::nullopt;
     }
-    const auto event = events::describeEvent(report, TextFormat::unescapeNodeName(reporter));
+    const auto event =
+        events::describeEvent(report, reporter ? reporter->wireBytes() : std::string());
     if (!event) {
         return std::nullopt;
     }
@@ -131,17 +133,17 @@ std::optional<EventLine> makeEventLine(const events::EventRecord& report, const 
             base::truncateText(base::asText(*event->payload), kMaxEventPayloadBytes));
     }
     if (!event->node.empty()) {
-        line.nodeNames << TextFormat::nodeName(event->node);
+        line.nodeNames << NodeName(event->node);
     }
     if (change != nullptr) {
         // A change has its own time, because it can be detected late.
         line.instant = change->at;
         line.at = WallClock::fromEvent(report).toWallTime(change->at);
     } else if (const auto* update = eventAs<diagnosis::FindingEvent>(report)) {
-        line.nodeNames = TextFormat::nodeNames(update->finding->nodes);
+        line.nodeNames = toNodeNames(update->finding->nodes);
         line.detail = translatePhrase(markUnobservedTime(*update, event->text()));
     }
-    line.node = line.nodeNames.join(QStringLiteral(", "));
+    line.node = escapeAll(line.nodeNames).join(QStringLiteral(", "));
     return line;
 }
 

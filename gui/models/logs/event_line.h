@@ -2,10 +2,10 @@
 
 #include <QByteArray>
 #include <QCoreApplication>
-#include <QStringList>
 #include <optional>
 
 #include "engine/events/event_record.h"
+#include "gui/models/common/node_name.h"
 #include "gui/models/logs/event_log_model.h"
 
 namespace swimscope::gui {
@@ -20,13 +20,13 @@ public:
     base::WallTime reportedAt{};
     base::Instant instant{};
     QString kind;
-    /// `nodeNames`, separated by commas.
+    /// `nodeNames`, escaped and separated by commas.
     QString node;
     /// Without the payload; see detailText().
     QString detail;
     QString source;
     /// The nodes that the event concerns. A finding can name several.
-    QStringList nodeNames;
+    NodeNames nodeNames;
     EventLogModel::Severity severity = EventLogModel::Severity::Info;
     EventLogModel::Group group = EventLogModel::All;
     /// The state that the node entered, if the event is a state change.
@@ -64,6 +64,7 @@ private:
 /// is used to distinguish that node's own probe results from gossip that it received. Returns
 /// nullopt for events that are too frequent or shown elsewhere: successful probes, traffic and
 /// command replies.
-std::optional<EventLine> makeEventLine(const events::EventRecord& report, const QString& reporter);
+std::optional<EventLine> makeEventLine(const events::EventRecord& report,
+                                       const std::optional<NodeName>& reporter);
 
 }  // namespace swimscope::gui

@@ -139,7 +139,7 @@ QVariant EventLogModel::data(const QModelIndex& index, int role) const {
         case SeverityRole:
             return static_cast<int>(line.severity);
         case MembersRole:
-            return line.nodeNames;
+            return QVariant::fromValue(line.nodeNames);
         case TimeRole:
             return QVariant::fromValue(line.at);
         case ReportedAtRole:
@@ -187,7 +187,8 @@ FilterFields EventLogModel::filterFields() {
 }
 
 QString EventLogModel::makeCellTerm(const EventLine& line, int column) const {
-    const QString value = column == Node ? line.nodeNames.value(0) : cellText(line, column);
+    const QString value =
+        column == Node ? escapeOrEmpty(firstNode(line.nodeNames)) : cellText(line, column);
     for (const FilterField& field : filterFields()) {
         if (field.id == column) {
             return makeFilterTerm(field.name, QStringLiteral(":"), value);
@@ -212,7 +213,7 @@ void EventLogModel::apply(const std::vector<events::EventRecord>& reports) {
     });
     for (const events::EventRecord& report : reports) {
         if (const auto* started = std::get_if<events::SessionStarted>(&report.event)) {
-            m_localName = TextFormat::nodeName(started->name);
+            m_localName = NodeName::fromOptionalField(started->name);
         }
         auto line = makeEventLine(report, m_localName);
         const bool isRepetition = m_repetitions.add(report);
@@ -291,7 +292,7 @@ bool EventLogModel::isDuplicate(const events::EventRecord& report, const EventLi
     if (!line.state) {
         return false;
     }
-    const std::pair key(line.node, *line.state);
+    const std::pair key(line.nodeNames, *line.state);
     if (!std::holds_alternative<diagnosis::Change>(report.event)) {
         m_localStateTimes[key] = line.at;
         return false;
@@ -416,7 +417,7 @@ bool EventLogModel::matches(const EventLine& line) const {
             return term.matchesAny({line.detailText(), line.node, line.kind, line.source}) ||
                    term.matchesText(cellText(line, Time));
         }
-        return term.field == Node ? term.matchesAny(line.nodeNames)
+        return term.field == Node ? term.matchesAny(escapeAll(line.nodeNames))
                                   : term.matchesText(cellText(line, *term.field));
     });
 }

@@ -11,6 +11,7 @@
 #include "engine/events/event_description.h"
 #include "engine/events/event_record.h"
 #include "gui/models/common/keyed_model.h"
+#include "gui/models/common/node_name.h"
 #include "gui/models/common/wall_clock.h"
 #include "gui/models/export/export_table.h"
 #include "gui/models/filter/filter.h"
@@ -36,7 +37,7 @@ public:
     enum Group { All, Members, Findings, Messages };
     enum Role {
         SeverityRole = Qt::UserRole + 1,
-        /// QStringList: the nodes that the line refers to. A finding can name several.
+        /// NodeNames: the nodes that the line refers to. A finding can name several.
         MembersRole,
         TimeRole,
         /// base::WallTime: see EventLine::reportedAt.
@@ -124,8 +125,8 @@ private:
     RepetitionTracker m_repetitions;
     bool m_isRoutineVisible = false;
     /// Time at which the local node last reported each node and state.
-    std::map<std::pair<QString, swim::State>, base::WallTime> m_localStateTimes;
-    QString m_localName;
+    std::map<std::pair<NodeNames, swim::State>, base::WallTime> m_localStateTimes;
+    std::optional<NodeName> m_localName;
 };
 
 }  // namespace swimscope::gui

@@ -61,7 +61,7 @@ base::Phrase describeReceipt(const LoggedMessage& message) {
     return text;
 }
 
-base::Phrase summarizeGroup(const QMap<QString, SendResult>& results) {
+base::Phrase summarizeGroup(const QMap<NodeName, SendResult>& results) {
     std::size_t sent = 0;
     std::vector<std::string> failed;
     for (const SendResult& result : results) {
@@ -69,7 +69,7 @@ base::Phrase summarizeGroup(const QMap<QString, SendResult>& results) {
             ++sent;
         }
         if (result.status == SendStatus::Failed) {
-            failed.push_back(TextFormat::unescapeNodeName(result.node));
+            failed.push_back(result.node->wireBytes());
         }
     }
     const auto total = static_cast<std::size_t>(results.size());
@@ -99,7 +99,7 @@ std::optional<LoggedMessage> LoggedMessage::fromEvent(const events::EventRecord&
                        .envelope = sent->envelope,
                        .tags = *sent->tags};
         row.setPayload(sent->payload, sent->omitted);
-        for (const QString& node : TextFormat::nodeNames(sent->nodes)) {
+        for (const NodeName& node : toNodeNames(sent->nodes)) {
             row.addRecipient(node);
         }
     } else if (const auto* message = std::get_if<app_protocols::AppMessage>(appEvent)) {
@@ -112,7 +112,7 @@ std::optional<LoggedMessage> LoggedMessage::fromEvent(const events::EventRecord&
         row.content.envelope = message->hasEnvelope;
         row.isSample = message->isSample;
         if (!message->sender.empty()) {
-            row.content.nodes << TextFormat::nodeName(message->sender);
+            row.content.nodes << NodeName(message->sender);
         }
         row.address = QString::fromStdString(message->from.toString());
         row.setPayload(message->bytes, message->omitted);
@@ -141,7 +141,7 @@ std::optional<LoggedMessage> LoggedMessage::fromEvent(const events::EventRecord&
         // Serf's internal queries are protocol traffic, so only the event log lists them.
         row.content = {.delivery = Delivery::Query, .name = QString::fromStdString(query->name)};
         if (!query->from.empty()) {
-            row.content.nodes << TextFormat::nodeName(query->from);
+            row.content.nodes << NodeName(query->from);
         }
         row.setPayload(query->payload, query->omitted);
         if (query->isAcked) {
@@ -149,7 +149,7 @@ std::optional<LoggedMessage> LoggedMessage::fromEvent(const events::EventRecord&
         }
     } else if (const auto* reply = std::get_if<app_protocols::QueryResponse>(appEvent);
                reply != nullptr && !reply->isAck) {
-        row.content = {.nodes = {TextFormat::nodeName(reply->node)}, .delivery = Delivery::Query};
+        row.content = {.nodes = {NodeName(reply->node)}, .delivery = Delivery::Query};
         row.isResponse = true;
         row.setPayload(reply->payload, reply->omitted);
         row.result.text =
@@ -170,17 +170,19 @@ void LoggedMessage::setPayload(base::BytesView bytes, std::size_t omitted) {
     content.isText = base::isPrintableUtf8(stored);
 }
 
-void LoggedMessage::addRecipient(const QString& node) {
+void LoggedMessage::addRecipient(const NodeName& node) {
     content.nodes << node;
     nodeResults.insert(node, {node});
 }
 
-void LoggedMessage::applyResult(const QString& node, const swim::CommandResult& commandResult,
-                                base::Instant now) {
+void LoggedMessage::applyResult(const std::optional<NodeName>& node,
+                                const swim::CommandResult& commandResult, base::Instant now) {
     const SendResult update{node, toSendStatus(commandResult), commandResult.text.phrase(),
                             now - instant};
     if (isDirectDelivery(content.delivery)) {
-        nodeResults.insert(node, update);
+        if (node) {
+            nodeResults.insert(*node, update);
+        }
         return;
     }
     result = update;
@@ -191,7 +193,7 @@ void LoggedMessage::applyResult(const QString& node, const swim::CommandResult& 
 }
 
 void LoggedMessage::applyReply(const app_protocols::QueryResponse& reply) {
-    const QString node = TextFormat::nodeName(reply.node);
+    const NodeName node(reply.node);
     const std::size_t originalSize = reply.payload.size() + reply.omitted;
     const auto bytes = static_cast<qsizetype>(originalSize);
     if (!reply.isAck) {
@@ -204,7 +206,7 @@ void LoggedMessage::applyReply(const app_protocols::QueryResponse& reply) {
 }
 
 void LoggedMessage::applySummary(const app_protocols::QueryFinished& summary) {
-    for (const QString& node : TextFormat::nodeNames(summary.noReply)) {
+    for (const NodeName& node : toNodeNames(summary.noReply)) {
         nodeResults.insert(node, {node, SendStatus::Failed, base::phrase("No reply")});
     }
 }
@@ -232,12 +234,12 @@ SendStatus LoggedMessage::status() const {
 }
 
 QString LoggedMessage::nodeText() const {
-    const QStringList& nodes = content.nodes;
+    const NodeNames& nodes = content.nodes;
     if (nodes.size() > 1) {
         return tr("%n node(s)", nullptr, static_cast<int>(nodes.size()));
     }
     if (!nodes.isEmpty()) {
-        return nodes.first();
+        return nodes.first().escaped();
     }
     if (!content.tags.empty()) {
         return TextFormat::tags(content.tags);

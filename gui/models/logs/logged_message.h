@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "engine/events/event_record.h"
+#include "gui/models/common/node_name.h"
 #include "gui/models/connection/outgoing_message.h"
 
 namespace swimscope::gui {
@@ -23,7 +24,8 @@ enum class SendStatus {
 
 /// The result of a sent message, either overall or for one node.
 struct SendResult {
-    QString node{};
+    /// Unset for the result of the message as a whole.
+    std::optional<NodeName> node{};
     SendStatus status = SendStatus::Pending;
     /// Empty until there is a result.
     base::Phrase text{};
@@ -46,10 +48,10 @@ public:
     static std::optional<LoggedMessage> fromEvent(const events::EventRecord& record);
 
     /// Adds the recipient of a further command of the same group.
-    void addRecipient(const QString& node);
-    /// Applies a result of the command that sent the message to `node`. The name is empty unless
+    void addRecipient(const NodeName& node);
+    /// Applies a result of the command that sent the message to `node`. The name is unset unless
     /// the message is direct.
-    void applyResult(const QString& node, const swim::CommandResult& commandResult,
+    void applyResult(const std::optional<NodeName>& node, const swim::CommandResult& commandResult,
                      base::Instant now);
     void applyReply(const app_protocols::QueryResponse& reply);
     void applySummary(const app_protocols::QueryFinished& summary);
@@ -94,7 +96,7 @@ public:
     /// The result of a gossiped message, or a remark on a received one.
     SendResult result;
     /// The results of a direct message or a query, by node.
-    QMap<QString, SendResult> nodeResults;
+    QMap<NodeName, SendResult> nodeResults;
 
 private:
     void setPayload(base::BytesView bytes, std::size_t omitted);

@@ -39,11 +39,12 @@ std::vector<ExportField<LoggedMessage>> messageExportFields() {
         {"direction", [](const Message& m) { return m.outgoing ? "out" : "in"; }},
         {"from",
          [](const Message& m) {
-             return m.outgoing ? QVariant() : makeTextCell(m.content.nodes.value(0, m.address));
+             return m.outgoing ? QVariant()
+                               : makeTextCell(escapeAll(m.content.nodes).value(0, m.address));
          }},
         {"to",
          [](const Message& m) {
-             return m.outgoing ? makeTextCell(m.content.nodes.join(u' ')) : QVariant();
+             return m.outgoing ? makeTextCell(escapeAll(m.content.nodes).join(u' ')) : QVariant();
          }},
         {"via", [](const Message& m) { return exportedDeliveryName(m.content.delivery); }},
         {"kind",
@@ -162,10 +163,13 @@ void MessageLogModel::handleEvent(const events::EventRecord& record) {
 void MessageLogModel::handleSent(const events::EventRecord& record,
                                  const events::MessageSent& sent) {
     const bool isDirect = isDirectDelivery(sent.delivery) && !sent.nodes.empty();
-    const QString node = isDirect ? TextFormat::nodeName(sent.nodes.front()) : QString();
+    std::optional<NodeName> node;
+    if (isDirect) {
+        node = NodeName(sent.nodes.front());
+    }
     if (isDirect && sent.group != sent.id && sent.group == m_lastGroup.first) {
         m_pending.insert(sent.id, {m_lastGroup.second, node});
-        updateSent(sent.id, [&](LoggedMessage& logged) { logged.addRecipient(node); });
+        updateSent(sent.id, [&](LoggedMessage& logged) { logged.addRecipient(*node); });
         return;
     }
     m_lastGroup = {sent.group, m_log.nextLineNumber(m_added.size())};
@@ -309,7 +313,7 @@ QString MessageLogModel::displayText(const LoggedMessage& logged, int column) co
 
 bool MessageLogModel::matches(const LoggedMessage& logged, const FilterTerm& term) const {
     if (term.field) {
-        const bool isPeer = term.matchesAny(logged.content.nodes);
+        const bool isPeer = term.matchesAny(escapeAll(logged.content.nodes));
         if (logged.outgoing) {
             return isPeer && term.field != FromField;
         }

@@ -4,10 +4,12 @@
 #include <QHash>
 #include <functional>
 #include <map>
+#include <optional>
 #include <set>
 #include <vector>
 
 #include "gui/models/common/keyed_model.h"
+#include "gui/models/common/node_name.h"
 #include "gui/models/export/export_table.h"
 #include "gui/models/filter/filter.h"
 #include "gui/models/logs/filtered_log.h"
@@ -62,8 +64,8 @@ private:
     /// A command that sent a message and has no final result yet.
     struct PendingSend {
         std::uint64_t lineNumber = 0;
-        /// Empty unless the message is direct.
-        QString node;
+        /// Unset unless the message is direct.
+        std::optional<NodeName> node;
     };
 
     void handleEvent(const events::EventRecord& record);

@@ -51,7 +51,7 @@ QString formatPacketCell(const LoggedPacket& logged, int column) {
         case PacketLogModel::Direction:
             return packet.isOutgoing ? PacketLogModel::tr("Sent") : PacketLogModel::tr("Received");
         case PacketLogModel::Peer:
-            return logged.peerName.isEmpty() ? peerAddress(packet) : logged.peerName;
+            return logged.peerName ? logged.peerName->escaped() : peerAddress(packet);
         case PacketLogModel::Transport:
             return transportName(packet);
         case PacketLogModel::Bytes:
@@ -97,7 +97,7 @@ bool matchesPayloads(const capture::Packet& packet, const FilterTerm& term) {
 }
 
 bool matchesFreeText(const LoggedPacket& logged, const FilterTerm& term) {
-    return term.matchesAny({logged.peerName, peerAddress(logged.packet),
+    return term.matchesAny({escapeOrEmpty(logged.peerName), peerAddress(logged.packet),
                             translatePhrase(logged.summary.text)}) ||
            matchesPayloads(logged.packet, term);
 }
@@ -111,7 +111,7 @@ bool matchesPacket(const LoggedPacket& logged, const FilterTerm& term) {
         case PacketLogModel::Direction:
             return term.matchesText(directionName(packet));
         case PacketLogModel::Peer:
-            return term.matchesAny({logged.peerName, peerAddress(packet),
+            return term.matchesAny({escapeOrEmpty(logged.peerName), peerAddress(packet),
                                     QString::fromStdString(packet.peer.ip.toString())});
         case PacketLogModel::Transport:
             return term.matchesText(transportName(packet));
@@ -120,7 +120,7 @@ bool matchesPacket(const LoggedPacket& logged, const FilterTerm& term) {
         case TypeField:
             return term.matchesAny(toStringList(logged.summary.types));
         case MentionedNodeField:
-            return term.matchesAny(TextFormat::nodeNames(logged.summary.nodes));
+            return term.matchesAny(TextFormat::escapeNames(logged.summary.nodes));
         case SeqNoField:
             return logged.summary.probe && term.matchesNumber(logged.summary.probe->seqNo);
         default:
@@ -238,7 +238,7 @@ void PacketLogModel::append(capture::PacketBatch batch, const diagnosis::Cluster
         const bool isNamed = name != m_peerNames.end() && !name->second.empty();
         capture::PacketSummary summary = capture::summarize(packet);
         rows.push_back({std::move(packet), std::move(summary),
-                        isNamed ? TextFormat::nodeName(name->second) : QString()});
+                        isNamed ? std::optional(NodeName(name->second)) : std::nullopt});
     }
     m_log.append(std::move(rows));
     Q_EMIT stateChanged();

@@ -2,10 +2,12 @@
 
 #include <QAbstractTableModel>
 #include <map>
+#include <optional>
 
 #include "engine/capture/packet_description.h"
 #include "engine/diagnosis/cluster_status_ref.h"
 #include "gui/models/common/keyed_model.h"
+#include "gui/models/common/node_name.h"
 #include "gui/models/export/export_table.h"
 #include "gui/models/filter/filter.h"
 #include "gui/models/logs/filtered_log.h"
@@ -15,8 +17,8 @@ namespace swimscope::gui {
 struct LoggedPacket {
     capture::Packet packet;
     capture::PacketSummary summary;
-    /// The display name of the only node at the peer's address, or an empty string.
-    QString peerName;
+    /// The node at the peer's address. Unset unless there is exactly one.
+    std::optional<NodeName> peerName;
 
     std::size_t memoryUsage() const;
 };

@@ -36,14 +36,15 @@ std::vector<ExportField<MemberViewExportRow>> cellExportFields(const WallClock& 
     using diagnosis::ViewCell;
     return {
         {"node",
-         [](const MemberViewExportRow& b) { return TextFormat::nodeName(b.member.name()); }},
+         [](const MemberViewExportRow& b) { return TextFormat::escapeName(b.member.name()); }},
         {"verdict",
          [](const MemberViewExportRow& b) {
              return memberStateName(b.member.nodeVerdict().state());
          }},
         {"agree", [](const MemberViewExportRow& b) { return b.member.agreeingObserverCount(); }},
         {"observers", [](const MemberViewExportRow& b) { return b.member.observerCount(); }},
-        {"observer", [](const MemberViewExportRow& b) { return TextFormat::nodeName(b.observer); }},
+        {"observer",
+         [](const MemberViewExportRow& b) { return TextFormat::escapeName(b.observer); }},
         {"listed", [](const MemberViewExportRow& b) { return b.cell.listed; }},
         {"state", listed([](const ViewCell& o) { return wire::stateName(o.state); })},
         {"incarnation", listed([](const ViewCell& o) { return o.incarnation; })},
@@ -190,8 +191,8 @@ int MemberViewsModel::rowCount(const QModelIndex& parent) const {
                                : static_cast<int>(m_snapshot->rows.size());
 }
 
-int MemberViewsModel::findRow(const QString& name) const {
-    const auto found = m_snapshot->matrix().findMember(TextFormat::unescapeNodeName(name));
+int MemberViewsModel::findRow(const NodeName& name) const {
+    const auto found = m_snapshot->matrix().findMember(name.wireBytes());
     const auto last = m_snapshot->rows.begin() + rowCount();
     const auto at = found ? std::find(m_snapshot->rows.begin(), last, *found) : last;
     return at == last ? -1 : static_cast<int>(at - m_snapshot->rows.begin());
@@ -224,7 +225,7 @@ ViewCellDetails MemberViewsModel::cellDetails(int row, int column) const {
     details.agreeing = static_cast<int>(status.agreeingObserverCount());
     details.observers = static_cast<int>(status.observerCount());
     details.verdict = status.nodeVerdict();
-    details.suspectedBy = TextFormat::nodeNames(status.suspectedBy());
+    details.suspectedBy = toNodeNames(status.suspectedBy());
     findFirstReport(observed, details);
     return details;
 }
@@ -240,7 +241,7 @@ void MemberViewsModel::findFirstReport(std::size_t member, ViewCellDetails& deta
         if (!first || at < *first) {
             first = at;
             details.firstReport = ViewCellDetails::FirstReport{
-                TextFormat::nodeName(reporter), m_snapshot->clock.toWallTime(at), viaGossip};
+                NodeName(reporter), m_snapshot->clock.toWallTime(at), viaGossip};
         }
     };
     if (const auto suspected = m_suspicions.find(matrix.members()[member]);

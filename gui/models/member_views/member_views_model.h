@@ -1,7 +1,6 @@
 #pragma once
 
 #include <QString>
-#include <QStringList>
 #include <QTimer>
 #include <functional>
 #include <map>
@@ -13,6 +12,7 @@
 #include "engine/diagnosis/headline.h"
 #include "engine/events/event_record.h"
 #include "gui/models/common/matrix_model.h"
+#include "gui/models/common/node_name.h"
 #include "gui/models/common/task_executor.h"
 #include "gui/models/export/export_table.h"
 #include "gui/models/member_views/member_views_snapshot.h"
@@ -21,8 +21,8 @@ namespace swimscope::gui {
 
 /// Details of one cell of the member view matrix.
 struct ViewCellDetails {
-    QString observer;
-    QString node;
+    NodeName observer;
+    NodeName node;
     diagnosis::ViewCell cell;
     bool isSelf = false;
     base::WallTime since{};
@@ -37,13 +37,13 @@ struct ViewCellDetails {
     int observers = 0;
     diagnosis::NodeVerdict verdict;
     struct FirstReport {
-        QString reporter;
+        NodeName reporter;
         base::WallTime at{};
         bool viaGossip = false;
     };
     /// First report of this node as suspect or dead. Unset if the transition was not observed.
     std::optional<FirstReport> firstReport;
-    QStringList suspectedBy;
+    NodeNames suspectedBy;
     /// Reason why the observer's response is incomplete. Unset if it is complete.
     std::optional<QString> partialResponseReason;
 };
@@ -75,13 +75,13 @@ public:
 
     int rowCount(const QModelIndex& parent = {}) const override;
     int columnCount(const QModelIndex& parent = {}) const override;
-    QString rowName(int row) const override { return m_snapshot->rowName(row); }
-    QString columnName(int column) const override { return m_snapshot->columnName(column); }
-    QModelIndex findCell(const QString& node, const QString& observer) const override {
+    NodeName rowName(int row) const override { return m_snapshot->rowName(row); }
+    NodeName columnName(int column) const override { return m_snapshot->columnName(column); }
+    QModelIndex findCell(const NodeName& node, const NodeName& observer) const override {
         return index(findRow(node), m_snapshot->findColumn(observer));
     }
     /// Returns the row of a node, or -1 if the node is unknown or hidden by the filter.
-    int findRow(const QString& name) const;
+    int findRow(const NodeName& name) const;
     /// Returns the displayed cells. The reference is valid until the next layoutChanged().
     const MemberViewsSnapshot& snapshot() const { return *m_snapshot; }
     /// Returns the time from which ages are measured, which is the later of `wall` and the

@@ -191,20 +191,20 @@ std::shared_ptr<MemberViewsSnapshot> buildMemberViewsSnapshot(
     return snapshot;
 }
 
-QString MemberViewsSnapshot::rowName(int row) const {
-    return TextFormat::nodeName(matrix().members()[nodeAt(row)]);
+NodeName MemberViewsSnapshot::rowName(int row) const {
+    return NodeName(matrix().members()[nodeAt(row)]);
 }
 
-QString MemberViewsSnapshot::columnName(int column) const {
-    return TextFormat::nodeName(matrix().observers()[observerAt(column)]);
+NodeName MemberViewsSnapshot::columnName(int column) const {
+    return NodeName(matrix().observers()[observerAt(column)]);
 }
 
-bool MemberViewsSnapshot::containsNode(const QString& name) const {
-    return matrix().findMember(TextFormat::unescapeNodeName(name)).has_value();
+bool MemberViewsSnapshot::containsNode(const NodeName& name) const {
+    return matrix().findMember(name.wireBytes()).has_value();
 }
 
-int MemberViewsSnapshot::findColumn(const QString& name) const {
-    const auto found = matrix().findObserver(TextFormat::unescapeNodeName(name));
+int MemberViewsSnapshot::findColumn(const NodeName& name) const {
+    const auto found = matrix().findObserver(name.wireBytes());
     const auto at = found ? std::find(columns.begin(), columns.end(), *found) : columns.end();
     return at == columns.end() ? -1 : static_cast<int>(at - columns.begin());
 }

@@ -9,6 +9,7 @@
 
 #include "engine/diagnosis/cluster_status_ref.h"
 #include "engine/diagnosis/headline.h"
+#include "gui/models/common/node_name.h"
 #include "gui/models/common/wall_clock.h"
 
 namespace swimscope::gui {
@@ -53,11 +54,11 @@ struct MemberViewsSnapshot {
     const diagnosis::ViewMatrix& matrix() const { return views.matrix; }
     std::size_t nodeAt(int row) const { return rows[static_cast<std::size_t>(row)]; }
     std::size_t observerAt(int column) const { return columns[static_cast<std::size_t>(column)]; }
-    QString rowName(int row) const;
-    QString columnName(int column) const;
+    NodeName rowName(int row) const;
+    NodeName columnName(int column) const;
     /// Returns true if any member list contains the node.
-    bool containsNode(const QString& name) const;
-    int findColumn(const QString& name) const;
+    bool containsNode(const NodeName& name) const;
+    int findColumn(const NodeName& name) const;
     diagnosis::ViewCell cell(int row, int column) const;
     /// Returns the observer's entry, or null if it does not list the node. Cheaper than cell().
     const poller::ViewRow* entry(int row, int column) const;

@@ -34,21 +34,21 @@ QString MemberViewsText::stateExplanation(const ViewCellDetails& details) {
     }
     if (!details.cell.listed) {
         return tr("%1 does not list %2. The entry was either never added or has been reaped.")
-            .arg(details.observer, details.node);
+            .arg(details.observer.escaped(), details.node.escaped());
     }
     if (isSuspectOrDead(details.cell.state) && details.selfReported &&
         details.selfReported->state == wire::NodeState::Alive) {
         if (details.selfReported->incarnation > details.cell.incarnation) {
             return tr("%1 reports itself as alive at incarnation %2. That state will override this "
                       "entry (%3 at incarnation %4) when the two nodes sync.")
-                .arg(details.node)
+                .arg(details.node.escaped())
                 .arg(details.selfReported->incarnation)
                 .arg(TextFormat::stateLabel(details.cell.state))
                 .arg(details.cell.incarnation);
         }
         return tr("%1 reports itself as alive. When it receives this suspect or dead entry, it "
                   "will refute the entry with a higher incarnation.")
-            .arg(details.node);
+            .arg(details.node.escaped());
     }
     if (details.cell.hasMinorityMeta) {
         return tr("The metadata differs from what most nodes report at the same incarnation.");
@@ -71,8 +71,8 @@ QString MemberViewsText::describeFirstReport(const ViewCellDetails& details) {
     }
     const ViewCellDetails::FirstReport& report = *details.firstReport;
     const QString time = TextFormat::timeOfDay(report.at);
-    return report.viaGossip ? tr("%1 at %2 (via gossip)").arg(report.reporter, time)
-                            : tr("%1 at %2 (via push/pull)").arg(report.reporter, time);
+    return report.viaGossip ? tr("%1 at %2 (via gossip)").arg(report.reporter.escaped(), time)
+                            : tr("%1 at %2 (via push/pull)").arg(report.reporter.escaped(), time);
 }
 
 QString MemberViewsText::pollSummary(const diagnosis::ResponseCount& responses,

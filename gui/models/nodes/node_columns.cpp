@@ -165,11 +165,12 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
          }},
     {.column = Model::Name,
      .title = [] { return NodeColumns::tr("Name"); },
-     .text = [](const Node& node, base::WallTime) { return node.name; },
+     .text = [](const Node& node, base::WallTime) { return node.name.escaped(); },
      .field = "name"},
     {.column = Model::Pod,
      .title = [] { return NodeColumns::tr("Pod"); },
-     .hasData = [](const Node& node) { return !node.pod.isEmpty() && node.pod != node.name; },
+     .hasData =
+         [](const Node& node) { return !node.pod.isEmpty() && node.pod != node.name.escaped(); },
      .exportName = "pod",
      .text = [](const Node& node, base::WallTime) { return node.pod; },
      .field = "pod"},
@@ -270,7 +271,7 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
      .field = "suspectedby",
      .filter =
          [](const Node& node, base::WallTime) {
-             return makeEqualsTerm("suspectedby", node.suspecterNames().value(0));
+             return makeEqualsTerm("suspectedby", escapeOrEmpty(firstNode(node.suspecterNames())));
          }},
     {.column = Model::TimeInState,
      .title = [] { return NodeColumns::tr("Time in state"); },
@@ -394,7 +395,7 @@ QVariant nodeCellData(const NodeRecord& record, int column, int role, base::Wall
         case NodeTableModel::StateRole:
             return static_cast<int>(record.state());
         case NodeTableModel::NodeNameRole:
-            return record.name;
+            return QVariant::fromValue(record.name);
         default:
             return {};
     }

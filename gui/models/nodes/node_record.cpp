@@ -60,8 +60,8 @@ std::optional<double> NodeRecord::agreementPercent() const {
     return 100.0 * agreeingCount() / observerCount();
 }
 
-QStringList NodeRecord::suspecterNames() const {
-    QStringList names;
+NodeNames NodeRecord::suspecterNames() const {
+    NodeNames names;
     for (const Suspecter& suspecter : suspectedBy) {
         names << suspecter.name;
     }

@@ -1,7 +1,6 @@
 #pragma once
 
 #include <QString>
-#include <QStringList>
 #include <QVector>
 #include <optional>
 #include <vector>
@@ -11,6 +10,7 @@
 #include "engine/diagnosis/member_status.h"
 #include "engine/swim/member.h"
 #include "gui/models/common/member_state.h"
+#include "gui/models/common/node_name.h"
 
 namespace swimscope::gui {
 
@@ -43,7 +43,7 @@ struct Suspecter {
         /// node's member list.
         SecondHand,
     };
-    QString name;
+    NodeName name;
     Source source = Source::Gossip;
     /// True if the suspecter declared or lists the node dead rather than only suspecting it.
     bool declaredDead = false;
@@ -65,8 +65,7 @@ RttSummary summarizeRtt(const std::vector<RttSample>& samples);
 
 /// All data that the GUI has about one node. The record remains after the node dies or leaves.
 struct NodeRecord {
-    /// Display name: the wire name escaped by TextFormat::nodeName().
-    QString name;
+    NodeName name;
     QString address;
     diagnosis::NodeVerdict verdict{diagnosis::Verdict::Alive};
     bool isLocal = false;
@@ -92,8 +91,8 @@ struct NodeRecord {
     std::optional<base::WallTime> lastSeen;
     /// Member status in a Serf cluster: alive, leaving, left or failed.
     QString serfStatus;
-    /// Display name of the node that has replaced this dead node, or an empty string.
-    QString successor;
+    /// The node that has replaced this dead node.
+    std::optional<NodeName> successor;
     /// The highest severity of the active findings that list the node as a culprit.
     diagnosis::Severity findingSeverity = diagnosis::Severity::Info;
     /// Name of the node's Kubernetes pod, or an empty string.
@@ -133,7 +132,7 @@ struct NodeRecord {
     /// Returns the percentage of observers (0-100) that report the displayed state, or nullopt if
     /// there are none.
     std::optional<double> agreementPercent() const;
-    QStringList suspecterNames() const;
+    NodeNames suspecterNames() const;
     /// Returns true if the node appears only in the application's own membership data and has no
     /// memberlist entry.
     bool isListedOnlyByApp() const { return memberStatus && !memberStatus->wasEverListed(); }

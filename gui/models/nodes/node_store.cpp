@@ -86,7 +86,7 @@ void NodeStore::apply(const events::EventRecord& report) {
         m_hasLeft = false;
     } else if (const auto* state = eventAs<events::ConnectionState>(report)) {
         m_isRefused = state->kind == events::ConnectionState::Kind::Refused;
-        if (const int index = find(m_localName); index >= 0) {
+        if (const int index = m_localName ? find(*m_localName) : -1; index >= 0) {
             m_records[static_cast<std::size_t>(index)].isLocal = isLocalNode(at(index));
             markTouched(index);
         }
@@ -109,7 +109,9 @@ const std::vector<int>& NodeStore::nameRanks() const {
     if (m_nameRanks.size() == m_records.size()) {
         return m_nameRanks;
     }
-    const auto before = [this](int a, int b) { return compareNatural(at(a).name, at(b).name) < 0; };
+    const auto before = [this](int a, int b) {
+        return compareNatural(at(a).name.escaped(), at(b).name.escaped()) < 0;
+    };
     // Records are only appended, so the existing records keep their relative order. Sort only the
     // new records and merge them in.
     std::vector<int> order(m_records.size());
@@ -169,8 +171,8 @@ void NodeStore::applyNodeEvent(const events::EventRecord& report) {
     };
     // A local node that has only started may still wait for the consent to join.
     const auto handleJoins = [this](std::span<const swim::Member> members) {
-        const std::string name = TextFormat::unescapeNodeName(m_localName);
-        if (std::ranges::find(members, name, &swim::Member::name) != members.end()) {
+        if (m_localName && std::ranges::find(members, m_localName->wireBytes(),
+                                             &swim::Member::name) != members.end()) {
             setLocalNodeLeft(false);
         }
     };
@@ -198,7 +200,7 @@ void NodeStore::applyNodeEvent(const events::EventRecord& report) {
         handleJoins(batch->members);
     } else if (const auto* left = eventAs<swim::NodeLeft>(report)) {
         setDeadline(left->member, std::nullopt);
-        if (isLocalName(TextFormat::nodeName(left->member.name()))) {
+        if (isLocalName(NodeName(left->member.name()))) {
             setLocalNodeLeft(true);
         }
     }
@@ -226,7 +228,7 @@ void NodeStore::applyStatus(const events::StatusUpdated& event) {
             m_recordIndices.push_back(recordIndices[old++]);
             continue;
         }
-        if (old < recordIndices.size() && recordIndices[old] >= 0 && m_localName.isEmpty()) {
+        if (old < recordIndices.size() && recordIndices[old] >= 0 && !m_localName) {
             // The next tick shows the time, so a poll does not repaint every row.
             NodeRecord& record = m_records[static_cast<std::size_t>(recordIndices[old])];
             if (isOnlyNewResponse(record, status)) {
@@ -251,13 +253,13 @@ void NodeStore::applyStatus(const events::StatusUpdated& event) {
     dropUntil(std::nullopt);
     if (!before || before->successors != m_status->successors) {
         for (int i = 0; i < size(); ++i) {
-            if (!std::exchange(m_records[static_cast<std::size_t>(i)].successor, {}).isEmpty()) {
+            if (std::exchange(m_records[static_cast<std::size_t>(i)].successor, {})) {
                 markTouched(i);
             }
         }
         for (const auto& [name, successor] : m_status->successors) {
             if (NodeRecord* record = findForUpdate(name)) {
-                record->successor = TextFormat::nodeName(successor);
+                record->successor = NodeName(successor);
             }
         }
     }
@@ -290,7 +292,7 @@ void NodeStore::updateFindingMarks(const diagnosis::ClusterStatus* before) {
         }
     }
     for (const auto& [name, severity] : severities) {
-        if (const int index = find(TextFormat::nodeName(name));
+        if (const int index = find(NodeName(name));
             index >= 0 && at(index).findingSeverity != severity) {
             findForUpdate(name)->findingSeverity = severity;
         }
@@ -300,9 +302,9 @@ void NodeStore::updateFindingMarks(const diagnosis::ClusterStatus* before) {
 void NodeStore::updatePodNames() {
     for (int i = 0; i < size(); ++i) {
         NodeRecord& record = m_records[static_cast<std::size_t>(i)];
-        const auto found = m_status->podNames.find(TextFormat::unescapeNodeName(record.name));
+        const auto found = m_status->podNames.find(record.name.wireBytes());
         const QString pod =
-            found == m_status->podNames.end() ? QString() : TextFormat::nodeName(found->second);
+            found == m_status->podNames.end() ? QString() : TextFormat::escapeName(found->second);
         if (std::exchange(record.pod, pod) != pod) {
             markTouched(i);
             m_changes.statesChanged = true;
@@ -313,7 +315,7 @@ void NodeStore::updatePodNames() {
 void NodeStore::applyMemberStatus(NodeRecord& record, const diagnosis::MemberStatus& status) {
     const std::optional<diagnosis::MemberStatus> before =
         std::exchange(record.memberStatus, status);
-    record.isPolled = m_localName.isEmpty();
+    record.isPolled = !m_localName;
     record.isLocal = isLocalNode(record);
     const auto serfStatus = status.serfStatus();
     record.serfStatus = serfStatus ? QString::fromLatin1(serfStatusName(*serfStatus)) : QString();
@@ -354,7 +356,7 @@ void NodeStore::applySuspicions(const diagnosis::SuspectedNode& event) {
 }
 
 void NodeStore::setLocalName(const std::string& name) {
-    m_localName = name.empty() ? QString() : TextFormat::nodeName(name);
+    m_localName = NodeName::fromOptionalField(name);
     for (NodeRecord& record : m_records) {
         record.isLocal = isLocalNode(record);
     }
@@ -362,7 +364,7 @@ void NodeStore::setLocalName(const std::string& name) {
 
 void NodeStore::setLocalNodeLeft(bool left) {
     m_hasLeft = left;
-    const int index = find(m_localName);
+    const int index = m_localName ? find(*m_localName) : -1;
     if (index >= 0 && at(index).isLocal && (at(index).state() == MemberState::Left) != left) {
         NodeRecord& record = m_records[static_cast<std::size_t>(index)];
         record.clearSuspecters();
@@ -395,7 +397,7 @@ void NodeStore::updateSuspecters(NodeRecord& record) {
     if (const auto found = m_suspicions.find(status.name()); found != m_suspicions.end()) {
         for (const diagnosis::SuspicionRecord& suspicion : found->second) {
             if (suspicion.incarnation >= status.incarnation()) {
-                record.addSuspecter({TextFormat::nodeName(suspicion.suspecter),
+                record.addSuspecter({NodeName(suspicion.suspecter),
                                      toSuspecterSource(suspicion.source), suspicion.dead});
             }
         }
@@ -408,7 +410,7 @@ void NodeStore::updateSuspecters(NodeRecord& record) {
         const bool dead = row && row->state == wire::NodeState::Dead;
         const bool inMemberList = dead || (row && row->state == wire::NodeState::Suspect);
         record.addSuspecter(
-            {TextFormat::nodeName(suspecter),
+            {NodeName(suspecter),
              inMemberList ? Suspecter::Source::MemberList : Suspecter::Source::SecondHand, dead});
     }
     if (member && !status.suspectedBy().empty()) {
@@ -425,7 +427,7 @@ void NodeStore::updateSuspecters(NodeRecord& record) {
 /// table shows them on its next tick instead of repainting a row for each one.
 void NodeStore::addSample(const std::string& node, std::optional<base::Duration> rtt,
                           const base::Bytes* ackPayload) {
-    const int index = find(TextFormat::nodeName(node));
+    const int index = find(NodeName(node));
     if (index < 0) {
         return;
     }
@@ -456,7 +458,7 @@ void NodeStore::setVerdict(NodeRecord& record, const diagnosis::NodeVerdict& ver
 }
 
 int NodeStore::findOrCreate(const diagnosis::MemberStatus& status) {
-    const QString name = TextFormat::nodeName(status.name());
+    const NodeName name = NodeName(status.name());
     int index = find(name);
     if (index < 0) {
         index = size();
@@ -477,7 +479,7 @@ int NodeStore::findOrCreate(const diagnosis::MemberStatus& status) {
 }
 
 NodeRecord* NodeStore::findForUpdate(std::string_view name) {
-    const int index = find(TextFormat::nodeName(name));
+    const int index = find(NodeName(name));
     if (index < 0) {
         return nullptr;
     }
@@ -485,7 +487,7 @@ NodeRecord* NodeStore::findForUpdate(std::string_view name) {
     return &m_records[static_cast<std::size_t>(index)];
 }
 
-std::vector<ReportedStateRow> NodeStore::reportedStates(const QString& name) const {
+std::vector<ReportedStateRow> NodeStore::reportedStates(const NodeName& name) const {
     const int index = find(name);
     const auto member = m_status && index >= 0 && at(index).memberStatus
                             ? m_status->matrix.findMember(at(index).memberStatus->name())

@@ -1,7 +1,6 @@
 #pragma once
 
 #include <QHash>
-#include <QString>
 #include <map>
 #include <optional>
 #include <string>
@@ -9,6 +8,7 @@
 #include <vector>
 
 #include "engine/events/event_record.h"
+#include "gui/models/common/node_name.h"
 #include "gui/models/common/wall_clock.h"
 #include "gui/models/nodes/node_record.h"
 #include "gui/models/nodes/reported_state_model.h"
@@ -50,16 +50,14 @@ public:
 
     /// Returns true if `name` is the local node's name. In Observe mode there is no local node, so
     /// the result is false even for an empty name.
-    bool isLocalName(const QString& name) const {
-        return !m_localName.isEmpty() && name == m_localName;
-    }
+    bool isLocalName(const NodeName& name) const { return name == m_localName; }
     int size() const { return static_cast<int>(m_records.size()); }
     const NodeRecord& at(int index) const { return m_records[static_cast<std::size_t>(index)]; }
     /// Returns the index of the record, or -1 if the name is unknown.
-    int find(const QString& name) const { return m_index.value(name, -1); }
+    int find(const NodeName& name) const { return m_index.value(name, -1); }
     /// Returns the state that each polled observer reports for the node, with dissenting observers
     /// first.
-    std::vector<ReportedStateRow> reportedStates(const QString& name) const;
+    std::vector<ReportedStateRow> reportedStates(const NodeName& name) const;
     /// Returns each record's rank in natural name order, by record index. Recomputed lazily after
     /// records are added or removed.
     const std::vector<int>& nameRanks() const;
@@ -106,11 +104,11 @@ private:
 
     std::vector<NodeRecord> m_records;
     /// Record index by NodeRecord::name, which is unique for each wire name.
-    QHash<QString, int> m_index;
+    QHash<NodeName, int> m_index;
     mutable std::vector<int> m_nameRanks;
     std::vector<bool> m_touchedFlags;
     Changes m_changes;
-    QString m_localName;
+    std::optional<NodeName> m_localName;
     bool m_isRefused = false;
     /// True after the local node has left gracefully.
     bool m_hasLeft = false;

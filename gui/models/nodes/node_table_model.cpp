@@ -194,19 +194,19 @@ int NodeTableModel::countByState(MemberState state) const {
     return m_counts.states[static_cast<std::size_t>(state)];
 }
 
-const NodeRecord* NodeTableModel::record(const QString& name) const {
-    const int found = m_store.find(name);
+const NodeRecord* NodeTableModel::record(const std::optional<NodeName>& name) const {
+    const int found = name ? m_store.find(*name) : -1;
     return found < 0 ? nullptr : &m_store.at(found);
 }
 
-int NodeTableModel::findRow(const QString& name) const {
-    const int found = m_store.find(name);
+int NodeTableModel::findRow(const std::optional<NodeName>& name) const {
+    const int found = name ? m_store.find(*name) : -1;
     return found < 0 ? -1 : m_rows[static_cast<std::size_t>(found)];
 }
 
-QStringList NodeTableModel::nodeNames() const {
+NodeNames NodeTableModel::nodeNames() const {
     const std::vector<int>& ranks = m_store.nameRanks();
-    QStringList names;
+    NodeNames names;
     names.resize(m_store.size());
     for (int i = 0; i < m_store.size(); ++i) {
         names[ranks[static_cast<std::size_t>(i)]] = m_store.at(i).name;
@@ -214,7 +214,7 @@ QStringList NodeTableModel::nodeNames() const {
     return names;
 }
 
-std::vector<ReportedStateRow> NodeTableModel::reportedStates(const QString& name) const {
+std::vector<ReportedStateRow> NodeTableModel::reportedStates(const NodeName& name) const {
     return m_store.reportedStates(name);
 }
 
@@ -247,7 +247,7 @@ void NodeTableModel::applyStoreChanges() {
     }
     // Collect the names for nodeChanged() now. Record indexes could become invalid, because a slot
     // connected to the signals below may modify the records.
-    QStringList names;
+    NodeNames names;
     for (const int record : changes.touched) {
         names.append(m_store.at(record).name);
     }
@@ -257,7 +257,7 @@ void NodeTableModel::applyStoreChanges() {
         updateCounts();
         Q_EMIT countsChanged();
     }
-    for (const QString& name : names) {
+    for (const NodeName& name : names) {
         Q_EMIT nodeChanged(name);
     }
 }

@@ -9,6 +9,7 @@
 
 #include "engine/events/event_record.h"
 #include "gui/models/common/keyed_model.h"
+#include "gui/models/common/node_name.h"
 #include "gui/models/filter/node_filter.h"
 #include "gui/models/nodes/node_record.h"
 #include "gui/models/nodes/node_store.h"
@@ -104,12 +105,12 @@ public:
     /// totalCount().
     int countByState(MemberState state) const;
 
-    const NodeRecord* record(const QString& name) const;
-    int findRow(const QString& name) const;
+    const NodeRecord* record(const std::optional<NodeName>& name) const;
+    int findRow(const std::optional<NodeName>& name) const;
     /// Returns the state that each polled observer reports for the node, with dissenting observers
     /// first. Linear in the number of observers.
-    std::vector<ReportedStateRow> reportedStates(const QString& name) const;
-    QStringList nodeNames() const;
+    std::vector<ReportedStateRow> reportedStates(const NodeName& name) const;
+    NodeNames nodeNames() const;
     /// Returns the common scale of all sparklines (99th percentile).
     base::Duration sparklineScale() const;
 
@@ -118,7 +119,7 @@ Q_SIGNALS:
     /// Emitted when a displayed value has changed. HighlightRole identifies the cells.
     void highlightsAdded();
     /// Emitted for any change to the node, even if it is filtered out.
-    void nodeChanged(const QString& name);
+    void nodeChanged(const NodeName& name);
 
 private:
     using ChangedCells = QHash<int, unsigned>;

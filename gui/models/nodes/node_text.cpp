@@ -31,7 +31,7 @@ QString stateText(const NodeRecord& record) {
 
 QString describeSuspecter(const Suspecter& suspecter) {
     if (suspecter.declaredDead && !suspecter.hasSentDeadMessage()) {
-        return NodeRow::tr("Listed as dead by %1").arg(suspecter.name);
+        return NodeRow::tr("Listed as dead by %1").arg(suspecter.name.escaped());
     }
     QString sourceText;
     switch (suspecter.source) {
@@ -49,12 +49,12 @@ QString describeSuspecter(const Suspecter& suspecter) {
             break;
     }
     return suspecter.declaredDead
-               ? NodeRow::tr("Declared dead by %1 (%2)").arg(suspecter.name, sourceText)
-               : NodeRow::tr("Suspected by %1 (%2)").arg(suspecter.name, sourceText);
+               ? NodeRow::tr("Declared dead by %1 (%2)").arg(suspecter.name.escaped(), sourceText)
+               : NodeRow::tr("Suspected by %1 (%2)").arg(suspecter.name.escaped(), sourceText);
 }
 
 QString suspectedByText(const NodeRecord& record) {
-    const QStringList names = record.suspecterNames();
+    const QStringList names = escapeAll(record.suspecterNames());
     const auto unnamed = record.suspecterCount - static_cast<int>(names.size());
     return names.join(QStringLiteral(", ")) +
            (unnamed > 0 ? QStringLiteral(" +%1").arg(unnamed) : QString());
@@ -92,7 +92,7 @@ std::optional<double> displayedLoss(const NodeRecord& record) {
 QString accessibleSummary(const NodeRecord& record, base::WallTime now) {
     QString text =
         NodeRow::tr("%1, %2 for %3")
-            .arg(record.name, stateText(record),
+            .arg(record.name.escaped(), stateText(record),
                  TextFormat::age(timeBetween(record.since, now), record.isStartTimeEstimated));
     if (record.isLocal) {
         text += NodeRow::tr(", local node");

@@ -62,7 +62,7 @@ std::vector<ReportedStateRow> collectReportedStates(
     for (std::size_t observer = 0; observer < matrix.observers().size(); ++observer) {
         const diagnosis::ViewCell cell = matrix.cell(member, observer);
         ReportedStateRow entry;
-        entry.observer = TextFormat::nodeName(matrix.observers()[observer]);
+        entry.observer = NodeName(matrix.observers()[observer]);
         entry.isSelf = entry.observer == record.name;
         entry.isResponding = matrix.isResponding(observer);
         entry.listed = cell.listed;
@@ -118,7 +118,7 @@ void ReportedStateModel::setEntries(std::vector<ReportedStateRow> entries, base:
     if (entries != m_entries) {
         changeRows([&] { m_entries = std::move(entries); },
                    [this](int row) { return m_entries[static_cast<std::size_t>(row)].observer; },
-                   [this](const QString& observer) {
+                   [this](const NodeName& observer) {
                        return findRowOf(m_entries, observer, &ReportedStateRow::observer);
                    });
     } else if (aged && !m_entries.empty()) {
@@ -173,9 +173,9 @@ QString ReportedStateModel::accessibleText(const ReportedStateRow& entry) const 
     QString text =
         entry.listed
             ? tr("%1: %2 for %3")
-                  .arg(entry.observer, reportedStateText(entry),
+                  .arg(entry.observer.escaped(), reportedStateText(entry),
                        TextFormat::age(timeBetween(entry.since, m_now), entry.isStartTimeEstimated))
-            : tr("%1: %2").arg(entry.observer, reportedStateText(entry));
+            : tr("%1: %2").arg(entry.observer.escaped(), reportedStateText(entry));
     if (const QString remark = remarkText(entry); !remark.isEmpty()) {
         text += tr(", %1").arg(remark);
     }
@@ -189,8 +189,9 @@ QVariant ReportedStateModel::data(const QModelIndex& index, int role) const {
     const ReportedStateRow& entry = m_entries[static_cast<std::size_t>(index.row())];
     switch (role) {
         case Qt::DisplayRole:
+            return entry.observer.escaped();
         case ObserverRole:
-            return entry.observer;
+            return QVariant::fromValue(entry.observer);
         case StateTextRole:
             return reportedStateText(entry);
         case RemarkRole:

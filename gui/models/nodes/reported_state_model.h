@@ -7,13 +7,14 @@
 
 #include "engine/base/time.h"
 #include "gui/models/common/keyed_model.h"
+#include "gui/models/common/node_name.h"
 #include "gui/models/nodes/node_record.h"
 
 namespace swimscope::gui {
 
 /// The state that one observer reports for a node.
 struct ReportedStateRow {
-    QString observer;
+    NodeName observer;
     /// The observer is the node itself.
     bool isSelf = false;
     /// False if the observer has stopped responding, so its view no longer counts.

@@ -37,19 +37,19 @@ QString OverviewText::describeGap(const recording::TimeRange& gap) {
 }
 
 QString OverviewText::describeSuspicion(const recording::SummarySuspicion& suspicion) {
-    const QString node = TextFormat::nodeName(suspicion.node);
+    const QString node = TextFormat::escapeName(suspicion.node);
     const QString time = TextFormat::shortTime(suspicion.at);
     return suspicion.suspectedBy.empty()
                ? tr("%1 suspected at %2").arg(node, time)
                : tr("%1 suspected by %2 at %3")
-                     .arg(node, TextFormat::nodeName(suspicion.suspectedBy), time);
+                     .arg(node, TextFormat::escapeName(suspicion.suspectedBy), time);
 }
 
 QString OverviewText::describeRtt(const recording::RttRollup& rollup) {
     QStringList lines{period(rollup.time)};
     if (rollup.answered > 0) {
         lines << tr("p50 %1, p99 %2").arg(TextFormat::rtt(rollup.p50), TextFormat::rtt(rollup.p99))
-              << tr("Slowest node: %1").arg(TextFormat::nodeName(rollup.slowestNode));
+              << tr("Slowest node: %1").arg(TextFormat::escapeName(rollup.slowestNode));
     }
     lines << tr("Pings: %1 acked, %2 lost")
                  .arg(TextFormat::number(rollup.answered), TextFormat::number(rollup.lost));
@@ -114,14 +114,14 @@ QString OverviewText::rowLabel(const recording::LaneRow& row) {
         case recording::LaneRow::Kind::Group:
             return row.name.empty() ? tr("No tag (%1)").arg(count)
                                     : tr("%1 (%2)", "tag and node count")
-                                          .arg(TextFormat::nodeName(row.name), count);
+                                          .arg(TextFormat::escapeName(row.name), count);
         case recording::LaneRow::Kind::Remainder:
             return (row.problemCount > 0 ? tr("%1 more", "nodes") : tr("%1 healthy", "nodes"))
                 .arg(count);
         case recording::LaneRow::Kind::Node:
             break;
     }
-    return TextFormat::nodeName(row.name);
+    return TextFormat::escapeName(row.name);
 }
 
 QString OverviewText::describeRow(const recording::LaneRow& row) {

@@ -55,10 +55,10 @@ OverviewTile OverviewTiles::nodes(const diagnosis::ClusterStatus& status) {
     if (counts.dead == 1 && counts.alive + 1 == counts.total()) {
         for (const diagnosis::MemberStatus& member : status.members) {
             if (member.nodeVerdict().state() == MemberState::Dead) {
-                tile.node = TextFormat::nodeName(member.name());
+                tile.node = NodeName::fromOptionalField(member.name());
             }
         }
-        tile.detail = tr("%1 is down").arg(tile.node);
+        tile.detail = tr("%1 is down").arg(escapeOrEmpty(tile.node));
         return tile;
     }
     QStringList others;
@@ -141,8 +141,8 @@ std::optional<OverviewTile> OverviewTiles::rtt(const recording::Summary& summary
     if (last != summary.rtt.rend() && isAnswered(*last) &&
         time - last->time.until <= kMaxTileRttAge) {
         tile.value = tr("%1 / %2 ms").arg(formatTileRtt(last->p50), formatTileRtt(last->p99));
-        tile.node = TextFormat::nodeName(last->slowestNode);
-        tile.detail = tr("slowest: %1").arg(tile.node);
+        tile.node = NodeName::fromOptionalField(last->slowestNode);
+        tile.detail = tr("slowest: %1").arg(escapeOrEmpty(tile.node));
     }
     return tile;
 }

@@ -6,6 +6,7 @@
 
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/recording/summary.h"
+#include "gui/models/common/node_name.h"
 
 namespace swimscope::gui {
 
@@ -16,8 +17,8 @@ struct OverviewTile {
     QString detail{};
     /// Info unless the value shows a problem.
     diagnosis::Severity severity = diagnosis::Severity::Info;
-    /// The display name of the node that `detail` names, or an empty string.
-    QString node{};
+    /// The node that `detail` names.
+    std::optional<NodeName> node{};
 
     bool operator==(const OverviewTile&) const = default;
 };

@@ -19,7 +19,7 @@ QString stateValueText(const diagnosis::StateValue& value) {
 
 bool matchesStateCell(const FilterTerm& term, const diagnosis::StateCell& cell) {
     if (const auto* names = std::get_if<std::vector<std::string>>(&cell.value)) {
-        return term.matchesAny(TextFormat::nodeNames(*names));
+        return term.matchesAny(TextFormat::escapeNames(*names));
     }
     return term.matchesText(stateValueText(cell.value));
 }
@@ -69,7 +69,7 @@ struct StateValueExporter {
     QVariant operator()(base::WallTime time) const { return makeTimeCell(time); }
     QVariant operator()(base::Duration age) const { return makeMillisecondsCell(age); }
     QVariant operator()(const std::vector<std::string>& names) const {
-        return TextFormat::nodeNames(names);
+        return TextFormat::escapeNames(names);
     }
 };
 

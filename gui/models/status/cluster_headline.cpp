@@ -14,7 +14,7 @@ Acknowledgment::Acknowledgment(const diagnosis::Finding& finding,
     if (finding.state != diagnosis::FindingState::Active) {
         return;
     }
-    findingId = TextFormat::nodeName(finding.id);
+    findingId = finding.id;
     isSet = finding.isAcknowledged;
     isOnlyInHistory = !finding.nodes.empty() &&
                       std::ranges::all_of(finding.nodes, [&status](const std::string& name) {
@@ -63,8 +63,8 @@ diagnosis::Headline::Page ClusterHeadline::targetPage() const {
     return isAvailable() ? headline().page : diagnosis::Headline::Page::Findings;
 }
 
-QStringList ClusterHeadline::affectedNodes() const {
-    return isAvailable() ? TextFormat::nodeNames(headline().nodes) : QStringList();
+NodeNames ClusterHeadline::affectedNodes() const {
+    return isAvailable() ? toNodeNames(headline().nodes) : NodeNames();
 }
 
 Acknowledgment ClusterHeadline::acknowledgment() const {

@@ -2,11 +2,12 @@
 
 #include <QCoreApplication>
 #include <QString>
-#include <QStringList>
+#include <optional>
 
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/cluster_status_ref.h"
 #include "engine/diagnosis/health.h"
+#include "gui/models/common/node_name.h"
 #include "gui/models/common/wall_clock.h"
 
 namespace swimscope::gui {
@@ -17,7 +18,7 @@ struct Acknowledgment {
     Acknowledgment(const diagnosis::Finding& finding, const diagnosis::ClusterStatus& status);
 
     /// Unset if there is no active finding to acknowledge.
-    std::optional<QString> findingId;
+    std::optional<std::string> findingId;
     /// If true, the button undoes the acknowledgment.
     bool isSet = false;
     /// True if all culprits are known only from the history. The button then removes them.
@@ -53,7 +54,7 @@ public:
     /// Returns a title such as "Warning: prod", or only `cluster` if the cluster is healthy.
     QString makeTitle(const QString& cluster) const;
     diagnosis::Headline::Page targetPage() const;
-    QStringList affectedNodes() const;
+    NodeNames affectedNodes() const;
     /// Refers to the alarm that text() names, and to none after the session has ended.
     Acknowledgment acknowledgment() const;
 

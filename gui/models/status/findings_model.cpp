@@ -106,7 +106,7 @@ QVariant FindingsModel::data(const QModelIndex& index, int role) const {
         case AdviceRole:
             return row.until ? QString() : translatePhrase(finding.advice);
         case NodesRole:
-            return TextFormat::nodeNames(finding.nodes);
+            return QVariant::fromValue(toNodeNames(finding.nodes));
         case CandidatesRole:
             return translatePhrase(diagnosis::formatCandidates(finding.candidates));
         case OccurrencesRole:
@@ -246,7 +246,7 @@ std::optional<QString> FindingsModel::keyAt(int row) const {
     if (row < 0 || row >= rowCount()) {
         return std::nullopt;
     }
-    return TextFormat::nodeName(m_rows[static_cast<std::size_t>(row)].finding->id);
+    return TextFormat::escapeName(m_rows[static_cast<std::size_t>(row)].finding->id);
 }
 
 int FindingsModel::findRow(const QString& key) const {
@@ -292,7 +292,7 @@ ExportTable FindingsModel::exportRows(const QList<int>& rows) const {
         findings.push_back(m_rows[static_cast<std::size_t>(row)]);
     }
     const std::vector<ExportField<Row>> fields{
-        {"id", [](const Row& r) { return TextFormat::nodeName(r.finding->id); }},
+        {"id", [](const Row& r) { return TextFormat::escapeName(r.finding->id); }},
         {"state",
          [](const Row& r) {
              return findingStateName(r.until ? diagnosis::FindingState::Resolved
@@ -303,7 +303,7 @@ ExportTable FindingsModel::exportRows(const QList<int>& rows) const {
         {"text", [](const Row& r) { return englishText(r.finding->text); }},
         {"evidence", [](const Row& r) { return englishText(r.finding->evidence); }},
         {"advice", [](const Row& r) { return englishText(r.finding->advice); }},
-        {"nodes", [](const Row& r) { return TextFormat::nodeNames(r.finding->nodes); }},
+        {"nodes", [](const Row& r) { return TextFormat::escapeNames(r.finding->nodes); }},
         {"since", [](const Row& r) { return makeTimeCell(r.since); }},
         {"sinceBefore", [](const Row& r) { return !r.finding->isStartObserved(); }},
         {"until", [](const Row& r) { return makeTimeCell(r.until); }},

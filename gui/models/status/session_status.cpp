@@ -113,7 +113,7 @@ void SessionStatus::setStarting(const ConnectionSettings& settings) {
     m_clock.start();
     m_phase = isFile ? Phase::Offline : Phase::Starting;
     m_hasReachedCluster = isFile;
-    m_name = QString::fromStdString(settings.name);
+    m_name = NodeName::fromOptionalField(settings.name);
     m_address.clear();
     m_cluster = {};
     m_metrics = {};
@@ -149,7 +149,7 @@ bool SessionStatus::applyEvent(const events::EventRecord& report) {
     if (const auto* started = eventAs<events::SessionStarted>(report)) {
         // In Observe mode, the session counts as connected only after a node has responded.
         advancePhase(isObserving() ? Phase::Starting : Phase::Joined);
-        m_name = TextFormat::nodeName(started->name);
+        m_name = NodeName::fromOptionalField(started->name);
         m_address = TextFormat::escapeForDisplay(started->address.toString());
         m_payloadLimits = started->payloadLimits;
         updateFromStart(m_cluster, *started);
@@ -166,7 +166,7 @@ bool SessionStatus::applyEvent(const events::EventRecord& report) {
         }
         updateFromView(m_cluster, *fetched->view);
         m_hasReachedCluster |=
-            isObserving() || TextFormat::nodeName(fetched->view->observer) != m_name;
+            isObserving() || NodeName::fromOptionalField(fetched->view->observer) != m_name;
     } else if (const auto* update = eventAs<events::StatusUpdated>(report)) {
         return updateFromStatus(m_cluster, *update->status);
     } else if (const auto* metrics = eventAs<events::NodeMetrics>(report)) {

@@ -8,6 +8,7 @@
 #include "engine/diagnosis/pool_summary.h"
 #include "engine/diagnosis/product/product.h"
 #include "engine/events/event_record.h"
+#include "gui/models/common/node_name.h"
 #include "gui/models/connection/connection_settings.h"
 #include "gui/models/connection/message_size_limits.h"
 #include "gui/models/status/remote_status.h"
@@ -64,7 +65,7 @@ public:
     std::optional<base::WallTime> connectionStateStartTime() const {
         return m_connectionStateStartTime;
     }
-    QString nodeName() const { return m_name; }
+    const std::optional<NodeName>& nodeName() const { return m_name; }
     QString address() const { return m_address; }
     const ClusterProperties& cluster() const { return m_cluster; }
     /// Returns true for the demo cluster, whose session is not saved in the history folder or as a
@@ -110,7 +111,7 @@ private:
     Phase m_phase = Phase::Offline;
     events::ConnectionState m_connectionState{AccessMode::Join, {}, {}, 0, 0, 0, {}};
     std::optional<base::WallTime> m_connectionStateStartTime;
-    QString m_name;
+    std::optional<NodeName> m_name;
     QString m_address;
     ClusterProperties m_cluster;
     bool m_isDemo = false;

@@ -85,7 +85,7 @@ JoinDialog::JoinDialog(const events::JoinPlan& plan, const QString& cluster, boo
     grid->setHorizontalSpacing(12);
     grid->setVerticalSpacing(6);
     QLabel* name = makeParagraph(form, QStringLiteral("joinName"));
-    name->setText(TextFormat::nodeName(plan.name));
+    name->setText(TextFormat::escapeName(plan.name));
     addPlanRow(*grid, tr("Node name"), name);
     m_meta.planned = plan.meta;
     if (hasRawPayloads(plan)) {
@@ -105,8 +105,7 @@ JoinDialog::JoinDialog(const events::JoinPlan& plan, const QString& cluster, boo
         column->addWidget(damage);
     }
     if (plan.hasRisk(JoinRiskKind::UnknownProgram) && !plan.peerMeta.empty()) {
-        m_comparison =
-            new MetadataComparison(TextFormat::nodeName(plan.peerName), plan.peerMeta, form);
+        m_comparison = new MetadataComparison(NodeName(plan.peerName), plan.peerMeta, form);
         column->addWidget(m_comparison);
     }
     column->addLayout(grid);

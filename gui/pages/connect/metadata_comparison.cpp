@@ -30,12 +30,12 @@ QString previewMetadata(base::BytesView meta) {
 
 }  // namespace
 
-MetadataComparison::MetadataComparison(const QString& peerName, base::Bytes peerMeta,
+MetadataComparison::MetadataComparison(const NodeName& peerName, base::Bytes peerMeta,
                                        QWidget* parent)
     : QTableWidget(0, 3, parent), m_peerMeta(std::move(peerMeta)) {
     setObjectName(QStringLiteral("joinComparison"));
     setAccessibleName(tr("Metadata"));
-    setHorizontalHeaderLabels({tr("Metadata field"), peerName, tr("Local node")});
+    setHorizontalHeaderLabels({tr("Metadata field"), peerName.escaped(), tr("Local node")});
     setEditTriggers(NoEditTriggers);
     setSelectionMode(NoSelection);
     setTabKeyNavigation(false);

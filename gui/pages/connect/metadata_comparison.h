@@ -1,10 +1,10 @@
 #pragma once
 
-#include <QString>
 #include <QStringList>
 #include <QTableWidget>
 
 #include "engine/base/bytes.h"
+#include "gui/models/common/node_name.h"
 
 namespace swimscope::gui {
 
@@ -14,8 +14,7 @@ class MetadataComparison final : public QTableWidget {
     Q_OBJECT
 
 public:
-    /// `peerName` is a display name.
-    MetadataComparison(const QString& peerName, base::Bytes peerMeta, QWidget* parent);
+    MetadataComparison(const NodeName& peerName, base::Bytes peerMeta, QWidget* parent);
 
     void setLocalMetadata(base::BytesView meta);
 

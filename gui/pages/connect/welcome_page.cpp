@@ -95,7 +95,7 @@ QWidget* makeRecentRow(QWidget* parent, const RecentCluster& recent, const QStri
     address->setFont(fontForRole(FontRole::Small));
     address->setTextFormat(Qt::PlainText);
     address->setProperty("tone", "secondary");
-    const QString seed = TextFormat::nodeNames(recent.settings.seeds).value(0);
+    const QString seed = TextFormat::escapeNames(recent.settings.seeds).value(0);
     // The same private address can belong to different clusters behind different hosts.
     if (recent.settings.kube()) {
         address->setText(QString::fromStdString(recent.settings.kube()->context));

@@ -82,10 +82,11 @@ ConnectivityMatrix::ConnectivityMatrix(ConnectivityModel& model, QWidget* parent
 
 QString ConnectivityMatrix::cellText(int row, int column) const {
     if (row == column) {
-        return m_model.nodeNameAt(row);
+        return m_model.nodeNameAt(row).escaped();
     }
     return tr("%1 to %2: %3")
-        .arg(m_model.nodeNameAt(row), m_model.nodeNameAt(column), describeLink(row, column));
+        .arg(m_model.nodeNameAt(row).escaped(), m_model.nodeNameAt(column).escaped(),
+             describeLink(row, column));
 }
 
 void ConnectivityMatrix::paintCell(QPainter& painter, const QRect& cell, int row, int column) {

@@ -206,7 +206,7 @@ QWidget* ConnectivityPage::makeLegend() {
     return legend;
 }
 
-void ConnectivityPage::selectPair(const QString& from, const QString& to) {
+void ConnectivityPage::selectPair(const NodeName& from, const NodeName& to) {
     m_matrix->selectCell(m_model.findCell(from, to));
 }
 
@@ -291,8 +291,8 @@ void ConnectivityPage::refresh() {
 
 void ConnectivityPage::updateAnomalyList() {
     QStringList texts;
-    const auto elide = [this](const QString& name) {
-        return elideMiddle(name, m_anomalyList->font(), scaled(kAnomalyNameWidth));
+    const auto elide = [this](const NodeName& name) {
+        return elideMiddle(name.escaped(), m_anomalyList->font(), scaled(kAnomalyNameWidth));
     };
     for (const LinkAnomaly& anomaly : m_model.anomalies()) {
         texts << describeAnomaly(anomaly, elide(anomaly.from), elide(anomaly.to));
@@ -308,8 +308,8 @@ void ConnectivityPage::updateAnomalyList() {
         m_anomalyList->addItems(texts);
         for (int row = 0; row < m_anomalyList->count(); ++row) {
             const LinkAnomaly& anomaly = m_model.anomalies()[static_cast<std::size_t>(row)];
-            m_anomalyList->item(row)->setToolTip(
-                TextFormat::toolTip(describeAnomaly(anomaly, anomaly.from, anomaly.to)));
+            m_anomalyList->item(row)->setToolTip(TextFormat::toolTip(
+                describeAnomaly(anomaly, anomaly.from.escaped(), anomaly.to.escaped())));
         }
     }
     if (m_matrix->selectedRow() < 0 && !m_model.anomalies().empty()) {
@@ -322,12 +322,14 @@ void ConnectivityPage::showLinkDetails() {
     const int column = m_matrix->selectedColumn();
     m_grid->setVisible(row >= 0 && row != column);
     if (row < 0 || row == column) {
-        m_pair->setText(row < 0 ? QString() : m_model.nodeNameAt(row));
+        m_pair->setText(row < 0 ? QString() : m_model.nodeNameAt(row).escaped());
         m_summary->setText(tr("Select a cell for details."));
         return;
     }
     const LinkMeasurement* forward = m_model.link(row, column);
-    m_pair->setText(tr("%1 to %2").arg(m_model.nodeNameAt(row), m_model.nodeNameAt(column)));
+    m_pair->setText(
+        tr("%1 to %2")
+            .arg(m_model.nodeNameAt(row).escaped(), m_model.nodeNameAt(column).escaped()));
     m_summary->setText(tr("Status: %1").arg(m_matrix->describeLink(row, column)));
     m_grid->setRow(Forward, tr("Forward"), m_matrix->describeLink(row, column));
     m_grid->setRow(Reverse, tr("Reverse"), m_matrix->describeLink(column, row));

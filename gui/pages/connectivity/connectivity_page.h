@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/base/time.h"
+#include "gui/models/common/node_name.h"
 #include "gui/pages/table_page.h"
 
 class QLabel;
@@ -22,7 +23,7 @@ class ConnectivityPage final : public TablePage {
 public:
     explicit ConnectivityPage(ConnectivityModel& model, QWidget* parent = nullptr);
     ConnectivityMatrix& matrix() { return *m_matrix; }
-    void selectPair(const QString& from, const QString& to);
+    void selectPair(const NodeName& from, const NodeName& to);
     ExportTable exportRows(RowScope which) const override;
     RowContext rowContext() const override;
     void tick(base::WallTime now);

@@ -132,7 +132,8 @@ EventsPage::EventsPage(EventLogModel& model, QWidget* parent) : TablePage(parent
         if (index.data(EventLogModel::GroupRole).toInt() == EventLogModel::Findings) {
             Q_EMIT findingsRequested();
         } else {
-            Q_EMIT nodeActivated(index.data(EventLogModel::MembersRole).toStringList().value(0));
+            Q_EMIT nodeActivated(
+                firstNode(index.data(EventLogModel::MembersRole).value<NodeNames>()));
         }
         Q_EMIT timeRequested(time);
     });
@@ -180,7 +181,7 @@ ExportTable EventsPage::exportRows(RowScope which) const {
 
 TablePage::RowContext EventsPage::rowContext() const {
     const QModelIndex cell = m_table->currentIndex();
-    return {cell.data(EventLogModel::MembersRole).toStringList(),
+    return {cell.data(EventLogModel::MembersRole).value<NodeNames>(),
             cell.data(EventLogModel::FilterRole).toString()};
 }
 

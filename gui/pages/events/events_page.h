@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/base/time.h"
+#include "gui/models/common/node_name.h"
 #include "gui/pages/table_page.h"
 
 class QLabel;
@@ -27,7 +28,7 @@ public:
     bool isFollowingTail() const { return m_followingTail; }
 
 Q_SIGNALS:
-    void nodeActivated(const QString& name);
+    void nodeActivated(const std::optional<NodeName>& name);
     void findingsRequested();
     /// Emitted to go to the time of an activated event.
     void timeRequested(base::WallTime time);

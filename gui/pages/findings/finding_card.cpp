@@ -71,7 +71,8 @@ QWidget* FindingCard::makeBody() {
     m_acknowledge = makeButton(body, QStringLiteral("findingAcknowledge"));
     connect(m_acknowledge, &QPushButton::clicked, this, [this] {
         if (m_acknowledgment.findingId) {
-            Q_EMIT acknowledgeRequested({*m_acknowledgment.findingId}, !m_acknowledgment.isSet);
+            Q_EMIT acknowledgeRequested(std::string(*m_acknowledgment.findingId),
+                                        !m_acknowledgment.isSet);
         }
     });
     for (QLabel* label : {m_title, m_stages, m_evidence, m_candidates, m_advice}) {
@@ -114,7 +115,7 @@ QWidget* FindingCard::makeFooter() {
         if (!m_nodes.isEmpty()) {
             // Pass a copy to the signal, because a connected slot may replace m_nodes and
             // invalidate a reference.
-            Q_EMIT nodeRequested(QString(m_nodes.first()));
+            Q_EMIT nodeRequested(NodeName(m_nodes.first()));
         }
     });
     connect(m_recheckButton, &QPushButton::clicked, this,
@@ -144,7 +145,7 @@ void FindingCard::showFinding(const QModelIndex& finding, base::WallTime now) {
                    formatBulletList(finding.data(FindingsModel::EvidenceRole).toStringList()));
     setSectionText(*m_candidates,
                    formatBulletList(finding.data(FindingsModel::CandidatesRole).toStringList()));
-    m_nodes = finding.data(FindingsModel::NodesRole).toStringList();
+    m_nodes = finding.data(FindingsModel::NodesRole).value<NodeNames>();
     // Some findings do not refer to a specific node.
     m_show->setVisible(!m_nodes.isEmpty());
     m_acknowledgment = finding.data(FindingsModel::AcknowledgmentRole).value<Acknowledgment>();

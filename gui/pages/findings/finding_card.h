@@ -4,6 +4,7 @@
 #include <QModelIndex>
 
 #include "engine/base/time.h"
+#include "gui/models/common/node_name.h"
 #include "gui/models/status/cluster_headline.h"
 
 class QLabel;
@@ -28,14 +29,14 @@ public:
     void setAcknowledgeDisabledReason(const QString& reason);
 
 Q_SIGNALS:
-    void nodeRequested(const QString& name);
+    void nodeRequested(const NodeName& name);
     void startRequested();
     void pollRequested();
     /// Emitted to request a new connectivity measurement. A finding about links emits this instead
     /// of pollRequested(), because polling member lists cannot verify links.
     void measureRequested();
     void copyRequested();
-    void acknowledgeRequested(const QStringList& subjects, bool acknowledged);
+    void acknowledgeRequested(const std::string& findingId, bool acknowledged);
 
 private:
     QWidget* makeBody();
@@ -52,7 +53,7 @@ private:
     QPushButton* m_show;
     QPushButton* m_recheckButton;
     QPushButton* m_acknowledge;
-    QStringList m_nodes;
+    NodeNames m_nodes;
     Acknowledgment m_acknowledgment;
     bool m_isLinkFinding = false;
 };

@@ -206,7 +206,7 @@ ExportTable FindingsPage::exportRows(RowScope which) const {
 }
 
 TablePage::RowContext FindingsPage::rowContext() const {
-    return {m_model.index(selectedRow(), 0).data(FindingsModel::NodesRole).toStringList(), {}};
+    return {m_model.index(selectedRow(), 0).data(FindingsModel::NodesRole).value<NodeNames>(), {}};
 }
 
 QString FindingsPage::selectedText() const {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/base/time.h"
+#include "gui/models/common/node_name.h"
 #include "gui/pages/table_page.h"
 
 class QLabel;
@@ -35,12 +36,12 @@ public:
     void setAcknowledgeDisabledReason(const QString& reason);
 
 Q_SIGNALS:
-    void nodeRequested(const QString& name);
+    void nodeRequested(const NodeName& name);
     /// Emitted to go to the start of a finding.
     void startRequested(const QString& id);
     void pollRequested();
     void measureRequested();
-    void acknowledgeRequested(const QStringList& subjects, bool acknowledged);
+    void acknowledgeRequested(const std::string& findingId, bool acknowledged);
 
 protected:
     void showEvent(QShowEvent* event) override;

@@ -91,7 +91,7 @@ HeadlineBar::HeadlineBar(const FindingsModel& model, QWidget* parent)
     connect(m_acknowledge, &QPushButton::clicked, this, [this] {
         const Acknowledgment current = m_model.headline().acknowledgment();
         if (current.findingId) {
-            Q_EMIT acknowledgeRequested({*current.findingId}, !current.isSet);
+            Q_EMIT acknowledgeRequested(std::string(*current.findingId), !current.isSet);
         }
     });
     connect(&model, &FindingsModel::statusUpdated, this, &HeadlineBar::refresh);

@@ -27,7 +27,7 @@ public:
     void setAcknowledgeDisabledReason(const QString& reason);
 
 Q_SIGNALS:
-    void acknowledgeRequested(const QStringList& subjects, bool acknowledged);
+    void acknowledgeRequested(const std::string& findingId, bool acknowledged);
 
 protected:
     void paintEvent(QPaintEvent* event) override;

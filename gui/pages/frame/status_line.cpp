@@ -88,8 +88,8 @@ QString StatusLine::connectionText() const {
     if (remote.isAttached() && m_status.phase() != Phase::Ended) {
         return tr("Attached to a service");
     }
-    const QString name =
-        elideMiddle(m_status.nodeName(), m_connection->font(), scaled(kMaxLocalNameWidth));
+    const QString name = elideMiddle(escapeOrEmpty(m_status.nodeName()), m_connection->font(),
+                                     scaled(kMaxLocalNameWidth));
     switch (m_status.phase()) {
         case Phase::Offline:
             return tr("Not connected");
@@ -112,7 +112,7 @@ QString StatusLine::connectionText() const {
         case Phase::Joined:
             break;
     }
-    if (m_status.nodeName().isEmpty()) {
+    if (!m_status.nodeName()) {
         return tr("Combined view");
     }
     return m_status.isMember() ? tr("Joined as %1 (%2)").arg(name, m_status.address())
@@ -132,7 +132,8 @@ QString StatusLine::connectionToolTip() const {
     }
     const QString since = TextFormat::shortTime(*m_status.connectionStateStartTime());
     return TextFormat::toolTip(
-        tr("Joined as %1 (%2) at %3").arg(m_status.nodeName(), m_status.address(), since) +
+        tr("Joined as %1 (%2) at %3")
+            .arg(escapeOrEmpty(m_status.nodeName()), m_status.address(), since) +
         QLatin1Char('\n') + translateCapitalized(state.text));
 }
 
@@ -179,7 +180,7 @@ QString StatusLine::nonMemberText() const {
         case events::ConnectionState::Kind::Left:
             return tr("Disconnected");
         default:
-            return tr("Joining as %1").arg(m_status.nodeName());
+            return tr("Joining as %1").arg(escapeOrEmpty(m_status.nodeName()));
     }
 }
 
@@ -281,7 +282,7 @@ void StatusLine::refreshRoute() {
     const QString& command = m_status.remote().command();
     QString route = command.isEmpty() ? QString() : tr("via %1").arg(command);
     if (const std::string& pod = m_status.cluster().enginePod; !pod.empty()) {
-        route = tr("via pod %1").arg(TextFormat::nodeName(pod));
+        route = tr("via pod %1").arg(TextFormat::escapeName(pod));
     }
     // The host is usually at the end of the command.
     setTextOrHide(*m_route, m_route->fontMetrics().elidedText(route, Qt::ElideMiddle,

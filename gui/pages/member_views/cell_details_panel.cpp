@@ -120,7 +120,7 @@ QWidget* CellDetailsPanel::makeCellSection() {
         if (m_details) {
             // Pass a copy to the signal, because a connected slot may replace m_details and
             // invalidate a reference.
-            Q_EMIT nodeRequested(QString(m_details->node));
+            Q_EMIT nodeRequested(NodeName(m_details->node));
         }
     });
     auto* line = makeRowLayout(nullptr, {m_glyph, {m_state, 1}}, {.spacing = 8});
@@ -170,9 +170,10 @@ void CellDetailsPanel::showDetails() {
         return tr("%1, %2 ago")
             .arg(TextFormat::timeOfDay(at), TextFormat::duration(timeBetween(at, m_now)));
     };
-    m_pair->setText(details.isSelf
-                        ? tr("%1 (self-reported)").arg(details.observer)
-                        : tr("%2 as reported by %1").arg(details.observer, details.node));
+    m_pair->setText(
+        details.isSelf
+            ? tr("%1 (self-reported)").arg(details.observer.escaped())
+            : tr("%2 as reported by %1").arg(details.observer.escaped(), details.node.escaped()));
     m_glyph->setGlyph(details.cell.listed ? severityGlyph(toMemberState(details.cell.state))
                                           : Glyph::Unknown);
     m_state->setText(MemberViewsText::describeCell(details.cell));
@@ -190,7 +191,8 @@ void CellDetailsPanel::showDetails() {
                        : QString());
     m_grid->setRow(FirstReported, tr("First report"),
                    MemberViewsText::describeFirstReport(details));
-    m_grid->setRow(SuspectedBy, tr("Suspected by"), TextFormat::joinList(details.suspectedBy));
+    m_grid->setRow(SuspectedBy, tr("Suspected by"),
+                   TextFormat::joinList(escapeAll(details.suspectedBy)));
     m_grid->setRow(Agree, tr("Agreement"),
                    tr("%1 of %2").arg(details.agreeing).arg(details.observers));
     m_grid->setRow(Partial, tr("Partial"), details.partialResponseReason.value_or(QString()));

@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "engine/base/time.h"
+#include "gui/models/common/node_name.h"
 #include "gui/models/member_views/member_views_model.h"
 
 class QLabel;
@@ -23,7 +24,7 @@ public:
     void setDetails(const std::optional<ViewCellDetails>& details, base::WallTime now);
 
 Q_SIGNALS:
-    void nodeRequested(const QString& name);
+    void nodeRequested(const NodeName& name);
 
 private:
     enum DetailField {

@@ -87,7 +87,8 @@ void MemberViewsMatrix::syncWithModel() {
 
 QString MemberViewsMatrix::cellText(int row, int column) const {
     QString text = tr("%2 as reported by %1: %3")
-                       .arg(m_model.snapshot().columnName(column), m_model.snapshot().rowName(row),
+                       .arg(m_model.snapshot().columnName(column).escaped(),
+                            m_model.snapshot().rowName(row).escaped(),
                             MemberViewsText::describeCell(m_model.snapshot().cell(row, column)));
     if (m_model.snapshot().isStale(column)) {
         text += QLatin1Char('\n') +

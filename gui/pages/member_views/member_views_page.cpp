@@ -87,7 +87,7 @@ QWidget* MemberViewsPage::makeEmptyView() {
     return empty.page;
 }
 
-void MemberViewsPage::selectNode(const QString& name) {
+void MemberViewsPage::selectNode(const NodeName& name) {
     const int row = m_model.findRow(name);
     if (row < 0 || m_model.columnCount() == 0) {
         return;
@@ -103,12 +103,13 @@ void MemberViewsPage::selectNode(const QString& name) {
     m_matrix->selectCell(m_model.index(row, column));
 }
 
-void MemberViewsPage::selectCell(const QString& node, const QString& observer) {
+void MemberViewsPage::selectCell(const NodeName& node, const std::optional<NodeName>& observer) {
     m_model.startPendingBuild();
     if (m_model.findRow(node) < 0) {
         m_disagreementsOnly->setChecked(false);
     }
-    if (const QModelIndex cell = m_model.findCell(node, observer); cell.isValid()) {
+    const QModelIndex cell = observer ? m_model.findCell(node, *observer) : QModelIndex();
+    if (cell.isValid()) {
         m_matrix->selectCell(cell);
     } else {
         selectNode(node);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/base/time.h"
+#include "gui/models/common/node_name.h"
 #include "gui/pages/table_page.h"
 
 class QCheckBox;
@@ -25,10 +26,10 @@ public:
     MemberViewsMatrix& matrix() { return *m_matrix; }
     /// Selects the node's row, in the column of the first observer that does not report the node as
     /// alive.
-    void selectNode(const QString& name);
+    void selectNode(const NodeName& name);
     /// Selects a cell, turning the filter off if it hides the node. Falls back to selectNode() if
-    /// the observer is unknown.
-    void selectCell(const QString& node, const QString& observer);
+    /// the observer is unset or unknown.
+    void selectCell(const NodeName& node, const std::optional<NodeName>& observer);
     ExportTable exportRows(RowScope which) const override;
     RowContext rowContext() const override;
     /// Sets the current time used to display ages.
@@ -38,7 +39,7 @@ public:
 
 Q_SIGNALS:
     void pollRequested();
-    void nodeRequested(const QString& name);
+    void nodeRequested(const NodeName& name);
 
 protected:
     void showEvent(QShowEvent* event) override;

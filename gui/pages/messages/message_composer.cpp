@@ -111,7 +111,7 @@ QLayout* MessageComposer::makeFooter() {
     return makeRowLayout(nullptr, {{m_size, 1}, m_unlock, shortcut, m_send}, {.spacing = 12});
 }
 
-void MessageComposer::setNodes(const QStringList& names, const NodeApplicationMap& applications) {
+void MessageComposer::setNodes(const NodeNames& names, const NodeApplicationMap& applications) {
     m_applications = applications;
     m_recipients->setKnownNodes(names);
     selectOfferedDelivery(/*isReset=*/false);
@@ -123,7 +123,7 @@ void MessageComposer::setNodeMatcher(NodeMatcher matcher) {
     m_recipients->setMatcher(std::move(matcher));
 }
 
-void MessageComposer::setTarget(const QString& node) {
+void MessageComposer::setTarget(const NodeName& node) {
     if (!acceptsDirectMessages(m_applications.value(node))) {
         setDelivery(events::Delivery::Query);
     } else if (m_deliveryButtons[kGossipButton]->isChecked()) {
@@ -278,7 +278,7 @@ MessageDraft MessageComposer::draft() const {
     }
     if (isQuery || isDirectDelivery(message.delivery)) {
         const RecipientField::Recipients recipients = m_recipients->recipients();
-        message.nodes = isQuery && recipients.isAll ? QStringList() : recipients.nodes;
+        message.nodes = isQuery && recipients.isAll ? NodeNames() : recipients.nodes;
     }
     MessageDraft result = toDraft(message);
     if (!payload) {
@@ -350,7 +350,7 @@ void MessageComposer::refresh() {
     setDisabledReason(*m_send, error);
     constexpr qsizetype kMaxButtonName = 24;
     const auto count = static_cast<int>(message.nodes.size());
-    QString name = message.nodes.value(0);
+    QString name = escapeOrEmpty(firstNode(message.nodes));
     if (count == 1 && name.size() <= kMaxButtonName) {
         m_send->setText(tr("Send to %1").arg(name.replace(u'&', QLatin1String("&&"))));
     } else if (count > 0) {

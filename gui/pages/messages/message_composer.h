@@ -2,9 +2,9 @@
 
 #include <QFrame>
 #include <QList>
-#include <QStringList>
 #include <optional>
 
+#include "gui/models/common/node_name.h"
 #include "gui/models/connection/message_draft.h"
 #include "gui/pages/messages/recipient_field.h"
 
@@ -28,10 +28,10 @@ class MessageComposer final : public QFrame {
 public:
     explicit MessageComposer(QWidget* parent = nullptr);
     /// Sets the possible recipients.
-    void setNodes(const QStringList& names, const NodeApplicationMap& applications = {});
+    void setNodes(const NodeNames& names, const NodeApplicationMap& applications = {});
     void setNodeMatcher(NodeMatcher matcher);
     /// Addresses the draft to `node` and keeps its payload.
-    void setTarget(const QString& node);
+    void setTarget(const NodeName& node);
     /// Replaces the whole draft.
     void setMessage(const OutgoingMessage& message);
     /// Enables or disables sending. `reason` explains why sending is disabled: either it is locked

@@ -36,7 +36,7 @@ public:
         if (results != m_results) {
             changeRows([&] { m_results = std::move(results); },
                        [this](int row) { return m_results[row].node; },
-                       [this](const QString& node) {
+                       [this](const std::optional<NodeName>& node) {
                            return findRowOf(m_results, node, &SendResult::node);
                        });
         }
@@ -76,7 +76,7 @@ public:
 private:
     static QString displayText(const SendResult& result, int column) {
         if (column == Node) {
-            return result.node;
+            return escapeOrEmpty(result.node);
         }
         if (column == Elapsed) {
             return TextFormat::rtt(result.elapsed);

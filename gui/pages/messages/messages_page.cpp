@@ -174,14 +174,15 @@ ExportTable MessagesPage::exportRows(RowScope which) const {
 
 TablePage::RowContext MessagesPage::rowContext() const {
     const QModelIndex cell = m_table->currentIndex();
-    QStringList members;
+    NodeNames members;
     if (cell.isValid()) {
         const LoggedMessage& message = m_model.message(cell.row());
-        members = message.content.nodes.size() == 1 ? message.content.nodes : QStringList();
+        members = message.content.nodes.size() == 1 ? message.content.nodes : NodeNames();
     }
-    members.removeAll(QString());
+    members.removeAll(NodeName());
     if (cell.column() == MessageLogModel::Peer && !members.isEmpty()) {
-        return {members, makeFilterTerm(QStringLiteral("node"), QStringLiteral(":"), members[0])};
+        return {members,
+                makeFilterTerm(QStringLiteral("node"), QStringLiteral(":"), members[0].escaped())};
     }
     const QString text = cell.data().toString();
     return {members, text == TextFormat::placeholder() ? QString() : makeFilterTerm({}, {}, text)};

@@ -77,17 +77,17 @@ RecipientField::RecipientField(QWidget* parent) : QFrame(parent) {
     updateChips();
 }
 
-void RecipientField::setKnownNodes(const QStringList& names) {
+void RecipientField::setKnownNodes(const NodeNames& names) {
     if (names != m_known) {
         m_known = names;
-        m_completions->setStringList(QStringList{kAllNodesKeyword} + names);
+        m_completions->setStringList(QStringList{kAllNodesKeyword} + escapeAll(names));
     }
 }
 
-void RecipientField::setRecipients(const QStringList& names) {
+void RecipientField::setRecipients(const NodeNames& names) {
     m_entries.clear();
-    for (const QString& name : names) {
-        m_entries.append({Entry::Kind::Node, name});
+    for (const NodeName& name : names) {
+        m_entries.append({Entry::Kind::Node, name.escaped()});
     }
     if (names.isEmpty()) {
         m_entries.append({Entry::Kind::All, kAllNodesKeyword});
@@ -107,24 +107,27 @@ RecipientField::Entry RecipientField::parseEntry(const QString& text) const {
         !parsed.error.isEmpty() || std::ranges::any_of(parsed.tokens, [](const FilterToken& token) {
             return !token.field.isEmpty();
         });
-    return {isFilter && !m_known.contains(text) ? Entry::Kind::Filter : Entry::Kind::Node, text};
+    return {isFilter && !m_known.contains(NodeName::fromUserInput(text)) ? Entry::Kind::Filter
+                                                                         : Entry::Kind::Node,
+            text};
 }
 
-QString RecipientField::resolve(const Entry& entry, QStringList& nodes) const {
+QString RecipientField::resolve(const Entry& entry, NodeNames& nodes) const {
     if (entry.kind == Entry::Kind::All) {
         nodes << m_known;
         return {};
     }
     if (entry.kind == Entry::Kind::Node) {
-        nodes << entry.text;
-        return m_known.contains(entry.text) ? QString() : tr("Unknown node: %1").arg(entry.text);
+        const NodeName name = NodeName::fromUserInput(entry.text);
+        nodes << name;
+        return m_known.contains(name) ? QString() : tr("Unknown node: %1").arg(entry.text);
     }
     const NodeFilter filter(entry.text);
     if (!filter.error().message.isEmpty()) {
         return filter.error().message;
     }
     const qsizetype before = nodes.size();
-    for (const QString& name : m_known) {
+    for (const NodeName& name : m_known) {
         if (m_matcher && m_matcher(filter, name)) {
             nodes << name;
         }
@@ -152,7 +155,7 @@ RecipientField::Recipients RecipientField::recipients() const {
             result.isAll = true;
         }
     }
-    result.nodes.sort();
+    std::sort(result.nodes.begin(), result.nodes.end());
     result.nodes.erase(std::unique(result.nodes.begin(), result.nodes.end()), result.nodes.end());
     return result;
 }
@@ -167,7 +170,7 @@ void RecipientField::setBroadcast(bool isBroadcast) {
 
 void RecipientField::commitText() {
     const Entry entry = parseEntry(m_text->text().trimmed());
-    QStringList nodes;
+    NodeNames nodes;
     if (entry.text.isEmpty() || !resolve(entry, nodes).isEmpty()) {
         return;
     }

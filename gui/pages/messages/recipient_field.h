@@ -1,9 +1,9 @@
 #pragma once
 
 #include <QFrame>
-#include <QStringList>
 #include <functional>
 
+#include "gui/models/common/node_name.h"
 #include "gui/models/filter/node_filter.h"
 
 class QLineEdit;
@@ -12,8 +12,8 @@ class QToolButton;
 
 namespace swimscope::gui {
 
-/// Returns true if the node with this display name matches the filter.
-using NodeMatcher = std::function<bool(const NodeFilter&, const QString&)>;
+/// Returns true if the node with this name matches the filter.
+using NodeMatcher = std::function<bool(const NodeFilter&, const NodeName&)>;
 
 /// The To field of a message. An entry is a node name, a node filter such as "tag.role:db", or
 /// "all". Enter turns the typed entry into a chip, and Backspace or a click removes a chip.
@@ -23,7 +23,7 @@ class RecipientField final : public QFrame {
 public:
     struct Recipients {
         /// The nodes that any entry selects, including the entry that is being typed. Sorted.
-        QStringList nodes;
+        NodeNames nodes;
         bool isAll = false;
         /// Why the entries are invalid or select no node, or an empty string.
         QString error;
@@ -31,10 +31,10 @@ public:
 
     explicit RecipientField(QWidget* parent = nullptr);
     /// Sets the nodes that can be selected. Entries are kept even if their node is gone.
-    void setKnownNodes(const QStringList& names);
+    void setKnownNodes(const NodeNames& names);
     void setMatcher(NodeMatcher matcher) { m_matcher = std::move(matcher); }
     /// Replaces the entries with these nodes, or with "all" if `names` is empty.
-    void setRecipients(const QStringList& names);
+    void setRecipients(const NodeNames& names);
     Recipients recipients() const;
     /// Disables the field and shows all nodes as the recipients, without discarding the entries.
     void setBroadcast(bool isBroadcast);
@@ -56,7 +56,7 @@ private:
 
     Entry parseEntry(const QString& text) const;
     /// Appends the nodes of `entry` to `nodes`. Returns an error message or an empty string.
-    QString resolve(const Entry& entry, QStringList& nodes) const;
+    QString resolve(const Entry& entry, NodeNames& nodes) const;
     void commitText();
     void updateChips();
 
@@ -64,7 +64,7 @@ private:
     QList<QToolButton*> m_chips;
     QStringListModel* m_completions;
     QList<Entry> m_entries;
-    QStringList m_known;
+    NodeNames m_known;
     NodeMatcher m_matcher;
 };
 

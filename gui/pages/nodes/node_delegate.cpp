@@ -61,7 +61,7 @@ void paintName(QPainter& painter, const QRect& content, Record record) {
         mark = Glyph::Self;
     }
     const int markWidth = mark ? kGlyphSize + kGlyphGap : 0;
-    const QString text = elideMiddle(record.name, font, content.width() - markWidth);
+    const QString text = elideMiddle(record.name.escaped(), font, content.width() - markWidth);
     paintRuns(painter, content, {{text, bodyTextColor(record), font}});
     if (mark) {
         const int left = content.left() + QFontMetrics(font).horizontalAdvance(text) + kGlyphGap;
@@ -175,7 +175,8 @@ void paintSuspectedBy(QPainter& painter, const QRect& content, Record record) {
     for (const Suspecter& suspecter : record.suspectedBy) {
         const bool firstHand = suspecter.source == Suspecter::Source::Direct;
         const QFont font = fontForRole(firstHand ? FontRole::BodyStrong : FontRole::Body);
-        const QString text = (paintedCount > 0 ? QStringLiteral(", ") : QString()) + suspecter.name;
+        const QString text =
+            (paintedCount > 0 ? QStringLiteral(", ") : QString()) + suspecter.name.escaped();
         const QFontMetrics metrics(font);
         const int more = paintedCount + 1 < record.suspecterCount
                              ? metrics.horizontalAdvance(QStringLiteral(" +99"))

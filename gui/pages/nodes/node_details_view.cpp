@@ -20,15 +20,18 @@ NodeDetailsView::NodeDetailsView(const NodeTableModel& model, QWidget* parent)
     m_body = new NodeReportView;
     // The details do not scroll horizontally, so no text may widen them.
     m_body->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    connect(m_body, &NodeReportView::observerSelected, this, [this](const QString& observer) {
-        Q_EMIT memberViewRequested(QString(m_node), observer);
-    });
+    connect(m_body, &NodeReportView::observerSelected, this,
+            [this](const std::optional<NodeName>& observer) {
+                if (m_node) {
+                    Q_EMIT memberViewRequested(NodeName(*m_node), observer);
+                }
+            });
     QScrollArea* scroll = makeScrollArea(this, QStringLiteral("nodeDetailsScroll"), m_body);
     m_empty = makeParagraph(this, QStringLiteral("nodeDetailsEmpty"), FontRole::Body, "secondary");
     m_empty->setContentsMargins(12, 12, 12, 12);
     m_empty->setText(tr("Select a node to see its RTT, state history and metadata."));
     makeColumnLayout(this, {m_empty, {scroll, 1}, makeFooter()});
-    connect(&model, &NodeTableModel::nodeChanged, this, [this](const QString& name) {
+    connect(&model, &NodeTableModel::nodeChanged, this, [this](const NodeName& name) {
         if (name == m_node) {
             tick(m_model.referenceTime());
         }
@@ -79,13 +82,13 @@ void NodeDetailsView::setHistory(HistoryModel& history) {
     }
 }
 
-void NodeDetailsView::setNode(const QString& name) {
+void NodeDetailsView::setNode(const std::optional<NodeName>& name) {
     if (m_node != name) {
         m_node = name;
         showPingResult({}, /*failed=*/false);
     }
     if (m_history != nullptr) {
-        m_history->setFocusedNode(TextFormat::unescapeNodeName(name));
+        m_history->setFocusedNode(name);
     }
     tick(m_model.referenceTime());
 }
@@ -97,7 +100,7 @@ void NodeDetailsView::showPingResult(const QString& text, bool failed) {
 
 void NodeDetailsView::tick(base::WallTime now) {
     m_now = now;
-    const NodeRecord* record = m_node.isEmpty() ? nullptr : m_model.record(m_node);
+    const NodeRecord* record = m_model.record(m_node);
     m_body->setVisible(record != nullptr);
     m_empty->setVisible(record == nullptr);
     m_pingResult->parentWidget()->setVisible(record != nullptr);

@@ -2,8 +2,10 @@
 
 #include <QFrame>
 #include <QLabel>
+#include <optional>
 
 #include "engine/base/time.h"
+#include "gui/models/common/node_name.h"
 
 class QToolButton;
 
@@ -22,8 +24,8 @@ public:
     /// Makes the charts show the recording in the shared time range. `history` must outlive the
     /// view.
     void setHistory(HistoryModel& history);
-    void setNode(const QString& name);
-    QString node() const { return m_node; }
+    void setNode(const std::optional<NodeName>& name);
+    std::optional<NodeName> node() const { return m_node; }
     /// Binds the buttons. The button of `editMetadata` appears only for the local node.
     void setActions(QAction& ping, QAction& message, QAction& editMetadata);
     /// Shows `text` above the Ping button until another node is selected.
@@ -35,15 +37,15 @@ public:
 
 Q_SIGNALS:
     /// Emitted to show the state that `observer` reports for `node` on the Member views page. An
-    /// empty `observer` means any observer.
-    void memberViewRequested(const QString& node, const QString& observer);
+    /// unset `observer` means any observer.
+    void memberViewRequested(const NodeName& node, const std::optional<NodeName>& observer);
 
 private:
     QWidget* makeFooter();
 
     const NodeTableModel& m_model;
     HistoryModel* m_history = nullptr;
-    QString m_node;
+    std::optional<NodeName> m_node;
     base::WallTime m_now{};
 
     NodeReportView* m_body;

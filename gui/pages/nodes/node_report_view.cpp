@@ -75,8 +75,8 @@ void NodeReportView::showNode(const NodeTableModel& model, const NodeRecord& rec
                               const std::optional<NodeHistory>& recorded, base::WallTime now) {
     m_glyph->setGlyph(severityGlyph(record.state()));
     m_glyph->setAccessibleName(TextFormat::stateLabel(record.state()));
-    m_name->setText(record.name);
-    m_name->setToolTip(TextFormat::toolTip(record.name));
+    m_name->setText(record.name.escaped());
+    m_name->setToolTip(TextFormat::toolTip(record.name.escaped()));
     QStringList summary{record.address.isEmpty() ? tr("address unknown") : record.address,
                         stateText(record)};
     if (record.incarnation > 0) {

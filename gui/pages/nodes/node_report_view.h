@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "engine/base/time.h"
+#include "gui/models/common/node_name.h"
 
 class QLabel;
 
@@ -30,7 +31,7 @@ public:
 
 Q_SIGNALS:
     /// Emitted when the user picks one of the observers that report a state for the node.
-    void observerSelected(const QString& observer);
+    void observerSelected(const std::optional<NodeName>& observer);
 
 private:
     QWidget* makeHeader();

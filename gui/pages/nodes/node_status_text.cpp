@@ -20,8 +20,8 @@ QString bold(const QString& text) {
 }
 
 /// `total` includes the nodes whose names are not known.
-QString formatSuspecters(const QStringList& knownNames, qsizetype total) {
-    const QStringList names = knownNames.mid(0, kMaxSuspectersNamed);
+QString formatSuspecters(const NodeNames& knownNames, qsizetype total) {
+    const QStringList names = escapeAll(knownNames.mid(0, kMaxSuspectersNamed));
     const auto more = static_cast<int>(total - names.size());
     const QString all = TextFormat::joinList(names);
     return more > 0 ? NodeStatusText::tr("%1 and %n more", nullptr, more).arg(all) : all;
@@ -65,7 +65,7 @@ QString describeDeadNode(const NodeRecord& record) {
     const QString since =
         bold(NodeStatusText::tr("Dead since %1.")
                  .arg(TextFormat::startTime(record.since, record.isStartTimeEstimated)));
-    QStringList declaredBy;
+    NodeNames declaredBy;
     for (const Suspecter& suspecter : record.suspectedBy) {
         if (suspecter.hasSentDeadMessage()) {
             declaredBy << suspecter.name;
@@ -108,9 +108,10 @@ QString describeState(const NodeRecord& record, base::WallTime now) {
 
 QString nodeStatusText(const NodeRecord& record, base::WallTime now) {
     QString text = describeState(record, now);
-    if (!record.successor.isEmpty()) {
-        text = text.trimmed() + QLatin1Char(' ') +
-               NodeStatusText::tr("Replaced by %1.").arg(record.successor.toHtmlEscaped());
+    if (record.successor) {
+        text =
+            text.trimmed() + QLatin1Char(' ') +
+            NodeStatusText::tr("Replaced by %1.").arg(record.successor->escaped().toHtmlEscaped());
     }
     if (record.isAcknowledged()) {
         text = text.trimmed() + QLatin1Char(' ') + NodeStatusText::tr("Acknowledged.");

@@ -167,11 +167,14 @@ void NodeTableView::setColumnStates(const QVariantMap& states) {
     restoreColumns();
 }
 
-QString NodeTableView::selectedNode() const {
-    return currentIndex().data(NodeTableModel::NodeNameRole).toString();
+std::optional<NodeName> NodeTableView::selectedNode() const {
+    if (!currentIndex().isValid()) {
+        return std::nullopt;
+    }
+    return currentIndex().data(NodeTableModel::NodeNameRole).value<NodeName>();
 }
 
-void NodeTableView::selectNode(const QString& name) {
+void NodeTableView::selectNode(const std::optional<NodeName>& name) {
     const int row = m_model->findRow(name);
     // The window passes nodeSelected() back before Qt has applied the click to the selection.
     if (m_isSyncing || (currentIndex().row() == row && selectionModel()->isRowSelected(row))) {
@@ -191,7 +194,7 @@ void NodeTableView::currentChanged(const QModelIndex& current, const QModelIndex
     QTableView::currentChanged(current, previous);
     if (!m_isSyncing && current.isValid() && current.row() != previous.row()) {
         const QScopedValueRollback syncing(m_isSyncing, true);
-        Q_EMIT nodeSelected(selectedNode());
+        Q_EMIT nodeSelected(current.data(NodeTableModel::NodeNameRole).value<NodeName>());
     }
 }
 

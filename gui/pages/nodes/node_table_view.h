@@ -3,7 +3,9 @@
 #include <QTableView>
 #include <QTimer>
 #include <QVariantMap>
+#include <optional>
 
+#include "gui/models/common/node_name.h"
 #include "gui/models/connection/connection_settings.h"
 
 class QMenu;
@@ -29,14 +31,14 @@ public:
     QVariantMap columnStates() const;
     void setColumnStates(const QVariantMap& states);
 
-    /// Returns the node of the current row, or an empty string.
-    QString selectedNode() const;
+    /// Returns the node of the current row, if there is one.
+    std::optional<NodeName> selectedNode() const;
     /// Clears the selection if the table does not list the node. Does not emit nodeSelected().
-    void selectNode(const QString& name);
+    void selectNode(const std::optional<NodeName>& name);
 
 Q_SIGNALS:
-    void nodeSelected(const QString& name);
-    void detailsRequested(const QString& name);
+    void nodeSelected(const NodeName& name);
+    void detailsRequested(const std::optional<NodeName>& name);
 
 public Q_SLOTS:
     void showColumnMenu(const QPoint& globalPos);

@@ -67,7 +67,7 @@ void NodesPage::setFilter(const QString& text) {
     m_filter->setText(text);
 }
 
-void NodesPage::revealNode(const QString& name) {
+void NodesPage::revealNode(const NodeName& name) {
     if (m_model.findRow(name) < 0 && m_model.record(name) != nullptr) {
         setFilter({});
     }
@@ -78,23 +78,24 @@ ExportTable NodesPage::exportRows(RowScope which) const {
 }
 
 TablePage::RowContext NodesPage::rowContext() const {
-    const QString name = m_table->selectedNode();
-    const NodeRecord* node = m_model.record(name);
+    const NodeRecord* node = m_model.record(m_table->selectedNode());
+    if (node == nullptr) {
+        return {{}, QString()};
+    }
     const QModelIndex cell = m_table->currentIndex();
     if (cell.column() >= NodeTableModel::ColumnCount) {
         const QString key = m_model.tagColumns()[cell.column() - NodeTableModel::ColumnCount];
-        return {{name},
+        return {{node->name},
                 makeFilterTerm(QStringLiteral("tag.") + key.toLower(), QStringLiteral(":"),
                                cell.data().toString())};
     }
-    return {{name},
-            node ? makeCellFilterTerm(*node, cell.column(), m_model.referenceTime()) : QString()};
+    return {{node->name}, makeCellFilterTerm(*node, cell.column(), m_model.referenceTime())};
 }
 
-QStringList NodesPage::selectedNodes() const {
-    QStringList names;
+NodeNames NodesPage::selectedNodes() const {
+    NodeNames names;
     for (const int row : rowIndexes(*m_table, RowScope::Selected)) {
-        names << m_model.index(row, 0).data(NodeTableModel::NodeNameRole).toString();
+        names << m_model.index(row, 0).data(NodeTableModel::NodeNameRole).value<NodeName>();
     }
     return names;
 }

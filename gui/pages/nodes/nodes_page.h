@@ -1,5 +1,6 @@
 #pragma once
 
+#include "gui/models/common/node_name.h"
 #include "gui/pages/table_page.h"
 
 class QLabel;
@@ -22,10 +23,10 @@ public:
     NodeTableView& table() { return *m_table; }
     void setFilter(const QString& text);
     /// Clears the filter if it hides the named node.
-    void revealNode(const QString& name);
+    void revealNode(const NodeName& name);
     ExportTable exportRows(RowScope which) const override;
     RowContext rowContext() const override;
-    QStringList selectedNodes() const override;
+    NodeNames selectedNodes() const override;
 
 protected:
     void resizeEvent(QResizeEvent* event) override;

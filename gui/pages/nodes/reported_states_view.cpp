@@ -57,10 +57,11 @@ public:
         // A name that exceeds its column may use the space that the state and the age leave.
         const int spare = texts.width() - ageWidth - kReportGap -
                           QFontMetrics(body).horizontalAdvance(stateLabel);
-        const int needed = QFontMetrics(body).horizontalAdvance(report->observer) + kReportGap + 1;
+        const int needed =
+            QFontMetrics(body).horizontalAdvance(report->observer.escaped()) + kReportGap + 1;
         const int name = qMax(texts.width() * 36 / 100, qMin(needed, spare));
         paintRuns(*painter, QRect(texts.left(), texts.top(), name - kReportGap, texts.height()),
-                  {{elideMiddle(report->observer, body, name - kReportGap),
+                  {{elideMiddle(report->observer.escaped(), body, name - kReportGap),
                     report->isResponding ? theme().text : theme().text3, body}});
         const int left = texts.left() + name;
         const int available = texts.right() - ageWidth - left;
@@ -125,7 +126,7 @@ ReportedStatesView::ReportedStatesView(QWidget* parent) : QWidget(parent) {
         makeRowLayout(nullptr, {m_title, Stretch{}, m_all}, {.spacing = kInheritedSpacing});
     makeColumnLayout(this, {header, m_count, m_list}, {.spacing = 2});
     connect(m_list, &QListView::clicked, this, &ReportedStatesView::activateRow);
-    connect(m_all, &QPushButton::clicked, this, [this] { Q_EMIT observerSelected({}); });
+    connect(m_all, &QPushButton::clicked, this, [this] { Q_EMIT observerSelected(std::nullopt); });
     setAccessibleName(tr("Reported state"));
     updateCountLabel();
 }
@@ -149,7 +150,7 @@ void ReportedStatesView::updateCountLabel() {
 
 void ReportedStatesView::activateRow(const QModelIndex& index) {
     if (index.isValid()) {
-        Q_EMIT observerSelected(index.data(ReportedStateModel::ObserverRole).toString());
+        Q_EMIT observerSelected(index.data(ReportedStateModel::ObserverRole).value<NodeName>());
     }
 }
 

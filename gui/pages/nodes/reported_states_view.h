@@ -1,9 +1,11 @@
 #pragma once
 
 #include <QWidget>
+#include <optional>
 #include <vector>
 
 #include "engine/base/time.h"
+#include "gui/models/common/node_name.h"
 #include "gui/models/nodes/reported_state_model.h"
 
 class QLabel;
@@ -23,8 +25,8 @@ public:
     void setReportedStates(std::vector<ReportedStateRow> reports, base::WallTime now);
 
 Q_SIGNALS:
-    /// Emitted when a row is activated. An empty `observer` requests all observers.
-    void observerSelected(const QString& observer);
+    /// Emitted when a row is activated. An unset `observer` requests all observers.
+    void observerSelected(const std::optional<NodeName>& observer);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;

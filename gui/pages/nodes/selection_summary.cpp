@@ -51,7 +51,7 @@ SelectionSummary::SelectionSummary(const NodeTableModel& model, QWidget* parent)
     tick(m_model.referenceTime());
 }
 
-void SelectionSummary::setNode(const QString& name) {
+void SelectionSummary::setNode(const std::optional<NodeName>& name) {
     m_node = name;
     tick(m_model.referenceTime());
 }
@@ -62,7 +62,7 @@ void SelectionSummary::setDetailsOpen(bool open) {
 }
 
 void SelectionSummary::tick(base::WallTime now) {
-    const NodeRecord* record = m_node.isEmpty() ? nullptr : m_model.record(m_node);
+    const NodeRecord* record = m_model.record(m_node);
     setVisible(record != nullptr && !m_detailsOpen);
     if (record == nullptr) {
         return;
@@ -72,8 +72,8 @@ void SelectionSummary::tick(base::WallTime now) {
     setStyleProperty(*this, "banner",
                      alive ? QString() : QString::fromLatin1(memberStateName(record->state())));
     m_glyph->setGlyph(severityGlyph(record->state()));
-    m_name->setText(record->name);
-    m_name->setAccessibleName(record->name);
+    m_name->setText(record->name.escaped());
+    m_name->setAccessibleName(record->name.escaped());
     m_summary->setText(summaryText(*record, now));
 }
 

@@ -1,8 +1,10 @@
 #pragma once
 
 #include <QFrame>
+#include <optional>
 
 #include "engine/base/time.h"
+#include "gui/models/common/node_name.h"
 
 class QLabel;
 class QPushButton;
@@ -18,7 +20,7 @@ class SelectionSummary final : public QFrame {
 
 public:
     explicit SelectionSummary(const NodeTableModel& model, QWidget* parent = nullptr);
-    void setNode(const QString& name);
+    void setNode(const std::optional<NodeName>& name);
     /// Sets whether the details dock is open, in which case the summary is hidden.
     void setDetailsOpen(bool open);
     /// Refreshes the summary.
@@ -29,7 +31,7 @@ Q_SIGNALS:
 
 private:
     const NodeTableModel& m_model;
-    QString m_node;
+    std::optional<NodeName> m_node;
     bool m_detailsOpen = true;
     GlyphLabel* m_glyph;
     QLabel* m_name;

@@ -88,8 +88,9 @@ void OverviewPage::makeTiles() {
                               {.margins = {kOverviewMargin, 0, kOverviewMargin, 0}, .spacing = 10});
     const auto addTile = [this](const char* name, SideBar::View page) {
         auto* tile = new TileButton(QLatin1String(name), this);
-        connect(tile, &QAbstractButton::clicked, this,
-                [this, tile, page] { Q_EMIT pageRequested(page, QString(tile->tile().node)); });
+        connect(tile, &QAbstractButton::clicked, this, [this, tile, page] {
+            Q_EMIT pageRequested(page, std::optional<NodeName>(tile->tile().node));
+        });
         m_tileRow->addWidget(tile);
         m_tiles << tile;
     };
@@ -173,7 +174,7 @@ void OverviewPage::updateArrangement() {
         m_groupBy->clear();
         for (const std::string& tag : m_groupTags) {
             m_groupBy->addItem(tag.empty() ? tr("No groups")
-                                           : tr("Group by: %1").arg(TextFormat::nodeName(tag)));
+                                           : tr("Group by: %1").arg(TextFormat::escapeName(tag)));
         }
     }
     fitControls();

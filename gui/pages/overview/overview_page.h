@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "gui/models/common/node_name.h"
 #include "gui/pages/page.h"
 
 class QComboBox;
@@ -38,8 +39,8 @@ Q_SIGNALS:
     /// Emitted to export an incident report of HistoryModel::range().
     void reportRequested();
     /// Emitted when a tile is clicked. `page` is a SideBar::View value, and `node` is the node to
-    /// select or an empty string.
-    void pageRequested(int page, const QString& node);
+    /// select, if any.
+    void pageRequested(int page, const std::optional<NodeName>& node);
 
 private:
     void makeTiles();

@@ -50,7 +50,7 @@ int measureGutter(const recording::Summary& summary, const std::string& groupTag
     const QFontMetrics metrics(fontForRole(FontRole::Heading));
     const int groupWidth = metrics.horizontalAdvance(OverviewText::rowLabel(sample));
     sample.kind = recording::LaneRow::Kind::Remainder;
-    const int width = std::max({groupWidth, metrics.horizontalAdvance(TextFormat::nodeName(name)),
+    const int width = std::max({groupWidth, metrics.horizontalAdvance(TextFormat::escapeName(name)),
                                 metrics.horizontalAdvance(OverviewText::rowLabel(sample))});
     return std::clamp(width + scaled(kLaneLabelIndent + 8), scaled(kMinGutterWidth),
                       scaled(kMaxGutterWidth));
@@ -219,8 +219,8 @@ const recording::LaneRow* OverviewScene::row(int item) const {
 }
 
 QString OverviewScene::itemKey(int item) const {
-    return TextFormat::nodeName(band(item) != nullptr ? band(item)->span->finding.id
-                                                      : row(item)->key);
+    return TextFormat::escapeName(band(item) != nullptr ? band(item)->span->finding.id
+                                                        : row(item)->key);
 }
 
 QString OverviewScene::describeItem(int item) const {

@@ -286,7 +286,7 @@ void OverviewTimeline::setCurrentItem(int item) {
         const double below = std::max(box.bottom() - m_scene.lanesArea.bottom(), 0.0);
         m_scrollBar->setValue(m_scene.scroll + qRound(above + below));
         if (row->kind == recording::LaneRow::Kind::Node) {
-            Q_EMIT nodeSelected(TextFormat::nodeName(row->name));
+            Q_EMIT nodeSelected(NodeName(row->name));
         }
     }
 }
@@ -297,7 +297,7 @@ void OverviewTimeline::activate(int item) {
         Q_EMIT findingActivated(m_scene.itemKey(item), band->span->time.until);
     } else if (const recording::LaneRow* row = m_scene.row(item);
                row && row->kind == recording::LaneRow::Kind::Node) {
-        Q_EMIT nodeActivated(TextFormat::nodeName(row->name));
+        Q_EMIT nodeActivated(NodeName(row->name));
     } else if (row != nullptr) {
         m_options.expanded[row->key] = !row->isExpanded;
         refresh();

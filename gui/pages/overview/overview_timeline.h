@@ -3,6 +3,7 @@
 #include <QWidget>
 #include <optional>
 
+#include "gui/models/common/node_name.h"
 #include "gui/pages/overview/overview_scene.h"
 
 class QScrollBar;
@@ -30,9 +31,9 @@ Q_SIGNALS:
     void findingActivated(const QString& id, base::WallTime end);
     /// Emitted when scene() has been rebuilt.
     void sceneChanged();
-    void nodeSelected(const QString& name);
+    void nodeSelected(const NodeName& name);
     /// Emitted to show the details of a node.
-    void nodeActivated(const QString& name);
+    void nodeActivated(const NodeName& name);
 
 protected:
     bool event(QEvent* event) override;

@@ -122,9 +122,9 @@ ExportTable PacketsPage::exportRows(RowScope which) const {
 
 TablePage::RowContext PacketsPage::rowContext() const {
     const QModelIndex cell = m_table->currentIndex();
-    QStringList members;
-    if (cell.isValid() && !m_model.packet(cell.row()).peerName.isEmpty()) {
-        members << m_model.packet(cell.row()).peerName;
+    NodeNames members;
+    if (cell.isValid() && m_model.packet(cell.row()).peerName) {
+        members << *m_model.packet(cell.row()).peerName;
     }
     return {members, cell.data(PacketLogModel::FilterRole).toString()};
 }

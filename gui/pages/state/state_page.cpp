@@ -240,11 +240,11 @@ void StatePage::showTable() {
 void StatePage::updateComparedNodes() {
     const diagnosis::StateTable& part = m_model->table();
     const bool isComparable = part.payloads == StatePayloads::States;
-    QStringList names;
+    NodeNames names;
     for (const diagnosis::StateRow& row : part.rows) {
-        names << (isComparable ? TextFormat::nodeNames(row.nodes) : QStringList());
+        names << (isComparable ? toNodeNames(row.nodes) : NodeNames());
     }
-    names.sort();
+    std::sort(names.begin(), names.end());
     m_compare->setVisible(isComparable && part.rows.size() > 1);
     if (names == m_comparedNames) {
         return;
@@ -254,8 +254,8 @@ void StatePage::updateComparedNodes() {
     const QVariant current = m_compare->currentData();
     m_compare->clear();
     m_compare->addItem(tr("Compare with…"));
-    for (const QString& name : std::as_const(names)) {
-        m_compare->addItem(tr("Compare with %1").arg(name), name);
+    for (const NodeName& name : std::as_const(names)) {
+        m_compare->addItem(tr("Compare with %1").arg(name.escaped()), QVariant::fromValue(name));
     }
     m_compare->setCurrentIndex(std::max(0, m_compare->findData(current)));
 }
@@ -264,10 +264,21 @@ const diagnosis::StateRow* StatePage::selectedRow() const {
     return m_model->rowAt(m_table->currentIndex().row());
 }
 
+std::optional<NodeName> StatePage::comparedNode() const {
+    const QVariant node = m_compare->currentData();
+    if (!node.isValid()) {
+        return std::nullopt;
+    }
+    return node.value<NodeName>();
+}
+
 const diagnosis::StateRow* StatePage::comparedRow() const {
-    const std::string node = TextFormat::unescapeNodeName(m_compare->currentData().toString());
+    const std::optional<NodeName> node = comparedNode();
+    if (!node) {
+        return nullptr;
+    }
     for (const diagnosis::StateRow& row : m_model->table().rows) {
-        if (&row != selectedRow() && findRowOf(row.nodes, node) >= 0) {
+        if (&row != selectedRow() && findRowOf(row.nodes, node->wireBytes()) >= 0) {
             return &row;
         }
     }
@@ -305,7 +316,7 @@ void StatePage::showSelection() {
                               other ? std::optional(toByteArray(*other->payload)) : std::nullopt);
     }
     QStringList details{TextFormat::byteSize(m_payload->payload().size()), m_payload->formatName()};
-    if (const QString node = m_compare->currentData().toString(); other) {
+    if (const QString node = escapeOrEmpty(comparedNode()); other) {
         details << tr("+ only on %1").arg(stateRowName(*row)) << tr("− only on %1").arg(node);
     } else if (!node.isEmpty() && !m_compare->isHidden()) {
         details << tr("equal to the state of %1").arg(node);
@@ -326,8 +337,8 @@ void StatePage::save() {
     // The selection can change while the dialog is open.
     const QByteArray bytes = m_payload->payload();
     const bool isJson = m_payload->formatName() == QLatin1String("JSON");
-    const QString name =
-        datedFileName({rowContext().members.value(0, m_title->text()), QStringLiteral("state")});
+    const QString name = datedFileName(
+        {escapeAll(rowContext().members).value(0, m_title->text()), QStringLiteral("state")});
     const QString path =
         chooseFileToSave(*this, tr("Save state"), name + QLatin1String(isJson ? ".json" : ".bin"),
                          {isJson ? tr("JSON files (*.json)") : tr("Binary files (*.bin)")});
@@ -345,7 +356,7 @@ ExportTable StatePage::exportRows(RowScope which) const {
 
 TablePage::RowContext StatePage::rowContext() const {
     const diagnosis::StateRow* row = selectedRow();
-    return {row ? TextFormat::nodeNames(row->nodes) : QStringList(), std::nullopt};
+    return {row ? toNodeNames(row->nodes) : NodeNames(), std::nullopt};
 }
 
 }  // namespace swimscope::gui

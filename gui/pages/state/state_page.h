@@ -2,7 +2,9 @@
 
 #include <QThreadPool>
 #include <QTimer>
+#include <optional>
 
+#include "gui/models/common/node_name.h"
 #include "gui/models/state/state_table_model.h"
 #include "gui/pages/table_page.h"
 
@@ -44,6 +46,7 @@ private:
     void showSelection();
     const diagnosis::StateRow* selectedRow() const;
     const diagnosis::StateRow* comparedRow() const;
+    std::optional<NodeName> comparedNode() const;
     /// Returns the selected or the compared row if it lacks its payload, or else null.
     const diagnosis::StateRow* incompleteRow() const;
     void fetch();
@@ -66,7 +69,7 @@ private:
     QLabel* m_title;
     QLabel* m_details;
     QComboBox* m_compare;
-    QStringList m_comparedNames;
+    NodeNames m_comparedNames;
     QPushButton* m_fetch;
     QPushButton* m_save;
     PayloadView* m_payload;

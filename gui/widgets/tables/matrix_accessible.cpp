@@ -155,11 +155,11 @@ QList<QAccessibleInterface*> MatrixAccessible::selectedCells() const {
 }
 
 QString MatrixAccessible::columnDescription(int column) const {
-    return column < 0 || column >= columnCount() ? QString() : view().columnName(column);
+    return column < 0 || column >= columnCount() ? QString() : view().columnName(column).escaped();
 }
 
 QString MatrixAccessible::rowDescription(int row) const {
-    return row < 0 || row >= rowCount() ? QString() : view().rowName(row);
+    return row < 0 || row >= rowCount() ? QString() : view().rowName(row).escaped();
 }
 
 }  // namespace

@@ -76,12 +76,12 @@ void MatrixView::updateMetrics() {
     int name = small.horizontalAdvance(columnNoteTitle());
     int note = 0;
     for (int row = 0; row < std::min(rows(), kMeasuredNames); ++row) {
-        name = std::max(name, body.horizontalAdvance(rowName(row)));
+        name = std::max(name, body.horizontalAdvance(rowName(row).escaped()));
         note = std::max(note, small.horizontalAdvance(rowNote(row)));
     }
     int header = 0;
     for (int column = 0; column < std::min(columns(), kMeasuredNames); ++column) {
-        header = std::max(header, body.horizontalAdvance(columnName(column)));
+        header = std::max(header, body.horizontalAdvance(columnName(column).escaped()));
     }
     m_margins.notes = rowNoteTitle().isEmpty() ? 0 : std::max(note + 16, scaled(kNoteWidth));
 
@@ -278,7 +278,7 @@ void MatrixView::paintRowNames(QPainter& painter, int first, int last) const {
         painter.setPen(theme().text);
         painter.drawText(QRect(kMargin, cell.top(), m_margins.names - 8, cell.height()),
                          Qt::AlignRight | Qt::AlignVCenter | Qt::TextSingleLine,
-                         elideMiddle(rowName(row), font, m_margins.names - 8));
+                         elideMiddle(rowName(row).escaped(), font, m_margins.names - 8));
         if (m_margins.notes > 0) {
             painter.setFont(fontForRole(FontRole::Small));
             painter.setPen(rowNoteColor(row));
@@ -320,13 +320,14 @@ void MatrixView::paintColumnHeaders(QPainter& painter, int first, int last) cons
         painter.setPen(strong ? theme().text : theme().text2);
         if (m_margins.upright) {
             painter.drawText(QRect(cell.left(), kMargin, cell.width(), m_margins.headers),
-                             Qt::AlignCenter | Qt::TextSingleLine, columnName(column));
+                             Qt::AlignCenter | Qt::TextSingleLine, columnName(column).escaped());
             continue;
         }
         painter.save();
         painter.translate(cell.center().x() + 4, gridOrigin().y() - note - 5);
         painter.rotate(-kHeaderAngle);
-        painter.drawText(0, 0, elideMiddle(columnName(column), font, m_margins.headerLength));
+        painter.drawText(0, 0,
+                         elideMiddle(columnName(column).escaped(), font, m_margins.headerLength));
         painter.restore();
     }
     painter.restore();
@@ -338,7 +339,7 @@ QString MatrixView::nameAt(const QPoint& pos) const {
     const QPoint inCells = pos - cellRect(0, 0).topLeft();
     if (pos.x() < area.left() && pos.y() >= area.top()) {
         const int row = m_rows.indexAt(inCells.y(), rows());
-        return row < 0 ? QString() : rowName(row);
+        return row < 0 ? QString() : rowName(row).escaped();
     }
     if (pos.y() >= area.top()) {
         return {};
@@ -348,7 +349,7 @@ QString MatrixView::nameAt(const QPoint& pos) const {
     const double overhang =
         m_margins.upright ? 0 : (footer - pos.y()) / std::tan(kHeaderAngle * M_PI / 180);
     const int column = m_columns.indexAt(inCells.x() - static_cast<int>(overhang), columns());
-    return column < 0 ? QString() : columnName(column);
+    return column < 0 ? QString() : columnName(column).escaped();
 }
 
 QVariant MatrixView::inputMethodQuery(Qt::InputMethodQuery query) const {

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "gui/models/common/matrix_model.h"
+#include "gui/models/common/node_name.h"
 
 namespace swimscope::gui {
 
@@ -23,8 +24,8 @@ public:
 
     int rows() const { return m_cells.rowCount(); }
     int columns() const { return m_cells.columnCount(); }
-    QString rowName(int row) const { return m_cells.rowName(row); }
-    QString columnName(int column) const { return m_cells.columnName(column); }
+    NodeName rowName(int row) const { return m_cells.rowName(row); }
+    NodeName columnName(int column) const { return m_cells.columnName(column); }
     /// Returns a cell's description for the tooltip and screen readers.
     virtual QString cellText(int row, int column) const = 0;
 

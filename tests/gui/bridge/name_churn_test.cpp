@@ -10,8 +10,8 @@ private Q_SLOTS:
         using swimscope::gui::test::ChurningCluster;
         ChurningCluster churn;
         churn.run(std::chrono::minutes(2));
-        const QString killed = QString::fromStdString(ChurningCluster::workerName(4));
-        const QString left = QString::fromStdString(ChurningCluster::workerName(5));
+        const swimscope::gui::NodeName killed(ChurningCluster::workerName(4));
+        const swimscope::gui::NodeName left(ChurningCluster::workerName(5));
         const auto& connectivity = churn.models->connectivity;
         QVERIFY(churn.models->nodes.record(left) != nullptr);
         QVERIFY(connectivity.indexOf(killed) >= 0);

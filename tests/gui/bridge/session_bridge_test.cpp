@@ -32,8 +32,8 @@ class SessionBridgeTest : public QObject {
         return joined ? m_bridge->nodes().countByState(MemberState::Alive) : 0;
     }
     /// Returns the name of any node other than the local node.
-    QString peer() {
-        for (const QString& name : m_bridge->nodes().nodeNames()) {
+    NodeName peer() {
+        for (const NodeName& name : m_bridge->nodes().nodeNames()) {
             if (name != m_bridge->status().nodeName()) {
                 return name;
             }
@@ -76,7 +76,7 @@ private Q_SLOTS:
         QCOMPARE(aliveCount(), kDemoMembers);
         QVERIFY(updated.count() > 0);
         QCOMPARE(m_bridge->status().phase(), SessionStatus::Phase::Joined);
-        QCOMPARE(m_bridge->status().nodeName(), QStringLiteral("scope"));
+        QCOMPARE(m_bridge->status().nodeName(), NodeName("scope"));
         QVERIFY(m_bridge->nodes().record("scope")->isLocal);
         QVERIFY(m_bridge->events().totalCount() >= 4);
     }
@@ -96,7 +96,7 @@ private Q_SLOTS:
         QCOMPARE(sent.size(), 3);
         QCOMPARE(m_bridge->messages().message(sent[2].row()).status(), SendStatus::Failed);
         QCOMPARE(m_bridge->messages().message(sent[0].row()).status(), SendStatus::Done);
-        m_cluster->send(peer(), "scope", "reply");
+        m_cluster->send(peer().escaped(), "scope", "reply");
         m_cluster->advance();
         QVERIFY(rows(m_bridge->messages(), {MessageLogModel::Preview}).contains("reply"));
     }
@@ -105,7 +105,7 @@ private Q_SLOTS:
         QCOMPARE(m_bridge->start(demo()), QString());
         m_cluster->advance();
         QCOMPARE(aliveCount(), kDemoMembers);
-        const QString other = peer();
+        const NodeName other = peer();
         const auto samples = m_bridge->nodes().record(other)->rtt.size();
         m_bridge->ping(other);
         m_cluster->advance(std::chrono::milliseconds(100));
@@ -119,7 +119,7 @@ private Q_SLOTS:
         QCOMPARE(aliveCount(), kDemoMembers);
         m_bridge->submitLine("members");
         m_cluster->advance();
-        QVERIFY(consoleContains(peer() + " "));
+        QVERIFY(consoleContains(peer().escaped() + " "));
         m_bridge->submitLine("health");
         m_cluster->advance();
         QVERIFY(consoleContains("Health score"));
@@ -157,7 +157,7 @@ private Q_SLOTS:
         QCOMPARE(m_bridge->start(demo()), QString());
         m_cluster->advance();
         QCOMPARE(aliveCount(), kDemoMembers);
-        const QString other = peer();
+        const NodeName other = peer();
         m_bridge->send({{other}, "final message"});
         m_bridge->stop();
         // Requests made while leaving are ignored.
@@ -284,7 +284,7 @@ private Q_SLOTS:
         QCOMPARE(started.count(), 1);
         m_cluster->advance();
         QCOMPARE(aliveCount(), kDemoMembers);
-        QCOMPARE(m_bridge->status().nodeName(), QStringLiteral("second"));
+        QCOMPARE(m_bridge->status().nodeName(), NodeName("second"));
         QCOMPARE(m_bridge->status().address().toStdString(), again.bind);
         const NodeRecord* previous = m_bridge->nodes().record("scope");
         QVERIFY(previous == nullptr || !previous->isLocal);

@@ -33,7 +33,7 @@ class FreeLabTest : public QObject {
         for (const swim::Member& member :
              cluster().node(host) ? cluster().node(host)->members() : std::vector<swim::Member>()) {
             expected << QStringLiteral("%1 %2 %3")
-                            .arg(TextFormat::nodeName(member.name()),
+                            .arg(TextFormat::escapeName(member.name()),
                                  TextFormat::stateLabel(member.state))
                             .arg(member.incarnation);
         }

@@ -76,7 +76,8 @@ int RandomUser::draw(qsizetype bound) {
 }
 
 QString RandomUser::drawText() {
-    const QString node = draw(m_current.bridge->nodes().nodeNames() + QStringList{"none"});
+    const QString node =
+        draw(escapeAll(m_current.bridge->nodes().nodeNames()) + QStringList{"none"});
     if (draw(2) == 0) {
         const QString command =
             draw(m_current.bridge->completionsForLine({}).candidates + QStringList{"help"});

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "gui/models/common/matrix_model.h"
+#include "gui/models/common/node_name.h"
 
 namespace swimscope::gui::test {
 
@@ -10,9 +11,13 @@ public:
     explicit SquareModel(int edge) : m_edge(edge) {}
     int rowCount(const QModelIndex& = {}) const override { return m_edge; }
     int columnCount(const QModelIndex& = {}) const override { return m_edge; }
-    QString rowName(int row) const override { return rowPrefix + QString::number(row); }
-    QString columnName(int column) const override { return columnPrefix + QString::number(column); }
-    QModelIndex findCell(const QString&, const QString&) const override { return {}; }
+    NodeName rowName(int row) const override {
+        return NodeName((rowPrefix + QString::number(row)).toStdString());
+    }
+    NodeName columnName(int column) const override {
+        return NodeName((columnPrefix + QString::number(column)).toStdString());
+    }
+    QModelIndex findCell(const NodeName&, const NodeName&) const override { return {}; }
 
     QString rowPrefix = "row-";
     QString columnPrefix = "head-";

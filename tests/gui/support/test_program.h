@@ -5,7 +5,14 @@
 #include <memory>
 #include <string>
 
+#include "gui/models/common/node_name.h"
 #include "tests/gui/support/timeout.h"
+
+/// Prints the names when a QCOMPARE fails.
+template <>
+inline char* QTest::toString(const swimscope::gui::NodeName& name) {
+    return toString(name.escaped());
+}
 
 namespace swimscope::gui::test {
 

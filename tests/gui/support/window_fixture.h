@@ -10,6 +10,7 @@
 #include "gui/app/window/main_window.h"
 #include "gui/bridge/connection_doctor.h"
 #include "gui/bridge/session_bridge.h"
+#include "gui/models/common/node_name.h"
 #include "gui/models/connection/key_store.h"
 #include "gui/models/connection/profile_store.h"
 #include "gui/pages/frame/side_bar.h"
@@ -109,8 +110,8 @@ public:
         const bool isJoining = kind == Kind::Connecting || kind == Kind::Joining;
         return isJoining ? 0 : bridge->nodes().countByState(MemberState::Alive);
     }
-    QString peer() const {
-        for (const QString& name : bridge->nodes().nodeNames()) {
+    NodeName peer() const {
+        for (const NodeName& name : bridge->nodes().nodeNames()) {
             if (name != bridge->status().nodeName()) {
                 return name;
             }

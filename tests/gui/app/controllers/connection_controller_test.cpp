@@ -133,7 +133,7 @@ private Q_SLOTS:
         m_fixture->advance();
         QVERIFY(QApplication::activeModalWidget() != nullptr);
         QVERIFY2(labelText("joinRisk").contains("serfHealth"), qPrintable(labelText("joinRisk")));
-        QCOMPARE(m_peer->nodes().nodeNames(), QStringList{"peer"});
+        QCOMPARE(m_peer->nodes().nodeNames(), NodeNames{"peer"});
     }
 
     void createsProfileDiagnosesAndConnects() {

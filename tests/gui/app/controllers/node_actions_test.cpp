@@ -18,7 +18,7 @@ class NodeActionsTest : public QObject {
 
     std::unique_ptr<WindowFixture> m_app;
 
-    void select(const QString& node) {
+    void select(const NodeName& node) {
         auto& table = m_app->find<NodeTableView>("nodeTable");
         table.setCurrentIndex(table.model()->index(m_app->bridge->nodes().findRow(node), 0));
     }
@@ -51,15 +51,15 @@ private Q_SLOTS:
     void cleanup() { m_app.reset(); }
 
     void showsPingResultInDetails() {
-        const QString peer = m_app->peer();
+        const NodeName peer = m_app->peer();
         select(peer);
         button("pingButton").click();
         m_app->advance();
-        QVERIFY(label("pingResult").contains("Ack from " + peer + " (RTT "));
-        QVERIFY(m_app->bridge->demoCluster()->kill(peer.toStdString()));
+        QVERIFY(label("pingResult").contains("Ack from " + peer.escaped() + " (RTT "));
+        QVERIFY(m_app->bridge->demoCluster()->kill(peer.wireBytes()));
         button("pingButton").click();
         m_app->advance(std::chrono::seconds(10));
-        QVERIFY(label("pingResult").contains("No response from " + peer));
+        QVERIFY(label("pingResult").contains("No response from " + peer.escaped()));
         select("scope");
         QCOMPARE(label("pingResult"), QString());
         QVERIFY(!button("pingButton").isEnabled() && !button("messageButton").isEnabled());
@@ -75,7 +75,7 @@ private Q_SLOTS:
     }
 
     void pingsAndFetchesInObserveMode() {
-        const QString peer = m_app->peer();
+        const NodeName peer = m_app->peer();
         select(peer);
         m_app->action("actionModeObserve").trigger();
         m_app->advance();
@@ -84,7 +84,7 @@ private Q_SLOTS:
         QVERIFY(button("messageButton").isEnabled());
         button("pingButton").click();
         m_app->advance();
-        QVERIFY(label("pingResult").contains("Ack from " + peer));
+        QVERIFY(label("pingResult").contains("Ack from " + peer.escaped()));
         m_app->action("actionFetch").trigger();
         m_app->advance();
         QVERIFY(label("statusLocalNode").contains("returned"));

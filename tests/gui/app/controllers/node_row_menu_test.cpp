@@ -33,7 +33,7 @@ class NodeRowMenuTest : public QObject {
         m_script.records = builder.take();
         m_fixture->cluster.drain();
     }
-    void showCell(const QString& node, const QString& observer) {
+    void showCell(const NodeName& node, const NodeName& observer) {
         m_fixture->window->showView(SideBar::MemberViews);
         m_fixture->cluster.drain();
         QVERIFY(m_fixture->bridge->memberViews().snapshot().containsNode(node));

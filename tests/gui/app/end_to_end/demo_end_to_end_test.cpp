@@ -25,7 +25,7 @@ class DemoEndToEndTest : public QObject {
     SessionBridge& bridge() const { return *m_fixture->bridge; }
     QToolButton& button(const char* name) const { return m_fixture->find<QToolButton>(name); }
     /// Returns the text of the node's State cell.
-    QString shownState(const QString& node) const {
+    QString shownState(const NodeName& node) const {
         const NodeTableModel& nodes = bridge().nodes();
         return nodes.index(nodes.findRow(node), NodeTableModel::StateColumn).data().toString();
     }
@@ -95,7 +95,7 @@ private Q_SLOTS:
         // Restart does not apply to the selected node, so it acts on the killed one.
         m_fixture->window->selectNode("db-1");
         button("demoRestartButton").click();
-        QCOMPARE(m_fixture->find<NodeTableView>("nodeTable").selectedNode(), QString("web-1"));
+        QCOMPARE(m_fixture->find<NodeTableView>("nodeTable").selectedNode(), NodeName("web-1"));
         QTRY_COMPARE_WITH_TIMEOUT(shownState("web-1"), QString("alive"), kTimeoutMs);
         QVERIFY(!button("demoRestartButton").isEnabled());
     }
@@ -113,16 +113,16 @@ private Q_SLOTS:
 
     void getsOneEchoPerNodeForABroadcast() {
         startDemo();
-        const QStringList nodes{"api-1", "cache-1", "db-1", "web-1", "web-2"};
+        const NodeNames nodes{"api-1", "cache-1", "db-1", "web-1", "web-2"};
         button("demoSendButton").click();
         QCOMPARE(m_fixture->find<SideBar>("sideBar").view(), int(SideBar::Messages));
-        QTRY_COMPARE_WITH_TIMEOUT(listEchoSenders("hello"), nodes, kTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(listEchoSenders("hello"), escapeAll(nodes), kTimeoutMs);
         // A surplus echo would arrive before these replies.
         QTRY_VERIFY_WITH_TIMEOUT(bridge().messages().message(0).status() == SendStatus::Done,
                                  kTimeoutMs);
         bridge().send({.nodes = nodes, .payload = "last", .envelope = true});
-        QTRY_COMPARE_WITH_TIMEOUT(listEchoSenders("last"), nodes, kTimeoutMs);
-        QCOMPARE(listEchoSenders("hello"), nodes);
+        QTRY_COMPARE_WITH_TIMEOUT(listEchoSenders("last"), escapeAll(nodes), kTimeoutMs);
+        QCOMPARE(listEchoSenders("hello"), escapeAll(nodes));
     }
 
     void followsABroadcastOnThePacketsPage() {

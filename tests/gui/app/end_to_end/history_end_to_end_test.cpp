@@ -36,7 +36,7 @@ class HistoryEndToEndTest : public QObject {
     std::unique_ptr<WindowFixture> m_fixture;
     /// A recorded instant at which all nodes were alive.
     swimscope::base::WallTime m_healthy;
-    QString m_killed;
+    NodeName m_killed;
 
     SessionBridge& bridge() const { return *m_fixture->bridge; }
     HistoryModel& history() const { return bridge().history(); }
@@ -59,7 +59,7 @@ class HistoryEndToEndTest : public QObject {
     }
     void recordIncident() {
         recordHealthyDemo();
-        QVERIFY(bridge().demoCluster()->kill(m_killed.toStdString()));
+        QVERIFY(bridge().demoCluster()->kill(m_killed.wireBytes()));
         m_fixture->advance(kDetectionTime);
         QCOMPARE(deadCount(), 1);
         QVERIFY(bridge().findings().activeCount() > 0);
@@ -80,7 +80,7 @@ class HistoryEndToEndTest : public QObject {
     QSet<QString> listMeasuredNodes() {
         QSet<QString> names;
         for (int i = 0; i < bridge().connectivity().nodeCount(); ++i) {
-            names << bridge().connectivity().nodeNameAt(i);
+            names << bridge().connectivity().nodeNameAt(i).escaped();
         }
         return names;
     }
@@ -189,7 +189,9 @@ private Q_SLOTS:
         QCOMPARE(lastLine().toString(), refused[0][0].toString());
         bridge().submitLine("members");
         m_fixture->advance();
-        QVERIFY(!console.match(console.index(0, 0), Qt::DisplayRole, m_killed, 1, Qt::MatchContains)
+        QVERIFY(!console
+                     .match(console.index(0, 0), Qt::DisplayRole, m_killed.escaped(), 1,
+                            Qt::MatchContains)
                      .isEmpty());
         QVERIFY(bridge().status().isMember());
 
@@ -209,8 +211,8 @@ private Q_SLOTS:
         QVERIFY(!bridge().connectivity().isMeasuring());
         const QSet<QString> measured = listMeasuredNodes();
         QVERIFY(!measured.isEmpty());
-        bridge().submitLine("send " + m_killed + " hello");
-        m_fixture->cluster.send(m_killed, "scope", "reply");
+        bridge().submitLine("send " + m_killed.escaped() + " hello");
+        m_fixture->cluster.send(m_killed.escaped(), "scope", "reply");
         m_fixture->advance();
         QCOMPARE(bridge().messages().unreadCount(), 1);
         bridge().messages().markRead();
@@ -321,7 +323,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->aliveCount(), kObservedNodes);
         auto& table = m_fixture->find<NodeTableView>("nodeTable");
         table.selectRow(2);
-        const QString selected = table.selectedNode();
+        const std::optional<NodeName> selected = table.selectedNode();
         endSession();
         m_fixture->find<QAbstractButton>("reconnectButton").click();
         m_fixture->advance();

@@ -159,7 +159,7 @@ private Q_SLOTS:
         settings.name = "scope";
         QCOMPARE(fixture.window->startSession(settings), QString());
         fixture.advance();
-        QCOMPARE(fixture.bridge->nodes().nodeNames(), QStringList{"scope"});
+        QCOMPARE(fixture.bridge->nodes().nodeNames(), NodeNames{"scope"});
         fixture.action("actionLesson3").trigger();
         LabWindow& lab = *fixture.window->lab().window();
         QVERIFY(lab.isVisible());
@@ -168,7 +168,7 @@ private Q_SLOTS:
         QCOMPARE(lab.workspace().playback().scene().nodes.size(), 5u);
         lab.close();
         QVERIFY(fixture.bridge->isRunning());
-        QCOMPARE(fixture.bridge->nodes().nodeNames(), QStringList{"scope"});
+        QCOMPARE(fixture.bridge->nodes().nodeNames(), NodeNames{"scope"});
     }
 
     void courseHasEachLanguageAndKeepsTheOwnOne() {

@@ -39,7 +39,7 @@ class NodeCountsTest : public QObject {
             return readProse(tile.detail);
         }
         return readProse(tile.value.section(' ', 0, 0) + " alive, " +
-                         (tile.node.isEmpty() ? tile.detail : "1 dead"));
+                         (tile.node ? "1 dead" : tile.detail));
     }
     static Counts readMetrics(const StatusRef& status) {
         swimscope::service::ClusterState cluster;

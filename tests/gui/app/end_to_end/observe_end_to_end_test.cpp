@@ -108,20 +108,19 @@ private Q_SLOTS:
 
         m_fixture->window->showView(SideBar::MemberViews);
         MemberViewsModel& model = m_fixture->bridge->memberViews();
-        memberViewsPage().selectNode(QStringLiteral("s3"));
-        QTRY_VERIFY_WITH_TIMEOUT(model.findRow(QStringLiteral("s3")) >= 0, kTimeoutMs);
+        memberViewsPage().selectNode("s3");
+        QTRY_VERIFY_WITH_TIMEOUT(model.findRow("s3") >= 0, kTimeoutMs);
         const auto firstReporter = [&] {
-            const auto report =
-                model.cellDetails(model.findRow(QStringLiteral("s3")), 0).firstReport;
-            return report ? report->reporter : QString();
+            const auto report = model.cellDetails(model.findRow("s3"), 0).firstReport;
+            return report ? std::optional(report->reporter) : std::nullopt;
         };
-        QTRY_VERIFY_WITH_TIMEOUT(!firstReporter().isEmpty(), kTimeoutMs);
-        QVERIFY2(firstReporter() == "s1" || firstReporter() == "s2", qPrintable(firstReporter()));
+        QTRY_VERIFY_WITH_TIMEOUT(firstReporter().has_value(), kTimeoutMs);
+        QVERIFY2(firstReporter() == "s1" || firstReporter() == "s2",
+                 qPrintable(firstReporter()->escaped()));
 
-        QTRY_COMPARE_WITH_TIMEOUT(
-            model.snapshot().memberStatus(model.findRow(QStringLiteral("s3"))).verdict(),
-            swimscope::diagnosis::Verdict::Dead, kTimeoutMs);
-        memberViewsPage().selectNode(QStringLiteral("s3"));
+        QTRY_COMPARE_WITH_TIMEOUT(model.snapshot().memberStatus(model.findRow("s3")).verdict(),
+                                  swimscope::diagnosis::Verdict::Dead, kTimeoutMs);
+        memberViewsPage().selectNode("s3");
         m_fixture->find<QAction>("actionCopyJson").trigger();
         const QByteArray copied = QGuiApplication::clipboard()->text().toUtf8();
         QVERIFY2(copied.contains("s3") && copied.contains("dead"), copied.constData());

@@ -101,7 +101,7 @@ private Q_SLOTS:
         choose("savedMenu", 1);
         m_fixture->advance();
         QVERIFY(QApplication::activeModalWidget() != nullptr);
-        QCOMPARE(peer.nodes().nodeNames(), QStringList{"peer"});
+        QCOMPARE(peer.nodes().nodeNames(), NodeNames{"peer"});
     }
 
     void manageOpensSavedProfileAndNewOpensBlank() {

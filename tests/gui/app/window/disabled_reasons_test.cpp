@@ -92,7 +92,8 @@ private Q_SLOTS:
 
     void inTheDemo() {
         QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
-        for (const QString& node : {m_fixture->peer(), m_fixture->bridge->status().nodeName()}) {
+        for (const NodeName& node :
+             {m_fixture->peer(), m_fixture->bridge->status().nodeName().value()}) {
             m_fixture->window->selectNode(node);
             checkEveryPage();
         }

@@ -30,7 +30,7 @@ class FeatureInteractionTest : public QObject {
     static QStringList listSelectedNodes(const NodeTableView& table) {
         QStringList names;
         for (const QModelIndex& row : table.selectionModel()->selectedRows()) {
-            names << row.data(NodeTableModel::NodeNameRole).toString();
+            names << row.data(NodeTableModel::NodeNameRole).value<NodeName>().escaped();
         }
         names.sort();
         return names;

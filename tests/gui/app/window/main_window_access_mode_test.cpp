@@ -217,7 +217,7 @@ private Q_SLOTS:
         onNextDialog([](QWidget& dialog) { press(dialog, "confirmDo"); });
         press(*m_fixture->window, "unlockButton");
         QVERIFY(pill.isChecked());
-        type(qPrintable("send " + m_fixture->peer() + " hi"));
+        type(qPrintable("send " + m_fixture->peer().escaped() + " hi"));
         m_fixture->advance();
         QCOMPARE(m_fixture->bridge->messages().rowCount(), 1);
     }
@@ -242,14 +242,14 @@ private Q_SLOTS:
         using swimscope::diagnosis::MemberState;
         QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
         SessionBridge& bridge = *m_fixture->bridge;
-        QStringList victims = bridge.nodes().nodeNames();
+        NodeNames victims = bridge.nodes().nodeNames();
         victims.removeAll("scope");
-        for (const QString& name : victims + victims) {
+        for (const NodeName& name : victims + victims) {
             const auto listLaneStates = [&] {
                 QList<MemberState> states;
                 for (const auto& lane : bridge.history().summary()->nodes) {
                     for (const auto& interval : lane.intervals) {
-                        if (lane.name == name.toStdString() &&
+                        if (lane.name == name.wireBytes() &&
                             interval.state != MemberState::Unknown) {
                             states << interval.state;
                         }
@@ -257,7 +257,7 @@ private Q_SLOTS:
                 }
                 return states.last(qMin(states.size(), qsizetype(3)));
             };
-            QVERIFY(bridge.demoCluster()->kill(name.toStdString()));
+            QVERIFY(bridge.demoCluster()->kill(name.wireBytes()));
             const auto state = [&] { return bridge.nodes().record(name)->state(); };
             QVERIFY(m_fixture->cluster.advanceUntil([&] { return state() != MemberState::Alive; }));
             QCOMPARE(state(), MemberState::Suspect);
@@ -270,7 +270,7 @@ private Q_SLOTS:
             // A peer that misses the dead message disputes the state until its own timer expires.
             m_fixture->advance(std::chrono::seconds(10));
             QCOMPARE(state(), MemberState::Dead);
-            QVERIFY(bridge.demoCluster()->restart(name.toStdString()));
+            QVERIFY(bridge.demoCluster()->restart(name.wireBytes()));
             m_fixture->advance();
             QCOMPARE(m_fixture->aliveCount(), kDemoMembers);
         }

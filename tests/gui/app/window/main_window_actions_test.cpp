@@ -143,7 +143,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
         m_fixture->window->selectNode(m_fixture->peer());
         m_fixture->action("actionCopyRows").trigger();
-        QVERIFY(QApplication::clipboard()->text().contains(m_fixture->peer()));
+        QVERIFY(QApplication::clipboard()->text().contains(m_fixture->peer().escaped()));
         m_fixture->action("actionCopyJson").trigger();
         QVERIFY(QApplication::clipboard()->text().startsWith("["));
         m_fixture->action("actionCopyAddress").trigger();
@@ -153,7 +153,7 @@ private Q_SLOTS:
     void exportsVisibleRows() {
         QVERIFY(!m_fixture->action("actionExportRows").isEnabled());
         QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
-        m_fixture->find<NodesPage>("nodesView").setFilter("name:" + m_fixture->peer());
+        m_fixture->find<NodesPage>("nodesView").setFilter("name:" + m_fixture->peer().escaped());
         const QTemporaryDir directory;
         const QString path = directory.filePath("peers.json");
         QTimer::singleShot(0, m_fixture->window.get(), [&] {
@@ -169,7 +169,7 @@ private Q_SLOTS:
         QVERIFY(file.open(QIODevice::ReadOnly));
         const QJsonArray rows = QJsonDocument::fromJson(file.readAll()).array();
         QCOMPARE(rows.size(), 1);
-        QCOMPARE(rows[0].toObject()["node"].toString(), m_fixture->peer());
+        QCOMPARE(rows[0].toObject()["node"].toString(), m_fixture->peer().escaped());
         // The next export starts in the same directory.
         QString folder;
         QString name;
@@ -238,7 +238,7 @@ private Q_SLOTS:
         auto& table = m_fixture->find<NodeTableView>("nodeTable");
         auto& nodes = m_fixture->bridge->nodes();
         const auto nameAt = [&](int row) {
-            return nodes.index(row, 0).data(NodeTableModel::NodeNameRole).toString();
+            return nodes.index(row, 0).data(NodeTableModel::NodeNameRole).value<NodeName>();
         };
         m_fixture->window->selectNode(nameAt(0));
         m_fixture->action("actionNextNode").trigger();

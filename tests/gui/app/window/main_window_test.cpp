@@ -59,7 +59,7 @@ private Q_SLOTS:
         QVERIFY(table.isVisible());
         QCOMPARE(table.model()->rowCount(), kDemoMembers);
         QVERIFY(window().windowTitle().contains("Demo"));
-        QCOMPARE(table.selectedNode(), QString());
+        QCOMPARE(table.selectedNode(), std::nullopt);
         window().selectNode("db-1");
         for (int number = 0; number < SideBar::ViewCount; ++number) {
             window().showView(number);

@@ -40,7 +40,7 @@ class PageTablesTest : public QObject {
     qsizetype visibleRowCount() {
         return pages().currentTablePage()->exportRows(TablePage::RowScope::Visible).count;
     }
-    QStringList selectedNodes() { return pages().currentTablePage()->selectedNodes(); }
+    NodeNames selectedNodes() { return pages().currentTablePage()->selectedNodes(); }
     void addLink(const std::string& from, const std::string& to) {
         poller::LinkProbed probed;
         probed.from = from;
@@ -125,15 +125,14 @@ private Q_SLOTS:
         m_fixture->window->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_fixture->window.get(), kTimeoutMs));
         for (const std::string& raw : names) {
-            const QString name = TextFormat::nodeName(raw);
-            QCOMPARE(TextFormat::unescapeNodeName(name), raw);
+            const NodeName name(raw);
             show(SideBar::Events);
-            setFilter(makeFilterTerm("node", ":", name));
+            setFilter(makeFilterTerm("node", ":", name.escaped()));
             QCOMPARE(visibleRowCount(), 1);
             pages().events().table().selectRow(0);
             QTest::keyClick(&pages().events().table(), Qt::Key_Return);
             show(SideBar::Nodes);
-            QCOMPARE(selectedNodes(), QStringList{name});
+            QCOMPARE(selectedNodes(), NodeNames{name});
             QCOMPARE(m_fixture->bridge->nodes().record(name)->memberStatus->name(), raw);
         }
     }
@@ -144,28 +143,28 @@ private Q_SLOTS:
         pages().events().table().selectRow(2);
         setFilter("!node:a");
         QCOMPARE(pages().events().table().currentIndex().row(), 1);
-        QCOMPARE(selectedNodes(), QStringList{"c"});
+        QCOMPARE(selectedNodes(), NodeNames{"c"});
 
         show(SideBar::Nodes);
         pages().nodes().table().selectRow(1);
         setFilter("!node:b");
-        QCOMPARE(selectedNodes(), QStringList());
+        QCOMPARE(selectedNodes(), NodeNames());
         setFilter({});
-        QCOMPARE(selectedNodes(), QStringList{"b"});
+        QCOMPARE(selectedNodes(), NodeNames{"b"});
     }
 
     void hiddenMatrixKeepsItsSelection() {
         addLink("m", "\xff");
         deliver(m_events);
         show(SideBar::Connectivity);
-        pages().connectivity().selectPair("m", "\\xff");
+        pages().connectivity().selectPair("m", "\xff");
         show(SideBar::Nodes);
         m_fixture->bridge->connectivity().beginMeasurement(7);
         addLink("a", "\\xff");
         deliver(m_events);
-        QCOMPARE(pages().connectivity().rowContext().members, (QStringList{"m", "\\xff"}));
+        QCOMPARE(pages().connectivity().rowContext().members, (NodeNames{"m", "\xff"}));
         deliver(m_events.commandResult(7, /*ok=*/true, "done"));
-        QCOMPARE(pages().connectivity().rowContext().members, QStringList());
+        QCOMPARE(pages().connectivity().rowContext().members, NodeNames());
     }
 };
 

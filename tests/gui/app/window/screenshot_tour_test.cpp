@@ -70,7 +70,7 @@ private Q_SLOTS:
         const QString summary = ScreenshotTour::summary(*fixture.bridge);
         QVERIFY(summary.contains("scope at 10.0.2.1:7946"));
         QVERIFY(summary.contains("6 alive, 0 suspect, 0 dead, 0 left"));
-        QVERIFY(summary.contains(fixture.peer()));
+        QVERIFY(summary.contains(fixture.peer().escaped()));
     }
 };
 

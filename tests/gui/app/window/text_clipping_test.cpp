@@ -175,7 +175,7 @@ class TextClippingTest : public QObject {
         bridge.console().add(ConsoleModel::Failure, QStringLiteral("Unknown node: missing"));
         Q_EMIT bridge.started();
         processEvents();
-        window().selectNode(QString::fromStdString(nodeName(3)));
+        window().selectNode(NodeName(nodeName(3)));
     }
 
     void checkDialog(const QString& context, const std::function<void()>& open) {

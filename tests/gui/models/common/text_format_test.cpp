@@ -80,36 +80,6 @@ private Q_SLOTS:
                  QStringLiteral("role=db zone=a"));
     }
 
-    void nodeNamesAreUniqueAndReversible() {
-        const std::vector<std::string> names{"web-1",
-                                             "nöde",
-                                             "\xff",
-                                             "\xfe",
-                                             "a\xff",
-                                             "\\xff",
-                                             "\\x5cxff",
-                                             "back\\slash",
-                                             "two\nlines",
-                                             "\xef\xbb\xbf"
-                                             "bom",
-                                             "bom",
-                                             "\xe2\x80\xae"
-                                             "rtl",
-                                             "",
-                                             "\xef\xbf\xbd"};
-        QSet<QString> displayed;
-        for (const std::string& name : names) {
-            const QString text = TextFormat::nodeName(name);
-            QVERIFY2(!displayed.contains(text), qPrintable(text));
-            displayed.insert(text);
-            QCOMPARE(TextFormat::unescapeNodeName(text), name);
-            QCOMPARE(swimscope::gui::translatePhrase(swimscope::base::verbatim(name)), text);
-        }
-        QCOMPARE(TextFormat::nodeName("a\xff"), QStringLiteral("a\\xff"));
-        QCOMPARE(TextFormat::nodeName("nöde"), QString::fromUtf8("nöde"));
-        QCOMPARE(TextFormat::unescapeNodeName(QStringLiteral("ends \\x")), std::string("ends \\x"));
-    }
-
     void escapesMarkupInToolTips() {
         QCOMPARE(TextFormat::toolTip("5 < 6 & 7"), QStringLiteral("5 < 6 & 7"));
         for (const char* text : {"<b>bold</b>", "x <img src='http://10.0.0.1/'>\nnext"}) {

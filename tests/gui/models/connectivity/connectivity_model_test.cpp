@@ -43,7 +43,7 @@ private Q_SLOTS:
         model.apply(events.take());
         QCOMPARE(changed.count(), 1);
         QCOMPARE(model.nodeCount(), 2);
-        QCOMPARE(model.nodeNameAt(0), QStringLiteral("a"));
+        QCOMPARE(model.nodeNameAt(0), NodeName("a"));
         QCOMPARE(model.indexOf("b"), 1);
         QCOMPARE(model.indexOf("nobody"), -1);
         QCOMPARE(model.link(1, 0)->rtt.value(), 4ms);
@@ -66,11 +66,11 @@ private Q_SLOTS:
         model.apply(events.take());
         QCOMPARE(model.anomalies().size(), std::size_t{3});
         QCOMPARE(model.anomalies()[0].kind, LinkAnomaly::OneWay);
-        QCOMPARE(model.anomalies()[0].from, QStringLiteral("c"));
-        QCOMPARE(model.anomalies()[0].to, QStringLiteral("d"));
+        QCOMPARE(model.anomalies()[0].from, NodeName("c"));
+        QCOMPARE(model.anomalies()[0].to, NodeName("d"));
         QCOMPARE(model.anomalies()[1].kind, LinkAnomaly::Unreachable);
         QCOMPARE(model.anomalies()[2].kind, LinkAnomaly::AsymmetricRtt);
-        QCOMPARE(model.anomalies()[2].from, QStringLiteral("a"));
+        QCOMPARE(model.anomalies()[2].from, NodeName("a"));
     }
 
     void processingDelayIsNotAnAnomaly() {

@@ -17,7 +17,7 @@ using namespace swimscope::gui::test;
 class NodeExportTest : public QObject {
     Q_OBJECT
 
-    static QJsonObject exported(const NodeTableModel& model, const QString& name) {
+    static QJsonObject exported(const NodeTableModel& model, const NodeName& name) {
         const ExportTable table = exportNodes(model, {model.findRow(name)});
         return QJsonDocument::fromJson(toJson(table).toUtf8()).array().at(0).toObject();
     }

@@ -18,7 +18,7 @@ class NodeFilterTest : public QObject {
     /// three observers agree on its state.
     static NodeRecord makeDatabaseNode() {
         NodeRecord record;
-        record.name = QStringLiteral("db-3");
+        record.name = "db-3";
         record.address = QStringLiteral("10.0.3.7:7946");
         record.verdict = {swimscope::diagnosis::Verdict::Suspect};
         record.incarnation = 14;
@@ -32,7 +32,7 @@ class NodeFilterTest : public QObject {
         status.observerCount = 3;
         status.lossRate = 0.5;
         record.memberStatus.emplace(swimscope::wire::Identity::create({}), status);
-        record.addSuspecter({QStringLiteral("web-1"), Suspecter::Source::MemberList, false});
+        record.addSuspecter({"web-1", Suspecter::Source::MemberList, false});
         return record;
     }
 

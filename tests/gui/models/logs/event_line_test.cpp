@@ -27,7 +27,7 @@ class EventLineTest : public QObject {
             return std::holds_alternative<events::StatusUpdated>(record.event) ||
                    std::holds_alternative<swimscope::diagnosis::SuspectedNode>(record.event);
         });
-        const auto result = makeEventLine(records.back(), QStringLiteral("me"));
+        const auto result = makeEventLine(records.back(), "me");
         if (!result) {
             return QStringLiteral("no line");
         }
@@ -144,7 +144,7 @@ private Q_SLOTS:
     void assignsSeverities() {
         const base::Endpoint other{base::IpAddress::v4(10, 0, 0, 9), 7946};
         const auto severity = [](EventBuilder events) {
-            return makeEventLine(events.take().front(), QStringLiteral("me"))->severity;
+            return makeEventLine(events.take().front(), "me")->severity;
         };
         QCOMPARE(severity(EventBuilder().addSwimEvent(swim::NodeNameConflict{member("a"), other})),
                  EventLogModel::Severity::Error);

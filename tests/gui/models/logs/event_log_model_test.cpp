@@ -52,7 +52,7 @@ private Q_SLOTS:
         const QModelIndex cell = m_model->index(0, EventLogModel::Detail);
         QCOMPARE(cell.data(EventLogModel::SeverityRole).toInt(),
                  int(EventLogModel::Severity::Warning));
-        QCOMPARE(cell.data(EventLogModel::MembersRole).toString(), QStringLiteral("a"));
+        QCOMPARE(cell.data(EventLogModel::MembersRole).value<NodeNames>(), NodeNames{"a"});
         QCOMPARE(cell.data(EventLogModel::TimeRole).value<swimscope::base::WallTime>(),
                  kStart + 250ms);
         QCOMPARE(cell.data(EventLogModel::StateRole).toInt(), int(swim::State::Dead));
@@ -104,8 +104,8 @@ private Q_SLOTS:
             const QString tip = m_model->index(0, column).data(Qt::ToolTipRole).toString();
             QVERIFY2(!tip.contains("<img") && !tip.contains("<b>"), qPrintable(tip));
         }
-        QCOMPARE(m_model->index(1, 0).data(EventLogModel::MembersRole).toString(),
-                 QStringLiteral("\\xff"));
+        QCOMPARE(m_model->index(1, 0).data(EventLogModel::MembersRole).value<NodeNames>(),
+                 NodeNames{"\xff"});
     }
 
     void attributesLocalProbes() {
@@ -207,8 +207,8 @@ private Q_SLOTS:
         applyEvents(events.joined("c").add(split));
         const QModelIndex cell = m_model->index(1, EventLogModel::Node);
         QCOMPARE(cell.data().toString(), QStringLiteral("db-1, db-2"));
-        QCOMPARE(cell.data(EventLogModel::MembersRole).toStringList(),
-                 (QStringList{"db-1", "db-2"}));
+        QCOMPARE(cell.data(EventLogModel::MembersRole).value<NodeNames>(),
+                 (NodeNames{"db-1", "db-2"}));
         m_model->setFilter(cell.data(EventLogModel::FilterRole).toString());
         QCOMPARE(log(), QStringList{"finding db-1, db-2"});
         m_model->setFilter("node:db-2");

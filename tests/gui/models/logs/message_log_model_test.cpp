@@ -280,7 +280,7 @@ private Q_SLOTS:
             QCOMPARE(rows(*m_model, {Log::Preview, Log::Result}),
                      (QStringList{"deploy 2 of 3 sent; c failed", "between –"}));
             QCOMPARE(m_model->message(0).at, events.now());
-            QCOMPARE(m_model->message(0).content.nodes, (QStringList{"a", "b", "c"}));
+            QCOMPARE(m_model->message(0).content.nodes, (NodeNames{"a", "b", "c"}));
             QVERIFY(m_model->message(0).nodeResults["c"].text.english() == "connection refused");
         }
     }

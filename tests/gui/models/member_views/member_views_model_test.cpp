@@ -22,7 +22,7 @@ class MemberViewsModelTest : public QObject {
     static QStringList rowNames(const MemberViewsModel& model) {
         QStringList names;
         for (int row = 0; row < model.rowCount(); ++row) {
-            names << model.snapshot().rowName(row);
+            names << model.snapshot().rowName(row).escaped();
         }
         return names;
     }
@@ -42,7 +42,7 @@ private Q_SLOTS:
                               MemberViewBuilder("b").add("a").add("b", wire::NodeState::Alive, 5)});
         applyAndRefresh(model, events);
         QCOMPARE(rowNames(model), QStringList({"b", "a"}));
-        QCOMPARE(model.snapshot().columnName(0), QStringLiteral("a"));
+        QCOMPARE(model.snapshot().columnName(0), NodeName("a"));
         const auto cell = model.snapshot().cell(0, 0);
         QCOMPARE(cell.state, wire::NodeState::Suspect);
         QCOMPARE(cell.incarnation, 4u);
@@ -96,7 +96,7 @@ private Q_SLOTS:
         applyAndRefresh(model, events);
         const ViewCellDetails details =
             model.cellDetails(model.findRow("b"), model.snapshot().findColumn("a"));
-        QCOMPARE(details.firstReport.value().reporter, QStringLiteral("a"));
+        QCOMPARE(details.firstReport.value().reporter, NodeName("a"));
         QCOMPARE(details.firstReport.value().at, noticed);
         QCOMPARE(details.since, noticed);
         QVERIFY(details.selfReported && details.selfReported->state == wire::NodeState::Alive);

@@ -16,8 +16,8 @@ private Q_SLOTS:
 
     void explainsRefutation() {
         ViewCellDetails details;
-        details.observer = QStringLiteral("cache-4");
-        details.node = QStringLiteral("edge-3");
+        details.observer = "cache-4";
+        details.node = "edge-3";
         QVERIFY(
             MemberViewsText::stateExplanation(details).contains("cache-4 does not list edge-3"));
         details.cell.listed = true;
@@ -38,7 +38,7 @@ private Q_SLOTS:
     void describesFirstReporter() {
         ViewCellDetails details;
         QCOMPARE(MemberViewsText::describeFirstReport(details), QString());
-        details.firstReport = ViewCellDetails::FirstReport{QStringLiteral("db-1")};
+        details.firstReport = ViewCellDetails::FirstReport{"db-1"};
         QVERIFY(MemberViewsText::describeFirstReport(details).startsWith("db-1 at "));
         QVERIFY(MemberViewsText::describeFirstReport(details).endsWith("(via push/pull)"));
         details.firstReport->viaGossip = true;

@@ -7,6 +7,8 @@
 #include "tests/gui/support/times.h"
 
 using swimscope::gui::MemberState;
+using swimscope::gui::NodeName;
+using swimscope::gui::NodeNames;
 using swimscope::gui::NodeRecord;
 using swimscope::gui::NodeStore;
 using swimscope::gui::ReportedStateRow;
@@ -31,9 +33,7 @@ class NodeStoreTest : public QObject {
             m_store.apply(report);
         }
     }
-    const NodeRecord& node(const char* name) {
-        return m_store.at(m_store.find(QString::fromLatin1(name)));
-    }
+    const NodeRecord& node(const NodeName& name) { return m_store.at(m_store.find(name)); }
 
 private Q_SLOTS:
     void init() { m_store.clear(); }
@@ -54,9 +54,9 @@ private Q_SLOTS:
         EventBuilder events;
         applyEvents(events.joined("\xff").joined("\xfe").suspected("\xfe", "\xff"));
         QCOMPARE(m_store.size(), 2);
-        QCOMPARE(node("\\xff").state(), MemberState::Alive);
-        QCOMPARE(node("\\xfe").state(), MemberState::Suspect);
-        QCOMPARE(node("\\xfe").suspecterNames(), QStringList{"\\xff"});
+        QCOMPARE(node("\xff").state(), MemberState::Alive);
+        QCOMPARE(node("\xfe").state(), MemberState::Suspect);
+        QCOMPARE(node("\xfe").suspecterNames(), NodeNames{"\xff"});
     }
 
     void identifiesLocalNodeAfterItsJoinEvent() {
@@ -113,18 +113,18 @@ private Q_SLOTS:
         EventBuilder events;
         applyEvents(events.joined("web-1").after(1000).suspected("web-1", "db-1", 5000));
         QCOMPARE(node("web-1").state(), MemberState::Suspect);
-        QCOMPARE(node("web-1").suspecterNames(), QStringList{"db-1"});
+        QCOMPARE(node("web-1").suspecterNames(), NodeNames{"db-1"});
         QCOMPARE(node("web-1").suspicionDeadline.value(), kStart + 6000ms);
 
         applyEvents(
             events.after(1000).confirmed("web-1", "db-2", 2000).confirmed("web-1", "db-2", 1500));
-        QCOMPARE(node("web-1").suspecterNames(), (QStringList{"db-1", "db-2"}));
+        QCOMPARE(node("web-1").suspecterNames(), (NodeNames{"db-1", "db-2"}));
         QCOMPARE(node("web-1").suspicionDeadline.value(), kStart + 3500ms);
         QCOMPARE(node("web-1").since, kStart + 1000ms);
 
         applyEvents(events.after(1500).died("web-1"));
         QCOMPARE(node("web-1").state(), MemberState::Dead);
-        QCOMPARE(node("web-1").suspecterNames(), (QStringList{"db-1", "db-2"}));
+        QCOMPARE(node("web-1").suspecterNames(), (NodeNames{"db-1", "db-2"}));
         QVERIFY(node("web-1").suspectedBy.front().declaredDead);
         QVERIFY(!node("web-1").suspicionDeadline);
         QCOMPARE(node("web-1").history.size(), std::size_t(3));
@@ -145,7 +145,7 @@ private Q_SLOTS:
         EventBuilder events;
         applyEvents(events.started("me").joined("me").joined("web-1").suspected("web-1", "db-1"));
         applyEvents(events.confirmed("web-1", "me"));
-        QCOMPARE(node("web-1").suspecterNames(), (QStringList{"me", "db-1"}));
+        QCOMPARE(node("web-1").suspecterNames(), (NodeNames{"me", "db-1"}));
         QCOMPARE(node("web-1").suspectedBy[0].source, Suspecter::Source::Direct);
         QCOMPARE(node("web-1").suspectedBy[1].source, Suspecter::Source::Gossip);
     }
@@ -225,8 +225,8 @@ private Q_SLOTS:
         applyEvents(events.joined("a").joined("b").joined("c").reaped("b").reaped("a"));
         QCOMPARE(m_store.remove({false, true, false}), (std::vector<int>{0, -1, 1}));
         QCOMPARE(m_store.remove({true, false}), (std::vector<int>{-1, 0}));
-        QCOMPARE(m_store.find(QStringLiteral("c")), 0);
-        QCOMPARE(m_store.find(QStringLiteral("a")), -1);
+        QCOMPARE(m_store.find("c"), 0);
+        QCOMPARE(m_store.find("a"), -1);
     }
 
     void appliesVerdictAndAgreement() {
@@ -240,7 +240,7 @@ private Q_SLOTS:
         QCOMPARE(node("x").state(), MemberState::Disputed);
         QCOMPARE(node("x").agreeingCount(), 2);
         QCOMPARE(node("x").observerCount(), 3);
-        QCOMPARE(node("x").suspecterNames(), (QStringList{"b", "c"}));
+        QCOMPARE(node("x").suspecterNames(), (NodeNames{"b", "c"}));
         QVERIFY(node("x").suspectedBy[0].declaredDead && node("x").isPolled);
         applyEvents(addPollRound(events.after(500), {MemberViewBuilder("a").add("a").add("b")}));
         QCOMPARE(node("x").state(), MemberState::Dead);
@@ -353,11 +353,11 @@ private Q_SLOTS:
             "x",
             {{"d", 1, diagnosis::SuspicionSource::Direct, true, "d", {}},
              {"b", 1, diagnosis::SuspicionSource::Relayed, false, "a", {}}}}));
-        QCOMPARE(node("x").suspecterNames(), (QStringList{"d", "b"}));
+        QCOMPARE(node("x").suspecterNames(), (NodeNames{"d", "b"}));
         QVERIFY(node("x").suspectedBy[0].declaredDead);
         QCOMPARE(node("x").suspectedBy[1].source, Suspecter::Source::Gossip);
         applyEvents(events.add(diagnosis::SuspectedNode{"x", {}}));
-        QCOMPARE(node("x").suspecterNames(), QStringList{"b"});
+        QCOMPARE(node("x").suspecterNames(), NodeNames{"b"});
     }
 
     void listsReportedStates() {
@@ -368,7 +368,7 @@ private Q_SLOTS:
                                  {MemberViewBuilder("c").add("x", wire::NodeState::Suspect)}));
         const std::vector<ReportedStateRow> entries = m_store.reportedStates("x");
         QCOMPARE(entries.size(), std::size_t{3});
-        QCOMPARE(entries[0].observer, QStringLiteral("c"));
+        QCOMPARE(entries[0].observer, NodeName("c"));
         QVERIFY(entries[0].differsFromMajority && !entries[1].differsFromMajority);
         QCOMPARE(entries[0].since, kStart + 500ms);
         QVERIFY(m_store.reportedStates("nobody").empty());

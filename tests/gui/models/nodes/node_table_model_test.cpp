@@ -71,7 +71,7 @@ private Q_SLOTS:
         EventBuilder events;
         applyEvents(events.joined("a").joined("b").probeAcked("b", 1));
         QCOMPARE(changed.count(), 2);
-        QCOMPARE(changed.at(1).at(0).toString(), QStringLiteral("b"));
+        QCOMPARE(changed.at(1).at(0).value<NodeName>(), NodeName("b"));
     }
 
     void pingsRepaintOnlyTheirColumnsOnTheNextTick() {
@@ -310,7 +310,7 @@ private Q_SLOTS:
     void listsNamesInOrderAndClears() {
         EventBuilder events;
         applyEvents(events.joined("n10").joined("n9"));
-        QCOMPARE(m_model->nodeNames(), (QStringList{"n9", "n10"}));
+        QCOMPARE(m_model->nodeNames(), (NodeNames{"n9", "n10"}));
         m_model->clear();
         QCOMPARE(m_model->rowCount(), 0);
         QCOMPARE(m_model->totalCount(), 0);
@@ -332,7 +332,7 @@ private Q_SLOTS:
         QVERIFY(layouts.count() <= 1);
         QCOMPARE(changed.count(), 1);
         for (int i = 0; i < 10000; ++i) {
-            QCOMPARE(m_model->findRow("node-" + QString::number(i)), i);
+            QCOMPARE(m_model->findRow(NodeName("node-" + std::to_string(i))), i);
         }
         for (int i = 0; i < 10000; ++i) {
             events.probeAcked("node-" + std::to_string(i), i % 13);

@@ -16,7 +16,7 @@ class NodeTextTest : public QObject {
 
     static NodeRecord makeWebNode() {
         NodeRecord record;
-        record.name = QStringLiteral("web-07");
+        record.name = "web-07";
         record.address = QStringLiteral("10.0.1.17:7946");
         record.incarnation = 14;
         record.since = unixTime(1000ms);
@@ -172,7 +172,7 @@ private Q_SLOTS:
 
     void escapesMarkupInToolTips() {
         NodeRecord record = makeWebNode();
-        record.name = QStringLiteral("<img src=x>");
+        record.name = "<img src=x>";
         record.tags = {{"<b>role</b>", "db"}};
         for (int column = 0; column < NodeTableModel::ColumnCount; ++column) {
             const QString tip =

@@ -43,7 +43,7 @@ class ReportedStateModelTest : public QObject {
     static QStringList names(const std::vector<ReportedStateRow>& entries) {
         QStringList all;
         for (const ReportedStateRow& entry : entries) {
-            all << entry.observer;
+            all << entry.observer.escaped();
         }
         return all;
     }
@@ -51,8 +51,8 @@ class ReportedStateModelTest : public QObject {
 private Q_SLOTS:
     void sortsDissentersFirst() {
         NodeRecord record;
-        record.name = QStringLiteral("x");
-        record.addSuspecter({QStringLiteral("c"), Suspecter::Source::SecondHand, false});
+        record.name = "x";
+        record.addSuspecter({"c", Suspecter::Source::SecondHand, false});
         const auto entries = collect({PolledView::make("a", wire::NodeState::Alive, 4, 1),
                                       PolledView::make("b", wire::NodeState::Suspect, 4, 9),
                                       PolledView::make("c", wire::NodeState::Suspect, 4, 5),
@@ -77,7 +77,7 @@ private Q_SLOTS:
                                       {MemberViewBuilder("e")},
                                       PolledView::make("f", wire::NodeState::Alive, 4, 1)},
                                      NodeRecord());
-        QCOMPARE(entries[0].observer, QStringLiteral("f"));
+        QCOMPARE(entries[0].observer, NodeName("f"));
         QVERIFY(entries[0].differsFromMajority);
         QCOMPARE(
             std::count_if(entries.begin(), entries.end(),
@@ -115,8 +115,8 @@ private Q_SLOTS:
         QAbstractItemModelTester tester(&model,
                                         QAbstractItemModelTester::FailureReportingMode::QtTest);
         NodeRecord record;
-        record.name = QStringLiteral("x");
-        record.addSuspecter({QStringLiteral("b"), Suspecter::Source::Direct, false});
+        record.name = "x";
+        record.addSuspecter({"b", Suspecter::Source::Direct, false});
         const auto entries = collect({PolledView::make("a", wire::NodeState::Alive, 4, 1),
                                       PolledView::make("c", wire::NodeState::Alive, 4, 1),
                                       PolledView::make("b", wire::NodeState::Suspect, 4, 2)},
@@ -125,7 +125,7 @@ private Q_SLOTS:
         QCOMPARE(model.rowCount(), 3);
         QCOMPARE(model.disagreeingCount(), 1);
         const QModelIndex first = model.index(0);
-        QCOMPARE(first.data(ReportedStateModel::ObserverRole).toString(), QStringLiteral("b"));
+        QCOMPARE(first.data(ReportedStateModel::ObserverRole).value<NodeName>(), NodeName("b"));
         QCOMPARE(first.data(ReportedStateModel::StateTextRole).toString(),
                  QStringLiteral("suspect (4)"));
         QCOMPARE(first.data(ReportedStateModel::RemarkRole).toString(), QStringLiteral("direct"));

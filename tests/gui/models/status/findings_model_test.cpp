@@ -40,7 +40,7 @@ private Q_SLOTS:
                  QStringLiteral("Warning"));
         QCOMPARE(text.data(FindingsModel::SinceRole).value<swimscope::base::WallTime>(), kStart);
         QCOMPARE(text.data(FindingsModel::UntilRole), QVariant());
-        QCOMPARE(text.data(FindingsModel::NodesRole).toStringList(), QStringList({"g"}));
+        QCOMPARE(text.data(FindingsModel::NodesRole).value<NodeNames>(), NodeNames({"g"}));
         QCOMPARE(text.data(FindingsModel::EvidenceRole).toStringList().size(), 2);
         QVERIFY(text.data(Qt::AccessibleTextRole).toString().startsWith("Warning · Active"));
         QCOMPARE(model.countBySeverity(diagnosis::Severity::Warning), 1);

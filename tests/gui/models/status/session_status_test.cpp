@@ -216,7 +216,7 @@ private Q_SLOTS:
         EventBuilder events;
         status.apply(events.add(started).take());
         QCOMPARE(status.phase(), Phase::Joined);
-        QCOMPARE(status.nodeName(), QStringLiteral("me-2"));
+        QCOMPARE(status.nodeName(), NodeName("me-2"));
         QCOMPARE(status.address(), QStringLiteral("127.0.0.1:7946"));
         QCOMPARE(status.cluster().application, QStringLiteral("serf"));
         QCOMPARE(status.cluster().label, QStringLiteral("eu"));

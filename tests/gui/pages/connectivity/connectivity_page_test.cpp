@@ -93,7 +93,7 @@ private Q_SLOTS:
         QCOMPARE(view.findChild<QLabel*>("linkPair")->text(), QStringLiteral("b to a"));
         QCOMPARE(view.findChild<QLabel*>("linkReverse")->text(), QStringLiteral("reachable"));
         QCOMPARE(view.findChild<QLabel*>("linksProgress")->text(), QStringLiteral("3 of 6 pairs"));
-        QCOMPARE(view.rowContext().members, (QStringList{"b", "a"}));
+        QCOMPARE(view.rowContext().members, (NodeNames{"b", "a"}));
         QCOMPARE(view.exportRows(TablePage::RowScope::Selected).count, 1);
         QCOMPARE(view.exportRows(TablePage::RowScope::Visible).count, 3);
         QCOMPARE(findUnnamedWidgets(view).join('\n'), QString());

@@ -124,7 +124,7 @@ private Q_SLOTS:
         QSignalSpy selected(m_view.get(), &EventsPage::nodeActivated);
         table().setCurrentIndex(m_model->index(1, 0));
         Q_EMIT table().doubleClicked(table().currentIndex());
-        QCOMPARE(selected.at(0).at(0).toString(), QStringLiteral("node-1"));
+        QCOMPARE(selected.at(0).at(0).value<std::optional<NodeName>>(), NodeName("node-1"));
     }
 
     void doubleClickOnFindingOpensFindings() {

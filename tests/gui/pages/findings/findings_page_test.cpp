@@ -52,8 +52,8 @@ private Q_SLOTS:
         view.select(1);
         QSignalSpy requested(&view, &FindingsPage::nodeRequested);
         find<QPushButton>(view, "findingShow").click();
-        QCOMPARE(requested.at(0).at(0).toString(), QStringLiteral("h"));
-        QCOMPARE(view.rowContext().members.value(0), QStringLiteral("h"));
+        QCOMPARE(requested.at(0).at(0).value<NodeName>(), NodeName("h"));
+        QCOMPARE(view.rowContext().members.value(0), NodeName("h"));
         QVERIFY(toJson(view.exportRows(TablePage::RowScope::Selected)).contains("\"warning\""));
         QCOMPARE(view.exportRows(TablePage::RowScope::Visible).count, 2);
         // The selection must survive the arrival of another finding.
@@ -125,7 +125,7 @@ private Q_SLOTS:
         QVERIFY(button.isVisible());
         QSignalSpy requested(&view, &FindingsPage::acknowledgeRequested);
         button.click();
-        QCOMPARE(requested.at(0).at(0).toStringList(), QStringList{model.keyAt(0).value()});
+        QCOMPARE(requested.at(0).at(0).value<std::string>(), model.keyAt(0).value().toStdString());
         QVERIFY(requested.at(0).at(1).toBool());
         model.apply(builder
                         .add(events::StatusUpdated{
@@ -145,13 +145,13 @@ private Q_SLOTS:
         FindingsPage view(model);
         EventBuilder builder;
         model.apply(builder.add(events::StatusUpdated{StatusBuilder().dead("g").dead("h")}).take());
-        QString requestedName;
-        connect(&view, &FindingsPage::nodeRequested, this, [&](const QString& name) {
+        NodeName requestedName;
+        connect(&view, &FindingsPage::nodeRequested, this, [&](const NodeName& name) {
             view.select(1);
             requestedName = name;
         });
         find<QPushButton>(view, "findingShow").click();
-        QCOMPARE(requestedName, QStringLiteral("g"));
+        QCOMPARE(requestedName, NodeName("g"));
     }
 
     void resolvedFindingKeepsItsSeverityGlyph() {

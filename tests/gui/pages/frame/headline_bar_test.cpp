@@ -103,7 +103,8 @@ private Q_SLOTS:
         QSignalSpy pressed(m_bar, &QAbstractButton::clicked);
         QSignalSpy requested(m_bar, &HeadlineBar::acknowledgeRequested);
         QTest::mouseClick(m_bar->findChild<QPushButton*>("headlineAcknowledge"), Qt::LeftButton);
-        QCOMPARE(requested.at(0).at(0).toStringList(), QStringList{m_model.keyAt(0).value()});
+        QCOMPARE(requested.at(0).at(0).value<std::string>(),
+                 m_model.keyAt(0).value().toStdString());
         QCOMPARE(pressed.count(), 0);
     }
 

@@ -28,15 +28,15 @@ private Q_SLOTS:
 
     void showsCellDetails() {
         ViewCellDetails facts;
-        facts.observer = QStringLiteral("a");
-        facts.node = QStringLiteral("b");
+        facts.observer = "a";
+        facts.node = "b";
         facts.cell.listed = true;
         facts.cell.state = wire::NodeState::Suspect;
         facts.cell.incarnation = 3;
         facts.observers = 3;
         facts.agreeing = 2;
-        facts.firstReport = ViewCellDetails::FirstReport{QStringLiteral("c")};
-        facts.suspectedBy = QStringList{"c", "a"};
+        facts.firstReport = ViewCellDetails::FirstReport{"c"};
+        facts.suspectedBy = NodeNames{"c", "a"};
         CellDetailsPanel panel;
         panel.show();
         panel.setDetails(facts, unixTime(1000ms));

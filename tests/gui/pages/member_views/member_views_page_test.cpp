@@ -84,7 +84,7 @@ private Q_SLOTS:
         QVERIFY(find<QLabel>("viewMeaning").text().contains("will refute"));
         QSignalSpy requested(m_view.get(), &MemberViewsPage::nodeRequested);
         find<QPushButton>("viewShowNode").click();
-        QCOMPARE(requested.at(0).at(0).toString(), QStringLiteral("d"));
+        QCOMPARE(requested.at(0).at(0).value<NodeName>(), NodeName("d"));
     }
 
     void ticksSafelyWhileHidden() {
@@ -102,7 +102,7 @@ private Q_SLOTS:
         applyViews(partitionedCluster());
         QVERIFY(m_view->rowContext().members.isEmpty());
         m_view->selectNode("d");
-        QCOMPARE(m_view->rowContext().members, (QStringList{"d", "a"}));
+        QCOMPARE(m_view->rowContext().members, (NodeNames{"d", "a"}));
         QCOMPARE(m_view->exportRows(TablePage::RowScope::Selected).count, 5);
         QCOMPARE(m_view->exportRows(TablePage::RowScope::Visible).count, 30);
         find<QCheckBox>("disagreementsOnly").click();

@@ -111,7 +111,7 @@ private Q_SLOTS:
         pressCtrlEnter();
         QCOMPARE(sent.count(), 1);
         const auto message = first(sent);
-        QCOMPARE(message.nodes, QStringList{"web-1"});
+        QCOMPARE(message.nodes, NodeNames{"web-1"});
         QCOMPARE(message.payload, QByteArray("hello"));
         QCOMPARE(message.delivery, Delivery::Reliable);
         QVERIFY(message.isText);
@@ -163,7 +163,7 @@ private Q_SLOTS:
         editor().setPlainText("x");
         selectBroadcast();
         sendButton().click();
-        QCOMPARE(first(sent).nodes, QStringList());
+        QCOMPARE(first(sent).nodes, NodeNames());
         QCOMPARE(first(sent).delivery, Delivery::Broadcast);
         QVERIFY(text("payloadVerdict").contains("neither delivery nor uniqueness"));
         QVERIFY(!recipients().isEnabled());
@@ -273,9 +273,9 @@ private Q_SLOTS:
 
     void combinesNamesAndFilters() {
         m_composer->setNodes({"db-1", "db-10", "web-1", "web-2"});
-        m_composer->setNodeMatcher([](const NodeFilter& filter, const QString& name) {
+        m_composer->setNodeMatcher([](const NodeFilter& filter, const NodeName& name) {
             NodeRecord record;
-            record.tags = {{"role", name.section('-', 0, 0).toStdString()}};
+            record.tags = {{"role", name.escaped().section('-', 0, 0).toStdString()}};
             return filter.matches(record, {});
         });
         editor().setPlainText("x");
@@ -286,16 +286,16 @@ private Q_SLOTS:
         QVERIFY(m_composer->validationError().contains("No node matches"));
         recipients().setText("tag.role:web");
         pressCtrlEnter();
-        QCOMPARE(first(sent).nodes, (QStringList{"db-1", "web-1", "web-2"}));
+        QCOMPARE(first(sent).nodes, (NodeNames{"db-1", "web-1", "web-2"}));
         recipients().clear();
         QTest::keyClick(&recipients(), Qt::Key_Backspace);
         QCOMPARE(m_composer->validationError(), "Enter a recipient.");
     }
 
     void limitsTheNumberOfRecipients() {
-        QStringList names;
+        NodeNames names;
         for (int i = 0; i <= MessageDraft::kMaxRecipients; ++i) {
-            names << QString::number(i);
+            names << NodeName(std::to_string(i));
         }
         m_composer->setNodes(names);
         m_composer->setMessage({{}, "x"});
@@ -312,7 +312,7 @@ private Q_SLOTS:
         QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);
         pressCtrlEnter();
         QCOMPARE(first(sent).delivery, Delivery::Query);
-        QCOMPARE(first(sent).nodes, QStringList());
+        QCOMPARE(first(sent).nodes, NodeNames());
     }
 
     void sendsFileAndKeepsTypedText() {

@@ -62,8 +62,9 @@ private Q_SLOTS:
                                               MemberViewBuilder("b").add("x").add("y")})
                            .take());
         const auto bar = [&](const char* name) {
-            return countPixels(cell(m_model->findRow(name), NodeTableModel::Agreement, 78),
-                               theme().suspectFill);
+            return countPixels(
+                cell(m_model->findRow(NodeName(name)), NodeTableModel::Agreement, 78),
+                theme().suspectFill);
         };
         QCOMPARE(bar("x"), 0);
         QVERIFY(bar("y") > 10);
@@ -86,7 +87,7 @@ private Q_SLOTS:
 
     void deadAndAliveDifferInGrayscale() {
         const auto gray = [&](const char* name) {
-            return cell(m_model->findRow(name), NodeTableModel::StateColumn, 26)
+            return cell(m_model->findRow(NodeName(name)), NodeTableModel::StateColumn, 26)
                 .convertToFormat(QImage::Format_Grayscale8);
         };
         QVERIFY(gray("web-1") != gray("web-2"));

@@ -131,7 +131,9 @@ private Q_SLOTS:
         QSignalSpy requested(m_view.get(), &NodeDetailsView::memberViewRequested);
         list->setCurrentIndex(list->model()->index(0, 0));
         QTest::keyClick(list, Qt::Key_Return);
-        QCOMPARE(requested.takeFirst(), (QVariantList{QStringLiteral("x"), QStringLiteral("c")}));
+        const QVariantList arguments = requested.takeFirst();
+        QCOMPARE(arguments.at(0).value<NodeName>(), "x");
+        QCOMPARE(arguments.at(1).value<std::optional<NodeName>>(), "c");
     }
 
     void omitsAgreementForReapedNode() {

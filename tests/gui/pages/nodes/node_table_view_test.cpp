@@ -77,7 +77,7 @@ private Q_SLOTS:
         applyEvents(builder.joined(name, 1, std::string(200, 'x')));
         m_view->resize(1000, 300);
         const QModelIndex cell =
-            m_model->index(m_model->findRow(name.c_str()), NodeTableModel::Name);
+            m_model->index(m_model->findRow(NodeName(name)), NodeTableModel::Name);
         QTRY_VERIFY(m_view->columnWidth(NodeTableModel::Name) >=
                     m_view->sizeHintForIndex(cell).width());
         QTRY_COMPARE(m_view->horizontalHeader()->length(), m_view->viewport()->width());
@@ -164,7 +164,7 @@ private Q_SLOTS:
     }
 
     void clearsSelectionWhenRowIsRemoved() {
-        m_view->selectNode(QStringLiteral("b"));
+        m_view->selectNode("b");
         QSignalSpy selected(m_view.get(), &NodeTableView::nodeSelected);
         m_model->setFilter("name:a | name:c");
         QCOMPARE(m_model->rowCount(), 2);
@@ -236,11 +236,11 @@ private Q_SLOTS:
         QSignalSpy selected(m_view.get(), &NodeTableView::nodeSelected);
         m_view->setCurrentIndex(m_model->index(m_model->findRow("c"), 0));
         QCOMPARE(selected.count(), 1);
-        QCOMPARE(m_view->selectedNode(), QStringLiteral("c"));
+        QCOMPARE(m_view->selectedNode(), NodeName("c"));
         EventBuilder builder;
         applyEvents(builder.suspected("c", "a"));
         QCOMPARE(m_model->findRow("c"), 0);
-        QCOMPARE(m_view->selectedNode(), QStringLiteral("c"));
+        QCOMPARE(m_view->selectedNode(), NodeName("c"));
         QCOMPARE(m_view->selectionModel()->selectedRows().at(0).row(), 0);
         QCOMPARE(selected.count(), 1);
     }
@@ -250,13 +250,13 @@ private Q_SLOTS:
         m_view->selectNode("a");
         QTest::keyClick(m_view.get(), Qt::Key_Return);
         QCOMPARE(details.count(), 1);
-        QCOMPARE(details.at(0).at(0).toString(), QStringLiteral("a"));
+        QCOMPARE(details.at(0).at(0).value<std::optional<NodeName>>(), NodeName("a"));
     }
 
     void arrowKeysMoveSelection() {
         m_view->selectNode("a");
         QTest::keyClick(m_view.get(), Qt::Key_Down);
-        QCOMPARE(m_view->selectedNode(), QStringLiteral("b"));
+        QCOMPARE(m_view->selectedNode(), NodeName("b"));
     }
 
     void sortsByAClickedHeader() {

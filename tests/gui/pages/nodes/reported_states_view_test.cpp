@@ -21,7 +21,7 @@ class ReportedStatesViewTest : public QObject {
         std::vector<ReportedStateRow> all;
         for (int i = 0; i < count; ++i) {
             ReportedStateRow report;
-            report.observer = QStringLiteral("db-%1").arg(i);
+            report.observer = NodeName("db-" + std::to_string(i));
             report.listed = true;
             report.state = i == 0 ? wire::NodeState::Suspect : wire::NodeState::Alive;
             report.differsFromMajority = i == 0;
@@ -61,12 +61,12 @@ private Q_SLOTS:
         auto* view = list.findChild<QListView*>("reportedByList");
         const QRect second = view->visualRect(view->model()->index(1, 0));
         QTest::mouseClick(view->viewport(), Qt::LeftButton, {}, second.center());
-        QCOMPARE(selected.takeFirst().at(0).toString(), QStringLiteral("db-1"));
+        QCOMPARE(selected.takeFirst().at(0).value<std::optional<NodeName>>(), NodeName("db-1"));
         view->setCurrentIndex(view->model()->index(2, 0));
         QTest::keyClick(view, Qt::Key_Return);
-        QCOMPARE(selected.takeFirst().at(0).toString(), QStringLiteral("db-2"));
+        QCOMPARE(selected.takeFirst().at(0).value<std::optional<NodeName>>(), NodeName("db-2"));
         list.findChild<QPushButton*>("reportedByAll")->click();
-        QCOMPARE(selected.takeFirst().at(0).toString(), QString());
+        QCOMPARE(selected.takeFirst().at(0).value<std::optional<NodeName>>(), std::nullopt);
     }
 
     void paintsItsRows() {

@@ -131,11 +131,11 @@ private Q_SLOTS:
         QSignalSpy selected(timeline(), &OverviewTimeline::nodeSelected);
         QSignalSpy activated(timeline(), &OverviewTimeline::nodeActivated);
         QTest::mouseClick(timeline(), Qt::LeftButton, {}, lanePosition("a2", 300));
-        QCOMPARE(selected.at(0).at(0).toString(), "a2");
+        QCOMPARE(selected.at(0).at(0).value<NodeName>(), "a2");
         QVERIFY(at(299) < m_history->cursor() && m_history->cursor() < at(301));
         QCOMPARE(activated.count(), 0);
         QTest::mouseClick(timeline(), Qt::LeftButton, {}, {40, lanePosition("a2", 0).y()});
-        QCOMPARE(activated.at(0).at(0).toString(), "a2");
+        QCOMPARE(activated.at(0).at(0).value<NodeName>(), "a2");
     }
 
     void worksByKeyboard() {
@@ -154,7 +154,7 @@ private Q_SLOTS:
         QTest::keyClick(timeline(), Qt::Key_Right);
         QCOMPARE(m_history->cursor(), at(200));
         QTest::keyClick(timeline(), Qt::Key_Return);
-        QCOMPARE(node.at(0).at(0).toString(), "a2");
+        QCOMPARE(node.at(0).at(0).value<NodeName>(), "a2");
         QTest::keyClick(timeline(), Qt::Key_Up);
         QTest::keyClick(timeline(), Qt::Key_Space);
         QCOMPARE(scene().findItem("node a2"), -1);
