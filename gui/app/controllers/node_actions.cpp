@@ -75,7 +75,7 @@ NodeActions::NodeActions(SessionBridge& bridge, WindowMenus& menus, const Window
     m_copyAddress =
         menus.createAction({"actionCopyNodeAddress", tr("Copy &address"), "", "copy"}, [this] {
             if (const NodeRecord* node = m_bridge.nodes().record(target())) {
-                QGuiApplication::clipboard()->setText(node->address);
+                QGuiApplication::clipboard()->setText(node->addressText());
             }
         });
     m_ping = menus.add(Section::Node, {"actionPing", tr("P&ing node"), "", "send"},
@@ -136,8 +136,8 @@ void NodeActions::updateActions() {
     const QString noNode =
         firstReason({reasonIf(!name, tr("No node is selected")),
                      reasonIf(node == nullptr, tr("This node is not listed on the Nodes page"))});
-    const QString noAddress =
-        reasonIf(node != nullptr && node->address.isEmpty(), tr("The node's address is unknown"));
+    const QString noAddress = reasonIf(node != nullptr && node->addressText().isEmpty(),
+                                       tr("The node's address is unknown"));
     const QString noPeer = firstReason(
         {noSession, noNode,
          reasonIf(node != nullptr && node->isLocal, tr("Not available for the local node"))});
@@ -208,15 +208,15 @@ void NodeActions::addAcknowledgeActions(QMenu& menu, const NodeNames& names) {
         NodeNames nodes = names;
         nodes.removeIf([this, acknowledge](const NodeName& name) {
             const NodeRecord* node = m_bridge.nodes().record(name);
-            const bool isDead = node != nullptr && node->memberStatus &&
-                                node->memberStatus->verdict() == diagnosis::Verdict::Dead;
-            return !isDead || node->isAcknowledged() == acknowledge;
+            const bool isDead =
+                node != nullptr && node->status.verdict() == diagnosis::Verdict::Dead;
+            return !isDead || node->status.isAcknowledged() == acknowledge;
         });
         if (nodes.isEmpty()) {
             continue;
         }
         const bool isOnlyInHistory = std::ranges::all_of(nodes, [this](const NodeName& name) {
-            return m_bridge.nodes().record(name)->isOnlyInHistory();
+            return m_bridge.nodes().record(name)->status.isOnlyInHistory();
         });
         const QString label = isOnlyInHistory ? tr("F&orget") : tr("Ackn&owledge");
         QAction* action = menu.addAction(
@@ -239,7 +239,7 @@ void NodeActions::ping(const NodeName& name) {
 
 void NodeActions::fetchMemberList(const NodeName& name) {
     if (const NodeRecord* node = m_bridge.nodes().record(name)) {
-        m_fetchCommand = m_bridge.submit(poller::FetchMembers{node->address.toStdString()});
+        m_fetchCommand = m_bridge.submit(poller::FetchMembers{node->addressText().toStdString()});
         m_navigator.showReportedState(name, name);
     }
 }
@@ -251,8 +251,8 @@ void NodeActions::editMetadata() {
         return;
     }
     m_metadataCommand = 0;
-    m_dialog =
-        new MetadataDialog(local->meta, status.rawPayloadLimits().broadcastIsUserEvent, &m_window);
+    m_dialog = new MetadataDialog(base::toBytes(local->meta()),
+                                  status.rawPayloadLimits().broadcastIsUserEvent, &m_window);
     m_dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(m_dialog, &MetadataDialog::applyRequested, this, &NodeActions::applyMetadata);
     m_dialog->open();

@@ -27,10 +27,10 @@ namespace swimscope::gui {
 namespace {
 
 diagnosis::Recipient findRecipient(const NodeRecord& record, const diagnosis::Product& cluster) {
-    const bool hasRole = record.memberStatus && !app_protocols::isSwimscope(record.meta);
+    const bool hasRole = !app_protocols::isSwimscope(record.meta());
     return diagnosis::findRecipient(
-        products::all(), cluster, record.name.wireBytes(),
-        hasRole ? *record.memberStatus->role() : products::all().describeMember(record.meta));
+        products::all(), cluster, record.name().wireBytes(),
+        hasRole ? *record.status.role() : products::all().describeMember(record.meta()));
 }
 
 }  // namespace

@@ -66,9 +66,9 @@ QString formatMembers(const NodeTableModel& nodes) {
         text += QStringLiteral(
                     "  %1 %2 %3 incarnation %4  rtt min %5 median %6 peak %7 ms, %8 samples, loss "
                     "%9 %\n")
-                    .arg(name.escaped().leftJustified(16), record->address.leftJustified(22),
+                    .arg(name.escaped().leftJustified(16), record->addressText().leftJustified(22),
                          QString::fromLatin1(memberStateName(record->state())).leftJustified(8))
-                    .arg(record->incarnation)
+                    .arg(record->status.incarnation())
                     .arg(formatMilliseconds(rtt.min), formatMilliseconds(rtt.median),
                          formatMilliseconds(rtt.peak))
                     .arg(rtt.samples)

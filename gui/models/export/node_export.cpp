@@ -13,23 +13,19 @@ namespace {
 /// because there may be tens of thousands of nodes. Derived values are computed later, on the
 /// thread that writes the table.
 struct NodeExportRow {
-    NodeName name;
+    diagnosis::MemberStatus status;
     QString address;
     diagnosis::NodeVerdict verdict;
     base::WallTime since{};
-    bool isStartTimeEstimated = false;
-    std::optional<diagnosis::MemberStatus> memberStatus;
     NodeNames suspectedBy;
     std::optional<base::Duration> rtt;
     std::optional<double> loss;
     std::optional<base::WallTime> lastSeen;
     std::optional<base::WallTime> reapedAt;
-    std::uint32_t incarnation = 0;
-    QString status;
-    base::Bytes meta;
+    QString serfStatus;
     /// Texts of the columns that have a NodeColumn::exportName.
     QStringList texts;
-    /// Parsed from `meta` when the row is written.
+    /// Parsed from the metadata when the row is written.
     app_protocols::Tags tags = {};
 };
 
@@ -42,29 +38,26 @@ NodeExportRow makeNodeExportRow(const NodeRecord& node, base::WallTime now) {
             texts << column.text(node, now);
         }
     }
-    return {node.name,
-            node.address,
+    return {node.status,
+            node.addressText(),
             node.verdict,
             node.since,
-            node.isStartTimeEstimated,
-            node.memberStatus,
             node.suspecterNames(),
             displayedRtt(node),
             displayedLoss(node),
             node.lastSeen,
             node.reapedAt,
-            node.incarnation,
-            node.serfStatus,
-            node.meta,
+            node.serfStatusText(),
             texts};
 }
 
 /// Creates a field for an observer count. The cell is empty if no observer has responded.
 NodeField makeCountField(const char* name, std::uint32_t diagnosis::NodeEvaluation::* count) {
     return {name, [count](const NodeExportRow& node) {
-                return node.memberStatus && node.memberStatus->observerCount() > 0
-                           ? QVariant((*node.memberStatus->evaluation()).*count)
-                           : QVariant();
+                if (node.status.observerCount() == 0) {
+                    return QVariant();
+                }
+                return QVariant((*node.status.evaluation()).*count);
             }};
 }
 
@@ -78,18 +71,19 @@ QVariant makeTagsCell(const app_protocols::Tags& tags) {
 
 /// Returns the node's metadata unless it consists of tags.
 base::BytesView nonTagMetadata(const NodeExportRow& node) {
-    return node.tags.empty() ? app_protocols::displayableMeta(node.meta) : base::BytesView();
+    return node.tags.empty() ? app_protocols::displayableMeta(node.status.identity()->meta())
+                             : base::BytesView();
 }
 
 std::vector<NodeField> nodeFields() {
     std::vector<NodeField> fields{
-        {"node", [](const NodeExportRow& n) { return n.name.escaped(); }},
+        {"node", [](const NodeExportRow& n) { return TextFormat::escapeName(n.status.name()); }},
         {"address", [](const NodeExportRow& n) { return makeTextCell(n.address); }},
         {"verdict", [](const NodeExportRow& n) { return memberStateName(n.verdict.state()); }},
         {"state", [](const NodeExportRow& n) { return verdictName(n.verdict.verdict); }},
         {"indirect", [](const NodeExportRow& n) { return n.verdict.indirect; }},
         {"since", [](const NodeExportRow& n) { return makeTimeCell(n.since); }},
-        {"sinceBefore", [](const NodeExportRow& n) { return n.isStartTimeEstimated; }},
+        {"sinceBefore", [](const NodeExportRow& n) { return n.status.isStartTimeEstimated(); }},
         makeCountField("agree", &diagnosis::NodeEvaluation::agreeingObserverCount),
         makeCountField("observers", &diagnosis::NodeEvaluation::observerCount),
         {"suspectedBy", [](const NodeExportRow& n) { return escapeAll(n.suspectedBy); }},
@@ -97,17 +91,12 @@ std::vector<NodeField> nodeFields() {
         {"lossPercent", [](const NodeExportRow& n) { return makeNumberCell(n.loss); }},
         {"lastSeen", [](const NodeExportRow& n) { return makeTimeCell(n.lastSeen); }},
         {"reapedAt", [](const NodeExportRow& n) { return makeTimeCell(n.reapedAt); }},
-        {"flaps",
-         [](const NodeExportRow& n) {
-             return n.memberStatus ? QVariant(n.memberStatus->flapCount()) : QVariant();
-         }},
-        {"incarnation", [](const NodeExportRow& n) { return n.incarnation; }},
-        {"status", [](const NodeExportRow& n) { return makeTextCell(n.status); }},
+        {"flaps", [](const NodeExportRow& n) { return n.status.flapCount(); }},
+        {"incarnation", [](const NodeExportRow& n) { return n.status.incarnation(); }},
+        {"status", [](const NodeExportRow& n) { return makeTextCell(n.serfStatus); }},
         {"product",
          [](const NodeExportRow& n) {
-             return n.memberStatus ? makeTextCell(TextFormat::escapeForDisplay(
-                                         n.memberStatus->role()->product))
-                                   : QVariant();
+             return makeTextCell(TextFormat::escapeForDisplay(n.status.role()->product));
          }},
     };
     qsizetype at = 0;
@@ -120,10 +109,7 @@ std::vector<NodeField> nodeFields() {
     }
     const std::vector<NodeField> metadata{
         {"tags", [](const NodeExportRow& n) { return makeTagsCell(n.tags); }},
-        {"ring",
-         [](const NodeExportRow& n) {
-             return n.memberStatus ? makeTagsCell(n.memberStatus->productTags()) : QVariant();
-         }},
+        {"ring", [](const NodeExportRow& n) { return makeTagsCell(n.status.productTags()); }},
         {"meta", [](const NodeExportRow& n) { return makePrintableCell(nonTagMetadata(n)); }},
         {"metaHex", [](const NodeExportRow& n) { return makeHexCell(nonTagMetadata(n)); }},
     };
@@ -144,7 +130,7 @@ ExportTable exportNodes(const NodeTableModel& model, const QList<int>& rows) {
     return makeExportTable(QStringLiteral("nodes"), nodeFields(), rows.size(),
                            [nodes](qsizetype at) {
                                NodeExportRow node = (*nodes)[static_cast<std::size_t>(at)];
-                               node.tags = app_protocols::readTags(node.meta);
+                               node.tags = app_protocols::readTags(node.status.identity()->meta());
                                return node;
                            });
 }

@@ -25,11 +25,11 @@ QStringList stateKeywords() {
 }
 
 bool matchesNodeText(const FilterTerm& term, const NodeRecord& node) {
-    if (term.matchesText(node.name.escaped()) || term.matchesText(node.address)) {
+    if (term.matchesText(node.name().escaped()) || term.matchesText(node.addressText())) {
         return true;
     }
     const bool matchesState =
-        term.matchesText(stateText(node)) || term.matchesText(node.serfStatus);
+        term.matchesText(stateText(node)) || term.matchesText(node.serfStatusText());
     return matchesState || term.matchesText(node.pod) || term.matchesText(tagsText(node));
 }
 
@@ -45,9 +45,9 @@ bool matchesNode(const FilterTerm& term, const NodeRecord& node, base::WallTime 
         case NodeTableModel::SuspectedBy:
             return term.matchesAny(escapeAll(node.suspecterNames()));
         case SerfStatusField:
-            return term.matchesText(node.serfStatus);
+            return term.matchesText(node.serfStatusText());
         case MetaField:
-            return term.matchesText(TextFormat::metadata(node.meta, 2000));
+            return term.matchesText(TextFormat::metadata(node.meta(), 2000));
         case ZoneField:
         case TagField:
             return term.matchesText(tagValueText(

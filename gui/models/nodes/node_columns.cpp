@@ -47,7 +47,7 @@ QString lossText(const Node& node, base::WallTime) {
 }
 
 QString agreementText(const Node& node, base::WallTime) {
-    if (node.isOnlyInHistory()) {
+    if (node.status.isOnlyInHistory()) {
         return NodeColumns::tr("history", "source of a node's state");
     }
     return node.observerCount() > 0 ? NodeColumns::tr("%1/%2", "agreeing nodes / responding nodes")
@@ -93,12 +93,12 @@ QString lastSeenToolTip(const Node& node, base::WallTime) {
 /// Formats the time that the node has spent in its state. If the state may have begun earlier, the
 /// text starts with ">", which fits the narrow column. The tool tip explains the sign.
 QString ageText(const Node& node, base::WallTime now) {
-    return (node.isStartTimeEstimated ? QStringLiteral("> ") : QString()) +
+    return (node.status.isStartTimeEstimated() ? QStringLiteral("> ") : QString()) +
            TextFormat::duration(timeBetween(node.since, now));
 }
 
 QString ageToolTip(const Node& node, base::WallTime) {
-    return (node.isStartTimeEstimated
+    return (node.status.isStartTimeEstimated()
                 ? NodeColumns::tr(
                       "The node was already in this state when Swimscope first observed it (%1)")
                 : NodeColumns::tr("Since %1"))
@@ -106,23 +106,22 @@ QString ageToolTip(const Node& node, base::WallTime) {
 }
 
 int flapCount(const Node& node) {
-    return node.memberStatus ? static_cast<int>(node.memberStatus->flapCount()) : 0;
+    return static_cast<int>(node.status.flapCount());
 }
 
 bool isProductNode(const Node& node) {
-    return node.memberStatus && node.memberStatus->role()->isAgent;
+    return node.status.role()->isAgent;
 }
 
 bool hasSegment(const Node& node) {
-    return isProductNode(node) && !node.memberStatus->role()->segment.empty();
+    return isProductNode(node) && !node.status.role()->segment.empty();
 }
 
 /// Returns a field as a command such as `consul members` would show it, or an empty string if the
 /// node's metadata lacks the field.
 template <std::string app_protocols::MemberRole::* Part>
 QString roleText(const Node& node, base::WallTime) {
-    return node.memberStatus ? TextFormat::escapeForDisplay((*node.memberStatus->role()).*Part)
-                             : QString();
+    return TextFormat::escapeForDisplay((*node.status.role()).*Part);
 }
 
 QString makeEqualsTerm(const char* field, const QString& value) {
@@ -165,19 +164,19 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
          }},
     {.column = Model::Name,
      .title = [] { return NodeColumns::tr("Name"); },
-     .text = [](const Node& node, base::WallTime) { return node.name.escaped(); },
+     .text = [](const Node& node, base::WallTime) { return node.name().escaped(); },
      .field = "name"},
     {.column = Model::Pod,
      .title = [] { return NodeColumns::tr("Pod"); },
      .hasData =
-         [](const Node& node) { return !node.pod.isEmpty() && node.pod != node.name.escaped(); },
+         [](const Node& node) { return !node.pod.isEmpty() && node.pod != node.name().escaped(); },
      .exportName = "pod",
      .text = [](const Node& node, base::WallTime) { return node.pod; },
      .field = "pod"},
     {.column = Model::Address,
      .title = [] { return NodeColumns::tr("Address"); },
      .changeFlag = NodeStore::Address,
-     .text = [](const Node& node, base::WallTime) { return node.address; },
+     .text = [](const Node& node, base::WallTime) { return node.addressText(); },
      .field = "address"},
     {.column = Model::Type,
      .title = [] { return NodeColumns::tr("Type"); },
@@ -336,14 +335,15 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
      .text =
          [](const Node& node, base::WallTime) {
              // The incarnation is unknown until a member list has the node.
-             return node.incarnation == 0 ? QString() : TextFormat::number(node.incarnation);
+             return node.status.incarnation() == 0 ? QString()
+                                                   : TextFormat::number(node.status.incarnation());
          },
      .number = [](const Node& node,
-                  base::WallTime) { return std::optional<double>(node.incarnation); },
+                  base::WallTime) { return std::optional<double>(node.status.incarnation()); },
      .field = "inc",
      .filter =
          [](const Node& node, base::WallTime) {
-             return makeEqualsTerm("inc", QString::number(node.incarnation));
+             return makeEqualsTerm("inc", QString::number(node.status.incarnation()));
          }},
     {.column = Model::Tags,
      .title = [] { return NodeColumns::tr("Tags"); },
@@ -395,7 +395,7 @@ QVariant nodeCellData(const NodeRecord& record, int column, int role, base::Wall
         case NodeTableModel::StateRole:
             return static_cast<int>(record.state());
         case NodeTableModel::NodeNameRole:
-            return QVariant::fromValue(record.name);
+            return QVariant::fromValue(record.name());
         default:
             return {};
     }

@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/app_protocols/display_tags.h"
+#include "gui/models/common/text_format.h"
+
 namespace swimscope::gui {
 
 namespace {
@@ -32,6 +35,36 @@ RttSummary summarizeRtt(const std::vector<RttSample>& samples) {
     return summary;
 }
 
+bool hasKnownAddress(const diagnosis::MemberStatus& status) {
+    return status.wasEverListed() || !status.address().ip.empty();
+}
+
+NodeRecord::NodeRecord(diagnosis::MemberStatus initialStatus)
+    : status(std::move(initialStatus)), verdict(status.nodeVerdict()) {
+    updateTags();
+}
+
+QString NodeRecord::addressText() const {
+    if (!hasKnownAddress(status)) {
+        return {};
+    }
+    return TextFormat::escapeForDisplay(status.address().toString());
+}
+
+QString NodeRecord::serfStatusText() const {
+    const auto serfStatus = status.serfStatus();
+    return serfStatus ? QString::fromLatin1(serfStatusName(*serfStatus)) : QString();
+}
+
+bool NodeRecord::isLeaving() const {
+    return status.serfStatus() == app_protocols::SerfStatus::Leaving;
+}
+
+bool NodeRecord::hasCurrentVerdict() const {
+    const bool hasLocalNodeLeft = isLocal && state() == MemberState::Left;
+    return !hasLocalNodeLeft || status.verdict() == diagnosis::Verdict::Left;
+}
+
 std::optional<base::Duration> NodeRecord::lastRtt() const {
     const auto found = std::find_if(rtt.rbegin(), rtt.rend(), isAnswered);
     if (found == rtt.rend()) {
@@ -47,10 +80,10 @@ std::optional<base::Duration> NodeRecord::currentRtt() const {
 }
 
 std::optional<double> NodeRecord::lossPercent() const {
-    if (!memberStatus || !memberStatus->lossRate()) {
+    if (!status.lossRate()) {
         return std::nullopt;
     }
-    return 100 * *memberStatus->lossRate();
+    return 100 * *status.lossRate();
 }
 
 std::optional<double> NodeRecord::agreementPercent() const {
@@ -68,26 +101,32 @@ NodeNames NodeRecord::suspecterNames() const {
     return names;
 }
 
+void NodeRecord::updateTags() {
+    tags = app_protocols::readDisplayTags(meta());
+    // Products such as Loki publish their properties in hash rings instead of node metadata.
+    tags.insert(status.productTags()->begin(), status.productTags()->end());
+}
+
 void NodeRecord::addSuspecter(Suspecter suspecter) {
-    const auto existing =
-        std::find_if(suspectedBy.begin(), suspectedBy.end(),
-                     [&](const Suspecter& other) { return other.name == suspecter.name; });
-    if (existing != suspectedBy.end() && existing->source <= suspecter.source) {
-        // A dead entry in a member list does not turn a suspect message into a dead message.
-        if (suspecter.hasSentDeadMessage()) {
-            existing->declaredDead = true;
-        }
-        return;
-    }
+    const auto existing = std::ranges::find(suspectedBy, suspecter.name, &Suspecter::name);
     if (existing != suspectedBy.end()) {
-        suspecter.declaredDead = suspecter.declaredDead || existing->declaredDead;
+        const bool isMoreReliable = suspecter.source < existing->source;
+        if (!isMoreReliable) {
+            // A dead entry in a member list does not turn a suspect message into a dead message.
+            if (suspecter.hasSentDeadMessage()) {
+                existing->declaredDead = true;
+            }
+            return;
+        }
+        if (existing->declaredDead) {
+            suspecter.declaredDead = true;
+        }
         suspectedBy.erase(existing);
         --suspecterCount;
     }
     ++suspecterCount;
-    const auto position = std::upper_bound(
-        suspectedBy.begin(), suspectedBy.end(), suspecter.source,
-        [](Suspecter::Source source, const Suspecter& b) { return source < b.source; });
+    const auto position =
+        std::ranges::upper_bound(suspectedBy, suspecter.source, {}, &Suspecter::source);
     suspectedBy.insert(position, std::move(suspecter));
     if (suspectedBy.size() > kMaxSuspecters) {
         suspectedBy.pop_back();

@@ -1,7 +1,6 @@
 #pragma once
 
 #include <QString>
-#include <QVector>
 #include <optional>
 #include <vector>
 
@@ -63,24 +62,25 @@ struct RttSummary {
 };
 RttSummary summarizeRtt(const std::vector<RttSample>& samples);
 
-/// All data that the GUI has about one node. The record remains after the node dies or leaves.
+/// Returns false for a node of which only the name is known.
+bool hasKnownAddress(const diagnosis::MemberStatus& status);
+
+/// The engine's status of one node, and the data that the GUI adds. The record remains after the
+/// node dies or leaves.
 struct NodeRecord {
-    NodeName name;
-    QString address;
-    diagnosis::NodeVerdict verdict{diagnosis::Verdict::Alive};
-    bool isLocal = false;
-    std::uint32_t incarnation = 0;
-    /// Start of the current state. If the node was already in this
-    /// state when first seen, the actual start may be earlier.
+    explicit NodeRecord(diagnosis::MemberStatus initialStatus);
+
+    diagnosis::MemberStatus status;
+    /// The displayed verdict. When the local node leaves or rejoins, it changes ahead of `status`.
+    diagnosis::NodeVerdict verdict;
+    /// Start of `verdict`. If status.isStartTimeEstimated(), the actual start may be earlier.
     base::WallTime since{};
-    bool isStartTimeEstimated = false;
-    base::Bytes meta;
-    /// Tags or fields of `meta` (see app_protocols::readDisplayTags()). For products such as Loki,
+    bool isLocal = false;
+    /// Tags or fields of meta() (see app_protocols::readDisplayTags()). For products such as Loki,
     /// the tags also describe the node's membership in the product's hash rings.
     app_protocols::Tags tags;
     /// Payload of the latest UDP ack. Empty if there is none or it was not stored.
     base::Bytes ackPayload;
-    swim::Versions versions;
     /// Nodes that suspect this node or declared it dead, most reliable source first. At most
     /// kMaxSuspecters are stored.
     std::vector<Suspecter> suspectedBy;
@@ -89,21 +89,16 @@ struct NodeRecord {
     std::optional<base::WallTime> suspicionDeadline;
     /// Time of the last sign of life (an ack, a member list or a reverse probe).
     std::optional<base::WallTime> lastSeen;
-    /// Member status in a Serf cluster: alive, leaving, left or failed.
-    QString serfStatus;
     /// The node that has replaced this dead node.
     std::optional<NodeName> successor;
     /// The highest severity of the active findings that list the node as a culprit.
     diagnosis::Severity findingSeverity = diagnosis::Severity::Info;
     /// Name of the node's Kubernetes pod, or an empty string.
     QString pod;
-    /// The entry of the engine's cluster status from which the record was last updated.
-    std::optional<diagnosis::MemberStatus> memberStatus;
     /// True if the record comes from a session in Observe mode.
     bool isPolled = false;
     /// Time since which no member list contains the node.
     std::optional<base::WallTime> reapedAt;
-    bool isReapTimeEstimated = false;
     /// True if the node is no longer known. Its row is removed when the model applies the change.
     bool pendingRemoval = false;
     /// At most kMaxRttSamples, oldest first.
@@ -115,18 +110,26 @@ struct NodeRecord {
     static constexpr std::size_t kMaxRttSamples = 600;
     static constexpr std::size_t kMaxStateSpans = 200;
 
+    NodeName name() const { return NodeName(status.name()); }
+    /// The view is valid until `status` changes.
+    base::BytesView meta() const { return status.identity()->meta(); }
+    /// Returns an empty string if the address is unknown.
+    QString addressText() const;
+    /// Returns "alive", "leaving", "left" or "failed", or an empty string outside a Serf cluster.
+    QString serfStatusText() const;
+    /// Returns true if Serf reports a graceful leave in progress.
+    bool isLeaving() const;
+
     MemberState state() const { return verdict.state(); }
     /// agreeingCount() returns the number of responding observers that agree with the verdict.
     /// observerCount() returns the number of all responding observers. Both return 0 if there are
     /// no observers, or if the local node has just left and no poll has confirmed the leave yet.
     int agreeingCount() const {
-        return hasCurrentVerdict() ? static_cast<int>(memberStatus->agreeingObserverCount()) : 0;
+        return hasCurrentVerdict() ? static_cast<int>(status.agreeingObserverCount()) : 0;
     }
     int observerCount() const {
-        return hasCurrentVerdict() ? static_cast<int>(memberStatus->observerCount()) : 0;
+        return hasCurrentVerdict() ? static_cast<int>(status.observerCount()) : 0;
     }
-    bool isAcknowledged() const { return memberStatus && memberStatus->isAcknowledged(); }
-    bool isOnlyInHistory() const { return memberStatus && memberStatus->isOnlyInHistory(); }
     /// Returns true if some observers disagree with the verdict.
     bool hasDisagreement() const { return agreeingCount() < observerCount(); }
     /// Returns the percentage of observers (0-100) that report the displayed state, or nullopt if
@@ -135,13 +138,10 @@ struct NodeRecord {
     NodeNames suspecterNames() const;
     /// Returns true if the node appears only in the application's own membership data and has no
     /// memberlist entry.
-    bool isListedOnlyByApp() const { return memberStatus && !memberStatus->wasEverListed(); }
-    /// Returns true if `memberStatus` describes the displayed state. Just after the local node
-    /// leaves, `memberStatus` is out of date until a poll confirms the leave.
-    bool hasCurrentVerdict() const {
-        const bool justLeft = isLocal && state() == MemberState::Left;
-        return memberStatus && !(justLeft && memberStatus->verdict() != diagnosis::Verdict::Left);
-    }
+    bool isListedOnlyByApp() const { return !status.wasEverListed(); }
+    /// Returns true if `status` describes the displayed state. Just after the local node
+    /// leaves, `status` is out of date until a poll confirms the leave.
+    bool hasCurrentVerdict() const;
     /// Returns the round-trip time of the last successful ping.
     std::optional<base::Duration> lastRtt() const;
     /// Returns lastRtt(), or nullopt if the last three pings all timed out.
@@ -150,6 +150,8 @@ struct NodeRecord {
     /// samples.
     std::optional<double> lossPercent() const;
 
+    /// Rebuilds `tags` from `status`.
+    void updateTags();
     /// Adds or updates a suspecter, keeping its most reliable source. The list stays sorted by
     /// source.
     void addSuspecter(Suspecter suspecter);

@@ -5,7 +5,6 @@
 #include <span>
 #include <utility>
 
-#include "engine/app_protocols/display_tags.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "gui/models/common/event_access.h"
 #include "gui/models/common/text_format.h"
@@ -31,43 +30,56 @@ void updateLastSeen(NodeRecord& record, base::WallTime at) {
     record.lastSeen = std::max(record.lastSeen.value_or(at), at);
 }
 
-/// Copies the address, incarnation, versions and metadata. Returns the NodeStore::Field bits of
-/// those that changed.
-unsigned copyIdentity(NodeRecord& record, const diagnosis::MemberStatus& status) {
-    const wire::Identity& identity = *status.identity();
-    const QString address = !status.wasEverListed() && identity.address().ip.empty()
-                                ? QString()
-                                : TextFormat::escapeForDisplay(identity.address().toString());
-    const bool wasKnown = !record.address.isEmpty();
+/// Returns the NodeStore::Field bits for changes of the address, incarnation and metadata.
+unsigned compareIdentity(const diagnosis::MemberStatus& before,
+                         const diagnosis::MemberStatus& after) {
+    // The first identity that becomes known is not a change.
+    if (!hasKnownAddress(before)) {
+        return 0;
+    }
     unsigned changed = 0;
-    if (std::exchange(record.address, address) != address) {
+    if (before.address() != after.address()) {
         changed |= NodeStore::Address;
     }
-    if (std::exchange(record.incarnation, status.incarnation()) != status.incarnation()) {
+    if (before.incarnation() != after.incarnation()) {
         changed |= NodeStore::Incarnation;
     }
-    if (!base::equal(record.meta, identity.meta())) {
-        record.meta = base::toBytes(identity.meta());
+    if (!base::equal(before.identity()->meta(), after.identity()->meta())) {
         changed |= NodeStore::Metadata;
     }
-    record.versions = identity.versions();
-    return wasKnown ? changed : 0;
+    return changed;
 }
 
-/// Products such as Loki publish their properties in hash rings instead of node metadata, so ring
-/// data is merged into the tags.
-void updateTags(NodeRecord& record, const diagnosis::MemberStatus& status) {
-    record.tags = app_protocols::readDisplayTags(record.meta);
-    record.tags.insert(status.productTags()->begin(), status.productTags()->end());
+std::uint32_t countDissentingObservers(const diagnosis::MemberStatus& status) {
+    return status.observerCount() - status.agreeingObserverCount();
+}
+
+/// Describes the suspecter `name` according to its member list's entry for `member`.
+Suspecter makePolledSuspecter(const diagnosis::ViewMatrix& matrix,
+                              std::optional<std::size_t> member, const std::string& name) {
+    Suspecter suspecter{NodeName(name), Suspecter::Source::SecondHand};
+    const auto observer = matrix.findObserver(name);
+    if (!member || !observer) {
+        return suspecter;
+    }
+    if (const poller::ViewRow* row = matrix.row(*member, *observer)) {
+        suspecter.declaredDead = row->state == wire::NodeState::Dead;
+        if (suspecter.declaredDead || row->state == wire::NodeState::Suspect) {
+            suspecter.source = Suspecter::Source::MemberList;
+        }
+    }
+    return suspecter;
 }
 
 /// Returns true if `status` differs from the record of a polled node only in its response time.
 bool isOnlyNewResponse(const NodeRecord& record, const diagnosis::MemberStatus& status) {
-    if (!record.isPolled || !record.memberStatus || !status.lastResponseTime() ||
-        record.suspecterCount > 0 || record.memberStatus->identity() != status.identity()) {
+    if (!record.isPolled || record.suspecterCount > 0) {
         return false;
     }
-    diagnosis::NodeEvaluation previous = *record.memberStatus->evaluation();
+    if (!status.lastResponseTime() || record.status.identity() != status.identity()) {
+        return false;
+    }
+    diagnosis::NodeEvaluation previous = *record.status.evaluation();
     previous.lastResponse = status.lastResponseTime();
     return previous == *status.evaluation();
 }
@@ -86,9 +98,9 @@ void NodeStore::apply(const events::EventRecord& report) {
         m_hasLeft = false;
     } else if (const auto* state = eventAs<events::ConnectionState>(report)) {
         m_isRefused = state->kind == events::ConnectionState::Kind::Refused;
-        if (const int index = m_localName ? find(*m_localName) : -1; index >= 0) {
-            m_records[static_cast<std::size_t>(index)].isLocal = isLocalNode(at(index));
-            markTouched(index);
+        if (const std::optional<int> index = indexOfLocalName()) {
+            mutableAt(*index).isLocal = isLocalNode(at(*index));
+            markTouched(*index);
         }
     } else if (const auto* pinged = eventAs<poller::PingCompleted>(report)) {
         addSample(pinged->node, pinged->rtt, pinged->viaTcp ? nullptr : &pinged->payload);
@@ -105,13 +117,32 @@ NodeStore::Changes NodeStore::takeChanges() {
     return std::exchange(m_changes, {});
 }
 
+std::optional<int> NodeStore::indexOf(const NodeName& name) const {
+    const auto found = m_index.constFind(name);
+    if (found == m_index.constEnd()) {
+        return std::nullopt;
+    }
+    return *found;
+}
+
+const NodeRecord* NodeStore::find(const NodeName& name) const {
+    const std::optional<int> index = indexOf(name);
+    return index ? &at(*index) : nullptr;
+}
+
+std::optional<int> NodeStore::indexOfLocalName() const {
+    return m_localName ? indexOf(*m_localName) : std::nullopt;
+}
+
 const std::vector<int>& NodeStore::nameRanks() const {
     if (m_nameRanks.size() == m_records.size()) {
         return m_nameRanks;
     }
-    const auto before = [this](int a, int b) {
-        return compareNatural(at(a).name.escaped(), at(b).name.escaped()) < 0;
-    };
+    QStringList names;
+    for (const NodeRecord& record : m_records) {
+        names << record.name().escaped();
+    }
+    const auto before = [&names](int a, int b) { return compareNatural(names[a], names[b]) < 0; };
     // Records are only appended, so the existing records keep their relative order. Sort only the
     // new records and merge them in.
     std::vector<int> order(m_records.size());
@@ -136,8 +167,8 @@ std::vector<bool> NodeStore::pendingRemovalMask() const {
     return marked;
 }
 
-std::vector<int> NodeStore::remove(const std::vector<bool>& marked) {
-    std::vector<int> moved(m_records.size(), -1);
+std::vector<std::optional<int>> NodeStore::remove(const std::vector<bool>& marked) {
+    std::vector<std::optional<int>> moved(m_records.size());
     std::vector<NodeRecord> retained;
     m_index.clear();
     for (std::size_t i = 0; i < m_records.size(); ++i) {
@@ -145,13 +176,15 @@ std::vector<int> NodeStore::remove(const std::vector<bool>& marked) {
             continue;
         }
         moved[i] = static_cast<int>(retained.size());
-        m_index.insert(m_records[i].name, moved[i]);
+        m_index.insert(m_records[i].name(), *moved[i]);
         retained.push_back(std::move(m_records[i]));
     }
     m_records = std::move(retained);
     m_touchedFlags.assign(m_records.size(), false);
-    for (int& recordIndex : m_recordIndices) {
-        recordIndex = recordIndex < 0 ? recordIndex : moved[static_cast<std::size_t>(recordIndex)];
+    for (std::optional<int>& index : m_recordIndices) {
+        if (index) {
+            index = moved[static_cast<std::size_t>(*index)];
+        }
     }
     m_nameRanks.clear();
     m_changes = {};
@@ -171,8 +204,10 @@ void NodeStore::applyNodeEvent(const events::EventRecord& report) {
     };
     // A local node that has only started may still wait for the consent to join.
     const auto handleJoins = [this](std::span<const swim::Member> members) {
-        if (m_localName && std::ranges::find(members, m_localName->wireBytes(),
-                                             &swim::Member::name) != members.end()) {
+        const auto isLocal = [this](const swim::Member& member) {
+            return NodeName(member.name()) == m_localName;
+        };
+        if (std::ranges::any_of(members, isLocal)) {
             setLocalNodeLeft(false);
         }
     };
@@ -200,79 +235,111 @@ void NodeStore::applyNodeEvent(const events::EventRecord& report) {
         handleJoins(batch->members);
     } else if (const auto* left = eventAs<swim::NodeLeft>(report)) {
         setDeadline(left->member, std::nullopt);
-        if (isLocalName(NodeName(left->member.name()))) {
+        if (NodeName(left->member.name()) == m_localName) {
             setLocalNodeLeft(true);
         }
     }
 }
 
+void NodeStore::applyStatus(const events::StatusUpdated& event) {
+    const diagnosis::ClusterStatusRef before = std::exchange(m_status, event.status);
+    updateRecords(before.get());
+    updateSuccessors(before.get());
+    updateFindingMarks(before.get());
+    const bool hadPods = before && !before->podNames.empty();
+    if (hadPods || !m_status->podNames.empty()) {
+        updatePodNames();
+    }
+    updateConnectionLoss();
+}
+
 /// Compares the new status with the previous one in a single pass, which is possible because both
 /// member lists are sorted by name. An unchanged member is the same object in both lists, so a
 /// pointer comparison is enough to skip it.
-void NodeStore::applyStatus(const events::StatusUpdated& event) {
-    const diagnosis::ClusterStatusRef before = std::exchange(m_status, event.status);
-    const std::vector<int> recordIndices = std::exchange(m_recordIndices, {});
+void NodeStore::updateRecords(const diagnosis::ClusterStatus* before) {
+    const std::vector<std::optional<int>> oldIndices = std::exchange(m_recordIndices, {});
     m_recordIndices.reserve(m_status->members.size());
     std::size_t old = 0;
-    const auto dropUntil = [&](std::optional<std::string_view> name) {
-        while (old < recordIndices.size() && (!name || before->members[old].name() < *name)) {
-            if (const int index = recordIndices[old++]; index >= 0) {
-                m_records[static_cast<std::size_t>(index)].pendingRemoval = true;
-                m_changes.hasPendingRemovals = true;
-                markTouched(index);
-            }
+    const auto hasOld = [&] { return old < oldIndices.size(); };
+    const auto dropOld = [&] {
+        if (const std::optional<int> index = oldIndices[old]) {
+            markForRemoval(*index);
         }
+        ++old;
+    };
+    const auto keepOld = [&] {
+        m_recordIndices.push_back(oldIndices[old]);
+        ++old;
     };
     for (const diagnosis::MemberStatus& status : m_status->members) {
-        if (old < recordIndices.size() && before->members[old] == status) {
-            m_recordIndices.push_back(recordIndices[old++]);
+        if (hasOld() && before->members[old] == status) {
+            keepOld();
             continue;
         }
-        if (old < recordIndices.size() && recordIndices[old] >= 0 && !m_localName) {
-            // The next tick shows the time, so a poll does not repaint every row.
-            NodeRecord& record = m_records[static_cast<std::size_t>(recordIndices[old])];
+        if (hasOld() && oldIndices[old] && !m_localName) {
+            NodeRecord& record = mutableAt(*oldIndices[old]);
             if (isOnlyNewResponse(record, status)) {
-                record.memberStatus = status;
+                // The next tick shows the time, so a poll does not repaint every row.
+                record.status = status;
                 updateLastSeen(record, toWallTime(*status.lastResponseTime()));
                 m_changes.rttsChanged = true;
-                m_recordIndices.push_back(recordIndices[old++]);
+                keepOld();
                 continue;
             }
         }
-        dropUntil(status.name());
-        old += old < recordIndices.size() && before->members[old].name() == status.name() ? 1 : 0;
-        m_recordIndices.push_back(findOrCreate(status));
-        NodeRecord& record = m_records[static_cast<std::size_t>(m_recordIndices.back())];
-        // Only the local node's own events decide whether it is shown as left, because peers may
-        // still list it as left after it has rejoined.
-        const bool isLeft = m_hasLeft || status.verdict() == diagnosis::Verdict::Left;
-        if (!record.isLocal || !isLeft || !record.memberStatus) {
-            applyMemberStatus(record, status);
+        while (hasOld() && before->members[old].name() < status.name()) {
+            dropOld();
+        }
+        if (hasOld() && before->members[old].name() == status.name()) {
+            ++old;
+        }
+        m_recordIndices.push_back(updateRecord(status));
+    }
+    while (hasOld()) {
+        dropOld();
+    }
+}
+
+int NodeStore::updateRecord(const diagnosis::MemberStatus& status) {
+    const std::optional<int> index = indexOf(NodeName(status.name()));
+    if (!index) {
+        return addRecord(status);
+    }
+    NodeRecord& record = mutableAt(*index);
+    record.pendingRemoval = false;
+    markTouched(*index);
+    // Only the local node's own events decide whether it is shown as left, because peers may still
+    // list it as left after it has rejoined.
+    const bool isLeft = m_hasLeft || status.verdict() == diagnosis::Verdict::Left;
+    if (!record.isLocal || !isLeft) {
+        applyMemberStatus(record, status);
+    }
+    return *index;
+}
+
+void NodeStore::updateSuccessors(const diagnosis::ClusterStatus* before) {
+    if (before != nullptr && before->successors == m_status->successors) {
+        return;
+    }
+    for (int i = 0; i < size(); ++i) {
+        if (at(i).successor) {
+            mutableAt(i).successor.reset();
+            markTouched(i);
         }
     }
-    dropUntil(std::nullopt);
-    if (!before || before->successors != m_status->successors) {
-        for (int i = 0; i < size(); ++i) {
-            if (std::exchange(m_records[static_cast<std::size_t>(i)].successor, {})) {
-                markTouched(i);
-            }
-        }
-        for (const auto& [name, successor] : m_status->successors) {
-            if (NodeRecord* record = findForUpdate(name)) {
-                record->successor = NodeName(successor);
-            }
+    for (const auto& [name, successor] : m_status->successors) {
+        if (NodeRecord* record = findForUpdate(name)) {
+            record->successor = NodeName::fromOptionalField(successor);
         }
     }
-    updateFindingMarks(before.get());
-    if (!m_status->podNames.empty() || (before && !before->podNames.empty())) {
-        updatePodNames();
+}
+
+void NodeStore::updateConnectionLoss() {
+    const std::optional<base::Instant>& lostSince = m_status->connectionLostSince;
+    if (m_connectionLostSince.has_value() != lostSince.has_value()) {
+        m_changes.connectionChanged = true;
     }
-    m_changes.connectionChanged =
-        m_changes.connectionChanged ||
-        m_connectionLostSince.has_value() != m_status->connectionLostSince.has_value();
-    m_connectionLostSince = m_status->connectionLostSince
-                                ? std::optional(toWallTime(*m_status->connectionLostSince))
-                                : std::nullopt;
+    m_connectionLostSince = lostSince ? std::optional(toWallTime(*lostSince)) : std::nullopt;
 }
 
 void NodeStore::updateFindingMarks(const diagnosis::ClusterStatus* before) {
@@ -288,12 +355,14 @@ void NodeStore::updateFindingMarks(const diagnosis::ClusterStatus* before) {
         for (const std::string& name : finding.nodes) {
             diagnosis::Severity& severity =
                 severities.try_emplace(name, diagnosis::Severity::Info).first->second;
-            severity = finding.isAlarm() ? std::max(severity, finding.severity) : severity;
+            if (finding.isAlarm()) {
+                severity = std::max(severity, finding.severity);
+            }
         }
     }
     for (const auto& [name, severity] : severities) {
-        if (const int index = find(NodeName(name));
-            index >= 0 && at(index).findingSeverity != severity) {
+        const NodeRecord* record = find(NodeName(name));
+        if (record != nullptr && record->findingSeverity != severity) {
             findForUpdate(name)->findingSeverity = severity;
         }
     }
@@ -301,11 +370,12 @@ void NodeStore::updateFindingMarks(const diagnosis::ClusterStatus* before) {
 
 void NodeStore::updatePodNames() {
     for (int i = 0; i < size(); ++i) {
-        NodeRecord& record = m_records[static_cast<std::size_t>(i)];
-        const auto found = m_status->podNames.find(record.name.wireBytes());
+        NodeRecord& record = mutableAt(i);
+        const auto found = m_status->podNames.find(record.name().wireBytes());
         const QString pod =
             found == m_status->podNames.end() ? QString() : TextFormat::escapeName(found->second);
-        if (std::exchange(record.pod, pod) != pod) {
+        if (record.pod != pod) {
+            record.pod = pod;
             markTouched(i);
             m_changes.statesChanged = true;
         }
@@ -313,34 +383,29 @@ void NodeStore::updatePodNames() {
 }
 
 void NodeStore::applyMemberStatus(NodeRecord& record, const diagnosis::MemberStatus& status) {
-    const std::optional<diagnosis::MemberStatus> before =
-        std::exchange(record.memberStatus, status);
+    const diagnosis::MemberStatus before = std::exchange(record.status, status);
     record.isPolled = !m_localName;
     record.isLocal = isLocalNode(record);
-    const auto serfStatus = status.serfStatus();
-    record.serfStatus = serfStatus ? QString::fromLatin1(serfStatusName(*serfStatus)) : QString();
-    const bool hasNewProductTags = before && !(status.productTags() == before->productTags());
-    if (!before || hasNewProductTags || before->identity() != status.identity() ||
-        before->incarnation() != status.incarnation()) {
-        markChanged(record, copyIdentity(record, status) | (hasNewProductTags ? Metadata : 0u));
-        updateTags(record, status);
+    markChanged(record, compareIdentity(before, status));
+    if (before.productTags() != status.productTags()) {
+        markChanged(record, Metadata);
+        record.updateTags();
+    } else if (before.identity() != status.identity()) {
+        record.updateTags();
     }
-    m_changes.statesChanged =
-        m_changes.statesChanged || record.reapedAt.has_value() != status.reapedSince().has_value();
-    record.reapedAt =
-        status.reapedSince() ? std::optional(toWallTime(*status.reapedSince())) : std::nullopt;
-    record.isReapTimeEstimated = status.isReapTimeEstimated();
+    const std::optional<base::Instant>& reapedSince = status.reapedSince();
+    if (record.reapedAt.has_value() != reapedSince.has_value()) {
+        m_changes.statesChanged = true;
+    }
+    record.reapedAt = reapedSince ? std::optional(toWallTime(*reapedSince)) : std::nullopt;
     if (status.lastResponseTime()) {
         updateLastSeen(record, toWallTime(*status.lastResponseTime()));
     }
-    // Highlight only if the number of dissenting observers changes.
-    if (before && before->observerCount() - before->agreeingObserverCount() !=
-                      status.observerCount() - status.agreeingObserverCount()) {
+    if (countDissentingObservers(before) != countDissentingObservers(status)) {
         markChanged(record, Agreement);
     }
     setVerdict(record, status.nodeVerdict(), toWallTime(status.verdictSince()));
     record.since = toWallTime(status.verdictSince());
-    record.isStartTimeEstimated = status.isStartTimeEstimated();
     updateSuspecters(record);
 }
 
@@ -350,7 +415,7 @@ void NodeStore::applySuspicions(const diagnosis::SuspectedNode& event) {
     } else {
         m_suspicions[event.node] = event.suspicions;
     }
-    if (NodeRecord* record = findForUpdate(event.node); record && record->memberStatus) {
+    if (NodeRecord* record = findForUpdate(event.node)) {
         updateSuspecters(*record);
     }
 }
@@ -364,21 +429,27 @@ void NodeStore::setLocalName(const std::string& name) {
 
 void NodeStore::setLocalNodeLeft(bool left) {
     m_hasLeft = left;
-    const int index = m_localName ? find(*m_localName) : -1;
-    if (index >= 0 && at(index).isLocal && (at(index).state() == MemberState::Left) != left) {
-        NodeRecord& record = m_records[static_cast<std::size_t>(index)];
+    const std::optional<int> index = indexOfLocalName();
+    if (!index) {
+        return;
+    }
+    NodeRecord& record = mutableAt(*index);
+    const bool isShownAsLeft = record.state() == MemberState::Left;
+    if (record.isLocal && isShownAsLeft != left) {
         record.clearSuspecters();
         setVerdict(record, {left ? diagnosis::Verdict::Left : diagnosis::Verdict::Alive},
                    m_clock.wall);
-        markTouched(index);
+        markTouched(*index);
     }
 }
 
 /// Returns true if `record` describes the local node. After a refused join, a record with the local
 /// node's name usually describes another node that already uses that name.
 bool NodeStore::isLocalNode(const NodeRecord& record) const {
-    return isLocalName(record.name) &&
-           !(m_isRefused && record.memberStatus && !record.memberStatus->isSwimscopeNode());
+    if (record.name() != m_localName) {
+        return false;
+    }
+    return !m_isRefused || record.status.isSwimscopeNode();
 }
 
 base::WallTime NodeStore::toWallTime(base::Instant instant) const {
@@ -388,7 +459,7 @@ base::WallTime NodeStore::toWallTime(base::Instant instant) const {
 /// Rebuilds the list of suspecters. Gossip identifies the nodes that raised a suspicion, and the
 /// member lists identify those that currently report it.
 void NodeStore::updateSuspecters(NodeRecord& record) {
-    const diagnosis::MemberStatus& status = *record.memberStatus;
+    const diagnosis::MemberStatus& status = record.status;
     const int before = record.suspecterCount;
     record.clearSuspecters();
     if (status.verdict() == diagnosis::Verdict::Left) {
@@ -405,13 +476,7 @@ void NodeStore::updateSuspecters(NodeRecord& record) {
     const diagnosis::ViewMatrix& matrix = m_status->matrix;
     const auto member = matrix.findMember(status.name());
     for (const std::string& suspecter : status.suspectedBy()) {
-        const auto observer = matrix.findObserver(suspecter);
-        const poller::ViewRow* row = member && observer ? matrix.row(*member, *observer) : nullptr;
-        const bool dead = row && row->state == wire::NodeState::Dead;
-        const bool inMemberList = dead || (row && row->state == wire::NodeState::Suspect);
-        record.addSuspecter(
-            {NodeName(suspecter),
-             inMemberList ? Suspecter::Source::MemberList : Suspecter::Source::SecondHand, dead});
+        record.addSuspecter(makePolledSuspecter(matrix, member, suspecter));
     }
     if (member && !status.suspectedBy().empty()) {
         const diagnosis::Tally tally = matrix.tally(*member);
@@ -427,11 +492,11 @@ void NodeStore::updateSuspecters(NodeRecord& record) {
 /// table shows them on its next tick instead of repainting a row for each one.
 void NodeStore::addSample(const std::string& node, std::optional<base::Duration> rtt,
                           const base::Bytes* ackPayload) {
-    const int index = find(NodeName(node));
-    if (index < 0) {
+    const std::optional<int> index = indexOf(NodeName(node));
+    if (!index) {
         return;
     }
-    NodeRecord& record = m_records[static_cast<std::size_t>(index)];
+    NodeRecord& record = mutableAt(*index);
     if (rtt) {
         updateLastSeen(record, m_clock.wall);
     }
@@ -446,7 +511,7 @@ void NodeStore::setVerdict(NodeRecord& record, const diagnosis::NodeVerdict& ver
                            base::WallTime at) {
     const MemberState state = verdict.state();
     if (record.history.empty() || record.history.back().state() != state) {
-        record.addStateSpan({at, verdict, record.incarnation});
+        record.addStateSpan({at, verdict, record.status.incarnation()});
         record.since = at;
         m_changes.statesChanged = true;
     }
@@ -457,45 +522,42 @@ void NodeStore::setVerdict(NodeRecord& record, const diagnosis::NodeVerdict& ver
     record.verdict = verdict;
 }
 
-int NodeStore::findOrCreate(const diagnosis::MemberStatus& status) {
-    const NodeName name = NodeName(status.name());
-    int index = find(name);
-    if (index < 0) {
-        index = size();
-        NodeRecord record;
-        record.name = name;
-        record.isLocal = isLocalName(name);
-        record.since = toWallTime(status.verdictSince());
-        record.verdict = status.nodeVerdict();
-        record.addStateSpan({record.since, record.verdict, status.incarnation()});
-        m_records.push_back(std::move(record));
-        m_touchedFlags.push_back(false);
-        m_index.insert(name, index);
-        m_changes.statesChanged = true;
-    }
-    m_records[static_cast<std::size_t>(index)].pendingRemoval = false;
+int NodeStore::addRecord(const diagnosis::MemberStatus& status) {
+    const int index = size();
+    NodeRecord& record = m_records.emplace_back(status);
+    m_touchedFlags.push_back(false);
+    m_index.insert(record.name(), index);
+    m_changes.statesChanged = true;
     markTouched(index);
+    applyMemberStatus(record, status);
     return index;
 }
 
+void NodeStore::markForRemoval(int index) {
+    mutableAt(index).pendingRemoval = true;
+    m_changes.hasPendingRemovals = true;
+    markTouched(index);
+}
+
 NodeRecord* NodeStore::findForUpdate(std::string_view name) {
-    const int index = find(NodeName(name));
-    if (index < 0) {
+    const std::optional<int> index = indexOf(NodeName(name));
+    if (!index) {
         return nullptr;
     }
-    markTouched(index);
-    return &m_records[static_cast<std::size_t>(index)];
+    markTouched(*index);
+    return &mutableAt(*index);
 }
 
 std::vector<ReportedStateRow> NodeStore::reportedStates(const NodeName& name) const {
-    const int index = find(name);
-    const auto member = m_status && index >= 0 && at(index).memberStatus
-                            ? m_status->matrix.findMember(at(index).memberStatus->name())
-                            : std::nullopt;
+    const NodeRecord* record = find(name);
+    if (record == nullptr) {
+        return {};
+    }
+    const auto member = m_status->matrix.findMember(name.wireBytes());
     if (!member) {
         return {};
     }
-    return collectReportedStates(m_status->matrix, *member, at(index),
+    return collectReportedStates(m_status->matrix, *member, *record,
                                  [this](base::Instant instant) { return toWallTime(instant); });
 }
 

@@ -48,13 +48,11 @@ public:
     /// Returns the changes since the last call and resets them.
     Changes takeChanges();
 
-    /// Returns true if `name` is the local node's name. In Observe mode there is no local node, so
-    /// the result is false even for an empty name.
-    bool isLocalName(const NodeName& name) const { return name == m_localName; }
     int size() const { return static_cast<int>(m_records.size()); }
     const NodeRecord& at(int index) const { return m_records[static_cast<std::size_t>(index)]; }
-    /// Returns the index of the record, or -1 if the name is unknown.
-    int find(const NodeName& name) const { return m_index.value(name, -1); }
+    std::optional<int> indexOf(const NodeName& name) const;
+    /// Returns null if the name is unknown. The pointer is valid until the store changes.
+    const NodeRecord* find(const NodeName& name) const;
     /// Returns the state that each polled observer reports for the node, with dissenting observers
     /// first.
     std::vector<ReportedStateRow> reportedStates(const NodeName& name) const;
@@ -70,17 +68,22 @@ public:
 
     /// Returns one flag per record, which is set if the record is marked for removal.
     std::vector<bool> pendingRemovalMask() const;
-    /// Removes the marked records. Returns the new index for each old index, or -1 for a removed
-    /// record.
-    std::vector<int> remove(const std::vector<bool>& marked);
+    /// Removes the marked records. Returns the new index for each old index, or nullopt for a
+    /// removed record.
+    std::vector<std::optional<int>> remove(const std::vector<bool>& marked);
     void clear();
 
 private:
     void applyNodeEvent(const events::EventRecord& report);
     void applyStatus(const events::StatusUpdated& event);
-    /// `before` is the previous status, or null.
+    /// In these three functions, `before` is the previous status, or null.
+    void updateRecords(const diagnosis::ClusterStatus* before);
+    void updateSuccessors(const diagnosis::ClusterStatus* before);
     void updateFindingMarks(const diagnosis::ClusterStatus* before);
     void updatePodNames();
+    void updateConnectionLoss();
+    /// Creates or updates the member's record, and returns its index.
+    int updateRecord(const diagnosis::MemberStatus& status);
     void applyMemberStatus(NodeRecord& record, const diagnosis::MemberStatus& status);
     void applySuspicions(const diagnosis::SuspectedNode& event);
     void setLocalName(const std::string& name);
@@ -93,8 +96,12 @@ private:
                    const base::Bytes* ackPayload = nullptr);
     void setVerdict(NodeRecord& record, const diagnosis::NodeVerdict& verdict, base::WallTime at);
 
-    /// Returns the index of the member's record, which is created if necessary.
-    int findOrCreate(const diagnosis::MemberStatus& status);
+    NodeRecord& mutableAt(int index) { return m_records[static_cast<std::size_t>(index)]; }
+    /// Returns the index of the record that has the local node's name.
+    std::optional<int> indexOfLocalName() const;
+    /// Appends a record and returns its index.
+    int addRecord(const diagnosis::MemberStatus& status);
+    void markForRemoval(int index);
     /// Returns the record and adds it to the list of changed records. Returns null if the name is
     /// unknown.
     NodeRecord* findForUpdate(std::string_view name);
@@ -103,7 +110,7 @@ private:
     void markChanged(const NodeRecord& record, unsigned fields);
 
     std::vector<NodeRecord> m_records;
-    /// Record index by NodeRecord::name, which is unique for each wire name.
+    /// Record index by node name.
     QHash<NodeName, int> m_index;
     mutable std::vector<int> m_nameRanks;
     std::vector<bool> m_touchedFlags;
@@ -115,9 +122,9 @@ private:
     /// Latest cluster status. To detect changes, its member objects are compared by pointer with
     /// those of the next status.
     diagnosis::ClusterStatusRef m_status;
-    /// For each node in `m_status->members`, the index of its record in this store, or -1 if the
-    /// record was removed.
-    std::vector<int> m_recordIndices;
+    /// For each node in `m_status->members`, the index of its record in this store, or nullopt if
+    /// the record was removed.
+    std::vector<std::optional<int>> m_recordIndices;
     std::optional<base::WallTime> m_connectionLostSince;
     /// Suspicions received through gossip, by suspected node.
     std::map<std::string, std::vector<diagnosis::SuspicionRecord>, std::less<>> m_suspicions;

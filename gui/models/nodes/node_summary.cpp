@@ -27,7 +27,7 @@ FilterVocabulary collectFilterVocabulary(const NodeStore& store) {
     QMap<QString, QSet<QString>> tags;
     for (int i = 0; i < store.size() && i < kVocabularyNodes; ++i) {
         const NodeRecord& record = store.at(i);
-        vocabulary.names << record.name.escaped();
+        vocabulary.names << record.name().escaped();
         for (const auto& [key, value] : record.tags) {
             auto& values = tags[TextFormat::escapeForDisplay(key)];
             if (values.size() < kVocabularyValues) {

@@ -177,9 +177,9 @@ void NodeTableModel::removeRecords(const std::vector<bool>& marked) {
     setRows(std::move(target));
     m_highlighted.clear();
     m_fading.clear();
-    const std::vector<int> moved = m_store.remove(marked);
+    const std::vector<std::optional<int>> moved = m_store.remove(marked);
     for (int& record : m_order) {
-        record = moved[static_cast<std::size_t>(record)];
+        record = *moved[static_cast<std::size_t>(record)];
     }
     rebuildRowIndex();
     updateCounts();
@@ -195,13 +195,12 @@ int NodeTableModel::countByState(MemberState state) const {
 }
 
 const NodeRecord* NodeTableModel::record(const std::optional<NodeName>& name) const {
-    const int found = name ? m_store.find(*name) : -1;
-    return found < 0 ? nullptr : &m_store.at(found);
+    return name ? m_store.find(*name) : nullptr;
 }
 
 int NodeTableModel::findRow(const std::optional<NodeName>& name) const {
-    const int found = name ? m_store.find(*name) : -1;
-    return found < 0 ? -1 : m_rows[static_cast<std::size_t>(found)];
+    const std::optional<int> found = name ? m_store.indexOf(*name) : std::nullopt;
+    return found ? m_rows[static_cast<std::size_t>(*found)] : -1;
 }
 
 NodeNames NodeTableModel::nodeNames() const {
@@ -209,7 +208,7 @@ NodeNames NodeTableModel::nodeNames() const {
     NodeNames names;
     names.resize(m_store.size());
     for (int i = 0; i < m_store.size(); ++i) {
-        names[ranks[static_cast<std::size_t>(i)]] = m_store.at(i).name;
+        names[ranks[static_cast<std::size_t>(i)]] = m_store.at(i).name();
     }
     return names;
 }
@@ -249,7 +248,7 @@ void NodeTableModel::applyStoreChanges() {
     // connected to the signals below may modify the records.
     NodeNames names;
     for (const int record : changes.touched) {
-        names.append(m_store.at(record).name);
+        names.append(m_store.at(record).name());
     }
     if (changes.hasPendingRemovals) {
         removeRecords(m_store.pendingRemovalMask());

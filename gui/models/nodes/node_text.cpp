@@ -23,7 +23,7 @@ bool hasLeftOrBeenReaped(const NodeRecord& record) {
 }  // namespace
 
 QString stateText(const NodeRecord& record) {
-    if (record.state() == MemberState::Alive && record.serfStatus == QLatin1String("leaving")) {
+    if (record.state() == MemberState::Alive && record.isLeaving()) {
         return NodeRow::tr("leaving");
     }
     return TextFormat::stateLabel(record.state());
@@ -71,7 +71,7 @@ QString tagValueText(const NodeRecord& record, const QString& key,
 }
 
 QString tagsText(const NodeRecord& record) {
-    return record.tags.empty() ? TextFormat::metadata(record.meta, kTagsChars)
+    return record.tags.empty() ? TextFormat::metadata(record.meta(), kTagsChars)
                                : TextFormat::tags(record.tags);
 }
 
@@ -90,10 +90,10 @@ std::optional<double> displayedLoss(const NodeRecord& record) {
 }
 
 QString accessibleSummary(const NodeRecord& record, base::WallTime now) {
-    QString text =
-        NodeRow::tr("%1, %2 for %3")
-            .arg(record.name.escaped(), stateText(record),
-                 TextFormat::age(timeBetween(record.since, now), record.isStartTimeEstimated));
+    QString text = NodeRow::tr("%1, %2 for %3")
+                       .arg(record.name().escaped(), stateText(record),
+                            TextFormat::age(timeBetween(record.since, now),
+                                            record.status.isStartTimeEstimated()));
     if (record.isLocal) {
         text += NodeRow::tr(", local node");
     }
@@ -109,13 +109,14 @@ QString accessibleSummary(const NodeRecord& record, base::WallTime now) {
         text += NodeRow::tr(", reported by peers only");
     }
     if (record.reapedAt) {
-        text += NodeRow::tr(", reaped from all member lists (%1)")
-                    .arg(TextFormat::startTime(*record.reapedAt, record.isReapTimeEstimated));
+        text +=
+            NodeRow::tr(", reaped from all member lists (%1)")
+                .arg(TextFormat::startTime(*record.reapedAt, record.status.isReapTimeEstimated()));
     }
     if (record.findingSeverity != diagnosis::Severity::Info) {
         text += NodeRow::tr(", named in an active finding");
     }
-    if (record.isAcknowledged()) {
+    if (record.status.isAcknowledged()) {
         text += NodeRow::tr(", acknowledged");
     }
     return text;

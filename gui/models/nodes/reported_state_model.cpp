@@ -63,7 +63,7 @@ std::vector<ReportedStateRow> collectReportedStates(
         const diagnosis::ViewCell cell = matrix.cell(member, observer);
         ReportedStateRow entry;
         entry.observer = NodeName(matrix.observers()[observer]);
-        entry.isSelf = entry.observer == record.name;
+        entry.isSelf = entry.observer == record.name();
         entry.isResponding = matrix.isResponding(observer);
         entry.listed = cell.listed;
         entry.state = cell.state;

@@ -35,7 +35,7 @@ constexpr double kStaleRowOpacity = 0.75;
 using Record = const NodeRecord&;
 
 bool isFaded(Record record) {
-    return record.reapedAt || record.isAcknowledged() || record.state() == MemberState::Left;
+    return record.reapedAt || record.status.isAcknowledged() || record.state() == MemberState::Left;
 }
 
 QColor bodyTextColor(Record record) {
@@ -61,7 +61,7 @@ void paintName(QPainter& painter, const QRect& content, Record record) {
         mark = Glyph::Self;
     }
     const int markWidth = mark ? kGlyphSize + kGlyphGap : 0;
-    const QString text = elideMiddle(record.name.escaped(), font, content.width() - markWidth);
+    const QString text = elideMiddle(record.name().escaped(), font, content.width() - markWidth);
     paintRuns(painter, content, {{text, bodyTextColor(record), font}});
     if (mark) {
         const int left = content.left() + QFontMetrics(font).horizontalAdvance(text) + kGlyphGap;
@@ -72,16 +72,16 @@ void paintName(QPainter& painter, const QRect& content, Record record) {
 }
 
 void paintAddress(QPainter& painter, const QRect& content, Record record) {
-    const auto colon = record.address.lastIndexOf(QLatin1Char(':'));
+    const QString address = record.addressText();
+    const auto colon = address.lastIndexOf(QLatin1Char(':'));
     const QFont font = fontForRole(FontRole::Body);
     const QColor host = bodyTextColor(record);
     if (colon < 0) {
-        paintRuns(painter, content, {{record.address, host, font}});
+        paintRuns(painter, content, {{address, host, font}});
         return;
     }
     paintRuns(painter, content,
-              {{record.address.left(colon), host, font},
-               {record.address.mid(colon), theme().text3, font}});
+              {{address.left(colon), host, font}, {address.mid(colon), theme().text3, font}});
 }
 
 double sparklineScale(const QModelIndex& index) {
@@ -295,9 +295,7 @@ void NodeDelegate::paintContent(QPainter& painter, const QRect& content,
             return;
         case NodeTableModel::Flaps:
             paintNumber(painter, content, index,
-                        record->memberStatus && record->memberStatus->flapCount() > 0
-                            ? theme().suspectText
-                            : theme().text3);
+                        record->status.flapCount() > 0 ? theme().suspectText : theme().text3);
             return;
         case NodeTableModel::Tags:
             paintMeta(painter, content, *record);

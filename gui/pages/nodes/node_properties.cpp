@@ -30,14 +30,11 @@ QString metadataText(const NodeRecord& record) {
 /// Returns one line for each part of the node's application state that Swimscope cannot decode.
 QString undecodedStateText(const NodeRecord& record) {
     QStringList lines;
-    if (record.memberStatus) {
-        for (const poller::UndecodedPart& part :
-             record.memberStatus->evaluation()->undecodedParts) {
-            const QString size = TextFormat::byteSize(static_cast<qint64>(part.size));
-            lines << (part.name.empty() ? size
-                                        : NodeProperties::tr("%1, %2", "part name, size")
-                                              .arg(TextFormat::escapeForDisplay(part.name), size));
-        }
+    for (const poller::UndecodedPart& part : record.status.evaluation()->undecodedParts) {
+        const QString size = TextFormat::byteSize(static_cast<qint64>(part.size));
+        lines << (part.name.empty() ? size
+                                    : NodeProperties::tr("%1, %2", "part name, size")
+                                          .arg(TextFormat::escapeForDisplay(part.name), size));
     }
     return lines.join(QLatin1Char('\n'));
 }
@@ -51,11 +48,11 @@ QString ackPayloadText(base::BytesView payload) {
 }
 
 QString versionText(const NodeRecord& record) {
+    const swim::Versions v = record.status.identity()->versions();
     // A reaped node that was restored from the history has no versions.
-    if (record.isListedOnlyByApp() || (record.reapedAt && record.versions.pMax == 0)) {
+    if (record.isListedOnlyByApp() || (record.reapedAt && v.pMax == 0)) {
         return NodeProperties::tr("unknown");
     }
-    const swim::Versions& v = record.versions;
     return NodeProperties::tr("Protocol %3 (supports %1–%2), delegate %6 (supports %4–%5)")
         .arg(v.pMin)
         .arg(v.pMax)
@@ -122,7 +119,7 @@ void NodeProperties::showRecord(const NodeRecord& record) {
     setTextOrHide(*m_undecoded.value, undecodedStateText(record));
     // The State page shows the content of an unknown application's state, which has no named parts.
     const bool hasParts = !m_undecoded.value->isHidden() &&
-                          !record.memberStatus->evaluation()->undecodedParts.front().name.empty();
+                          !record.status.evaluation()->undecodedParts.front().name.empty();
     m_undecoded.title->setText(hasParts ? tr("Undecoded application state")
                                         : tr("Application state"));
     m_undecoded.title->setVisible(!m_undecoded.value->isHidden());
@@ -153,14 +150,14 @@ void NodeProperties::showMetadata(const NodeRecord& record) {
         lines << toHtml(metadataText(record));
     }
     m_meta.value->setText(lines.join(QStringLiteral("<br>")));
-    const bool isRegistered = record.memberStatus && record.memberStatus->isRegistered();
+    const bool isRegistered = record.status.isRegistered();
     if (record.isListedOnlyByApp()) {
         m_meta.title->setText(tr("Metadata"));
     } else if (isRegistered) {
         m_meta.title->setText(tr("Tags"));
     } else {
         m_meta.title->setText(
-            tr("Metadata (%1)").arg(TextFormat::byteSize(qint64(record.meta.size()))));
+            tr("Metadata (%1)").arg(TextFormat::byteSize(qint64(record.meta().size()))));
     }
     m_meta.value->setAccessibleName(metadataText(record));
 }

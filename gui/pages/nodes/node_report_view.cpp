@@ -75,17 +75,18 @@ void NodeReportView::showNode(const NodeTableModel& model, const NodeRecord& rec
                               const std::optional<NodeHistory>& recorded, base::WallTime now) {
     m_glyph->setGlyph(severityGlyph(record.state()));
     m_glyph->setAccessibleName(TextFormat::stateLabel(record.state()));
-    m_name->setText(record.name.escaped());
-    m_name->setToolTip(TextFormat::toolTip(record.name.escaped()));
-    QStringList summary{record.address.isEmpty() ? tr("address unknown") : record.address,
-                        stateText(record)};
-    if (record.incarnation > 0) {
-        summary << tr("incarnation %1").arg(record.incarnation);
+    m_name->setText(record.name().escaped());
+    m_name->setToolTip(TextFormat::toolTip(record.name().escaped()));
+    QStringList summary{
+        record.addressText().isEmpty() ? tr("address unknown") : record.addressText(),
+        stateText(record)};
+    if (record.status.incarnation() > 0) {
+        summary << tr("incarnation %1").arg(record.status.incarnation());
     }
     if (record.isLocal) {
         summary << tr("local node");
     }
-    const std::vector<ReportedStateRow> reports = model.reportedStates(record.name);
+    const std::vector<ReportedStateRow> reports = model.reportedStates(record.name());
     const bool isListed = std::any_of(
         reports.begin(), reports.end(),
         [](const ReportedStateRow& report) { return report.isResponding && report.listed; });

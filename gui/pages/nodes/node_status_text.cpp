@@ -28,9 +28,9 @@ QString formatSuspecters(const NodeNames& knownNames, qsizetype total) {
 }
 
 QString describeSuspectNode(const NodeRecord& record, base::WallTime now) {
-    QString text = bold(
-        NodeStatusText::tr("Suspect for %1.")
-            .arg(TextFormat::age(timeBetween(record.since, now), record.isStartTimeEstimated)));
+    QString text = bold(NodeStatusText::tr("Suspect for %1.")
+                            .arg(TextFormat::age(timeBetween(record.since, now),
+                                                 record.status.isStartTimeEstimated())));
     if (record.suspicionDeadline && *record.suspicionDeadline > now) {
         text += NodeStatusText::tr(
                     "Will be declared dead in at most %1 unless it refutes the suspicion.")
@@ -46,7 +46,7 @@ QString describeSuspectNode(const NodeRecord& record, base::WallTime now) {
 
 QString describeDisputedNode(const NodeRecord& record, base::WallTime now) {
     const QString age =
-        TextFormat::age(timeBetween(record.since, now), record.isStartTimeEstimated);
+        TextFormat::age(timeBetween(record.since, now), record.status.isStartTimeEstimated());
     const bool answers =
         record.verdict.verdict == diagnosis::Verdict::Alive && !record.verdict.indirect;
     return bold(NodeStatusText::tr("Disputed for %1.").arg(age)) +
@@ -64,7 +64,7 @@ QString describeDisputedNode(const NodeRecord& record, base::WallTime now) {
 QString describeDeadNode(const NodeRecord& record) {
     const QString since =
         bold(NodeStatusText::tr("Dead since %1.")
-                 .arg(TextFormat::startTime(record.since, record.isStartTimeEstimated)));
+                 .arg(TextFormat::startTime(record.since, record.status.isStartTimeEstimated())));
     NodeNames declaredBy;
     for (const Suspecter& suspecter : record.suspectedBy) {
         if (suspecter.hasSentDeadMessage()) {
@@ -87,7 +87,7 @@ QString describeState(const NodeRecord& record, base::WallTime now) {
         case MemberState::Left:
             return bold(NodeStatusText::tr("Left %1 ago.")
                             .arg(TextFormat::age(timeBetween(record.since, now),
-                                                 record.isStartTimeEstimated))) +
+                                                 record.status.isStartTimeEstimated()))) +
                    NodeStatusText::tr("The node left gracefully and is no longer probed.");
         case MemberState::Disputed:
             return describeDisputedNode(record, now);
@@ -113,24 +113,24 @@ QString nodeStatusText(const NodeRecord& record, base::WallTime now) {
             text.trimmed() + QLatin1Char(' ') +
             NodeStatusText::tr("Replaced by %1.").arg(record.successor->escaped().toHtmlEscaped());
     }
-    if (record.isAcknowledged()) {
+    if (record.status.isAcknowledged()) {
         text = text.trimmed() + QLatin1Char(' ') + NodeStatusText::tr("Acknowledged.");
     }
     if (!record.reapedAt) {
         return text;
     }
     const auto since = [&record] {
-        return TextFormat::startTime(*record.reapedAt, record.isReapTimeEstimated);
+        return TextFormat::startTime(*record.reapedAt, record.status.isReapTimeEstimated());
     };
     QString reaped;
-    if (record.isOnlyInHistory()) {
+    if (record.status.isOnlyInHistory()) {
         reaped = NodeStatusText::tr("Known only from the history. No responding node lists it.");
-    } else if (record.serfStatus.isEmpty()) {
+    } else if (record.serfStatusText().isEmpty()) {
         reaped = NodeStatusText::tr("Reaped from all member lists as of %1.").arg(since());
     } else {
         reaped = NodeStatusText::tr(
                      "No longer probed by its peers since %1. The agents list the node as %2.")
-                     .arg(since(), record.serfStatus.toHtmlEscaped());
+                     .arg(since(), record.serfStatusText().toHtmlEscaped());
     }
     return text.isEmpty() ? reaped : text.trimmed() + QLatin1Char(' ') + reaped;
 }

@@ -85,11 +85,11 @@ TablePage::RowContext NodesPage::rowContext() const {
     const QModelIndex cell = m_table->currentIndex();
     if (cell.column() >= NodeTableModel::ColumnCount) {
         const QString key = m_model.tagColumns()[cell.column() - NodeTableModel::ColumnCount];
-        return {{node->name},
+        return {{node->name()},
                 makeFilterTerm(QStringLiteral("tag.") + key.toLower(), QStringLiteral(":"),
                                cell.data().toString())};
     }
-    return {{node->name}, makeCellFilterTerm(*node, cell.column(), m_model.referenceTime())};
+    return {{node->name()}, makeCellFilterTerm(*node, cell.column(), m_model.referenceTime())};
 }
 
 NodeNames NodesPage::selectedNodes() const {

@@ -25,8 +25,8 @@ QString summaryText(const NodeRecord& record, base::WallTime now) {
     }
     return QStringLiteral("%1 %2  ·  %3")
         .arg(stateText(record),
-             TextFormat::age(timeBetween(record.since, now), record.isStartTimeEstimated),
-             record.address)
+             TextFormat::age(timeBetween(record.since, now), record.status.isStartTimeEstimated()),
+             record.addressText())
         .toHtmlEscaped();
 }
 
@@ -72,8 +72,8 @@ void SelectionSummary::tick(base::WallTime now) {
     setStyleProperty(*this, "banner",
                      alive ? QString() : QString::fromLatin1(memberStateName(record->state())));
     m_glyph->setGlyph(severityGlyph(record->state()));
-    m_name->setText(record->name.escaped());
-    m_name->setAccessibleName(record->name.escaped());
+    m_name->setText(record->name().escaped());
+    m_name->setAccessibleName(record->name().escaped());
     m_summary->setText(summaryText(*record, now));
 }
 

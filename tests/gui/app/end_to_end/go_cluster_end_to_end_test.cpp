@@ -58,7 +58,7 @@ private Q_SLOTS:
     }
 
     void showsMetadataAndRtt() {
-        QCOMPARE(peerRecord().meta, swimscope::base::toBytes("zone=a"));
+        QCOMPARE(swimscope::base::toBytes(peerRecord().meta()), swimscope::base::toBytes("zone=a"));
         QTRY_VERIFY_WITH_TIMEOUT(peerRecord().lastRtt().has_value(), kTimeoutMs);
         QVERIFY(m_fixture->bridge->nodes().record("scope")->tags.contains("swimscope"));
     }
@@ -85,11 +85,11 @@ private Q_SLOTS:
         m_peer.kill();
         QTRY_VERIFY(peerRecord().state() == MemberState::Dead && button.isVisible());
         button.click();
-        QTRY_VERIFY_WITH_TIMEOUT(peerRecord().isAcknowledged(), kTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(peerRecord().status.isAcknowledged(), kTimeoutMs);
         QCOMPARE(peerRecord().state(), MemberState::Dead);
         QVERIFY(headline.health() != swimscope::diagnosis::Health::Healthy);
         button.click();
-        QTRY_VERIFY_WITH_TIMEOUT(!peerRecord().isAcknowledged(), kTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!peerRecord().status.isAcknowledged(), kTimeoutMs);
         QCOMPARE(peerRecord().state(), MemberState::Dead);
     }
 };

@@ -133,7 +133,7 @@ private Q_SLOTS:
             QTest::keyClick(&pages().events().table(), Qt::Key_Return);
             show(SideBar::Nodes);
             QCOMPARE(selectedNodes(), NodeNames{name});
-            QCOMPARE(m_fixture->bridge->nodes().record(name)->memberStatus->name(), raw);
+            QCOMPARE(m_fixture->bridge->nodes().record(name)->status.name(), raw);
         }
     }
 

@@ -3,10 +3,12 @@
 #include <QtTest>
 
 #include "gui/models/nodes/node_table_model.h"
+#include "tests/gui/support/node_record_builder.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/times.h"
 
 using namespace swimscope::gui;
+using swimscope::gui::test::makeNodeRecord;
 namespace swim = swimscope::swim;
 
 class NodeFilterTest : public QObject {
@@ -17,21 +19,19 @@ class NodeFilterTest : public QObject {
     /// Returns a suspect node in zone "b" that has a 60 ms RTT and was last seen 12 s ago. Two of
     /// three observers agree on its state.
     static NodeRecord makeDatabaseNode() {
-        NodeRecord record;
-        record.name = "db-3";
-        record.address = QStringLiteral("10.0.3.7:7946");
-        record.verdict = {swimscope::diagnosis::Verdict::Suspect};
-        record.incarnation = 14;
-        record.tags = {{"role", "db"}, {"zone", "b"}};
-        record.addSample({unixTime(1ms), 60ms});
-        record.addSample({unixTime(2ms), std::nullopt});
-        record.serfStatus = QStringLiteral("alive");
-        record.lastSeen = kNow - 12000ms;
         swimscope::diagnosis::NodeEvaluation status;
         status.agreeingObserverCount = 2;
         status.observerCount = 3;
         status.lossRate = 0.5;
-        record.memberStatus.emplace(swimscope::wire::Identity::create({}), status);
+        status.incarnation = 14;
+        status.serfStatus = swimscope::app_protocols::SerfStatus::Alive;
+        NodeRecord record =
+            makeNodeRecord({"db-3", {swimscope::base::IpAddress::v4(10, 0, 3, 7), 7946}}, status);
+        record.verdict = {swimscope::diagnosis::Verdict::Suspect};
+        record.tags = {{"role", "db"}, {"zone", "b"}};
+        record.addSample({unixTime(1ms), 60ms});
+        record.addSample({unixTime(2ms), std::nullopt});
+        record.lastSeen = kNow - 12000ms;
         record.addSuspecter({"web-1", Suspecter::Source::MemberList, false});
         return record;
     }
@@ -163,7 +163,7 @@ private Q_SLOTS:
     }
 
     void missingValueNeverMatches() {
-        const NodeRecord unmeasured;
+        const NodeRecord unmeasured = makeNodeRecord();
         for (const char* text :
              {"lastseen>0", "lastseen<100", "agree<100", "agree:all", "agree:partial"}) {
             QVERIFY2(!NodeFilter(text).matches(unmeasured, kNow), text);

@@ -23,7 +23,7 @@ class NodeOrderTest : public QObject {
         }
         QStringList names;
         for (const int index : sortNodes(store, all, column, direction)) {
-            names.append(store.at(index).name.escaped());
+            names.append(store.at(index).name().escaped());
         }
         return names;
     }

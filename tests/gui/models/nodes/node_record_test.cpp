@@ -2,10 +2,12 @@
 
 #include <QtTest>
 
+#include "tests/gui/support/node_record_builder.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/times.h"
 
 using swimscope::gui::NodeRecord;
+using swimscope::gui::test::makeNodeRecord;
 namespace diagnosis = swimscope::diagnosis;
 
 class NodeRecordTest : public QObject {
@@ -13,14 +15,14 @@ class NodeRecordTest : public QObject {
 
 private Q_SLOTS:
     void hasNoStatisticsBeforeFirstPing() {
-        const NodeRecord record;
+        const NodeRecord record = makeNodeRecord();
         QVERIFY(!record.lastRtt());
         QVERIFY(!record.lossPercent());
         QCOMPARE(summarizeRtt(record.rtt).samples, std::size_t(0));
     }
 
     void summarizesRttWithLostPings() {
-        NodeRecord record;
+        NodeRecord record = makeNodeRecord();
         for (int i = 100; i >= 1; --i) {
             record.addSample({unixTime(i * 1ms), i * 1ms});
         }
@@ -35,7 +37,7 @@ private Q_SLOTS:
     }
 
     void keepsLastRttAfterLostPing() {
-        NodeRecord record;
+        NodeRecord record = makeNodeRecord();
         record.addSample({unixTime(1ms), 500us});
         record.addSample({unixTime(2ms), 700us});
         record.addSample({unixTime(3ms), std::nullopt});
@@ -49,13 +51,13 @@ private Q_SLOTS:
     }
 
     void summarizesTotalLoss() {
-        NodeRecord record;
+        NodeRecord record = makeNodeRecord();
         record.addSample({unixTime(1ms), std::nullopt});
         QVERIFY(!summarizeRtt(record.rtt).median);
     }
 
     void dropsOldestSamplesAtLimit() {
-        NodeRecord record;
+        NodeRecord record = makeNodeRecord();
         for (std::size_t i = 0; i < NodeRecord::kMaxRttSamples + 1; ++i) {
             record.addSample({unixTime(std::chrono::milliseconds(i)), 1ms});
         }

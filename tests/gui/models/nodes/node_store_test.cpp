@@ -33,7 +33,7 @@ class NodeStoreTest : public QObject {
             m_store.apply(report);
         }
     }
-    const NodeRecord& node(const NodeName& name) { return m_store.at(m_store.find(name)); }
+    const NodeRecord& node(const NodeName& name) { return *m_store.find(name); }
 
 private Q_SLOTS:
     void init() { m_store.clear(); }
@@ -43,8 +43,8 @@ private Q_SLOTS:
         applyEvents(events.started("me").joined("me").after(250).joined("web-1", 3, "hello"));
         QCOMPARE(m_store.size(), 2);
         QVERIFY(node("me").isLocal);
-        QCOMPARE(node("web-1").address, QStringLiteral("10.0.0.1:7946"));
-        QCOMPARE(node("web-1").incarnation, 3u);
+        QCOMPARE(node("web-1").addressText(), QStringLiteral("10.0.0.1:7946"));
+        QCOMPARE(node("web-1").status.incarnation(), 3u);
         QCOMPARE(node("web-1").since, kStart + 250ms);
         QCOMPARE(node("web-1").history.size(), std::size_t(1));
         QCOMPARE(m_store.now(), kStart + 250ms);
@@ -106,7 +106,7 @@ private Q_SLOTS:
         QCOMPARE(node("me").state(), MemberState::Alive);
         applyEvents(reportByPeer(wire::NodeState::Alive));
         QCOMPARE(node("me").state(), MemberState::Alive);
-        QCOMPARE(node("me").memberStatus->verdict(), diagnosis::Verdict::Alive);
+        QCOMPARE(node("me").status.verdict(), diagnosis::Verdict::Alive);
     }
 
     void tracksSuspicionUntilDeath() {
@@ -155,7 +155,7 @@ private Q_SLOTS:
         applyEvents(
             events.joined("web-1").suspected("web-1", "db-1").after(10).refuted("web-1", 2));
         QCOMPARE(node("web-1").state(), MemberState::Alive);
-        QCOMPARE(node("web-1").incarnation, 2u);
+        QCOMPARE(node("web-1").status.incarnation(), 2u);
         QCOMPARE(node("web-1").since, kStart + 10ms);
         QVERIFY(node("web-1").suspectedBy.empty());
     }
@@ -174,7 +174,7 @@ private Q_SLOTS:
         EventBuilder events;
         applyEvents(events.joined("web-1").after(500).updated("web-1", "new"));
         QCOMPARE(node("web-1").since, kStart);
-        QCOMPARE(QByteArray(reinterpret_cast<const char*>(node("web-1").meta.data()), 3), "new");
+        QCOMPARE(QByteArray(reinterpret_cast<const char*>(node("web-1").meta().data()), 3), "new");
     }
 
     void collectsRoundTripsAndLosses() {
@@ -208,7 +208,7 @@ private Q_SLOTS:
         EventBuilder events;
         applyEvents(
             events.joined("web-1").status("web-1", swimscope::app_protocols::SerfStatus::Leaving));
-        QCOMPARE(node("web-1").serfStatus, QStringLiteral("leaving"));
+        QCOMPARE(node("web-1").serfStatusText(), QStringLiteral("leaving"));
     }
 
     void reportsEachChangedRecordOnce() {
@@ -223,10 +223,11 @@ private Q_SLOTS:
     void removeReturnsNewIndexes() {
         EventBuilder events;
         applyEvents(events.joined("a").joined("b").joined("c").reaped("b").reaped("a"));
-        QCOMPARE(m_store.remove({false, true, false}), (std::vector<int>{0, -1, 1}));
-        QCOMPARE(m_store.remove({true, false}), (std::vector<int>{-1, 0}));
-        QCOMPARE(m_store.find("c"), 0);
-        QCOMPARE(m_store.find("a"), -1);
+        QCOMPARE(m_store.remove({false, true, false}),
+                 (std::vector<std::optional<int>>{0, std::nullopt, 1}));
+        QCOMPARE(m_store.remove({true, false}), (std::vector<std::optional<int>>{std::nullopt, 0}));
+        QCOMPARE(m_store.indexOf("c"), 0);
+        QCOMPARE(m_store.indexOf("a"), std::nullopt);
     }
 
     void appliesVerdictAndAgreement() {
@@ -282,7 +283,7 @@ private Q_SLOTS:
         applyRing({{"collectors/ring", "ACTIVE"}, {"zone", "z1"}});
         m_store.takeChanges();
         applyRing({{"collectors/ring", "LEAVING"}, {"zone", "z1"}});
-        QCOMPARE(m_store.takeChanges().changedFields.value(m_store.find("a")),
+        QCOMPARE(m_store.takeChanges().changedFields.value(m_store.indexOf("a").value()),
                  unsigned(NodeStore::Metadata));
         applyRing({});
     }
@@ -299,7 +300,7 @@ private Q_SLOTS:
                                               .add("c", wire::NodeState::Suspect)
                                               .add("d")
                                               .add("b")}));
-        QCOMPARE(m_store.takeChanges().touched, std::vector<int>{m_store.find("c")});
+        QCOMPARE(m_store.takeChanges().touched, std::vector<int>{m_store.indexOf("c").value()});
     }
 
     void tcpOnlyNodeHasNoRtt() {
@@ -380,7 +381,7 @@ private Q_SLOTS:
         m_store.remove({true, false, false});
         applyEvents(addPollRound(
             events, {MemberViewBuilder("a").add("x").add("y").add("z", wire::NodeState::Suspect)}));
-        QCOMPARE(m_store.find("x"), -1);
+        QCOMPARE(m_store.find("x"), nullptr);
         QCOMPARE(node("y").state(), MemberState::Alive);
         QCOMPARE(node("z").state(), MemberState::Suspect);
     }

@@ -291,7 +291,7 @@ private Q_SLOTS:
             m_model->index(0, 0).data(NodeTableModel::RecordRole).value<void*>());
         QVERIFY(record != nullptr);
         QCOMPARE(record, m_model->record("a"));
-        QCOMPARE(record->incarnation, 3u);
+        QCOMPARE(record->status.incarnation(), 3u);
         QCOMPARE(m_model->record("nobody"), nullptr);
         QCOMPARE(m_model->findRow("nobody"), -1);
     }

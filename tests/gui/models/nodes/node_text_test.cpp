@@ -4,21 +4,22 @@
 
 #include "gui/models/common/text_format.h"
 #include "gui/models/nodes/node_columns.h"
+#include "tests/gui/support/node_record_builder.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/times.h"
 
 using namespace swimscope::gui;
+using swimscope::gui::test::makeNodeRecord;
 namespace base = swimscope::base;
 namespace diagnosis = swimscope::diagnosis;
 
 class NodeTextTest : public QObject {
     Q_OBJECT
 
-    static NodeRecord makeWebNode() {
-        NodeRecord record;
-        record.name = "web-07";
-        record.address = QStringLiteral("10.0.1.17:7946");
-        record.incarnation = 14;
+    static NodeRecord makeWebNode(diagnosis::NodeEvaluation evaluation = {}) {
+        evaluation.incarnation = 14;
+        NodeRecord record =
+            makeNodeRecord({"web-07", {base::IpAddress::v4(10, 0, 1, 17), 7946}}, evaluation);
         record.since = unixTime(1000ms);
         return record;
     }
@@ -34,7 +35,7 @@ private Q_SLOTS:
         record.addSample({unixTime(1ms), 840us});
         swimscope::diagnosis::NodeEvaluation status;
         status.lossRate = 0;
-        record.memberStatus.emplace(swimscope::wire::Identity::create({}), status);
+        record.status = makeWebNode(status).status;
         record.tags = {{"role", "web"}};
         QCOMPARE(cellText(record, NodeTableModel::StateColumn), QStringLiteral("alive"));
         QCOMPARE(cellText(record, NodeTableModel::Name), QStringLiteral("web-07"));
@@ -73,7 +74,7 @@ private Q_SLOTS:
         role.version = "1.17.2";
         status.role = role;
         status.flapCount = 3;
-        record.memberStatus.emplace(swimscope::wire::Identity::create({}), status);
+        record.status = makeWebNode(status).status;
         QCOMPARE(cellText(record, NodeTableModel::Type), QStringLiteral("server"));
         QCOMPARE(cellText(record, NodeTableModel::Build), QStringLiteral("1.17.2"));
         QCOMPARE(cellText(record, NodeTableModel::Datacenter), QStringLiteral("dc1"));
@@ -88,18 +89,18 @@ private Q_SLOTS:
     }
 
     void showsNonTagMetadata() {
-        NodeRecord record = makeWebNode();
-        record.meta = base::toBytes(std::string_view("just text"));
-        QCOMPARE(cellText(record, NodeTableModel::Tags), QStringLiteral("just text"));
-        record.meta = {0x00, 0xff};
-        QCOMPARE(cellText(record, NodeTableModel::Tags), QStringLiteral("00 ff"));
-        record.meta = {0xff, 0x80};
-        QCOMPARE(cellText(record, NodeTableModel::Tags), QString());
+        const auto tagsCell = [](const base::Bytes& meta) {
+            return cellText(makeNodeRecord({.name = "web-07", .meta = meta}), NodeTableModel::Tags);
+        };
+        QCOMPARE(tagsCell(base::toBytes("just text")), QStringLiteral("just text"));
+        QCOMPARE(tagsCell({0x00, 0xff}), QStringLiteral("00 ff"));
+        QCOMPARE(tagsCell({0xff, 0x80}), QString());
     }
 
     void distinguishesLeavingFromAlive() {
-        NodeRecord record = makeWebNode();
-        record.serfStatus = QStringLiteral("leaving");
+        diagnosis::NodeEvaluation status;
+        status.serfStatus = swimscope::app_protocols::SerfStatus::Leaving;
+        const NodeRecord record = makeWebNode(status);
         QCOMPARE(stateText(record), QStringLiteral("leaving"));
     }
 
@@ -132,7 +133,7 @@ private Q_SLOTS:
         diagnosis::NodeEvaluation status;
         status.agreeingObserverCount = 2;
         status.observerCount = 5;
-        record.memberStatus.emplace(swimscope::wire::Identity::create({}), status);
+        record.status = makeWebNode(status).status;
         record.lastSeen = unixTime(6000ms);
         record.addSuspecter({"db-2", Suspecter::Source::MemberList, true});
         record.addSuspecter({"db-1", Suspecter::Source::Direct, false});
@@ -151,8 +152,7 @@ private Q_SLOTS:
     }
 
     void omitsAnUnknownIncarnation() {
-        auto record = makeWebNode();
-        record.incarnation = 0;
+        const NodeRecord record = makeNodeRecord();
         QCOMPARE(cellText(record, NodeTableModel::Incarnation), QString());
     }
 
@@ -171,8 +171,7 @@ private Q_SLOTS:
     }
 
     void escapesMarkupInToolTips() {
-        NodeRecord record = makeWebNode();
-        record.name = "<img src=x>";
+        NodeRecord record = makeNodeRecord({"<img src=x>"});
         record.tags = {{"<b>role</b>", "db"}};
         for (int column = 0; column < NodeTableModel::ColumnCount; ++column) {
             const QString tip =

@@ -5,10 +5,12 @@
 #include <QtTest>
 
 #include "tests/gui/support/member_view_builder.h"
+#include "tests/gui/support/node_record_builder.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/times.h"
 
 using namespace swimscope::gui;
+using swimscope::gui::test::makeNodeRecord;
 using swimscope::gui::test::MemberViewBuilder;
 namespace base = swimscope::base;
 namespace diagnosis = swimscope::diagnosis;
@@ -50,8 +52,7 @@ class ReportedStateModelTest : public QObject {
 
 private Q_SLOTS:
     void sortsDissentersFirst() {
-        NodeRecord record;
-        record.name = "x";
+        NodeRecord record = makeNodeRecord({"x"});
         record.addSuspecter({"c", Suspecter::Source::SecondHand, false});
         const auto entries = collect({PolledView::make("a", wire::NodeState::Alive, 4, 1),
                                       PolledView::make("b", wire::NodeState::Suspect, 4, 9),
@@ -76,7 +77,7 @@ private Q_SLOTS:
                                       {MemberViewBuilder("d")},
                                       {MemberViewBuilder("e")},
                                       PolledView::make("f", wire::NodeState::Alive, 4, 1)},
-                                     NodeRecord());
+                                     makeNodeRecord());
         QCOMPARE(entries[0].observer, NodeName("f"));
         QVERIFY(entries[0].differsFromMajority);
         QCOMPARE(
@@ -89,7 +90,7 @@ private Q_SLOTS:
         const auto entries = collect({PolledView::make("a", wire::NodeState::Dead, 4, 1),
                                       PolledView::make("b", wire::NodeState::Dead, 4, 1),
                                       PolledView::make("c", wire::NodeState::Alive, 4, 1)},
-                                     {});
+                                     makeNodeRecord());
         QCOMPARE(names(entries).first(), QStringLiteral("c"));
     }
 
@@ -103,8 +104,8 @@ private Q_SLOTS:
                     .build({}));
         }
         matrix.setResponding(0, false);
-        const auto entries =
-            collectReportedStates(matrix, 0, {}, [](base::Instant) { return base::WallTime(); });
+        const auto entries = collectReportedStates(matrix, 0, makeNodeRecord(),
+                                                   [](base::Instant) { return base::WallTime(); });
         QCOMPARE(names(entries), (QStringList{"b", "c", "a"}));
         QVERIFY(!entries[2].isResponding && !entries[2].differsFromMajority &&
                 !entries[0].differsFromMajority);
@@ -114,8 +115,7 @@ private Q_SLOTS:
         ReportedStateModel model;
         QAbstractItemModelTester tester(&model,
                                         QAbstractItemModelTester::FailureReportingMode::QtTest);
-        NodeRecord record;
-        record.name = "x";
+        NodeRecord record = makeNodeRecord({"x"});
         record.addSuspecter({"b", Suspecter::Source::Direct, false});
         const auto entries = collect({PolledView::make("a", wire::NodeState::Alive, 4, 1),
                                       PolledView::make("c", wire::NodeState::Alive, 4, 1),

@@ -14,11 +14,13 @@
 #include "engine/products/products.h"
 #include "gui/pages/messages/payload_editor.h"
 #include "tests/gui/support/images.h"
+#include "tests/gui/support/node_record_builder.h"
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope::gui;
 using swimscope::events::Delivery;
 using swimscope::gui::test::findUnnamedWidgets;
+using swimscope::gui::test::makeNodeRecord;
 
 class MessageComposerTest : public QObject {
     Q_OBJECT
@@ -274,7 +276,7 @@ private Q_SLOTS:
     void combinesNamesAndFilters() {
         m_composer->setNodes({"db-1", "db-10", "web-1", "web-2"});
         m_composer->setNodeMatcher([](const NodeFilter& filter, const NodeName& name) {
-            NodeRecord record;
+            NodeRecord record = makeNodeRecord();
             record.tags = {{"role", name.escaped().section('-', 0, 0).toStdString()}};
             return filter.matches(record, {});
         });

@@ -5,11 +5,13 @@
 #include "gui/pages/nodes/round_trip_section.h"
 #include "gui/widgets/charts/time_series_chart.h"
 #include "tests/gui/support/event_builder.h"
+#include "tests/gui/support/node_record_builder.h"
 #include "tests/gui/support/summary_builder.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/times.h"
 
 using namespace swimscope::gui;
+using swimscope::gui::test::makeNodeRecord;
 using namespace swimscope::gui::test;
 
 class NodeDetailsHistoryTest : public QObject {
@@ -67,7 +69,7 @@ private Q_SLOTS:
 
     void reportsUnansweredPingsInsteadOfEmptyStatistics() {
         RoundTripSection section;
-        NodeRecord record;
+        NodeRecord record = makeNodeRecord();
         record.rtt = {{unixTime(1s), std::nullopt}, {unixTime(2s), std::nullopt}};
         section.showNode(record, std::nullopt, unixTime(3000ms));
         QVERIFY(section.findChild<QLabel*>("rttNumbers")->text().startsWith("No response"));
