@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "engine/app_protocols/display_tags.h"
+#include "engine/diagnosis/ping/ping_statistics.h"
 #include "gui/models/common/text_format.h"
 
 namespace swimscope::gui {
@@ -19,19 +20,15 @@ bool isAnswered(const RttSample& sample) {
 RttSummary summarizeRtt(const std::vector<RttSample>& samples) {
     RttSummary summary;
     summary.samples = samples.size();
-    std::vector<base::Duration> answered;
+    diagnosis::PingStatistics statistics;
     for (const RttSample& sample : samples) {
+        statistics.add(sample.rtt);
         if (isAnswered(sample)) {
-            answered.push_back(*sample.rtt);
-            summary.peak = std::max(summary.peak.value_or(base::Duration::zero()),
-                                    sample.peak.value_or(*sample.rtt));
+            summary.peak = std::max({summary.peak, sample.peak, sample.rtt});
         }
     }
-    if (!answered.empty()) {
-        std::ranges::sort(answered);
-        summary.min = answered.front();
-        summary.median = answered[(answered.size() - 1) / 2];
-    }
+    summary.min = statistics.rttPercentile(0);
+    summary.median = statistics.rttPercentile(50);
     return summary;
 }
 
@@ -142,7 +139,10 @@ void NodeRecord::addSample(RttSample sample) {
     if (rtt.size() >= kMaxRttSamples) {
         rtt.erase(rtt.begin());
     }
-    rtt.push_back(sample);
+    // A loss is known only after later acks have arrived.
+    const auto position =
+        sample.rtt ? rtt.end() : std::ranges::upper_bound(rtt, sample.at, {}, &RttSample::at);
+    rtt.insert(position, sample);
 }
 
 void NodeRecord::addStateSpan(StateSpan span) {

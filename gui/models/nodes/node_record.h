@@ -16,7 +16,7 @@ namespace swimscope::gui {
 /// Result of one ping, or of all pings in a time bucket of a recording.
 struct RttSample {
     base::WallTime at{};
-    /// Unset if the ping timed out. The median of a bucket.
+    /// Unset if the ping was lost. The median of a bucket.
     std::optional<base::Duration> rtt{};
     /// The highest round-trip time of a bucket.
     std::optional<base::Duration> peak{};

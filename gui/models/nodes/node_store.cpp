@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "engine/diagnosis/cluster_status.h"
+#include "engine/events/ping_results.h"
 #include "gui/models/common/event_access.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/nodes/node_order.h"
@@ -89,6 +90,9 @@ bool isOnlyNewResponse(const NodeRecord& record, const diagnosis::MemberStatus& 
 void NodeStore::apply(const events::EventRecord& report) {
     m_clock = WallClock::fromEvent(report);
     m_now = std::max(m_now, m_clock.wall);
+    for (const diagnosis::PingResult& ping : events::classifyPings(m_pings, report)) {
+        addSample(ping);
+    }
     if (const auto* update = eventAs<events::StatusUpdated>(report)) {
         applyStatus(*update);
     } else if (const auto* suspected = eventAs<diagnosis::SuspectedNode>(report)) {
@@ -103,7 +107,9 @@ void NodeStore::apply(const events::EventRecord& report) {
             markTouched(*index);
         }
     } else if (const auto* pinged = eventAs<poller::PingCompleted>(report)) {
-        addSample(pinged->node, pinged->rtt, pinged->viaTcp ? nullptr : &pinged->payload);
+        if (pinged->rtt) {
+            recordAck(pinged->node, pinged->viaTcp ? nullptr : &pinged->payload);
+        }
     } else if (std::holds_alternative<swim::Event>(report.event)) {
         applyNodeEvent(report);
     }
@@ -212,15 +218,7 @@ void NodeStore::applyNodeEvent(const events::EventRecord& report) {
         }
     };
     if (const auto* answered = eventAs<swim::ProbeAnswered>(report)) {
-        if (answered->rtt) {
-            addSample(answered->node, answered->rtt, &answered->payload);
-        } else if (NodeRecord* record = findForUpdate(answered->node)) {
-            updateLastSeen(*record, m_clock.wall);
-        }
-    } else if (const auto* failed = eventAs<swim::ProbeFailed>(report)) {
-        addSample(failed->node, std::nullopt);
-    } else if (const auto* blocked = eventAs<swim::UdpBlocked>(report)) {
-        addSample(blocked->node, std::nullopt);
+        recordAck(answered->node, answered->rtt ? &answered->payload : nullptr);
     } else if (const auto* suspected = eventAs<swim::NodeSuspected>(report)) {
         setDeadline(suspected->member, toWallTime(suspected->deadline));
     } else if (const auto* confirmed = eventAs<swim::SuspicionConfirmed>(report)) {
@@ -490,20 +488,23 @@ void NodeStore::updateSuspecters(NodeRecord& record) {
 
 /// Does not mark the record as touched. An idle cluster produces several samples per second, so the
 /// table shows them on its next tick instead of repainting a row for each one.
-void NodeStore::addSample(const std::string& node, std::optional<base::Duration> rtt,
-                          const base::Bytes* ackPayload) {
+void NodeStore::addSample(const diagnosis::PingResult& ping) {
+    if (const std::optional<int> index = indexOf(NodeName(ping.node))) {
+        mutableAt(*index).addSample({m_clock.toWallTime(ping.at), ping.rtt});
+        m_changes.rttsChanged = true;
+    }
+}
+
+void NodeStore::recordAck(const std::string& node, const base::Bytes* payload) {
     const std::optional<int> index = indexOf(NodeName(node));
     if (!index) {
         return;
     }
     NodeRecord& record = mutableAt(*index);
-    if (rtt) {
-        updateLastSeen(record, m_clock.wall);
+    updateLastSeen(record, m_clock.wall);
+    if (payload) {
+        record.ackPayload = *payload;
     }
-    if (rtt && ackPayload) {
-        record.ackPayload = *ackPayload;
-    }
-    record.addSample({m_clock.wall, rtt});
     m_changes.rttsChanged = true;
 }
 

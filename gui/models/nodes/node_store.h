@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "engine/diagnosis/ping/ping_classifier.h"
 #include "engine/events/event_record.h"
 #include "gui/models/common/node_name.h"
 #include "gui/models/common/wall_clock.h"
@@ -91,9 +92,9 @@ private:
     void setLocalNodeLeft(bool left);
     bool isLocalNode(const NodeRecord& record) const;
     void updateSuspecters(NodeRecord& record);
-    /// Records the result of a ping. `rtt` is unset if the ping timed out.
-    void addSample(const std::string& node, std::optional<base::Duration> rtt,
-                   const base::Bytes* ackPayload = nullptr);
+    void addSample(const diagnosis::PingResult& ping);
+    /// Records a response to a ping or probe. `payload` is null unless it was a direct UDP ack.
+    void recordAck(const std::string& node, const base::Bytes* payload);
     void setVerdict(NodeRecord& record, const diagnosis::NodeVerdict& verdict, base::WallTime at);
 
     NodeRecord& mutableAt(int index) { return m_records[static_cast<std::size_t>(index)]; }
@@ -128,6 +129,7 @@ private:
     std::optional<base::WallTime> m_connectionLostSince;
     /// Suspicions received through gossip, by suspected node.
     std::map<std::string, std::vector<diagnosis::SuspicionRecord>, std::less<>> m_suspicions;
+    diagnosis::PingClassifier m_pings;
     WallClock m_clock;
     base::WallTime m_now{};
 };

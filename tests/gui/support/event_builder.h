@@ -83,6 +83,8 @@ public:
     EventBuilder& probeFailed(const std::string& node) {
         return addSwimEvent(swim::ProbeFailed{node, 0, 0});
     }
+    /// Adds an event after the time in which the acks of failed probes could still arrive.
+    EventBuilder& settlePings() { return after(10'001).add(events::PollerMetrics{}); }
     EventBuilder& commandResult(swim::CommandId id, bool ok, const std::string& text,
                                 bool final = true) {
         return addSwimEvent(

@@ -182,18 +182,21 @@ private Q_SLOTS:
         applyEvents(events.joined("web-1")
                         .probeAcked("web-1", 0.5)
                         .probeFailed("web-1")
-                        .probeAcked("nobody", 1));
+                        .probeAcked("nobody", 1)
+                        .settlePings());
         QCOMPARE(m_store.size(), 1);
         QCOMPARE(node("web-1").rtt.size(), std::size_t(2));
         QCOMPARE(node("web-1").rtt[0].rtt.value(), 500us);
         QVERIFY(!node("web-1").rtt[1].rtt);
     }
 
-    void skipsProbeWithoutRtt() {
+    void indirectAckIsALostPing() {
         EventBuilder events;
         applyEvents(events.joined("web-1").addSwimEvent(
             swim::ProbeAnswered{"web-1", swim::ProbeKind::Indirect, std::nullopt, {}}));
         QVERIFY(node("web-1").rtt.empty());
+        applyEvents(events.settlePings());
+        QVERIFY(!node("web-1").rtt.at(0).rtt);
     }
 
     void statesComeOnlyFromClusterStatus() {
@@ -308,8 +311,10 @@ private Q_SLOTS:
         applyEvents(events.started("me").joined("me").joined("x").probeAcked("x", 2));
         QCOMPARE(node("x").currentRtt().value(), 2ms);
         for (int i = 0; i < 3; ++i) {
-            applyEvents(events.add(swim::Event(swim::UdpBlocked{"x"})));
+            applyEvents(
+                events.addSwimEvent(swim::ProbeAnswered{"x", swim::ProbeKind::Stream, {}, {}}));
         }
+        applyEvents(events.settlePings());
         QCOMPARE(node("x").currentRtt(), std::nullopt);
     }
 

@@ -217,7 +217,7 @@ private Q_SLOTS:
     void showsRoundTrips() {
         m_view->setNode("web-1");
         QVERIFY(text("rttNumbers").contains("No samples"));
-        applyEvents(m_builder.probeFailed("web-1"));
+        applyEvents(m_builder.probeFailed("web-1").settlePings());
         m_view->tick(m_builder.now());
         QVERIFY2(text("rttNumbers").contains("No response"), qPrintable(text("rttNumbers")));
         applyEvents(m_builder.probeAcked("web-1", 2).probeAcked("web-1", 4));
