@@ -3,6 +3,7 @@
 import re
 
 from citations import citations, names_in_documents
+from dense_statements import no_dense_statements
 from source_tree import Violation
 from terms import chinese_terms
 from translations import engine_translations, gui_translations, options_in_messages
@@ -526,4 +527,4 @@ RULES = [layers, gui_layers, product_boundary, no_causes_in_tracker,
          no_change_event_overrides, close_on_exec_sockets, no_work_markers, plain_statements,
          no_skipped_tests, no_sleeping_tests, unique_test_addresses, realtime_labels, parity_table,
          citations, names_in_documents, engine_translations, gui_translations, chinese_terms,
-         options_in_messages, security_tests]
+         options_in_messages, security_tests, no_dense_statements]

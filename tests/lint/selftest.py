@@ -219,6 +219,20 @@ class FileRules(RuleTest):
         for text in ["x = a ? b() : c();", "return a ? b() : c();", "f(a ? b() : c());"]:
             self.assertPasses(rules.plain_statements, "gui/pages/a.cpp", "{\n    " + text)
 
+    def test_dense_statements(self):
+        def body(text):
+            return f"void f() {{\n    {text}\n}}\n"
+
+        for text in ["if (a) { return g(); }", "x = c ? y : x;", "m.x = c ? m.x : y;",
+                     "g(a ? b : (c ? d : e));", "if (a && (b || c) && d) {}",
+                     "g([&] { return a || b || c || d; });", "if (std::exchange(a, true)) {}",
+                     "x = a && ++b > 1;"]:
+            self.assertViolates(rules.no_dense_statements, "engine/swim/a.cpp", body(text))
+        for text in ["g([](int x) { return h(x); });", "x = c ? y : z;", "g(a ? b : c, d ? e : f);",
+                     "g(a && b && c, d || e);", "for (int i = 0; a && i < n; ++i) {}",
+                     "x = a && b && any([&] { return c || d; });"]:
+            self.assertPasses(rules.no_dense_statements, "engine/swim/a.cpp", body(text))
+
     def test_skipped_tests(self):
         for text in ["GTEST" + "_SKIP();", "Q" + 'SKIP("no");', "TEST(A, DISABLED" + "_b) {}"]:
             self.assertViolates(rules.no_skipped_tests, "tests/gui/pages/a_test.cpp", text)
