@@ -139,22 +139,24 @@ Description describe(const swim::NodeReaped& event, const Context&) {
 
 Phrase describeRefutation(const swim::SelfRefuted& event) {
     if (event.incarnation == 0) {
-        return event.suspectedBy.empty()
-                   ? phrase(
-                         "Cannot refute a report about the local node: the report has the "
-                         "maximum incarnation, so peers will ignore the local node's updates")
-                   : phrase(
-                         "Cannot refute the suspicion from {0}: the local node's incarnation "
-                         "is already at its maximum",
-                         event.suspectedBy);
+        if (event.suspectedBy.empty()) {
+            return phrase(
+                "Cannot refute a report about the local node: the report has the "
+                "maximum incarnation, so peers will ignore the local node's updates");
+        }
+        return phrase(
+            "Cannot refute the suspicion from {0}: the local node's incarnation "
+            "is already at its maximum",
+            event.suspectedBy);
     }
-    return event.suspectedBy.empty()
-               ? phrase(
-                     "The local node refuted an incorrect report of its state (new "
-                     "incarnation: {0})",
-                     event.incarnation)
-               : phrase("The local node refuted a suspicion raised by {0} (new incarnation: {1})",
-                        event.suspectedBy, event.incarnation);
+    if (event.suspectedBy.empty()) {
+        return phrase(
+            "The local node refuted an incorrect report of its state (new "
+            "incarnation: {0})",
+            event.incarnation);
+    }
+    return phrase("The local node refuted a suspicion raised by {0} (new incarnation: {1})",
+                  event.suspectedBy, event.incarnation);
 }
 
 Description describe(const swim::SelfRefuted& event, const Context& context) {
@@ -175,13 +177,16 @@ Description describe(const swim::NameTaken& event, const Context& context) {
 }
 
 Description describe(const swim::ProbeFailed& event, const Context&) {
-    EventDescription result = nodeEvent(
-        phrase("probe"), Severity::Notice, event.node,
-        event.nacksExpected == 0
-            ? phrase("Probe failed: no ack received")
-            : phrase("Probe failed: no ack received; {0} of {1} indirect probes returned a nack",
-                     event.nacksReceived, event.nacksExpected),
-        phrase("local probe"));
+    base::Phrase summary;
+    if (event.nacksExpected == 0) {
+        summary = phrase("Probe failed: no ack received");
+    } else {
+        summary =
+            phrase("Probe failed: no ack received; {0} of {1} indirect probes returned a nack",
+                   event.nacksReceived, event.nacksExpected);
+    }
+    EventDescription result =
+        nodeEvent(phrase("probe"), Severity::Notice, event.node, summary, phrase("local probe"));
     result.category = Category::Traffic;
     return result;
 }
@@ -211,9 +216,11 @@ Description describe(const swim::PushPullDone& event, const Context&) {
     const Phrase nodes = base::counted(event.nodes, "{0} node", "{0} nodes");
     EventDescription result = peerEvent(phrase("push/pull"), Severity::Info, event.peer);
     result.category = Category::Traffic;
-    result.summary = event.join
-                         ? phrase("Join push/pull with {0} completed ({1} received)", peer, nodes)
-                         : phrase("Push/pull with {0} completed ({1} received)", peer, nodes);
+    if (event.join) {
+        result.summary = phrase("Join push/pull with {0} completed ({1} received)", peer, nodes);
+    } else {
+        result.summary = phrase("Push/pull with {0} completed ({1} received)", peer, nodes);
+    }
     return result;
 }
 
@@ -254,12 +261,16 @@ Description describe(const app_protocols::AppMessage& event, const Context&) {
 
 Description describe(const app_protocols::UserEvent& event, const Context&) {
     const std::string filters = event.envelope ? event.envelope->filters : "";
+    base::Phrase summary;
+    if (event.historical) {
+        summary = phrase("{0} (sent before this session)", event.name);
+    } else {
+        summary = phrase("{0}", event.name);
+    }
     return EventDescription{.kind = phrase("user event"),
                             .category = Category::Messages,
                             .source = phrase("gossip"),
-                            .summary = event.historical
-                                           ? phrase("{0} (sent before this session)", event.name)
-                                           : phrase("{0}", event.name),
+                            .summary = summary,
                             .message = base::verbatim(filters),
                             .payload = event.payload};
 }
@@ -445,12 +456,15 @@ Description describe(const SessionStarted& event, const Context&) {
                          phrase("Checking the cluster; listening on {0}", address),
                          base::verbatim("Swimscope"));
     }
-    return nodeEvent(
-        phrase("session"), Severity::Info, event.name,
-        event.encrypted
-            ? phrase("Started; listening on {0} (application {1}, encrypted)", address, event.app)
-            : phrase("Started; listening on {0} (application {1})", address, event.app),
-        base::verbatim("Swimscope"));
+    base::Phrase summary;
+    if (event.encrypted) {
+        summary =
+            phrase("Started; listening on {0} (application {1}, encrypted)", address, event.app);
+    } else {
+        summary = phrase("Started; listening on {0} (application {1})", address, event.app);
+    }
+    return nodeEvent(phrase("session"), Severity::Info, event.name, summary,
+                     base::verbatim("Swimscope"));
 }
 
 Description describe(const ConnectionState& event, const Context&) {

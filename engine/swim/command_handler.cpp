@@ -54,9 +54,10 @@ void CommandHandler::perform(CommandId id, const Leave& command) {
         return;
     }
     const bool hasPeers = m_core.hasLivePeers() || !command.priorityPeers.empty();
-    const BroadcastTickets::Ticket ticket =
-        hasPeers ? m_components.tickets.issue(BroadcastTickets::Purpose::Leave, id, command.timeout)
-                 : 0;
+    BroadcastTickets::Ticket ticket = 0;
+    if (hasPeers) {
+        ticket = m_components.tickets.issue(BroadcastTickets::Purpose::Leave, id, command.timeout);
+    }
     m_components.gossip.restrictGossipTargets(command.priorityPeers);
     m_components.updater.handleDead(m_core.incarnation, m_core.options.name, m_core.options.name,
                                     ticket);
@@ -75,10 +76,10 @@ void CommandHandler::perform(CommandId id, const UpdateNode& command) {
     const bool hasPeers = m_core.hasLivePeers();
     const base::Bytes meta = m_core.loadLocalMeta();
     const auto vsn = m_core.options.versions.bytes();
-    const BroadcastTickets::Ticket ticket =
-        hasPeers
-            ? m_components.tickets.issue(BroadcastTickets::Purpose::Update, id, command.timeout)
-            : 0;
+    BroadcastTickets::Ticket ticket = 0;
+    if (hasPeers) {
+        ticket = m_components.tickets.issue(BroadcastTickets::Purpose::Update, id, command.timeout);
+    }
     m_components.updater.handleAlive(
         AliveUpdate{++m_core.incarnation, m_core.options.name, m_core.options.advertise.ip,
                     m_core.options.advertise.port, meta, vsn, /*bootstrap=*/true},
@@ -112,11 +113,13 @@ void CommandHandler::sendUserDatagram(CommandId id, const base::Endpoint& to,
     const base::Phrase sent =
         base::phrase("Sent to {0} (UDP, {1} B, unacknowledged)", recipient, bytes.size());
     const bool large = bytes.size() > limits.bestEffort;
-    m_core.emitResult(id, true,
-                      large
-                          ? base::phrase("{0}. The packet exceeds {1} bytes and may be fragmented.",
-                                         sent, m_core.options.udpBufferSize)
-                          : sent);
+    if (large) {
+        m_core.emitResult(id, true,
+                          base::phrase("{0}. The packet exceeds {1} bytes and may be fragmented.",
+                                       sent, m_core.options.udpBufferSize));
+    } else {
+        m_core.emitResult(id, true, sent);
+    }
 }
 
 void CommandHandler::perform(CommandId id, const SendBestEffort& command) {
@@ -175,10 +178,11 @@ void CommandHandler::perform(CommandId id, const Broadcast& command) {
     base::Bytes message = encodeUserMessage(command.bytes);
     // An ID of 0 means that the caller expects no result, as when it relays a peer's broadcast.
     // Such a broadcast needs no ticket to track its progress.
-    const BroadcastTickets::Ticket ticket =
-        id == 0 ? 0
-                : m_components.tickets.issue(BroadcastTickets::Purpose::Broadcast, id,
-                                             base::Duration{}, command.relayedBy);
+    BroadcastTickets::Ticket ticket = 0;
+    if (id != 0) {
+        ticket = m_components.tickets.issue(BroadcastTickets::Purpose::Broadcast, id,
+                                            base::Duration{}, command.relayedBy);
+    }
     m_components.gossip.broadcast(BroadcastQueue::kNoSubject, std::move(message), ticket);
     m_core.emit(CommandResult{
         id, /*final=*/false, /*ok=*/true,
@@ -195,9 +199,12 @@ base::Status CommandHandler::validateKeyChange(bool adding) const {
     if (adding && isSafe) {
         return {};
     }
-    return base::Error{adding ? base::phrase("the cluster is not encrypted, so a key would isolate "
-                                             "the local node (run \"verify both off\" first)")
-                              : base::phrase("the cluster is not encrypted")};
+    if (adding) {
+        return base::Error{
+            base::phrase("the cluster is not encrypted, so a key would isolate "
+                         "the local node (run \"verify both off\" first)")};
+    }
+    return base::Error{base::phrase("the cluster is not encrypted")};
 }
 
 void CommandHandler::perform(CommandId id, const KeyAdd& command) {
@@ -205,9 +212,12 @@ void CommandHandler::perform(CommandId id, const KeyAdd& command) {
     if (status) {
         status = m_core.security.keyring.add(command.key);
     }
-    m_core.emitResult(id, static_cast<bool>(status),
-                      status ? base::phrase("Key added")
-                             : base::phrase("Cannot add the key: {0}", status.error().phrase()));
+    if (status) {
+        m_core.emitResult(id, true, base::phrase("Key added"));
+    } else {
+        m_core.emitResult(id, false,
+                          base::phrase("Cannot add the key: {0}", status.error().phrase()));
+    }
 }
 
 void CommandHandler::perform(CommandId id, const KeyUse& command) {
@@ -215,10 +225,12 @@ void CommandHandler::perform(CommandId id, const KeyUse& command) {
     if (status) {
         status = m_core.security.keyring.use(command.key);
     }
-    m_core.emitResult(
-        id, static_cast<bool>(status),
-        status ? base::phrase("Primary key changed")
-               : base::phrase("Cannot change the primary key: {0}", status.error().phrase()));
+    if (status) {
+        m_core.emitResult(id, true, base::phrase("Primary key changed"));
+    } else {
+        m_core.emitResult(
+            id, false, base::phrase("Cannot change the primary key: {0}", status.error().phrase()));
+    }
 }
 
 void CommandHandler::perform(CommandId id, const KeyRemove& command) {
@@ -226,9 +238,12 @@ void CommandHandler::perform(CommandId id, const KeyRemove& command) {
     if (status) {
         status = m_core.security.keyring.remove(command.key);
     }
-    m_core.emitResult(id, static_cast<bool>(status),
-                      status ? base::phrase("Key removed")
-                             : base::phrase("Cannot remove the key: {0}", status.error().phrase()));
+    if (status) {
+        m_core.emitResult(id, true, base::phrase("Key removed"));
+    } else {
+        m_core.emitResult(id, false,
+                          base::phrase("Cannot remove the key: {0}", status.error().phrase()));
+    }
 }
 
 void CommandHandler::perform(CommandId id, const SetGossipVerify& command) {
@@ -240,11 +255,13 @@ void CommandHandler::perform(CommandId id, const SetGossipVerify& command) {
     const base::Phrase sent = m_core.security.verifyOutgoing
                                   ? base::phrase("outgoing traffic: encrypted")
                                   : base::phrase("outgoing traffic: not encrypted");
-    m_core.emitResult(
-        id, true,
-        m_core.security.encryptionEnabled()
-            ? base::phrase("{0}, {1}", incomingText, sent)
-            : base::phrase("{0}, {1} (takes effect when a key is installed)", incomingText, sent));
+    if (m_core.security.encryptionEnabled()) {
+        m_core.emitResult(id, true, base::phrase("{0}, {1}", incomingText, sent));
+    } else {
+        m_core.emitResult(
+            id, true,
+            base::phrase("{0}, {1} (takes effect when a key is installed)", incomingText, sent));
+    }
 }
 
 }  // namespace swimscope::swim

@@ -310,9 +310,12 @@ std::string membersText(const diagnosis::ClusterStatus& status, const WallAnchor
 
 std::string changeText(const diagnosis::Change& change, const WallAnchor& now,
                        const TextStyle& style) {
-    const std::string text = change.newcomers.empty()
-                                 ? printable(change.text.english())
-                                 : std::to_string(change.newcomers.size()) + " nodes joined";
+    std::string text;
+    if (change.newcomers.empty()) {
+        text = printable(change.text.english());
+    } else {
+        text = std::to_string(change.newcomers.size()) + " nodes joined";
+    }
     return base::formatTime(now.wall, base::TimeStyle::Millisecond) + " " +
            style.colored(text, severityColor(change.severity)) + "\n";
 }

@@ -54,9 +54,10 @@ Phrase formatPushPull(const Phrase& description, const EndpointCheckResult& chec
 Phrase formatRequest(const poller::CheckRequest& tried, const EndpointCheckResult& check) {
     switch (tried.kind) {
         case CheckKind::AsConfigured:
-            return formatPushPull(check.label.empty() ? phrase("push/pull")
-                                                      : phrase("push/pull with label {0}",
-                                                               quoteUntrusted(check.label)),
+            if (check.label.empty()) {
+                return formatPushPull(phrase("push/pull"), check);
+            }
+            return formatPushPull(phrase("push/pull with label {0}", quoteUntrusted(check.label)),
                                   check);
         case CheckKind::OtherKey:
             return phrase("push/pull (encrypted with key {0} of {1})", tried.key + 1, check.keys);
@@ -111,10 +112,13 @@ void appendPingEvidence(const poller::PingResult& pings, const Phrase& target,
         return;
     }
     const std::string error = pings.sendError ? pings.sendError->reason.text() : "";
-    const Phrase result =
-        pings.rtt ? phrase("ack received in {0}",
-                           base::formatDuration(*pings.rtt, base::DurationStyle::Milliseconds))
-                  : appendDetail(phrase("no ack ({0} sent)", pings.sent), error);
+    Phrase result;
+    if (pings.rtt) {
+        result = phrase("ack received in {0}",
+                        base::formatDuration(*pings.rtt, base::DurationStyle::Milliseconds));
+    } else {
+        result = appendDetail(phrase("no ack ({0} sent)", pings.sent), error);
+    }
     out.push_back(phrase("UDP ping for {0}: {1}", target, result));
 }
 
@@ -168,9 +172,11 @@ Phrase formatGossipPortAdvice(const CheckedEndpoint& check) {
             "Check the address, and which process or proxy listens on port {0} there (ss -ltnp).",
             check.address.port);
     }
-    return port ? phrase("Use the {0} gossip port (default: {1}).", port->program, port->gossip)
-                : phrase("Check that {0} is the gossip port (defaults: {1}).", check.address.port,
-                         check.products.formatGossipPorts());
+    if (port) {
+        return phrase("Use the {0} gossip port (default: {1}).", port->program, port->gossip);
+    }
+    return phrase("Check that {0} is the gossip port (defaults: {1}).", check.address.port,
+                  check.products.formatGossipPorts());
 }
 
 std::vector<Phrase> formatEvidence(const EndpointCheckResult& check) {
@@ -185,21 +191,24 @@ std::vector<Phrase> formatEvidence(const EndpointCheckResult& check) {
     appendPingEvidence(check.unnamedPing, phrase("any node"), out);
     appendPingEvidence(check.namedPing, base::verbatim(quoteUntrusted(check.pingedName)), out);
     if (check.reversePing.sent > 0) {
-        out.push_back(
-            check.reversePing.rtt
-                ? phrase("UDP reverse probe to {0}: ping received in {1}", check.self.toString(),
-                         base::formatDuration(*check.reversePing.rtt,
-                                              base::DurationStyle::Milliseconds))
-                : phrase("UDP reverse probe to {0}: no ping received (requests sent: {1})",
-                         check.self.toString(), check.reversePing.sent));
+        if (check.reversePing.rtt) {
+            out.push_back(phrase(
+                "UDP reverse probe to {0}: ping received in {1}", check.self.toString(),
+                base::formatDuration(*check.reversePing.rtt, base::DurationStyle::Milliseconds)));
+        } else {
+            out.push_back(phrase("UDP reverse probe to {0}: no ping received (requests sent: {1})",
+                                 check.self.toString(), check.reversePing.sent));
+        }
     }
     appendPathEvidence(check, out);
     if (check.rows > 0) {
         Phrase rows = base::counted(check.rows, "{0} node", "{0} nodes");
-        out.push_back(check.namesAtAddress.empty()
-                          ? phrase("Member list: {0}, none at this address", rows)
-                          : phrase("Member list: {0}, including {1} at this address", rows,
-                                   formatNames(check.namesAtAddress)));
+        if (check.namesAtAddress.empty()) {
+            out.push_back(phrase("Member list: {0}, none at this address", rows));
+        } else {
+            out.push_back(phrase("Member list: {0}, including {1} at this address", rows,
+                                 formatNames(check.namesAtAddress)));
+        }
     }
     return out;
 }

@@ -108,9 +108,10 @@ Phrase describeRecovery(const TrackedFinding& tracked, NodeCondition worst) {
     if (!tracked.symptoms.has(Fact::FetchFailed) || worst > NodeCondition::Disputed) {
         return phrase("No longer detected");
     }
-    return worst == NodeCondition::Disputed
-               ? phrase("Responding again, but not yet listed as alive by all peers")
-               : phrase("Responding again");
+    if (worst == NodeCondition::Disputed) {
+        return phrase("Responding again, but not yet listed as alive by all peers");
+    }
+    return phrase("Responding again");
 }
 
 bool hasVisibleChange(const Finding& a, const Finding& b) {
@@ -175,9 +176,11 @@ void FindingTracker::update(const Context& context, std::vector<Match> matches) 
         const bool isStillAlarm = before[i].isAlarm() && after.isAlarm();
         if (isStillAlarm && before[i].severity != after.severity &&
             before[i].stages == after.stages) {
-            tracked.addStage(now, after.severity == Severity::Critical
-                                      ? phrase("Raised to critical")
-                                      : phrase("Lowered to a warning"));
+            if (after.severity == Severity::Critical) {
+                tracked.addStage(now, phrase("Raised to critical"));
+            } else {
+                tracked.addStage(now, phrase("Lowered to a warning"));
+            }
         }
         emitEvent(context, before[i], tracked);
     }
@@ -390,9 +393,12 @@ void FindingTracker::recover(const Context& context, TrackedFinding& tracked,
         const bool isGone = worst == NodeCondition::Gone && !hasSymptoms &&
                             tracked.symptoms.hasAny(kNoContactSymptoms);
         if (isGone || finding.severity == Severity::Info) {
-            tracked.resolve(isGone ? phrase("No longer a member: left, replaced or reaped")
-                                   : describeRecovery(tracked, worst),
-                            observedSince);
+            if (isGone) {
+                tracked.resolve(phrase("No longer a member: left, replaced or reaped"),
+                                observedSince);
+            } else {
+                tracked.resolve(describeRecovery(tracked, worst), observedSince);
+            }
             return;
         }
         tracked.beginRecovery(tracked.isUnconfirmed ? tracked.matchedAt : now - recoveryTime,

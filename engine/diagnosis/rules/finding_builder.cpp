@@ -81,7 +81,10 @@ FindingBuilder& FindingBuilder::since(base::Instant since) {
 
 FindingBuilder& FindingBuilder::sinceVerdict(const MemberStatus& node) {
     since(node.verdictSince());
-    return node.isStartTimeEstimated() ? markStartUnobserved() : *this;
+    if (node.isStartTimeEstimated()) {
+        markStartUnobserved();
+    }
+    return *this;
 }
 
 FindingBuilder& FindingBuilder::markStartUnobserved() {

@@ -50,10 +50,14 @@ bool wasIsolated(const ClusterSnapshot& snapshot, std::string_view name, base::I
 }  // namespace
 
 Phrase formatEvidence(const SuspicionRecord& suspicion, const std::string& self) {
-    const Phrase summary = suspicion.dead ? phrase("Declared dead by {0} at incarnation {1}",
-                                                   suspicion.suspecter, suspicion.incarnation)
-                                          : phrase("Suspected by {0} at incarnation {1}",
-                                                   suspicion.suspecter, suspicion.incarnation);
+    Phrase summary;
+    if (suspicion.dead) {
+        summary = phrase("Declared dead by {0} at incarnation {1}", suspicion.suspecter,
+                         suspicion.incarnation);
+    } else {
+        summary = phrase("Suspected by {0} at incarnation {1}", suspicion.suspecter,
+                         suspicion.incarnation);
+    }
     if (!self.empty() && suspicion.suspecter == self) {
         return phrase("{0} (raised by the local node)", summary);
     }
@@ -61,9 +65,10 @@ Phrase formatEvidence(const SuspicionRecord& suspicion, const std::string& self)
         case SuspicionSource::Direct:
             return phrase("{0} (received directly from that node)", summary);
         case SuspicionSource::Relayed:
-            return suspicion.sender == self
-                       ? phrase("{0} (received by the local node)", summary)
-                       : phrase("{0} (relayed by {1})", summary, suspicion.sender);
+            if (suspicion.sender == self) {
+                return phrase("{0} (received by the local node)", summary);
+            }
+            return phrase("{0} (relayed by {1})", summary, suspicion.sender);
         case SuspicionSource::PushPull:
             break;
     }
@@ -364,10 +369,10 @@ bool SuspicionTracker::isSuspectedInGossip(const ClusterSnapshot& snapshot,
     // Those lists are more recent evidence.
     std::size_t later = 0;
     for (std::size_t responder = 0; responder < snapshot.responderCount(); ++responder) {
-        later += snapshot.view(responder).requestedAt >
-                         entry.lastGossipAt + snapshot.gossipPropagationTime()
-                     ? 1
-                     : 0;
+        const base::Instant propagatedAt = entry.lastGossipAt + snapshot.gossipPropagationTime();
+        if (snapshot.view(responder).requestedAt > propagatedAt) {
+            ++later;
+        }
     }
     return 2 * later <= snapshot.responderCount();
 }

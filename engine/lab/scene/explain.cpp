@@ -56,35 +56,42 @@ struct Explainer {
                           context.name, node);
         }
         const Phrase timeout = formatDuration(context.options.probeTimeout);
-        Phrase silence =
-            *context.indirectProbes == 0
-                ? phrase("{0} suspects {1}: no ack within {2}, and no helpers were available",
-                         context.name, node, timeout)
-                : base::plural(*context.indirectProbes,
-                               "{0} suspects {1}: no direct ack within {2} and no indirect ack "
-                               "through {3} helper",
-                               "{0} suspects {1}: no direct ack within {2} and no indirect ack "
-                               "through {3} helpers",
-                               context.name, node, timeout, *context.indirectProbes);
+        Phrase silence;
+        if (*context.indirectProbes == 0) {
+            silence = phrase("{0} suspects {1}: no ack within {2}, and no helpers were available",
+                             context.name, node, timeout);
+        } else {
+            silence = base::plural(*context.indirectProbes,
+                                   "{0} suspects {1}: no direct ack within {2} and no indirect ack "
+                                   "through {3} helper",
+                                   "{0} suspects {1}: no direct ack within {2} and no indirect ack "
+                                   "through {3} helpers",
+                                   context.name, node, timeout, *context.indirectProbes);
+        }
         return context.options.disableTcpPings ? silence
                                                : phrase("{0}. The TCP ping also failed", silence);
     }
 
     MaybeExplanation operator()(const swim::NodeSuspected& event) const {
         const std::string_view node = event.member.name();
-        Phrase cause = isSelf(event.from)
-                           ? describeLocalSuspicionCause(node)
-                           : phrase("{0} suspects {1} based on a suspect message from {2}",
-                                    context.name, node, event.from);
+        Phrase cause;
+        if (isSelf(event.from)) {
+            cause = describeLocalSuspicionCause(node);
+        } else {
+            cause = phrase("{0} suspects {1} based on a suspect message from {2}", context.name,
+                           node, event.from);
+        }
         return phrase("{0}. {1}", cause, describeTimeout(event.deadline));
     }
     MaybeExplanation operator()(const swim::SuspicionConfirmed& event) const {
         const std::string_view node = event.member.name();
-        Phrase cause =
-            isSelf(event.from)
-                ? phrase("{0} independently confirmed the suspicion of {1}", context.name, node)
-                : phrase("{0} received a confirmation that {1} also suspects {2}", context.name,
-                         event.from, node);
+        Phrase cause;
+        if (isSelf(event.from)) {
+            cause = phrase("{0} independently confirmed the suspicion of {1}", context.name, node);
+        } else {
+            cause = phrase("{0} received a confirmation that {1} also suspects {2}", context.name,
+                           event.from, node);
+        }
         return phrase(
             "{0}. Without a refutation, the suspect will be declared dead in at most {1}.", cause,
             formatDuration(event.deadline - context.now));

@@ -18,9 +18,11 @@ Phrase formatSilence(const AlertmanagerSilence& silence, std::string_view organi
         text += (text.empty() ? "" : ": ") + silence.comment;
     }
     const std::string id = silence.id.substr(0, 8);
-    return organization.empty() ? phrase("silence {0} ({1})", id, base::truncateText(text, 80))
-                                : phrase("silence {0} in organization {1} ({2})", id, organization,
-                                         base::truncateText(text, 80));
+    if (organization.empty()) {
+        return phrase("silence {0} ({1})", id, base::truncateText(text, 80));
+    }
+    return phrase("silence {0} in organization {1} ({2})", id, organization,
+                  base::truncateText(text, 80));
 }
 
 Phrase formatNotification(const AlertmanagerNotification& entry) {
@@ -86,12 +88,16 @@ void reportDivergedRecords(const RuleContext& context, bool isSilence,
             }
         }
     }
-    finding.advice(isSilence
-                       ? phrase("Check that the replicas can reach each other over both TCP and "
-                                "UDP. Large silences and push/pull syncs use TCP. The next "
-                                "successful sync repairs the silences.")
-                       : phrase("Check that the replica is receiving gossip. Expect duplicate "
-                                "notifications until it does."));
+    if (isSilence) {
+        finding.advice(
+            phrase("Check that the replicas can reach each other over both TCP and "
+                   "UDP. Large silences and push/pull syncs use TCP. The next "
+                   "successful sync repairs the silences."));
+    } else {
+        finding.advice(
+            phrase("Check that the replica is receiving gossip. Expect duplicate "
+                   "notifications until it does."));
+    }
 }
 
 /// Each replica deletes expired records at its own time, so those are not compared. Neither is the
@@ -150,11 +156,14 @@ void reportDisjointReplicas(const RuleContext& context, const CopyTracker& copie
             "and Prometheus Alertmanagers in separate clusters, because they never share state. "
             "Until then, each group sends its own copy of every notification."));
     for (const auto& [organizations, names] : groups) {
-        finding.culprits(names).evidence(
-            organizations.contains("")
-                ? phrase("{0}: Prometheus Alertmanager", formatList(names, 16))
-                : phrase("{0}: Grafana organization {1}", formatList(names, 16),
-                         formatList({organizations.begin(), organizations.end()}, 16)));
+        if (organizations.contains("")) {
+            finding.culprits(names).evidence(
+                phrase("{0}: Prometheus Alertmanager", formatList(names, 16)));
+        } else {
+            finding.culprits(names).evidence(
+                phrase("{0}: Grafana organization {1}", formatList(names, 16),
+                       formatList({organizations.begin(), organizations.end()}, 16)));
+        }
     }
 }
 

@@ -37,9 +37,10 @@ Phrase describeEnd(const FindingSpan& span) {
     if (span.isResolved) {
         return phrase("Resolved");
     }
-    return span.finding.state == diagnosis::FindingState::Recovering
-               ? phrase("Recovering when last observed")
-               : phrase("Active when last observed");
+    if (span.finding.state == diagnosis::FindingState::Recovering) {
+        return phrase("Recovering when last observed");
+    }
+    return phrase("Active when last observed");
 }
 
 /// Returns true for a change that no finding describes.
@@ -149,9 +150,10 @@ Markup ReportWriter::writeItems(const char* tag, const std::vector<Item>& items,
     for (std::size_t i = 0; i < std::min(items.size(), kMaxListedItems); ++i) {
         list += element(tag, format(items[i])) + Markup(" ");
     }
-    return items.size() <= kMaxListedItems
-               ? list
-               : list + element(tag, text(phrase("{0} more", items.size() - kMaxListedItems)));
+    if (items.size() <= kMaxListedItems) {
+        return list;
+    }
+    return list + element(tag, text(phrase("{0} more", items.size() - kMaxListedItems)));
 }
 
 Markup ReportWriter::writeTile(const Phrase& title, const Phrase& value,
@@ -243,9 +245,12 @@ Markup ReportWriter::writeChronology() const {
     }
     Markup section;
     if (number == 0) {
-        section = element("p", text(m_summary.observed.empty()
-                                        ? phrase("The cluster was not observed in this time range.")
-                                        : phrase("No finding was active in the observed time.")));
+        if (m_summary.observed.empty()) {
+            section =
+                element("p", text(phrase("The cluster was not observed in this time range.")));
+        } else {
+            section = element("p", text(phrase("No finding was active in the observed time.")));
+        }
     }
     if (!rows.empty()) {
         section += writeTable({phrase("Time"), phrase("Finding or event"), phrase("Severity"),
@@ -280,10 +285,12 @@ Markup ReportWriter::writeFinding(std::size_t number, const FindingSpan& span) c
     };
     const auto format = [this](base::WallTime time) { return formatTime(time); };
     add(phrase("Start"), text(diagnosis::formatStart(span.time.from, finding.startMargin, format)));
-    add(phrase("End"),
-        text(span.isResolved
-                 ? diagnosis::formatEnd(span.time.until, finding.endMargin, format)
-                 : phrase("{0} ({1})", describeEnd(span), formatTime(span.time.until))));
+    if (span.isResolved) {
+        add(phrase("End"), text(diagnosis::formatEnd(span.time.until, finding.endMargin, format)));
+    } else {
+        add(phrase("End"),
+            text(phrase("{0} ({1})", describeEnd(span), formatTime(span.time.until))));
+    }
     add(phrase("Duration"), text(describeDuration(span)));
     Markup stages;
     for (const diagnosis::FindingStage& stage : finding.stages) {

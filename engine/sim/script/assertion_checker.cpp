@@ -67,10 +67,11 @@ AssertionFailure check(const Cluster& cluster, const AssertionHistory& history,
     if ((reporter != kNoHost) == assertion.expected) {
         return std::nullopt;
     }
-    return reporter == kNoHost
-               ? base::phrase("no node has reported {0} as {1}", name, statePhrase(assertion.state))
-               : base::phrase("{0} reported {1} as {2}", cluster.host(reporter).name(), name,
-                              statePhrase(assertion.state));
+    if (reporter == kNoHost) {
+        return base::phrase("no node has reported {0} as {1}", name, statePhrase(assertion.state));
+    }
+    return base::phrase("{0} reported {1} as {2}", cluster.host(reporter).name(), name,
+                        statePhrase(assertion.state));
 }
 
 AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
@@ -131,9 +132,11 @@ AssertionFailure check(const Cluster& cluster, const AssertionHistory& history,
     if (first == assertion.by) {
         return std::nullopt;
     }
-    return first == kNoHost ? base::phrase("no probe of {0} has failed", name)
-                            : base::phrase("the first failed probe of {1} was sent by {0}",
-                                           cluster.host(first).name(), name);
+    if (first == kNoHost) {
+        return base::phrase("no probe of {0} has failed", name);
+    }
+    return base::phrase("the first failed probe of {1} was sent by {0}", cluster.host(first).name(),
+                        name);
 }
 
 AssertionFailure check(const Cluster& cluster, const AssertionHistory& history,
@@ -166,9 +169,10 @@ AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
 AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
                        const RunningAssertion& assertion) {
     const ActualHostState& truth = cluster.truth().host(assertion.subject);
-    return truth.running && !truth.paused
-               ? std::nullopt
-               : std::optional(base::phrase("{0} is not running", truth.name));
+    if (truth.running && !truth.paused) {
+        return std::nullopt;
+    }
+    return base::phrase("{0} is not running", truth.name);
 }
 
 AssertionFailure check(const Cluster& cluster, const AssertionHistory& history,

@@ -110,10 +110,13 @@ Banner::Message BannerController::describeConnection() const {
         const bool wasConnectionLost = remote.state() == RemoteStatus::State::Reconnecting;
         const base::WallTime until =
             wasConnectionLost ? *remote.lostSince() : m_status.clock().liveTime();
-        return {Banner::Severity::Info, tr("Disconnected"),
-                m_status.hasReachedCluster()
-                    ? tr("Showing data as of %1.").arg(TextFormat::shortTime(until))
-                    : tr("No connection was established.")};
+        QString detail;
+        if (m_status.hasReachedCluster()) {
+            detail = tr("Showing data as of %1.").arg(TextFormat::shortTime(until));
+        } else {
+            detail = tr("No connection was established.");
+        }
+        return {Banner::Severity::Info, tr("Disconnected"), detail};
     }
     return m_status.isObserving() ? Banner::Message() : describeJoin();
 }
@@ -159,10 +162,11 @@ void BannerController::refresh() {
     m_observe->setVisible(isRefused);
     m_reconnect->setVisible(canReconnect());
     m_approve->setVisible(m_status.awaitsApproval());
-    m_approve->setText(m_status.connectionState().approval ==
-                               events::ConnectionState::Approval::Upload
-                           ? tr("Upload…")
-                           : tr("Add debug container…"));
+    if (m_status.connectionState().approval == events::ConnectionState::Approval::Upload) {
+        m_approve->setText(tr("Upload…"));
+    } else {
+        m_approve->setText(tr("Add debug container…"));
+    }
     m_edit->setVisible(failure != nullptr || isRefused);
     ConnectionSettings edited = m_connections.clusterProfile().settings;
     showEditor(isBlocked ? std::optional(findFaultyField(*failure, edited)) : std::nullopt);
@@ -256,9 +260,10 @@ QString BannerController::applyEditor(ConnectionSettings& settings) const {
     }
     const auto seeds = parseSeeds(m_editor->text());
     settings.seeds = seeds.value;
-    return seeds.value.empty() && seeds.error.isEmpty()
-               ? tr("Enter the address of any node in the cluster")
-               : seeds.error;
+    if (seeds.value.empty() && seeds.error.isEmpty()) {
+        return tr("Enter the address of any node in the cluster");
+    }
+    return seeds.error;
 }
 
 void BannerController::retry() {

@@ -101,14 +101,18 @@ bool confirmServerRole(const QString& role, QWidget* window) {
 }
 
 bool confirmLeave(const QString& cluster, bool joined, QWidget* window) {
-    return ConfirmDialog::confirm(
-        {Confirmations::tr("Return to start page"),
-         Confirmations::tr("Disconnect from %1?").arg(cluster),
-         joined ? Confirmations::tr("The local node will leave the cluster gracefully.")
-                : Confirmations::tr("Swimscope stops monitoring and recording the cluster."),
-         Confirmations::tr("Disconnect"),
-         {}},
-        window);
+    QString consequence;
+    if (joined) {
+        consequence = Confirmations::tr("The local node will leave the cluster gracefully.");
+    } else {
+        consequence = Confirmations::tr("Swimscope stops monitoring and recording the cluster.");
+    }
+    return ConfirmDialog::confirm({Confirmations::tr("Return to start page"),
+                                   Confirmations::tr("Disconnect from %1?").arg(cluster),
+                                   consequence,
+                                   Confirmations::tr("Disconnect"),
+                                   {}},
+                                  window);
 }
 
 WindowChoice chooseWindow(const QString& currentCluster, QWidget* window) {
@@ -147,16 +151,21 @@ bool confirmEndMonitoring(SessionBridge& bridge, QWidget* window) {
 }
 
 bool confirmBroadcast(const ConfirmationContext& cluster, QWidget* window) {
+    QString consequence;
+    if (cluster.usesSerfProtocol) {
+        consequence = Confirmations::tr(
+            "Agents will gossip the message to the entire cluster. The "
+            "message cannot be recalled.");
+    } else {
+        consequence = Confirmations::tr(
+            "The message may not reach all nodes because memberlist does not "
+            "relay user messages. It cannot be recalled.");
+    }
     return ConfirmDialog::confirm(
         {Confirmations::tr("Broadcast message"),
          Confirmations::tr("Send this message to %n node(s) in %1?", nullptr, cluster.livePeers)
              .arg(cluster.name),
-         cluster.usesSerfProtocol
-             ? Confirmations::tr("Agents will gossip the message to the entire cluster. The "
-                                 "message cannot be recalled.")
-             : Confirmations::tr("The message may not reach all nodes because memberlist does not "
-                                 "relay user messages. It cannot be recalled."),
-         Confirmations::tr("Send"), cluster.production ? cluster.name : QString()},
+         consequence, Confirmations::tr("Send"), cluster.production ? cluster.name : QString()},
         window);
 }
 

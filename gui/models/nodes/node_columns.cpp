@@ -50,10 +50,12 @@ QString agreementText(const Node& node, base::WallTime) {
     if (node.status.isOnlyInHistory()) {
         return NodeColumns::tr("history", "source of a node's state");
     }
-    return node.observerCount() > 0 ? NodeColumns::tr("%1/%2", "agreeing nodes / responding nodes")
-                                          .arg(TextFormat::number(node.agreeingCount()),
-                                               TextFormat::number(node.observerCount()))
-                                    : TextFormat::placeholder();
+    if (node.observerCount() > 0) {
+        return NodeColumns::tr("%1/%2", "agreeing nodes / responding nodes")
+            .arg(TextFormat::number(node.agreeingCount()),
+                 TextFormat::number(node.observerCount()));
+    }
+    return TextFormat::placeholder();
 }
 
 QString agreementToolTip(const Node& node, base::WallTime) {
@@ -79,15 +81,17 @@ QString suspectedByToolTip(const Node& node, base::WallTime) {
 }
 
 QString lastSeenText(const Node& node, base::WallTime now) {
-    return node.lastSeen ? TextFormat::duration(timeBetween(*node.lastSeen, now),
-                                                base::DurationStyle::OneUnit)
-                         : TextFormat::placeholder();
+    if (node.lastSeen) {
+        return TextFormat::duration(timeBetween(*node.lastSeen, now), base::DurationStyle::OneUnit);
+    }
+    return TextFormat::placeholder();
 }
 
 QString lastSeenToolTip(const Node& node, base::WallTime) {
-    return node.lastSeen
-               ? NodeColumns::tr("Last seen: %1").arg(TextFormat::dateAndTime(*node.lastSeen))
-               : NodeColumns::tr("No direct response from this node yet");
+    if (node.lastSeen) {
+        return NodeColumns::tr("Last seen: %1").arg(TextFormat::dateAndTime(*node.lastSeen));
+    }
+    return NodeColumns::tr("No direct response from this node yet");
 }
 
 /// Formats the time that the node has spent in its state. If the state may have begun earlier, the
@@ -98,11 +102,13 @@ QString ageText(const Node& node, base::WallTime now) {
 }
 
 QString ageToolTip(const Node& node, base::WallTime) {
-    return (node.status.isStartTimeEstimated()
-                ? NodeColumns::tr(
-                      "The node was already in this state when Swimscope first observed it (%1)")
-                : NodeColumns::tr("Since %1"))
-        .arg(TextFormat::dateAndTime(node.since));
+    const QString since = TextFormat::dateAndTime(node.since);
+    if (node.status.isStartTimeEstimated()) {
+        return NodeColumns::tr(
+                   "The node was already in this state when Swimscope first observed it (%1)")
+            .arg(since);
+    }
+    return NodeColumns::tr("Since %1").arg(since);
 }
 
 int flapCount(const Node& node) {

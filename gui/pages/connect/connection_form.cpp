@@ -85,10 +85,10 @@ QString describeCommand(const ConnectionSettings& settings) {
     if (settings.via().empty()) {
         return ConnectionForm::tr("Leave empty to connect from this host.");
     }
-    return settings.needsApproval()
-               ? ConnectionForm::tr(
-                     "This command is from a file. Swimscope asks before running it.")
-               : ConnectionForm::tr("Addresses and paths refer to the remote host.");
+    if (settings.needsApproval()) {
+        return ConnectionForm::tr("This command is from a file. Swimscope asks before running it.");
+    }
+    return ConnectionForm::tr("Addresses and paths refer to the remote host.");
 }
 
 bool hasAdvancedSettings(const ConnectionSettings& settings) {
@@ -499,10 +499,11 @@ void ConnectionForm::validate() {
     lineEdit(Field::Keys).setPlaceholderText(lost ? tr("Required") : tr("None"));
     m_keyringWarning->setText(m_keyStore.warning());
     m_keyringWarning->setVisible(!keys.value.empty() && !m_keyStore.warning().isEmpty());
-    const QString addedTag = joins && lineEdit(Field::Metadata).text().isEmpty()
-                                 ? tr("The tag swimscope=%1 is added automatically.")
-                                       .arg(QCoreApplication::applicationVersion())
-                                 : QString();
+    QString addedTag;
+    if (joins && lineEdit(Field::Metadata).text().isEmpty()) {
+        addedTag = tr("The tag swimscope=%1 is added automatically.")
+                       .arg(QCoreApplication::applicationVersion());
+    }
     bool advancedValid = setFieldStatus(Field::Bind, validateBind(lineEdit(Field::Bind).text()));
     for (const auto& [field, key] : kTableFields) {
         session::LiveSettings parsed;
@@ -523,10 +524,12 @@ void ConnectionForm::validate() {
     setFieldStatus(Field::Cluster, {});
     setFieldStatus(Field::Socket, {});
     setFieldStatus(Field::RemoteKeyFile, {});
-    lineEdit(Field::Name)
-        .setPlaceholderText(!settings().isRemote()
-                                ? QStringLiteral("swimscope-") + QSysInfo::machineHostName()
-                                : tr("Derived from the name of the remote host"));
+    if (!settings().isRemote()) {
+        lineEdit(Field::Name)
+            .setPlaceholderText(QStringLiteral("swimscope-") + QSysInfo::machineHostName());
+    } else {
+        lineEdit(Field::Name).setPlaceholderText(tr("Derived from the name of the remote host"));
+    }
     updateRows(m_advancedVisible || !advancedValid);
     updateModeFields();
 }
@@ -553,9 +556,11 @@ void ConnectionForm::fillAppChoices() {
         const diagnosis::ProductTraits& traits = product->traits();
         if (traits.join.isUseful || m_modeSelector->mode() != AccessMode::Join) {
             values << QString::fromStdString(std::string(traits.id));
-            texts << (traits.applicationLabel.empty()
-                          ? QString::fromStdString(std::string(traits.name))
-                          : translatePhrase(traits.applicationLabel));
+            if (traits.applicationLabel.empty()) {
+                texts << QString::fromStdString(std::string(traits.name));
+            } else {
+                texts << translatePhrase(traits.applicationLabel);
+            }
         }
     }
     const QSignalBlocker blocker(m_app.box);

@@ -80,7 +80,11 @@ AccessMode ModeSelector::mode() const {
 
 void ModeSelector::setMode(AccessMode mode) {
     m_tcpOnly->setChecked(mode == AccessMode::ObserveTcp);
-    (mode == AccessMode::Join ? m_join : m_observe).button->setChecked(true);
+    if (mode == AccessMode::Join) {
+        m_join.button->setChecked(true);
+    } else {
+        m_observe.button->setChecked(true);
+    }
 }
 
 bool ModeSelector::isAttachSelected() const {

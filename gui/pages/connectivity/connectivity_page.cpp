@@ -244,11 +244,13 @@ QString ConnectivityPage::emptyStateText() const {
     if (!m_unavailableReason.isEmpty()) {
         return m_unavailableReason;
     }
-    return m_model.failureReason().empty()
-               ? tr("Connectivity has not been measured yet. Swimscope uses indirect probes to "
-                    "have each node ping every other node. Measuring does not change cluster "
-                    "membership.")
-               : translateCapitalized(m_model.failureReason());
+    if (m_model.failureReason().empty()) {
+        return tr(
+            "Connectivity has not been measured yet. Swimscope uses indirect probes to "
+            "have each node ping every other node. Measuring does not change cluster "
+            "membership.");
+    }
+    return translateCapitalized(m_model.failureReason());
 }
 
 QString ConnectivityPage::progressText() const {
@@ -333,15 +335,17 @@ void ConnectivityPage::showLinkDetails() {
     m_summary->setText(tr("Status: %1").arg(m_matrix->describeLink(row, column)));
     m_grid->setRow(Forward, tr("Forward"), m_matrix->describeLink(row, column));
     m_grid->setRow(Reverse, tr("Reverse"), m_matrix->describeLink(column, row));
-    m_grid->setRow(Measured, tr("Measured"),
-                   forward == nullptr
-                       ? QString()
-                       : tr("%1 ago, via indirect probe")
-                             .arg(TextFormat::duration(timeBetween(forward->at, m_now))));
-    m_grid->setRow(Timeout, tr("Probe timeout"),
-                   forward == nullptr || !forward->probeTimeout
-                       ? QString()
-                       : TextFormat::rtt(forward->probeTimeout));
+    QString measured;
+    if (forward != nullptr) {
+        measured = tr("%1 ago, via indirect probe")
+                       .arg(TextFormat::duration(timeBetween(forward->at, m_now)));
+    }
+    m_grid->setRow(Measured, tr("Measured"), measured);
+    QString timeout;
+    if (forward != nullptr && forward->probeTimeout) {
+        timeout = TextFormat::rtt(forward->probeTimeout);
+    }
+    m_grid->setRow(Timeout, tr("Probe timeout"), timeout);
     QString delivery;
     if (forward != nullptr && forward->delivers) {
         delivery = *forward->delivers ? tr("delivered") : tr("not delivered");

@@ -80,10 +80,11 @@ QString StatusLine::connectionText() const {
     }
     const RemoteStatus& remote = m_status.remote();
     if (!remote.isConnected() && m_status.phase() == Phase::Starting) {
-        return remote.state() == RemoteStatus::State::Connecting
-                   ? tr("Connecting…")
-                   : tr("Connection lost at %1, reconnecting…")
-                         .arg(TextFormat::shortTime(*remote.lostSince()));
+        if (remote.state() == RemoteStatus::State::Connecting) {
+            return tr("Connecting…");
+        }
+        return tr("Connection lost at %1, reconnecting…")
+            .arg(TextFormat::shortTime(*remote.lostSince()));
     }
     if (remote.isAttached() && m_status.phase() != Phase::Ended) {
         return tr("Attached to a service");
@@ -122,10 +123,12 @@ QString StatusLine::connectionText() const {
 QString StatusLine::connectionToolTip() const {
     const events::ConnectionState& state = m_status.connectionState();
     if (m_status.phase() == Phase::Observing) {
-        return state.mode == AccessMode::Observe
-                   ? tr("Swimscope polls and pings the nodes. Pings may slightly slow the "
-                        "cluster's gossip.")
-                   : tr("Swimscope polls the nodes and pings a node only if its poll fails.");
+        if (state.mode == AccessMode::Observe) {
+            return tr(
+                "Swimscope polls and pings the nodes. Pings may slightly slow the "
+                "cluster's gossip.");
+        }
+        return tr("Swimscope polls the nodes and pings a node only if its poll fails.");
     }
     if (!m_status.isMember()) {
         return {};
@@ -162,10 +165,11 @@ QString StatusLine::memberHealthText() const {
     if (const std::uint32_t score = m_status.metrics().healthScore(); score > 0) {
         return tr("Local health degraded (score %1)").arg(score);
     }
-    return state.listedBy < state.observerCount ? tr("Listed by %1 of %2 nodes")
-                                                      .arg(TextFormat::number(state.listedBy),
-                                                           TextFormat::number(state.observerCount))
-                                                : tr("Local health OK");
+    if (state.listedBy < state.observerCount) {
+        return tr("Listed by %1 of %2 nodes")
+            .arg(TextFormat::number(state.listedBy), TextFormat::number(state.observerCount));
+    }
+    return tr("Local health OK");
 }
 
 /// Returns the status text for a local node that is running but is not a cluster member.
@@ -198,9 +202,10 @@ QString StatusLine::applicationText() const {
         return {};
     }
     const diagnosis::ProductTraits& traits = cluster.product().traits();
-    return &cluster.product() == &products::all().plain()
-               ? tr("Plain memberlist")
-               : QString::fromStdString(std::string(traits.name));
+    if (&cluster.product() == &products::all().plain()) {
+        return tr("Plain memberlist");
+    }
+    return QString::fromStdString(std::string(traits.name));
 }
 
 QString StatusLine::clusterText() const {
@@ -247,11 +252,14 @@ void StatusLine::refresh() {
     } else {
         setTextOrHide(*m_health, QString());
     }
-    m_health->setToolTip(
-        isMember
-            ? tr("The health score of the local node rises above 0 when its probes are "
-                 "acknowledged late or not at all.")
-            : tr("Number of nodes whose member list is current, and time since the latest poll"));
+    if (isMember) {
+        m_health->setToolTip(
+            tr("The health score of the local node rises above 0 when its probes are "
+               "acknowledged late or not at all."));
+    } else {
+        m_health->setToolTip(
+            tr("Number of nodes whose member list is current, and time since the latest poll"));
+    }
     m_traffic->setText(isRunning ? trafficText() : QString());
     m_dropCountLabel->setText(tr("Dropped %1, rejected %2")
                                   .arg(locale.toString(qulonglong(metrics.droppedEventCount())),
@@ -264,10 +272,13 @@ void StatusLine::refresh() {
                               ? QString()
                               : TextFormat::toolTip(describePools(m_status.cluster().pools)));
     const auto& polling = metrics.pollingState();
-    m_traffic->setToolTip(
-        polling ? tr("All TCP and UDP traffic of Swimscope. Polls and probes are limited to %1/s.")
-                      .arg(TextFormat::byteSize(static_cast<qint64>(polling->rateLimit)))
-                : QString());
+    QString trafficToolTip;
+    if (polling) {
+        trafficToolTip =
+            tr("All TCP and UDP traffic of Swimscope. Polls and probes are limited to %1/s.")
+                .arg(TextFormat::byteSize(static_cast<qint64>(polling->rateLimit)));
+    }
+    m_traffic->setToolTip(trafficToolTip);
     m_dropCountLabel->setVisible(known &&
                                  metrics.droppedEventCount() + metrics.rejectedPacketCount() > 0);
     for (QLabel* label : {m_connection, m_health, m_traffic, m_dropCountLabel, m_cluster}) {

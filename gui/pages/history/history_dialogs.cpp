@@ -87,10 +87,11 @@ void requireValidRange(QDateTimeEdit* from, QDateTimeEdit* until, recording::Tim
     for (QDateTimeEdit* edit : {from, until}) {
         QObject::connect(edit, &QDateTimeEdit::dateTimeChanged, accept, [=] {
             const recording::TimeRange range = readTimeRange(*from, *until, extent);
-            setDisabledReason(
-                *accept, range.from > range.until
-                             ? ExportRecordingDialog::tr("Select a time range within the history")
-                             : QString());
+            QString reason;
+            if (range.from > range.until) {
+                reason = ExportRecordingDialog::tr("Select a time range within the history");
+            }
+            setDisabledReason(*accept, reason);
         });
     }
 }
@@ -184,9 +185,12 @@ HistoryPreferences HistorySettingsDialog::preferences() const {
 }
 
 void HistorySettingsDialog::setStorage(const QString& folder, int clusters, qint64 bytes) {
-    m_size->setText(clusters == 0 ? tr("No history is saved.")
-                                  : tr("The history of %n cluster(s) takes %1.", nullptr, clusters)
-                                        .arg(TextFormat::byteSize(bytes)));
+    if (clusters == 0) {
+        m_size->setText(tr("No history is saved."));
+    } else {
+        m_size->setText(tr("The history of %n cluster(s) takes %1.", nullptr, clusters)
+                            .arg(TextFormat::byteSize(bytes)));
+    }
     setTextOrHide(*m_location, folder.isEmpty() ? QString() : tr("Location: %1").arg(folder));
 }
 

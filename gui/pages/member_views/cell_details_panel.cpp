@@ -170,25 +170,30 @@ void CellDetailsPanel::showDetails() {
         return tr("%1, %2 ago")
             .arg(TextFormat::timeOfDay(at), TextFormat::duration(timeBetween(at, m_now)));
     };
-    m_pair->setText(
-        details.isSelf
-            ? tr("%1 (self-reported)").arg(details.observer.escaped())
-            : tr("%2 as reported by %1").arg(details.observer.escaped(), details.node.escaped()));
+    if (details.isSelf) {
+        m_pair->setText(tr("%1 (self-reported)").arg(details.observer.escaped()));
+    } else {
+        m_pair->setText(
+            tr("%2 as reported by %1").arg(details.observer.escaped(), details.node.escaped()));
+    }
     m_glyph->setGlyph(details.cell.listed ? severityGlyph(toMemberState(details.cell.state))
                                           : Glyph::Unknown);
     m_state->setText(MemberViewsText::describeCell(details.cell));
     QString since;
     if (details.cell.listed) {
-        since = details.cell.isStartTimeEstimated
-                    ? TextFormat::startTime(details.since, /*isStartTimeEstimated=*/true)
-                    : ago(details.since);
+        if (details.cell.isStartTimeEstimated) {
+            since = TextFormat::startTime(details.since, /*isStartTimeEstimated=*/true);
+        } else {
+            since = ago(details.since);
+        }
     }
     m_grid->setRow(Since, tr("Since"), since);
     m_grid->setRow(LastResponse, tr("Last response"), ago(details.responseTime));
-    m_grid->setRow(SelfReported, tr("Self-reported"),
-                   details.selfReported && !details.isSelf
-                       ? MemberViewsText::describeCell(*details.selfReported)
-                       : QString());
+    QString selfReported;
+    if (details.selfReported && !details.isSelf) {
+        selfReported = MemberViewsText::describeCell(*details.selfReported);
+    }
+    m_grid->setRow(SelfReported, tr("Self-reported"), selfReported);
     m_grid->setRow(FirstReported, tr("First report"),
                    MemberViewsText::describeFirstReport(details));
     m_grid->setRow(SuspectedBy, tr("Suspected by"),

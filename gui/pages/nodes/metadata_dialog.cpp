@@ -188,14 +188,20 @@ void MetadataDialog::showStatus(const QString& text, const char* tone) {
 void MetadataDialog::refresh() {
     const Input input = parseInput();
     const bool isTooLarge = input.size > app_protocols::kMaxMetaBytes;
-    m_hint->setText(m_editors->currentIndex() == TagLines
-                        ? tr("Enter one key=value pair per line. The swimscope tag is added "
-                             "automatically if it fits.")
-                        : tr("Raw metadata replaces all tags and is sent unchanged. Empty input "
-                             "restores the default."));
-    m_size->setText(input.error.isEmpty() || isTooLarge
-                        ? tr("%1 of %2 bytes").arg(input.size).arg(app_protocols::kMaxMetaBytes)
-                        : tr("Maximum: %1 bytes").arg(app_protocols::kMaxMetaBytes));
+    if (m_editors->currentIndex() == TagLines) {
+        m_hint->setText(
+            tr("Enter one key=value pair per line. The swimscope tag is added "
+               "automatically if it fits."));
+    } else {
+        m_hint->setText(
+            tr("Raw metadata replaces all tags and is sent unchanged. Empty input "
+               "restores the default."));
+    }
+    if (input.error.isEmpty() || isTooLarge) {
+        m_size->setText(tr("%1 of %2 bytes").arg(input.size).arg(app_protocols::kMaxMetaBytes));
+    } else {
+        m_size->setText(tr("Maximum: %1 bytes").arg(app_protocols::kMaxMetaBytes));
+    }
     setStyleProperty(*m_size, "tone", QLatin1String(isTooLarge ? "error" : "secondary"));
     showStatus(input.error, "error");
     setDisabledReason(*m_apply, input.error);

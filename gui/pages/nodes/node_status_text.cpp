@@ -49,16 +49,19 @@ QString describeDisputedNode(const NodeRecord& record, base::WallTime now) {
         TextFormat::age(timeBetween(record.since, now), record.status.isStartTimeEstimated());
     const bool answers =
         record.verdict.verdict == diagnosis::Verdict::Alive && !record.verdict.indirect;
-    return bold(NodeStatusText::tr("Disputed for %1.").arg(age)) +
-           (answers ? NodeStatusText::tr("The node responds to Swimscope, but %1 of %2 nodes do "
-                                         "not report it as alive.")
-                          .arg(record.observerCount() - record.agreeingCount())
-                          .arg(record.observerCount())
-                    : NodeStatusText::tr("Reported as %3 by %1 of %2 nodes.")
-                          .arg(record.agreeingCount())
-                          .arg(record.observerCount())
-                          .arg(TextFormat::stateLabel(
-                              toMemberState(toNodeState(record.verdict.verdict)))));
+    const QString title = bold(NodeStatusText::tr("Disputed for %1.").arg(age));
+    if (answers) {
+        return title + NodeStatusText::tr(
+                           "The node responds to Swimscope, but %1 of %2 nodes do "
+                           "not report it as alive.")
+                           .arg(record.observerCount() - record.agreeingCount())
+                           .arg(record.observerCount());
+    }
+    return title +
+           NodeStatusText::tr("Reported as %3 by %1 of %2 nodes.")
+               .arg(record.agreeingCount())
+               .arg(record.observerCount())
+               .arg(TextFormat::stateLabel(toMemberState(toNodeState(record.verdict.verdict))));
 }
 
 QString describeDeadNode(const NodeRecord& record) {
@@ -97,11 +100,13 @@ QString describeState(const NodeRecord& record, base::WallTime now) {
         case MemberState::Alive:
             break;
     }
-    return record.verdict.indirect ? bold(NodeStatusText::tr("State not verified.")) +
-                                         NodeStatusText::tr(
-                                             "Other nodes report this node as alive, but Swimscope "
-                                             "either did not poll it or received no response.")
-                                   : QString();
+    if (record.verdict.indirect) {
+        return bold(NodeStatusText::tr("State not verified.")) +
+               NodeStatusText::tr(
+                   "Other nodes report this node as alive, but Swimscope "
+                   "either did not poll it or received no response.");
+    }
+    return QString();
 }
 
 }  // namespace

@@ -213,9 +213,10 @@ const recording::FindingBand* OverviewScene::band(int item) const {
 }
 
 const recording::LaneRow* OverviewScene::row(int item) const {
-    return item >= 0 && item < itemCount() && band(item) == nullptr
-               ? &rows[static_cast<std::size_t>(item) - findings.bands.size()]
-               : nullptr;
+    if (item >= 0 && item < itemCount() && band(item) == nullptr) {
+        return &rows[static_cast<std::size_t>(item) - findings.bands.size()];
+    }
+    return nullptr;
 }
 
 QString OverviewScene::itemKey(int item) const {

@@ -11,19 +11,25 @@ EndpointMessage describeWrongKey(const CheckedEndpoint& check) {
         "-list' or "
         "'consul keyring -list' shows the key. An agent ignores its configured key once it has a "
         "keyring file, such as serf/local.keyring in Consul's data directory.");
-    return {check.keys > 1
-                ? phrase("None of the {1} configured gossip keys matches the cluster at {0}.",
-                         check.address.toString(), check.keys)
-                : phrase("The configured gossip key does not match the cluster at {0}.",
-                         check.address.toString()),
-            // The label is authenticated with each message, but a node reveals a label mismatch
-            // before decryption unless it skips the label check.
-            check.label.empty() ? phrase("{0} If the key is right, set the label (CLI: --label). A "
-                                         "node that has a label and skips "
-                                         "the inbound label check fails in the same way.",
-                                         advice)
-                                : advice,
-            &check.first()};
+    Phrase text;
+    if (check.keys > 1) {
+        text = phrase("None of the {1} configured gossip keys matches the cluster at {0}.",
+                      check.address.toString(), check.keys);
+    } else {
+        text = phrase("The configured gossip key does not match the cluster at {0}.",
+                      check.address.toString());
+    }
+    // The label is authenticated with each message, but a node reveals a label mismatch
+    // before decryption unless it skips the label check.
+    if (check.label.empty()) {
+        return {text,
+                phrase("{0} If the key is right, set the label (CLI: --label). A "
+                       "node that has a label and skips "
+                       "the inbound label check fails in the same way.",
+                       advice),
+                &check.first()};
+    }
+    return {text, advice, &check.first()};
 }
 
 }  // namespace

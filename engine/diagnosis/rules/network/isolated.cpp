@@ -25,16 +25,22 @@ void describeUnjoinedNode(const RuleContext& context, const NodeEvidence& node,
     const std::string address =
         (target ? target->address() : context.snapshot.view(group.front()).address).toString();
     const std::string command = context.productOf(node.status).formatJoin(address);
+    Phrase advice;
+    if (command.empty()) {
+        advice = phrase(
+            "Check the join addresses of {0}, and join it to {1}. If that fails, "
+            "check the network between them. Do not remove the node.",
+            node.name(), address);
+    } else {
+        advice = phrase(
+            "Check the join addresses of {0}, and run \"{1}\" there. If that "
+            "fails, check the network to its peers. Do not remove the node.",
+            node.name(), command);
+    }
     finding.text(phrase("Node isolated: {0} (running, but lists no peer)", node.name()))
         .evidence(phrase("The node never joined, did not rejoin after a restart, or was cut off "
                          "until it reaped its peers"))
-        .advice(command.empty()
-                    ? phrase("Check the join addresses of {0}, and join it to {1}. If that fails, "
-                             "check the network between them. Do not remove the node.",
-                             node.name(), address)
-                    : phrase("Check the join addresses of {0}, and run \"{1}\" there. If that "
-                             "fails, check the network to its peers. Do not remove the node.",
-                             node.name(), command));
+        .advice(advice);
 }
 
 void reportIsolatedNode(const RuleContext& context, const NodeEvidence& node,
@@ -47,14 +53,18 @@ void reportIsolatedNode(const RuleContext& context, const NodeEvidence& node,
     if (isAlone) {
         describeUnjoinedNode(context, node, finding);
     } else {
+        Phrase evidence;
+        if (isProbed) {
+            evidence = phrase("{0} responds to Swimscope, but its peers suspect it", node.name());
+        } else {
+            evidence = phrase(
+                "{0} and its peers all respond to Swimscope but do not report "
+                "each other as alive",
+                node.name());
+        }
         finding
             .text(phrase("Node isolated: {0} (running, but cut off from its peers)", node.name()))
-            .evidence(
-                isProbed
-                    ? phrase("{0} responds to Swimscope, but its peers suspect it", node.name())
-                    : phrase("{0} and its peers all respond to Swimscope but do not report "
-                             "each other as alive",
-                             node.name()))
+            .evidence(evidence)
             .advice(phrase("Check the network between {0} and its peers on the gossip port. "
                            "Do not remove the node. {1}",
                            node.name(), formatMergeAdvice(context)));

@@ -12,15 +12,18 @@ void reportDisjointGroups(const RuleContext& context, FindingBuilder& finding) {
     const MemberStatus* first = selectJoinTarget(context, groups.front());
     const std::string command =
         first ? context.productOf(*first).formatJoin(first->address().toString()) : "";
-    finding.advice(
-        command.empty()
-            ? phrase("Check the join addresses of these nodes. If the groups belong to one "
-                     "cluster, join a node of each group to another group. Otherwise connect to "
-                     "each cluster separately.")
-            : phrase("Check the join addresses of these nodes. If the groups belong to one "
-                     "cluster, run \"{0}\" on a node outside group 1. Otherwise connect to each "
-                     "cluster separately.",
-                     command));
+    if (command.empty()) {
+        finding.advice(
+            phrase("Check the join addresses of these nodes. If the groups belong to one "
+                   "cluster, join a node of each group to another group. Otherwise connect to "
+                   "each cluster separately."));
+    } else {
+        finding.advice(
+            phrase("Check the join addresses of these nodes. If the groups belong to one "
+                   "cluster, run \"{0}\" on a node outside group 1. Otherwise connect to each "
+                   "cluster separately.",
+                   command));
+    }
     // A node that has just started lists only itself until it has joined.
     const MemberStatus* last = findStatus(context.snapshot, groups.back().front());
     if (groups[1].size() == 1 && last && last->joinedAt() > context.snapshot.now() - kRejoinTime) {
@@ -56,12 +59,15 @@ void reportPartition(const RuleContext& context, Reporter& out) {
     }
     const std::string tags = findGroupTags(context);
     const std::string sizes = formatGroupSizes(connectivity.groups);
-    finding
-        .text(tags.empty() ? phrase("Network partition: {0} groups ({1} nodes)",
-                                    connectivity.groups.size(), sizes)
-                           : phrase("Network partition: {0} ({1} nodes)", tags, sizes))
-        .advice(phrase("Check routing and firewalls between the groups. {0}",
-                       formatMergeAdvice(context)));
+    Phrase title;
+    if (tags.empty()) {
+        title =
+            phrase("Network partition: {0} groups ({1} nodes)", connectivity.groups.size(), sizes);
+    } else {
+        title = phrase("Network partition: {0} ({1} nodes)", tags, sizes);
+    }
+    finding.text(title).advice(
+        phrase("Check routing and firewalls between the groups. {0}", formatMergeAdvice(context)));
     if (context.partitions.isPartitioned()) {
         finding.evidence(
             phrase("All groups respond to Swimscope, but each group reports the other "

@@ -117,10 +117,13 @@ void SeedJoiner::handleResult(const JoinContext& context, const swim::CommandRes
         return;
     }
     m_failedAt = context.now;
-    scheduleRetry(context.now,
-                  result.ok ? base::phrase("Cannot join any seed: {0}",
-                                           base::phrase("the address belongs to the local node"))
-                            : result.text.phrase());
+    if (result.ok) {
+        scheduleRetry(context.now,
+                      base::phrase("Cannot join any seed: {0}",
+                                   base::phrase("the address belongs to the local node")));
+    } else {
+        scheduleRetry(context.now, result.text.phrase());
+    }
 }
 
 void SeedJoiner::scheduleRetry(base::Instant now, base::LocalizedText failure) {
@@ -170,14 +173,18 @@ bool SeedJoiner::hasHealthySeed() const {
 
 void SeedJoiner::reportFailure() {
     const auto barrier = std::ranges::find_if(m_diagnoses, diagnosis::preventsJoin);
-    m_refusal = barrier == m_diagnoses.end()
-                    ? std::nullopt
-                    : std::optional(base::phrase("{0} {1}", barrier->text, barrier->advice));
+    if (barrier == m_diagnoses.end()) {
+        m_refusal = std::nullopt;
+    } else {
+        m_refusal = base::phrase("{0} {1}", barrier->text, barrier->advice);
+    }
     const diagnosis::EndpointDiagnosis& worst = diagnosis::worstDiagnosis(m_diagnoses);
-    const base::LocalizedText text =
-        worst.isHealthy()
-            ? base::phrase("{0}. Retrying.", m_failure.phrase())
-            : base::phrase("Join failed and will be retried. {0} {1}", worst.text, worst.advice);
+    base::LocalizedText text;
+    if (worst.isHealthy()) {
+        text = base::phrase("{0}. Retrying.", m_failure.phrase());
+    } else {
+        text = base::phrase("Join failed and will be retried. {0} {1}", worst.text, worst.advice);
+    }
     if (m_lastNotice == text) {
         return;
     }
