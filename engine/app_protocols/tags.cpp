@@ -6,6 +6,7 @@
 #include "engine/app_protocols/member_role.h"
 #include "engine/app_protocols/msgpack_json.h"
 #include "engine/app_protocols/serf/msgpack.h"
+#include "engine/base/text_list.h"
 
 namespace swimscope::app_protocols {
 
@@ -70,7 +71,7 @@ base::Result<base::Bytes> encodeTagText(const Tags& tags) {
             return base::Error{
                 base::phrase("Invalid value for tag \"{0}\": must not contain whitespace", key)};
         }
-        text += (text.empty() ? "" : " ") + key + "=" + value;
+        base::appendItem(text, " ", key + "=" + value);
     }
     return base::toBytes(std::string_view(text));
 }

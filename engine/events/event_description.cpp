@@ -4,6 +4,7 @@
 #include "engine/app_protocols/limits.h"
 #include "engine/app_protocols/payload.h"
 #include "engine/base/format.h"
+#include "engine/base/text_list.h"
 #include "engine/swim/membership/transition.h"
 
 namespace swimscope::events {
@@ -520,7 +521,7 @@ std::string EventDescription::subject() const {
 std::string formatMetadata(base::BytesView meta) {
     std::string text;
     for (const auto& [key, value] : app_protocols::readTags(meta)) {
-        text += (text.empty() ? "" : " ") + base::printable(key) + "=" + base::printable(value);
+        base::appendItem(text, " ", base::printable(key) + "=" + base::printable(value));
     }
     if (!text.empty()) {
         return text;

@@ -29,8 +29,12 @@ std::string formatOptionHelp(const CLI::Option& option) {
         "  " + option.get_name(/*positional=*/!option.nonpositional(), /*all_options=*/true);
     if (option.get_items_expected_max() > 0) {
         text += " " + option.get_type_name();
-        text += option.get_expected_max() > 1 ? " ..." : "";
-        text += option.get_required() ? " REQUIRED" : "";
+        if (option.get_expected_max() > 1) {
+            text += " ...";
+        }
+        if (option.get_required()) {
+            text += " REQUIRED";
+        }
     }
     for (const CLI::Option* needed : option.get_needs()) {
         text += " Needs: " + needed->get_name();

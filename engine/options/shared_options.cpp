@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/base/duration_parser.h"
+#include "engine/base/text_list.h"
 
 namespace swimscope::options {
 
@@ -25,7 +26,7 @@ base::Duration parsePositiveDuration(const std::string& option, const std::strin
 std::string joinChoices(const std::vector<std::string>& choices, const char* separator) {
     std::string text;
     for (const std::string& choice : choices) {
-        text += (text.empty() ? "" : separator) + choice;
+        base::appendItem(text, separator, choice);
     }
     return text;
 }

@@ -17,6 +17,7 @@
 #include "engine/base/key_parser.h"
 #include "engine/base/seed.h"
 #include "engine/base/text_file.h"
+#include "engine/base/text_list.h"
 #include "engine/recording/store/history_folder.h"
 #include "engine/service/limits.h"
 #include "engine/session/setting_table.h"
@@ -110,7 +111,7 @@ private:
     std::string listKnownKeys() const {
         std::string list;
         for (const std::string& key : m_knownKeys) {
-            list += (list.empty() ? "" : ", ") + key;
+            base::appendItem(list, ", ", key);
         }
         return list;
     }

@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "engine/base/text_list.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/ping/ping_statistics.h"
 #include "engine/diagnosis/rules/registry.h"
@@ -96,8 +97,10 @@ private:
     std::string formatLabels(Labels labels) const {
         std::string list = m_clusterLabel;
         for (const auto& [name, value] : labels) {
-            list += (list.empty() ? "" : ",") + std::string(name) + "=" +
-                    quoteLabel(value, name == "node" ? kMaxNodeLabelBytes : kMaxLabelBytes);
+            base::appendItem(
+                list, ",",
+                std::string(name) + "=" +
+                    quoteLabel(value, name == "node" ? kMaxNodeLabelBytes : kMaxLabelBytes));
         }
         return list.empty() ? "" : "{" + list + "}";
     }
@@ -222,7 +225,7 @@ void addFindingDetails(MetricWriter& out, const ClusterState& cluster) {
     for (const auto& finding : findings.first(std::min(findings.size(), kMaxExportedFindings))) {
         std::string nodes;
         for (const std::string& node : finding.nodes) {
-            nodes += (nodes.empty() ? "" : ", ") + node;
+            base::appendItem(nodes, ", ", node);
         }
         out.add({"finding_info", "Description of a finding. The value is always 1."}, 1,
                 {{"id", finding.id},

@@ -7,6 +7,7 @@
 
 #include "engine/base/duration_parser.h"
 #include "engine/base/key_parser.h"
+#include "engine/base/text_list.h"
 #include "engine/diagnosis/limits.h"
 #include "engine/products/products.h"
 #include "engine/session/key_sources.h"
@@ -212,7 +213,7 @@ struct ChoiceFormat {
     base::Phrase describeError(Name name) const {
         std::string list;
         for (const auto& choice : choices) {
-            list += (list.empty() ? "" : ", ") + choice.first;
+            base::appendItem(list, ", ", choice.first);
         }
         return base::phrase("Invalid {0}: expected one of {1}", name, list);
     }

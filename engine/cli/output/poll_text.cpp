@@ -7,6 +7,7 @@
 #include "engine/app_protocols/app_protocol.h"
 #include "engine/app_protocols/payload.h"
 #include "engine/app_protocols/tags.h"
+#include "engine/base/text_list.h"
 #include "engine/cli/output/event_text.h"
 #include "engine/cli/output/status_text.h"
 #include "engine/products/products.h"
@@ -65,7 +66,7 @@ std::string tagsText(const app_protocols::Tags& tags, const app_protocols::Tags&
     for (const bool isShared : {false, true}) {
         for (const auto& [key, value] : tags) {
             if (shared.contains(key) == isShared) {
-                text += (text.empty() ? "" : " ") + printable(key) + "=" + printable(value);
+                base::appendItem(text, " ", printable(key) + "=" + printable(value));
             }
         }
     }
@@ -107,7 +108,10 @@ std::vector<std::string> metadataTexts(const std::vector<NodeMetadata>& nodes,
 std::string namesText(const std::vector<std::string>& names) {
     std::string text;
     for (std::size_t i = 0; i < names.size() && i < kMaxNamesListed; ++i) {
-        text += (i == 0 ? "" : ", ") + printableName(names[i]);
+        if (i > 0) {
+            text += ", ";
+        }
+        text += printableName(names[i]);
     }
     if (names.size() > kMaxNamesListed) {
         text += " and " + std::to_string(names.size() - kMaxNamesListed) + " more";

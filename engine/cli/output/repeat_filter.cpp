@@ -21,7 +21,9 @@ constexpr std::size_t kMaxLineDepth = 16;
 std::string templateKey(const base::Phrase& phrase) {
     std::string text = phrase.key();
     for (const base::Argument& argument : phrase.arguments()) {
-        text += argument.nested.empty() ? "" : "\n" + templateKey(argument.nested);
+        if (!argument.nested.empty()) {
+            text += "\n" + templateKey(argument.nested);
+        }
     }
     return text;
 }

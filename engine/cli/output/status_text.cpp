@@ -8,6 +8,7 @@
 
 #include "engine/app_protocols/app_protocol.h"
 #include "engine/base/format.h"
+#include "engine/base/text_list.h"
 #include "engine/cli/output/event_text.h"
 #include "engine/cli/output/poll_text.h"
 #include "engine/cli/output/text_table.h"
@@ -163,7 +164,7 @@ std::string disagreementText(const diagnosis::ClusterStatus& status, std::size_t
     }
     std::string text;
     for (const auto& [state, names] : sides) {
-        text += (text.empty() ? "" : "; ") + state + " according to " + namesText(names);
+        base::appendItem(text, "; ", state + " according to " + namesText(names));
     }
     return printableName(views.members()[member]) + ": " + text + "\n";
 }
@@ -345,7 +346,7 @@ std::string candidatesText(std::span<const diagnosis::Candidate> candidates,
     std::string text;
     if (!style.isVerbose) {
         for (const diagnosis::Candidate& candidate : candidates) {
-            text += (text.empty() ? "" : "; ") + diagnosis::nameCandidate(candidate).english();
+            base::appendItem(text, "; ", diagnosis::nameCandidate(candidate).english());
         }
         return text.empty() ? text : "    Possible causes: " + printable(text) + "\n";
     }
@@ -371,13 +372,17 @@ std::string findingsText(std::span<const diagnosis::Finding> findings, const Wal
         } else {
             omittedLines += countLines(details);
         }
-        text +=
-            finding.advice.empty() ? "" : "    -> " + printable(finding.advice.english()) + "\n";
+        if (!finding.advice.empty()) {
+            text += "    -> " + printable(finding.advice.english()) + "\n";
+        }
     }
     if (shown < findings.size()) {
         text += omissionText(findings.size() - shown, "more finding");
     }
-    return text + (omittedLines > 0 ? omissionText(omittedLines, "evidence line") : "");
+    if (omittedLines > 0) {
+        text += omissionText(omittedLines, "evidence line");
+    }
+    return text;
 }
 
 std::string findingEventText(const diagnosis::FindingEvent& event, const WallAnchor& now,

@@ -155,7 +155,9 @@ int replay(const SimulateOptions& options, int output, int errors) {
                                   hashText(saved->hash) + ")");
     }
     std::string text = options.json ? resultJson(result) : resultText(result);
-    text += same && !options.json ? "The replay matches the saved run.\n" : "";
+    if (same && !options.json) {
+        text += "The replay matches the saved run.\n";
+    }
     return exitCodeAfterWrite(writeText(output, text), errors, result.problems.empty() ? 0 : 1);
 }
 

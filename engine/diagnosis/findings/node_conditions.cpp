@@ -4,6 +4,7 @@
 #include <set>
 
 #include "engine/base/allow_list.h"
+#include "engine/base/text_list.h"
 #include "engine/diagnosis/findings/enumerator_names.h"
 #include "engine/diagnosis/rules/registry.h"
 
@@ -51,7 +52,7 @@ std::string joinFactNames(const Facts& facts) {
     std::string text;
     for (std::size_t i = 0; i < kNames.size(); ++i) {
         if (facts.has(static_cast<Fact>(i))) {
-            text.append(text.empty() ? "" : ", ").append(kNames[i]);
+            base::appendItem(text, ", ", kNames[i]);
         }
     }
     return text;

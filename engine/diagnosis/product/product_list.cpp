@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/base/check.h"
+#include "engine/base/text_list.h"
 #include "engine/diagnosis/rules/registry.h"
 
 namespace swimscope::diagnosis {
@@ -139,11 +140,11 @@ std::string ProductList::formatGossipPorts() const {
         std::string ports;
         for (const ProductPort& each : product->traits().ports) {
             if (each.use == PortService::Gossip) {
-                ports += (ports.empty() ? " " : "/") + std::to_string(each.port);
+                base::appendItem(ports, "/", std::to_string(each.port));
             }
         }
         if (!ports.empty()) {
-            text.append(text.empty() ? "" : ", ").append(product->traits().name).append(ports);
+            base::appendItem(text, ", ", std::string(product->traits().name) + " " + ports);
         }
     }
     return text;

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "engine/base/format.h"
+#include "engine/base/text_list.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/products/alertmanager/alertmanager_codec.h"
 
@@ -15,7 +16,7 @@ namespace {
 Phrase formatSilence(const AlertmanagerSilence& silence, std::string_view organization) {
     std::string text = formatMatchers(silence);
     if (!silence.comment.empty()) {
-        text += (text.empty() ? "" : ": ") + silence.comment;
+        base::appendItem(text, ": ", silence.comment);
     }
     const std::string id = silence.id.substr(0, 8);
     if (organization.empty()) {

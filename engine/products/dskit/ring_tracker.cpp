@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/text_list.h"
 #include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/thresholds.h"
 
@@ -238,7 +239,7 @@ void RingTracker::evaluatePartitions(const RingNodes& nodes) {
                         findDisplayedState(instance) == "ACTIVE" && instance.liveAddress;
                 }
                 std::string& owned = m_tags[owner.node]["partition"];
-                owned += (owned.empty() ? "" : ",") + std::to_string(partition.id);
+                base::appendItem(owned, ",", std::to_string(partition.id));
             }
         }
     }

@@ -3,6 +3,7 @@
 #include <set>
 
 #include "engine/base/format.h"
+#include "engine/base/text_list.h"
 #include "engine/products/dskit/ring_rules.h"
 
 namespace swimscope::products {
@@ -15,7 +16,7 @@ std::string formatOwnedPartitions(const RuleContext& context, std::string_view n
     for (const PartitionRing& ring : findDskit(context).partitionRings()) {
         for (const RingPartition& partition : ring.partitions) {
             if (std::ranges::count(partition.owners, node, &PartitionOwner::node) > 0) {
-                ids += (ids.empty() ? "" : ",") + std::to_string(partition.id);
+                base::appendItem(ids, ",", std::to_string(partition.id));
             }
         }
     }

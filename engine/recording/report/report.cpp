@@ -6,6 +6,7 @@
 #include <span>
 
 #include "engine/base/format.h"
+#include "engine/base/text_list.h"
 #include "engine/diagnosis/formatting.h"
 #include "engine/platform/file.h"
 #include "engine/recording/report/style_sheet.h"
@@ -311,7 +312,7 @@ Markup ReportWriter::writeFinding(std::size_t number, const FindingSpan& span) c
 Markup ReportWriter::writeNode(const NodeHistory& node) const {
     std::string tags;
     for (const auto& [key, value] : node.lane->tags) {
-        tags += (tags.empty() ? "" : ", ") + key + "=" + value;
+        base::appendItem(tags, ", ", key + "=" + value);
     }
     const Markup states = writeItems("div", node.problems, [this](const StateInterval& interval) {
         return text(

@@ -2,6 +2,7 @@
 
 #include <cerrno>
 
+#include "engine/base/text_list.h"
 #include "engine/platform/network.h"
 
 namespace swimscope::session {
@@ -16,7 +17,7 @@ std::optional<base::Phrase> makeAlternativesNote(const base::Endpoint& chosen,
         const bool isRoutable = !ip.isLoopback() && !ip.isLinkLocal();
         const bool usable = isRoutable && (!onlyV4 || ip.isV4());
         if (usable && ip.unmapped() != chosen.ip) {
-            alternatives += (alternatives.empty() ? "" : ", ") + ip.toString();
+            base::appendItem(alternatives, ", ", ip.toString());
         }
     }
     if (alternatives.empty()) {

@@ -315,7 +315,9 @@ struct FaultWriter {
     std::string operator()(const Partition& fault) const {
         std::string line = "partition";
         for (std::size_t i = 0; i < fault.groups.size(); ++i) {
-            line += i == 0 ? "" : " |";
+            if (i > 0) {
+                line += " |";
+            }
             for (const HostId host : fault.groups[i]) {
                 line += " " + nameOf(host);
             }

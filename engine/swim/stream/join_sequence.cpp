@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/text_list.h"
 #include "engine/swim/limits.h"
 
 namespace swimscope::swim {
@@ -123,7 +124,7 @@ base::Phrase JoinSequence::summary() const {
     }
     std::string seedList;
     for (const std::string& answered : m_answered) {
-        seedList += (seedList.empty() ? "" : ", ") + answered;
+        base::appendItem(seedList, ", ", answered);
     }
     const base::Phrase joined = base::phrase("Joined through {0} (member list has {1})", seedList,
                                              base::counted(m_nodes, "{0} node", "{0} nodes"));

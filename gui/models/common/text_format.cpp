@@ -131,7 +131,10 @@ QString TextFormat::escapeForDisplay(const std::string& raw) {
     std::string visible;
     for (std::size_t at = 0; at <= raw.size();) {
         const std::size_t end = std::min(raw.find('\n', at), raw.size());
-        visible += (at == 0 ? "" : "\n") + base::printable(raw.substr(at, end - at));
+        if (at > 0) {
+            visible += "\n";
+        }
+        visible += base::printable(raw.substr(at, end - at));
         at = end + 1;
     }
     return QString::fromStdString(visible);

@@ -3,6 +3,7 @@
 #include "engine/app_protocols/app_protocol.h"
 #include "engine/app_protocols/limits.h"
 #include "engine/app_protocols/payload.h"
+#include "engine/base/text_list.h"
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
@@ -12,7 +13,7 @@ namespace {
 Phrase formatMetadata(base::BytesView meta) {
     std::string text;
     for (const auto& [key, value] : app_protocols::readTags(meta)) {
-        text += (text.empty() ? "" : " ") + key + "=" + value;
+        base::appendItem(text, " ", key + "=" + value);
     }
     if (text.empty()) {
         text = app_protocols::previewPayload(meta, app_protocols::kMaxMetaBytes).english();
