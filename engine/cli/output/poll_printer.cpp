@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/base/format.h"
+#include "engine/base/text_list.h"
 #include "engine/cli/output/event_text.h"
 #include "engine/cli/output/poll_json.h"
 #include "engine/cli/output/poll_text.h"
@@ -27,71 +28,98 @@ diagnosis::StateReport describeFetchedState(const PollResults& results, base::Wa
     return events::describeState(sources);
 }
 
+std::string timePrefix(const WallAnchor& now) {
+    return base::formatTime(now.wall, base::TimeStyle::Millisecond) + " ";
+}
+
+/// Ignores the texts of the checks, because they contain ages.
+bool isSameStatus(const diagnosis::ClusterStatus& a, const diagnosis::ClusterStatus& b) {
+    if (a.headline.health != b.headline.health) {
+        return false;
+    }
+    if (a.headline.isAlarm() && a.headline.text != b.headline.text) {
+        return false;
+    }
+    const auto state = &diagnosis::Check::state;
+    return std::ranges::equal(a.checks, b.checks, {}, state, state) && a.pools == b.pools;
+}
+
+bool hasDifferingUserState(const diagnosis::ClusterStatus& status) {
+    return std::ranges::any_of(status.checks, [](const diagnosis::Check& check) {
+        return check.kind == diagnosis::Check::Kind::UserState &&
+               check.state == diagnosis::Check::State::Partial;
+    });
+}
+
 }  // namespace
 
 std::string PollPrinter::handle(const events::EventRecord& record) {
     m_now = m_wall.removeJitter({record.instant, record.wallTime});
-    std::string lines = eventLines(record.event);
+    std::string lines =
+        m_options.json ? formatEventJson(record.event) : formatEventText(record.event);
     m_results.add(record);
     return lines;
 }
 
-/// Formats an event that is not part of the results yet.
-std::string PollPrinter::eventLines(const events::SessionEvent& event) const {
-    const bool json = m_options.json;
+/// Formats an event that is not part of the results yet. Changes are printed only with --watch.
+std::string PollPrinter::formatEventJson(const events::SessionEvent& event) const {
     if (const auto* polled = std::get_if<poller::PollerEvent>(&event)) {
-        if (json) {
-            return pollerJson(*polled);
-        }
-        const bool isGossip = m_options.printGossip && !std::get_if<poller::FetchFailed>(polled);
-        const std::string line = isGossip ? gossipText(*polled) : "";
-        return line.empty()
-                   ? line
-                   : base::formatTime(m_now.wall, base::TimeStyle::Millisecond) + " " + line + "\n";
+        return pollerJson(*polled);
     }
-    // Changes are printed only with --watch, and as text only after the first full report.
-    if (!m_options.interval || !(json || m_hasReported)) {
+    if (!m_options.interval) {
+        return {};
+    }
+    const auto* update = std::get_if<events::StatusUpdated>(&event);
+    if (update && !isSameStatus(*update->status, *m_results.status)) {
+        return statusJson(*update->status, m_now);
+    }
+    if (const auto* revision = std::get_if<diagnosis::FindingEvent>(&event)) {
+        return findingJson(*revision->finding, m_now);
+    }
+    if (const auto* change = std::get_if<diagnosis::Change>(&event)) {
+        return changeJson(*change, m_now);
+    }
+    const auto* traffic = std::get_if<events::PollerMetrics>(&event);
+    if (traffic && m_options.printGossip) {
+        return trafficJson(*traffic, m_now.wall);
+    }
+    return {};
+}
+
+/// Formats an event that is not part of the results yet. Changes are printed only with --watch,
+/// after the first full report.
+std::string PollPrinter::formatEventText(const events::SessionEvent& event) const {
+    if (const auto* polled = std::get_if<poller::PollerEvent>(&event)) {
+        if (!m_options.printGossip || std::holds_alternative<poller::FetchFailed>(*polled)) {
+            return {};
+        }
+        const std::string line = gossipText(*polled);
+        return line.empty() ? line : timePrefix(m_now) + line + "\n";
+    }
+    if (!m_options.interval || !m_hasReported) {
         return {};
     }
     if (const auto* update = std::get_if<events::StatusUpdated>(&event)) {
         return formatStatusChange(*update->status);
     }
     if (const auto* revision = std::get_if<diagnosis::FindingEvent>(&event)) {
-        return json ? findingJson(*revision->finding, m_now)
-                    : findingEventText(*revision, m_now, m_style);
+        return findingEventText(*revision, m_now, m_style);
     }
     if (const auto* change = std::get_if<diagnosis::Change>(&event)) {
-        return json ? changeJson(*change, m_now) : changeText(*change, m_now, m_style);
+        return changeText(*change, m_now, m_style);
     }
-    const auto* traffic = std::get_if<events::PollerMetrics>(&event);
-    return traffic != nullptr && json && m_options.printGossip ? trafficJson(*traffic, m_now.wall)
-                                                               : "";
+    return {};
 }
 
-/// Returns a "status" line after a change. Text output reports only changed pools and the return to
-/// health, because findings and nodes have their own lines.
+/// Reports only changed pools and the return to health, because findings and nodes have their own
+/// lines.
 std::string PollPrinter::formatStatusChange(const diagnosis::ClusterStatus& status) const {
     const diagnosis::ClusterStatus& before = *m_results.status;
-    const diagnosis::Headline& headline = status.headline;
-    if (m_options.json) {
-        // The texts of the checks are not compared, because they contain ages.
-        const auto state = &diagnosis::Check::state;
-        const bool hasSameHeadline = headline.health == before.headline.health &&
-                                     (!headline.isAlarm() || headline.text == before.headline.text);
-        const bool isSame = std::ranges::equal(status.checks, before.checks, {}, state, state) &&
-                            status.pools == before.pools && hasSameHeadline;
-        return isSame ? "" : statusJson(status, m_now);
-    }
-    const std::string time = base::formatTime(m_now.wall, base::TimeStyle::Millisecond) + " ";
+    const bool hasNewHeadline = status.headline.health != before.headline.health ||
+                                hasDifferingUserState(status) != hasDifferingUserState(before);
     std::string text;
-    const auto stateDiffers = [](const diagnosis::Check& check) {
-        return check.kind == diagnosis::Check::Kind::UserState &&
-               check.state == diagnosis::Check::State::Partial;
-    };
-    if (headline.isHealthy() && (headline.health != before.headline.health ||
-                                 std::ranges::any_of(status.checks, stateDiffers) !=
-                                     std::ranges::any_of(before.checks, stateDiffers))) {
-        text = time + headlineText(headline, m_style);
+    if (status.headline.isHealthy() && hasNewHeadline) {
+        text = timePrefix(m_now) + headlineText(status.headline, m_style);
     }
     for (const diagnosis::PoolSummary& pool : status.pools) {
         // Joins and leaves have their own lines, so a new node count is not reported.
@@ -99,7 +127,9 @@ std::string PollPrinter::formatStatusChange(const diagnosis::ClusterStatus& stat
             old.nodeCount = pool.nodeCount;
             return old == pool;
         });
-        text += isKnown ? "" : time + poolsText(std::span(&pool, 1));
+        if (!isKnown) {
+            text += timePrefix(m_now) + poolsText(std::span(&pool, 1));
+        }
     }
     return text;
 }
@@ -112,10 +142,10 @@ std::string PollPrinter::pollerJson(const poller::PollerEvent& event) const {
     if (isRepeatedResult(event) || isAutomaticProbe || isHiddenGossip) {
         return {};
     }
-    const auto* fetched = std::get_if<poller::FetchSucceeded>(&event);
-    return fetched == nullptr ? pollerEventJson(event, m_now.wall)
-                              : memberViewJson(*fetched->view, m_results.status->matrix,
-                                               m_now.instant, m_now.wall);
+    if (const auto* fetched = std::get_if<poller::FetchSucceeded>(&event)) {
+        return memberViewJson(*fetched->view, m_results.status->matrix, m_now.instant, m_now.wall);
+    }
+    return pollerEventJson(event, m_now.wall);
 }
 
 /// Returns true if a one-shot command polled an address again with the same result.
@@ -133,10 +163,11 @@ bool PollPrinter::isRepeatedResult(const poller::PollerEvent& event) const {
         const std::string& observer = fetched->view->observer;
         return before == observer || before.empty() || observer.empty();
     }
-    const auto* failure = std::get_if<poller::FetchFailed>(&event);
-    const auto known =
-        failure ? m_results.failures.find(failure->address) : m_results.failures.end();
-    return failure && known != m_results.failures.end() && known->second.error == failure->error;
+    if (const auto* failure = std::get_if<poller::FetchFailed>(&event)) {
+        const auto known = m_results.failures.find(failure->address);
+        return known != m_results.failures.end() && known->second.error == failure->error;
+    }
+    return false;
 }
 
 std::string PollPrinter::reportDiagnosis(const diagnosis::EndpointDiagnosis& result) {
@@ -182,27 +213,36 @@ std::string PollPrinter::reportJson() const {
 /// Returns the cluster headline, the findings, the subcommand's table and the checks.
 std::string PollPrinter::reportText() const {
     const diagnosis::ClusterStatus& status = *m_results.status;
-    // If no member is known, the diagnosis of the seed addresses explains the failure.
-    // `members` runs no checks, so an incomplete status is no information.
+    const bool isStatus = m_options.subcommand == PollSubcommand::Status;
+    // `members` runs no checks, so its status is expected to be incomplete.
     const bool isUnchecked = m_options.subcommand == PollSubcommand::Members &&
                              status.headline.health == diagnosis::Health::Incomplete;
-    std::string text =
-        status.members.empty() || isUnchecked ? "" : headlineText(status.headline, m_style);
-    const bool isStatus = m_options.subcommand == PollSubcommand::Status;
-    const std::string pools =
-        limitLines(poolsText(status.pools), isAbridged() ? kMaxReportItems : kNoLineLimit);
-    const std::string summary = isStatus ? pools + checksText(status.checks, m_style) : "";
+    std::string text;
+    if (!status.members.empty() && !isUnchecked) {
+        text = headlineText(status.headline, m_style);
+    }
+    std::string summary;
+    if (isStatus) {
+        summary =
+            limitLines(poolsText(status.pools), isAbridged() ? kMaxReportItems : kNoLineLimit);
+        summary += checksText(status.checks, m_style);
+    }
     std::vector<diagnosis::Finding> findings = status.findings;
     if (status.members.empty()) {
+        // The diagnosis of the seed addresses has already explained these failures.
         std::erase_if(findings, [this](const diagnosis::Finding& finding) {
             return m_explainedCauses.contains(finding.cause);
         });
     }
-    const std::string table = tableText();
-    const std::size_t room =
-        isAbridged() ? kMaxReportLines - countLines(table + summary) : kNoLineLimit;
+    const std::string table = tableText() + failuresText();
+    std::size_t room = kNoLineLimit;
+    if (isAbridged()) {
+        room = kMaxReportLines - std::min(kMaxReportLines, countLines(table + summary));
+    }
     for (const std::string& part : {findingsText(findings, m_now, m_style, room), table, summary}) {
-        text += (text.empty() || part.empty() ? "" : "\n") + part;
+        if (!part.empty()) {
+            base::appendItem(text, "\n", part);
+        }
     }
     if (isStatus && !m_options.interval && status.hasPendingCheck()) {
         text +=
@@ -217,7 +257,7 @@ std::string PollPrinter::tableText() const {
     std::string text;
     if (subcommand == PollSubcommand::Members) {
         for (const auto& [address, view] : m_results.views) {
-            text += (text.empty() ? "" : "\n") + viewText(*view, m_style);
+            base::appendItem(text, "\n", viewText(*view, m_style));
         }
         text += stateReportText(describeFetchedState(m_results, m_now.wall), m_style);
     } else if (subcommand == PollSubcommand::Status && !m_results.status->members.empty()) {
@@ -226,31 +266,37 @@ std::string PollPrinter::tableText() const {
     } else if (subcommand == PollSubcommand::Connectivity && !m_results.links.empty()) {
         text = connectivityText(m_results.links, m_style);
     }
-    // List the addresses that did not respond, unless their failure is explained elsewhere in the
-    // output. That is the case if the address was diagnosed, and for the named members in `status`,
-    // which reports each unreachable member as a finding.
+    return text;
+}
+
+/// Lists the addresses that did not respond, unless a diagnosis or a finding explains the failure.
+/// `status` reports each unreachable named node as a finding.
+std::string PollPrinter::failuresText() const {
     std::string failures;
     for (const auto& [address, failure] : m_results.failures) {
-        const bool explained = (subcommand == PollSubcommand::Status && !failure.name.empty()) ||
-                               m_results.diagnosed.contains(address);
-        failures += explained ? "" : gossipText(failure) + "\n";
+        const bool hasFinding =
+            m_options.subcommand == PollSubcommand::Status && !failure.name.empty();
+        if (!hasFinding && !m_results.diagnosed.contains(address)) {
+            failures += gossipText(failure) + "\n";
+        }
     }
-    return text + limitLines(failures, isAbridged() ? kMaxReportItems : kNoLineLimit);
+    return limitLines(failures, isAbridged() ? kMaxReportItems : kNoLineLimit);
 }
 
 std::string PollPrinter::finish() {
-    const bool needsReport = !m_hasReported && m_options.subcommand != PollSubcommand::Doctor;
-    const std::string text = needsReport ? finishRound() : "";
-    if (m_options.json) {
-        const bool hasStatus =
-            m_options.subcommand == PollSubcommand::Status && !m_results.status->members.empty();
-        return text + (hasStatus ? statusJson(*m_results.status, m_now) : "") +
-               trafficJson(m_results.traffic, m_now.wall);
+    std::string text;
+    if (!m_hasReported && m_options.subcommand != PollSubcommand::Doctor) {
+        text = finishRound();
     }
-    return m_options.printGossip
-               ? text + base::formatTime(m_now.wall, base::TimeStyle::Millisecond) + " " +
-                     trafficText(m_results.traffic) + "\n"
-               : text;
+    if (m_options.json) {
+        if (m_options.subcommand == PollSubcommand::Status && !m_results.status->members.empty()) {
+            text += statusJson(*m_results.status, m_now);
+        }
+        text += trafficJson(m_results.traffic, m_now.wall);
+    } else if (m_options.printGossip) {
+        text += timePrefix(m_now) + trafficText(m_results.traffic) + "\n";
+    }
+    return text;
 }
 
 /// Returns false if a request of `members` or `connectivity` got no complete response.

@@ -38,13 +38,15 @@ public:
     bool isHealthy() const;
 
 private:
-    std::string eventLines(const events::SessionEvent& event) const;
+    std::string formatEventJson(const events::SessionEvent& event) const;
+    std::string formatEventText(const events::SessionEvent& event) const;
     std::string formatStatusChange(const diagnosis::ClusterStatus& status) const;
     std::string pollerJson(const poller::PollerEvent& event) const;
     bool isRepeatedResult(const poller::PollerEvent& event) const;
     std::string reportJson() const;
     std::string reportText() const;
     std::string tableText() const;
+    std::string failuresText() const;
     /// Returns true if the text report has a limited length.
     bool isAbridged() const {
         return m_options.subcommand == PollSubcommand::Status && !m_options.showAll;
