@@ -364,6 +364,10 @@ private:
         std::map<std::tuple<std::string, bool, std::string>, NodeGroups> byPool;
         for (const auto& responders : m_observed.partitions.groups()) {
             std::vector<std::string> names = m_snapshot.responderNames(responders);
+            // The first node represents the group, so unidentified responders go last.
+            std::stable_partition(names.begin(), names.end(), [this](const std::string& name) {
+                return findStatus(m_snapshot, name) != nullptr;
+            });
             const auto peer = std::ranges::find_if(names, [this](const std::string& name) {
                 return !isSwimscopeNode(m_snapshot, name) &&
                        !m_evidence.factsOf(m_snapshot, name)

@@ -45,16 +45,25 @@ bool Partitions::isFullyConnected() const {
 
 /// Assigns a group to each node that returned a member list but whose name is unknown. Such a node
 /// cannot be looked up in its peers' lists, so it joins the group of the first responding node that
-/// it reports alive.
+/// it reports alive. Nodes without such a peer share one group, because nothing shows that they are
+/// partitioned from each other.
 void Partitions::groupUnidentifiedNodes() {
-    for (std::size_t a = 0; a < m_parents.size(); ++a) {
-        for (std::size_t b = 0; b < m_parents.size() && !m_rows[a]; ++b) {
-            const bool reportsAlive = m_rows[b] && isAlive(m_snapshot.reportedState(*m_rows[b], a));
-            if (a != b && (reportsAlive || !m_rows[b])) {
-                unite(b, a);
-                break;
-            }
+    Group unassigned;
+    for (std::size_t responder = 0; responder < m_rows.size(); ++responder) {
+        if (m_rows[responder]) {
+            continue;
         }
+        const auto peer = std::ranges::find_if(m_rows, [&](const auto& row) {
+            return row && isAlive(m_snapshot.reportedState(*row, responder));
+        });
+        if (peer == m_rows.end()) {
+            unassigned.push_back(responder);
+        } else {
+            unite(static_cast<std::size_t>(peer - m_rows.begin()), responder);
+        }
+    }
+    for (const std::size_t responder : unassigned) {
+        unite(unassigned.front(), responder);
     }
 }
 

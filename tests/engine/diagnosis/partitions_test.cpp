@@ -50,6 +50,17 @@ TEST(Partitions, DetectsTwoGroups) {
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
+TEST(Partitions, UnidentifiedNodesJoinTheGroupThatTheyReportAlive) {
+    AnalyzerFixture scenario;
+    scenario.feedView(ViewBuilder("").polledAddress("127.0.0.1:9000").alive("a-01").alive("x"));
+    scenario.feedView(ViewBuilder("").polledAddress("127.0.0.1:9001").alive("b-01").alive("y"));
+    const auto left = memberNames("a", 3);
+    const auto right = memberNames("b", 2);
+    addGroupViews(scenario, left, right, wire::NodeState::Dead);
+    addGroupViews(scenario, right, left, wire::NodeState::Dead);
+    EXPECT_EQ(scenario.text(CauseCode::Partition), "Network partition: 2 groups (4 + 3 nodes)");
+}
+
 TEST(Partitions, LargePartitionIsOneFinding) {
     AnalyzerFixture scenario;
     const auto left = memberNames("a", 300);
