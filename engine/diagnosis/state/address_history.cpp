@@ -21,7 +21,7 @@ void AddressHistory::handleView(const poller::MemberView& view) {
         }
     }
     const bool isNameUnknown = view.expectedName.empty() && !m_periods.contains(view.address);
-    if (!view.partial && isNameUnknown && m_unidentified.size() < kMaxTracked) {
+    if (!view.partial && isNameUnknown && canTrack(m_unidentified, view.address)) {
         m_unidentified.try_emplace(view.address, view.receivedAt);
     }
 }
@@ -41,14 +41,14 @@ void AddressHistory::recordName(const poller::MemberView& view, const std::strin
     periods.back().last = view.receivedAt;
     const poller::ViewRow* selfRow = view.find(name);
     periods.back().isAdvertised = selfRow && selfRow->identity->address() == view.address;
-    periods.back().otherAddress = selfRow && !periods.back().isAdvertised
-                                      ? std::optional(selfRow->identity->address())
-                                      : std::nullopt;
+    periods.back().otherAddress.reset();
+    if (selfRow && !periods.back().isAdvertised) {
+        periods.back().otherAddress = selfRow->identity->address();
+    }
 }
 
 void AddressHistory::handleGossip(base::Instant now, const poller::GossipReceived& gossip) {
-    if (gossip.kind == poller::GossipKind::Alive &&
-        (m_announcements.size() < kMaxTracked || m_announcements.contains(gossip.node))) {
+    if (gossip.kind == poller::GossipKind::Alive && canTrack(m_announcements, gossip.node)) {
         m_announcements[gossip.node] = {gossip.address, gossip.incarnation, gossip.sender, now};
     }
 }

@@ -148,19 +148,19 @@ void Partitions::rebuildGroups() {
 /// Merges groups that are not really partitioned. This is the case if only one group, or only part
 /// of a group, has stopped reporting the other group alive.
 void Partitions::mergeOverlappingGroups() {
-    for (bool again = true; again;) {
-        again = false;
-        for (std::size_t a = 0; a < m_groups.size() && !again; ++a) {
-            for (std::size_t b = a + 1; b < m_groups.size() && !again; ++b) {
+    const auto findOverlap = [this]() -> std::optional<std::pair<std::size_t, std::size_t>> {
+        for (std::size_t a = 0; a < m_groups.size(); ++a) {
+            for (std::size_t b = a + 1; b < m_groups.size(); ++b) {
                 if (!arePartitioned(m_groups[a], m_groups[b])) {
-                    unite(m_groups[a][0], m_groups[b][0]);
-                    again = true;
+                    return std::pair(m_groups[a].front(), m_groups[b].front());
                 }
             }
         }
-        if (again) {
-            rebuildGroups();
-        }
+        return std::nullopt;
+    };
+    while (const auto overlap = findOverlap()) {
+        unite(overlap->first, overlap->second);
+        rebuildGroups();
     }
 }
 
@@ -231,8 +231,14 @@ std::size_t Partitions::countAlive(const Group& a, const Group& b) const {
 bool Partitions::arePartitioned(const Group& a, const Group& b) const {
     const std::size_t pairs = a.size() * b.size();
     const auto [fewer, more] = std::minmax({countAlive(a, b), countAlive(b, a)});
-    const bool forming = std::min(a.size(), b.size()) > 1 && fewer == 0 && 2 * more <= pairs;
-    return forming || (fewer + more) * kAliveToleranceRatio <= 2 * pairs;
+    // One group has lost all nodes of the other, which has detected at least half of the loss.
+    const bool isForming = fewer == 0 && more <= pairs / 2;
+    if (isForming && std::min(a.size(), b.size()) > 1) {
+        return true;
+    }
+    // Each pair of nodes has one entry per direction.
+    const std::size_t entries = 2 * pairs;
+    return (fewer + more) * kAliveToleranceRatio <= entries;
 }
 
 }  // namespace swimscope::diagnosis

@@ -148,7 +148,10 @@ LossCount& LossCount::operator+=(const LossCount& other) {
 
 PathRecord* PathTracker::findOrAdd(const std::string& node, const base::Endpoint& address) {
     const std::string key = node.empty() ? address.toString() : node;
-    return m_records.size() < kMaxTracked || m_records.contains(key) ? &m_records[key] : nullptr;
+    if (!canTrack(m_records, key)) {
+        return nullptr;
+    }
+    return &m_records[key];
 }
 
 void PathTracker::handlePing(base::Instant now, const poller::PingCompleted& ping) {
