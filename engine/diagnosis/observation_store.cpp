@@ -481,6 +481,9 @@ void ObservationStore::pruneDepartedNodes(base::Instant now) {
     timings.prune(criteria);
     suspicions.prune(criteria);
     names.prune(criteria);
+    names.pruneUnidentified([this](const base::Endpoint& address) {
+        return reachability.find(address.toString()) != nullptr;
+    });
     std::vector<std::string> unmeasured;
     for (const auto& [name, record] : paths.all()) {
         if (!reachability.find(name) && isDeparted(name)) {

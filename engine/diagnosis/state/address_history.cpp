@@ -81,6 +81,11 @@ void AddressHistory::prune(const PruneCriteria& criteria) {
                   [&criteria](const auto& entry) { return criteria.isDeparted(entry.first); });
 }
 
+void AddressHistory::pruneUnidentified(const std::function<bool(const base::Endpoint&)>& isPolled) {
+    std::erase_if(m_unidentified,
+                  [&isPolled](const auto& entry) { return !isPolled(entry.first); });
+}
+
 const AddressHistory::Period* AddressHistory::findLastPeriod(const base::Endpoint& address) const {
     const auto known = m_periods.find(address);
     return known == m_periods.end() ? nullptr : &known->second.back();

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -56,6 +57,8 @@ public:
     void handleGossip(base::Instant now, const poller::GossipReceived& gossip);
     void handleReverseProbe(base::Instant now, const poller::ReverseProbeReceived& probe);
     void prune(const PruneCriteria& criteria);
+    /// Discards the unidentified addresses for which `isPolled` returns false.
+    void pruneUnidentified(const std::function<bool(const base::Endpoint&)>& isPolled);
 
     const std::map<base::Endpoint, Periods>& periods() const { return m_periods; }
     /// Returns the time of the first member list from each address at which no name has been acked.

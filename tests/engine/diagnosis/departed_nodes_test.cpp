@@ -3,6 +3,7 @@
 
 #include "engine/app_protocols/serf/serf_state_codec.h"
 #include "engine/diagnosis/limits.h"
+#include "engine/diagnosis/state/address_history.h"
 #include "engine/products/products.h"
 #include "tests/support/allocated_bytes.h"
 #include "tests/support/analyzer_fixture.h"
@@ -129,6 +130,20 @@ TEST(DepartedNodes, FormerSerfNodesLeaveRoomForANewNode) {
     test::ViewBuilder view("new");
     analyzer.apply(now, view.at(now - 1ms - base::Instant{}).alive("new").alive("a").buildEvent());
     EXPECT_TRUE(analyzer.evaluate(now)->find("new")->lastResponseTime());
+}
+
+TEST(DepartedNodes, UnidentifiedAddressIsKeptOnlyWhilePolled) {
+    AddressHistory history;
+    poller::MemberView view;
+    for (const char* name : {"polled", "departed"}) {
+        view.address = test::addressForName(name);
+        history.handleView(view);
+    }
+    ASSERT_EQ(history.unidentified().size(), 2u);
+    const base::Endpoint polled = test::addressForName("polled");
+    history.pruneUnidentified([&](const base::Endpoint& address) { return address == polled; });
+    EXPECT_EQ(history.unidentified().size(), 1u);
+    EXPECT_TRUE(history.unidentified().contains(polled));
 }
 
 class RestoredNode : public testing::Test {
