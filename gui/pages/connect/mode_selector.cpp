@@ -5,6 +5,7 @@
 #include <QEvent>
 #include <QFrame>
 #include <QLabel>
+#include <QMouseEvent>
 #include <QRadioButton>
 
 #include "gui/widgets/widget_kit.h"
@@ -105,8 +106,11 @@ void ModeSelector::refresh() {
 bool ModeSelector::eventFilter(QObject* watched, QEvent* event) {
     // A click anywhere on a card selects its radio button.
     if (event->type() == QEvent::MouseButtonRelease) {
+        const auto* release = static_cast<QMouseEvent*>(event);
         for (const Card& card : {m_observe, m_join, m_attach}) {
-            if (card.frame == watched) {
+            const bool isOnCard =
+                card.frame == watched && card.frame->rect().contains(release->pos());
+            if (isOnCard && release->button() == Qt::LeftButton) {
                 card.button->setFocus(Qt::MouseFocusReason);
                 card.button->setChecked(true);
             }

@@ -33,6 +33,18 @@ private Q_SLOTS:
         QVERIFY(!cards.findChild<QFrame*>("modeCardJoin")->property("chosen").toBool());
     }
 
+    void ignoresRightClickAndReleaseOutsideCard() {
+        ModeSelector cards;
+        cards.resize(600, 120);
+        cards.show();
+        auto* join = cards.findChild<QFrame*>("modeCardJoin");
+        QTest::mouseClick(join, Qt::RightButton, {}, QPoint(20, 60));
+        QCOMPARE(cards.mode(), AccessMode::Observe);
+        QTest::mousePress(join, Qt::LeftButton, {}, QPoint(20, 60));
+        QTest::mouseRelease(join, Qt::LeftButton, {}, QPoint(-20, 60));
+        QCOMPARE(cards.mode(), AccessMode::Observe);
+    }
+
     void tcpOnlyAppliesOnlyToObserve() {
         ModeSelector cards;
         auto* tcpOnly = cards.findChild<QCheckBox*>("tcpOnly");
