@@ -35,6 +35,8 @@ public:
     TcpChannel(Loop& loop, std::vector<asio::ip::tcp::acceptor> acceptors, Owner& owner);
     /// Closes all sockets immediately.
     ~TcpChannel();
+    TcpChannel(const TcpChannel&) = delete;
+    TcpChannel& operator=(const TcpChannel&) = delete;
 
     /// Starts accepting connections.
     void start();
