@@ -20,7 +20,8 @@ namespace swimscope::session::remote {
 /// For an engine that the session has started, time continues across connections, like a paused
 /// session that resumes. The next engine restores the last status, and its own statuses are
 /// reported from the end of its first poll round. For a service, each connection starts from the
-/// service's status and time. The class has no socket or clock. Not thread-safe.
+/// service's status and time. The class has no socket, and the caller passes the time. Only the
+/// limit on a block's CPU time reads a clock. Not thread-safe.
 class StreamFollower final : public RecordingEnvironment {
 public:
     /// `sink` receives the recording and may be null. It must outlive the follower.
