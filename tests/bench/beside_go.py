@@ -108,9 +108,10 @@ class Node:
         self.process.stdin.close()
 
     def cpu(self):
-        """Returns the CPU time of all threads in seconds."""
-        tasks = pathlib.Path(f"/proc/{self.process.pid}/task").iterdir()
-        return sum(int((task / "schedstat").read_text().split()[0]) for task in tasks) / 1e9
+        """Returns the CPU time of the process in seconds, including threads that have ended."""
+        # Python lacks clock_getcpuclockid(). This is MAKE_PROCESS_CPUCLOCK of Linux.
+        cpuclock_sched = 2
+        return time.clock_gettime((~self.process.pid << 3) | cpuclock_sched)
 
     def settled_cpu_time(self):
         """Returns the CPU time after deferred work has finished. An idle process may still have
