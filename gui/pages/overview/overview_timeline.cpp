@@ -178,6 +178,9 @@ void OverviewTimeline::mouseMoveEvent(QMouseEvent* event) {
 }
 
 void OverviewTimeline::mouseReleaseEvent(QMouseEvent* event) {
+    if (event->button() != Qt::LeftButton) {
+        return;
+    }
     const std::optional<Drag> drag = std::exchange(m_drag, std::nullopt);
     unsetCursor();
     if (drag && !drag->selection) {

@@ -172,6 +172,9 @@ private Q_SLOTS:
         const QPoint target = lanePosition("a2", 400);
         QTest::mousePress(timeline(), Qt::LeftButton, {}, lanePosition("a2", 300));
         QTest::mouseMove(timeline(), target);
+        // Another button does not end the drag.
+        QTest::mouseClick(timeline(), Qt::RightButton, {}, target);
+        QCOMPARE(scene().scale.range.from, at(120));
         QTest::mouseRelease(timeline(), Qt::LeftButton, {}, target);
         QVERIFY(std::chrono::abs(scene().scale.range.from - at(300)) < std::chrono::seconds(2));
         QVERIFY(std::chrono::abs(scene().scale.range.until - at(400)) < std::chrono::seconds(2));
