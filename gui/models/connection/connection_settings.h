@@ -28,7 +28,18 @@ struct JoinConsent {
 /// identity of its history. A profile stores the settings of session::SettingRoute::Profile and
 /// `encrypted`.
 struct ConnectionSettings : session::LiveSettings {
+    /// The default mode is for a command line without seeds, which starts a node that peers can
+    /// join. New profiles observe instead; see makeDefaultProfile().
     ConnectionSettings() { mode = AccessMode::Join; }
+    /// The inherited comparison would ignore the fields below.
+    bool operator==(const ConnectionSettings&) const = delete;
+
+    // Saved in the profile.
+
+    /// True if the cluster uses encryption keys. This flag is saved instead of the keys.
+    bool encrypted = false;
+
+    // The user's consents.
 
     /// True if one click has started the connection, so a join of a known product needs
     /// confirmation.
@@ -36,15 +47,17 @@ struct ConnectionSettings : session::LiveSettings {
     std::optional<JoinConsent> joinConsent;
     /// The remoteCommand() that the user has typed or confirmed. Any other one cannot run.
     std::string approvedCommand;
-    /// True if the cluster uses encryption keys. This flag is saved instead of the keys.
-    bool encrypted = false;
-    /// See session::SessionContext.
-    std::vector<std::string> askpassEnvironment;
-    std::shared_ptr<capture::PacketQueue> packets;
-    /// Derived from the profile when a session starts.
+
+    // The cluster's identity, derived from the profile when a session starts.
+
     bool isProduction = false;
     QString profileId;
     QString clusterName;
+
+    // Resources of the running session. See session::SessionContext.
+
+    std::vector<std::string> askpassEnvironment;
+    std::shared_ptr<capture::PacketQueue> packets;
 
     bool hasSeeds() const { return !seeds.empty() || kube(); }
     /// Identifies what the session runs with the user's credentials: via(), or kubectl with its

@@ -90,7 +90,9 @@ private Q_SLOTS:
                 arguments.emplace_back("--profile=prod");
                 ClusterProfile profile;
                 const QString error = load(toProfileFile(source), arguments, profile);
-                QVERIFY2(!error.isEmpty() || profile.settings != saved.settings, row.key.c_str());
+                const swimscope::session::LiveSettings& before = saved.settings;
+                const swimscope::session::LiveSettings& after = profile.settings;
+                QVERIFY2(!error.isEmpty() || after != before, row.key.c_str());
             }
         }
     }

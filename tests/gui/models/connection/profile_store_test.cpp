@@ -70,7 +70,7 @@ private Q_SLOTS:
         QVERIFY(loaded.production);
         QVERIFY(s.keys.empty() && s.encrypted);
         expected.keys.clear();
-        QVERIFY(s == expected);
+        QVERIFY(session::LiveSettings(s) == session::LiveSettings(expected));
     }
 
     void renamesCopiesAndDeletes() {
@@ -178,13 +178,13 @@ private Q_SLOTS:
 
     void readsTheFormatOfTheLastRelease() {
         namespace session = swimscope::session;
-        const auto parse = [](const QByteArray& fields) {
+        const auto parse = [](const QByteArray& fields) -> session::LiveSettings {
             QByteArray text = "{'swimscopeProfile': 1, 'name': 'a', " + fields + "}";
             QString error;
             const ClusterProfile profile = profileFromJson(text.replace('\'', '"'), error);
             return error.isEmpty() ? profile.settings : ConnectionSettings();
         };
-        ConnectionSettings expected = makeFullProfile().settings;
+        session::LiveSettings expected = makeFullProfile().settings;
         expected.keys.clear();
         expected.rateLimit = ConnectionSettings().rateLimit;
         expected.source = session::ViaSource{"ssh a"};
