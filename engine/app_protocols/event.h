@@ -47,6 +47,9 @@ struct AppMessage {
     std::uint64_t copyGroup = 0;
     /// The ID of the cluster's product if `bytes` is one of its messages. A live session sets it.
     base::Shared<std::string> productId = {};
+    /// The node that sent this copy, or empty unless `from` identifies one node. It differs from
+    /// `sender` if an envelope was relayed. A live session sets it.
+    base::Shared<std::string> peer = {};
 };
 
 /// The fields of a product's event envelope other than the name and the payload.

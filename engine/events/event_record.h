@@ -16,6 +16,7 @@
 #include "engine/diagnosis/endpoint/endpoint_diagnosis.h"
 #include "engine/diagnosis/suspicion_record.h"
 #include "engine/events/connection_state.h"
+#include "engine/events/recipients.h"
 #include "engine/poller/event.h"
 #include "engine/swim/counters.h"
 #include "engine/swim/event.h"
@@ -123,7 +124,6 @@ struct PollerMetrics {
     std::uint64_t totalBytesReceived = 0;
 };
 
-enum class Delivery : std::uint8_t { Reliable, BestEffort, Broadcast, UserEvent, Query };
 /// The session has accepted a command that sends a message. Precedes the command's results, which
 /// report whether the message was sent.
 struct MessageSent {
@@ -149,7 +149,7 @@ using SessionEvent =
     std::variant<swim::Event, app_protocols::AppEvent, SessionStarted, SessionNotice, NodeMetrics,
                  MemberListing, SessionEnded, poller::PollerEvent, StatusUpdated, diagnosis::Change,
                  diagnosis::SuspectedNode, EndpointDiagnosed, PollerMetrics, ConnectionState,
-                 PollingState, MessageSent, diagnosis::FindingEvent>;
+                 PollingState, MessageSent, diagnosis::FindingEvent, RecipientsUpdated>;
 
 /// An event with its timestamp and the ID of the node that it comes from. Thousands may be queued,
 /// so large, rare payloads are stored out of line (base::Shared).
@@ -160,6 +160,6 @@ struct EventRecord {
     base::WallTime wallTime;
     SessionEvent event;
 };
-static_assert(sizeof(EventRecord) <= 264);
+static_assert(sizeof(EventRecord) <= 272);
 
 }  // namespace swimscope::events
