@@ -80,7 +80,7 @@ void AppNode::drainEvents(base::Instant now) {
                 continue;
             }
             m_protocol->handleEvent(now, event, outbox);
-            if (!std::holds_alternative<swim::MessageReceived>(event)) {
+            if (m_emitsRawMessages || !std::holds_alternative<swim::MessageReceived>(event)) {
                 m_events.emplace_back(std::move(event));
             }
             applyOutput(now, outbox);

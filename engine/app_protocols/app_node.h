@@ -28,6 +28,9 @@ public:
     /// second leave during that time fails.
     void submitCommand(base::Instant now, swim::CommandId id, swim::Command command);
     void takeEvents(std::vector<AnyEvent>& out);
+    /// Also emits swim::MessageReceived for every user message, including the duplicates that the
+    /// protocol discards. The bytes can contain gossip keys and must not be displayed.
+    void enableRawMessages() { m_emitsRawMessages = true; }
 
     swim::Node& node();
     const swim::Node& node() const;
@@ -64,6 +67,7 @@ private:
     std::vector<swim::Event> m_nodeEvents;
     std::optional<swim::CommandId> m_pendingLeave;
     swim::Leave m_leave;
+    bool m_emitsRawMessages = false;
 };
 
 }  // namespace swimscope::app_protocols

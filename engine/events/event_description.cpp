@@ -285,11 +285,14 @@ Description describe(const app_protocols::QueryReceived& event, const Context&) 
 }
 
 Description describe(const app_protocols::QueryResponse& event, const Context&) {
+    if (event.isAck) {
+        // RecipientsUpdated reports the acks.
+        return std::nullopt;
+    }
     const Phrase elapsed = base::formatDuration(event.elapsed, base::DurationStyle::Milliseconds);
-    EventDescription result = nodeEvent(
-        phrase("query"), Severity::Info, event.node,
-        event.isAck ? phrase("Ack after {0}", elapsed) : phrase("Response after {0}", elapsed),
-        base::verbatim("Serf"));
+    EventDescription result =
+        nodeEvent(phrase("query"), Severity::Info, event.node,
+                  phrase("Response after {0}", elapsed), base::verbatim("Serf"));
     result.category = Category::Messages;
     if (!event.payload.empty()) {
         result.payload = event.payload;
@@ -489,6 +492,17 @@ Description describe(const MemberListing& event, const Context&) {
     return sessionEvent(phrase("resync"), Severity::Warning,
                         phrase("Some events were dropped before they could be displayed; the "
                                "member list was reloaded"));
+}
+
+Description describe(const RecipientsUpdated& event, const Context&) {
+    if (!event.isFinal) {
+        return std::nullopt;
+    }
+    const Severity severity = event.counts.failed > 0 ? Severity::Warning : Severity::Info;
+    EventDescription result =
+        sessionEvent(phrase("recipients"), severity, formatRecipientCounts(event.counts));
+    result.category = Category::Messages;
+    return result;
 }
 
 Description describe(const SessionEnded& event, const Context&) {

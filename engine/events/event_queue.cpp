@@ -87,6 +87,9 @@ std::size_t estimateSize(const EventRecord& record) {
     if (const auto* change = std::get_if<diagnosis::Change>(&record.event)) {
         return change->newcomers.size() * sizeof(wire::IdentityRef);
     }
+    if (const auto* update = std::get_if<RecipientsUpdated>(&record.event)) {
+        return update->nodes.size() * sizeof(RecipientResult);
+    }
     if (const auto* notice = std::get_if<SessionNotice>(&record.event)) {
         return notice->text.text().size();
     }

@@ -41,6 +41,13 @@ RecipientStatus RecipientResult::status() const {
                                                     : RecipientStatus::Unknown;
 }
 
+DeliveryEvidence findSendEvidence(const swim::CommandResult& result, bool isTcp) {
+    if (result.ok) {
+        return isTcp ? DeliveryEvidence::TcpClosed : DeliveryEvidence::PacketSent;
+    }
+    return result.isCloseTimeout ? DeliveryEvidence::TcpWritten : DeliveryEvidence::SendFailed;
+}
+
 base::Phrase formatRecipientCounts(const RecipientCounts& counts) {
     if (counts.total() == 0) {
         return base::phrase("No recipients");

@@ -79,9 +79,12 @@ struct RecipientsUpdated {
     /// The new and changed results, sorted by name. Each replaces the earlier result of its node.
     /// The final update repeats all results. See also kMaxListedUnknownRecipients.
     std::vector<RecipientResult> nodes{};
-    /// True if tracking has ended, so no update follows.
+    /// True if tracking has ended. Only a further MessageSent of the group resumes it.
     bool isFinal = false;
 };
+
+/// Returns the evidence in the final result of a command that sent a message to one node.
+DeliveryEvidence findSendEvidence(const swim::CommandResult& result, bool isTcp);
 
 /// Returns a text such as "4 confirmed, 1 sent, 1 unknown" or "Confirmed on all 20 checked, of
 /// 500".

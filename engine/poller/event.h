@@ -219,6 +219,8 @@ struct PollerResult {
     bool final = true;
     bool ok = true;
     base::LocalizedText text;
+    /// True if a TCP message was written, but timed out before the peer closed the connection.
+    bool isCloseTimeout = false;
 };
 
 using PollerEvent =

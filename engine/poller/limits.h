@@ -89,4 +89,7 @@ inline constexpr base::Duration kMaxKeyBackoff = std::chrono::minutes(5);
 /// Maximum number of pending pings and indirect probes.
 inline constexpr std::size_t kMaxPendingAcks = 4096;
 
+/// PollMembers ignores a member that has been polled within this time.
+inline constexpr base::Duration kMinUrgentPollInterval = std::chrono::seconds(2);
+
 }  // namespace swimscope::poller

@@ -163,4 +163,14 @@ inline constexpr std::size_t kMaxDemoMessages = 256;
 /// Number of gossip intervals in which a node of a small cluster sends all copies of a broadcast.
 inline constexpr int kDemoCopyIntervals = 5;
 
+/// Limits of RecipientTracker. The time exceeds the longest timeout of a query.
+inline constexpr std::size_t kMaxTrackedMessages = 64;
+inline constexpr base::Duration kMaxTrackingTime = std::chrono::minutes(6);
+inline constexpr base::Duration kRecipientUpdateInterval = std::chrono::milliseconds(200);
+/// Time in which copies of a direct message are expected. Gossip adds its retransmission rounds.
+inline constexpr base::Duration kMinSpreadTime = std::chrono::seconds(2);
+/// Maximum number of polls for one user event, and the time that the rate limit may delay them.
+inline constexpr std::size_t kMaxRecipientChecks = 20;
+inline constexpr base::Duration kRecipientCheckTimeout = std::chrono::seconds(60);
+
 }  // namespace swimscope::session

@@ -140,6 +140,13 @@ struct BroadcastCoverage {
     bool operator==(const BroadcastCoverage&) const = default;
 };
 
+/// The first packet that carried a broadcast to a live peer.
+struct Transmission {
+    std::string node;
+    /// Time since the command.
+    base::Duration elapsed{};
+};
+
 /// Progress or result of a command. Exactly one event per command ID has `final` set.
 struct CommandResult {
     CommandId id = 0;
@@ -150,6 +157,10 @@ struct CommandResult {
     std::optional<base::Duration> elapsed;
     /// Set only for broadcasts.
     std::optional<BroadcastCoverage> coverage = std::nullopt;
+    /// The peers that `coverage` counts as direct recipients. Recordings omit them.
+    std::vector<Transmission> transmissions = {};
+    /// True if a TCP message was written, but timed out before the peer closed the connection.
+    bool isCloseTimeout = false;
 };
 
 using Event =

@@ -2682,6 +2682,90 @@
             <translation>{0} 通告的地址无效</translation>
         </message>
         <message>
+            <source>UDP packet sent</source>
+            <translation>已发送 UDP 数据包</translation>
+        </message>
+        <message>
+            <source>TCP connection not closed normally by the peer</source>
+            <translation>对端未正常关闭 TCP 连接</translation>
+        </message>
+        <message>
+            <source>TCP connection closed normally by the peer</source>
+            <translation>对端已正常关闭 TCP 连接</translation>
+        </message>
+        <message>
+            <source>Relayed a copy</source>
+            <translation>转发了副本</translation>
+        </message>
+        <message>
+            <source>Event found in the polled state</source>
+            <translation>轮询到的状态中包含该事件</translation>
+        </message>
+        <message>
+            <source>Ack received</source>
+            <translation>已收到应答</translation>
+        </message>
+        <message>
+            <source>Response received</source>
+            <translation>已收到响应</translation>
+        </message>
+        <message>
+            <source>No evidence; the node may still have the message</source>
+            <translation>没有证据；该节点仍可能已收到消息</translation>
+        </message>
+        <message>
+            <source>No recipients</source>
+            <translation>没有接收方</translation>
+        </message>
+        <message>
+            <source>Confirmed on all {0} checked, of {1}</source>
+            <translation>共 {1} 个节点，抽查的 {0} 个均已确认</translation>
+        </message>
+        <message>
+            <source>{0} confirmed</source>
+            <translation>{0} 个已确认</translation>
+        </message>
+        <message>
+            <source>{0} sent</source>
+            <translation>{0} 个已发送</translation>
+        </message>
+        <message>
+            <source>{0} failed</source>
+            <translation>{0} 个失败</translation>
+        </message>
+        <message>
+            <source>{0} unknown</source>
+            <translation>{0} 个未知</translation>
+        </message>
+        <message>
+            <source>Failed</source>
+            <translation>失败</translation>
+        </message>
+        <message>
+            <source>Confirmed</source>
+            <translation>已确认</translation>
+        </message>
+        <message>
+            <source>Unknown</source>
+            <translation>未知</translation>
+        </message>
+        <message>
+            <source>recipients</source>
+            <translation>接收方</translation>
+        </message>
+        <message>
+            <source>Poll failed: {0}</source>
+            <translation>轮询失败：{0}</translation>
+        </message>
+        <message>
+            <source>The poll returned no state of this node</source>
+            <translation>轮询未返回该节点的状态</translation>
+        </message>
+        <message>
+            <source>Event not in the polled state after {0}</source>
+            <translation>{0}后轮询到的状态中没有该事件</translation>
+        </message>
+        <message>
             <source>Sent to {0} (UDP, {1} B, unacknowledged)</source>
             <translation>已发送至 {0}（UDP，{1} 字节，无送达确认）</translation>
         </message>
@@ -4978,10 +5062,6 @@
             <translation>无法发送：进行中的查询过多。</translation>
         </message>
         <message>
-            <source>Ack after {0}</source>
-            <translation>{0}后收到应答</translation>
-        </message>
-        <message>
             <source>Response after {0}</source>
             <translation>{0}后收到响应</translation>
         </message>
@@ -5261,14 +5341,10 @@
             <source>{0}; no response from {1}</source>
             <translation>{0}；{1} 无响应</translation>
         </message>
-        <message>
-            <source>{0}; only an ack from {1}</source>
-            <translation>{0}；{1} 仅返回了应答</translation>
-        </message>
         <message numerus="yes">
-            <source>{0} of {1} nodes responded</source>
+            <source>{0} of {1} nodes acknowledged, {2} responded</source>
             <translation>
-                <numerusform>{1} 个节点中有 {0} 个已响应</numerusform>
+                <numerusform>{1} 个节点中有 {0} 个已应答，{2} 个已响应</numerusform>
             </translation>
         </message>
         <message>

@@ -34,12 +34,16 @@ class SerfQueryTest(Case):
         self.assertEqual(acks, {"echo", "plain"})
         self.assertEqual(responses, {"echo": "hello"})
         self.assertEqual((summary["ackOnly"], summary["noReply"]), (["plain"], []))
+        table = local.events("recipients")[-1]
+        self.assertEqual(table["text"], "2 confirmed")
+        self.assertEqual({row["node"]: row["evidence"] for row in table["nodes"]},
+                         {"echo": "responded", "plain": "acknowledged"})
 
     def test_filters_select_agents(self):
         _, local = self.cluster()
         for option in ("--node echo", "--tag version=1.2"):
             result, acks, responses, _ = self.query(local, f"{option} echo hello")
-            self.assertEqual(result["text"], "1 of 1 node responded")
+            self.assertEqual(result["text"], "1 of 1 node acknowledged, 1 responded")
             self.assertEqual((acks, responses), ({"echo"}, {"echo": "hello"}))
 
     def test_a_frozen_agent_is_listed_after_the_timeout(self):

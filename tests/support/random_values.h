@@ -234,6 +234,7 @@ private:
     }
     static void repair(diagnosis::FindingEvent& event) { event.trace.clear(); }
     static void repair(diagnosis::NodeEvaluation& evaluation) { evaluation.lossRate = 1.0 / 3; }
+    static void repair(swim::CommandResult& result) { result.transmissions.clear(); }
     static void repair(swim::PushPullDone& event) { event.join = true; }
 
     base::Random m_random;

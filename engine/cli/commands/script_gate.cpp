@@ -40,7 +40,7 @@ bool ScriptGate::mustWait(const session::ConsoleLine& line) const {
     }
     const auto* command = std::get_if<session::SessionCommand>(&line);
     if (std::holds_alternative<session::QuitRequest>(line) || startsLeave(command)) {
-        return !m_pending.empty();
+        return !m_pending.empty() || !m_trackedEvents.empty();
     }
     return m_isStarting && (needsPeers(command) || isAnyOf<session::AcceptJoinCommand>(command));
 }
@@ -50,6 +50,7 @@ void ScriptGate::giveUp() {
     m_isLeaving = false;
     m_joinId.reset();
     m_pending.clear();
+    m_trackedEvents.clear();
 }
 
 void ScriptGate::recordSubmission(swim::CommandId id, const session::SessionCommand& command) {
@@ -64,6 +65,8 @@ void ScriptGate::recordSubmission(swim::CommandId id, const session::SessionComm
 
 void ScriptGate::handle(const events::SessionEvent& event) {
     const auto* result = std::get_if<swim::CommandResult>(std::get_if<swim::Event>(&event));
+    const auto* sent = std::get_if<events::MessageSent>(&event);
+    const auto* recipients = std::get_if<events::RecipientsUpdated>(&event);
     if (const auto* state = std::get_if<events::ConnectionState>(&event)) {
         m_kind = state->kind;
         if (!isJoining(m_kind)) {
@@ -85,6 +88,13 @@ void ScriptGate::handle(const events::SessionEvent& event) {
         m_isStarting = (m_isStarting || result->ok) && isJoining(m_kind);
     } else if (result != nullptr && result->final) {
         m_pending.erase(result->id);
+        if (!result->ok) {
+            m_trackedEvents.erase(result->id);
+        }
+    } else if (sent && sent->delivery == events::Delivery::UserEvent) {
+        m_trackedEvents.insert(sent->id);
+    } else if (recipients && recipients->isFinal) {
+        m_trackedEvents.erase(recipients->group);
     }
 }
 

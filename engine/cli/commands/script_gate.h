@@ -14,7 +14,8 @@ class ScriptGate {
 public:
     /// Returns true for every line while a join command has no result or the local node is leaving.
     /// A command that needs peers also waits until peers list the local node, and a command that
-    /// leaves the cluster waits for the results of such commands.
+    /// leaves the cluster waits for the results of such commands and for the recipients of user
+    /// events.
     bool mustWait(const session::ConsoleLine& line) const;
     /// Stops waiting for the current join and the current results.
     void giveUp();
@@ -32,6 +33,8 @@ private:
     std::optional<swim::CommandId> m_joinId;
     /// Commands that need peers, without a final result.
     std::set<swim::CommandId> m_pending;
+    /// User events whose recipients are still being checked.
+    std::set<swim::CommandId> m_trackedEvents;
 };
 
 }  // namespace swimscope::cli

@@ -8,6 +8,7 @@
 #include "engine/cli/commands/poll_program.h"
 #include "engine/cli/commands/subcommands.h"
 #include "engine/cli/output/json_line.h"
+#include "engine/cli/output/recipient_output.h"
 #include "engine/cli/terminal/approval_prompt.h"
 #include "engine/options/shared_options.h"
 #include "engine/platform/file.h"
@@ -103,14 +104,20 @@ void SendProgram::handleResult(const events::EventRecord& record,
                                const swim::CommandResult& result) {
     if (const auto sent = m_pending.extract(result.id)) {
         const std::string text = result.text.phrase().english();
+        const events::RecipientResult recipient{
+            sent.mapped(), events::findSendEvidence(result, m_message.reliable)};
         if (m_options.json) {
-            m_loop.print(beginLine("result", record.wallTime)
-                             .add("id", result.id)
-                             .add("node", sent.mapped())
-                             .add("final", true)
-                             .add("ok", result.ok)
-                             .add("text", text)
-                             .finish());
+            JsonLine line = beginLine("result", record.wallTime);
+            line.add("id", result.id)
+                .add("node", recipient.node)
+                .add("final", true)
+                .add("ok", result.ok)
+                .add("text", text);
+            addRecipientEvidence(line, recipient);
+            m_loop.print(line.finish());
+        } else if (recipient.evidence == events::DeliveryEvidence::TcpClosed) {
+            m_loop.print(base::printable(text) + ". " +
+                         events::formatDeliveryEvidence(recipient).english() + ".\n");
         } else if (result.ok) {
             m_loop.print(base::printable(text) + "\n");
         } else {

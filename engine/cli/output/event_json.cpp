@@ -7,6 +7,7 @@
 #include "engine/cli/output/json_line.h"
 #include "engine/cli/output/metrics.h"
 #include "engine/cli/output/poll_json.h"
+#include "engine/cli/output/recipient_output.h"
 #include "engine/cli/output/wall_time.h"
 #include "engine/session/console.h"
 
@@ -172,8 +173,10 @@ public:
         JsonLine line = beginLine("message");
         if (e.hasEnvelope) {
             line.add("from", e.sender).add("id", e.id).add("contentType", e.contentType);
-        } else if (!e.sender.empty()) {
-            line.add("node", e.sender);
+        }
+        const std::string& peer = e.hasEnvelope ? *e.peer : e.sender;
+        if (!peer.empty()) {
+            line.add("node", peer);
         }
         if (e.isSample) {
             line.add("sample", true);
@@ -291,6 +294,8 @@ public:
     std::string operator()(const events::EndpointDiagnosed& e) {
         return diagnosisJson(*e.finding, m_wall);
     }
+
+    std::string operator()(const events::RecipientsUpdated& e) { return recipientsJson(e, m_wall); }
 
     // A MessageSent event only repeats a line of the standard input.
     std::string operator()(const events::MessageSent&) { return {}; }

@@ -6,6 +6,7 @@
 #include "engine/app_protocols/payload.h"
 #include "engine/base/format.h"
 #include "engine/cli/output/metrics.h"
+#include "engine/cli/output/recipient_output.h"
 #include "engine/cli/output/wall_time.h"
 #include "engine/events/event_description.h"
 
@@ -98,6 +99,17 @@ struct EventLineWriter {
             text += " (" + formatElapsedTime(*e.elapsed) + ")";
         }
         return {formatEventLine(kind, text)};
+    }
+    EventLines operator()(const events::RecipientsUpdated& e) const {
+        if (!e.isFinal) {
+            return {};
+        }
+        EventLines lines;
+        for (const std::string& line : formatRecipientLines(e)) {
+            lines.push_back(
+                formatEventLine("recipients", "#" + std::to_string(e.group) + " " + line));
+        }
+        return lines;
     }
     EventLines operator()(const events::NodeMetrics& e) const {
         if (e.id == 0) {

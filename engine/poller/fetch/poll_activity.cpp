@@ -11,9 +11,6 @@ namespace swimscope::poller {
 
 namespace {
 
-/// PollMembers ignores a member that has been polled within this time.
-constexpr base::Duration kMinUrgentPollInterval = std::chrono::seconds(2);
-
 base::Phrase formatFetchResult(const MemberView& view) {
     const std::string name = view.observer.empty() ? view.address.toString() : view.observer;
     const base::Phrase listed = base::plural(

@@ -125,6 +125,7 @@ void MessageActivity::expire(base::Instant now) {
                    base::phrase("Sent to {0} (UDP, {1} B, unacknowledged)", message.node,
                                 message.payload.size()));
         } else if (transfer->isConnected) {
+            transfer->isCloseTimeout = true;
             finish(transfer, /*ok=*/false,
                    base::phrase("Timeout after {2}: {0} did not close the connection and "
                                 "may not have read the message (TCP, {1} B)",
@@ -155,7 +156,8 @@ void MessageActivity::finish(Iterator transfer, bool ok, base::Phrase text) {
     if (transfer->stream) {
         context().sender.close(*transfer->stream);
     }
-    context().completeCommand(transfer->id, ok, std::move(text));
+    context().emitEvent(
+        PollerResult{transfer->id, /*final=*/true, ok, std::move(text), transfer->isCloseTimeout});
     m_transfers.erase(transfer);
 }
 

@@ -34,6 +34,7 @@ private:
         /// Empty for UDP, and after the connection has failed.
         std::optional<io::ExchangeId> stream = {};
         bool isConnected = false;
+        bool isCloseTimeout = false;
     };
     using Iterator = std::list<Transfer>::iterator;
 

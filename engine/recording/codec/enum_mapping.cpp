@@ -466,6 +466,30 @@ std::optional<pb::Delivery> toWire(events::Delivery value) {
     return std::nullopt;
 }
 
+std::optional<pb::DeliveryEvidence> toWire(events::DeliveryEvidence value) {
+    switch (value) {
+        case events::DeliveryEvidence::None:
+            return pb::DELIVERY_EVIDENCE_NONE;
+        case events::DeliveryEvidence::SendFailed:
+            return pb::DELIVERY_EVIDENCE_SEND_FAILED;
+        case events::DeliveryEvidence::PacketSent:
+            return pb::DELIVERY_EVIDENCE_PACKET_SENT;
+        case events::DeliveryEvidence::TcpWritten:
+            return pb::DELIVERY_EVIDENCE_TCP_WRITTEN;
+        case events::DeliveryEvidence::TcpClosed:
+            return pb::DELIVERY_EVIDENCE_TCP_CLOSED;
+        case events::DeliveryEvidence::CopyReceived:
+            return pb::DELIVERY_EVIDENCE_COPY_RECEIVED;
+        case events::DeliveryEvidence::InPolledState:
+            return pb::DELIVERY_EVIDENCE_IN_POLLED_STATE;
+        case events::DeliveryEvidence::Acknowledged:
+            return pb::DELIVERY_EVIDENCE_ACKNOWLEDGED;
+        case events::DeliveryEvidence::Responded:
+            return pb::DELIVERY_EVIDENCE_RESPONDED;
+    }
+    return std::nullopt;
+}
+
 std::optional<pb::JoinRiskKind> toWire(events::JoinRisk::Kind value) {
     switch (value) {
         case events::JoinRisk::Kind::Membership:

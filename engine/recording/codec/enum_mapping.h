@@ -37,6 +37,7 @@ std::optional<pb::SuspicionSource> toWire(diagnosis::SuspicionSource value);
 std::optional<pb::InboundStatus> toWire(diagnosis::InboundStatus value);
 std::optional<pb::NoticeSeverity> toWire(events::SessionNotice::Severity value);
 std::optional<pb::Delivery> toWire(events::Delivery value);
+std::optional<pb::DeliveryEvidence> toWire(events::DeliveryEvidence value);
 std::optional<pb::JoinRiskKind> toWire(events::JoinRisk::Kind value);
 std::optional<pb::AccessMode> toWire(events::AccessMode value);
 std::optional<pb::ConnectionKind> toWire(events::ConnectionState::Kind value);

@@ -217,6 +217,7 @@ void map(Mapper& mapper, pb::AppMessage& pb, app_protocols::AppMessage& value) {
     if (!productId.empty()) {
         value.productId = std::move(productId);
     }
+    value.peer.modify([&](std::string& peer) { pb.set_peer(convert(mapper, pb.peer(), peer)); });
     PB_FIELD(is_sample, isSample);
 }
 
@@ -266,6 +267,33 @@ void map(Mapper& mapper, pb::MessageSent& pb, events::MessageSent& value) {
     PB_FIELD(coalesce, coalesce);
 }
 
+void map(Mapper& mapper, pb::RecipientResult& pb, events::RecipientResult& value) {
+    if (!mapper.isStream()) {
+        value.reason = maskKeys(value.reason);
+    }
+    PB_FIELD(node, node);
+    PB_FIELD(evidence, evidence);
+    PB_OPTIONAL(elapsed, elapsed);
+    PB_FIELD(reason, reason);
+}
+
+void map(Mapper& mapper, pb::RecipientCounts& pb, events::RecipientCounts& value) {
+    PB_FIELD(confirmed, confirmed);
+    PB_FIELD(sent, sent);
+    PB_FIELD(failed, failed);
+    PB_FIELD(unknown, unknown);
+    PB_FIELD(checked, checked);
+    PB_FIELD(checked_confirmed, checkedConfirmed);
+}
+
+void map(Mapper& mapper, pb::RecipientsUpdated& pb, events::RecipientsUpdated& value) {
+    PB_FIELD(group_id, group);
+    PB_FIELD(delivery, delivery);
+    PB_MESSAGE(counts, counts);
+    PB_REPEATED_MESSAGE(nodes, nodes);
+    PB_FIELD(is_final, isFinal);
+}
+
 void map(Mapper& mapper, pb::QueryResponse& pb, app_protocols::QueryResponse& value) {
     value.omitted += mapper.redact(value.payload);
     PB_FIELD(id, id);
@@ -310,6 +338,7 @@ void map(Mapper& mapper, pb::CommandResult& pb, swim::CommandResult& value) {
     PB_FIELD(text, text);
     PB_OPTIONAL(elapsed, elapsed);
     PB_OPTIONAL_MESSAGE(coverage, coverage);
+    PB_FIELD(is_close_timeout, isCloseTimeout);
 }
 
 void map(Mapper& mapper, pb::NodeLeft& pb, swim::NodeLeft& value) {
@@ -411,6 +440,7 @@ bool map(Mapper& mapper, pb::SessionEvent& pb, events::SessionEvent& value) {
     PB_ALTERNATIVE(peer_input_rejected, swim::PeerInputRejected);
     PB_ALTERNATIVE(input_rejected, poller::InputRejected);
     PB_ALTERNATIVE(message_sent, events::MessageSent);
+    PB_ALTERNATIVE(recipients_updated, events::RecipientsUpdated);
     PB_ALTERNATIVE(query_response, app_protocols::QueryResponse);
     PB_ALTERNATIVE(query_finished, app_protocols::QueryFinished);
     PB_ALTERNATIVE(status, events::StatusUpdated);

@@ -13,6 +13,7 @@
 #include "engine/diagnosis/formatting.h"
 #include "engine/products/products.h"
 #include "engine/session/live/join/join_planner.h"
+#include "engine/session/live/message_nodes.h"
 #include "engine/session/sent_message.h"
 #include "engine/session/settings.h"
 #include "engine/swim/limits.h"
@@ -242,6 +243,7 @@ void CommandRunner::operator()(const SendCommand& send) {
             reply(false, message.error());
             return;
         }
+        m_outbox.recipients().recordBytes(m_id, message->payload);
         m_monitor.submit(m_id, *std::move(message));
         return;
     }
@@ -256,7 +258,10 @@ void CommandRunner::operator()(const SendCommand& send) {
         send.envelope ? app().wrapMessage(send.payload, send.contentType, wallClock) : send.payload;
     if (!bytes) {
         reply(false, bytes.error());
-    } else if (send.reliable) {
+        return;
+    }
+    m_outbox.recipients().recordBytes(m_id, *bytes);
+    if (send.reliable) {
         sendToNode(swim::SendReliable{send.node, *std::move(bytes)});
     } else {
         sendToNode(swim::SendBestEffort{send.node, *std::move(bytes)});
@@ -281,7 +286,7 @@ void CommandRunner::operator()(const BroadcastCommand& broadcast) {
         }
     }
     if (!broadcast.envelope) {
-        sendBroadcast(swim::Broadcast{broadcast.payload});
+        sendBroadcast(events::Delivery::Broadcast, swim::Broadcast{broadcast.payload});
         return;
     }
     auto wrapped = app().wrapBroadcast(broadcast.payload, broadcast.contentType,
@@ -289,7 +294,7 @@ void CommandRunner::operator()(const BroadcastCommand& broadcast) {
     if (wrapped && !hasRelay) {
         wrapped->relayedBy = swim::Broadcast::RelayedBy::None;
     }
-    sendBroadcast(std::move(wrapped));
+    sendBroadcast(events::Delivery::Broadcast, std::move(wrapped));
 }
 
 void CommandRunner::operator()(const UserEventCommand& event) {
@@ -318,7 +323,7 @@ void CommandRunner::operator()(const UserEventCommand& event) {
         reportProgress(base::phrase("Encoded as a {0} event with ID {1}", encoded.envelope->product,
                                     encoded.envelope->id));
     }
-    sendBroadcast(std::move(wrapped));
+    sendBroadcast(events::Delivery::UserEvent, std::move(wrapped));
 }
 
 void CommandRunner::operator()(const QueryCommand& command) {
@@ -332,11 +337,14 @@ void CommandRunner::operator()(const QueryCommand& command) {
     }
 }
 
-void CommandRunner::sendBroadcast(base::Result<swim::Broadcast> broadcast) {
+void CommandRunner::sendBroadcast(events::Delivery delivery,
+                                  base::Result<swim::Broadcast> broadcast) {
     if (!broadcast) {
         reply(false, broadcast.error());
         return;
     }
+    m_outbox.recipients().trackGossip(
+        m_now, describeGossipedMessage(node(), m_id, delivery, broadcast->bytes));
     if (localNode().machine().isUdpBlocked()) {
         sendBroadcastOverTcp(*std::move(broadcast), node().members());
         return;
@@ -367,6 +375,7 @@ void CommandRunner::sendBroadcastOverTcp(swim::Broadcast broadcast,
         base::phrase("UDP is blocked between this host and the cluster. Sending over TCP to {0}, "
                      "which will relay the broadcast.",
                      first));
+    m_outbox.recipients().recordTcpRelay(m_id, first);
     sendToNode(swim::SendReliable{first, std::move(broadcast.bytes)});
 }
 

@@ -54,7 +54,7 @@ private:
     void sendToNode(swim::Command command);
     /// Returns the poller's command for a message that is sent without membership.
     base::Result<poller::SendMessage> prepareNonMemberMessage(const SendCommand& send);
-    void sendBroadcast(base::Result<swim::Broadcast> broadcast);
+    void sendBroadcast(events::Delivery delivery, base::Result<swim::Broadcast> broadcast);
     /// Sends a broadcast to one member over TCP when UDP is blocked, relying on that member to
     /// gossip it further. memberlist itself does not relay user messages, so this fails unless the
     /// application on every member relays this kind of broadcast.

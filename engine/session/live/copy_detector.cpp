@@ -27,4 +27,12 @@ std::uint64_t CopyDetector::findGroup(base::Instant now, base::WallTime wallTime
     return group->second;
 }
 
+CopyDetector::Content CopyDetector::recordContent(base::BytesView bytes) {
+    m_knownContent.resize(kContentBits);
+    const std::size_t hash = std::hash<std::string_view>()(base::asText(bytes));
+    const bool isNew = !m_knownContent[hash % kContentBits];
+    m_knownContent[hash % kContentBits] = true;
+    return {hash, isNew};
+}
+
 }  // namespace swimscope::session

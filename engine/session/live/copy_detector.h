@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <deque>
 #include <unordered_map>
+#include <vector>
 
 #include "engine/app_protocols/event.h"
 #include "engine/base/time.h"
@@ -23,7 +24,20 @@ public:
     std::uint64_t findGroup(base::Instant now, base::WallTime wallTime,
                             const app_protocols::AppMessage& message);
 
+    struct Content {
+        std::size_t hash = 0;
+        /// True only if the session has never sent or received these bytes. The memory is fixed, so
+        /// new bytes are occasionally mistaken for known ones, but never the reverse.
+        bool isNew = false;
+    };
+    /// Records a user message that the session sends or receives.
+    Content recordContent(base::BytesView bytes);
+
 private:
+    static constexpr std::size_t kContentBits = std::size_t{1} << 22;
+
+    /// One bit per content hash. Empty until the first message.
+    std::vector<bool> m_knownContent;
     /// Groups by content hash, and the hashes in the order of their first arrival.
     std::unordered_map<std::size_t, std::uint64_t> m_groups;
     std::deque<std::pair<base::Instant, std::size_t>> m_arrivals;

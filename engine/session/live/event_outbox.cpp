@@ -18,6 +18,7 @@ void EventOutbox::report(events::SessionEvent event) {
     if (const auto* state = std::get_if<events::ConnectionState>(&event)) {
         m_connection = *state;
     }
+    m_recipients.handleEvent(m_now, event);
     flush();
     release(makeRecord(std::move(event)));
 }
@@ -68,6 +69,9 @@ void EventOutbox::defer(events::SessionEvent event) {
 void EventOutbox::flush() {
     for (events::EventRecord& record : std::exchange(m_deferred, {})) {
         release(std::move(record));
+    }
+    for (events::RecipientsUpdated& update : m_recipients.takeUpdates()) {
+        release(makeRecord(std::move(update)));
     }
     m_batchDeadline.reset();
     std::vector<swim::Member> members = std::exchange(m_joins, {});

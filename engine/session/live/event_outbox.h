@@ -9,6 +9,7 @@
 #include "engine/session/event_deduplicator.h"
 #include "engine/session/live/copy_detector.h"
 #include "engine/session/live/environment.h"
+#include "engine/session/live/recipient_tracker.h"
 
 namespace swimscope::session {
 
@@ -22,6 +23,7 @@ inline constexpr swim::CommandId kInternalIds = swim::CommandId{1} << 63;
 class EventOutbox {
 public:
     explicit EventOutbox(const RecordingEnvironment& environment) : m_environment(environment) {}
+    EventOutbox(const EventOutbox&) = delete;
 
     /// Sets the time of the events that follow.
     void setTime(base::Instant now) { m_now = now; }
@@ -50,6 +52,9 @@ public:
     /// Returns the last reported connection state.
     const events::ConnectionState& connection() const { return m_connection; }
     UserEventDeduplicator& userEvents() { return m_userEvents; }
+    /// The tracker receives every reported event, and flush() reports its updates.
+    RecipientTracker& recipients() { return m_recipients; }
+    const RecipientTracker& recipients() const { return m_recipients; }
 
 private:
     events::EventRecord makeRecord(events::SessionEvent event) const;
@@ -63,6 +68,7 @@ private:
     std::vector<swim::Member> m_joins;
     std::optional<base::Instant> m_batchDeadline;
     CopyDetector m_copies;
+    RecipientTracker m_recipients{m_copies};
     const diagnosis::Product* m_product = &products::all().plain();
     events::ConnectionState m_connection;
     UserEventDeduplicator m_userEvents;

@@ -78,7 +78,8 @@ void LiveEngine::drain(base::Instant now) {
 base::Instant LiveEngine::deadline() const {
     return std::min({m_nextTick, m_modes.deadline().value_or(m_nextTick),
                      m_monitor.deadline().value_or(m_nextTick),
-                     m_outbox.deadline().value_or(m_nextTick)});
+                     m_outbox.deadline().value_or(m_nextTick),
+                     m_outbox.recipients().deadline().value_or(m_nextTick)});
 }
 
 void LiveEngine::expire(base::Instant now) {
@@ -86,6 +87,12 @@ void LiveEngine::expire(base::Instant now) {
     const auto isDue = [now](std::optional<base::Instant> time) { return time && now >= *time; };
     if (isDue(m_outbox.deadline())) {
         m_outbox.flush();
+    }
+    if (isDue(m_outbox.recipients().deadline())) {
+        PollSchedule& polls = m_monitor.polls();
+        polls.checkRecipients(m_outbox.recipients().expire(now, polls.isRunning()));
+        m_outbox.flush();
+        drain(now);
     }
     if (isDue(m_modes.deadline())) {
         m_modes.expire(now);

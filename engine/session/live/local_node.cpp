@@ -49,14 +49,13 @@ events::PayloadLimitsByKind findPayloadLimits(const app_protocols::AppNode& node
 }
 
 base::Phrase formatQueryResult(const app_protocols::QueryFinished& query) {
-    const std::size_t total = query.responses + query.ackOnly.size() + query.noReply.size();
-    base::Phrase text = base::plural(total, "{0} of {1} node responded",
-                                     "{0} of {1} nodes responded", query.responses, total);
+    const std::size_t acknowledged = query.responses + query.ackOnly.size();
+    const std::size_t total = acknowledged + query.noReply.size();
+    base::Phrase text = base::plural(total, "{0} of {1} node acknowledged, {2} responded",
+                                     "{0} of {1} nodes acknowledged, {2} responded", acknowledged,
+                                     total, query.responses);
     if (!query.noReply.empty()) {
         text = base::phrase("{0}; no response from {1}", text, base::formatList(query.noReply));
-    }
-    if (!query.ackOnly.empty()) {
-        text = base::phrase("{0}; only an ack from {1}", text, base::formatList(query.ackOnly));
     }
     return text;
 }
@@ -130,6 +129,8 @@ base::Status LocalNode::createNode(std::vector<base::Endpoint> listen) {
     }
     m_node = std::make_unique<app_protocols::AppNode>(
         *std::move(options), *std::move(security), std::move(protocol), m_environment.drawSeed());
+    m_node->enableRawMessages();
+    m_gossipedQueries.clear();
     m_countedTraffic = {};
     m_withheldJoin.clear();
     m_transport = *std::move(transport);
@@ -256,13 +257,16 @@ void LocalNode::submit(base::Instant now, swim::CommandId id, swim::Command comm
 
 base::Status LocalNode::sendQuery(base::Instant now, swim::CommandId id,
                                   const app_protocols::UserQuery& query) {
-    auto broadcast = protocol().startQuery(
-        now, query, {id, node().options().advertise, findQueryRecipients(node(), query)});
+    const std::vector<std::string> recipients = findQueryRecipients(node(), query);
+    auto broadcast =
+        protocol().startQuery(now, query, {id, node().options().advertise, recipients});
     if (!broadcast) {
         return base::Error{broadcast.error()};
     }
-    m_pendingCommands.insert(id);
-    submit(now, kInternalIds, *std::move(broadcast));
+    m_outbox.recipients().trackGossip(now,
+                                      {id, events::Delivery::Query, broadcast->bytes, recipients});
+    m_gossipedQueries.insert(id);
+    submit(now, id, *std::move(broadcast));
     return {};
 }
 
@@ -301,6 +305,12 @@ bool LocalNode::drain(base::Instant now, bool isIdle) {
         m_node->takeEvents(nodeEvents);
         for (app_protocols::AppNode::AnyEvent& event : nodeEvents) {
             auto* nodeEvent = std::get_if<swim::Event>(&event);
+            if (nodeEvent) {
+                const bool isConsumed = consumeDeliveryEvent(now, *nodeEvent);
+                if (isConsumed) {
+                    continue;
+                }
+            }
             if (!isRoutineEvent(nodeEvent)) {
                 isActive = true;
             }
@@ -348,14 +358,34 @@ void LocalNode::perform(base::Instant now, JoinAction action) {
     }
 }
 
+bool LocalNode::consumeDeliveryEvent(base::Instant now, const swim::Event& event) {
+    if (const auto* message = std::get_if<swim::MessageReceived>(&event)) {
+        m_outbox.recipients().handleUserMessage(now, message->bytes, [&] {
+            return findOnlyNodeAt(node(), message->from, message->via);
+        });
+        return true;
+    }
+    const auto* result = std::get_if<swim::CommandResult>(&event);
+    if (!result || !m_gossipedQueries.contains(result->id)) {
+        return false;
+    }
+    if (result->final) {
+        m_gossipedQueries.erase(result->id);
+        m_outbox.recipients().recordTransmissions(*result);
+    }
+    return true;
+}
+
 void LocalNode::handleAppEvent(base::Instant now, app_protocols::AppEvent event) {
     const auto* query = std::get_if<app_protocols::QueryReceived>(&event);
     if (query != nullptr && query->conflictsWith) {
         apply(now, join::NameClaimed{*query->conflictsWith});
     }
-    if (auto* message = std::get_if<app_protocols::AppMessage>(&event);
-        message && !message->hasEnvelope) {
-        message->sender = findSenderName(node(), *message);
+    if (auto* message = std::get_if<app_protocols::AppMessage>(&event)) {
+        message->peer = findSenderName(node(), *message);
+        if (!message->hasEnvelope) {
+            message->sender = *message->peer;
+        }
     }
     if (const auto* finished = std::get_if<app_protocols::QueryFinished>(&event)) {
         m_outbox.report(event);

@@ -67,6 +67,9 @@ private:
     JoinContext context(base::Instant now) const { return {now, node(), m_monitor.status()}; }
     void perform(base::Instant now, JoinAction action);
     void attachToMonitor(base::Instant now);
+    /// Passes a raw user message or the progress of a query's gossip to the RecipientTracker.
+    /// Returns false for any other event.
+    bool consumeDeliveryEvent(base::Instant now, const swim::Event& event);
     void handleAppEvent(base::Instant now, app_protocols::AppEvent event);
     void handleNodeEvent(base::Instant now, swim::Event event, bool isDeferred);
     /// Fails the commands that the node has not finished.
@@ -87,6 +90,8 @@ private:
     SetupWarningDetector m_warnings{{}};
     /// The user's commands that the node has not finished.
     std::set<swim::CommandId> m_pendingCommands;
+    /// The queries that are still being gossiped. The end of the gossip is not their result.
+    std::set<swim::CommandId> m_gossipedQueries;
     /// The seeds of the pending joins. They become seeds of the session if the join succeeds.
     std::map<swim::CommandId, std::vector<std::string>> m_pendingSeeds;
     /// The node's own join, which is withheld until the node has a plan.

@@ -4,6 +4,8 @@
 
 #include "engine/app_protocols/app_protocol.h"
 #include "engine/app_protocols/member_role.h"
+#include "engine/diagnosis/cluster_status.h"
+#include "engine/session/limits.h"
 #include "engine/swim/membership/member_table.h"
 
 namespace swimscope::session {
@@ -22,6 +24,18 @@ void forEachLivePeer(const swim::Node& node, Visit visit) {
     });
 }
 
+/// Returns true if the node that advertises `address` can send a message from `source`.
+bool canSendFrom(const base::Endpoint& address, const base::Endpoint& source,
+                 swim::MessageTransport via) {
+    if (via == swim::MessageTransport::Packet) {
+        return address.isSameAddress(source);
+    }
+    const base::IpAddress ip = address.ip.unmapped();
+    const base::IpAddress sourceIp = source.ip.unmapped();
+    // A connection from any loopback address can have the source 127.0.0.1.
+    return ip == sourceIp || (ip.isLoopback() && sourceIp.isLoopback());
+}
+
 bool hasQueriedTags(const swim::Identity& identity, const app_protocols::UserQuery& query) {
     app_protocols::Tags tags = app_protocols::readTagsAsSerf(identity.meta());
     return std::ranges::all_of(query.tags,
@@ -31,20 +45,52 @@ bool hasQueriedTags(const swim::Identity& identity, const app_protocols::UserQue
 }  // namespace
 
 std::string findSenderName(const swim::Node& node, const app_protocols::AppMessage& message) {
-    const base::IpAddress source = message.from.ip.unmapped();
     std::string_view name;
     std::size_t candidates = 0;
     forEachLivePeer(node, [&](const swim::Identity& peer) {
-        const base::IpAddress ip = peer.address().ip.unmapped();
-        // A connection from any loopback address can have the source 127.0.0.1.
-        if (message.via == swim::MessageTransport::Packet
-                ? peer.address().isSameAddress(message.from)
-                : ip == source || (ip.isLoopback() && source.isLoopback())) {
+        if (canSendFrom(peer.address(), message.from, message.via)) {
             name = peer.name();
             ++candidates;
         }
     });
     return candidates == 1 ? std::string(name) : std::string();
+}
+
+std::string findOnlyNodeAt(const swim::Node& node, const base::Endpoint& source,
+                           swim::MessageTransport via) {
+    std::vector<std::string_view> names;
+    node.table().forEach([&](swim::Slot row) {
+        const swim::Identity& identity = node.table().identity(row);
+        if (canSendFrom(identity.address(), source, via)) {
+            names.push_back(identity.name());
+        }
+    });
+    return names.size() == 1 ? std::string(names.front()) : std::string();
+}
+
+std::string findOnlyNodeAt(const diagnosis::ClusterStatus& status, const base::Endpoint& source) {
+    std::vector<std::string_view> names;
+    for (const diagnosis::MemberStatus& member : status.members) {
+        if (member.address().isSameAddress(source)) {
+            names.push_back(member.name());
+        }
+    }
+    return names.size() == 1 ? std::string(names.front()) : std::string();
+}
+
+GossipedMessage describeGossipedMessage(const swim::Node& node, swim::CommandId id,
+                                        events::Delivery delivery, base::BytesView bytes) {
+    GossipedMessage gossip{id, delivery, bytes};
+    forEachLivePeer(node, [&gossip](const swim::Identity& peer) {
+        gossip.recipients.emplace_back(peer.name());
+        if (app_protocols::isSwimscope(peer.meta())) {
+            gossip.swimscopeNodes.emplace(peer.name());
+        }
+    });
+    // Like the number of rounds that gossip needs, the limit is logarithmic in the cluster size.
+    const auto rounds = swim::retransmitLimit(node.options().retransmitMult, node.table().size());
+    gossip.spreadTime = kMinSpreadTime + static_cast<int>(rounds) * node.options().gossipInterval;
+    return gossip;
 }
 
 std::vector<std::string> findQueryRecipients(const swim::Node& node,

@@ -11,14 +11,20 @@ namespace {
 
 using RelayedBy = Broadcast::RelayedBy;
 
+/// Counts the live peers, and appends those with an address in `sentTo` to `transmissions`.
 BroadcastCoverage computeCoverage(const MemberTable& table, Slot self,
-                                  const std::set<base::Endpoint>& sentTo) {
+                                  const std::map<base::Endpoint, base::Duration>& sentTo,
+                                  std::vector<Transmission>& transmissions) {
     BroadcastCoverage coverage;
     table.forEach([&](Slot row) {
         const State state = table.state(row);
         if (row != self && (state == State::Alive || state == State::Suspect)) {
             ++coverage.peers;
-            coverage.sentTo += sentTo.count(destinationAddress(table.identity(row)));
+            const Identity& peer = table.identity(row);
+            if (const auto sent = sentTo.find(destinationAddress(peer)); sent != sentTo.end()) {
+                ++coverage.sentTo;
+                transmissions.push_back({std::string(peer.name()), sent->second});
+            }
         }
     });
     return coverage;
@@ -73,19 +79,21 @@ void BroadcastTickets::handleUpdate(const BroadcastQueue::TicketUpdate& update,
         return;
     }
     if (to != nullptr && !update.replaced) {
-        found->second.sentTo.insert(*to);
+        found->second.sentTo.emplace(*to, m_core.now - found->second.startedAt);
     }
     if (!update.finished) {
         return;
     }
     const PendingCommand pending = found->second;
     if (pending.purpose == Purpose::Broadcast) {
-        const auto coverage = computeCoverage(m_core.table, m_core.self, pending.sentTo);
-        m_core.emit(CommandResult{pending.command, /*final=*/true, /*ok=*/!update.replaced,
-                                  update.replaced
-                                      ? base::phrase("Dropped because the broadcast queue is full")
-                                      : describeBroadcast(coverage, pending.relayedBy),
-                                  m_core.now - pending.startedAt, coverage});
+        std::vector<Transmission> transmissions;
+        const auto coverage =
+            computeCoverage(m_core.table, m_core.self, pending.sentTo, transmissions);
+        m_core.emit(CommandResult{
+            pending.command, /*final=*/true, /*ok=*/!update.replaced,
+            update.replaced ? base::phrase("Dropped because the broadcast queue is full")
+                            : describeBroadcast(coverage, pending.relayedBy),
+            m_core.now - pending.startedAt, coverage, std::move(transmissions)});
     }
     m_pending.erase(found);
     m_core.timers.cancel({TimerKind::Ticket, update.ticket});

@@ -2,7 +2,6 @@
 
 #include <cstdint>
 #include <map>
-#include <set>
 #include <span>
 
 #include "engine/swim/gossip/broadcast_queue.h"
@@ -34,8 +33,9 @@ private:
         CommandId command = 0;
         base::Instant startedAt{};
         Broadcast::RelayedBy relayedBy{};
-        /// Addresses that the broadcast was sent to. Bounded by the retransmit limit.
-        std::set<base::Endpoint> sentTo = {};
+        /// Addresses that the broadcast was sent to, with the time from `startedAt` to the first
+        /// packet. Bounded by the retransmit limit.
+        std::map<base::Endpoint, base::Duration> sentTo = {};
     };
 
     void handleUpdate(const BroadcastQueue::TicketUpdate& update, const base::Endpoint* to);

@@ -373,10 +373,14 @@ void ExchangeManager::handleTimeout(io::ExchangeId id) {
     } else if (!m_core.canContact(exchange->peer())) {
         failOutbound(*exchange, io::ContactPolicy::describeRefusal(exchange->peer()));
     } else if (exchange->kind() == Exchange::Kind::UserMessage && exchange->isOpened()) {
-        m_core.emitResult(exchange->commandId(), /*ok=*/false,
-                          base::phrase("Timeout after {2}: {0} did not close the connection and "
-                                       "may not have read the message (TCP, {1} B)",
-                                       exchange->peerName(), exchange->length(), waited));
+        m_core.emit(CommandResult{
+            .id = exchange->commandId(),
+            .ok = false,
+            .text = base::phrase("Timeout after {2}: {0} did not close the connection and "
+                                 "may not have read the message (TCP, {1} B)",
+                                 exchange->peerName(), exchange->length(), waited),
+            .elapsed = std::nullopt,
+            .isCloseTimeout = true});
     } else {
         failOutbound(*exchange, exchange->describeConnectionError(
                                     base::phrase("no response within {0}", waited)));

@@ -63,7 +63,17 @@ type peer struct {
 	list  *memberlist.Memberlist
 	ring  *memberlist.Keyring
 	extra []*memberlist.Memberlist
+	relay bool
+	seen  sync.Map
+	queue memberlist.TransmitLimitedQueue
 }
+
+// relayed is a received user message in the broadcast queue.
+type relayed string
+
+func (r relayed) Invalidates(memberlist.Broadcast) bool { return false }
+func (r relayed) Message() []byte                       { return []byte(r) }
+func (r relayed) Finished()                             {}
 
 func (p *peer) NodeMeta(limit int) []byte {
 	p.lock.Lock()
@@ -73,13 +83,22 @@ func (p *peer) NodeMeta(limit int) []byte {
 
 func (p *peer) NotifyMsg(bytes []byte) {
 	emit("message", fields{"size": len(bytes), "hex": hex.EncodeToString(bytes)})
+	if !p.relay {
+		return
+	}
+	if _, isCopy := p.seen.LoadOrStore(string(bytes), true); !isCopy {
+		p.queue.QueueBroadcast(relayed(bytes))
+	}
 }
 
-func (p *peer) GetBroadcasts(overhead, limit int) [][]byte { return nil }
-func (p *peer) LocalState(join bool) []byte                { return pattern(p.state) }
-func (p *peer) NotifyJoin(n *memberlist.Node)              { emit("join", describe(n)) }
-func (p *peer) NotifyLeave(n *memberlist.Node)             { emit("leave", describe(n)) }
-func (p *peer) NotifyUpdate(n *memberlist.Node)            { emit("update", describe(n)) }
+func (p *peer) GetBroadcasts(overhead, limit int) [][]byte {
+	return p.queue.GetBroadcasts(overhead, limit)
+}
+
+func (p *peer) LocalState(join bool) []byte     { return pattern(p.state) }
+func (p *peer) NotifyJoin(n *memberlist.Node)   { emit("join", describe(n)) }
+func (p *peer) NotifyLeave(n *memberlist.Node)  { emit("leave", describe(n)) }
+func (p *peer) NotifyUpdate(n *memberlist.Node) { emit("update", describe(n)) }
 
 func (p *peer) MergeRemoteState(bytes []byte, join bool) {
 	emit("state", fields{"size": len(bytes), "join": join})
@@ -243,9 +262,13 @@ func main() {
 	skipLabel := flag.Bool("skip-label-check", false, "accept packets without a label header")
 	state := flag.Int("state", 0, "bytes of application state in each push/pull")
 	extra := flag.Int("extra", 0, "number of extra in-process nodes on the following ports")
+	relay := flag.Bool("relay", false, "broadcast each new user message again")
 	flag.Parse()
 
-	p := &peer{meta: []byte(*meta), state: *state}
+	p := &peer{meta: []byte(*meta), state: *state, relay: *relay}
+	// Twenty transmissions reach every node of a small cluster.
+	p.queue.RetransmitMult = 20
+	p.queue.NumNodes = func() int { return 1 }
 	config := basicConfig(*timing, *name, *bind, *port)
 	if err := setLabel(config, *label, *skipLabel); err != nil {
 		fail(err)

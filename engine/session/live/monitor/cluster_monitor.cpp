@@ -8,6 +8,7 @@
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/member_conversion.h"
 #include "engine/products/products.h"
+#include "engine/session/live/message_nodes.h"
 
 namespace swimscope::session {
 
@@ -250,6 +251,7 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
         m_heldProgress.push_back(std::get<poller::PollProgress>(event));
         return;
     }
+    m_outbox.recipients().handlePoll(now, event);
     auto* fetched = std::get_if<poller::FetchSucceeded>(&event);
     if (fetched) {
         fetched->view = m_analyzer.decodeState(renumberKey(fetched->view));
@@ -315,6 +317,8 @@ bool ClusterMonitor::consumeUserMessage(base::Instant now, const poller::GossipR
         output.inputs.emplace_back(*std::move(member));
         return true;
     }
+    m_outbox.recipients().handleUserMessage(
+        now, gossip.bytes, [&] { return findOnlyNodeAt(status(), gossip.senderAddress); });
     // A local node receives the same gossip through Output::gossip and reports it itself.
     if (!hasLocalNode()) {
         reportSample(gossip);
@@ -413,6 +417,9 @@ void ClusterMonitor::reportSample(const poller::GossipReceived& gossip) {
         return;
     }
     auto* message = std::get_if<app_protocols::AppMessage>(&*sample);
+    if (message) {
+        message->peer = gossip.sender;
+    }
     if (message && !message->hasEnvelope) {
         message->sender = gossip.sender;
     }
@@ -430,6 +437,7 @@ void ClusterMonitor::handleResult(base::Instant now, const poller::PollerResult&
     m_analyzer.evaluate(now);
     reportTraffic();
     swim::CommandResult reported{result.id, result.final, result.ok, result.text, {}};
+    reported.isCloseTimeout = result.isCloseTimeout;
     if (m_lastDiagnosis.id == result.id) {
         reported.ok = m_lastDiagnosis.finding->isHealthy();
         reported.text = m_lastDiagnosis.finding->text;

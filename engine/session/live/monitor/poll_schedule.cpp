@@ -62,7 +62,7 @@ poller::PollCluster PollSchedule::complete(poller::PollCluster command) {
 }
 
 void PollSchedule::restart() {
-    if (m_isStarted && !m_isPaused) {
+    if (isRunning()) {
         m_poller.submitInternal(complete({.seeds = {}, .coverage = Coverage::Sampled}));
     }
 }
@@ -74,8 +74,14 @@ void PollSchedule::requestPoll() {
 }
 
 void PollSchedule::pollMembers(std::vector<std::string> names, bool widens) {
-    if (m_isStarted && !m_isPaused) {
+    if (isRunning()) {
         m_poller.submitInternal(poller::PollMembers{std::move(names), widens});
+    }
+}
+
+void PollSchedule::checkRecipients(std::vector<std::string> names) {
+    if (!names.empty()) {
+        pollMembers(std::move(names), /*widens=*/false);
     }
 }
 

@@ -28,6 +28,7 @@ public:
     /// While paused, this class starts no round and requests no poll.
     void setPaused(bool isPaused) { m_isPaused = isPaused; }
     bool isPaused() const { return m_isPaused; }
+    bool isRunning() const { return m_isStarted && !m_isPaused; }
     /// Adds the session's seeds and interval to a command that has no seeds, and makes the rounds
     /// after the first one sampled. During a pause, the command runs a single round.
     poller::PollCluster complete(poller::PollCluster command);
@@ -44,6 +45,8 @@ public:
     void widen() { pollMembers({}, /*widens=*/true); }
     /// Polls a node that the local node suspects, because a response overrides the suspicion.
     void checkSuspect(std::string name) { pollMembers({std::move(name)}, /*widens=*/false); }
+    /// Polls nodes whose state may contain a sent user event.
+    void checkRecipients(std::vector<std::string> names);
     /// Polls the nodes that lose pings or that piggybacked gossip names.
     void handleEvent(const poller::PollerEvent& event);
     void handleProgress(const poller::PollProgress& progress);

@@ -24,6 +24,19 @@ TEST(EventText, IncludesTimeNameAndAddress) {
         << text;
 }
 
+TEST(EventText, RecipientTableIsShortAndStartsWithFailures) {
+    events::RecipientsUpdated update{.group = 3, .counts = {.sent = 99, .failed = 1}};
+    update.nodes.assign(99, {"a", events::DeliveryEvidence::TcpClosed});
+    update.nodes.push_back(
+        {"z", events::DeliveryEvidence::SendFailed, {}, base::verbatim("refused")});
+    EXPECT_EQ(eventText(makeRecord(update)), "");
+    update.isFinal = true;
+    const std::string text = eventText(makeRecord(update));
+    EXPECT_NE(text.find("#3 99 sent, 1 failed\n"), std::string::npos) << text;
+    EXPECT_LT(text.find("z: refused"), text.find("a: TCP")) << text;
+    EXPECT_TRUE(text.ends_with("and 80 more\n")) << text;
+}
+
 TEST(EventText, RequestedMetricsYieldOneLineEach) {
     events::NodeMetrics metrics;
     metrics.id = 7;

@@ -120,7 +120,7 @@ TEST_F(SerfCommands, QueryListsNodesWithoutReplyAfterTimeout) {
     const swim::CommandResult result = session.execute(QueryCommand{
         {.name = "load", .nodes = {"gone"}, .timeout = std::chrono::milliseconds(50)}});
     EXPECT_FALSE(result.ok);
-    EXPECT_EQ(result.text, "0 of 1 node responded; no response from gone");
+    EXPECT_EQ(result.text, "0 of 1 node acknowledged, 0 responded; no response from gone");
     EXPECT_EQ(session.awaitEvent<app_protocols::QueryFinished>()->id, result.id);
     EXPECT_EQ(agent.awaitEvent<app_protocols::QueryReceived>()->name, "load");
 }

@@ -1,0 +1,420 @@
+#include "engine/session/live/recipient_tracker.h"
+
+#include <algorithm>
+
+#include "engine/app_protocols/serf/serf_codec.h"
+#include "engine/app_protocols/serf/serf_state_codec.h"
+#include "engine/base/format.h"
+#include "engine/poller/limits.h"
+#include "engine/session/limits.h"
+
+namespace swimscope::session {
+
+namespace {
+
+bool isDirectMessage(events::Delivery delivery) {
+    return delivery == events::Delivery::Reliable || delivery == events::Delivery::BestEffort;
+}
+
+bool isConfirmedRecipient(const events::RecipientResult& result) {
+    return result.status() == events::RecipientStatus::Confirmed;
+}
+
+bool isResponderAloneAtAddress(const poller::MemberView& view) {
+    const auto isAtAddress = [&view](const poller::ViewRow& row) {
+        return row.identity->address().isSameAddress(view.address);
+    };
+    const poller::ViewRow* own = view.observer.empty() ? nullptr : view.find(view.observer);
+    return own && isAtAddress(*own) && std::ranges::count_if(view.rows, isAtAddress) == 1;
+}
+
+bool containsUserEvent(const app_protocols::SerfPushPull& state,
+                       const app_protocols::SerfUserEvent& event) {
+    const auto hasSameContent = [&event](const app_protocols::SerfSlotEvent& stored) {
+        return stored.name == event.name && stored.payload == event.payload;
+    };
+    return std::ranges::any_of(state.events, [&](const auto& slot) {
+        return slot && slot->ltime == event.ltime &&
+               std::ranges::any_of(slot->events, hasSameContent);
+    });
+}
+
+void countRecipient(events::RecipientStatus status, events::RecipientCounts& counts) {
+    switch (status) {
+        case events::RecipientStatus::Unknown:
+            ++counts.unknown;
+            break;
+        case events::RecipientStatus::Failed:
+            ++counts.failed;
+            break;
+        case events::RecipientStatus::Sent:
+            ++counts.sent;
+            break;
+        case events::RecipientStatus::Confirmed:
+            ++counts.confirmed;
+            break;
+    }
+}
+
+}  // namespace
+
+RecipientTracker::Recipient& RecipientTracker::Message::addRecipient(const std::string& node) {
+    const auto [entry, isNew] = recipients.try_emplace(node, Recipient{.result = {node}});
+    if (isNew && recipients.size() <= events::kMaxListedUnknownRecipients) {
+        markChanged(entry->second);
+    }
+    return entry->second;
+}
+
+void RecipientTracker::Message::addEvidence(const std::string& node,
+                                            events::DeliveryEvidence evidence,
+                                            base::Duration elapsed, base::Phrase reason) {
+    const auto found = recipients.find(node);
+    if (found == recipients.end() || found->second.result.evidence >= evidence) {
+        return;
+    }
+    found->second.result = {node, evidence, elapsed, std::move(reason)};
+    markChanged(found->second);
+}
+
+void RecipientTracker::Message::setReason(Recipient& recipient, base::Phrase reason) {
+    const bool hasFailed = recipient.result.status() == events::RecipientStatus::Failed;
+    if (hasFailed || isConfirmedRecipient(recipient.result) || recipient.result.reason == reason) {
+        return;
+    }
+    recipient.result.reason = std::move(reason);
+    markChanged(recipient);
+}
+
+void RecipientTracker::Message::markChanged(Recipient& recipient) {
+    recipient.isListed = true;
+    recipient.hasChanged = true;
+    hasChanged = true;
+}
+
+void RecipientTracker::Message::recordPoll(base::Instant now, const std::string& node,
+                                           const base::Phrase& problem) {
+    const auto found = recipients.find(node);
+    if (found == recipients.end() || swimscopeNodes.contains(node)) {
+        return;
+    }
+    Recipient& recipient = found->second;
+    recipient.polledAt = now;
+    if (problem.empty()) {
+        addEvidence(node, events::DeliveryEvidence::InPolledState, now - sentAt);
+    }
+    if (!isChecking) {
+        return;
+    }
+    setReason(recipient, problem);
+    const bool wasSelected = openChecks.erase(node) > 0;
+    // A routine poll that misses the event also counts, so that the summary cannot hide the miss.
+    if (wasSelected || !isConfirmedRecipient(recipient.result)) {
+        recipient.isChecked = true;
+    }
+}
+
+void RecipientTracker::Message::startChecks(base::Instant now) {
+    isChecking = true;
+    phaseEnd = now + kRecipientCheckTimeout;
+    // The hash spreads the sample over the cluster, where similar names often share a network.
+    std::vector<std::pair<std::size_t, std::string>> candidates;
+    for (const auto& [node, recipient] : recipients) {
+        if (!isConfirmedRecipient(recipient.result) && !swimscopeNodes.contains(node)) {
+            candidates.emplace_back(std::hash<std::string>()(std::to_string(group) + node), node);
+        }
+    }
+    std::ranges::sort(candidates);
+    candidates.resize(std::min(candidates.size(), kMaxRecipientChecks));
+    for (const auto& [hash, node] : candidates) {
+        openChecks[node] = false;
+    }
+}
+
+void RecipientTracker::Message::takeDueChecks(base::Instant now, std::vector<std::string>& nodes) {
+    for (auto& [node, isRequested] : openChecks) {
+        const std::optional<base::Instant> polledAt = recipients.at(node).polledAt;
+        const bool isThrottled = polledAt && now <= *polledAt + poller::kMinUrgentPollInterval;
+        if (!isRequested && !isThrottled) {
+            isRequested = true;
+            nodes.push_back(node);
+        }
+    }
+}
+
+bool RecipientTracker::Message::isConfirmedByAll() const {
+    return std::ranges::all_of(
+        recipients, [](const auto& entry) { return isConfirmedRecipient(entry.second.result); });
+}
+
+events::RecipientsUpdated RecipientTracker::Message::makeUpdate(bool isFinal) {
+    events::RecipientsUpdated update{.group = group, .delivery = delivery, .isFinal = isFinal};
+    for (auto& [node, recipient] : recipients) {
+        countRecipient(recipient.result.status(), update.counts);
+        // The successful polls end first, so an intermediate count would be too optimistic.
+        if (isFinal && recipient.isChecked) {
+            ++update.counts.checked;
+            if (isConfirmedRecipient(recipient.result)) {
+                ++update.counts.checkedConfirmed;
+            }
+        }
+        if (recipient.hasChanged || (isFinal && recipient.isListed)) {
+            update.nodes.push_back(recipient.result);
+        }
+        recipient.hasChanged = false;
+    }
+    hasChanged = false;
+    wasReported = true;
+    return update;
+}
+
+void RecipientTracker::handleEvent(base::Instant now, const events::SessionEvent& event) {
+    const auto* sent = std::get_if<events::MessageSent>(&event);
+    const auto* result = std::get_if<swim::CommandResult>(std::get_if<swim::Event>(&event));
+    const auto* appEvent = std::get_if<app_protocols::AppEvent>(&event);
+    if (sent && isDirectMessage(sent->delivery)) {
+        trackDirect(now, *sent);
+    } else if (result && result->final) {
+        handleResult(now, *result);
+    } else if (const auto* reply = std::get_if<app_protocols::QueryResponse>(appEvent)) {
+        handleQueryReply(*reply);
+    } else if (std::holds_alternative<events::SessionEnded>(event)) {
+        while (!m_messages.empty()) {
+            finish(m_messages.begin());
+        }
+    }
+}
+
+RecipientTracker::Message& RecipientTracker::addMessage(base::Instant now, swim::CommandId group,
+                                                        events::Delivery delivery) {
+    if (m_messages.empty()) {
+        m_nextUpdate = now + kRecipientUpdateInterval;
+    } else if (m_messages.size() >= kMaxTrackedMessages) {
+        const auto oldestSent = std::ranges::find_if(
+            m_messages, [](const auto& entry) { return entry.second.pendingCommands.empty(); });
+        finish(oldestSent == m_messages.end() ? m_messages.begin() : oldestSent);
+    }
+    Message& message = m_messages[group];
+    message.group = group;
+    message.delivery = delivery;
+    message.sentAt = now;
+    message.spreadTime = kMinSpreadTime;
+    return message;
+}
+
+RecipientTracker::Messages::iterator RecipientTracker::findByCommand(swim::CommandId id) {
+    return std::ranges::find_if(
+        m_messages, [id](const auto& entry) { return entry.second.pendingCommands.contains(id); });
+}
+
+void RecipientTracker::trackDirect(base::Instant now, const events::MessageSent& sent) {
+    if (!m_messages.contains(sent.group)) {
+        Message& added = addMessage(now, sent.group, sent.delivery);
+        if (m_lastDirect && m_lastDirect->group == sent.group) {
+            added = *std::exchange(m_lastDirect, std::nullopt);
+            // Another message may have had the same bytes in the meantime.
+            added.isAmbiguous = true;
+        }
+    }
+    Message& message = m_messages.at(sent.group);
+    message.addRecipient(sent.nodes.front());
+    message.pendingCommands[sent.id] = sent.nodes.front();
+}
+
+void RecipientTracker::trackGossip(base::Instant now, const GossipedMessage& gossip) {
+    Message& message = addMessage(now, gossip.id, gossip.delivery);
+    message.spreadTime = gossip.spreadTime;
+    message.swimscopeNodes = gossip.swimscopeNodes;
+    message.pendingCommands[gossip.id] = std::nullopt;
+    for (const std::string& node : gossip.recipients) {
+        message.addRecipient(node);
+    }
+    if (gossip.delivery == events::Delivery::UserEvent) {
+        if (auto event = app_protocols::decodeSerfUserEvent(gossip.bytes.subspan(1))) {
+            message.userEvent = *std::move(event);
+        }
+    }
+    recordBytes(gossip.id, gossip.bytes);
+}
+
+void RecipientTracker::recordBytes(swim::CommandId id, base::BytesView bytes) {
+    // An ID is part of the bytes and makes them new, so messages with an ID need no special case.
+    const CopyDetector::Content content = m_copies.recordContent(bytes);
+    const auto sending = findByCommand(id);
+    if (sending == m_messages.end() || sending->second.hashes.contains(content.hash)) {
+        return;
+    }
+    sending->second.hashes.insert(content.hash);
+    if (content.isNew) {
+        return;
+    }
+    for (auto& [group, message] : m_messages) {
+        if (message.hashes.contains(content.hash)) {
+            message.isAmbiguous = true;
+        }
+    }
+}
+
+void RecipientTracker::recordTcpRelay(swim::CommandId id, const std::string& node) {
+    if (const auto entry = findByCommand(id); entry != m_messages.end()) {
+        entry->second.pendingCommands[id] = node;
+    }
+}
+
+void RecipientTracker::recordTransmissions(const swim::CommandResult& result) {
+    const auto entry = findByCommand(result.id);
+    if (entry == m_messages.end()) {
+        return;
+    }
+    Message& message = entry->second;
+    for (const swim::Transmission& transmission : result.transmissions) {
+        // The node may have joined after the command. A query also goes to nodes that only relay.
+        if (message.delivery != events::Delivery::Query) {
+            message.addRecipient(transmission.node);
+        }
+        message.addEvidence(transmission.node, events::DeliveryEvidence::PacketSent,
+                            transmission.elapsed);
+    }
+}
+
+void RecipientTracker::handleResult(base::Instant now, const swim::CommandResult& result) {
+    const auto entry = findByCommand(result.id);
+    if (entry == m_messages.end()) {
+        return;
+    }
+    recordTransmissions(result);
+    Message& message = entry->second;
+    const std::optional<std::string> node = message.pendingCommands.at(result.id);
+    message.pendingCommands.erase(result.id);
+    message.phaseEnd = now + message.spreadTime;
+    if (node) {
+        const bool isTcp = message.delivery != events::Delivery::BestEffort;
+        message.addEvidence(*node, events::findSendEvidence(result, isTcp), now - message.sentAt,
+                            result.ok ? base::Phrase() : result.text.phrase());
+    } else if (message.delivery == events::Delivery::Query) {
+        finish(entry);
+    } else if (!result.ok && result.transmissions.empty() && !message.wasReported) {
+        // The node has refused the broadcast, which only the command's result reports.
+        m_messages.erase(entry);
+    }
+}
+
+void RecipientTracker::handleQueryReply(const app_protocols::QueryResponse& reply) {
+    const auto entry = findByCommand(reply.id);
+    if (entry == m_messages.end()) {
+        return;
+    }
+    using Evidence = events::DeliveryEvidence;
+    // SerfQueryTracker limits the number of unexpected responders.
+    entry->second.addRecipient(reply.node);
+    entry->second.addEvidence(
+        reply.node, reply.isAck ? Evidence::Acknowledged : Evidence::Responded, reply.elapsed);
+}
+
+void RecipientTracker::handleUserMessage(base::Instant now, base::BytesView bytes,
+                                         const std::function<std::string()>& findSender) {
+    const std::size_t hash = m_copies.recordContent(bytes).hash;
+    for (auto& [group, message] : m_messages) {
+        if (message.isAmbiguous || !message.hashes.contains(hash)) {
+            continue;
+        }
+        const std::string node = findSender();
+        const auto found = message.recipients.find(node);
+        if (node.empty() || found == message.recipients.end()) {
+            continue;
+        }
+        // After a failed send, the node can have produced the same bytes by itself.
+        if (found->second.result.status() != events::RecipientStatus::Failed) {
+            message.addEvidence(node, events::DeliveryEvidence::CopyReceived, now - message.sentAt);
+        }
+    }
+}
+
+void RecipientTracker::handlePoll(base::Instant now, const poller::PollerEvent& event) {
+    if (const auto* fetched = std::get_if<poller::FetchSucceeded>(&event)) {
+        handleView(now, *fetched->view);
+    } else if (const auto* failed = std::get_if<poller::FetchFailed>(&event)) {
+        for (auto& [group, message] : m_messages) {
+            message.recordPoll(now, failed->name, base::phrase("Poll failed: {0}", failed->reason));
+        }
+    }
+}
+
+void RecipientTracker::handleView(base::Instant now, const poller::MemberView& view) {
+    const auto isUserEvent = [](const auto& entry) { return entry.second.userEvent.has_value(); };
+    if (std::ranges::none_of(m_messages, isUserEvent)) {
+        return;
+    }
+    const auto state = app_protocols::decodeSerfPushPull(view.userState);
+    const bool isUsable = state && isResponderAloneAtAddress(view);
+    for (auto& [group, message] : m_messages) {
+        if (!message.userEvent) {
+            continue;
+        }
+        if (!isUsable) {
+            message.recordPoll(now, view.expectedName,
+                               base::phrase("The poll returned no state of this node"));
+        } else if (containsUserEvent(*state, *message.userEvent)) {
+            message.recordPoll(now, view.observer, /*problem=*/{});
+        } else {
+            message.recordPoll(now, view.observer,
+                               base::phrase("Event not in the polled state after {0}",
+                                            base::formatDuration(now - message.sentAt)));
+        }
+    }
+}
+
+bool RecipientTracker::advance(base::Instant now, Message& message, bool canPoll) {
+    if (now >= message.sentAt + kMaxTrackingTime) {
+        return false;
+    }
+    if (!message.pendingCommands.empty()) {
+        return true;
+    }
+    if (!isDirectMessage(message.delivery) && message.isConfirmedByAll()) {
+        return false;
+    }
+    if (!message.isChecking) {
+        if (now < message.phaseEnd) {
+            return true;
+        }
+        if (!message.userEvent) {
+            return false;
+        }
+        message.startChecks(now);
+    }
+    return canPoll && !message.openChecks.empty() && now < message.phaseEnd;
+}
+
+std::vector<std::string> RecipientTracker::expire(base::Instant now, bool canPoll) {
+    m_nextUpdate = now + kRecipientUpdateInterval;
+    std::vector<std::string> nodesToPoll;
+    for (auto next = m_messages.begin(); next != m_messages.end();) {
+        const auto entry = next++;
+        Message& message = entry->second;
+        const bool isActive = advance(now, message, canPoll);
+        if (!isActive) {
+            finish(entry);
+            continue;
+        }
+        message.takeDueChecks(now, nodesToPoll);
+        if (message.hasChanged) {
+            m_updates.push_back(message.makeUpdate(/*isFinal=*/false));
+        }
+    }
+    return nodesToPoll;
+}
+
+std::optional<base::Instant> RecipientTracker::deadline() const {
+    return m_messages.empty() ? std::nullopt : std::optional(m_nextUpdate);
+}
+
+void RecipientTracker::finish(Messages::iterator entry) {
+    m_updates.push_back(entry->second.makeUpdate(/*isFinal=*/true));
+    if (isDirectMessage(entry->second.delivery)) {
+        m_lastDirect = std::move(entry->second);
+    }
+    m_messages.erase(entry);
+}
+
+}  // namespace swimscope::session

@@ -1,0 +1,143 @@
+#pragma once
+
+#include <functional>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "engine/app_protocols/serf/serf_message.h"
+#include "engine/events/event_record.h"
+#include "engine/session/live/copy_detector.h"
+
+namespace swimscope::session {
+
+/// A broadcast, user event or query that the local node is about to send.
+struct GossipedMessage {
+    swim::CommandId id = 0;
+    events::Delivery delivery = events::Delivery::Broadcast;
+    /// The user message as peers receive it.
+    base::BytesView bytes{};
+    std::vector<std::string> recipients{};
+    /// The recipients that run Swimscope, whose state never contains user events.
+    std::set<std::string> swimscopeNodes{};
+    /// Time after the last transmission in which relays reach every connected node.
+    base::Duration spreadTime{};
+};
+
+/// Collects, for each sent message, the strongest evidence that each recipient has received it.
+///
+/// A missing confirmation is harmless and a false one is not, so only these inputs confirm a node:
+///  - An ack or a response to a query.
+///  - A polled state with the Lamport time, name and payload of a user event. The responder must be
+///    the only node at the polled address, because a load balancer can defeat its identification.
+///  - A copy from an address that only this node has. Bytes without an ID count only while the
+///    session has sent them once and had not seen them before, because a copy could otherwise
+///    belong to another message.
+///
+/// A message passes through these phases:
+///  1. Sending, until its commands have their results. A query ends here.
+///  2. Spreading, for a few seconds in which copies can arrive.
+///  3. Checking, for a user event only. At most kMaxRecipientChecks unconfirmed nodes are polled
+///     once each, and the phase ends with the last result or after kRecipientCheckTimeout.
+///
+/// Tracking also ends when all recipients of gossip are confirmed after phase 1, when the session
+/// ends, after kMaxTrackingTime, and to stay within kMaxTrackedMessages. Changes are batched for
+/// kRecipientUpdateInterval. Evidence never becomes weaker. Performs no I/O.
+class RecipientTracker {
+public:
+    /// `copies` must outlive the tracker.
+    explicit RecipientTracker(CopyDetector& copies) : m_copies(copies) {}
+
+    /// Handles an event that the session is about to report. MessageSent starts the tracking of a
+    /// direct message.
+    void handleEvent(base::Instant now, const events::SessionEvent& event);
+    /// Sets the bytes that the pending command `id` sends.
+    void recordBytes(swim::CommandId id, base::BytesView bytes);
+    void trackGossip(base::Instant now, const GossipedMessage& gossip);
+    /// Records that the gossip of the command `id` goes over TCP to `node` only.
+    void recordTcpRelay(swim::CommandId id, const std::string& node);
+    void recordTransmissions(const swim::CommandResult& result);
+    /// Handles every received user message. `findSender` returns the only node at the source
+    /// address, or an empty string. It is called only for a copy of a tracked message.
+    void handleUserMessage(base::Instant now, base::BytesView bytes,
+                           const std::function<std::string()>& findSender);
+    /// Handles a poll result whose application state has not been decoded yet.
+    void handlePoll(base::Instant now, const poller::PollerEvent& event);
+
+    /// Returns the nodes that the caller must poll. Unless `canPoll`, the checks are skipped.
+    std::vector<std::string> expire(base::Instant now, bool canPoll);
+    std::optional<base::Instant> deadline() const;
+    std::vector<events::RecipientsUpdated> takeUpdates() { return std::exchange(m_updates, {}); }
+
+private:
+    struct Recipient {
+        events::RecipientResult result;
+        /// True if the updates name the node; see events::kMaxListedUnknownRecipients.
+        bool isListed = false;
+        bool hasChanged = false;
+        /// True if a poll during the checks has succeeded or failed.
+        bool isChecked = false;
+        std::optional<base::Instant> polledAt{};
+    };
+
+    struct Message {
+        Recipient& addRecipient(const std::string& node);
+        /// Stores the evidence if `node` is a recipient that has only weaker evidence.
+        void addEvidence(const std::string& node, events::DeliveryEvidence evidence,
+                         base::Duration elapsed, base::Phrase reason = {});
+        /// Explains why an input has not confirmed the recipient.
+        void setReason(Recipient& recipient, base::Phrase reason);
+        void markChanged(Recipient& recipient);
+        /// Records a poll of `node`. `problem` is empty if the state contains the user event.
+        void recordPoll(base::Instant now, const std::string& node, const base::Phrase& problem);
+        void startChecks(base::Instant now);
+        void takeDueChecks(base::Instant now, std::vector<std::string>& nodes);
+        bool isConfirmedByAll() const;
+        events::RecipientsUpdated makeUpdate(bool isFinal);
+
+        swim::CommandId group = 0;
+        events::Delivery delivery{};
+        base::Instant sentAt{};
+        base::Duration spreadTime{};
+        /// End of the spreading or the checking phase.
+        base::Instant phaseEnd{};
+        std::map<std::string, Recipient> recipients;
+        /// The commands without a result, and the recipient of each one that is not gossiped.
+        std::map<swim::CommandId, std::optional<std::string>> pendingCommands;
+        /// The hashes of the sent bytes. Each envelope of a group has its own ID and hash.
+        std::set<std::size_t> hashes;
+        /// True if a copy can belong to another message.
+        bool isAmbiguous = false;
+        bool hasChanged = true;
+        bool wasReported = false;
+
+        std::optional<app_protocols::SerfUserEvent> userEvent;
+        std::set<std::string> swimscopeNodes;
+        bool isChecking = false;
+        /// The selected nodes without a poll result, and whether their poll has been requested.
+        std::map<std::string, bool> openChecks;
+    };
+    using Messages = std::map<swim::CommandId, Message>;
+
+    Message& addMessage(base::Instant now, swim::CommandId group, events::Delivery delivery);
+    Messages::iterator findByCommand(swim::CommandId id);
+    void trackDirect(base::Instant now, const events::MessageSent& sent);
+    void handleResult(base::Instant now, const swim::CommandResult& result);
+    void handleQueryReply(const app_protocols::QueryResponse& reply);
+    void handleView(base::Instant now, const poller::MemberView& view);
+    /// Moves the message to its next phase if that is due. Returns false after the last phase.
+    static bool advance(base::Instant now, Message& message, bool canPoll);
+    void finish(Messages::iterator entry);
+
+    CopyDetector& m_copies;
+    Messages m_messages;
+    /// The last finished direct message. A slow remote connection can still add to its group.
+    std::optional<Message> m_lastDirect;
+    std::vector<events::RecipientsUpdated> m_updates;
+    base::Instant m_nextUpdate{};
+};
+
+}  // namespace swimscope::session
