@@ -26,6 +26,8 @@ inline constexpr std::size_t kMaxSerfRebroadcastBytes = 1024;
 
 /// Maximum size of a payload that is decoded for display.
 inline constexpr std::size_t kMaxDecodedBytes = 1u << 20;
+/// Maximum number of nested arrays and objects in a JSON payload.
+inline constexpr std::size_t kMaxJsonDepth = 1024;
 /// Maximum number of silences, notifications or ring instances that are decoded from one payload.
 inline constexpr std::size_t kMaxDecodedRecords = 1000;
 

@@ -13,7 +13,6 @@ namespace {
 
 using Format = DecodedPayload::Format;
 
-constexpr std::size_t kMaxJsonDepth = 1024;
 /// Recognizing a format requires decoding the whole payload. A table previews many payloads, so the
 /// decoded size is proportional to the length of the line. Every preview covers a normal UDP
 /// packet.
@@ -56,15 +55,22 @@ bool isVisibleAscii(std::uint8_t byte) {
     return byte >= ' ' && byte <= '~';
 }
 
-/// Replaces line breaks and tabs. `text` must be valid UTF-8.
+/// Escapes line breaks and tabs. `text` must be valid UTF-8.
 base::Phrase formatLine(std::string_view text, std::size_t maxChars) {
     std::size_t end = 0;
     for (std::size_t count = 0; end < text.size() && count < maxChars; ++count) {
         end += std::max<std::size_t>(base::utf8SequenceLength(base::asBytes(text.substr(end))), 1);
     }
-    std::string line(text.substr(0, end));
-    std::ranges::replace_if(
-        line, [](char letter) { return letter == '\n' || letter == '\t'; }, ' ');
+    std::string line;
+    for (const char letter : text.substr(0, end)) {
+        if (letter == '\n') {
+            line += "\\n";
+        } else if (letter == '\t') {
+            line += "\\t";
+        } else {
+            line += letter;
+        }
+    }
     return base::verbatim(end < text.size() ? line + "…" : line);
 }
 
@@ -156,7 +162,7 @@ base::Phrase previewPayload(base::BytesView bytes, std::size_t maxChars) {
     const std::string content = decoded.isStructured()
                                     ? json::write(decoded.value)
                                     : std::string(base::asText(bytes.subspan(1)));
-    return base::phrase("{0}: {1}", decoded.describeFormat(), formatLine(content, maxChars));
+    return base::phrase("{0} · {1}", formatLine(content, maxChars), decoded.describeFormat());
 }
 
 }  // namespace swimscope::app_protocols

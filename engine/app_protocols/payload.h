@@ -54,8 +54,8 @@ struct DecodedPayload {
 /// Binary.
 DecodedPayload decodePayload(base::BytesView bytes);
 
-/// Returns one line with about `maxChars` characters of the content: text, the format and compact
-/// JSON, or hex with ASCII.
+/// Returns one line with about `maxChars` characters of the content: text, compact JSON, or hex
+/// with ASCII. The name of a binary format comes last, so that a narrow column shows the content.
 base::Phrase previewPayload(base::BytesView bytes, std::size_t maxChars);
 
 }  // namespace swimscope::app_protocols

@@ -247,15 +247,16 @@ Description describe(const app_protocols::AppMessage& event, const Context&) {
         return std::nullopt;
     }
     const std::size_t size = event.bytes.size() + event.omitted;
+    const Phrase sizeText = base::formatSize(size, base::SizeStyle::Exact);
+    // The preview of the payload already distinguishes text from binary data.
+    const bool isGenericKind = event.kind.empty() || event.kind == "text" || event.kind == "bytes";
     return EventDescription{
         .kind = phrase("message"),
         .category = Category::Messages,
         .node = event.sender,
         .peer = event.from,
         .source = base::verbatim(event.sender.empty() ? event.from.toString() : event.sender),
-        .summary = event.kind.empty() ? base::formatSize(size, base::SizeStyle::Exact)
-                                      : phrase("{0} ({1})", event.kind,
-                                               base::formatSize(size, base::SizeStyle::Exact)),
+        .summary = isGenericKind ? sizeText : phrase("{0} ({1})", event.kind, sizeText),
         .payload = event.bytes,
         .isRepeatable = size == 0};
 }

@@ -36,6 +36,7 @@ public:
     explicit ValueBuilder(std::size_t maxDepth) : m_maxDepth(maxDepth) {}
 
     Value take() { return std::move(m_open.front().children.front()); }
+    std::optional<std::size_t> errorOffset() const { return m_errorOffset; }
 
     bool null() override { return add({}); }
     bool boolean(bool value) override { return add(makeBool(value)); }
@@ -63,7 +64,9 @@ public:
     bool start_array(std::size_t) override { return open(Type::Array); }
     bool end_object() override { return close(); }
     bool end_array() override { return close(); }
-    bool parse_error(std::size_t, const std::string&, const nlohmann::json::exception&) override {
+    bool parse_error(std::size_t bytesRead, const std::string&,
+                     const nlohmann::json::exception&) override {
+        m_errorOffset = bytesRead - 1;
         return false;
     }
 
@@ -89,6 +92,7 @@ private:
     std::vector<Value> m_open{Value{}};
     std::string m_key;
     std::size_t m_count = 0;
+    std::optional<std::size_t> m_errorOffset;
 };
 
 /// Returns true for the characters that the library leaves unescaped but a reader could misread.
@@ -186,6 +190,14 @@ std::optional<std::int64_t> Value::toInteger() const {
     return number;
 }
 
+std::optional<double> Value::toDouble() const {
+    if (type != Type::Number) {
+        return std::nullopt;
+    }
+    const auto number = nlohmann::json::parse(text, nullptr, /*allow_exceptions=*/false);
+    return number.is_number() ? std::optional(number.get<double>()) : std::nullopt;
+}
+
 Value makeString(std::string_view text) {
     return {Type::String, std::string(text)};
 }
@@ -199,15 +211,19 @@ Value makeBool(bool value) {
 }
 
 std::optional<Value> parse(std::string_view document, std::size_t maxDepth) {
+    return parseStrictly(escapeInvalidBytes(document, "\\"), maxDepth).value;
+}
+
+ParseResult parseStrictly(std::string_view document, std::size_t maxDepth) {
     // The library would take a null byte for the end of the document.
-    if (document.find('\0') != document.npos) {
-        return std::nullopt;
+    if (const std::size_t offset = document.find('\0'); offset != document.npos) {
+        return {.errorOffset = offset};
     }
     ValueBuilder builder(maxDepth);
-    if (!nlohmann::json::sax_parse(escapeInvalidBytes(document, "\\"), &builder)) {
-        return std::nullopt;
+    if (!nlohmann::json::sax_parse(document, &builder)) {
+        return {.errorOffset = builder.errorOffset()};
     }
-    return builder.take();
+    return {.value = builder.take()};
 }
 
 void appendString(std::string& out, std::string_view text) {

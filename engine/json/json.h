@@ -33,6 +33,8 @@ struct Value {
     const Value& at(std::string_view path) const;
     /// Returns nullopt unless this is a number without a fraction or exponent that fits the result.
     std::optional<std::int64_t> toInteger() const;
+    /// Returns nullopt unless this is a number. The result is the nearest double.
+    std::optional<double> toDouble() const;
 };
 
 /// `text` may contain any bytes.
@@ -45,6 +47,14 @@ Value makeBool(bool value);
 /// such as "\xff". Returns nullopt if the document is malformed, has more than `maxDepth` nested
 /// arrays and objects, or exceeds kMaxValues.
 std::optional<Value> parse(std::string_view document, std::size_t maxDepth);
+
+struct ParseResult {
+    std::optional<Value> value{};
+    /// The byte offset at which a syntax error was detected. Unset if a limit was exceeded.
+    std::optional<std::size_t> errorOffset{};
+};
+/// Like parse(), for user input: rejects invalid UTF-8 and locates the error.
+ParseResult parseStrictly(std::string_view document, std::size_t maxDepth);
 
 enum class Layout : std::uint8_t {
     Compact,

@@ -2,6 +2,7 @@
 
 #include <bit>
 #include <cmath>
+#include <utility>
 
 #include "engine/app_protocols/limits.h"
 #include "engine/wire/msgpack_writer.h"
@@ -62,6 +63,20 @@ void Packer::writeInt(std::int64_t value) {
     wire::MsgpackWriter writer(m_out, wire::MsgpackWriter::kNumberBound);
     writer.writeSigned(value);
     writer.finish();
+}
+
+void Packer::writeSignedForm(std::int64_t value) {
+    const auto bits = static_cast<std::uint64_t>(value);
+    if (std::in_range<std::int16_t>(value)) {
+        m_out.push_back(0xd1);
+        appendBigEndian(m_out, bits, 2);
+    } else if (std::in_range<std::int32_t>(value)) {
+        m_out.push_back(0xd2);
+        appendBigEndian(m_out, bits, 4);
+    } else {
+        m_out.push_back(0xd3);
+        appendBigEndian(m_out, bits, 8);
+    }
 }
 
 void Packer::writeDouble(double value) {

@@ -24,7 +24,7 @@ template <typename Value>
 Field(std::string_view, Value&&) -> Field<Value>;
 
 /// Appends msgpack values to a growing buffer. Uses the same encodings as wire::MsgpackWriter and
-/// adds the arrays, large maps and floats that only Serf needs.
+/// adds the arrays, large maps and floats that memberlist does not need.
 class Packer {
 public:
     explicit Packer(base::Bytes& out) : m_out(out) {}
@@ -39,6 +39,8 @@ public:
     void writeBool(bool value) { m_out.push_back(value ? 0xc3 : 0xc2); }
     void writeUint(std::uint64_t value);
     void writeInt(std::int64_t value);
+    /// Writes an int16, int32 or int64, also for a positive value.
+    void writeSignedForm(std::int64_t value);
     void writeDouble(double value);
     template <typename Item>
     void writeArray(const std::vector<Item>& items) {

@@ -22,25 +22,25 @@ TEST(Payload, DecodesEachFormatAfterATypeByte) {
     for (const int type : {0, 1, 7, 10}) {
         base::Bytes bytes = parseHex("82a34b6579a5636f6c6f72a556616c7565a3726564");
         bytes.insert(bytes.begin(), static_cast<std::uint8_t>(type));
-        EXPECT_EQ(previewPayload(bytes, 200).english(),
-                  "type " + std::to_string(type) +
-                      R"( + msgpack (guess): {"Key":"color","Value":"red"})");
+        EXPECT_EQ(previewPayload(bytes, 200).english(), R"({"Key":"color","Value":"red"} · type )" +
+                                                            std::to_string(type) +
+                                                            " + msgpack (guess)");
     }
     EXPECT_EQ(previewHex("017b226b6579223a22636f6c6f72227d"),
-              R"(type 1 + JSON (guess): {"key":"color"})");
-    EXPECT_EQ(previewHex("00 0801"), R"(type 0 + protobuf (guess): {"1":1})");
-    EXPECT_EQ(previewHex("01 68656c6c6f"), "type 1 + text (guess): hello");
+              R"-({"key":"color"} · type 1 + JSON (guess))-");
+    EXPECT_EQ(previewHex("00 0801"), R"-({"1":1} · type 0 + protobuf (guess))-");
+    EXPECT_EQ(previewHex("01 68656c6c6f"), "hello · type 1 + text (guess)");
     EXPECT_EQ(decodePayload(base::asBytes(R"(d{"a":1})")).typeByte, 'd');
 }
 
 TEST(Payload, DecodesProtobufWithoutASchema) {
     EXPECT_EQ(previewHex("0a05636f6c6f7212037265641a026e31"),
-              R"(protobuf (guess): {"1":"color","2":"red","3":"n1"})");
+              R"-({"1":"color","2":"red","3":"n1"} · protobuf (guess))-");
     // A message of Docker's NetworkDB.
     EXPECT_EQ(
         previewHex("0801121e080110241a0c316131366263336663323138220a66726f6e74656e643238"),
-        R"(protobuf (guess): {"1":1,"2":{"1":1,"2":36,"3":"1a16bc3fc218","4":"frontend28"}})");
-    EXPECT_EQ(previewHex("0801 0802 1202ffff"), R"(protobuf (guess): {"1":[1,2],"2":"0xffff"})");
+        R"-({"1":1,"2":{"1":1,"2":36,"3":"1a16bc3fc218","4":"frontend28"}} · protobuf (guess))-");
+    EXPECT_EQ(previewHex("0801 0802 1202ffff"), R"-({"1":[1,2],"2":"0xffff"} · protobuf (guess))-");
 }
 
 TEST(Payload, FormatMustConsumeTheWholePayload) {
@@ -57,6 +57,10 @@ TEST(Payload, ScalarsAndPrintableTextAreText) {
     EXPECT_EQ(previewHex("cdffff"), "cd ff ff");
 }
 
+TEST(Payload, PreviewEscapesLineBreaksAndTabs) {
+    EXPECT_EQ(previewPayload(base::asBytes("\thi\n"), 200).english(), R"(\thi\n)");
+}
+
 TEST(Payload, BinaryPreviewShowsEmbeddedText) {
     EXPECT_EQ(previewHex("ffff 4d657461 ff"), "ff ff 4d 65 74 61 ff |..Meta.|");
 }
@@ -65,7 +69,7 @@ TEST(Payload, ShortPreviewDoesNotDecodeALargePayload) {
     base::Bytes array = parseHex("dc1000");
     array.resize(array.size() + 0x1000);
     EXPECT_TRUE(previewPayload(array, 200).english().starts_with("dc 10 00 00"));
-    EXPECT_TRUE(previewPayload(array, 1000).english().starts_with("msgpack: [0,0"));
+    EXPECT_TRUE(previewPayload(array, 1000).english().starts_with("[0,0"));
 }
 
 TEST(Payload, NeverShowsKeys) {

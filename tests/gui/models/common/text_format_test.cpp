@@ -62,7 +62,7 @@ private Q_SLOTS:
 
     void previewsTextAsOneLineAndBytesAsHex() {
         const base::Bytes text = base::toBytes(std::string_view("two\nlines"));
-        QCOMPARE(TextFormat::preview(text, 100), QStringLiteral("two lines"));
+        QCOMPARE(TextFormat::preview(text, 100), QStringLiteral("two\\nlines"));
         QCOMPARE(TextFormat::preview(text, 3), QStringLiteral("two…"));
         const base::Bytes raw{0x01, 0x02, 0xff};
         QCOMPARE(TextFormat::preview(raw, 100), QStringLiteral("01 02 ff"));

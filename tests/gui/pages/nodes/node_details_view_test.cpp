@@ -91,7 +91,7 @@ private Q_SLOTS:
         applyEvents(m_builder.add(swimscope::poller::PollerEvent(swimscope::poller::PingCompleted{
             "n1", {}, std::chrono::milliseconds(1), {0x81, 0xa1, 'k', 7}})));
         m_view->setNode("n1");
-        QCOMPARE(text("ackPayloadValue"), QStringLiteral("msgpack: {\"k\":7}"));
+        QCOMPARE(text("ackPayloadValue"), QStringLiteral("{\"k\":7} · msgpack"));
     }
 
     void showsRingMembership() {
