@@ -22,6 +22,7 @@ using Type = wire::MessageType;
 
 constexpr std::size_t kMaxSummarizedMessages = 8;
 constexpr std::size_t kMaxValueChars = 200;
+constexpr std::size_t kSummaryPreviewChars = 60;
 /// Deeper parts come only from a faulty remote engine.
 constexpr std::size_t kMaxTreeDepth = 32;
 constexpr std::string_view kRejected = "rejected";
@@ -61,6 +62,13 @@ std::uint64_t measureUserPayload(const Part& part, bool isTcp) {
     const std::uint64_t header =
         std::max<std::size_t>(part.bytes.size() - readUserPayload(part, isTcp).size(), 1);
     return part.size - std::min(part.size, header);
+}
+
+Phrase appendPreview(const Phrase& text, base::BytesView payload) {
+    if (payload.empty()) {
+        return text;
+    }
+    return phrase("{0}: {1}", text, app_protocols::previewPayload(payload, kSummaryPreviewChars));
 }
 
 Phrase nameLayer(Kind kind) {
@@ -357,7 +365,7 @@ std::vector<std::string_view> listMessageTypes() {
     return names;
 }
 
-PacketSummary summarize(const Packet& packet) {
+PacketSummary summarize(const Packet& packet, bool previewsPayloads) {
     PacketSummary summary;
     std::size_t count = 0;
     const auto append = [&](std::string_view type, const Phrase& text) {
@@ -378,7 +386,11 @@ PacketSummary summarize(const Packet& packet) {
         } else if (part.kind == Kind::Message) {
             const Type type = readType(part);
             const MessageReader message(part, packet.isTcp);
-            append(nameType(type), phrase("{0} {1}", nameType(type), message.detail));
+            Phrase text = phrase("{0} {1}", nameType(type), message.detail);
+            if (previewsPayloads && type == Type::User && count < kMaxSummarizedMessages) {
+                text = appendPreview(text, readUserPayload(part, packet.isTcp));
+            }
+            append(nameType(type), text);
             if (!message.node.empty()) {
                 summary.nodes.push_back(message.node);
             }

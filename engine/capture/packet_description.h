@@ -33,7 +33,9 @@ struct PacketSummary {
     std::optional<ProbeId> probe;
     bool isRejected = false;
 };
-PacketSummary summarize(const Packet& packet);
+/// With `previewsPayloads`, the text has the start of each user message. That decodes up to eight
+/// payloads, so request it only for display.
+PacketSummary summarize(const Packet& packet, bool previewsPayloads = false);
 /// Returns "ping", "ack" and so on, and "rejected".
 std::vector<std::string_view> listMessageTypes();
 

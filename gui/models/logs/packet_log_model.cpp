@@ -57,7 +57,7 @@ QString formatPacketCell(const LoggedPacket& logged, int column) {
         case PacketLogModel::Bytes:
             return TextFormat::number(static_cast<qint64>(packet.size()));
         default:
-            return translatePhrase(logged.summary.text);
+            return translatePhrase(capture::summarize(packet, /*previewsPayloads=*/true).text);
     }
 }
 
@@ -314,7 +314,7 @@ ExportTable PacketLogModel::exportRows(const QList<int>& rows) const {
         cells.push_back({makeTimeCell(captured.time), directionName(captured),
                          peerAddress(captured), transportName(captured).toLower(),
                          static_cast<qint64>(captured.size()),
-                         formatPacketCell(packet(row), Summary)});
+                         translatePhrase(packet(row).summary.text)});
     }
     return {
         QStringLiteral("packets"),

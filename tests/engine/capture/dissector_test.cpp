@@ -55,6 +55,8 @@ std::string outline(const Field& field) {
 TEST(Dissector, ShowsEveryLayerOfAPacket) {
     const Packet packet = dissect(makePacket(base::asBytes(R"({"key":"color","v":"red"})")));
     EXPECT_EQ(summarize(packet).text.english(), "ping 812 + suspect db-1 + user (25 B)");
+    EXPECT_EQ(summarize(packet, /*previewsPayloads=*/true).text.english(),
+              R"(ping 812 + suspect db-1 + user (25 B): {"key":"color","v":"red"})");
     EXPECT_EQ(outline(describe(packet)),
               "UDP(Label Encryption(Checksum(Compression(Compound(ping suspect user(Payload))))))");
 }
