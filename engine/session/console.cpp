@@ -5,6 +5,7 @@
 #include <map>
 #include <utility>
 
+#include "engine/app_protocols/payload_source.h"
 #include "engine/base/duration_parser.h"
 #include "engine/base/key_parser.h"
 #include "engine/base/seed.h"
@@ -22,26 +23,45 @@ ConsoleLine toConsoleLine(SessionCommand command) {
     return ConsoleLine(std::move(command));
 }
 
-base::Result<base::Bytes> readPayload(Arguments& arguments, bool hex) {
-    const std::string text = arguments.takeRestOfLine();
-    if (!hex) {
-        return base::toBytes(std::string_view(text));
-    }
-    base::Bytes bytes;
-    if (!base::fromHex(text, bytes)) {
-        return base::Error{
-            base::phrase("Invalid --hex payload: expected pairs of hexadecimal digits")};
-    }
-    return bytes;
-}
-
 /// Options of `send` and `broadcast`. They may appear in any order before the first positional
 /// argument.
 struct SendOptions {
     bool bestEffort = false;
     bool envelope = false;
     bool hex = false;
+    bool msgpack = false;
+    /// The unparsed value of --type-byte.
+    std::optional<std::string> typeByte;
+
+    const char* contentType() const {
+        const bool isBinary = hex || msgpack || typeByte;
+        return isBinary ? "application/octet-stream" : "text/plain";
+    }
 };
+
+base::Result<base::Bytes> readPayload(Arguments& arguments, const SendOptions& options) {
+    if (options.hex && options.msgpack) {
+        return base::Error{base::phrase("Cannot combine --hex and --msgpack")};
+    }
+    app_protocols::PayloadSource source{.text = arguments.takeRestOfLine()};
+    if (options.hex) {
+        source.syntax = app_protocols::PayloadSource::Syntax::Hex;
+    } else if (options.msgpack) {
+        source.syntax = app_protocols::PayloadSource::Syntax::Msgpack;
+    }
+    if (options.typeByte) {
+        const auto typeByte = app_protocols::parseTypeByte(*options.typeByte);
+        if (!typeByte) {
+            return base::Error{typeByte.error()};
+        }
+        source.typeByte = *typeByte;
+    }
+    app_protocols::EncodedPayload encoded = app_protocols::encodePayload(source);
+    if (!encoded.error.empty()) {
+        return base::Error{encoded.error};
+    }
+    return std::move(encoded.bytes);
+}
 
 /// Returns the error for an unknown option, so that a mistyped option is not sent as part of the
 /// message.
@@ -61,6 +81,10 @@ SendOptions takeOptions(Arguments& arguments, bool isUnicast) {
             options.envelope = true;
         } else if (arguments.takeIf("--hex")) {
             options.hex = true;
+        } else if (arguments.takeIf("--msgpack")) {
+            options.msgpack = true;
+        } else if (arguments.takeIf("--type-byte")) {
+            options.typeByte = arguments.empty() ? std::string() : arguments.takeNext();
         } else {
             return options;
         }
@@ -114,16 +138,17 @@ ParseResult parseSend(Arguments& arguments) {
     }
     if (arguments.remaining() < 2) {
         return base::Error{
-            base::phrase("Usage: send [--best-effort] [--envelope] [--hex] NODE TEXT")};
+            base::phrase("Usage: send [--best-effort] [--envelope] [--hex|--msgpack] [--type-byte "
+                         "N] NODE TEXT")};
     }
     SendCommand send;
     send.node = arguments.takeNext();
-    auto payload = readPayload(arguments, options.hex);
+    auto payload = readPayload(arguments, options);
     if (!payload) {
         return base::Error{payload.error()};
     }
     send.payload = *std::move(payload);
-    send.contentType = options.hex ? "application/octet-stream" : "text/plain";
+    send.contentType = options.contentType();
     send.reliable = !options.bestEffort;
     send.envelope = options.envelope;
     return toConsoleLine(std::move(send));
@@ -135,15 +160,16 @@ ParseResult parseBroadcast(Arguments& arguments) {
         return makeOptionError(arguments);
     }
     if (arguments.empty()) {
-        return base::Error{base::phrase("Usage: broadcast [--envelope] [--hex] TEXT")};
+        return base::Error{
+            base::phrase("Usage: broadcast [--envelope] [--hex|--msgpack] [--type-byte N] TEXT")};
     }
-    auto payload = readPayload(arguments, options.hex);
+    auto payload = readPayload(arguments, options);
     if (!payload) {
         return base::Error{payload.error()};
     }
     BroadcastCommand broadcast;
     broadcast.payload = *std::move(payload);
-    broadcast.contentType = options.hex ? "application/octet-stream" : "text/plain";
+    broadcast.contentType = options.contentType();
     broadcast.envelope = options.envelope;
     return toConsoleLine(std::move(broadcast));
 }
@@ -357,13 +383,13 @@ constexpr auto kCommandSpecs = std::to_array<CommandSpec>({
      "TCP only, and join becomes a cluster member.",
      parseMode},
     {"leave", "leave", "Leave the cluster gracefully.", parseLeave},
-    {"send", "send [--best-effort] [--envelope] [--hex] NODE TEXT",
+    {"send", "send [--best-effort] [--envelope] [--hex|--msgpack] [--type-byte N] NODE TEXT",
      "Send TEXT unchanged over TCP, or over UDP with --best-effort. --envelope adds the sender, "
      "the time and an ID, which only Swimscope nodes decode. To keep leading or trailing "
      "whitespace, put the whole TEXT in double quotes. Inside quotes, a backslash escapes a quote "
-     "or a backslash.",
+     "or a backslash. --msgpack converts TEXT from JSON, and --type-byte puts a byte before it.",
      parseSend, true},
-    {"broadcast", "broadcast [--envelope] [--hex] TEXT",
+    {"broadcast", "broadcast [--envelope] [--hex|--msgpack] [--type-byte N] TEXT",
      "Broadcast TEXT unchanged by gossip. With --envelope, Swimscope nodes also retransmit it.",
      parseBroadcast},
     {"event", "event [--coalesce] NAME [PAYLOAD]",
@@ -426,8 +452,8 @@ std::vector<std::string> filterByPrefix(const std::vector<std::string>& candidat
 
 std::vector<std::string> commandOptions(std::string_view command) {
     static const std::map<std::string_view, std::vector<std::string>> kOptions{
-        {"send", {"--best-effort", "--envelope", "--hex"}},
-        {"broadcast", {"--envelope", "--hex"}},
+        {"send", {"--best-effort", "--envelope", "--hex", "--msgpack", "--type-byte"}},
+        {"broadcast", {"--envelope", "--hex", "--msgpack", "--type-byte"}},
         {"event", {"--coalesce"}},
         {"query", {"--node", "--tag", "--timeout"}},
         {"acknowledge", {"--undo"}},

@@ -31,6 +31,8 @@ class SendTest(Case):
         wait_converged([a, b], {"a", "b"})
         expected = {a: [], b: []}
         for options, payload, recipients in ((["[1,2]"], b"[1,2]", [a]),
+                                             (["--msgpack", "--type-byte", "7", '{"k": 1}'],
+                                              b"\x07\x81\xa1k\x01", [a]),
                                              (["--to", "b", "--udp", "x y"], b"x y", [b]),
                                              (["--to", "b", "-"], b"\0\xff\n", [b]),
                                              (["--all", *self.via, "far"], b"far", [a, b])):
@@ -52,6 +54,8 @@ class SendTest(Case):
                 ([peer.address, "--key", KEY, "-"], 1, b"empty"),
                 ([agent.address, "x"], 1, b"only user events"),
                 ([peer.address], 2, b"PAYLOAD"),
+                ([peer.address, "--msgpack", "[1,]"], 2, b"line 1, column 4"),
+                ([peer.address, "--type-byte", "256", "x"], 2, b"0 to 255"),
                 ([peer.address, "x"], 3, b"key")):
             done = self.run_program("send", *arguments)
             self.assertEqual(done.returncode, status, done.stderr)

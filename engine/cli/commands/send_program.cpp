@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "engine/app_protocols/payload_source.h"
 #include "engine/cli/commands/poll_program.h"
 #include "engine/cli/commands/subcommands.h"
 #include "engine/cli/output/json_line.h"
@@ -201,7 +202,7 @@ options::Parsed<SendProgramOptions> parseSendOptions(options::Arguments argument
                                          "Fetch the member list from this node")
         ->type_name("HOST[:PORT]");
     app.add_option_function<std::string>("payload", addOperand,
-                                         "Send these bytes unchanged, or the standard input for -")
+                                         "Send these bytes, or the standard input for -")
         ->type_name("TEXT");
     app.add_option("--to", options.recipients,
                    "Send to this node; repeatable (default: the node at the address)")
@@ -209,6 +210,19 @@ options::Parsed<SendProgramOptions> parseSendOptions(options::Arguments argument
         ->allow_extra_args(false);
     app.add_flag("--all", options.toAll, "Send to every alive or suspect node");
     app.add_flag("--udp", options.useUdp, "Send a best-effort UDP message instead of using TCP");
+    app.add_flag("--msgpack", options.useMsgpack,
+                 "Parse the payload as JSON and send it as msgpack");
+    const auto setTypeByte = [&options](const std::string& text) {
+        const auto typeByte = app_protocols::parseTypeByte(text);
+        if (!typeByte) {
+            options::reject(typeByte.error());
+        }
+        options.typeByte = *typeByte;
+    };
+    app.add_option_function<std::string>(
+           "--type-byte", setTypeByte,
+           "Put this byte, from 0 to 255, before the payload (default: none)")
+        ->type_name("N");
     options::GivenSettings given{session::SettingRoute::Send, keys};
     options::addSettingOptions(app, given);
     options::addJson(app, options.json);
@@ -247,7 +261,15 @@ int runSend(const SendProgramOptions& options, const Stdio& stdio) {
             return EXIT_FAILURE;
         }
     }
-    return SendProgram(options, base::toBytes(std::string_view(payload)), stdio).run();
+    using Syntax = app_protocols::PayloadSource::Syntax;
+    app_protocols::EncodedPayload encoded =
+        app_protocols::encodePayload({options.useMsgpack ? Syntax::Msgpack : Syntax::Text,
+                                      std::move(payload), options.typeByte});
+    if (!encoded.error.empty()) {
+        printError(stdio.errors, encoded.error.english());
+        return options::kExitUsage;
+    }
+    return SendProgram(options, std::move(encoded.bytes), stdio).run();
 }
 
 }  // namespace swimscope::cli

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -18,6 +20,9 @@ struct SendProgramOptions {
     bool useUdp = false;
     /// The bytes to send, or "-" for the standard input.
     std::string payload;
+    /// True if `payload` is JSON that is sent as msgpack.
+    bool useMsgpack = false;
+    std::optional<std::uint8_t> typeByte;
     bool json = false;
 };
 
@@ -26,7 +31,8 @@ options::Parsed<SendProgramOptions> parseSendOptions(options::Arguments argument
                                                      const options::EnvironmentKeys& keys);
 
 /// Fetches one member list and sends the payload, without joining. Returns the exit code: 0 if
-/// every message was sent, 1 if any was not, and kExitUnreachable if there is no member list.
+/// every message was sent, 1 if any was not, 2 for an invalid payload, and kExitUnreachable if
+/// there is no member list.
 int runSend(const SendProgramOptions& options, const Stdio& stdio);
 
 }  // namespace swimscope::cli

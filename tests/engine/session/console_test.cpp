@@ -68,6 +68,11 @@ TEST(Console, SendIsReliableByDefault) {
     EXPECT_FALSE(quick.reliable);
     EXPECT_TRUE(quick.envelope);
     EXPECT_EQ(parseAs<SendCommand>("send --hex n1 00 ff").payload, (base::Bytes{0, 0xff}));
+    EXPECT_EQ(text(parseAs<SendCommand>(R"(send --type-byte 1 --msgpack n1 {"k": "x y"})").payload),
+              "\x01\x81\xa1k\xa3x y");
+    EXPECT_FALSE(parseConsoleLine("send --type-byte 256 n1 x"));
+    EXPECT_FALSE(parseConsoleLine("broadcast --type-byte"));
+    EXPECT_FALSE(parseConsoleLine("broadcast --hex --msgpack 10"));
     EXPECT_EQ(text(parseAs<BroadcastCommand>("broadcast --envelope hi all").payload), "hi all");
     EXPECT_EQ(text(parseAs<SendCommand>("send n1 --envelope").payload), "--envelope");
 }
