@@ -1704,10 +1704,6 @@
             <translation>{0} 未收到入站 ping，它们被防火墙或 NAT 阻断。</translation>
         </message>
         <message>
-            <source>Invalid --hex payload: expected pairs of hexadecimal digits</source>
-            <translation>--hex 载荷无效：应为成对的十六进制数字</translation>
-        </message>
-        <message>
             <source>Invalid option {0}. Run &quot;help&quot; to list the options, or put the text in quotes to send it as is.</source>
             <translation>选项 {0} 无效。运行“help”查看选项，或给文本加上引号以原样发送。</translation>
         </message>
@@ -1728,12 +1724,12 @@
             <translation>模式无效：应为 observe、observe-tcp 或 join</translation>
         </message>
         <message>
-            <source>Usage: send [--best-effort] [--envelope] [--hex] NODE TEXT</source>
-            <translation>用法：send [--best-effort] [--envelope] [--hex] NODE TEXT</translation>
+            <source>Usage: send [--best-effort] [--envelope] [--hex|--msgpack] [--type-byte N] NODE TEXT</source>
+            <translation>用法：send [--best-effort] [--envelope] [--hex|--msgpack] [--type-byte N] NODE TEXT</translation>
         </message>
         <message>
-            <source>Usage: broadcast [--envelope] [--hex] TEXT</source>
-            <translation>用法：broadcast [--envelope] [--hex] TEXT</translation>
+            <source>Usage: broadcast [--envelope] [--hex|--msgpack] [--type-byte N] TEXT</source>
+            <translation>用法：broadcast [--envelope] [--hex|--msgpack] [--type-byte N] TEXT</translation>
         </message>
         <message>
             <source>Usage: event [--coalesce] NAME [PAYLOAD]</source>
@@ -7580,6 +7576,42 @@
             <translation>类型 {0} + {1}（推测）</translation>
         </message>
         <message>
+            <source>{0} · {1}</source>
+            <translation>{0} · {1}</translation>
+        </message>
+        <message>
+            <source>line {0}, column {1}</source>
+            <translation>第 {0} 行第 {1} 列</translation>
+        </message>
+        <message>
+            <source>Invalid hex at {0}: expected pairs of digits (0-9, a-f)</source>
+            <translation>十六进制无效（{0}）：应为成对的数字（0-9、a-f）</translation>
+        </message>
+        <message>
+            <source>Invalid JSON: too many values or nested levels</source>
+            <translation>JSON 无效：值或嵌套层级过多</translation>
+        </message>
+        <message>
+            <source>Invalid JSON at {0}: unexpected end of input</source>
+            <translation>JSON 无效（{0}）：输入意外结束</translation>
+        </message>
+        <message>
+            <source>Invalid JSON at {0}</source>
+            <translation>JSON 无效（{0}）</translation>
+        </message>
+        <message>
+            <source>Invalid integer at {0}: expected at most 64 bits</source>
+            <translation>整数无效（{0}）：最多应为 64 位</translation>
+        </message>
+        <message>
+            <source>Invalid type byte: expected a number from 0 to 255</source>
+            <translation>类型字节无效：应为 0 到 255 的数字</translation>
+        </message>
+        <message>
+            <source>Cannot combine --hex and --msgpack</source>
+            <translation>无法同时使用 --hex 和 --msgpack</translation>
+        </message>
+        <message>
             <source>{0} (guess)</source>
             <translation>{0}（推测）</translation>
         </message>
@@ -8353,6 +8385,14 @@
     </context>
     <context>
         <name>MessageComposer</name>
+        <message>
+            <source>Message payload</source>
+            <translation>消息载荷</translation>
+        </message>
+        <message>
+            <source>Enter a message</source>
+            <translation>输入消息</translation>
+        </message>
         <message>
             <source>To</source>
             <translation>接收方</translation>
@@ -11532,6 +11572,46 @@ Samples: %4 (latest %5 ago)</source>
     <context>
         <name>PayloadEditor</name>
         <message>
+            <source>Type byte</source>
+            <translation>类型字节</translation>
+        </message>
+        <message>
+            <source>None</source>
+            <translation>无</translation>
+        </message>
+        <message>
+            <source>A byte from 0 to 255 that precedes the payload</source>
+            <translation>位于载荷之前的一个字节，取值 0 到 255</translation>
+        </message>
+        <message>
+            <source>Send as msgpack</source>
+            <translation>以 msgpack 发送</translation>
+        </message>
+        <message>
+            <source>Remove</source>
+            <translation>移除</translation>
+        </message>
+        <message>
+            <source>Open payload</source>
+            <translation>打开载荷</translation>
+        </message>
+        <message>
+            <source>Correct or remove the invalid input first</source>
+            <translation>请先更正或移除无效的输入</translation>
+        </message>
+        <message>
+            <source>The file is too large to edit</source>
+            <translation>文件过大，无法编辑</translation>
+        </message>
+        <message>
+            <source>The payload is binary data</source>
+            <translation>载荷是二进制数据</translation>
+        </message>
+        <message>
+            <source>JSON cannot represent this payload exactly. Clear the payload to enter JSON.</source>
+            <translation>JSON 无法准确表示此载荷。清空载荷后可输入 JSON。</translation>
+        </message>
+        <message>
             <source>Text</source>
             <translation>文本</translation>
         </message>
@@ -11540,20 +11620,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>十六进制</translation>
         </message>
         <message>
-            <source>Message payload</source>
-            <translation>消息载荷</translation>
-        </message>
-        <message>
-            <source>Enter a message</source>
-            <translation>输入消息</translation>
-        </message>
-        <message>
             <source>File…</source>
             <translation>文件…</translation>
-        </message>
-        <message>
-            <source>Send file</source>
-            <translation>发送文件</translation>
         </message>
         <message>
             <source>All files (*)</source>
@@ -11574,10 +11642,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Cannot read %1: %2</source>
             <translation>无法读取 %1：%2</translation>
-        </message>
-        <message>
-            <source>Invalid hex payload: expected pairs of digits (0-9, a-f).</source>
-            <translation>十六进制载荷无效：应为成对的数字（0-9、a-f）。</translation>
         </message>
     </context>
     <context>
@@ -12102,10 +12166,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Announcing the change…</source>
             <translation>正在通告更改…</translation>
-        </message>
-        <message>
-            <source>Invalid metadata: expected pairs of hexadecimal digits</source>
-            <translation>元数据无效：应为成对的十六进制数字</translation>
         </message>
         <message>
             <source>Cannot apply: memberlist limits node metadata to %1 bytes</source>
@@ -13437,14 +13497,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Empty</source>
             <translation>空</translation>
-        </message>
-        <message>
-            <source>Hex</source>
-            <translation>十六进制</translation>
-        </message>
-        <message>
-            <source>Invalid hex payload: expected pairs of digits (0-9, a-f).</source>
-            <translation>十六进制载荷无效：应为成对的数字（0-9、a-f）。</translation>
         </message>
         <message>
             <source>Invalid payload: expected at most %1 bytes.</source>

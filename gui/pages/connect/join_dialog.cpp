@@ -3,8 +3,9 @@
 #include <QCheckBox>
 #include <QGridLayout>
 #include <QLabel>
-#include <QLineEdit>
+#include <QPlainTextEdit>
 #include <algorithm>
+#include <utility>
 
 #include "engine/app_protocols/json_marker.h"
 #include "engine/app_protocols/limits.h"
@@ -22,7 +23,8 @@ namespace {
 
 using JoinRiskKind = events::JoinRisk::Kind;
 
-constexpr int kJoinFormWidth = 480;
+constexpr int kJoinFormWidth = 560;
+constexpr int kJoinPayloadHeight = 56;
 
 /// Returns true if the user can edit the payloads. Serf defines the format of both.
 bool hasRawPayloads(const events::JoinPlan& plan) {
@@ -73,11 +75,56 @@ void addPlanRow(QGridLayout& grid, const QString& title, QWidget* value) {
     grid.addWidget(value, row, 1);
 }
 
+PayloadEditor* addPayloadRows(QGridLayout& grid, QWidget* form, const QString& name,
+                              const QString& title, base::BytesView planned) {
+    auto* editor = new PayloadEditor(form, name, title);
+    editor->textEdit().setPlaceholderText(JoinDialog::tr("Empty"));
+    editor->setPayload(toByteArray(planned));
+    if (!planned.empty()) {
+        editor->textEdit().setMinimumHeight(scaled(kJoinPayloadHeight));
+    }
+    addPlanRow(grid, title, editor->viewBar());
+    grid.setAlignment(editor->viewBar(), Qt::AlignLeft);
+    grid.addWidget(editor, grid.rowCount(), 0, 1, 2);
+    return editor;
+}
+
+/// Shows an error or a note below the payload. Returns the error, or an empty string.
+QString validateJoinPayload(PayloadEditor& editor) {
+    const QByteArray bytes = editor.payload().value_or(QByteArray());
+    QString error = editor.inputError();
+    if (std::cmp_greater(bytes.size(), app_protocols::kMaxMetaBytes)) {
+        error = JoinDialog::tr("Invalid payload: expected at most %1 bytes.")
+                    .arg(app_protocols::kMaxMetaBytes);
+    }
+    const bool hasMarker =
+        base::asText(toBytesView(bytes)).starts_with(app_protocols::kSwimscopeJsonPrefix);
+    if (error.isEmpty() && hasMarker) {
+        editor.setError(
+            JoinDialog::tr("The spaces mark a Swimscope node without adding a JSON field."),
+            /*highlighted=*/false);
+    } else {
+        editor.setError(error, /*highlighted=*/true);
+    }
+    return error;
+}
+
+/// Returns nullopt unless `editor` exists and has a valid payload other than `planned`.
+std::optional<base::Bytes> findEditedPayload(const PayloadEditor* editor, base::BytesView planned) {
+    const auto bytes = editor ? editor->payload() : std::nullopt;
+    if (!bytes || base::equal(toBytesView(*bytes), planned)) {
+        return std::nullopt;
+    }
+    return base::toBytes(toBytesView(*bytes));
+}
+
 }  // namespace
 
 JoinDialog::JoinDialog(const events::JoinPlan& plan, const QString& cluster, bool isProduction,
                        QWidget* parent)
-    : ConfirmDialog(makeJoinQuestion(plan, cluster, isProduction), parent) {
+    : ConfirmDialog(makeJoinQuestion(plan, cluster, isProduction), parent),
+      m_plannedMeta(plan.meta),
+      m_plannedAckPayload(plan.ackPayload) {
     auto* form = makeWidget<QWidget>(this, QStringLiteral("joinPlan"));
     form->setMinimumWidth(scaled(kJoinFormWidth));
     auto* grid = new QGridLayout;
@@ -87,17 +134,17 @@ JoinDialog::JoinDialog(const events::JoinPlan& plan, const QString& cluster, boo
     QLabel* name = makeParagraph(form, QStringLiteral("joinName"));
     name->setText(TextFormat::escapeName(plan.name));
     addPlanRow(*grid, tr("Node name"), name);
-    m_meta.planned = plan.meta;
     if (hasRawPayloads(plan)) {
         QLabel* versions = makeLabel(form, QStringLiteral("joinVersions"));
         versions->setText(
             tr("Protocol %1, delegate %2").arg(plan.protocolVersion).arg(plan.delegateVersion));
         addPlanRow(*grid, tr("Versions"), versions);
-        m_meta = addField(*grid, form, QStringLiteral("joinMeta"), tr("Metadata"), plan.meta);
-        m_ackPayload =
-            addField(*grid, form, QStringLiteral("joinAck"), tr("Ack payload"), plan.ackPayload);
+        m_meta = addPayloadRows(*grid, form, QStringLiteral("joinMeta"), tr("Metadata"), plan.meta);
+        m_ackPayload = addPayloadRows(*grid, form, QStringLiteral("joinAck"), tr("Ack payload"),
+                                      plan.ackPayload);
+        connect(m_meta, &PayloadEditor::changed, this, &JoinDialog::validate);
+        connect(m_ackPayload, &PayloadEditor::changed, this, &JoinDialog::validate);
     }
-    m_error = makeParagraph(form, QStringLiteral("joinError"), FontRole::Small, "error");
     QVBoxLayout* column = makeColumnLayout(form, {makeRiskList(plan, form)}, {.spacing = 12});
     if (plan.canDamageProgram()) {
         QLabel* damage = makeParagraph(form, QStringLiteral("joinDamage"), FontRole::BodyStrong);
@@ -109,7 +156,6 @@ JoinDialog::JoinDialog(const events::JoinPlan& plan, const QString& cluster, boo
         column->addWidget(m_comparison);
     }
     column->addLayout(grid);
-    column->addWidget(m_error);
     addForm(form);
     // By default, Qt limits a new window to two thirds of the screen and would squeeze the rows.
     layout()->setSizeConstraint(QLayout::SetFixedSize);
@@ -141,68 +187,22 @@ QLayout* JoinDialog::makeRiskList(const events::JoinPlan& plan, QWidget* form) {
     return list;
 }
 
-JoinDialog::BytesField JoinDialog::addField(QGridLayout& grid, QWidget* form, const QString& name,
-                                            const QString& label, const base::Bytes& planned) {
-    BytesField field{makeWidget<QLineEdit>(form, name),
-                     makeWidget<QCheckBox>(form, name + QLatin1String("Hex")), planned};
-    field.edit->setFont(fontForRole(FontRole::Mono));
-    field.edit->setAccessibleName(label);
-    field.edit->setPlaceholderText(tr("Empty"));
-    if (base::asText(planned).starts_with(app_protocols::kSwimscopeJsonPrefix)) {
-        field.edit->setToolTip(tr("The spaces mark a Swimscope node without adding a JSON field."));
-    }
-    field.isHex->setText(tr("Hex"));
-    field.isHex->setAccessibleDescription(label);
-    field.show(planned, /*prefersHex=*/false);
-    addPlanRow(grid, label, field.edit);
-    grid.addWidget(field.isHex, grid.rowCount() - 1, 2);
-    connect(field.edit, &QLineEdit::textChanged, this, &JoinDialog::validate);
-    connect(field.isHex, &QCheckBox::clicked, this, [this, field](bool isHex) {
-        if (const auto bytes = field.read(!isHex)) {
-            field.show(*bytes, isHex);
-        }
-        validate();
-    });
-    return field;
-}
-
-std::optional<base::Bytes> JoinDialog::BytesField::read(bool asHex) const {
-    const auto bytes = asHex ? parseHex(edit->text()) : edit->text().toUtf8();
-    return bytes ? std::optional(base::toBytes(toBytesView(*bytes))) : std::nullopt;
-}
-
-std::optional<base::Bytes> JoinDialog::BytesField::value() const {
-    return edit ? read(isHex->isChecked()) : planned;
-}
-
-void JoinDialog::BytesField::show(base::BytesView bytes, bool prefersHex) const {
-    const QByteArray data = toByteArray(bytes);
-    isHex->setChecked(prefersHex || !base::isPrintableUtf8(bytes) || data.contains('\n'));
-    edit->setText(QString::fromUtf8(isHex->isChecked() ? data.toHex(' ') : data));
-    edit->setCursorPosition(0);
-}
-
 JoinConsent JoinDialog::edits() const {
-    const auto findEdit = [](const BytesField& field) {
-        return field.value() == field.planned ? std::nullopt : field.value();
-    };
-    return {findEdit(m_meta), findEdit(m_ackPayload)};
+    return {findEditedPayload(m_meta, m_plannedMeta),
+            findEditedPayload(m_ackPayload, m_plannedAckPayload)};
 }
 
 void JoinDialog::validate() {
-    if (const auto meta = m_meta.value(); meta && m_comparison) {
-        m_comparison->setLocalMetadata(*meta);
+    QString metaError;
+    QString ackError;
+    if (m_meta) {
+        metaError = validateJoinPayload(*m_meta);
+        ackError = validateJoinPayload(*m_ackPayload);
     }
-    QString error;
-    for (const auto& bytes : {m_meta.value(), m_ackPayload.value()}) {
-        if (!bytes) {
-            error = tr("Invalid hex payload: expected pairs of digits (0-9, a-f).");
-        } else if (bytes->size() > app_protocols::kMaxMetaBytes) {
-            error =
-                tr("Invalid payload: expected at most %1 bytes.").arg(app_protocols::kMaxMetaBytes);
-        }
+    if (m_comparison && metaError.isEmpty()) {
+        m_comparison->setLocalMetadata(edits().meta.value_or(m_plannedMeta));
     }
-    setTextOrHide(*m_error, error);
+    QString error = firstReason({metaError, ackError});
     if (error.isEmpty() && !std::ranges::all_of(m_overrides, &QCheckBox::isChecked)) {
         error = tr("Select each check box under the risks to join.");
     }

@@ -6,12 +6,11 @@
 #include "gui/widgets/confirm_dialog.h"
 
 class QCheckBox;
-class QGridLayout;
-class QLabel;
 
 namespace swimscope::gui {
 
 class MetadataComparison;
+class PayloadEditor;
 
 /// Shows a join plan and asks for consent. For an unknown program, the dialog compares the metadata
 /// with a peer's, and the payloads are editable. Each risk that Swimscope refuses by default has a
@@ -28,29 +27,17 @@ public:
     JoinConsent edits() const;
 
 private:
-    /// A payload as text or as hexadecimal digits.
-    struct BytesField {
-        QLineEdit* edit = nullptr;
-        QCheckBox* isHex = nullptr;
-        base::Bytes planned = {};
-
-        /// Each returns nullopt for invalid digits.
-        std::optional<base::Bytes> read(bool asHex) const;
-        std::optional<base::Bytes> value() const;
-        void show(base::BytesView bytes, bool prefersHex) const;
-    };
-
     QLayout* makeRiskList(const events::JoinPlan& plan, QWidget* form);
-    BytesField addField(QGridLayout& grid, QWidget* form, const QString& name, const QString& label,
-                        const base::Bytes& planned);
     void validate();
 
-    BytesField m_meta;
-    BytesField m_ackPayload;
+    const base::Bytes m_plannedMeta;
+    const base::Bytes m_plannedAckPayload;
+    /// Both are null unless the payloads are editable.
+    PayloadEditor* m_meta = nullptr;
+    PayloadEditor* m_ackPayload = nullptr;
     /// Null unless a node of an unknown program has metadata.
     MetadataComparison* m_comparison = nullptr;
     QList<QCheckBox*> m_overrides;
-    QLabel* m_error;
 };
 
 }  // namespace swimscope::gui

@@ -46,15 +46,15 @@ MessageComposer::MessageComposer(QWidget* parent)
     m_recipients = new RecipientField(this);
     m_deliveryButtons = makeSegmentButtons(this, QStringLiteral("how"), 4);
     m_serfFields = new SerfFields(this);
-    m_editor = new PayloadEditor(this);
+    m_editor = new PayloadEditor(this, QStringLiteral("payload"), tr("Message payload"));
+    m_editor->textEdit().setPlaceholderText(tr("Enter a message"));
     m_options = makeWidget<QWidget>(this, QStringLiteral("payloadOptions"));
     m_envelope = makeWidget<QCheckBox>(m_options, QStringLiteral("envelope"));
     m_envelope->setToolTip(
         tr("Wrap the payload in an envelope with the sender, a timestamp and an ID. Only "
            "Swimscope nodes can decode it. If unchecked, the payload is sent unchanged."));
     m_envelope->setAccessibleDescription(m_envelope->toolTip());
-    const QList<QToolButton*>& format = m_editor->formatButtons();
-    makeRowLayout(m_options, {format[0], format[1], format[2], Spacing{16}, m_envelope});
+    makeRowLayout(m_options, {m_editor->viewBar(), Spacing{16}, m_envelope});
     QLayout* how = makeRowLayout(nullptr, {m_deliveryButtons[0], m_deliveryButtons[1],
                                            m_deliveryButtons[2], m_deliveryButtons[3]});
     const auto makeRowLabel = [this](const char* name) {

@@ -1,13 +1,20 @@
 #include "gui/pages/messages/payload_editor.h"
 
-#include <QByteArrayList>
+#include <QCheckBox>
 #include <QFileInfo>
 #include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QRegularExpressionValidator>
 #include <QToolButton>
+#include <utility>
 
-#include "engine/base/bytes.h"
+#include "engine/app_protocols/limits.h"
+#include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/widgets/file_dialogs.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/zoom.h"
 #include "gui/widgets/text_editor.h"
 #include "gui/widgets/widget_kit.h"
 
@@ -16,140 +23,272 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kMinEditorHeight = 28;
+constexpr int kTypeByteWidth = 56;
 /// memberlist's limit for a TCP message.
 constexpr qint64 kMaxPayloadFileBytes = 20 << 20;
 
-/// Returns short lines, because each keystroke lays out its whole line again.
-QString formatHexLines(const QByteArray& bytes) {
-    constexpr qsizetype kBytesPerLine = 16;
-    QByteArrayList lines;
-    for (qsizetype offset = 0; offset < bytes.size(); offset += kBytesPerLine) {
-        lines << bytes.mid(offset, kBytesPerLine).toHex(' ');
-    }
-    return QString::fromLatin1(lines.join('\n'));
-}
-
 }  // namespace
 
-std::optional<QByteArray> parseHex(const QString& text) {
-    base::Bytes bytes;
-    if (!base::fromHex(text.simplified().toStdString(), bytes)) {
-        return std::nullopt;
-    }
-    return toByteArray(bytes);
+PayloadEditor::PayloadEditor(QWidget* parent, const QString& name, const QString& title)
+    : QFrame(parent) {
+    setObjectName(name + QLatin1String("Box"));
+    setProperty("panel", QStringLiteral("editor"));
+    m_textPane = makeTextPane(name, title);
+    m_filePane = makeFilePane(name);
+    QFrame* footer = makePanel(this, name + QLatin1String("Footer"), "editorFooter");
+    m_errorLabel = makeParagraph(footer, name + QLatin1String("Verdict"), FontRole::Small, "hint");
+    makeRowLayout(footer, {m_errorLabel}, {.margins = {10, 3, 10, 3}});
+    makeColumnLayout(this, {{m_textPane, 1}, {m_filePane, 1}, footer}, {.margins = {1, 1, 1, 1}});
+    makeViewBar(name, title);
+    setPayload({});
 }
 
-PayloadEditor::PayloadEditor(QWidget* parent) : QFrame(parent) {
-    setObjectName(QStringLiteral("payloadBox"));
-    setProperty("panel", QStringLiteral("editor"));
-    m_text = makeWidget<TextEditor>(this, QStringLiteral("payloadText"));
+QWidget* PayloadEditor::makeTextPane(const QString& name, const QString& title) {
+    auto* pane = makeWidget<QWidget>(this, name + QLatin1String("TextPane"));
+    m_text = makeWidget<TextEditor>(pane, name + QLatin1String("Text"));
     m_text->setFrameShape(QFrame::NoFrame);
     m_text->setFont(fontForRole(FontRole::Mono));
     m_text->setTabChangesFocus(true);
-    m_text->setAccessibleName(tr("Message payload"));
-    m_text->setPlaceholderText(tr("Enter a message"));
+    m_text->setAccessibleName(title);
     m_text->viewport()->setAutoFillBackground(false);
     m_text->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     m_text->setMinimumHeight(kMinEditorHeight);
     onWidgetEvents(*m_text, {QEvent::FocusIn, QEvent::FocusOut},
                    [this] { setStyleProperty(*this, "focused", m_text->hasFocus()); });
-    m_fileLabel = makeParagraph(this, QStringLiteral("payloadFile"));
-    m_fileLabel->setContentsMargins(10, 4, 10, 4);
-    m_fileLabel->setAlignment(Qt::AlignTop);
-    QFrame* footer = makePanel(this, QStringLiteral("payloadFooter"), "editorFooter");
-    m_errorLabel = makeParagraph(footer, QStringLiteral("payloadVerdict"), FontRole::Small, "hint");
-    makeRowLayout(footer, {m_errorLabel}, {.margins = {10, 3, 10, 3}});
-    makeColumnLayout(this, {{m_text, 1}, {m_fileLabel, 1}, footer}, {.margins = {1, 1, 1, 1}});
-    connect(m_text, &QPlainTextEdit::textChanged, this, &PayloadEditor::changed);
-    m_format = makeSegmentButtons(parent, QStringLiteral("format"), 3);
-    for (const Format format : {Text, Hex}) {
-        connect(m_format[format], &QToolButton::toggled, this, [this, format](bool checked) {
-            if (checked) {
-                m_lastFormat = format;
-                refresh();
+
+    m_encodingPane = makeWidget<QWidget>(pane, name + QLatin1String("Encoding"));
+    QLabel* label = makeLabel(m_encodingPane, name + QLatin1String("TypeByteLabel"), FontRole::Body,
+                              "secondary");
+    label->setText(tr("Type byte"));
+    m_typeByte = makeWidget<QLineEdit>(m_encodingPane, name + QLatin1String("TypeByte"));
+    m_typeByte->setAccessibleName(label->text());
+    m_typeByte->setPlaceholderText(tr("None"));
+    m_typeByte->setToolTip(tr("A byte from 0 to 255 that precedes the payload"));
+    m_typeByte->setFixedWidth(scaled(kTypeByteWidth));
+    // QIntValidator would let the user type 256 to 999.
+    const QRegularExpression byteValue(QStringLiteral("25[0-5]|2[0-4][0-9]|1?[0-9]{0,2}"));
+    m_typeByte->setValidator(new QRegularExpressionValidator(byteValue, m_typeByte));
+    m_msgpack = makeWidget<QCheckBox>(m_encodingPane, name + QLatin1String("Msgpack"));
+    m_msgpack->setText(tr("Send as msgpack"));
+    makeColumnLayout(m_encodingPane,
+                     {makeRowLayout(nullptr, {{label, 1}, m_typeByte}, {.spacing = 8}), m_msgpack},
+                     {.margins = {8, 3, 3, 3}, .spacing = 2});
+    makeRowLayout(pane, {{m_text, 1}, {m_encodingPane, 0, Qt::AlignTop}});
+
+    connect(m_text, &QPlainTextEdit::textChanged, this, &PayloadEditor::applyEdit);
+    connect(m_typeByte, &QLineEdit::textChanged, this, &PayloadEditor::applyEdit);
+    connect(m_msgpack, &QCheckBox::toggled, this, &PayloadEditor::applyEdit);
+    return pane;
+}
+
+QWidget* PayloadEditor::makeFilePane(const QString& name) {
+    auto* pane = makeWidget<QWidget>(this, name + QLatin1String("FilePane"));
+    m_fileLabel = makeParagraph(pane, name + QLatin1String("File"));
+    QPushButton* remove = makeButton(pane, name + QLatin1String("RemoveFile"));
+    remove->setText(tr("Remove"));
+    connect(remove, &QPushButton::clicked, this, &PayloadEditor::removeFile);
+    makeRowLayout(pane, {{m_fileLabel, 1}, remove}, {.margins = {10, 3, 10, 3}, .spacing = 8});
+    return pane;
+}
+
+void PayloadEditor::makeViewBar(const QString& name, const QString& title) {
+    m_viewBar = makeWidget<QWidget>(parentWidget(), name + QLatin1String("Formats"));
+    m_viewBar->setAccessibleName(title);
+    m_viewButtons = makeSegmentButtons(m_viewBar, name + QLatin1String("Format"), ViewCount);
+    m_viewButtons[Text]->setText(tr("Text"));
+    m_viewButtons[Hex]->setText(tr("Hex"));
+    m_viewButtons[Json]->setText(QStringLiteral("JSON"));
+    m_viewButtons[File]->setText(tr("File…"));
+    makeRowLayout(m_viewBar, {m_viewButtons[Text], m_viewButtons[Hex], m_viewButtons[Json],
+                              m_viewButtons[File]});
+    for (const View view : {Text, Hex, Json}) {
+        connect(m_viewButtons[view], &QToolButton::toggled, this, [this, view](bool checked) {
+            if (checked && view != m_view) {
+                selectView(view);
             }
         });
     }
-    connect(m_format[File], &QToolButton::clicked, this, &PayloadEditor::chooseFile);
-    m_format[Text]->setText(tr("Text"));
-    m_format[Hex]->setText(tr("Hex"));
-    m_format[File]->setText(tr("File…"));
-    refresh();
-}
-
-bool PayloadEditor::isText() const {
-    return m_lastFormat == Text;
-}
-
-void PayloadEditor::chooseFile() {
-    const QString path = chooseFileToOpen(*this, tr("Send file"), {tr("All files (*)")});
-    if (path.isEmpty()) {
-        m_format[m_lastFormat]->setChecked(true);
-    } else {
-        loadFile(path);
-    }
-}
-
-void PayloadEditor::loadFile(const QString& path) {
-    const QFileInfo info(path);
-    QFile file(path);
-    m_fileName = info.fileName();
-    // Opening a FIFO would block the GUI.
-    const bool isOpen = info.isFile() && file.open(QIODevice::ReadOnly);
-    m_fileContent = isOpen ? file.read(kMaxPayloadFileBytes + 1) : QByteArray();
-    if (!info.isFile()) {
-        m_fileError = tr("not a regular file");
-    } else if (file.error() != QFile::NoError) {
-        m_fileError = file.errorString();
-    } else if (m_fileContent.size() > kMaxPayloadFileBytes) {
-        m_fileError = tr("the file is too large");
-    } else {
-        m_fileError = QString();
-    }
-    m_lastFormat = File;
-    m_format[File]->setChecked(true);
-    refresh();
-}
-
-void PayloadEditor::refresh() {
-    m_text->setVisible(m_lastFormat != File);
-    m_fileLabel->setVisible(m_lastFormat == File);
-    m_fileLabel->setText(tr("File: %1").arg(m_fileName));
-    Q_EMIT changed();
-}
-
-QString PayloadEditor::inputError() const {
-    return m_lastFormat == File ? tr("Cannot read %1: %2").arg(m_fileName, m_fileError)
-                                : tr("Invalid hex payload: expected pairs of digits (0-9, a-f).");
+    connect(m_viewButtons[File], &QToolButton::clicked, this, &PayloadEditor::chooseFile);
 }
 
 std::optional<QByteArray> PayloadEditor::payload() const {
-    if (m_lastFormat == File) {
-        return m_fileError.isEmpty() ? std::optional(m_fileContent) : std::nullopt;
-    }
-    // Use toRawText(), because toPlainText() would replace non-breaking spaces with ordinary ones.
-    QString text = m_text->document()->toRawText();
-    text.replace(QChar::ParagraphSeparator, u'\n').replace(QChar::LineSeparator, u'\n');
-    return m_lastFormat == Hex ? parseHex(text) : std::optional(text.toUtf8());
+    return m_content.error.isEmpty() ? std::optional(m_content.bytes) : std::nullopt;
 }
 
 void PayloadEditor::setPayload(const QByteArray& bytes) {
-    if (base::isPrintableUtf8(toBytesView(bytes))) {
-        m_format[Text]->setChecked(true);
-        m_text->setPlainText(QString::fromUtf8(bytes));
-        // The editor normalizes line endings. Only hex preserves such a payload.
-        if (payload() == bytes) {
-            return;
-        }
-    }
-    m_format[Hex]->setChecked(true);
-    m_text->setPlainText(formatHexLines(bytes));
+    m_content = {.bytes = bytes, .source = app_protocols::toReadableSource(toBytesView(bytes))};
+    showSource(*m_content.source);
 }
 
 void PayloadEditor::setError(const QString& text, bool highlighted) {
     m_errorLabel->setText(text);
     m_errorLabel->parentWidget()->setVisible(!text.isEmpty());
     setStyleProperty(*m_errorLabel, "tone", QLatin1String(highlighted ? "error" : "secondary"));
+}
+
+void PayloadEditor::chooseFile() {
+    const QString path = chooseFileToOpen(*this, tr("Open payload"), {tr("All files (*)")});
+    if (path.isEmpty()) {
+        m_viewButtons[m_view]->setChecked(true);
+    } else {
+        loadFile(path);
+    }
+}
+
+void PayloadEditor::loadFile(const QString& path) {
+    if (m_view != File) {
+        m_contentBeforeFile = m_content;
+    }
+    const QFileInfo info(path);
+    QFile file(path);
+    m_content = Content();
+    QString reason;
+    if (!info.isFile()) {
+        // Opening a FIFO would block the GUI.
+        reason = tr("not a regular file");
+    } else if (file.open(QIODevice::ReadOnly)) {
+        m_content.bytes = file.read(kMaxPayloadFileBytes + 1);
+    }
+    if (file.error() != QFile::NoError) {
+        reason = file.errorString();
+    } else if (m_content.bytes.size() > kMaxPayloadFileBytes) {
+        reason = tr("the file is too large");
+    }
+    if (!reason.isEmpty()) {
+        m_content.error = tr("Cannot read %1: %2").arg(info.fileName(), reason);
+    }
+    m_fileLabel->setText(tr("File: %1").arg(info.fileName()));
+    m_view = File;
+    refresh();
+}
+
+void PayloadEditor::removeFile() {
+    m_content = std::exchange(m_contentBeforeFile, Content());
+    m_view = viewOf(m_shown);
+    refresh();
+    m_text->setFocus();
+}
+
+PayloadEditor::View PayloadEditor::viewOf(const Source& source) {
+    if (source.syntax == Source::Syntax::Text) {
+        return Text;
+    }
+    return source.syntax == Source::Syntax::Hex ? Hex : Json;
+}
+
+void PayloadEditor::selectView(View view) {
+    if (const auto source = findSource(view)) {
+        showSource(*source);
+    }
+}
+
+std::optional<PayloadEditor::Source> PayloadEditor::findSource(View view) const {
+    const std::optional<Source>& edited = m_content.source;
+    if (edited && viewOf(*edited) == view) {
+        return edited;
+    }
+    const base::BytesView bytes = toBytesView(m_content.bytes);
+    if (view == Hex) {
+        return app_protocols::toHexSource(bytes);
+    }
+    if (edited && edited->text.empty()) {
+        return Source{.syntax = view == Text ? Source::Syntax::Text : Source::Syntax::Json,
+                      .typeByte = edited->typeByte};
+    }
+    return view == Text ? app_protocols::toTextSource(bytes) : app_protocols::toJsonSource(bytes);
+}
+
+QString PayloadEditor::checkView(View view) const {
+    if (view == m_view) {
+        return {};
+    }
+    if (!m_content.error.isEmpty()) {
+        return tr("Correct or remove the invalid input first");
+    }
+    if (m_view == File &&
+        std::cmp_greater(m_content.bytes.size(), app_protocols::kMaxDecodedBytes)) {
+        return tr("The file is too large to edit");
+    }
+    if (view == Hex || findSource(view)) {
+        return {};
+    }
+    if (view == Text) {
+        return tr("The payload is binary data");
+    }
+    return tr("JSON cannot represent this payload exactly. Clear the payload to enter JSON.");
+}
+
+void PayloadEditor::showSource(const Source& source) {
+    const QSignalBlocker textBlocker(m_text);
+    const QSignalBlocker typeByteBlocker(m_typeByte);
+    const QSignalBlocker msgpackBlocker(m_msgpack);
+    m_shown = source;
+    m_view = viewOf(source);
+    m_text->setPlainText(QString::fromStdString(source.text));
+    m_typeByte->setText(source.typeByte ? QString::number(*source.typeByte) : QString());
+    m_msgpack->setChecked(source.syntax == Source::Syntax::Msgpack);
+    markError(std::nullopt);
+    refresh();
+}
+
+PayloadEditor::Source PayloadEditor::readSource() const {
+    // Use toRawText(), because toPlainText() would replace non-breaking spaces with ordinary ones.
+    QString text = m_text->document()->toRawText();
+    text.replace(QChar::ParagraphSeparator, u'\n').replace(QChar::LineSeparator, u'\n');
+    Source source{
+        .syntax = m_shown.syntax, .text = text.toStdString(), .signedKeys = m_shown.signedKeys};
+    if (m_view == Json) {
+        source.syntax = m_msgpack->isChecked() ? Source::Syntax::Msgpack : Source::Syntax::Json;
+    }
+    if (!m_typeByte->text().isEmpty()) {
+        source.typeByte = static_cast<std::uint8_t>(m_typeByte->text().toUInt());
+    }
+    return source;
+}
+
+void PayloadEditor::applyEdit() {
+    Source source = readSource();
+    // Qt also reports a change of the text format as a change of the text.
+    if (source == m_shown) {
+        return;
+    }
+    m_shown = source;
+    if (source.text.empty()) {
+        // Empty input is valid in every view, although it is not a JSON value.
+        source.syntax = Source::Syntax::Text;
+    }
+    const app_protocols::EncodedPayload encoded = app_protocols::encodePayload(source);
+    m_content = {toByteArray(encoded.bytes), translatePhrase(encoded.error), m_shown};
+    markError(encoded.errorOffset);
+    refresh();
+}
+
+void PayloadEditor::markError(std::optional<std::size_t> offset) {
+    QList<QTextEdit::ExtraSelection> marks;
+    if (offset && *offset < m_shown.text.size()) {
+        const QString before = QString::fromStdString(m_shown.text.substr(0, *offset));
+        QTextEdit::ExtraSelection mark{QTextCursor(m_text->document()), {}};
+        mark.cursor.setPosition(static_cast<int>(before.size()));
+        mark.cursor.movePosition(QTextCursor::NextCharacter, QTextCursor::KeepAnchor);
+        mark.format.setBackground(theme().error);
+        mark.format.setForeground(theme().surface);
+        marks << mark;
+    }
+    m_text->setExtraSelections(marks);
+}
+
+void PayloadEditor::refresh() {
+    m_isText = base::isPrintableUtf8(toBytesView(m_content.bytes));
+    m_viewButtons[m_view]->setChecked(true);
+    for (const View view : {Text, Hex, Json}) {
+        setDisabledReason(*m_viewButtons[view], checkView(view));
+    }
+    m_textPane->setVisible(m_view != File);
+    m_filePane->setVisible(m_view == File);
+    // The hex view includes the type byte in its digits.
+    m_encodingPane->setVisible(m_view != Hex);
+    m_msgpack->setVisible(m_view == Json);
+    Q_EMIT changed();
 }
 
 }  // namespace swimscope::gui

@@ -3,30 +3,36 @@
 #include <QFrame>
 #include <optional>
 
+#include "engine/app_protocols/payload_source.h"
+
+class QCheckBox;
 class QLabel;
+class QLineEdit;
 class QPlainTextEdit;
 class QToolButton;
 
 namespace swimscope::gui {
 
-/// Parses pairs of hexadecimal digits, ignoring spaces between them. Returns nullopt for any other
-/// input.
-std::optional<QByteArray> parseHex(const QString& text);
-
-/// Editor for a payload from text, hexadecimal digits or a file, with a line for an error. The
-/// typed text is kept while a file is selected.
+/// Editor for a payload as text, hex, JSON or a file, with a line for an error.
+///
+/// The editor stores the bytes, and a view only displays them. The bytes change if the user edits
+/// the text, the type byte or the msgpack option, or selects or removes a file. A view that cannot
+/// represent the bytes is disabled. Invalid input has no bytes, so it disables the other views.
 class PayloadEditor final : public QFrame {
     Q_OBJECT
 
 public:
-    explicit PayloadEditor(QWidget* parent);
+    /// `name` is the prefix of the object names, and `title` is the accessible name.
+    PayloadEditor(QWidget* parent, const QString& name, const QString& title);
     QPlainTextEdit& textEdit() const { return *m_text; }
-    /// Returns the Text, Hex and File buttons, which the parent adds to its layout.
-    const QList<QToolButton*>& formatButtons() const { return m_format; }
-    bool isText() const;
+    /// Returns the buttons that select the view, which the parent adds to its layout.
+    QWidget* viewBar() const { return m_viewBar; }
+    /// Returns true if the payload is printable, in any view.
+    bool isText() const { return m_isText; }
     /// Returns the payload, or nullopt if the input is invalid. inputError() then gives the reason.
     std::optional<QByteArray> payload() const;
-    QString inputError() const;
+    QString inputError() const { return m_content.error; }
+    /// Shows `bytes` in the most readable view.
     void setPayload(const QByteArray& bytes);
     /// Reads the payload from a regular file. Later changes of the file have no effect.
     void loadFile(const QString& path);
@@ -37,20 +43,50 @@ Q_SIGNALS:
     void changed();
 
 private:
-    enum Format { Text, Hex, File };
+    enum View { Text, Hex, Json, File, ViewCount };
+    using Source = app_protocols::PayloadSource;
 
+    struct Content {
+        QByteArray bytes{};
+        QString error{};
+        /// The input as last edited, which its view restores. Unset for a file.
+        std::optional<Source> source{};
+    };
+
+    static View viewOf(const Source& source);
+    QWidget* makeTextPane(const QString& name, const QString& title);
+    QWidget* makeFilePane(const QString& name);
+    void makeViewBar(const QString& name, const QString& title);
     void chooseFile();
+    void removeFile();
+    void selectView(View view);
+    /// Returns nullopt if `view` cannot represent the payload.
+    std::optional<Source> findSource(View view) const;
+    /// Returns why `view` cannot be selected, or an empty string if it can.
+    QString checkView(View view) const;
+    void showSource(const Source& source);
+    Source readSource() const;
+    void applyEdit();
+    void markError(std::optional<std::size_t> offset);
     void refresh();
 
+    QWidget* m_viewBar;
+    QList<QToolButton*> m_viewButtons;
+    QWidget* m_textPane;
     QPlainTextEdit* m_text;
+    QWidget* m_encodingPane;
+    QLineEdit* m_typeByte;
+    QCheckBox* m_msgpack;
+    QWidget* m_filePane;
     QLabel* m_fileLabel;
-    QList<QToolButton*> m_format;
     QLabel* m_errorLabel;
-    /// The format to restore if the user cancels the file dialog.
-    Format m_lastFormat = Text;
-    QString m_fileName;
-    QByteArray m_fileContent;
-    QString m_fileError;
+
+    View m_view = Text;
+    /// The state of the text pane, to which an edit is compared.
+    Source m_shown;
+    Content m_content;
+    Content m_contentBeforeFile;
+    bool m_isText = true;
 };
 
 }  // namespace swimscope::gui

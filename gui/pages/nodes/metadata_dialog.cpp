@@ -10,10 +10,10 @@
 #include "engine/app_protocols/display_tags.h"
 #include "engine/app_protocols/limits.h"
 #include "engine/app_protocols/member_role.h"
+#include "engine/app_protocols/payload_source.h"
 #include "engine/app_protocols/tags.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
-#include "gui/pages/messages/payload_editor.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/text_editor.h"
 #include "gui/widgets/widget_kit.h"
@@ -120,11 +120,13 @@ MetadataDialog::Input MetadataDialog::parseInput() const {
     Input input;
     if (format == TagLines) {
         input = parseTagLines(text);
-    } else if (const auto bytes = format == Hex ? parseHex(text) : text.toUtf8()) {
-        input.change.meta = base::toBytes(toBytesView(*bytes));
-        input.size = static_cast<std::size_t>(bytes->size());
     } else {
-        input.error = tr("Invalid metadata: expected pairs of hexadecimal digits");
+        using Syntax = app_protocols::PayloadSource::Syntax;
+        const app_protocols::EncodedPayload encoded = app_protocols::encodePayload(
+            {format == Hex ? Syntax::Hex : Syntax::Text, text.toStdString()});
+        input.change.meta = encoded.bytes;
+        input.size = encoded.bytes.size();
+        input.error = translatePhrase(encoded.error);
     }
     if (input.size > app_protocols::kMaxMetaBytes) {
         input.error = tr("Cannot apply: memberlist limits node metadata to %1 bytes")

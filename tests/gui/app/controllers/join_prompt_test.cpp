@@ -2,6 +2,7 @@
 
 #include <QApplication>
 #include <QLineEdit>
+#include <QPlainTextEdit>
 #include <QPushButton>
 
 #include "engine/session/live/join/join_planner.h"
@@ -94,10 +95,10 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->profiles->save(profile), QString());
         start(profile.id);
         QVERIFY(isAsking());
-        press("joinMetaHex");
-        m_fixture->find<QLineEdit>("joinMeta").setText("08 0");
+        press("joinMetaFormat1");
+        m_fixture->find<QPlainTextEdit>("joinMetaText").setPlainText("08 0");
         QVERIFY(!m_fixture->find<QPushButton>("confirmDo").isEnabled());
-        m_fixture->find<QLineEdit>("joinMeta").setText("08 01");
+        m_fixture->find<QPlainTextEdit>("joinMetaText").setPlainText("08 01");
         press("confirmDo");
         const auto accept = std::get<session::AcceptJoinCommand>(m_script.commands.at(0));
         QVERIFY(accept.risks == std::set{events::JoinRisk::Kind::UnknownProgram});

@@ -127,7 +127,7 @@ private Q_SLOTS:
         QCOMPARE(label("metadataSize"), "513 of 512 bytes");
         QVERIFY(label("metadataStatus").startsWith("Cannot apply"));
         apply(2, "abc");
-        QVERIFY(label("metadataStatus").startsWith("Invalid metadata"));
+        QVERIFY(label("metadataStatus").startsWith("Invalid hex at line 1"));
         for (const char* lines : {"zone", "zone=", "=a", "a=1\na=2"}) {
             apply(0, lines);
             QVERIFY2(label("metadataStatus").startsWith("Invalid tag"), lines);

@@ -1,7 +1,7 @@
 #include "gui/pages/connect/join_dialog.h"
 
 #include <QLabel>
-#include <QLineEdit>
+#include <QPlainTextEdit>
 #include <QPushButton>
 #include <QTableWidget>
 #include <string_view>
@@ -40,9 +40,22 @@ private Q_SLOTS:
                                    "db"),
                           "kv", false, nullptr);
         QCOMPARE(readComparison(dialog), (QStringList{"id|7|Missing", "role|db|Missing"}));
-        dialog.findChild<QLineEdit*>("joinMeta")->setText(R"({"role": "monitor"})");
+        dialog.findChild<QPlainTextEdit*>("joinMetaText")->setPlainText(R"({"role": "monitor"})");
         QCOMPARE(readComparison(dialog), (QStringList{"id|7|Missing", "role|db|monitor"}));
         QVERIFY(dialog.findChild<QLabel*>("joinDamage") != nullptr);
+    }
+
+    void editsMsgpackAsJsonAndExplainsTheMarker() {
+        events::JoinPlan plan = makePlan("");
+        plan.meta = base::toBytes("\x81\xa2id\x07");
+        plan.ackPayload = base::toBytes("{       }");
+        const JoinDialog dialog(plan, "kv", false, nullptr);
+        QVERIFY(dialog.findChild<QLabel*>("joinAckVerdict")->text().startsWith("The spaces mark"));
+        auto& meta = *dialog.findChild<QPlainTextEdit*>("joinMetaText");
+        QCOMPARE(meta.toPlainText(), "{\"id\":7}");
+        QVERIFY(dialog.edits() == JoinConsent());
+        meta.setPlainText("{\"id\":8}");
+        QVERIFY(dialog.edits().meta == base::toBytes("\x81\xa2id\x08"));
     }
 
     void comparesMetadataWithoutFieldsAsAWhole() {
@@ -58,7 +71,7 @@ private Q_SLOTS:
         plan.peerMeta = app_protocols::encodeTagMap({{"rpc_addr", ":8400"}, {"zone", "a"}});
         const JoinDialog dialog(plan, "log", false, nullptr);
         QCOMPARE(readComparison(dialog), (QStringList{"rpc_addr|:8400|Missing", "zone|a|b"}));
-        QVERIFY(dialog.findChild<QLineEdit*>("joinMeta") == nullptr);
+        QVERIFY(dialog.findChild<QPlainTextEdit*>("joinMetaText") == nullptr);
         QVERIFY(dialog.edits() == JoinConsent());
     }
 

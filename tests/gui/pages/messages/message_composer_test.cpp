@@ -172,7 +172,7 @@ private Q_SLOTS:
     }
 
     void validatesHex() {
-        clickSegment("format1");
+        clickSegment("payloadFormat1");
         editor().setPlainText("01 2a FF");
         QCOMPARE(m_composer->validationError(), QString());
         QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);
@@ -180,17 +180,10 @@ private Q_SLOTS:
         QCOMPARE(first(sent).payload, QByteArray("\x01\x2a\xff"));
         QVERIFY(!first(sent).isText);
         editor().setPlainText("01 2");
-        QVERIFY(m_composer->validationError().contains("Invalid hex payload"));
+        QVERIFY(m_composer->validationError().contains("Invalid hex at line 1, column 4"));
         QVERIFY(!sendButton().isEnabled());
         pressCtrlEnter();
         QCOMPARE(sent.count(), 1);
-    }
-
-    void parsesHexPairs() {
-        QCOMPARE(*parseHex("00fF"), QByteArray("\0\xff", 2));
-        QCOMPARE(*parseHex(""), QByteArray());
-        QVERIFY(!parseHex("0g"));
-        QVERIFY(!parseHex("0"));
     }
 
     void checksSizeAgainstPacketLimit() {
@@ -330,7 +323,7 @@ private Q_SLOTS:
         QCOMPARE(first(sent).payload, QByteArray("\0\xff", 2));
         payload.loadFile("/dev/zero");
         QVERIFY(m_composer->validationError().contains("not a regular file"));
-        clickSegment("format0");
+        payload.findChild<QPushButton*>("payloadRemoveFile")->click();
         QCOMPARE(*payload.payload(), QByteArray("typed"));
     }
 
@@ -400,7 +393,7 @@ private Q_SLOTS:
     void showsBinaryPayloadAsHex() {
         m_composer->setMessage({{"db-1"}, QByteArray("\x01\xff", 2)});
         QCOMPARE(editor().toPlainText(), QStringLiteral("01 ff"));
-        QVERIFY(m_composer->findChild<QToolButton*>("format1")->isChecked());
+        QVERIFY(m_composer->findChild<QToolButton*>("payloadFormat1")->isChecked());
         m_composer->setMessage({{"db-1"}, "plain"});
         QCOMPARE(editor().toPlainText(), QStringLiteral("plain"));
     }

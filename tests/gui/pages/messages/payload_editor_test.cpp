@@ -1,7 +1,13 @@
 #include "gui/pages/messages/payload_editor.h"
 
+#include <QCheckBox>
+#include <QLineEdit>
 #include <QPlainTextEdit>
+#include <QRandomGenerator>
+#include <QTemporaryFile>
+#include <QToolButton>
 #include <ctime>
+#include <memory>
 
 #include "tests/gui/support/test_program.h"
 
@@ -10,33 +16,167 @@ using namespace swimscope::gui;
 class PayloadEditorTest : public QObject {
     Q_OBJECT
 
+    enum View { Text, Hex, Json, ViewCount };
+
+    std::unique_ptr<QWidget> m_window;
+    PayloadEditor* m_editor = nullptr;
+    QRandomGenerator m_random;
+
+    QToolButton& button(int view) {
+        return *m_window->findChild<QToolButton*>(QStringLiteral("testFormat%1").arg(view));
+    }
+    QString text() { return m_editor->textEdit().toPlainText(); }
+    QByteArray bytes() { return m_editor->payload().value_or("invalid"); }
+
     /// Returns the CPU time to load `payload` and to type one character.
-    static std::clock_t measureEditing(const QByteArray& payload) {
-        QWidget window;
-        PayloadEditor editor(&window);
-        editor.resize(600, 200);
-        window.show();
+    std::clock_t measureEditing(const QByteArray& payload) {
+        m_editor->resize(600, 200);
+        m_window->show();
         const std::clock_t start = std::clock();
-        editor.setPayload(payload);
-        QTest::keyClick(&editor.textEdit(), 'x');
-        editor.grab();
+        m_editor->setPayload(payload);
+        QTest::keyClick(&m_editor->textEdit(), ' ');
+        m_editor->grab();
         return std::clock() - start;
     }
 
+    QByteArray pick(const QByteArrayList& choices) {
+        return choices[m_random.bounded(choices.size())];
+    }
+    QByteArray makeBytes(int count) {
+        QByteArray result;
+        while (result.size() < count) {
+            result += static_cast<char>(m_random.bounded(256));
+        }
+        return result;
+    }
+    QByteArray makeText() {
+        const QByteArrayList unusual{"\r",     "\ufeff", "\u2028", "\u2029",     "\ufdd0",
+                                     "\ufffc", "\uffff", "\u00a0", "\U0001f600", makeBytes(1)};
+        QByteArray result;
+        for (int count = m_random.bounded(5); count > 0; --count) {
+            result += pick({"a", "0x", "1", " ", "\n", "\t", "\\", "\"", "节", pick(unusual)});
+        }
+        return result;
+    }
+    QByteArray makeMsgpackString() {
+        const QByteArray content = makeText();
+        return static_cast<char>(0xa0 + content.size()) + content;
+    }
+    /// Uses only the shortest form of each type, so equal values and types have equal bytes.
+    QByteArray makeMsgpackScalar() {
+        const QByteArray unusual = pick({"\xc4\x01z", "\xca" + makeBytes(4), "\xd4" + makeBytes(2),
+                                         "\xcb\x7f\xf0" + QByteArray(6, '\0')});
+        return pick({makeMsgpackString(), "\xc0", "\xc3", "\x05", "\xff", "\xcd\x01" + makeBytes(1),
+                     "\xd2\x01" + makeBytes(3), "\xcf\xf0" + makeBytes(7),
+                     "\xd3\x80" + makeBytes(7), "\xcb" + makeBytes(8),
+                     "\xcb" + pick({"\x40", "\x44", "\x80"}) + QByteArray(7, '\0'), unusual});
+    }
+    QByteArray makeMsgpack(int depth) {
+        const bool isMap = m_random.bounded(2) == 0;
+        const int count = m_random.bounded(4);
+        QByteArray result(1, static_cast<char>((isMap ? 0x80 : 0x90) + count));
+        for (int i = 0; i < count; ++i) {
+            if (isMap) {
+                result += m_random.bounded(10) == 0 ? makeMsgpackScalar() : makeMsgpackString();
+            }
+            result += m_random.bounded(4) < depth ? makeMsgpack(depth - 1) : makeMsgpackScalar();
+        }
+        return result;
+    }
+    QByteArray makePayload() {
+        const QByteArray typeByte = pick({"", "\x01"});
+        return typeByte +
+               pick({makeText(), "{ \"k\": [1.50, \"" + makeText() + "\"]}", makeMsgpack(2)});
+    }
+
 private Q_SLOTS:
+    void initTestCase() {
+        const auto seed = static_cast<quint32>(qEnvironmentVariableIntValue("SWIMSCOPE_SEED"));
+        qInfo("repeat with SWIMSCOPE_SEED=%u", seed);
+        m_random.seed(seed);
+    }
+    void init() {
+        m_window = std::make_unique<QWidget>();
+        m_editor = new PayloadEditor(m_window.get(), "test", "Payload");
+    }
+    void cleanup() { m_window.reset(); }
+
+    void switchingViewsNeverChangesTheBytes() {
+        for (int round = 0; round < 1000; ++round) {
+            const QByteArray payload = pick({makePayload(), makeBytes(m_random.bounded(8))});
+            m_editor->setPayload(payload);
+            for (int step = 0; step < 6; ++step) {
+                button(m_random.bounded(int{ViewCount})).click();
+                QCOMPARE(bytes(), payload);
+            }
+        }
+    }
+
+    void encodingAnyViewKeepsAllValuesAndTypes() {
+        int jsonCount = 0;
+        for (int round = 0; round < 1000; ++round) {
+            const QByteArray payload = makePayload();
+            m_editor->setPayload(payload);
+            if (button(Json).isChecked()) {
+                ++jsonCount;
+            }
+            for (const View view : {Json, Text, Hex}) {
+                button(view).click();
+                m_editor->textEdit().insertPlainText("0");
+                m_editor->textEdit().undo();
+                QCOMPARE(bytes(), payload);
+            }
+        }
+        QVERIFY(jsonCount > 300);
+    }
+
+    void keepsTheOriginalBytesUntilAnEdit() {
+        const QByteArray withStr8("\x01\x91\xd9\x01z");
+        m_editor->setPayload(withStr8);
+        QCOMPARE(text(), "[\"z\"]");
+        QVERIFY(!button(Text).isEnabled());
+        QCOMPARE(bytes(), withStr8);
+        m_editor->textEdit().setPlainText("[\"y\"]");
+        QCOMPARE(bytes(), QByteArray("\x01\x91\xa1y"));
+    }
+
+    void composesMsgpackWithATypeByte() {
+        QTest::keyClicks(m_editor->findChild<QLineEdit*>("testTypeByte"), "256");
+        button(Json).click();
+        m_editor->findChild<QCheckBox*>("testMsgpack")->click();
+        QTest::keyClicks(&m_editor->textEdit(), "[ 1");
+        QVERIFY(m_editor->inputError().contains("line 1, column 4"));
+        QVERIFY(!m_editor->payload() && !button(Hex).isEnabled());
+        QTest::keyClicks(&m_editor->textEdit(), " ]");
+        button(Hex).click();
+        QCOMPARE(text(), "19 91 01");
+        button(Json).click();
+        QCOMPARE(text(), "[ 1 ]");
+    }
+
+    void showsAFileInAnotherView() {
+        QTemporaryFile file;
+        QVERIFY(file.open());
+        file.write("\x91\x01");
+        file.close();
+        m_editor->loadFile(file.fileName());
+        button(Json).click();
+        QCOMPARE(text(), "[1]");
+        QCOMPARE(bytes(), QByteArray("\x91\x01"));
+    }
+
     void longLineCostsNoMoreWithoutSpaces() {
         const std::clock_t withSpaces = measureEditing(QByteArray("abc ").repeated(50'000));
         // Word wrapping took 40 times as long.
         QVERIFY(measureEditing(QByteArray(200'000, 'a')) < 8 * withSpaces);
+        const QByteArray strings = "\xdc\x4e\x20" + QByteArray("\xa7payload").repeated(20'000);
+        QVERIFY(measureEditing(strings) < 8 * withSpaces);
+        QVERIFY(button(Json).isChecked());
     }
 
     void showsBinaryDataInShortLines() {
-        QWidget window;
-        PayloadEditor editor(&window);
-        const QByteArray bytes(40, '\xff');
-        editor.setPayload(bytes);
-        QCOMPARE(editor.textEdit().blockCount(), 3);
-        QCOMPARE(editor.payload().value(), bytes);
+        m_editor->setPayload(QByteArray(40, '\xff'));
+        QCOMPARE(m_editor->textEdit().blockCount(), 3);
     }
 };
 
