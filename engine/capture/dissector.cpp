@@ -181,11 +181,11 @@ std::vector<Part> decodeDatagram(base::BytesView bytes, const wire::Security& se
     return collector.takeParts();
 }
 
+}  // namespace
+
 bool isRejected(const std::vector<Part>& parts) {
     return std::ranges::any_of(parts, [](const Part& part) { return !part.error.empty(); });
 }
-
-}  // namespace
 
 std::vector<Part> dissectDatagram(base::BytesView bytes, const wire::Security& security) {
     std::vector<Part> parts = decodeDatagram(bytes, security);

@@ -22,4 +22,7 @@ std::vector<Part> dissectDatagram(base::BytesView bytes, const wire::Security& s
 std::vector<Part> dissectStream(base::BytesView bytes, StreamSide sender,
                                 const wire::Security& security);
 
+/// Returns true if one of the parts has an error.
+bool isRejected(const std::vector<Part>& parts);
+
 }  // namespace swimscope::capture

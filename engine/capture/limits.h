@@ -13,6 +13,12 @@ inline constexpr std::size_t kMaxPartBytes = 65'536;
 inline constexpr std::size_t kMaxPacketBytes = 4 * kMaxPartBytes;
 /// Maximum memory of the packets that wait for the consumer.
 inline constexpr std::size_t kMaxQueuedBytes = 2u << 20;
+/// A background capture keeps the newest packets within this number and this memory.
+inline constexpr std::size_t kMaxBackgroundPackets = 2000;
+inline constexpr std::size_t kMaxBackgroundBytes = 4'000'000;
+/// A background capture keeps only the size of a larger TCP message. The member lists of a large
+/// cluster would otherwise be decoded twice, and would displace all other packets.
+inline constexpr std::size_t kMaxBackgroundStreamBytes = 8000;
 /// At most this many packets are dissected in each window, which makes 2,000 per second.
 inline constexpr std::size_t kMaxPacketsPerWindow = 400;
 inline constexpr base::Duration kRateWindow = std::chrono::milliseconds(200);

@@ -8,6 +8,7 @@
 #include "engine/base/bytes.h"
 #include "engine/base/phrase.h"
 #include "engine/base/time.h"
+#include "engine/wire/message.h"
 
 /// The capture of a session's own gossip traffic. Packets are not session events, so they cannot
 /// reach a recording or an attached session.
@@ -37,6 +38,12 @@ struct Part {
     /// Why the part was rejected, or empty.
     base::Phrase error{};
 
+    /// Returns the type of a message. A withheld message counts as a user message. Application
+    /// state can contain keys too, but far less often.
+    wire::MessageType messageType() const;
+    /// Returns the bytes of a message after its type byte.
+    base::BytesView messageBody() const;
+    bool isValidMessage() const { return kind == Kind::Message && error.empty(); }
     bool operator==(const Part&) const = default;
 };
 
@@ -50,8 +57,13 @@ struct Packet {
     base::Endpoint peer{};
     /// In depth-first order, starting with the whole packet.
     std::vector<Part> parts{};
+    /// True for the polls and probes of the poller and their responses. A regular node would not
+    /// cause this traffic.
+    bool isMeasurement = false;
 
     std::uint64_t size() const { return parts.empty() ? 0 : parts.front().size; }
+    /// Returns true for a large TCP message whose contents a background capture has skipped.
+    bool hasOnlySize() const { return isTcp && parts.size() == 1; }
     /// Returns an estimate in bytes.
     std::size_t memoryUsage() const;
     bool operator==(const Packet&) const = default;
@@ -60,7 +72,7 @@ struct Packet {
 /// The packets that were captured since the previous batch.
 struct PacketBatch {
     std::vector<Packet> packets{};
-    /// Number of packets that were dropped since the previous batch.
+    /// Number of packets since the previous batch that arrived too fast to be captured.
     std::uint64_t dropped = 0;
 };
 

@@ -4,6 +4,7 @@
 
 #include "engine/app_protocols/tags.h"
 #include "engine/base/format.h"
+#include "engine/capture/field_locator.h"
 #include "engine/capture/limits.h"
 #include "engine/events/payload_decoder.h"
 #include "engine/wire/message_codec.h"
@@ -41,18 +42,9 @@ std::string_view nameType(Type type) {
     return found == std::end(kTypeNames) ? kRejected : found->second;
 }
 
-/// Only user messages and application state can contain keys, and the former are far more common.
-Type readType(const Part& part) {
-    return part.bytes.empty() ? Type::User : static_cast<Type>(part.bytes.front());
-}
-
-base::BytesView readBody(const Part& part) {
-    return base::BytesView(part.bytes).subspan(part.bytes.empty() ? 0 : 1);
-}
-
 /// On a stream, a header with the length precedes the payload.
 base::BytesView readUserPayload(const Part& part, bool isTcp) {
-    const base::BytesView body = readBody(part);
+    const base::BytesView body = part.messageBody();
     wire::MsgpackScanner header;
     const bool hasHeader = isTcp && header.advance(body) == wire::MsgpackScanner::State::Done;
     return body.subspan(hasHeader ? header.length() : 0);
@@ -111,8 +103,8 @@ class MessageReader {
 public:
     MessageReader(const Part& part, bool isTcp, Field* field = nullptr, TreeContext* tree = nullptr)
         : m_field(field), m_tree(tree) {
-        const base::BytesView body = readBody(part);
-        switch (readType(part)) {
+        const base::BytesView body = part.messageBody();
+        switch (part.messageType()) {
             case Type::Ping:
                 read(wire::decodePing(body, m_scratch));
                 break;
@@ -307,6 +299,7 @@ void MessageReader::addPayload(const char* name, base::BytesView bytes,
     }
     field.value = app_protocols::isTagMap(bytes) ? phrase("Serf tags") : payload.describeFormat();
     addValues(payload.value, field, 0);
+    locatePayloadFields(field, payload);
 }
 
 void MessageReader::addValues(const json::Value& container, Field& parent, std::size_t depth) {
@@ -327,8 +320,36 @@ void MessageReader::addValues(const json::Value& container, Field& parent, std::
     }
 }
 
-bool isValidMessage(const Part& part) {
-    return part.kind == Kind::Message && part.error.empty();
+using ContentPredicate = std::function<bool(base::BytesView)>;
+
+bool hasPushPullContent(base::BytesView body, const ContentPredicate& matches) {
+    wire::PushPullReader reader(body);
+    while (const std::optional<wire::PushNodeState> entry = reader.next()) {
+        if (matches(base::asBytes(entry->name)) || matches(entry->meta)) {
+            return true;
+        }
+    }
+    return matches(reader.userState());
+}
+
+bool hasMessageContent(const Part& part, bool isTcp, const ContentPredicate& matches) {
+    wire::Scratch scratch;
+    switch (part.messageType()) {
+        case Type::User:
+            return matches(readUserPayload(part, isTcp));
+        case Type::Ack: {
+            const auto ack = wire::decodeAck(part.messageBody(), scratch);
+            return ack && ack->payload && matches(*ack->payload);
+        }
+        case Type::Alive: {
+            const auto alive = wire::decodeAlive(part.messageBody(), scratch);
+            return alive && matches(alive->meta);
+        }
+        case Type::PushPull:
+            return hasPushPullContent(part.messageBody(), matches);
+        default:
+            return false;
+    }
 }
 
 Phrase describeLayer(const Part& part) {
@@ -346,9 +367,10 @@ Phrase describeLayer(const Part& part) {
 Field describePart(const Part& part, bool isTcp, TreeContext& tree) {
     Field field{nameLayer(part.kind), part.error,         part.bytes, part.size,
                 part.isWithheld,      !part.error.empty()};
-    if (isValidMessage(part)) {
-        field.name = verbatim(std::string(nameType(readType(part))));
+    if (part.isValidMessage()) {
+        field.name = verbatim(std::string(nameType(part.messageType())));
         field.value = MessageReader(part, isTcp, &field, &tree).detail;
+        locateMessageFields(field);
     } else if (!field.isError) {
         field.value = describeLayer(part);
     }
@@ -367,6 +389,10 @@ std::vector<std::string_view> listMessageTypes() {
 
 PacketSummary summarize(const Packet& packet, bool previewsPayloads) {
     PacketSummary summary;
+    summary.kind = classify(packet);
+    if (packet.hasOnlySize()) {
+        summary.text = phrase("large TCP message (only the size was kept)");
+    }
     std::size_t count = 0;
     const auto append = [&](std::string_view type, const Phrase& text) {
         if (std::ranges::count(summary.types, type) == 0) {
@@ -381,10 +407,9 @@ PacketSummary summarize(const Packet& packet, bool previewsPayloads) {
     };
     for (const Part& part : packet.parts) {
         if (!part.error.empty()) {
-            summary.isRejected = true;
             append(kRejected, phrase("rejected ({0}: {1})", nameLayer(part.kind), part.error));
         } else if (part.kind == Kind::Message) {
-            const Type type = readType(part);
+            const Type type = part.messageType();
             const MessageReader message(part, packet.isTcp);
             Phrase text = phrase("{0} {1}", nameType(type), message.detail);
             if (previewsPayloads && type == Type::User && count < kMaxSummarizedMessages) {
@@ -410,11 +435,17 @@ PacketSummary summarize(const Packet& packet, bool previewsPayloads) {
 std::vector<base::BytesView> listUserPayloads(const Packet& packet) {
     std::vector<base::BytesView> payloads;
     for (const Part& part : packet.parts) {
-        if (isValidMessage(part) && !part.bytes.empty() && readType(part) == Type::User) {
+        if (part.isValidMessage() && !part.bytes.empty() && part.messageType() == Type::User) {
             payloads.push_back(readUserPayload(part, packet.isTcp));
         }
     }
     return payloads;
+}
+
+bool hasContent(const Packet& packet, const ContentPredicate& matches) {
+    return std::ranges::any_of(packet.parts, [&](const Part& part) {
+        return part.isValidMessage() && hasMessageContent(part, packet.isTcp, matches);
+    });
 }
 
 Field describe(const Packet& packet, std::string_view productId) {

@@ -1,11 +1,13 @@
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "engine/capture/packet.h"
+#include "engine/capture/packet_kind.h"
 
 /// The text of a packet for the GUI and the CLI. Messages and their fields have memberlist's names.
 /// The functions accept the packets of an untrusted remote engine, and are thread-safe.
@@ -31,7 +33,7 @@ struct PacketSummary {
     std::vector<std::string> nodes;
     /// Set if the packet has a ping, an indirect ping, an ack or a nack.
     std::optional<ProbeId> probe;
-    bool isRejected = false;
+    PacketKind kind = PacketKind::Unknown;
 };
 /// With `previewsPayloads`, the text has the start of each user message. That decodes up to eight
 /// payloads, so request it only for display.
@@ -41,6 +43,15 @@ std::vector<std::string_view> listMessageTypes();
 
 /// Returns the payloads of the user messages that are not withheld. They point into `packet`.
 std::vector<base::BytesView> listUserPayloads(const Packet& packet);
+
+/// Returns true if `matches` accepts a user message, an ack payload, metadata, application state or
+/// the name of a push/pull entry.
+bool hasContent(const Packet& packet, const std::function<bool(base::BytesView)>& matches);
+
+struct ByteRange {
+    std::size_t offset = 0;
+    std::size_t size = 0;
+};
 
 /// An item in the tree of a packet.
 struct Field {
@@ -53,6 +64,9 @@ struct Field {
     bool isWithheld = false;
     bool isError = false;
     std::vector<Field> children{};
+    /// The position in the `bytes` of the nearest ancestor that has them. Unset if it is unknown,
+    /// or if the field has its own `bytes`.
+    std::optional<ByteRange> range{};
 };
 /// Returns the layers, messages and fields. `productId` selects the schema of user messages.
 Field describe(const Packet& packet, std::string_view productId = {});

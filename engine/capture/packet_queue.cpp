@@ -1,5 +1,6 @@
 #include "engine/capture/packet_queue.h"
 
+#include <iterator>
 #include <utility>
 
 #include "engine/capture/limits.h"
@@ -12,36 +13,55 @@ bool PacketQueue::admit(base::Instant now) {
         m_windowEnd = now + kRateWindow;
         m_windowCount = 0;
     }
-    if (m_windowCount < kMaxPacketsPerWindow && m_bytes < kMaxQueuedBytes) {
+    if (m_windowCount < kMaxPacketsPerWindow && !isFull()) {
         ++m_windowCount;
         return true;
     }
     ++m_count;
-    ++m_batch.dropped;
+    ++m_dropped;
     return false;
 }
 
 void PacketQueue::add(Packet packet) {
     const std::lock_guard lock(m_mutex);
     packet.number = ++m_count;
-    if (m_bytes >= kMaxQueuedBytes) {
-        ++m_batch.dropped;
+    if (isFull()) {
+        ++m_dropped;
         return;
     }
     m_bytes += packet.memoryUsage();
-    m_batch.packets.push_back(std::move(packet));
+    m_packets.push_back(std::move(packet));
+    if (isBackground()) {
+        trimToBackgroundLimits();
+    }
 }
 
 void PacketQueue::addDropped(std::uint64_t count) {
     const std::lock_guard lock(m_mutex);
     m_count += count;
-    m_batch.dropped += count;
+    m_dropped += count;
 }
 
 PacketBatch PacketQueue::take() {
     const std::lock_guard lock(m_mutex);
+    PacketBatch batch{.dropped = m_dropped};
+    batch.packets.assign(std::make_move_iterator(m_packets.begin()),
+                         std::make_move_iterator(m_packets.end()));
+    m_packets.clear();
+    m_dropped = 0;
     m_bytes = 0;
-    return std::exchange(m_batch, {});
+    return batch;
+}
+
+bool PacketQueue::isFull() const {
+    return !isBackground() && m_bytes >= kMaxQueuedBytes;
+}
+
+void PacketQueue::trimToBackgroundLimits() {
+    while (m_packets.size() > kMaxBackgroundPackets || m_bytes > kMaxBackgroundBytes) {
+        m_bytes -= m_packets.front().memoryUsage();
+        m_packets.pop_front();
+    }
 }
 
 }  // namespace swimscope::capture

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <atomic>
+#include <deque>
 #include <mutex>
 
 #include "engine/capture/packet.h"
@@ -9,10 +10,15 @@ namespace swimscope::capture {
 
 /// Carries packets from the engine thread to a consumer, which also switches the capture on and
 /// off. It drops and counts the packets above the limits in limits.h. Thread-safe.
+///
+/// A background capture has no consumer yet. The queue then discards its oldest packets to make
+/// room for new ones, and does not count them as dropped.
 class PacketQueue {
 public:
     void setEnabled(bool isEnabled) { m_isEnabled.store(isEnabled, std::memory_order_relaxed); }
     bool isEnabled() const { return m_isEnabled.load(std::memory_order_relaxed); }
+    void setBackground(bool isBackground) { m_isBackground = isBackground; }
+    bool isBackground() const { return m_isBackground; }
 
     /// Returns true if there is room for a packet at `now`. Otherwise counts it as dropped, so that
     /// the caller need not dissect it.
@@ -23,9 +29,14 @@ public:
     PacketBatch take();
 
 private:
+    bool isFull() const;
+    void trimToBackgroundLimits();
+
     std::atomic<bool> m_isEnabled = false;
+    std::atomic<bool> m_isBackground = false;
     std::mutex m_mutex;
-    PacketBatch m_batch;
+    std::deque<Packet> m_packets;
+    std::uint64_t m_dropped = 0;
     std::size_t m_bytes = 0;
     /// Number of all packets, including the dropped ones.
     std::uint64_t m_count = 0;

@@ -1,10 +1,40 @@
 #include "engine/capture/tap.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "engine/capture/limits.h"
 
 namespace swimscope::capture {
+
+namespace {
+
+/// Calls `dissect` with `security`. The rules for input can reject what the state machine itself
+/// sends, so such a packet is dissected again without them.
+template <typename Dissect>
+std::vector<Part> dissectWith(const wire::Security& security, bool isOutgoing,
+                              const Dissect& dissect) {
+    std::vector<Part> parts = dissect(security);
+    if (!isOutgoing || !isRejected(parts)) {
+        return parts;
+    }
+    wire::Security lenient = security;
+    lenient.verifyIncoming = false;
+    lenient.skipInboundLabelCheck = false;
+    return dissect(lenient);
+}
+
+/// Returns true if a packet of the poller is a user message. Piggybacked gossip does not count.
+bool isDirectMessage(const Packet& packet) {
+    if (packet.hasOnlySize()) {
+        // All other requests of the poller are small.
+        return packet.isOutgoing;
+    }
+    const auto first = std::ranges::find_if(packet.parts, &Part::isValidMessage);
+    return first != packet.parts.end() && first->messageType() == wire::MessageType::User;
+}
+
+}  // namespace
 
 void Tap::datagram(base::Instant now, const base::Endpoint& from, base::BytesView bytes) {
     captureDatagram(from, /*isOutgoing=*/false, bytes);
@@ -59,12 +89,19 @@ void Tap::takeActions(std::vector<io::Action>& out) {
 }
 
 void Tap::captureDatagram(const base::Endpoint& peer, bool isOutgoing, base::BytesView bytes) {
-    if (m_queue.isEnabled() && m_queue.admit(m_sources.now())) {
-        m_queue.add({.time = m_sources.wallTime(),
-                     .isOutgoing = isOutgoing,
-                     .peer = peer,
-                     .parts = dissectDatagram(bytes, selectSecurity(isOutgoing))});
+    if (!m_queue.isEnabled()) {
+        return;
     }
+    if (!m_queue.admit(m_sources.now())) {
+        return;
+    }
+    const auto dissect = [bytes](const wire::Security& security) {
+        return dissectDatagram(bytes, security);
+    };
+    addPacket({.time = m_sources.wallTime(),
+               .isOutgoing = isOutgoing,
+               .peer = peer,
+               .parts = dissectWith(m_sources.security(), isOutgoing, dissect)});
 }
 
 void Tap::addStream(io::ExchangeId id, Stream stream) {
@@ -87,37 +124,49 @@ void Tap::append(io::ExchangeId id, bool isOutgoing, base::BytesView bytes) {
     if (stream.isOutgoing != isOutgoing) {
         flush(stream);
     }
+    if (stream.size == 0) {
+        stream.isOutgoing = isOutgoing;
+        stream.since = m_sources.wallTime();
+    }
+    const bool hasSkippedBytes = stream.pending.size() < stream.size;
+    stream.size += bytes.size();
+    const bool isTooLarge = m_queue.isBackground() && stream.size > kMaxBackgroundStreamBytes;
+    if (hasSkippedBytes || isTooLarge) {
+        takePending(stream);
+        return;
+    }
     if (m_pendingBytes + bytes.size() > kMaxStreamBytes) {
-        m_pendingBytes -= stream.pending.size();
+        takePending(stream);
         m_streams.erase(found);
         m_queue.addDropped(1);
         return;
-    }
-    if (stream.pending.empty()) {
-        stream.isOutgoing = isOutgoing;
-        stream.since = m_sources.wallTime();
     }
     stream.pending.insert(stream.pending.end(), bytes.begin(), bytes.end());
     m_pendingBytes += bytes.size();
 }
 
 void Tap::flush(Stream& stream) {
-    const base::Bytes bytes = std::exchange(stream.pending, {});
-    m_pendingBytes -= bytes.size();
-    if (bytes.empty() || !stream.isOpen || !m_queue.isEnabled()) {
+    const base::Bytes bytes = takePending(stream);
+    const std::size_t size = std::exchange(stream.size, 0);
+    if (size == 0 || !stream.isOpen || !m_queue.isEnabled()) {
         return;
     }
     if (!m_queue.admit(m_sources.now())) {
         return;
     }
-    const bool isRequest = stream.isOutgoing == (stream.localSide == StreamSide::Dialer);
-    m_queue.add(
-        {.time = stream.since,
-         .isOutgoing = stream.isOutgoing,
-         .isTcp = true,
-         .peer = stream.peer,
-         .parts = dissectStream(bytes, isRequest ? StreamSide::Dialer : StreamSide::Acceptor,
-                                selectSecurity(stream.isOutgoing))});
+    Packet packet{
+        .time = stream.since, .isOutgoing = stream.isOutgoing, .isTcp = true, .peer = stream.peer};
+    if (bytes.empty()) {
+        packet.parts.push_back({.size = size});
+    } else {
+        const bool isRequest = stream.isOutgoing == (stream.localSide == StreamSide::Dialer);
+        const StreamSide sender = isRequest ? StreamSide::Dialer : StreamSide::Acceptor;
+        const auto dissect = [&](const wire::Security& security) {
+            return dissectStream(bytes, sender, security);
+        };
+        packet.parts = dissectWith(m_sources.security(), stream.isOutgoing, dissect);
+    }
+    addPacket(std::move(packet));
 }
 
 void Tap::endStream(io::ExchangeId id) {
@@ -126,13 +175,14 @@ void Tap::endStream(io::ExchangeId id) {
     }
 }
 
-wire::Security Tap::selectSecurity(bool isOutgoing) const {
-    wire::Security security = m_sources.security();
-    if (isOutgoing) {
-        security.verifyIncoming = false;
-        security.skipInboundLabelCheck = false;
-    }
-    return security;
+base::Bytes Tap::takePending(Stream& stream) {
+    m_pendingBytes -= stream.pending.size();
+    return std::exchange(stream.pending, {});
+}
+
+void Tap::addPacket(Packet packet) {
+    packet.isMeasurement = m_sources.isPoller && !isDirectMessage(packet);
+    m_queue.add(std::move(packet));
 }
 
 }  // namespace swimscope::capture

@@ -20,6 +20,8 @@ public:
         std::function<const wire::Security&()> security;
         std::function<base::Instant()> now;
         std::function<base::WallTime()> wallTime;
+        /// True if `machine` is the poller; see Packet::isMeasurement.
+        bool isPoller = false;
     };
 
     /// `machine` and `queue` must outlive the tap.
@@ -51,8 +53,9 @@ private:
         StreamSide localSide = StreamSide::Dialer;
         /// False while a dialed connection is not established, so nothing has been sent yet.
         bool isOpen = false;
-        /// The bytes of the side that has sent last.
+        /// The bytes of the side that has sent last. Empty if only their number is kept.
         base::Bytes pending{};
+        std::size_t size = 0;
         bool isOutgoing = false;
         base::WallTime since{};
     };
@@ -62,7 +65,8 @@ private:
     void append(io::ExchangeId id, bool isOutgoing, base::BytesView bytes);
     void flush(Stream& stream);
     void endStream(io::ExchangeId id);
-    wire::Security selectSecurity(bool isOutgoing) const;
+    base::Bytes takePending(Stream& stream);
+    void addPacket(Packet packet);
 
     io::StateMachine& m_machine;
     PacketQueue& m_queue;

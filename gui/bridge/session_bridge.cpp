@@ -72,6 +72,25 @@ base::Result<std::unique_ptr<session::Session>> createSession(const ConnectionSe
         {.packets = settings.packets, .askpassEnvironment = settings.askpassEnvironment});
 }
 
+PacketLogModel::Source findPacketSource(const ConnectionSettings& settings) {
+    if (settings.file() || settings.attach()) {
+        return PacketLogModel::Source::None;
+    }
+    return settings.isRemote() ? PacketLogModel::Source::Remote : PacketLogModel::Source::Direct;
+}
+
+/// Starts a background capture for a direct session. The packets of a remote session would load its
+/// connection, so it captures only on request.
+std::shared_ptr<capture::PacketQueue> makePacketQueue(PacketLogModel::Source source) {
+    if (source == PacketLogModel::Source::None) {
+        return nullptr;
+    }
+    auto queue = std::make_shared<capture::PacketQueue>();
+    queue->setBackground(true);
+    queue->setEnabled(source == PacketLogModel::Source::Direct);
+    return queue;
+}
+
 /// Returns true if `command` neither acts on the cluster nor depends on what the pages show.
 bool isAllowedDuringReplay(const session::SessionCommand& command) {
     const bool isReadOnly = std::holds_alternative<session::MembersCommand>(command) ||
@@ -121,7 +140,9 @@ SessionBridge::SessionBridge(QObject* parent) : QObject(parent), m_factory(creat
                 },
                 *this, [done = std::move(done)](bool) { done(); });
         });
-    connect(&m_packets, &PacketLogModel::stateChanged, this, &SessionBridge::updateCapture);
+    connect(&m_packets, &PacketLogModel::captureChanged, this, &SessionBridge::updateCapture);
+    connect(&m_status, &SessionStatus::changed, this,
+            [this] { m_packets.setJoinMode(m_status.connectionState().mode == AccessMode::Join); });
     connectHistory();
 }
 
@@ -195,6 +216,7 @@ QString SessionBridge::start(const ConnectionSettings& settings) {
 }
 
 QString SessionBridge::startSession(ConnectionSettings settings) {
+    settings.packets = makePacketQueue(findPacketSource(settings));
     if (settings.file()) {
         resetModels(settings);
         m_history.setSource(HistoryModel::Source::File);
@@ -215,15 +237,11 @@ QString SessionBridge::startSession(ConnectionSettings settings) {
         static_cast<session::LiveSettings&>(settings) = demo->sessionSettings(settings);
     }
     settings.recording = m_recorder.makeSettings(settings);
-    settings.packets = settings.attach() ? nullptr : std::make_shared<capture::PacketQueue>();
-    m_packetQueue = settings.packets;
-    updateCapture();
     auto session = m_factory(settings);
     if (!session) {
         return translatePhrase(session.error().phrase());
     }
     resetModels(settings);
-    m_packets.setHasSource(m_packetQueue != nullptr);
     m_state = State::Running;
     m_demoCluster = std::move(demo);
     m_session = *std::move(session);
@@ -237,7 +255,8 @@ QString SessionBridge::startSession(ConnectionSettings settings) {
 
 void SessionBridge::resetModels(const ConnectionSettings& settings) {
     m_models.reset();
-    m_packets.clear();
+    m_packetQueue = settings.packets;
+    m_packets.reset(findPacketSource(settings));
     m_recorder.reset();
     m_historyBridge.open({});
     m_consoleCommands.clear();
@@ -439,13 +458,17 @@ void SessionBridge::fetchEvents() {
 }
 
 void SessionBridge::fetchPackets() {
-    if (m_packetQueue && m_packets.capture() != PacketLogModel::Capture::NotStarted) {
+    if (m_packetQueue && m_packets.capture() != PacketLogModel::Capture::NotRequested) {
         m_packets.append(m_packetQueue->take(), m_models.liveHeadline().status());
     }
 }
 
 void SessionBridge::updateCapture() {
     if (m_packetQueue) {
+        // The background packets can exceed the regular limit of the queue, so they are taken
+        // first.
+        fetchPackets();
+        m_packetQueue->setBackground(false);
         m_packetQueue->setEnabled(m_packets.capture() == PacketLogModel::Capture::Running);
     }
 }
@@ -542,8 +565,7 @@ void SessionBridge::onShutdownFinished() {
         m_state = State::Draining;
     }
     fetchPackets();
-    m_packetQueue.reset();
-    m_packets.setHasSource(false);
+    m_packets.markEnded();
     m_demoCluster.reset();
     m_historyBridge.setGrowing(false);
     m_historyBridge.refresh();

@@ -169,7 +169,8 @@ private:
 
     SessionModels m_models;
     PacketLogModel m_packets;
-    /// Null unless a session runs that can capture.
+    /// Null if the session cannot capture. It outlives the session, because the packets of a
+    /// background capture can be requested later.
     std::shared_ptr<capture::PacketQueue> m_packetQueue;
     ConsoleModel m_console;
     SessionStatus m_status;

@@ -4,6 +4,10 @@
     <context>
         <name>Engine</name>
         <message>
+            <source>large TCP message (only the size was kept)</source>
+            <translation>大型 TCP 消息（仅保留了大小）</translation>
+        </message>
+        <message>
             <source>truncated Alertmanager record</source>
             <translation>Alertmanager 记录被截断</translation>
         </message>
@@ -10170,8 +10174,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>观察</translation>
         </message>
         <message>
-            <source>Polls and pings the nodes without joining. Swimscope does not appear in member lists.</source>
-            <translation>轮询并 ping 各节点，但不加入集群。Swimscope 不会出现在成员表中。</translation>
+            <source>Polls and pings the nodes without joining. Swimscope does not appear in member lists, but its pings use up a few retransmissions.</source>
+            <translation>轮询并 ping 各节点，但不加入集群。Swimscope 不会出现在成员表中，但其 ping 会消耗少量重传次数。</translation>
         </message>
         <message>
             <source>Join</source>
@@ -12036,6 +12040,10 @@ Samples: %4 (latest %5 ago)</source>
     </context>
     <context>
         <name>MessageInspector</name>
+        <message>
+            <source>Show packets</source>
+            <translation>显示数据包</translation>
+        </message>
         <message>
             <source>Node</source>
             <translation>节点</translation>
@@ -14620,6 +14628,10 @@ Samples: %4 (latest %5 ago)</source>
     <context>
         <name>PacketInspector</name>
         <message>
+            <source>The bytes were not captured.</source>
+            <translation>未捕获这些字节。</translation>
+        </message>
+        <message>
             <source>The bytes are withheld, because they may contain gossip keys.</source>
             <translation>这些字节可能包含 gossip 密钥，因此已隐去。</translation>
         </message>
@@ -14647,6 +14659,10 @@ Samples: %4 (latest %5 ago)</source>
     </context>
     <context>
         <name>PacketLogModel</name>
+        <message>
+            <source>measurement</source>
+            <translation>测量</translation>
+        </message>
         <message>
             <source>Sent</source>
             <translation>发送</translation>
@@ -14682,6 +14698,54 @@ Samples: %4 (latest %5 ago)</source>
     </context>
     <context>
         <name>PacketsPage</name>
+        <message>
+            <source>Large TCP messages are captured only after this page is opened.</source>
+            <translation>大型 TCP 消息仅在打开此页面后才会捕获。</translation>
+        </message>
+        <message>
+            <source>Measurement: Swimscope polls or checks the node.</source>
+            <translation>测量：Swimscope 轮询或检查该节点。</translation>
+        </message>
+        <message>
+            <source>Measurement: a probe by Swimscope, not a suspicion. A ping-req for swimscope-pulse-N normally ends with a nack.</source>
+            <translation>测量：这是 Swimscope 的探测，并非怀疑。针对 swimscope-pulse-N 的 ping-req 以否定应答结束属于正常情况。</translation>
+        </message>
+        <message>
+            <source>Measurements</source>
+            <translation>测量流量</translation>
+        </message>
+        <message>
+            <source>Show the polls and probes with which Swimscope measures the cluster</source>
+            <translation>显示 Swimscope 用于测量集群的轮询和探测</translation>
+        </message>
+        <message>
+            <source>Show all packets</source>
+            <translation>显示所有数据包</translation>
+        </message>
+        <message>
+            <source>No packets match the filter. Measurements are hidden.</source>
+            <translation>没有符合筛选条件的数据包。测量流量已隐藏。</translation>
+        </message>
+        <message>
+            <source>No captured packet carries this message. The message may be older than the capture, too large, or part of a push/pull.</source>
+            <translation>捕获的数据包中没有此消息。该消息可能早于捕获、过大，或包含在推拉同步中。</translation>
+        </message>
+        <message>
+            <source>All packets are measurements, which are hidden.</source>
+            <translation>所有数据包都是测量流量，已被隐藏。</translation>
+        </message>
+        <message>
+            <source>Only the packets of the message at %1 are listed.</source>
+            <translation>仅列出 %1 的消息的数据包。</translation>
+        </message>
+        <message>
+            <source>The oldest packets were discarded to limit the memory use.</source>
+            <translation>为限制内存占用，最早的数据包已被清除。</translation>
+        </message>
+        <message>
+            <source>A remote session captures packets only after this page is opened.</source>
+            <translation>远程会话仅在打开此页面后才捕获数据包。</translation>
+        </message>
         <message>
             <source>Packets</source>
             <translation>数据包</translation>

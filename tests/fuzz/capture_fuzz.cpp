@@ -8,6 +8,13 @@
 namespace swimscope::fuzz {
 namespace {
 
+void checkRanges(const capture::Field& field, std::size_t enclosingSize) {
+    require(!field.range || field.range->offset + field.range->size <= enclosingSize);
+    for (const capture::Field& child : field.children) {
+        checkRanges(child, field.bytes ? field.bytes->size() : enclosingSize);
+    }
+}
+
 void describeParts(std::vector<capture::Part> parts, bool isTcp) {
     std::size_t total = 0;
     for (const capture::Part& part : parts) {
@@ -16,7 +23,9 @@ void describeParts(std::vector<capture::Part> parts, bool isTcp) {
     }
     require(!parts.empty() && total <= capture::kMaxPacketBytes);
     const capture::Packet packet{.isTcp = isTcp, .parts = std::move(parts)};
-    touch(capture::describe(packet).value.english());
+    const capture::Field root = capture::describe(packet);
+    touch(root.value.english());
+    checkRanges(root, 0);
     displayPackets({{packet}});
 }
 

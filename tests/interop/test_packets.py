@@ -23,6 +23,7 @@ class PacketsTest(Case):
         self.assertLessEqual({("udp", "out", "ping"), ("udp", "in", "ack"),
                               ("tcp", "out", "push/pull"), ("tcp", "in", "push/pull")}, kinds)
         self.assertEqual([p["text"] for p in packets if "rejected" in p["text"]], [])
+        self.assertEqual({p["measurement"] for p in packets}, {True})
 
     def test_a_wrong_key_fails_in_the_encryption_layer(self):
         keys = [base64.b64encode(os.urandom(32)).decode() for _ in range(2)]

@@ -48,6 +48,7 @@ VALUE_LAYERS = {"base", "json", "diagnosis", "products", "events", "app_protocol
 VALUE_HEADERS = {"engine/swim/member.h", "engine/swim/event.h", "engine/swim/counters.h",
                "engine/poller/member_view.h", "engine/poller/event.h",
                "engine/capture/packet.h", "engine/capture/packet_description.h",
+               "engine/capture/packet_kind.h",
                "engine/recording/summary.h", "engine/recording/timeline/finding_bands.h",
                "engine/recording/timeline/lane_layout.h",
                "engine/recording/timeline/wall_time_scale.h",

@@ -313,16 +313,17 @@ private:
         bool isNode() const { return m_isNode; }
 
         base::Endpoint localEndpoint() const override { return m_bound; }
-        void attach(io::StateMachine& machine,
+        void attach(io::StateMachine& machine, Owner owner,
                     std::function<const wire::Security&()> security) override {
-            m_isNode = dynamic_cast<app_protocols::AppNode*>(&machine) != nullptr;
+            m_isNode = owner == Owner::LocalNode;
             m_machine = &machine;
             if (m_host.packets) {
                 m_machine = &m_tap.emplace(
                     machine, *m_host.packets,
                     capture::Tap::Sources{
                         std::move(security), [this] { return m_host.now(); },
-                        [this] { return m_host.bootTime + m_host.now().time_since_epoch(); }});
+                        [this] { return m_host.bootTime + m_host.now().time_since_epoch(); },
+                        owner == Owner::Poller});
             }
         }
         void start() override { replug(); }

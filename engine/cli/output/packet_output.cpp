@@ -33,6 +33,7 @@ std::string packetJson(const capture::Packet& packet, std::string_view productId
         .add("peer", packet.peer.toString())
         .add("transport", packet.isTcp ? "tcp" : "udp")
         .add("bytes", packet.size())
+        .add("measurement", packet.isMeasurement)
         .add("text", capture::summarize(packet).text.english())
         .addObject("tree", fieldJson(capture::describe(packet, productId)))
         .finish();
@@ -42,7 +43,8 @@ std::string packetText(const capture::Packet& packet) {
     return base::formatTime(packet.time, base::TimeStyle::Millisecond) + " packet     " +
            (packet.isTcp ? "TCP" : "UDP") + (packet.isOutgoing ? " to   " : " from ") +
            packet.peer.toString() + " " + base::formatSize(packet.size()).english() + ": " +
-           base::printable(capture::summarize(packet).text.english()) + "\n";
+           base::printable(capture::summarize(packet).text.english()) +
+           (packet.isMeasurement ? " [measurement]\n" : "\n");
 }
 
 }  // namespace

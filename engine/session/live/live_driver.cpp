@@ -30,7 +30,7 @@ public:
           m_onDrained(std::move(onDrained)) {}
 
     base::Endpoint localEndpoint() const override { return m_endpoint; }
-    void attach(io::StateMachine& machine,
+    void attach(io::StateMachine& machine, Owner owner,
                 std::function<const wire::Security&()> security) override {
         m_machine = &machine;
         if (m_packets) {
@@ -38,7 +38,8 @@ public:
                 machine, *m_packets,
                 capture::Tap::Sources{
                     std::move(security), [this] { return m_loop.now(); },
-                    []() -> base::WallTime { return std::chrono::system_clock::now(); }});
+                    []() -> base::WallTime { return std::chrono::system_clock::now(); },
+                    owner == Owner::Poller});
         }
         m_driver.emplace(m_loop, std::move(m_sockets), *m_machine, m_onDrained, m_resolvConf);
     }

@@ -134,9 +134,9 @@ base::Status LocalNode::createNode(std::vector<base::Endpoint> listen) {
     m_countedTraffic = {};
     m_withheldJoin.clear();
     m_transport = *std::move(transport);
-    m_transport->attach(*m_node, [node = m_node.get()]() -> const wire::Security& {
-        return node->node().security();
-    });
+    m_transport->attach(
+        *m_node, Transport::Owner::LocalNode,
+        [node = m_node.get()]() -> const wire::Security& { return node->node().security(); });
     return {};
 }
 

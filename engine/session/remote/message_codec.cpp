@@ -554,6 +554,7 @@ void mapPacket(Mapper& mapper, pb::Packet& pb, capture::Packet& value) {
     MAP_FIELD(time, time);
     MAP_FIELD(is_outgoing, isOutgoing);
     MAP_FIELD(is_tcp, isTcp);
+    MAP_FIELD(is_measurement, isMeasurement);
     MAP_NESTED(peer, peer);
     mapEach(mapper, *pb.mutable_parts(), value.parts, mapPart);
     mapper.require(value.memoryUsage() <= capture::kMaxQueuedBytes);

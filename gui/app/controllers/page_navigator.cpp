@@ -12,6 +12,7 @@
 #include "gui/pages/frame/side_bar.h"
 #include "gui/pages/member_views/member_views_page.h"
 #include "gui/pages/messages/message_composer.h"
+#include "gui/pages/messages/message_inspector.h"
 #include "gui/pages/messages/messages_page.h"
 #include "gui/pages/nodes/node_details_view.h"
 #include "gui/pages/nodes/node_table_view.h"
@@ -19,6 +20,7 @@
 #include "gui/pages/nodes/selection_summary.h"
 #include "gui/pages/overview/overview_page.h"
 #include "gui/pages/overview/overview_timeline.h"
+#include "gui/pages/packets/packets_page.h"
 #include "gui/widgets/tables/filter_bar.h"
 #include "gui/widgets/widget_kit.h"
 
@@ -76,6 +78,11 @@ void PageNavigator::connectPages() {
     connect(&pages.events(), &EventsPage::nodeActivated, this, &PageNavigator::selectNode);
     connect(&pages.events(), &EventsPage::findingsRequested, this,
             [this] { showPage(SideBar::Findings); });
+    connect(&pages.messages().inspector(), &MessageInspector::packetsRequested, this,
+            [this](const LoggedMessage& message) {
+                showPage(SideBar::Packets);
+                m_widgets.pages->packets().showPacketsOf(message);
+            });
     connect(&pages.memberViews(), &MemberViewsPage::nodeRequested, this, &PageNavigator::showNode);
     connect(&pages.findings(), &FindingsPage::nodeRequested, this, &PageNavigator::showNode);
     connect(&pages.findings(), &FindingsPage::acknowledgeRequested, &m_bridge,

@@ -119,7 +119,7 @@ void ScreenshotTour::start() {
 }
 
 void ScreenshotTour::runScenario() {
-    // Packets are captured only after the Packets page has been opened.
+    // A remote session captures packets only after the Packets page has been opened.
     m_window.showView(SideBar::Packets);
     m_bridge.submitLine(QStringLiteral("members"));
     m_bridge.submitLine(QStringLiteral("health"));

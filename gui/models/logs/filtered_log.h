@@ -69,6 +69,12 @@ public:
         }
         return nullptr;
     }
+    /// Calls `visit` for every line, including those that the filter hides.
+    void forEachLine(const std::function<void(const Line&)>& visit) const {
+        for (const Entry& entry : m_lines) {
+            visit(entry.line);
+        }
+    }
     /// Applies `update` to the line with this number, if it exists, and adjusts the total size.
     template <typename Update>
     void updateLine(std::uint64_t number, const Update& update) {

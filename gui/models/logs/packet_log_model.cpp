@@ -81,15 +81,20 @@ QString makePacketTerm(const LoggedPacket& logged, int column) {
     }
 }
 
-/// Searches the payloads beyond the decoding limit as raw text, which contains their strings.
+/// Searches the raw bytes, which contain all strings, and then the decoded user messages. Decoding
+/// every ack and member list too would delay each keystroke.
 bool matchesPayloads(const capture::Packet& packet, const FilterTerm& term) {
+    const auto matchesBytes = [&term](base::BytesView bytes) {
+        return term.matchesText(QString::fromUtf8(toByteArray(bytes)));
+    };
+    if (capture::hasContent(packet, matchesBytes)) {
+        return true;
+    }
     std::size_t total = 0;
     for (const base::BytesView payload : capture::listUserPayloads(packet)) {
         total += payload.size();
-        const QString text = total <= kMaxSearchDecodedBytes
-                                 ? TextFormat::preview(payload, kSearchedPayloadChars)
-                                 : QString::fromUtf8(toByteArray(payload));
-        if (term.matchesText(text)) {
+        if (total <= kMaxSearchDecodedBytes &&
+            term.matchesText(TextFormat::preview(payload, kSearchedPayloadChars))) {
             return true;
         }
     }
@@ -163,8 +168,8 @@ QVariant PacketLogModel::data(const QModelIndex& index, int role) const {
             return TextFormat::toolTip(index.column() == Peer
                                            ? peerAddress(logged.packet)
                                            : formatPacketCell(logged, index.column()));
-        case RejectedRole:
-            return logged.summary.isRejected;
+        case Qt::AccessibleDescriptionRole:
+            return logged.packet.isMeasurement ? tr("measurement") : QString();
         case FilterRole:
             return makePacketTerm(logged, index.column());
         default:
@@ -191,12 +196,13 @@ const LoggedPacket* PacketLogModel::findCounterpart(int row) const {
         return nullptr;
     }
     const bool isPing = logged.summary.probe->isOwnPing == logged.packet.isOutgoing;
-    return m_log.findNearest(row, /*isForward=*/isPing, kMaxCounterpartDistance,
-                             [&](const LoggedPacket& other) {
-                                 return other.summary.probe == logged.summary.probe &&
-                                        other.packet.isTcp == logged.packet.isTcp &&
-                                        other.packet.isOutgoing != logged.packet.isOutgoing;
-                             });
+    return m_log.findNearest(
+        row, /*isForward=*/isPing, kMaxCounterpartDistance, [&](const LoggedPacket& other) {
+            const bool isSameSocket = other.packet.isTcp == logged.packet.isTcp &&
+                                      other.packet.isMeasurement == logged.packet.isMeasurement;
+            return isSameSocket && other.summary.probe == logged.summary.probe &&
+                   other.packet.isOutgoing != logged.packet.isOutgoing;
+        });
 }
 
 int PacketLogModel::findRow(std::uint64_t number) const {
@@ -215,15 +221,14 @@ int PacketLogModel::findRow(std::uint64_t number) const {
 void PacketLogModel::setCapture(Capture capture) {
     if (m_capture != capture) {
         m_capture = capture;
+        Q_EMIT captureChanged();
         Q_EMIT stateChanged();
     }
 }
 
-void PacketLogModel::setHasSource(bool hasSource) {
-    if (m_hasSource != hasSource) {
-        m_hasSource = hasSource;
-        Q_EMIT stateChanged();
-    }
+void PacketLogModel::markEnded() {
+    m_isLive = false;
+    Q_EMIT stateChanged();
 }
 
 void PacketLogModel::append(capture::PacketBatch batch, const diagnosis::ClusterStatusRef& status) {
@@ -231,7 +236,10 @@ void PacketLogModel::append(capture::PacketBatch batch, const diagnosis::Cluster
         return;
     }
     updatePeerNames(status);
-    m_seenCount += batch.packets.size() + batch.dropped;
+    m_droppedCount += batch.dropped;
+    if (m_log.size() == 0 && !batch.packets.empty()) {
+        m_startsLate = batch.packets.front().number > 1;
+    }
     std::vector<LoggedPacket> rows;
     for (capture::Packet& packet : batch.packets) {
         const auto name = m_peerNames.find(packet.peer);
@@ -265,13 +273,50 @@ void PacketLogModel::updatePeerNames(const diagnosis::ClusterStatusRef& status) 
     }
 }
 
-void PacketLogModel::clear() {
+void PacketLogModel::reset(Source source) {
     beginResetModel();
     m_log.clear();
-    m_seenCount = 0;
+    m_capture = Capture::NotRequested;
+    m_source = source;
+    m_isLive = source != Source::None;
+    m_droppedCount = 0;
+    m_startsLate = false;
+    m_message.reset();
+    m_measurementChoice.reset();
     updatePeerNames(nullptr);
     endResetModel();
     Q_EMIT stateChanged();
+}
+
+bool PacketLogModel::areMeasurementsShown() const {
+    return m_message.has_value() || m_measurementChoice.value_or(!m_isJoinMode);
+}
+
+void PacketLogModel::setMeasurementsShown(bool areShown) {
+    m_measurementChoice = areShown;
+    applyFilters();
+}
+
+void PacketLogModel::setJoinMode(bool isJoinMode) {
+    if (m_isJoinMode != isJoinMode) {
+        m_isJoinMode = isJoinMode;
+        applyFilters();
+    }
+}
+
+void PacketLogModel::setMessage(const LoggedMessage& message) {
+    m_message.emplace(message, m_status ? m_status->productId : "");
+    m_log.forEachLine([this](const LoggedPacket& logged) { m_message->scan(logged.packet); });
+    applyFilters();
+}
+
+void PacketLogModel::clearMessage() {
+    m_message.reset();
+    applyFilters();
+}
+
+std::optional<base::WallTime> PacketLogModel::messageTime() const {
+    return m_message ? std::optional(m_message->time()) : std::nullopt;
 }
 
 FilterFields PacketLogModel::filterFields() {
@@ -292,19 +337,27 @@ FilterFields PacketLogModel::filterFields() {
 }
 
 FilterError PacketLogModel::setFilter(const QString& text) {
-    const Filter filter(text, filterFields());
-    FilteredLog<LoggedPacket>::Predicate predicate;
-    if (!filter.isEmpty()) {
-        predicate = [filter](const LoggedPacket& logged) {
-            return filter.matches(
-                [&](const FilterTerm& term) { return matchesPacket(logged, term); });
-        };
+    m_filter = Filter(text, filterFields());
+    applyFilters();
+    return m_filter.error();
+}
+
+bool PacketLogModel::isShown(const LoggedPacket& logged) const {
+    if (logged.packet.isMeasurement && !areMeasurementsShown()) {
+        return false;
     }
+    if (m_message && !m_message->matches(logged.packet, logged.peerName)) {
+        return false;
+    }
+    return m_filter.matches([&](const FilterTerm& term) { return matchesPacket(logged, term); });
+}
+
+void PacketLogModel::applyFilters() {
+    const auto predicate = [this](const LoggedPacket& logged) { return isShown(logged); };
     changeRows([&] { m_log.setFilter(predicate); },
                [this](int row) { return m_log.lineNumberAt(row); },
                [this](std::uint64_t number) { return m_log.findRow(number); });
     Q_EMIT stateChanged();
-    return filter.error();
 }
 
 ExportTable PacketLogModel::exportRows(const QList<int>& rows) const {
@@ -313,12 +366,12 @@ ExportTable PacketLogModel::exportRows(const QList<int>& rows) const {
         const capture::Packet& captured = packet(row).packet;
         cells.push_back({makeTimeCell(captured.time), directionName(captured),
                          peerAddress(captured), transportName(captured).toLower(),
-                         static_cast<qint64>(captured.size()),
+                         static_cast<qint64>(captured.size()), captured.isMeasurement,
                          translatePhrase(packet(row).summary.text)});
     }
     return {
         QStringLiteral("packets"),
-        {"at", "direction", "peer", "transport", "bytes", "text"},
+        {"at", "direction", "peer", "transport", "bytes", "measurement", "text"},
         rows.size(),
         [cells = std::move(cells)](qsizetype row) { return cells[static_cast<std::size_t>(row)]; }};
 }

@@ -11,6 +11,7 @@
 #include "gui/models/export/export_table.h"
 #include "gui/models/filter/filter.h"
 #include "gui/models/logs/filtered_log.h"
+#include "gui/models/logs/message_matcher.h"
 
 namespace swimscope::gui {
 
@@ -31,12 +32,18 @@ class PacketLogModel final : public KeyedModel<QAbstractTableModel> {
 public:
     enum Column { Time, Direction, Peer, Transport, Bytes, Summary, ColumnCount };
     enum Role {
-        /// bool
-        RejectedRole = Qt::UserRole + 1,
         /// QString: filter term that matches packets similar to this cell.
-        FilterRole,
+        FilterRole = Qt::UserRole + 1,
     };
-    enum class Capture { NotStarted, Running, Paused };
+    enum class Capture {
+        /// The model is empty. A direct session captures in the background, and a remote one does
+        /// not capture.
+        NotRequested,
+        Running,
+        Paused,
+    };
+    /// The engine that captures. A recording and a service have none.
+    enum class Source { None, Direct, Remote };
     static constexpr std::size_t kMaxRows = 50'000;
     static constexpr std::size_t kMaxBytes = 64u << 20;
 
@@ -57,33 +64,59 @@ public:
 
     Capture capture() const { return m_capture; }
     void setCapture(Capture capture);
+    Source source() const { return m_source; }
     /// Returns true while a session runs that can capture.
-    bool hasSource() const { return m_hasSource; }
-    void setHasSource(bool hasSource);
+    bool isLive() const { return m_isLive; }
+    void markEnded();
     /// `status` supplies the node names and the product, and may be null.
     void append(capture::PacketBatch batch, const diagnosis::ClusterStatusRef& status);
-    void clear();
+    /// Removes all packets and restores the defaults for a new session. Keeps the filter
+    /// expression.
+    void reset(Source source);
     int totalCount() const { return static_cast<int>(m_log.size()); }
-    /// Returns the number of packets that arrived too fast or were displaced by newer ones.
-    std::uint64_t droppedCount() const { return m_seenCount - m_log.size(); }
+    /// Returns the number of packets that arrived too fast to be captured.
+    std::uint64_t droppedCount() const { return m_droppedCount; }
+    /// Returns true if newer packets have displaced older ones, here or in the background.
+    bool hasDiscardedPackets() const { return m_startsLate || m_log.hasDroppedLines(); }
 
-    /// Free text is searched in the peer, the summary and the payloads of user messages.
+    /// Measurements are shown while a message is set, because they can carry it. Otherwise they are
+    /// hidden in Join mode, unless setMeasurementsShown() was called.
+    bool areMeasurementsShown() const;
+    void setMeasurementsShown(bool areShown);
+    void setJoinMode(bool isJoinMode);
+    /// Limits the rows to the packets of `message`, in addition to the filter expression.
+    void setMessage(const LoggedMessage& message);
+    void clearMessage();
+    /// Returns the time of the message that is set.
+    std::optional<base::WallTime> messageTime() const;
+
+    /// Free text is searched in the peer, the summary, payloads, metadata and application state.
     static FilterFields filterFields();
     /// An invalid expression shows all rows.
     FilterError setFilter(const QString& text);
     ExportTable exportRows(const QList<int>& rows) const;
 
 Q_SIGNALS:
-    /// Emitted when capture(), hasSource() or a count has changed.
+    void captureChanged();
+    /// Emitted when a count or any other property has changed.
     void stateChanged();
 
 private:
+    bool isShown(const LoggedPacket& logged) const;
+    void applyFilters();
     void updatePeerNames(const diagnosis::ClusterStatusRef& status);
 
     FilteredLog<LoggedPacket> m_log;
-    Capture m_capture = Capture::NotStarted;
-    bool m_hasSource = false;
-    std::uint64_t m_seenCount = 0;
+    Capture m_capture = Capture::NotRequested;
+    Source m_source = Source::None;
+    bool m_isLive = false;
+    std::uint64_t m_droppedCount = 0;
+    /// True if the first packet of the capture never reached the model.
+    bool m_startsLate = false;
+    Filter m_filter;
+    std::optional<MessageMatcher> m_message;
+    bool m_isJoinMode = false;
+    std::optional<bool> m_measurementChoice;
     /// The status from which m_peerNames was built. The names point into it.
     diagnosis::ClusterStatusRef m_status;
     std::map<base::Endpoint, std::string_view> m_peerNames;

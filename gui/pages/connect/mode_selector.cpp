@@ -43,7 +43,7 @@ ModeSelector::ModeSelector(QWidget* parent) : QWidget(parent) {
     setAccessibleName(tr("Mode"));
     setTexts(m_observe, tr("Observe"),
              tr("Polls and pings the nodes without joining. Swimscope does not appear in member "
-                "lists."));
+                "lists, but its pings use up a few retransmissions."));
     setTexts(m_join, tr("Join"),
              tr("Joins as a node that can send broadcasts. Swimscope appears in member lists and "
                 "delegate calls, and uses up retransmissions."));

@@ -45,7 +45,7 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(
     m_findings = new FindingsPage(models.findings, m_stack);
     m_events = new EventsPage(models.events, m_stack);
     m_messages = new MessagesPage(models.messages, m_stack);
-    auto* packets = new PacketsPage(models.packets, m_stack);
+    m_packets = new PacketsPage(models.packets, m_stack);
     m_rowMenu = new RowMenu(this);
     m_rowMenu->attach(m_nodes->table(), *m_nodes);
     m_rowMenu->attach(m_memberViews->matrix(), *m_memberViews);
@@ -54,7 +54,7 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(
     m_rowMenu->attach(m_findings->list(), *m_findings);
     m_rowMenu->attach(m_events->table(), *m_events);
     m_rowMenu->attach(m_messages->table(), *m_messages);
-    m_rowMenu->attach(packets->table(), *packets);
+    m_rowMenu->attach(m_packets->table(), *m_packets);
     m_selectionSummary = new SelectionSummary(models.nodes, this);
     m_stack->addWidget(new OverviewPage(models.history, models.findings, m_stack));
     m_stack->addWidget(m_nodes);
@@ -64,7 +64,7 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(
     m_stack->addWidget(m_findings);
     m_stack->addWidget(m_events);
     m_stack->addWidget(m_messages);
-    m_stack->addWidget(packets);
+    m_stack->addWidget(m_packets);
     makeColumnLayout(this, {{m_stack, 1}, m_selectionSummary});
 }
 

@@ -21,6 +21,7 @@ class NodesPage;
 class NodeTableModel;
 class OverviewPage;
 class PacketLogModel;
+class PacketsPage;
 class Page;
 class RowMenu;
 class SelectionSummary;
@@ -57,6 +58,7 @@ public:
     FindingsPage& findings() { return *m_findings; }
     EventsPage& events() { return *m_events; }
     MessagesPage& messages() { return *m_messages; }
+    PacketsPage& packets() { return *m_packets; }
     SelectionSummary& selectionSummary() { return *m_selectionSummary; }
     RowMenu& rowMenu() { return *m_rowMenu; }
     /// Inserts the time bar below the pages.
@@ -78,6 +80,7 @@ private:
     FindingsPage* m_findings;
     EventsPage* m_events;
     MessagesPage* m_messages;
+    PacketsPage* m_packets;
     RowMenu* m_rowMenu;
     QStackedWidget* m_stack;
     SelectionSummary* m_selectionSummary;

@@ -125,6 +125,10 @@ MessageInspector::MessageInspector(MessageComposer& composer, QWidget* parent)
     m_details =
         makeParagraph(this, QStringLiteral("inspectorDetails"), FontRole::Small, "secondary");
     m_result = makeParagraph(this, QStringLiteral("inspectorResult"), FontRole::Small, "secondary");
+    m_packets = makeButton(this, QStringLiteral("showPacketsButton"), "flat");
+    m_packets->setText(tr("Show packets"));
+    connect(m_packets, &QPushButton::clicked, this,
+            [this] { Q_EMIT packetsRequested(LoggedMessage(*m_message)); });
     m_edit = makeButton(this, QStringLiteral("editAsNewButton"), "flat");
     m_edit->setText(tr("Edit as new"));
     m_nodeTable = new QTableView(this);
@@ -143,7 +147,7 @@ MessageInspector::MessageInspector(MessageComposer& composer, QWidget* parent)
         {.spacing = 6});
     makeColumnLayout(this,
                      {makeRowLayout(nullptr, {{m_title, 1}, m_edit}),
-                      m_details,
+                      makeRowLayout(nullptr, {{m_details, 1}, m_packets}),
                       m_result,
                       {content, 40},
                       Stretch{}},
@@ -267,6 +271,7 @@ void MessageInspector::refresh() {
 }
 
 void MessageInspector::refreshButtons() {
+    m_packets->setVisible(m_message.has_value());
     m_send->setText(m_message && m_message->outgoing ? tr("Resend") : tr("Reply"));
     if (!m_message) {
         m_edit->hide();

@@ -32,6 +32,9 @@ public:
     /// received from a known node.
     void reply();
 
+Q_SIGNALS:
+    void packetsRequested(const LoggedMessage& message);
+
 private:
     QString replyError() const;
     QString describeOrigin() const;
@@ -43,6 +46,7 @@ private:
     QLabel* m_details;
     QLabel* m_result;
     QPushButton* m_edit;
+    QPushButton* m_packets;
     /// Replies to a received message or resends a sent one.
     QPushButton* m_send;
     PayloadView* m_payload;

@@ -19,6 +19,7 @@ class MessagesPage final : public TablePage {
 public:
     explicit MessagesPage(MessageLogModel& model, QWidget* parent = nullptr);
     MessageComposer& composer() { return *m_composer; }
+    MessageInspector& inspector() { return *m_inspector; }
     QTableView& table() { return *m_table; }
     ExportTable exportRows(RowScope which) const override;
     RowContext rowContext() const override;

@@ -1,7 +1,9 @@
 #include "gui/pages/packets/packet_inspector.h"
 
 #include <QPlainTextEdit>
+#include <QTextBlock>
 #include <QTreeWidget>
+#include <algorithm>
 
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
@@ -12,7 +14,7 @@
 namespace swimscope::gui {
 namespace {
 
-enum FieldRole { BytesRole = Qt::UserRole, NoteRole };
+enum FieldRole { BytesRole = Qt::UserRole, NoteRole, RangeStartRole, RangeEndRole };
 
 /// Characters in a line of a hex dump with 16 bytes, plus a margin for the scroll bar.
 constexpr int kWideDumpChars = 77;
@@ -20,6 +22,9 @@ constexpr int kWideDumpChars = 77;
 QString describeMissingBytes(const capture::Field& field) {
     if (field.isWithheld) {
         return PacketInspector::tr("The bytes are withheld, because they may contain gossip keys.");
+    }
+    if (field.bytes->empty() && field.size > 0) {
+        return PacketInspector::tr("The bytes were not captured.");
     }
     if (field.bytes->size() < field.size) {
         return PacketInspector::tr("Only the first %1 of %2 were captured.")
@@ -29,7 +34,9 @@ QString describeMissingBytes(const capture::Field& field) {
     return {};
 }
 
-void addFieldItem(QTreeWidgetItem& parent, const capture::Field& field) {
+/// A field whose position is unknown gets `parentRange`.
+void addFieldItem(QTreeWidgetItem& parent, const capture::Field& field,
+                  capture::ByteRange parentRange = {}) {
     auto* item = new QTreeWidgetItem(&parent);
     const QString name = translatePhrase(field.name);
     const QString text = field.value.empty() ? name
@@ -37,18 +44,56 @@ void addFieldItem(QTreeWidgetItem& parent, const capture::Field& field) {
                                                    .arg(name, translatePhrase(field.value));
     item->setText(0, text);
     item->setToolTip(0, TextFormat::toolTip(text));
+    capture::ByteRange range = field.range.value_or(parentRange);
     if (field.bytes) {
         item->setData(0, BytesRole, toByteArray(*field.bytes));
         item->setData(0, NoteRole, describeMissingBytes(field));
+        range = {0, field.bytes->size()};
+    } else {
+        item->setData(0, RangeStartRole, static_cast<int>(range.offset));
+        item->setData(0, RangeEndRole, static_cast<int>(range.offset + range.size));
     }
     if (field.isError) {
         item->setForeground(0, theme().error);
     }
     for (const capture::Field& child : field.children) {
-        addFieldItem(*item, child);
+        addFieldItem(*item, child, range);
     }
     // The entries of a push/pull stay collapsed, so that the tree shows the whole structure.
     item->setExpanded(field.bytes.has_value());
+}
+
+/// Highlights the bytes from `start` to before `end` in the hex and ASCII columns of the text from
+/// formatHexDump(), and scrolls to them.
+void highlightDumpBytes(QPlainTextEdit& dump, int bytesPerLine, int start, int end) {
+    constexpr int kCharsPerHexByte = 3;
+    const QLatin1String columnGap("  ");
+    QTextCharFormat format;
+    format.setBackground(theme().accent);
+    format.setForeground(theme().onAccent);
+    QList<QTextEdit::ExtraSelection> selections;
+    const auto highlight = [&](int position, int length) {
+        QTextCursor cursor(dump.document());
+        cursor.setPosition(position);
+        cursor.setPosition(position + length, QTextCursor::KeepAnchor);
+        selections.append({cursor, format});
+    };
+    for (int offset = start; offset < end;) {
+        const QTextBlock line = dump.document()->findBlockByNumber(offset / bytesPerLine);
+        const int column = offset % bytesPerLine;
+        const int count = std::min(end - offset, bytesPerLine - column);
+        const int hexStart =
+            line.position() + static_cast<int>(line.text().indexOf(columnGap) + columnGap.size());
+        const int asciiStart = hexStart + kCharsPerHexByte * bytesPerLine + 1;
+        highlight(hexStart + kCharsPerHexByte * column, kCharsPerHexByte * count - 1);
+        highlight(asciiStart + column, count);
+        offset += count;
+    }
+    dump.setExtraSelections(selections);
+    if (!selections.isEmpty()) {
+        dump.setTextCursor(QTextCursor(selections.last().cursor.block()));
+        dump.setTextCursor(QTextCursor(selections.first().cursor.block()));
+    }
 }
 
 }  // namespace
@@ -84,7 +129,9 @@ void PacketInspector::setPacket(const capture::Field* root) {
 }
 
 void PacketInspector::showBytes() {
-    const QTreeWidgetItem* item = m_tree->currentItem();
+    m_bytes->setExtraSelections({});
+    const QTreeWidgetItem* const selected = m_tree->currentItem();
+    const QTreeWidgetItem* item = selected;
     while (item != nullptr && !item->data(0, BytesRole).isValid()) {
         item = item->parent();
     }
@@ -100,7 +147,12 @@ void PacketInspector::showBytes() {
     m_bytes->setLineWrapMode(bytes.isEmpty() ? QPlainTextEdit::WidgetWidth
                                              : QPlainTextEdit::NoWrap);
     m_bytes->setPlaceholderText({});
-    m_bytes->setPlainText((formatHexDump(bytes, isWide ? 16 : 8) + u'\n' + note).trimmed());
+    const int bytesPerLine = isWide ? 16 : 8;
+    QStringList sections{formatHexDump(bytes, bytesPerLine), note};
+    sections.removeAll(QString());
+    m_bytes->setPlainText(sections.join(u'\n'));
+    highlightDumpBytes(*m_bytes, bytesPerLine, selected->data(0, RangeStartRole).toInt(),
+                       selected->data(0, RangeEndRole).toInt());
 }
 
 }  // namespace swimscope::gui

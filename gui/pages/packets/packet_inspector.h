@@ -10,7 +10,8 @@ class QTreeWidgetItem;
 
 namespace swimscope::gui {
 
-/// The tree of one packet, beside the bytes of the selected part.
+/// The tree of one packet, beside the bytes of the selected part. The bytes of a selected field are
+/// highlighted.
 class PacketInspector final : public QSplitter {
     Q_OBJECT
 

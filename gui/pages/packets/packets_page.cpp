@@ -1,6 +1,8 @@
 #include "gui/pages/packets/packets_page.h"
 
+#include <QCheckBox>
 #include <QLabel>
+#include <QPainter>
 #include <QPushButton>
 #include <QScrollBar>
 #include <QTableView>
@@ -9,6 +11,7 @@
 #include "gui/models/common/text_format.h"
 #include "gui/models/logs/packet_log_model.h"
 #include "gui/pages/packets/packet_inspector.h"
+#include "gui/widgets/style/packet_color.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/tables/cell_paint.h"
 #include "gui/widgets/tables/column_fitter.h"
@@ -20,9 +23,25 @@ namespace {
 
 using Capture = PacketLogModel::Capture;
 
+/// Paints the summary in the color of the packet's kind, and labels measurements. Rows with gossip
+/// or an error are also tinted, so that they stand out among the periodic traffic.
 class PacketDelegate final : public RowDelegate {
 public:
-    using RowDelegate::RowDelegate;
+    PacketDelegate(const PacketLogModel& model, QObject* parent)
+        : RowDelegate(parent), m_model(model) {}
+
+    void paint(QPainter* painter, const QStyleOptionViewItem& option,
+               const QModelIndex& index) const override {
+        constexpr float kTintOpacity = 0.1F;
+        RowDelegate::paint(painter, option, index);
+        const capture::PacketKind kind = m_model.packet(index.row()).summary.kind;
+        const bool isPeriodic = kind <= capture::PacketKind::PushPull;
+        if (!isPeriodic && !option.state.testFlag(QStyle::State_Selected)) {
+            QColor tint = packetColor(kind);
+            tint.setAlphaF(kTintOpacity);
+            painter->fillRect(option.rect, tint);
+        }
+    }
 
 protected:
     void paintContent(QPainter& painter, const QRect& content,
@@ -32,13 +51,40 @@ protected:
             paintRunsRightAligned(painter, content, {run});
             return;
         }
-        if (index.column() == PacketLogModel::Summary || index.column() == PacketLogModel::Peer) {
-            run.color =
-                index.data(PacketLogModel::RejectedRole).toBool() ? theme().error : theme().text;
+        const LoggedPacket& logged = m_model.packet(index.row());
+        QRect textRect = content;
+        if (index.column() == PacketLogModel::Peer) {
+            run.color = theme().text;
+        } else if (index.column() == PacketLogModel::Summary) {
+            run.color = packetColor(logged.summary.kind);
+            if (logged.packet.isMeasurement) {
+                const TextRun label{PacketLogModel::tr("measurement"), theme().text3,
+                                    fontForRole(FontRole::Small)};
+                paintRunsRightAligned(painter, content, {label});
+                textRect.adjust(0, 0, -textCellSize(label.text, label.font).width(), 0);
+            }
         }
-        paintRuns(painter, content, {run});
+        paintRuns(painter, textRect, {run});
     }
+
+private:
+    const PacketLogModel& m_model;
 };
+
+QString explainPacket(const capture::Packet& packet) {
+    if (packet.hasOnlySize()) {
+        return PacketsPage::tr("Large TCP messages are captured only after this page is opened.");
+    }
+    if (!packet.isMeasurement) {
+        return {};
+    }
+    if (packet.isTcp) {
+        return PacketsPage::tr("Measurement: Swimscope polls or checks the node.");
+    }
+    return PacketsPage::tr(
+        "Measurement: a probe by Swimscope, not a suspicion. A ping-req for swimscope-pulse-N "
+        "normally ends with a nack.");
+}
 
 }  // namespace
 
@@ -47,19 +93,23 @@ PacketsPage::PacketsPage(PacketLogModel& model, QWidget* parent)
     setObjectName(QStringLiteral("packetsView"));
     setAccessibleName(tr("Packets"));
     makeFilterBar();
+    makeScopeBar();
     auto* splitter = makeWidget<QSplitter>(this, QStringLiteral("packetsSplitter"));
     splitter->setOrientation(Qt::Vertical);
     splitter->addWidget(makeList());
     QFrame* details = makePanel(splitter, QStringLiteral("packetDetails"), "foot");
     m_counterpart = makeButton(details, QStringLiteral("packetCounterpart"), "link");
     m_inspector = new PacketInspector(details);
-    makeColumnLayout(details, {{m_counterpart, 0, Qt::AlignLeft}, {m_inspector, 1}},
-                     {.margins = {8, 4, 8, 6}, .spacing = 2});
+    m_explanation =
+        makeParagraph(details, QStringLiteral("packetExplanation"), FontRole::Small, "secondary");
+    QLayout* header = makeRowLayout(
+        nullptr, {{m_counterpart, 0, Qt::AlignLeft}, {m_explanation, 1}}, {.spacing = 12});
+    makeColumnLayout(details, {header, {m_inspector, 1}}, {.margins = {8, 4, 8, 6}, .spacing = 2});
     splitter->setChildrenCollapsible(false);
     splitter->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     // The sizes act as weights.
     splitter->setSizes({5000, 5000});
-    makeColumnLayout(this, {m_filter, {splitter, 1}});
+    makeColumnLayout(this, {m_filter, m_scopeBar, {splitter, 1}});
 
     connect(&model, &PacketLogModel::stateChanged, this, &PacketsPage::refresh);
     connect(m_counterpart, &QPushButton::clicked, this, &PacketsPage::showCounterpart);
@@ -78,6 +128,12 @@ void PacketsPage::makeFilterBar() {
     m_filter->setObjectName(QStringLiteral("packetFilterBar"));
     m_filter->setPlaceholder(tr("Filter, e.g. type:suspect dir:in"));
     m_filter->setFields(&PacketLogModel::filterFields);
+    m_measurements = makeWidget<QCheckBox>(m_filter, QStringLiteral("packetMeasurements"));
+    m_measurements->setText(tr("Measurements"));
+    m_measurements->setToolTip(
+        tr("Show the polls and probes with which Swimscope measures the cluster"));
+    m_filter->addTrailingWidget(m_measurements);
+    connect(m_measurements, &QCheckBox::clicked, &m_model, &PacketLogModel::setMeasurementsShown);
     m_pause = makeButton(m_filter, QStringLiteral("packetPause"));
     m_filter->addTrailingWidget(m_pause);
     connect(m_filter, &FilterBar::filterChanged, this,
@@ -88,12 +144,25 @@ void PacketsPage::makeFilterBar() {
     });
 }
 
+void PacketsPage::makeScopeBar() {
+    m_scopeBar = makePanel(this, QStringLiteral("packetScopeBar"), "bar");
+    m_scope =
+        makeParagraph(m_scopeBar, QStringLiteral("packetScope"), FontRole::Small, "secondary");
+    m_showAll = makeButton(m_scopeBar, QStringLiteral("packetShowAll"), "link");
+    m_showAll->setText(tr("Show all packets"));
+    makeRowLayout(m_scopeBar, {{m_scope, 1}, m_showAll}, {.margins = {12, 4, 12, 4}, .spacing = 8});
+    connect(m_showAll, &QPushButton::clicked, this, [this] {
+        m_model.clearMessage();
+        m_table->scrollTo(m_table->currentIndex());
+    });
+}
+
 QWidget* PacketsPage::makeList() {
     m_table = new QTableView(this);
     m_table->setAccessibleName(tr("Packets, oldest first"));
     setUpTable(*m_table, QStringLiteral("packetTable"));
     m_table->setModel(&m_model);
-    m_table->setItemDelegate(new PacketDelegate(m_table));
+    m_table->setItemDelegate(new PacketDelegate(m_model, m_table));
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
     new ColumnFitter(*m_table, [](int column) { return column == PacketLogModel::Summary; });
     m_empty = makePlaceholderLabel(*m_table, QStringLiteral("packetsEmpty"));
@@ -129,11 +198,15 @@ TablePage::RowContext PacketsPage::rowContext() const {
     return {members, cell.data(PacketLogModel::FilterRole).toString()};
 }
 
+void PacketsPage::showPacketsOf(const LoggedMessage& message) {
+    m_filter->setText({});
+    m_model.setMessage(message);
+    m_table->selectRow(0);
+    m_table->scrollToTop();
+}
+
 void PacketsPage::showEvent(QShowEvent* event) {
     TablePage::showEvent(event);
-    if (m_model.capture() == Capture::NotStarted) {
-        m_model.setCapture(Capture::Running);
-    }
     refresh();
 }
 
@@ -149,6 +222,7 @@ void PacketsPage::inspectSelection() {
         const capture::Field root = row < 0 ? capture::Field() : m_model.describe(row);
         m_inspector->setPacket(row < 0 ? nullptr : &root);
     }
+    setTextOrHide(*m_explanation, row < 0 ? QString() : explainPacket(m_model.packet(row).packet));
     const LoggedPacket* other = row < 0 ? nullptr : m_model.findCounterpart(row);
     m_counterpart->setVisible(other != nullptr);
     if (other != nullptr) {
@@ -169,15 +243,29 @@ void PacketsPage::showCounterpart() {
     const std::uint64_t number = other->packet.number;
     if (m_model.findRow(number) < 0) {
         m_filter->setText({});
+        m_model.clearMessage();
+    }
+    if (m_model.findRow(number) < 0) {
+        m_model.setMeasurementsShown(true);
     }
     m_table->selectRow(m_model.findRow(number));
 }
 
 QString PacketsPage::describeEmptyList() const {
-    if (m_model.totalCount() > 0) {
-        return tr("No packets match the filter.");
+    if (m_model.totalCount() > 0 && !m_filter->text().isEmpty()) {
+        return m_model.areMeasurementsShown()
+                   ? tr("No packets match the filter.")
+                   : tr("No packets match the filter. Measurements are hidden.");
     }
-    if (!m_model.hasSource()) {
+    if (m_model.messageTime() && m_model.source() != PacketLogModel::Source::None) {
+        return tr(
+            "No captured packet carries this message. The message may be older than the capture, "
+            "too large, or part of a push/pull.");
+    }
+    if (m_model.totalCount() > 0) {
+        return tr("All packets are measurements, which are hidden.");
+    }
+    if (!m_model.isLive()) {
         return tr(
             "Packets are captured only while Swimscope observes or joins a cluster. A recording "
             "and a service do not provide them.");
@@ -186,12 +274,35 @@ QString PacketsPage::describeEmptyList() const {
                                                 : tr("Waiting for packets.");
 }
 
+QString PacketsPage::describeScope() const {
+    QStringList lines;
+    if (const std::optional<base::WallTime> time = m_model.messageTime()) {
+        lines << tr("Only the packets of the message at %1 are listed.")
+                     .arg(TextFormat::timeOfDay(*time, /*withMilliseconds=*/true));
+    }
+    if (m_model.hasDiscardedPackets()) {
+        lines << tr("The oldest packets were discarded to limit the memory use.");
+    } else if (m_model.source() == PacketLogModel::Source::Remote) {
+        lines << tr("A remote session captures packets only after this page is opened.");
+    }
+    return lines.join(u' ');
+}
+
 void PacketsPage::refresh() {
     m_pause->setText(m_model.capture() == Capture::Paused ? tr("Resume") : tr("Pause"));
-    setDisabledReason(*m_pause, reasonIf(!m_model.hasSource(), tr("No capture is running")));
+    setDisabledReason(*m_pause, reasonIf(!m_model.isLive(), tr("No capture is running")));
     if (!isVisible()) {
         return;
     }
+    if (m_model.capture() == Capture::NotRequested) {
+        m_model.setCapture(Capture::Running);
+    }
+    const bool hasMessage = m_model.messageTime().has_value();
+    m_measurements->setChecked(m_model.areMeasurementsShown());
+    m_measurements->setVisible(!hasMessage);
+    m_showAll->setVisible(hasMessage);
+    m_scope->setText(describeScope());
+    m_scopeBar->setVisible(!m_scope->text().isEmpty());
     const int total = m_model.totalCount();
     QString count = m_model.rowCount() == total
                         ? tr("%n packet(s)", nullptr, total)

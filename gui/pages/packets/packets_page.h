@@ -4,6 +4,7 @@
 
 #include "gui/pages/table_page.h"
 
+class QCheckBox;
 class QLabel;
 class QPushButton;
 class QTableView;
@@ -12,10 +13,11 @@ namespace swimscope::gui {
 
 class PacketInspector;
 class PacketLogModel;
+struct LoggedMessage;
 
 /// The Packets page: Swimscope's own gossip traffic, with the tree and the bytes of the selected
-/// packet. Opening the page starts the capture. The list follows the newest packet until the user
-/// selects a row or scrolls up.
+/// packet. Opening the page requests the full capture. The list follows the newest packet until the
+/// user selects a row or scrolls up.
 class PacketsPage final : public TablePage {
     Q_OBJECT
 
@@ -25,22 +27,33 @@ public:
     QTableView& table() { return *m_table; }
     ExportTable exportRows(RowScope which) const override;
     RowContext rowContext() const override;
+    /// Lists only the packets that carry `message`, and selects the first. The page must be
+    /// visible.
+    void showPacketsOf(const LoggedMessage& message);
 
 protected:
     void showEvent(QShowEvent* event) override;
 
 private:
     void makeFilterBar();
+    void makeScopeBar();
     QWidget* makeList();
     int selectedRow() const;
     void inspectSelection();
     void showCounterpart();
     void refresh();
     QString describeEmptyList() const;
+    /// Returns why the list lacks packets of the session, or an empty string.
+    QString describeScope() const;
 
     PacketLogModel& m_model;
     FilterBar* m_filter;
+    QCheckBox* m_measurements;
     QPushButton* m_pause;
+    QFrame* m_scopeBar;
+    QLabel* m_scope;
+    QPushButton* m_showAll;
+    QLabel* m_explanation;
     QPushButton* m_counterpart;
     QTableView* m_table;
     QLabel* m_empty;

@@ -61,6 +61,39 @@ TEST(Dissector, ShowsEveryLayerOfAPacket) {
               "UDP(Label Encryption(Checksum(Compression(Compound(ping suspect user(Payload))))))");
 }
 
+/// Returns the bytes in the range of the first field with this name.
+std::string readFieldBytes(const Field& field, std::string_view name, base::BytesView bytes = {}) {
+    if (field.range && field.name.english() == name) {
+        return std::string(base::asText(bytes).substr(field.range->offset, field.range->size));
+    }
+    for (const Field& child : field.children) {
+        std::string found =
+            readFieldBytes(child, name, field.bytes ? base::BytesView(*field.bytes) : bytes);
+        if (!found.empty()) {
+            return found;
+        }
+    }
+    return {};
+}
+
+TEST(Dissector, LocatesTheBytesOfAField) {
+    const Field withJson =
+        describe(dissect(makePacket(base::asBytes(R"({"a":"\",}","b":[{"c":1},27]})"))));
+    EXPECT_EQ(readFieldBytes(withJson, "SeqNo"), "\xa5SeqNo\xcd\x03\x2c");
+    EXPECT_EQ(readFieldBytes(withJson, "c"), R"("c":1)");
+    EXPECT_EQ(readFieldBytes(withJson, "1"), "27");
+    const Field withMsgpack = describe(
+        dissect(makePacket(app_protocols::encode(app_protocols::SerfJoin{7, "web"}))), "serf");
+    EXPECT_EQ(readFieldBytes(withMsgpack, "LTime"), "\xa5LTime\x07");
+}
+
+TEST(Dissector, ClassifiesAPacketByItsMostSignificantMessage) {
+    EXPECT_EQ(classify(dissect(makePacket(base::asBytes("hello")))), PacketKind::Suspect);
+    EXPECT_EQ(classify(dissect(makePacket(base::asBytes("hello")), {})), PacketKind::Error);
+    EXPECT_EQ(classify(dissect(wire::encoded(wire::Dead{1, "a", "b"}), {})), PacketKind::Dead);
+    EXPECT_EQ(classify(dissect(wire::encoded(wire::Dead{1, "a", "a"}), {})), PacketKind::Leave);
+}
+
 TEST(Dissector, NamesTheLayerThatFailed) {
     const base::Bytes bytes = makePacket(base::asBytes("hello"));
     const auto describeFailure = [](const Packet& packet) {

@@ -32,5 +32,23 @@ TEST(PacketQueue, StaysBoundedWithoutAConsumer) {
     EXPECT_EQ(batch.packets.size() + batch.dropped, 1000u);
 }
 
+TEST(PacketQueue, KeepsTheNewestPacketsInTheBackground) {
+    constexpr std::size_t kCount = kMaxBackgroundPackets + 500;
+    for (const std::size_t size : {std::size_t{10}, kMaxPartBytes}) {
+        PacketQueue queue;
+        queue.setBackground(true);
+        const Packet packet{.parts = {{.bytes = base::Bytes(size)}}};
+        for (std::size_t i = 0; i < kCount; ++i) {
+            queue.add(packet);
+        }
+        EXPECT_TRUE(queue.admit(base::Instant()));
+        const PacketBatch batch = queue.take();
+        EXPECT_EQ(batch.packets.size(),
+                  std::min(kMaxBackgroundPackets, kMaxBackgroundBytes / packet.memoryUsage()));
+        EXPECT_EQ(batch.packets.back().number, kCount);
+        EXPECT_EQ(batch.dropped, 0u);
+    }
+}
+
 }  // namespace
 }  // namespace swimscope::capture

@@ -46,7 +46,7 @@ base::Status PollerHost::bind() {
     }
     m_poller =
         std::make_unique<poller::Poller>(options, *std::move(security), m_environment.drawSeed());
-    m_transport->attach(*m_poller,
+    m_transport->attach(*m_poller, Transport::Owner::Poller,
                         [this]() -> const wire::Security& { return m_poller->responseSecurity(); });
     return {};
 }

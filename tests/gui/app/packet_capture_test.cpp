@@ -1,0 +1,164 @@
+#include <QCheckBox>
+#include <QLabel>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QTableView>
+#include <QTreeWidget>
+
+#include "gui/pages/messages/messages_page.h"
+#include "gui/widgets/tables/filter_bar.h"
+#include "tests/gui/support/test_program.h"
+#include "tests/gui/support/window_fixture.h"
+
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+
+class PacketCaptureTest : public QObject {
+    Q_OBJECT
+
+    using Delivery = swimscope::events::Delivery;
+
+    std::unique_ptr<WindowFixture> m_fixture;
+
+    PacketLogModel& packets() const { return m_fixture->bridge->packets(); }
+    QString scopeText() const { return m_fixture->find<QLabel>("packetScope").text(); }
+    void connectTo(AccessMode mode, const swimscope::session::Source& source = {}) {
+        ConnectionSettings settings;
+        settings.seeds = {m_fixture->cluster.seed()};
+        settings.mode = mode;
+        settings.source = source;
+        QCOMPARE(m_fixture->bridge->start(settings), QString());
+        m_fixture->advance();
+    }
+    void joinSerf() {
+        m_fixture->cluster.reset({.isSerf = true});
+        connectTo(AccessMode::Join);
+    }
+    /// Opens the page, and returns the number of rows that match `filter`.
+    int countRows(const QString& filter = {}) const {
+        m_fixture->window->showView(SideBar::Packets);
+        m_fixture->find<FilterBar>("packetFilterBar").setText(filter);
+        return packets().rowCount();
+    }
+    void showPacketsOfMessage(int row) const {
+        m_fixture->window->showView(SideBar::Messages);
+        m_fixture->window->findChild<MessagesPage*>()->table().selectRow(row);
+        m_fixture->find<QPushButton>("showPacketsButton").click();
+        QVERIFY(m_fixture->find<QTableView>("packetTable").isVisible());
+    }
+
+private Q_SLOTS:
+    void init() { m_fixture = std::make_unique<WindowFixture>(); }
+    void cleanup() { m_fixture.reset(); }
+
+    void listsTheJoinEvenAfterTheSessionHasEnded() {
+        joinSerf();
+        m_fixture->bridge->stop();
+        m_fixture->advance(std::chrono::seconds(10));
+        QVERIFY(countRows("type:push/pull join") > 0);
+        QCOMPARE(scopeText(), QString());
+    }
+
+    void doesNotCountOldPacketsAsDropped() {
+        connectTo(AccessMode::Observe);
+        m_fixture->advance(std::chrono::minutes(15));
+        QCOMPARE(countRows(), 2000);
+        QCOMPARE(packets().droppedCount(), 0u);
+        QVERIFY(scopeText().contains("discarded"));
+    }
+
+    void capturesARemoteSessionOnlyOnRequest() {
+        connectTo(AccessMode::Observe, swimscope::session::ViaSource{"ssh bastion"});
+        QCOMPARE(countRows(), 0);
+        QVERIFY(scopeText().contains("remote session"));
+        m_fixture->advance();
+        QVERIFY(countRows() > 0);
+    }
+
+    void keepsOnlyTheSizeOfALargeMessageUntilThePageIsOpened() {
+        connectTo(AccessMode::Observe);
+        QByteArray payload;
+        for (int i = 0; i < 8000; ++i) {
+            payload += QByteArray::number(i);
+        }
+        m_fixture->bridge->send({{m_fixture->peer()}, payload});
+        m_fixture->advance();
+        QCOMPARE(countRows("bytes>8000 !type:user"), 1);
+        m_fixture->bridge->send({{m_fixture->peer()}, payload});
+        m_fixture->advance();
+        QCOMPARE(countRows("bytes>8000 type:user"), 1);
+        m_fixture->find<QCheckBox>("packetMeasurements").click();
+        QCOMPARE(countRows(), 2);
+        QCOMPARE(packets().packet(0).packet.size(), packets().packet(1).packet.size());
+    }
+
+    void hidesMeasurementsInJoinMode() {
+        joinSerf();
+        m_fixture->advance(std::chrono::seconds(30));
+        QVERIFY(countRows("type:ping") > 0);
+        QCOMPARE(countRows("type:nack | type:ping-req"), 0);
+        m_fixture->find<QCheckBox>("packetMeasurements").click();
+        QVERIFY(packets().rowCount() > 0);
+    }
+
+    void searchesStateMetadataAndAckPayloads() {
+        joinSerf();
+        m_fixture->bridge->submitLine("tag color=crimson");
+        m_fixture->advance();
+        QVERIFY(countRows("type:alive crimson") > 0);
+        QVERIFY(countRows("type:push/pull StatusLTimes") > 0);
+        QVERIFY(countRows("type:ack Adjustment") > 0);
+    }
+
+    void highlightsTheBytesOfAField() {
+        connectTo(AccessMode::Observe);
+        QVERIFY(countRows("type:push/pull dir:in") > 0);
+        m_fixture->find<QTableView>("packetTable").selectRow(0);
+        auto& tree = m_fixture->find<QTreeWidget>("packetTree");
+        tree.setCurrentItem(
+            tree.findItems("Incarnation", Qt::MatchStartsWith | Qt::MatchRecursive).last());
+        const auto selections = m_fixture->find<QPlainTextEdit>("packetBytes").extraSelections();
+        QString hex;
+        QString ascii;
+        for (qsizetype i = 0; i < selections.size(); i += 2) {
+            hex += selections[i].cursor.selectedText();
+            ascii += selections[i + 1].cursor.selectedText();
+        }
+        QCOMPARE(ascii, ".Incarnation.");
+        QVERIFY(QByteArray::fromHex(hex.toLatin1()).startsWith("\xabIncarnation"));
+    }
+
+    void linksADirectMessageToItsPacket() {
+        connectTo(AccessMode::Observe);
+        for (const Delivery delivery :
+             {Delivery::Reliable, Delivery::BestEffort, Delivery::BestEffort}) {
+            m_fixture->bridge->send({{m_fixture->peer()}, "hello", delivery});
+            m_fixture->advance();
+        }
+        for (int row = 0; row < 3; ++row) {
+            showPacketsOfMessage(row);
+            QCOMPARE(packets().rowCount(), 1);
+        }
+        m_fixture->find<QPushButton>("packetShowAll").click();
+        QCOMPARE(packets().rowCount(), packets().totalCount());
+    }
+
+    void separatesThePacketsOfEqualEvents() {
+        joinSerf();
+        for (int i = 0; i < 2; ++i) {
+            m_fixture->bridge->send(
+                {.payload = "v42", .delivery = Delivery::UserEvent, .name = "deploy"});
+            m_fixture->advance();
+        }
+        const int total = countRows("type:user dir:out deploy");
+        showPacketsOfMessage(0);
+        const int first = countRows("dir:out");
+        showPacketsOfMessage(m_fixture->bridge->messages().rowCount() - 1);
+        const int second = countRows("dir:out");
+        QVERIFY(first > 0 && second > 0);
+        QCOMPARE(first + second, total);
+    }
+};
+
+SWIMSCOPE_GUI_TEST(PacketCaptureTest)
+#include "packet_capture_test.moc"
