@@ -84,6 +84,12 @@ SendController::SendController(SessionBridge& bridge, const WindowWidgets& parts
         }
     });
     connect(&bridge, &SessionBridge::started, this, [this] { setSendingAllowed(false); });
+    connect(&connections, &ConnectionController::started, &composer,
+            [&composer](bool isSameCluster) {
+                if (!isSameCluster) {
+                    composer.clearDraft();
+                }
+            });
 }
 
 void SendController::refresh() {

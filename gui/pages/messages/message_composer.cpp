@@ -140,6 +140,12 @@ void MessageComposer::setMessage(const OutgoingMessage& message) {
     m_editor->setPayload(message.payload);
 }
 
+void MessageComposer::clearDraft() {
+    setMessage({});
+    m_recipients->clear();
+    selectOfferedDelivery(/*isReset=*/true);
+}
+
 void MessageComposer::setSendingAllowed(bool allowed, const QString& reason,
                                         const QString& unlockLabel) {
     const auto lock = allowed ? std::nullopt : std::optional(SendLock{reason, unlockLabel});

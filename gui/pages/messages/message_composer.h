@@ -34,6 +34,7 @@ public:
     void setTarget(const NodeName& node);
     /// Replaces the whole draft.
     void setMessage(const OutgoingMessage& message);
+    void clearDraft();
     /// Enables or disables sending. `reason` explains why sending is disabled: either it is locked
     /// in the status bar, or there is no session. `unlockLabel` is the text of the button
     /// that enables sending. An empty label hides the button.

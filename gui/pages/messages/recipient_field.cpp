@@ -97,6 +97,13 @@ void RecipientField::setRecipients(const NodeNames& names) {
     Q_EMIT changed();
 }
 
+void RecipientField::clear() {
+    m_entries.clear();
+    m_text->clear();
+    updateChips();
+    Q_EMIT changed();
+}
+
 RecipientField::Entry RecipientField::parseEntry(const QString& text) const {
     if (text == kAllNodesKeyword) {
         return {Entry::Kind::All, text};

@@ -35,6 +35,7 @@ public:
     void setMatcher(NodeMatcher matcher) { m_matcher = std::move(matcher); }
     /// Replaces the entries with these nodes, or with "all" if `names` is empty.
     void setRecipients(const NodeNames& names);
+    void clear();
     Recipients recipients() const;
     /// Disables the field and shows all nodes as the recipients, without discarding the entries.
     void setBroadcast(bool isBroadcast);

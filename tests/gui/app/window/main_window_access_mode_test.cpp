@@ -1,6 +1,7 @@
 #include <QApplication>
 #include <QLabel>
 #include <QLineEdit>
+#include <QPlainTextEdit>
 #include <QPushButton>
 #include <QToolButton>
 #include <functional>
@@ -112,6 +113,26 @@ private Q_SLOTS:
         m_fixture->advance();
         QCOMPARE(rows(m_peer->messages(), {MessageLogModel::Preview}), QStringList{"unlocked"});
         QVERIFY(m_peer->nodes().record("scope") == nullptr);
+    }
+
+    void keepsTheDraftOnlyInItsCluster() {
+        startPeer({});
+        const auto observe = [this](const QString& seed) {
+            m_fixture->bridge->stop();
+            QTRY_VERIFY(m_fixture->bridge->isIdle());
+            ConnectionSettings settings;
+            settings.mode = AccessMode::Observe;
+            settings.seeds = {seed.toStdString()};
+            QCOMPARE(m_fixture->window->startSession(settings), QString());
+            m_fixture->advance();
+        };
+        observe(m_peer->status().address());
+        auto& payload = m_fixture->find<QPlainTextEdit>("payloadText");
+        payload.setPlainText("flush");
+        observe(m_peer->status().address());
+        QCOMPARE(payload.toPlainText(), "flush");
+        observe(SimulatedCluster::spareAddress(9));
+        QCOMPARE(payload.toPlainText(), QString());
     }
 
     void disablesMeasurementForTcpOnlyCluster() {
