@@ -477,6 +477,33 @@ Description describe(const ConnectionState& event, const Context&) {
                         base::verbatim(connectionStateName(event.kind)), event.text);
 }
 
+Phrase summarizeSentMessage(const MessageSent& event) {
+    const Phrase size =
+        base::formatSize(event.payload.size() + event.omitted, base::SizeStyle::Exact);
+    switch (event.delivery) {
+        case Delivery::Reliable:
+            return phrase("Reliable message ({0})", size);
+        case Delivery::BestEffort:
+            return phrase("Best-effort message ({0})", size);
+        case Delivery::Broadcast:
+            return phrase("Broadcast ({0})", size);
+        case Delivery::UserEvent:
+            return phrase("User event {0} ({1})", event.name, size);
+        case Delivery::Query:
+            break;
+    }
+    return phrase("Query {0} ({1})", event.name, size);
+}
+
+Description describe(const MessageSent& event, const Context&) {
+    return EventDescription{.kind = phrase("send"),
+                            .category = Category::Messages,
+                            .node = event.nodes.size() == 1 ? event.nodes.front() : "",
+                            .source = phrase("user"),
+                            .summary = summarizeSentMessage(event),
+                            .payload = event.payload};
+}
+
 Description describe(const SessionNotice& event, const Context&) {
     if (event.severity == SessionNotice::Severity::Info) {
         return sessionEvent(phrase("notice"), Severity::Info, {}, event.text.phrase());

@@ -2566,6 +2566,30 @@
             <translation>{0} 已启动。</translation>
         </message>
         <message>
+            <source>Reliable message ({0})</source>
+            <translation>可靠消息（{0}）</translation>
+        </message>
+        <message>
+            <source>Best-effort message ({0})</source>
+            <translation>尽力而为消息（{0}）</translation>
+        </message>
+        <message>
+            <source>Broadcast ({0})</source>
+            <translation>广播（{0}）</translation>
+        </message>
+        <message>
+            <source>User event {0} ({1})</source>
+            <translation>用户事件 {0}（{1}）</translation>
+        </message>
+        <message>
+            <source>Query {0} ({1})</source>
+            <translation>查询 {0}（{1}）</translation>
+        </message>
+        <message>
+            <source>send</source>
+            <translation>发送</translation>
+        </message>
+        <message>
             <source>{0} added {1} to its member list.</source>
             <translation>{0} 已将 {1} 加入成员表。</translation>
         </message>

@@ -140,6 +140,8 @@ struct EventLineWriter {
     EventLines operator()(const diagnosis::Change&) const { return {}; }
     EventLines operator()(const diagnosis::FindingEvent&) const { return {}; }
     EventLines operator()(const events::EndpointDiagnosed&) const { return {}; }
+    // A MessageSent event only repeats a line of the standard input.
+    EventLines operator()(const events::MessageSent&) const { return {}; }
 };
 
 }  // namespace

@@ -46,6 +46,14 @@ private Q_SLOTS:
         QCOMPARE(inserted.count(), 1);
     }
 
+    void listsSentMessagesWithoutIntermediateResults() {
+        applyEvents(
+            EventBuilder().sent(1, "a", "flush").add(events::RecipientsUpdated{.group = 1}));
+        QCOMPARE(log(), QStringList{"send a"});
+        QCOMPARE(rows(*m_model, {EventLogModel::Detail}),
+                 QStringList{"Reliable message (5 bytes): flush"});
+    }
+
     void providesDelegateRoles() {
         EventBuilder events;
         applyEvents(events.after(250).died("a"));
