@@ -5404,36 +5404,8 @@
             <translation>未发送</translation>
         </message>
         <message>
-            <source>{0} of {1} sent</source>
-            <translation>已发送 {0} 条，共 {1} 条</translation>
-        </message>
-        <message>
-            <source>{0} of {1} sent; {2} failed</source>
-            <translation>已发送 {0} 条，共 {1} 条；失败：{2}</translation>
-        </message>
-        <message>
             <source>Sent before this session</source>
             <translation>在本次会话之前发送</translation>
-        </message>
-        <message>
-            <source>Response</source>
-            <translation>响应</translation>
-        </message>
-        <message>
-            <source>Ack, no response</source>
-            <translation>有应答，无响应</translation>
-        </message>
-        <message>
-            <source>No reply</source>
-            <translation>无应答</translation>
-        </message>
-        <message>
-            <source>Sent, unacknowledged</source>
-            <translation>已发送，不确认送达</translation>
-        </message>
-        <message>
-            <source>Waiting for responses</source>
-            <translation>正在等待响应</translation>
         </message>
         <message>
             <source>The service has no running cluster named &quot;{0}&quot;. Its clusters: {1}</source>
@@ -6580,10 +6552,6 @@
         <message>
             <source>Ack sent</source>
             <translation>已发送应答</translation>
-        </message>
-        <message>
-            <source>Broadcast</source>
-            <translation>已广播</translation>
         </message>
         <message>
             <source>Copy of the sent broadcast</source>
@@ -12063,7 +12031,7 @@ Samples: %4 (latest %5 ago)</source>
         </message>
     </context>
     <context>
-        <name>MessageInspector</name>
+        <name>RecipientTableModel</name>
         <message>
             <source>Show packets</source>
             <translation>显示数据包</translation>
@@ -12073,21 +12041,43 @@ Samples: %4 (latest %5 ago)</source>
             <translation>节点</translation>
         </message>
         <message>
-            <source>Time</source>
-            <translation>时间</translation>
+            <source>Status</source>
+            <translation>状态</translation>
         </message>
         <message>
-            <source>Result</source>
-            <translation>结果</translation>
+            <source>Time</source>
+            <translation>耗时</translation>
+        </message>
+        <message>
+            <source>Evidence</source>
+            <translation>证据</translation>
+        </message>
+        <message>
+            <source>%1: %2</source>
+            <translation>%1：%2</translation>
         </message>
         <message>
             <source>Response: %1</source>
             <translation>响应：%1</translation>
         </message>
+    </context>
+    <context>
+        <name>SenderTableModel</name>
         <message>
-            <source>Pending</source>
-            <translation>待完成</translation>
+            <source>Sender</source>
+            <translation>发送方</translation>
         </message>
+        <message>
+            <source>Copies</source>
+            <translation>副本数</translation>
+        </message>
+        <message>
+            <source>First copy</source>
+            <translation>首个副本</translation>
+        </message>
+    </context>
+    <context>
+        <name>MessageInspector</name>
         <message>
             <source>Message details</source>
             <translation>消息详情</translation>
@@ -12115,6 +12105,18 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>UDP from %1</source>
             <translation>UDP，来自 %1</translation>
+        </message>
+        <message>
+            <source>Nodes that sent copies</source>
+            <translation>发送了副本的节点</translation>
+        </message>
+        <message>
+            <source>The table lists %1 of %2 nodes.</source>
+            <translation>表中列出了 %2 个节点中的 %1 个。</translation>
+        </message>
+        <message>
+            <source>Resend to %1 unknown…</source>
+            <translation>重发给 %1 个未知节点…</translation>
         </message>
         <message>
             <source>%1 B</source>

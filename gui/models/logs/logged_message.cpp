@@ -13,40 +13,16 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kPreviewChars = 200;
-/// Estimated size of a SendResult with its strings.
-constexpr std::size_t kSendResultBytes = 512;
+/// Estimated size of a recipient, a response or a sender with its strings.
+constexpr std::size_t kNodeEntryBytes = 256;
 
 QString previewPayload(base::BytesView stored, qsizetype size) {
     return stored.empty() && size > 0 ? LoggedMessage::tr("(payload not recorded)")
                                       : TextFormat::preview(stored, kPreviewChars);
 }
 
-SendStatus toSendStatus(const swim::CommandResult& result) {
-    if (!result.ok) {
-        return result.coverage && result.coverage->sentTo > 0 ? SendStatus::Partial
-                                                              : SendStatus::Failed;
-    }
-    return result.final ? SendStatus::Done : SendStatus::Pending;
-}
-
-base::Phrase describeSendResult(const SendResult& result) {
-    if (result.status == SendStatus::Unknown) {
-        return base::phrase("Unknown (session ended)");
-    }
-    if (!result.text.empty()) {
-        return result.text;
-    }
-    if (result.status == SendStatus::Pending) {
-        return base::phrase("Sending");
-    }
-    if (result.status == SendStatus::Done) {
-        return base::phrase("Sent");
-    }
-    return base::phrase("Not sent");
-}
-
 base::Phrase describeReceipt(const LoggedMessage& message) {
-    base::Phrase text = message.result.text;
+    base::Phrase text = message.remark;
     const auto append = [&text](const base::Phrase& part) {
         text = text.empty() ? part : base::phrase("{0}, {1}", text, part);
     };
@@ -54,28 +30,11 @@ base::Phrase describeReceipt(const LoggedMessage& message) {
         append(base::phrase("Sample"));
     }
     if (message.copies > 1) {
-        const auto senders = static_cast<std::size_t>(message.relays.size()) + 1;
+        const auto senders = static_cast<std::size_t>(message.senders.size());
         append(base::plural(senders, "{0} copies from {1} node", "{0} copies from {1} nodes",
                             message.copies, senders));
     }
     return text;
-}
-
-base::Phrase summarizeGroup(const QMap<NodeName, SendResult>& results) {
-    std::size_t sent = 0;
-    std::vector<std::string> failed;
-    for (const SendResult& result : results) {
-        if (result.status == SendStatus::Done) {
-            ++sent;
-        }
-        if (result.status == SendStatus::Failed) {
-            failed.push_back(result.node->wireBytes());
-        }
-    }
-    const auto total = static_cast<std::size_t>(results.size());
-    return failed.empty()
-               ? base::phrase("{0} of {1} sent", sent, total)
-               : base::phrase("{0} of {1} sent; {2} failed", sent, total, base::formatList(failed));
 }
 
 }  // namespace
@@ -91,7 +50,6 @@ std::optional<LoggedMessage> LoggedMessage::fromEvent(const events::EventRecord&
     row.at = wallTime(record);
     row.instant = record.instant;
     row.outgoing = sent != nullptr;
-    row.result.status = sent ? SendStatus::Pending : SendStatus::Done;
     if (sent != nullptr) {
         row.content = {.delivery = sent->delivery,
                        .name = QString::fromStdString(sent->name),
@@ -99,9 +57,8 @@ std::optional<LoggedMessage> LoggedMessage::fromEvent(const events::EventRecord&
                        .envelope = sent->envelope,
                        .tags = *sent->tags};
         row.setPayload(sent->payload, sent->omitted);
-        for (const NodeName& node : toNodeNames(sent->nodes)) {
-            row.addRecipient(node);
-        }
+        row.content.nodes = toNodeNames(sent->nodes);
+        row.remark = base::phrase("Sending");
     } else if (const auto* message = std::get_if<app_protocols::AppMessage>(appEvent)) {
         if (message->bytes.empty() && message->omitted == 0 && !message->hasEnvelope) {
             // Empty messages have nothing to display. The event log counts them instead.
@@ -111,6 +68,7 @@ std::optional<LoggedMessage> LoggedMessage::fromEvent(const events::EventRecord&
         row.content.delivery = isTcp ? Delivery::Reliable : Delivery::BestEffort;
         row.content.envelope = message->hasEnvelope;
         row.isSample = message->isSample;
+        row.addCopy(*message, record.instant);
         if (!message->sender.empty()) {
             row.content.nodes << NodeName(message->sender);
         }
@@ -127,13 +85,13 @@ std::optional<LoggedMessage> LoggedMessage::fromEvent(const events::EventRecord&
         row.setPayload(user->payload, user->omitted);
         row.isSample = user->isSample;
         if (user->historical) {
-            row.result.text = base::phrase("Sent before this session");
+            row.remark = base::phrase("Sent before this session");
         } else if (!user->envelope) {
-            row.result.text = base::Phrase();
+            row.remark = base::Phrase();
         } else if (user->envelope->filters.empty()) {
-            row.result.text = base::phrase("{0} event", user->envelope->product);
+            row.remark = base::phrase("{0} event", user->envelope->product);
         } else {
-            row.result.text =
+            row.remark =
                 base::phrase("{0} event ({1})", user->envelope->product, user->envelope->filters);
         }
     } else if (const auto* query = std::get_if<app_protocols::QueryReceived>(appEvent);
@@ -145,14 +103,14 @@ std::optional<LoggedMessage> LoggedMessage::fromEvent(const events::EventRecord&
         }
         row.setPayload(query->payload, query->omitted);
         if (query->isAcked) {
-            row.result.text = base::phrase("Ack sent");
+            row.remark = base::phrase("Ack sent");
         }
     } else if (const auto* reply = std::get_if<app_protocols::QueryResponse>(appEvent);
                reply != nullptr && !reply->isAck) {
         row.content = {.nodes = {NodeName(reply->node)}, .delivery = Delivery::Query};
         row.isResponse = true;
         row.setPayload(reply->payload, reply->omitted);
-        row.result.text =
+        row.remark =
             base::phrase("Response after {0}",
                          base::formatDuration(reply->elapsed, base::DurationStyle::Milliseconds));
     } else {
@@ -170,67 +128,69 @@ void LoggedMessage::setPayload(base::BytesView bytes, std::size_t omitted) {
     content.isText = base::isPrintableUtf8(stored);
 }
 
-void LoggedMessage::addRecipient(const NodeName& node) {
-    content.nodes << node;
-    nodeResults.insert(node, {node});
-}
-
-void LoggedMessage::applyResult(const std::optional<NodeName>& node,
-                                const swim::CommandResult& commandResult, base::Instant now) {
-    const SendResult update{node, toSendStatus(commandResult), commandResult.text.phrase(),
-                            now - instant};
-    if (isDirectDelivery(content.delivery)) {
-        if (node) {
-            nodeResults.insert(*node, update);
-        }
+void LoggedMessage::applyResult(const swim::CommandResult& result) {
+    if (!result.final) {
+        m_hasStarted = true;
         return;
     }
-    result = update;
-    // A query that was refused or aborted leaves nodes without a result of their own.
-    nodeResults.removeIf([&](const auto& entry) {
-        return commandResult.final && entry.value().status == SendStatus::Pending;
-    });
-}
-
-void LoggedMessage::applyReply(const app_protocols::QueryResponse& reply) {
-    const NodeName node(reply.node);
-    const std::size_t originalSize = reply.payload.size() + reply.omitted;
-    const auto bytes = static_cast<qsizetype>(originalSize);
-    if (!reply.isAck) {
-        nodeResults.insert(node, {node, SendStatus::Done, base::phrase("Response"), reply.elapsed,
-                                  previewPayload(reply.payload, bytes)});
-    } else if (nodeResults.value(node).status == SendStatus::Pending) {
-        nodeResults.insert(
-            node, {node, SendStatus::Partial, base::phrase("Ack, no response"), reply.elapsed});
+    if (hasCommandFailed) {
+        // A send to several nodes has one command per node. Keep the first failure.
+        return;
+    }
+    // A query also reports an error if a node did not reply, which is not a failure to send.
+    const bool isSentQuery = content.delivery == events::Delivery::Query && m_hasStarted;
+    hasCommandFailed = !result.ok && !isSentQuery;
+    if (result.ok && isDirectDelivery(content.delivery)) {
+        // The result's text would name only one of the recipients.
+        remark = events::formatRecipientStatus(events::RecipientStatus::Sent);
+    } else {
+        remark = result.text.phrase();
     }
 }
 
-void LoggedMessage::applySummary(const app_protocols::QueryFinished& summary) {
-    for (const NodeName& node : toNodeNames(summary.noReply)) {
-        nodeResults.insert(node, {node, SendStatus::Failed, base::phrase("No reply")});
+void LoggedMessage::applyUpdate(const events::RecipientsUpdated& update) {
+    counts = update.counts;
+    for (const events::RecipientResult& result : update.nodes) {
+        recipients.insert(NodeName(result.node), result);
+    }
+}
+
+void LoggedMessage::addResponse(const app_protocols::QueryResponse& response) {
+    const std::size_t originalSize = response.payload.size() + response.omitted;
+    if (originalSize > 0) {
+        responses.insert(NodeName(response.node),
+                         previewPayload(response.payload, static_cast<qsizetype>(originalSize)));
+    }
+}
+
+void LoggedMessage::addCopy(const app_protocols::AppMessage& copy, base::Instant now) {
+    ++copies;
+    const auto sender = std::ranges::find(senders, copy.from, &CopySender::address);
+    if (sender != senders.end()) {
+        ++sender->copies;
+    } else if (senders.size() < kMaxSenders) {
+        senders.append({copy.from, NodeName::fromOptionalField(*copy.peer), now - instant});
     }
 }
 
 void LoggedMessage::abandon() {
-    const auto abandonResult = [](SendResult& pending) {
-        if (pending.status == SendStatus::Pending) {
-            pending.status = SendStatus::Unknown;
-            pending.text = describeSendResult(pending);
-        }
-    };
-    abandonResult(result);
-    std::ranges::for_each(nodeResults, abandonResult);
+    if (!hasCommandFailed) {
+        remark = base::phrase("Unknown (session ended)");
+    }
 }
 
-SendStatus LoggedMessage::status() const {
-    if (!isDirectDelivery(content.delivery)) {
-        return result.status;
+bool LoggedMessage::hasFailed() const {
+    return counts ? counts->failed > 0 : hasCommandFailed;
+}
+
+NodeNames LoggedMessage::unknownRecipients() const {
+    NodeNames names;
+    for (const events::RecipientResult& result : recipients) {
+        if (result.status() == events::RecipientStatus::Unknown) {
+            names << NodeName(result.node);
+        }
     }
-    SendStatus worst = SendStatus::Done;
-    for (const SendResult& nodeResult : nodeResults) {
-        worst = std::min(worst, nodeResult.status);
-    }
-    return worst;
+    return names;
 }
 
 QString LoggedMessage::nodeText() const {
@@ -281,38 +241,18 @@ QString LoggedMessage::payloadPreview() const {
     return title.isEmpty() || text.isEmpty() ? title + text : tr("%1: %2").arg(title, text);
 }
 
-base::Phrase LoggedMessage::summarizeResult() const {
-    const bool isGossip = content.delivery == events::Delivery::Broadcast ||
-                          content.delivery == events::Delivery::UserEvent;
-    if (outgoing && isGossip && status() == SendStatus::Done) {
-        return base::phrase("Broadcast");
-    }
-    if (!isDirectDelivery(content.delivery) || nodeResults.size() != 1 ||
-        status() != SendStatus::Done) {
-        return describeResult();
-    }
-    // memberlist acknowledges neither a packet nor a reliable message.
-    return base::phrase("Sent, unacknowledged");
-}
-
 base::Phrase LoggedMessage::describeResult() const {
     if (!outgoing) {
         return describeReceipt(*this);
     }
-    if (content.delivery == events::Delivery::Query && result.status == SendStatus::Pending) {
-        return base::phrase("Waiting for responses");
-    }
-    if (!isDirectDelivery(content.delivery) || nodeResults.isEmpty()) {
-        return describeSendResult(result);
-    }
-    return nodeResults.size() == 1 ? describeSendResult(nodeResults.first())
-                                   : summarizeGroup(nodeResults);
+    return counts ? events::formatRecipientCounts(*counts) : remark;
 }
 
 std::size_t LoggedMessage::memoryUsage() const {
+    const qsizetype nodeEntries = recipients.size() + responses.size() + senders.size();
     return sizeof(LoggedMessage) +
            static_cast<std::size_t>(content.payload.size() + 2 * content.name.size()) +
-           static_cast<std::size_t>(nodeResults.size() + relays.size()) * kSendResultBytes;
+           static_cast<std::size_t>(nodeEntries) * kNodeEntryBytes;
 }
 
 }  // namespace swimscope::gui

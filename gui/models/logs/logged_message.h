@@ -2,7 +2,6 @@
 
 #include <QCoreApplication>
 #include <QMap>
-#include <QSet>
 #include <optional>
 
 #include "engine/events/event_record.h"
@@ -11,29 +10,16 @@
 
 namespace swimscope::gui {
 
-/// Progress of a sent message, ordered from the worst result to the best.
-enum class SendStatus {
-    Failed,
-    /// A broadcast was dropped after some transmissions, or a node sent only an ack for a query.
-    Partial,
-    /// The session ended before the result.
-    Unknown,
-    Pending,
-    Done,
-};
+/// The source of one or more copies of a received message.
+struct CopySender {
+    base::Endpoint address;
+    /// Unset unless the address identifies one node.
+    std::optional<NodeName> node;
+    /// Time from the first copy of the message to the first copy from this address.
+    base::Duration delay{};
+    std::size_t copies = 1;
 
-/// The result of a sent message, either overall or for one node.
-struct SendResult {
-    /// Unset for the result of the message as a whole.
-    std::optional<NodeName> node{};
-    SendStatus status = SendStatus::Pending;
-    /// Empty until there is a result.
-    base::Phrase text{};
-    std::optional<base::Duration> elapsed{};
-    /// The start of the node's response to a query.
-    QString preview{};
-
-    bool operator==(const SendResult&) const = default;
+    bool operator==(const CopySender&) const = default;
 };
 
 /// One row of the message log. Node names and formatted text are escaped for display.
@@ -43,30 +29,27 @@ struct LoggedMessage {
 public:
     /// Longer payloads are truncated to this many bytes.
     static constexpr qsizetype kMaxPayload = 256 << 10;
+    /// Copies from further addresses are only counted.
+    static constexpr qsizetype kMaxSenders = 256;
 
     /// Returns the row that `record` starts, or nullopt if the record is not a message.
     static std::optional<LoggedMessage> fromEvent(const events::EventRecord& record);
 
-    /// Adds the recipient of a further command of the same group.
-    void addRecipient(const NodeName& node);
-    /// Applies a result of the command that sent the message to `node`. The name is unset unless
-    /// the message is direct.
-    void applyResult(const std::optional<NodeName>& node, const swim::CommandResult& commandResult,
-                     base::Instant now);
-    void applyReply(const app_protocols::QueryResponse& reply);
-    void applySummary(const app_protocols::QueryFinished& summary);
-    /// Marks the pending results as unknown.
+    void applyResult(const swim::CommandResult& result);
+    void applyUpdate(const events::RecipientsUpdated& update);
+    void addResponse(const app_protocols::QueryResponse& response);
+    void addCopy(const app_protocols::AppMessage& copy, base::Instant now);
+    /// Records that the session ended before the command's result.
     void abandon();
 
     bool isTruncated() const { return content.payload.size() < size; }
-    /// Returns the worst status of all recipients.
-    SendStatus status() const;
+    /// Returns true if the session refused the message or could not send it to a recipient.
+    bool hasFailed() const;
+    NodeNames unknownRecipients() const;
     QString nodeText() const;
     QString deliveryText() const;
     QString payloadPreview() const;
-    /// Returns a short result for the table, such as "2 of 3 sent; db-3 failed".
-    base::Phrase summarizeResult() const;
-    /// Returns the session's full result text, or the summary if there are several recipients.
+    /// Returns a text such as "4 confirmed, 1 unknown" or "3 copies from 2 nodes".
     base::Phrase describeResult() const;
     /// Returns an estimate in bytes.
     std::size_t memoryUsage() const;
@@ -79,9 +62,9 @@ public:
     /// See app_protocols::AppMessage::isSample.
     bool isSample = false;
     /// Number of times that the message was received.
-    std::size_t copies = 1;
-    /// Addresses other than `address` from which a copy came. Only a relay sends such a copy.
-    QSet<QString> relays;
+    std::size_t copies = 0;
+    /// In the order of their first copies.
+    QList<CopySender> senders;
     /// The fields needed to send the message again. For a received message, `nodes` contains the
     /// sender if its name is known.
     OutgoingMessage content;
@@ -93,13 +76,21 @@ public:
     QString kind;
     /// See app_protocols::AppMessage::productId.
     std::string productId;
-    /// The result of a gossiped message, or a remark on a received one.
-    SendResult result;
-    /// The results of a direct message or a query, by node.
-    QMap<NodeName, SendResult> nodeResults;
+    /// A remark on a received message, or the result of the command that sent the message.
+    base::Phrase remark;
+    /// True if `remark` is the reason of a failure.
+    bool hasCommandFailed = false;
+    /// Unset until the first events::RecipientsUpdated, which not every sent message has.
+    std::optional<events::RecipientCounts> counts;
+    QMap<NodeName, events::RecipientResult> recipients;
+    /// The start of each node's response to a query.
+    QMap<NodeName, QString> responses;
 
 private:
     void setPayload(base::BytesView bytes, std::size_t omitted);
+
+    /// True if the command has reported progress.
+    bool m_hasStarted = false;
 };
 
 }  // namespace swimscope::gui

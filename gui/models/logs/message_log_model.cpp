@@ -12,8 +12,6 @@ namespace swimscope::gui {
 
 namespace {
 
-constexpr qsizetype kMaxCountedRelays = 255;
-
 enum MessageField { AnyNodeField, FromField, ToField };
 
 const char* exportedDeliveryName(events::Delivery delivery) {
@@ -95,8 +93,8 @@ QVariant MessageLogModel::data(const QModelIndex& index, int role) const {
             return headerData(index.column(), Qt::Horizontal, role);
         case OutgoingRole:
             return logged.outgoing;
-        case StatusRole:
-            return static_cast<int>(logged.status());
+        case FailedRole:
+            return logged.hasFailed();
         default:
             return {};
     }
@@ -134,27 +132,22 @@ void MessageLogModel::handleEvent(const events::EventRecord& record) {
         return;
     }
     if (const auto* result = eventAs<swim::CommandResult>(record)) {
-        updateSent(result->id, [&](LoggedMessage& logged) {
-            logged.applyResult(m_pending.value(result->id).node, *result, record.instant);
-        });
-        if (result->final) {
-            m_pending.remove(result->id);
-        }
-    } else if (const auto* reply = std::get_if<app_protocols::QueryResponse>(appEvent)) {
-        updateSent(reply->id, [&](LoggedMessage& logged) { logged.applyReply(*reply); });
-    } else if (const auto* summary = std::get_if<app_protocols::QueryFinished>(appEvent)) {
-        updateSent(summary->id, [&](LoggedMessage& logged) { logged.applySummary(*summary); });
+        handleResult(*result);
+    } else if (const auto* update = eventAs<events::RecipientsUpdated>(record)) {
+        updateSent(update->group, [&](LoggedMessage& logged) { logged.applyUpdate(*update); });
+    } else if (const auto* response = std::get_if<app_protocols::QueryResponse>(appEvent)) {
+        updateSent(response->id, [&](LoggedMessage& logged) { logged.addResponse(*response); });
     } else if (eventAs<events::SessionEnded>(record) != nullptr) {
         markPendingAsUnknown();
     }
     if (auto received = LoggedMessage::fromEvent(record)) {
         const auto* message = std::get_if<app_protocols::AppMessage>(appEvent);
-        if (message && message->copyGroup != 0 && countCopy(*message)) {
+        if (message && message->copyGroup != 0 && countCopy(*message, record.instant)) {
             return;
         }
         if (received->content.delivery == events::Delivery::BestEffort &&
             !m_lastBroadcast.isEmpty() && received->content.payload == m_lastBroadcast) {
-            received->result.text = base::phrase("Copy of the sent broadcast");
+            received->remark = base::phrase("Copy of the sent broadcast");
         }
         m_added.push_back(*std::move(received));
     }
@@ -162,43 +155,45 @@ void MessageLogModel::handleEvent(const events::EventRecord& record) {
 
 void MessageLogModel::handleSent(const events::EventRecord& record,
                                  const events::MessageSent& sent) {
-    const bool isDirect = isDirectDelivery(sent.delivery) && !sent.nodes.empty();
-    std::optional<NodeName> node;
-    if (isDirect) {
-        node = NodeName(sent.nodes.front());
-    }
-    if (isDirect && sent.group != sent.id && sent.group == m_lastGroup.first) {
-        m_pending.insert(sent.id, {m_lastGroup.second, node});
-        updateSent(sent.id, [&](LoggedMessage& logged) { logged.addRecipient(*node); });
+    m_pending.insert(sent.id, sent.group);
+    if (sent.group != sent.id && m_sentLines.contains(sent.group)) {
+        updateSent(sent.group,
+                   [&](LoggedMessage& logged) { logged.content.nodes << toNodeNames(sent.nodes); });
         return;
     }
-    m_lastGroup = {sent.group, m_log.nextLineNumber(m_added.size())};
-    m_pending.insert(sent.id, {m_lastGroup.second, node});
+    if (std::ssize(m_sentLines) >= kMaxRows) {
+        m_sentLines.erase(m_sentLines.begin());
+    }
+    m_sentLines[sent.group] = m_log.nextLineNumber(m_added.size());
     m_added.push_back(*LoggedMessage::fromEvent(record));
     if (sent.delivery == events::Delivery::Broadcast) {
         m_lastBroadcast = m_added.back().content.payload;
     }
 }
 
-void MessageLogModel::updateSent(swim::CommandId id,
-                                 const std::function<void(LoggedMessage&)>& update) {
-    const auto pending = m_pending.constFind(id);
-    if (pending != m_pending.constEnd()) {
-        updateLine(pending->lineNumber, update);
+void MessageLogModel::handleResult(const swim::CommandResult& result) {
+    if (!m_pending.contains(result.id)) {
+        return;
+    }
+    updateSent(m_pending.value(result.id),
+               [&](LoggedMessage& logged) { logged.applyResult(result); });
+    if (result.final) {
+        m_pending.remove(result.id);
     }
 }
 
-bool MessageLogModel::countCopy(const app_protocols::AppMessage& message) {
+void MessageLogModel::updateSent(swim::CommandId group,
+                                 const std::function<void(LoggedMessage&)>& update) {
+    if (const auto line = m_sentLines.find(group); line != m_sentLines.end()) {
+        updateLine(line->second, update);
+    }
+}
+
+bool MessageLogModel::countCopy(const app_protocols::AppMessage& message, base::Instant now) {
     const auto [line, isNew] =
         m_copyLines.try_emplace(message.copyGroup, m_log.nextLineNumber(m_added.size()));
     if (!isNew) {
-        updateLine(line->second,
-                   [from = QString::fromStdString(message.from.toString())](LoggedMessage& logged) {
-                       ++logged.copies;
-                       if (from != logged.address && logged.relays.size() < kMaxCountedRelays) {
-                           logged.relays.insert(from);
-                       }
-                   });
+        updateLine(line->second, [&](LoggedMessage& logged) { logged.addCopy(message, now); });
     } else if (std::ssize(m_copyLines) > kMaxRows) {
         m_copyLines.erase(m_copyLines.begin());
     }
@@ -233,8 +228,8 @@ void MessageLogModel::flush() {
 }
 
 void MessageLogModel::markPendingAsUnknown() {
-    for (const swim::CommandId id : m_pending.keys()) {
-        updateSent(id, &LoggedMessage::abandon);
+    for (const swim::CommandId group : std::as_const(m_pending)) {
+        updateSent(group, &LoggedMessage::abandon);
     }
     m_pending.clear();
     flush();
@@ -244,7 +239,7 @@ void MessageLogModel::clear() {
     beginResetModel();
     m_log.clear();
     m_pending.clear();
-    m_lastGroup = {};
+    m_sentLines.clear();
     m_lastBroadcast.clear();
     m_copyLines.clear();
     endResetModel();
@@ -304,7 +299,7 @@ QString MessageLogModel::displayText(const LoggedMessage& logged, int column) co
         case Preview:
             return logged.payloadPreview();
         case Result: {
-            const base::Phrase text = logged.summarizeResult();
+            const base::Phrase text = logged.describeResult();
             return text.empty() ? TextFormat::placeholder() : translatePhrase(text);
         }
     }

@@ -18,8 +18,8 @@
 namespace swimscope::gui {
 
 /// Table of sent and received messages, oldest first, derived only from session events. A send to
-/// several nodes is one row, and so are the copies of a broadcast. The Result column shows the last
-/// known status of a sent message and does not assume that the message was delivered.
+/// several nodes is one row, and so are the copies of a broadcast. The Result column shows the
+/// session's counts of the recipients of a sent message.
 class MessageLogModel final : public KeyedModel<QAbstractTableModel> {
     Q_OBJECT
 
@@ -27,8 +27,8 @@ public:
     enum Column { Time, Direction, Peer, Delivery, Bytes, Preview, Result, ColumnCount };
     enum Role {
         OutgoingRole = Qt::UserRole + 1,
-        /// int: the SendStatus.
-        StatusRole,
+        /// bool: see LoggedMessage::hasFailed().
+        FailedRole,
     };
     enum class Scope { All, Sent, Received };
     static constexpr int kMaxRows = 20000;
@@ -61,21 +61,15 @@ Q_SIGNALS:
     void unreadChanged();
 
 private:
-    /// A command that sent a message and has no final result yet.
-    struct PendingSend {
-        std::uint64_t lineNumber = 0;
-        /// Unset unless the message is direct.
-        std::optional<NodeName> node;
-    };
-
     void handleEvent(const events::EventRecord& record);
     void handleSent(const events::EventRecord& record, const events::MessageSent& sent);
-    /// Calls `update` for the message that the command `id` sent, if the command is pending.
-    void updateSent(swim::CommandId id, const std::function<void(LoggedMessage&)>& update);
+    void handleResult(const swim::CommandResult& result);
+    /// Calls `update` for the message with this events::MessageSent::group, if the log has it.
+    void updateSent(swim::CommandId group, const std::function<void(LoggedMessage&)>& update);
     void updateLine(std::uint64_t number, const std::function<void(LoggedMessage&)>& update);
     /// Counts a message if it is a copy of an earlier one and returns true. Otherwise, the message
     /// must become the next row.
-    bool countCopy(const app_protocols::AppMessage& message);
+    bool countCopy(const app_protocols::AppMessage& message, base::Instant now);
     /// Adds the new rows and announces the changed ones.
     void flush();
     QString displayText(const LoggedMessage& logged, int column) const;
@@ -85,9 +79,10 @@ private:
     /// The new messages and the numbers of the changed ones since the last flush().
     std::vector<LoggedMessage> m_added;
     std::set<std::uint64_t> m_changed;
-    QHash<swim::CommandId, PendingSend> m_pending;
-    /// Group and line number of the latest sent message. The commands of a group are consecutive.
-    std::pair<swim::CommandId, std::uint64_t> m_lastGroup;
+    /// The group of each command that sent a message and has no final result yet.
+    QHash<swim::CommandId, swim::CommandId> m_pending;
+    /// Line numbers by events::MessageSent::group, for at most kMaxRows groups.
+    std::map<swim::CommandId, std::uint64_t> m_sentLines;
     /// Payload of the latest sent broadcast. Peers that relay it also send it to the local node.
     QByteArray m_lastBroadcast;
     /// Line numbers by app_protocols::AppMessage::copyGroup, for the latest kMaxRows groups.

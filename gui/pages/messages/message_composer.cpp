@@ -252,6 +252,10 @@ bool MessageComposer::isOffered(int button) const {
            std::any_of(m_applications.begin(), m_applications.end(), acceptsDirectMessages);
 }
 
+bool MessageComposer::offersDirectMessages() const {
+    return isOffered(kReliableButton);
+}
+
 bool MessageComposer::canUseEnvelope() const {
     return std::ranges::any_of(m_applications, &diagnosis::Recipient::isSwimscope);
 }

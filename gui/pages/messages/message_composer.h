@@ -46,6 +46,7 @@ public:
     void setMember(bool isMember);
     /// Adapts the layout to the page size so that the message log keeps enough space.
     void adaptToPage(const QSize& page);
+    bool offersDirectMessages() const;
     /// Returns why the draft cannot be sent, or an empty string if it can.
     QString validationError() const;
     /// Like validationError(), for a message other than the draft.

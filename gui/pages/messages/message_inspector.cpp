@@ -8,8 +8,9 @@
 #include <algorithm>
 
 #include "gui/models/common/engine_text.h"
-#include "gui/models/common/keyed_model.h"
 #include "gui/models/common/text_format.h"
+#include "gui/models/logs/recipient_table_model.h"
+#include "gui/models/logs/sender_table_model.h"
 #include "gui/pages/messages/message_composer.h"
 #include "gui/pages/payload_view.h"
 #include "gui/widgets/style/theme.h"
@@ -21,100 +22,55 @@
 namespace swimscope::gui {
 namespace {
 
-/// Range of the number of results that are visible without scrolling the table.
-constexpr int kMinResultRows = 3;
-constexpr int kMaxResultRows = 20;
+/// Range of the number of nodes that are visible without scrolling their table.
+constexpr int kMinVisibleNodes = 3;
+constexpr int kMaxVisibleNodes = 20;
 
-/// The results of one message per node, worst first.
-class SendResultModel final : public KeyedModel<QAbstractTableModel> {
-public:
-    enum Column { Node, Elapsed, Result, ColumnCount };
-    using KeyedModel::KeyedModel;
-
-    void setResults(QList<SendResult> results) {
-        std::ranges::stable_sort(results, {}, &SendResult::status);
-        if (results != m_results) {
-            changeRows([&] { m_results = std::move(results); },
-                       [this](int row) { return m_results[row].node; },
-                       [this](const std::optional<NodeName>& node) {
-                           return findRowOf(m_results, node, &SendResult::node);
-                       });
-        }
-    }
-    /// Returns the result text of `row` if that row failed, or else of the first failed row.
-    /// Returns an empty string if no row failed.
-    QString describeFailure(int row) const {
-        for (const int candidate : {row, 0}) {
-            if (const SendResult result = m_results.value(candidate);
-                result.status == SendStatus::Failed) {
-                return displayText(result, Result);
-            }
-        }
-        return {};
-    }
-    int rowCount(const QModelIndex& parent) const override {
-        return parent.isValid() ? 0 : static_cast<int>(m_results.size());
-    }
-    int columnCount(const QModelIndex&) const override { return ColumnCount; }
-    QVariant headerData(int section, Qt::Orientation, int role) const override {
-        const QStringList titles{MessageInspector::tr("Node"), MessageInspector::tr("Time"),
-                                 MessageInspector::tr("Result")};
-        return role == Qt::DisplayRole ? titles.value(section) : QVariant();
-    }
-    QVariant data(const QModelIndex& index, int role) const override {
-        const SendResult& result = m_results.at(index.row());
-        if (role == Qt::UserRole) {
-            return static_cast<int>(index.column() == Result ? result.status : SendStatus::Done);
-        }
-        if (role != Qt::DisplayRole && role != Qt::ToolTipRole) {
-            return {};
-        }
-        const QString text = displayText(result, index.column());
-        return role == Qt::DisplayRole ? text : TextFormat::toolTip(text);
-    }
-
-private:
-    static QString displayText(const SendResult& result, int column) {
-        if (column == Node) {
-            return escapeOrEmpty(result.node);
-        }
-        if (column == Elapsed) {
-            return TextFormat::rtt(result.elapsed);
-        }
-        if (!result.preview.isEmpty()) {
-            return MessageInspector::tr("Response: %1").arg(result.preview);
-        }
-        if (result.text.empty()) {
-            return MessageInspector::tr("Pending");
-        }
-        return translatePhrase(result.text);
-    }
-
-    QList<SendResult> m_results;
-};
-
-class SendResultDelegate final : public RowDelegate {
+class RecipientDelegate final : public RowDelegate {
 public:
     using RowDelegate::RowDelegate;
 
 protected:
     void paintContent(QPainter& painter, const QRect& content,
                       const QModelIndex& index) const override {
-        const auto status = static_cast<SendStatus>(index.data(Qt::UserRole).toInt());
-        paintRuns(painter, content, {makeResultRun(index.data().toString(), status)});
+        const bool hasFailed = index.data(RecipientTableModel::FailedRole).toBool();
+        paintRuns(painter, content, {makeResultRun(index.data().toString(), hasFailed)});
     }
 };
 
+QTableView* makeInspectorTable(QWidget* parent, const QString& name, QAbstractItemModel* model) {
+    auto* table = new QTableView(parent);
+    setUpTable(*table, name);
+    table->setModel(model);
+    table->setItemDelegate(new RecipientDelegate(table));
+    table->setSelectionMode(QAbstractItemView::SingleSelection);
+    table->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
+    return table;
+}
+
+void fitHeightToRows(QTableView& table) {
+    const auto heightFor = [&table](int maxRows) {
+        const int rows = std::min(table.model()->rowCount(), maxRows);
+        return table.horizontalHeader()->minimumHeight() +
+               rows * table.verticalHeader()->defaultSectionSize() + 2 * table.frameWidth();
+    };
+    table.setMinimumHeight(heightFor(kMinVisibleNodes));
+    table.setMaximumHeight(heightFor(kMaxVisibleNodes));
+}
+
+/// Returns true if the senders of the copies add anything to the sender in the title.
+bool isRepeatedOrRelayed(const LoggedMessage& message) {
+    if (message.copies != 1) {
+        return message.copies > 1;
+    }
+    const std::optional<NodeName>& peer = message.senders.first().node;
+    return peer && peer != firstNode(message.content.nodes);
+}
+
 }  // namespace
 
-TextRun makeResultRun(const QString& text, SendStatus status) {
-    QColor color = theme().text2;
-    if (status == SendStatus::Failed) {
-        color = theme().error;
-    } else if (status == SendStatus::Partial) {
-        color = theme().warning;
-    }
-    return {text, color, fontForRole(FontRole::Body)};
+TextRun makeResultRun(const QString& text, bool hasFailed) {
+    return {text, hasFailed ? theme().error : theme().text2, fontForRole(FontRole::Body)};
 }
 
 MessageInspector::MessageInspector(MessageComposer& composer, QWidget* parent)
@@ -131,29 +87,26 @@ MessageInspector::MessageInspector(MessageComposer& composer, QWidget* parent)
             [this] { Q_EMIT packetsRequested(LoggedMessage(*m_message)); });
     m_edit = makeButton(this, QStringLiteral("editAsNewButton"), "flat");
     m_edit->setText(tr("Edit as new"));
-    m_nodeTable = new QTableView(this);
-    m_nodeTable->setAccessibleName(tr("Result per node"));
-    setUpTable(*m_nodeTable, QStringLiteral("sendResultTable"));
-    m_nodeTable->setModel(new SendResultModel(m_nodeTable));
-    m_nodeTable->setItemDelegate(new SendResultDelegate(m_nodeTable));
-    m_nodeTable->setSelectionMode(QAbstractItemView::SingleSelection);
-    new ColumnFitter(*m_nodeTable, [](int column) { return column != SendResultModel::Elapsed; });
+    m_resendToUnknown = makeButton(this, QStringLiteral("resendToUnknownButton"));
+    makeNodeTables();
     m_send = makeButton(this, QStringLiteral("replyButton"));
     m_payload = new PayloadView(this, m_send);
-    m_nodeTable->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     // Next to wrapped labels, only a nested layout reserves the minimum heights of these widgets.
-    QLayout* content = makeColumnLayout(
-        nullptr, {{m_nodeTable, 30}, m_payload->toolBar(), {m_payload->editor(), 10}},
-        {.spacing = 6});
+    QLayout* content = makeColumnLayout(nullptr,
+                                        {{m_recipientTable, 30},
+                                         {m_senderTable, 30},
+                                         m_evidence,
+                                         m_payload->toolBar(),
+                                         {m_payload->editor(), 10}},
+                                        {.spacing = 6});
     makeColumnLayout(this,
                      {makeRowLayout(nullptr, {{m_title, 1}, m_edit}),
                       makeRowLayout(nullptr, {{m_details, 1}, m_packets}),
-                      m_result,
+                      makeRowLayout(nullptr, {{m_result, 1}, m_resendToUnknown}, {.spacing = 8}),
                       {content, 40},
                       Stretch{}},
                      {.margins = {16, 10, 16, 6}, .spacing = 6});
-    connect(m_nodeTable->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
-            &MessageInspector::refresh);
+    connect(m_resendToUnknown, &QPushButton::clicked, this, &MessageInspector::editForUnknownNodes);
     connect(&Zoom::instance(), &Zoom::changed, this, &MessageInspector::refresh);
     connect(m_edit, &QPushButton::clicked, this, [this] {
         m_composer.setMessage(m_message->content);
@@ -173,6 +126,23 @@ MessageInspector::MessageInspector(MessageComposer& composer, QWidget* parent)
     refresh();
 }
 
+void MessageInspector::makeNodeTables() {
+    m_recipients = new RecipientTableModel(this);
+    m_recipientTable = makeInspectorTable(this, QStringLiteral("recipientTable"), m_recipients);
+    m_recipientTable->setAccessibleName(tr("Result per node"));
+    new ColumnFitter(*m_recipientTable,
+                     [](int column) { return column == RecipientTableModel::Evidence; });
+    m_evidence =
+        makeParagraph(this, QStringLiteral("inspectorEvidence"), FontRole::Small, "secondary");
+    connect(m_recipientTable->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
+            &MessageInspector::refreshEvidence);
+
+    m_senders = new SenderTableModel(this);
+    m_senderTable = makeInspectorTable(this, QStringLiteral("senderTable"), m_senders);
+    m_senderTable->setAccessibleName(tr("Nodes that sent copies"));
+    new ColumnFitter(*m_senderTable, [](int column) { return column == SenderTableModel::Node; });
+}
+
 void MessageInspector::setMessage(const LoggedMessage* message, const QString& time) {
     m_message = message ? std::optional(*message) : std::nullopt;
     m_time = time;
@@ -182,6 +152,23 @@ void MessageInspector::setMessage(const LoggedMessage* message, const QString& t
                               : tr("The payload is empty."),
                           {}, message ? message->productId : "");
     refresh();
+}
+
+NodeNames MessageInspector::resendTargets() const {
+    const bool isBroadcast =
+        m_message && m_message->content.delivery == events::Delivery::Broadcast;
+    if (!isBroadcast || !m_composer.offersDirectMessages()) {
+        return {};
+    }
+    return m_message->unknownRecipients().mid(0, MessageDraft::kMaxRecipients);
+}
+
+void MessageInspector::editForUnknownNodes() {
+    OutgoingMessage message = m_message->content;
+    message.delivery = events::Delivery::Reliable;
+    message.nodes = resendTargets();
+    m_composer.setMessage(message);
+    m_composer.setFocus();
 }
 
 QString MessageInspector::replyError() const {
@@ -221,13 +208,28 @@ QString MessageInspector::describeOrigin() const {
     return parts.join(QStringLiteral(" · "));
 }
 
+QString MessageInspector::describeResult() const {
+    const LoggedMessage& message = *m_message;
+    QStringList lines{translatePhrase(message.describeResult())};
+    if (message.hasCommandFailed && !message.hasFailed()) {
+        // The failure concerns no particular node, so the table does not show it.
+        lines << translatePhrase(message.remark);
+    }
+    const auto total = static_cast<qsizetype>(message.counts ? message.counts->total() : 0);
+    if (message.recipients.size() < total) {
+        lines << tr("The table lists %1 of %2 nodes.")
+                     .arg(TextFormat::number(message.recipients.size()), TextFormat::number(total));
+    }
+    return lines.join(u'\n');
+}
+
 void MessageInspector::refresh() {
     m_title->setVisible(m_message.has_value());
     m_payload->toolBar()->setVisible(m_message.has_value());
     const bool isQuery = m_message && m_message->content.delivery == events::Delivery::Query;
-    const bool hasNodeResults = m_message && m_message->nodeResults.size() > (isQuery ? 0 : 1);
-    m_nodeTable->setVisible(hasNodeResults);
-    m_payload->editor()->setVisible(m_message && (m_message->size > 0 || !hasNodeResults));
+    refreshNodeTables();
+    m_payload->editor()->setVisible(m_message &&
+                                    (m_message->size > 0 || m_message->recipients.isEmpty()));
     refreshButtons();
     if (!m_message) {
         m_result->hide();
@@ -245,33 +247,34 @@ void MessageInspector::refresh() {
         m_title->setText(tr("Received by gossip"));
     }
     m_details->setText(describeOrigin());
-    const SendStatus status = m_message->status();
-    const char* tone = "secondary";
-    if (status == SendStatus::Failed) {
-        tone = "error";
-    } else if (status == SendStatus::Partial) {
-        tone = "warning";
-    }
-    setStyleProperty(*m_result, "tone", QLatin1String(tone));
-    auto& results = *static_cast<SendResultModel*>(m_nodeTable->model());
-    results.setResults(m_message->nodeResults.values());
-    QStringList lines{translatePhrase(m_message->describeResult())};
-    if (hasNodeResults && !isQuery) {
-        // The Result column is too narrow for the reason of a failure.
-        lines << results.describeFailure(m_nodeTable->currentIndex().row());
-    }
-    setTextOrHide(*m_result, lines.join(u'\n').trimmed());
-    const auto tableHeight = [this](int rows) {
-        return m_nodeTable->horizontalHeader()->minimumHeight() +
-               rows * m_nodeTable->verticalHeader()->defaultSectionSize() +
-               2 * m_nodeTable->frameWidth();
-    };
-    m_nodeTable->setMinimumHeight(tableHeight(std::min(results.rowCount({}), kMinResultRows)));
-    m_nodeTable->setMaximumHeight(tableHeight(std::min(results.rowCount({}), kMaxResultRows)));
+    setStyleProperty(*m_result, "tone",
+                     QLatin1String(m_message->hasFailed() ? "error" : "secondary"));
+    setTextOrHide(*m_result, describeResult());
+}
+
+void MessageInspector::refreshNodeTables() {
+    const LoggedMessage message = m_message.value_or(LoggedMessage());
+    m_recipients->setMessage(message);
+    m_recipientTable->setVisible(!message.recipients.isEmpty());
+    fitHeightToRows(*m_recipientTable);
+    refreshEvidence();
+    m_senders->setSenders(message.senders);
+    m_senderTable->setVisible(isRepeatedOrRelayed(message));
+    fitHeightToRows(*m_senderTable);
+}
+
+void MessageInspector::refreshEvidence() {
+    // Without a selection, explain the first row, which has the worst result.
+    const int row = std::max(m_recipientTable->currentIndex().row(), 0);
+    setTextOrHide(*m_evidence,
+                  row < m_recipients->rowCount() ? m_recipients->describeRow(row) : QString());
 }
 
 void MessageInspector::refreshButtons() {
     m_packets->setVisible(m_message.has_value());
+    const qsizetype unknown = resendTargets().size();
+    m_resendToUnknown->setText(tr("Resend to %1 unknown…").arg(unknown));
+    m_resendToUnknown->setVisible(unknown > 0);
     m_send->setText(m_message && m_message->outgoing ? tr("Resend") : tr("Reply"));
     if (!m_message) {
         m_edit->hide();
@@ -283,6 +286,7 @@ void MessageInspector::refreshButtons() {
     // The composer has no field for the tag filter of a console query.
     m_edit->setVisible(content.tags.empty());
     setDisabledReason(*m_edit, incomplete);
+    setDisabledReason(*m_resendToUnknown, incomplete);
     if (!m_message->outgoing) {
         setDisabledReason(*m_send, replyError());
     } else if (!incomplete.isEmpty()) {

@@ -13,12 +13,14 @@ namespace swimscope::gui {
 
 class MessageComposer;
 class PayloadView;
+class RecipientTableModel;
+class SenderTableModel;
 struct TextRun;
 
-/// Returns the result text in the color of `status`.
-TextRun makeResultRun(const QString& text, SendStatus status);
+/// Returns the result text. Only a failure is colored.
+TextRun makeResultRun(const QString& text, bool hasFailed);
 
-/// Shows one message: its origin, its result per node, and its payload as JSON, text or hex.
+/// Shows one message: its origin, its recipients or senders, and its payload as JSON, text or hex.
 class MessageInspector final : public QFrame {
     Q_OBJECT
 
@@ -36,9 +38,17 @@ Q_SIGNALS:
     void packetsRequested(const LoggedMessage& message);
 
 private:
+    void makeNodeTables();
+    /// Returns the recipients for editForUnknownNodes(), or none if the action does not apply.
+    NodeNames resendTargets() const;
+    /// Replaces the draft with a reliable message to the nodes that a broadcast may have missed.
+    void editForUnknownNodes();
     QString replyError() const;
     QString describeOrigin() const;
+    QString describeResult() const;
     void refresh();
+    void refreshNodeTables();
+    void refreshEvidence();
     void refreshButtons();
 
     MessageComposer& m_composer;
@@ -50,7 +60,13 @@ private:
     /// Replies to a received message or resends a sent one.
     QPushButton* m_send;
     PayloadView* m_payload;
-    QTableView* m_nodeTable;
+    RecipientTableModel* m_recipients;
+    QTableView* m_recipientTable;
+    /// The evidence of the current recipient, for which the table's column can be too narrow.
+    QLabel* m_evidence;
+    QPushButton* m_resendToUnknown;
+    SenderTableModel* m_senders;
+    QTableView* m_senderTable;
     std::optional<LoggedMessage> m_message;
     QString m_time;
 };

@@ -30,8 +30,8 @@ constexpr int kMinInspectorWidth = 384;
 /// The log is hidden if it has no space for its filter, its header and one row.
 constexpr int kMinLogHeight = 100;
 
-/// Paints a message row: the direction as an arrow, the payload in a monospace font and the result
-/// in the color of its status.
+/// Paints a message row: the direction as an arrow, the payload in a monospace font and a failure
+/// in the error color.
 class MessageDelegate final : public RowDelegate {
 public:
     using RowDelegate::RowDelegate;
@@ -68,8 +68,8 @@ protected:
                 return;
             }
             case MessageLogModel::Result: {
-                const int status = index.data(MessageLogModel::StatusRole).toInt();
-                paintRuns(painter, content, {makeResultRun(text, static_cast<SendStatus>(status))});
+                const bool hasFailed = index.data(MessageLogModel::FailedRole).toBool();
+                paintRuns(painter, content, {makeResultRun(text, hasFailed)});
                 return;
             }
             default:

@@ -87,15 +87,15 @@ private Q_SLOTS:
         QCOMPARE(aliveCount(), kDemoMembers);
         m_bridge->send({{peer()}, "hello"});
         m_cluster->advance();
-        QVERIFY(lastResult().startsWith("Sent"));
+        QCOMPARE(lastResult(), "1 sent");
         m_bridge->send({{}, "to all nodes", swimscope::events::Delivery::Broadcast});
         m_bridge->send({{peer(), "no-such-node"}, "hello"});
         m_cluster->advance();
-        QCOMPARE(lastResult(), "1 of 2 sent; no-such-node failed");
+        QCOMPARE(lastResult(), "1 sent, 1 failed");
         const QModelIndexList sent = sentMessages();
         QCOMPARE(sent.size(), 3);
-        QCOMPARE(m_bridge->messages().message(sent[2].row()).status(), SendStatus::Failed);
-        QCOMPARE(m_bridge->messages().message(sent[0].row()).status(), SendStatus::Done);
+        QVERIFY(sent[2].data(MessageLogModel::FailedRole).toBool());
+        QVERIFY(!sent[0].data(MessageLogModel::FailedRole).toBool());
         m_cluster->send(peer().escaped(), "scope", "reply");
         m_cluster->advance();
         QVERIFY(rows(m_bridge->messages(), {MessageLogModel::Preview}).contains("reply"));
@@ -231,7 +231,7 @@ private Q_SLOTS:
                         .delivery = swimscope::events::Delivery::BestEffort,
                         .envelope = true});
         m_cluster->advance();
-        QCOMPARE(lastResult(), "Sent, unacknowledged");
+        QCOMPARE(lastResult(), "1 sent");
         const auto& log = m_bridge->messages();
         m_bridge->submitLine("event deploy v42");
         m_cluster->advance();

@@ -118,6 +118,12 @@ public:
             .name = name,
             .payload = base::toBytes(std::string_view(text))});
     }
+    /// Adds evidence for the recipients of the message `group`.
+    EventBuilder& recipients(swim::CommandId group, const events::RecipientCounts& counts,
+                             std::vector<events::RecipientResult> nodes = {}) {
+        return add(
+            events::RecipientsUpdated{.group = group, .counts = counts, .nodes = std::move(nodes)});
+    }
     EventBuilder& userEvent(const std::string& name, const std::string& payload) {
         return addAppEvent(
             app_protocols::UserEvent{name, base::toBytes(std::string_view(payload)), 1, false});

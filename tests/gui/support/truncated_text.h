@@ -16,6 +16,7 @@
 
 #include "gui/models/logs/event_log_model.h"
 #include "gui/models/logs/message_log_model.h"
+#include "gui/models/logs/recipient_table_model.h"
 #include "gui/models/nodes/node_table_model.h"
 #include "tests/gui/support/painted_text.h"
 
@@ -143,6 +144,7 @@ inline bool isInStretchColumn(const QWidget& widget, const PaintedText& line) {
     static const QHash<QString, QList<int>> columns{
         {"eventTable", {EventLogModel::Detail}},
         {"messageTable", {MessageLogModel::Result, MessageLogModel::Preview}},
+        {"recipientTable", {RecipientTableModel::Evidence}},
         {"nodeTable", {NodeTableModel::SuspectedBy, NodeTableModel::Tags}}};
     const auto* table = qobject_cast<const QTableView*>(widget.parentWidget());
     if (table == nullptr || table->viewport() != &widget) {

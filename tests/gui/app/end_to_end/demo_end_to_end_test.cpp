@@ -118,7 +118,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->find<SideBar>("sideBar").view(), int(SideBar::Messages));
         QTRY_COMPARE_WITH_TIMEOUT(listEchoSenders("hello"), escapeAll(nodes), kTimeoutMs);
         // A surplus echo would arrive before these replies.
-        QTRY_VERIFY_WITH_TIMEOUT(bridge().messages().message(0).status() == SendStatus::Done,
+        QTRY_VERIFY_WITH_TIMEOUT(bridge().messages().message(0).remark.english() != "Sending",
                                  kTimeoutMs);
         bridge().send({.nodes = nodes, .payload = "last", .envelope = true});
         QTRY_COMPARE_WITH_TIMEOUT(listEchoSenders("last"), escapeAll(nodes), kTimeoutMs);

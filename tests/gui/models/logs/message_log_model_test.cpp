@@ -26,6 +26,7 @@ class MessageLogModelTest : public QObject {
         applyEvents(EventBuilder().sent(id, node, text, delivery, name));
     }
     QString result(int row) { return m_model->index(row, Log::Result).data().toString(); }
+    bool hasFailed(int row) { return m_model->index(row, 0).data(Log::FailedRole).toBool(); }
 
 private Q_SLOTS:
     void initTestCase() { QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates)); }
@@ -98,36 +99,32 @@ private Q_SLOTS:
         QCOMPARE(result(0), QStringLiteral("Sending"));
     }
 
-    void updatesRowFromCommandResults() {
+    void showsRecipientCountsAlsoAfterTheResult() {
         addSent(41, "", "x", Delivery::Broadcast);
         QSignalSpy changed(m_model.get(), &QAbstractItemModel::dataChanged);
         EventBuilder events;
-        applyEvents(events.commandResult(41, true, "queued, transmitted 3 times", /*final=*/false)
-                        .commandResult(40, true, "?"));
-        QCOMPARE(result(0), QStringLiteral("queued, transmitted 3 times"));
+        applyEvents(events.recipients(41, {.sent = 3, .unknown = 3})
+                        .commandResult(41, true, "Broadcast")
+                        .recipients(40, {.failed = 1}));
+        QCOMPARE(result(0), "3 sent, 3 unknown");
         QCOMPARE(changed.count(), 1);
-        applyEvents(events.commandResult(41, true, "transmitted 8 of 8 times")
-                        .commandResult(41, false, "too late"));
-        QCOMPARE(result(0), QStringLiteral("Broadcast"));
-        QCOMPARE(m_model->message(0).status(), SendStatus::Done);
+        applyEvents(events.recipients(41, {.confirmed = 4, .sent = 1, .unknown = 1}));
+        QCOMPARE(result(0), "4 confirmed, 1 sent, 1 unknown");
+        QVERIFY(!hasFailed(0));
     }
 
-    void showsSendFailureReason() {
-        addSent(1, "web-1", "x");
-        addSent(2, "web-1", "x");
-        EventBuilder events;
-        applyEvents(events.commandResult(1, false, "Cannot send: web-1 has left")
-                        .commandResult(2, false, ""));
-        QCOMPARE(result(0), QStringLiteral("Cannot send: web-1 has left"));
-        QCOMPARE(result(1), QStringLiteral("Not sent"));
-        QCOMPARE(m_model->message(0).status(), SendStatus::Failed);
+    void showsWhyAMessageWasRefused() {
+        addSent(1, "", "x", Delivery::Query, "load");
+        applyEvents(EventBuilder().commandResult(1, false, "Requires Join mode"));
+        QCOMPARE(result(0), "Requires Join mode");
+        QVERIFY(hasFailed(0));
     }
 
     void doesNotClaimDeliveryWithoutReceipt() {
         addSent(1, "web-1", "x", Delivery::BestEffort);
         EventBuilder events;
         applyEvents(events.commandResult(1, true, ""));
-        QCOMPARE(result(0), QStringLiteral("Sent, unacknowledged"));
+        QCOMPARE(result(0), QStringLiteral("Sent"));
     }
 
     void showsReceivedMessages() {
@@ -176,8 +173,7 @@ private Q_SLOTS:
         EventBuilder events;
         applyEvents(events.commandResult(1, true, "written to web-1"));
         applyEvents(events.add(swimscope::events::SessionEnded{}));
-        QCOMPARE(rows(*m_model, {Log::Result}),
-                 (QStringList{"Sent, unacknowledged", "Unknown (session ended)"}));
+        QCOMPARE(rows(*m_model, {Log::Result}), (QStringList{"Sent", "Unknown (session ended)"}));
     }
 
     void countsUnreadMessages() {
@@ -201,9 +197,9 @@ private Q_SLOTS:
         applyEvents(events.commandResult(1, true, "written to web-1 in 1.2 ms")
                         .commandResult(2, true, "written to db-1 in 1.2 ms")
                         .message("other", "x"));
-        QCOMPARE(rows(*m_model, {Log::Result}), QStringList{"Sent, unacknowledged"});
+        QCOMPARE(rows(*m_model, {Log::Result}), QStringList{"Sent"});
         m_model->setFilter("");
-        QCOMPARE(result(0), QStringLiteral("Sent, unacknowledged"));
+        QCOMPARE(result(0), QStringLiteral("Sent"));
         QCOMPARE(m_model->rowCount(), 3);
     }
 
@@ -222,7 +218,7 @@ private Q_SLOTS:
         addSent(2, "web-2", "last");
         applyEvents(events.commandResult(2, true, "written to web-2 in 1.2 ms"));
         QCOMPARE(m_model->rowCount(), Log::kMaxRows);
-        QCOMPARE(result(Log::kMaxRows - 1), QStringLiteral("Sent, unacknowledged"));
+        QCOMPARE(result(Log::kMaxRows - 1), QStringLiteral("Sent"));
     }
 
     void showsSentUserEvents() {
@@ -230,8 +226,9 @@ private Q_SLOTS:
         QCOMPARE(rows(*m_model, {Log::Direction, Log::Peer, Log::Delivery, Log::Preview}),
                  QStringList{"out all nodes User event deploy: v42"});
         EventBuilder events;
-        applyEvents(events.commandResult(1, true, "event deploy is queued for gossip"));
-        QCOMPARE(result(0), QStringLiteral("Broadcast"));
+        applyEvents(events.recipients(
+            1, {.confirmed = 20, .unknown = 480, .checked = 20, .checkedConfirmed = 20}));
+        QCOMPARE(result(0), "Confirmed on all 20 checked, of 500");
     }
 
     void truncatesLargePayload() {
@@ -271,52 +268,41 @@ private Q_SLOTS:
         events.sent(6, "b", "", Delivery::Reliable, {}, 5)
             .sent(7, "c", "", Delivery::Reliable, {}, 5);
         events.commandResult(7, false, "connection refused").commandResult(6, true, "Sent to b");
-        const auto records = events.take();
+        const auto records = events.recipients(5, {.sent = 2, .failed = 1}).take();
         for (const bool isOneBatch : {true, false}) {
             m_model->clear();
             for (std::size_t i = 0; i < (isOneBatch ? 1 : records.size()); ++i) {
                 m_model->apply(isOneBatch ? records : std::vector{records[i]});
             }
             QCOMPARE(rows(*m_model, {Log::Preview, Log::Result}),
-                     (QStringList{"deploy 2 of 3 sent; c failed", "between –"}));
+                     (QStringList{"deploy 2 sent, 1 failed", "between –"}));
             QCOMPARE(m_model->message(0).at, events.now());
             QCOMPARE(m_model->message(0).content.nodes, (NodeNames{"a", "b", "c"}));
-            QVERIFY(m_model->message(0).nodeResults["c"].text.english() == "connection refused");
+            QVERIFY(hasFailed(0));
         }
     }
 
-    void measuresSendTimeFromEvents() {
-        applyEvents(EventBuilder().sent(1, "a", "x").after(12).commandResult(1, true, "Sent to a"));
-        QVERIFY(m_model->message(0).nodeResults["a"].elapsed == std::chrono::milliseconds(12));
-    }
-
-    void showsPartialBroadcastAsPartial() {
-        addSent(1, "", "x", Delivery::Broadcast);
-        applyEvents(
-            EventBuilder().addSwimEvent(swim::CommandResult{1,
-                                                            true,
-                                                            false,
-                                                            swimscope::base::verbatim("4 of 9"),
-                                                            {},
-                                                            swim::BroadcastCoverage{4, 9}}));
-        QCOMPARE(m_model->message(0).status(), SendStatus::Partial);
-    }
-
-    void listsQueryRepliesPerNode() {
-        using namespace swimscope::app_protocols;
+    void doesNotMarkAQueryWithASilentNodeAsFailed() {
         addSent(1, "", "", Delivery::Query, "load");
         applyEvents(EventBuilder()
-                        .addAppEvent(QueryResponse{1, "a", false, {}, {'4', '2'}})
-                        .addAppEvent(QueryResponse{1, "a", true})
-                        .addAppEvent(QueryResponse{1, "b", true})
-                        .addAppEvent(QueryFinished{1, 1, {"b"}, {"c"}})
-                        .commandResult(1, false, "1 of 3"));
-        QCOMPARE(rows(*m_model, {Log::Peer, Log::Delivery, Log::Preview}),
-                 (QStringList{"all nodes Query load", "a Response 42"}));
-        const auto& results = m_model->message(0).nodeResults;
-        QCOMPARE(results["a"].preview, QStringLiteral("42"));
-        QCOMPARE(results["b"].status, SendStatus::Partial);
-        QCOMPARE(results["c"].status, SendStatus::Failed);
+                        .recipients(1, {.confirmed = 5, .unknown = 1})
+                        .commandResult(1, false, "No reply from f"));
+        QCOMPARE(result(0), "5 confirmed, 1 unknown");
+        QVERIFY(!hasFailed(0));
+    }
+
+    void showsCommandResultsOfARecordingWithoutRecipients() {
+        EventBuilder events;
+        events.sent(1, "a", "x").sent(2, "b", "", Delivery::Reliable, {}, 1);
+        events.commandResult(1, false, "a has left").commandResult(2, true, "Sent to b");
+        events.sent(3, "", "", Delivery::Query, "load")
+            .commandResult(3, true, "Query sent", /*final=*/false)
+            .addAppEvent(swimscope::app_protocols::QueryResponse{3, "a", /*isAck=*/true})
+            .commandResult(3, false, "No reply from b");
+        applyEvents(events);
+        QCOMPARE(rows(*m_model, {Log::Result}), (QStringList{"a has left", "No reply from b"}));
+        QVERIFY(hasFailed(0));
+        QVERIFY(!hasFailed(1));
     }
 
     void filtersByNodeTextAndDirection() {

@@ -16,6 +16,9 @@
 
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
+using namespace std::chrono_literals;
+using swimscope::events::Delivery;
+using swimscope::events::DeliveryEvidence;
 
 class MessagesPageTest : public QObject {
     Q_OBJECT
@@ -26,6 +29,10 @@ class MessagesPageTest : public QObject {
     QTableView& table() { return *m_view->findChild<QTableView*>("messageTable"); }
     QPlainTextEdit& editor() { return *m_view->findChild<QPlainTextEdit*>("payloadText"); }
     QPushButton& replyButton() { return *m_view->findChild<QPushButton*>("replyButton"); }
+    QTableView& recipientTable() { return *m_view->findChild<QTableView*>("recipientTable"); }
+    static swimscope::events::RecipientResult failure(const char* node, const char* reason) {
+        return {node, DeliveryEvidence::SendFailed, 1ms, swimscope::base::verbatim(reason)};
+    }
     QString inspected() {
         return m_view->findChild<QPlainTextEdit*>("inspectorPayload")->toPlainText();
     }
@@ -109,33 +116,84 @@ private Q_SLOTS:
         QCOMPARE(inspected(), "plain");
     }
 
-    void listsFailedNodesFirst() {
+    void listsRecipientsWorstFirstAndKeepsTheSelection() {
         EventBuilder events;
-        events.sent(1, "a", "x").sent(2, "b", "", swimscope::events::Delivery::Reliable, {}, 1);
+        events.sent(1, "", "", Delivery::Query, "load")
+            .recipients(1, {.unknown = 3}, {{"a"}, {"b"}, {"c"}});
         m_model->apply(events.take());
         table().selectRow(0);
-        m_model->apply(
-            events.commandResult(1, true, "sent").commandResult(2, false, "refused").take());
-        QCOMPARE(rows(*m_view->findChild<QTableView*>("sendResultTable")->model(), {0, 2}),
-                 (QStringList{"b refused", "a sent"}));
+        recipientTable().selectRow(0);
+        events.addAppEvent(swimscope::app_protocols::QueryResponse{1, "a", false, {}, {'4', '2'}})
+            .recipients(1, {.confirmed = 1, .failed = 1, .unknown = 1},
+                        {{"a", DeliveryEvidence::Responded, 12ms}, failure("c", "refused")});
+        m_model->apply(events.take());
+        QCOMPARE(
+            rows(*recipientTable().model(), {0, 1, 2}).replaceInStrings(QChar(QChar::Nbsp), " "),
+            (QStringList{"c Failed 1.0 ms", "b Unknown –", "a Confirmed 12.0 ms"}));
+        QCOMPARE(m_view->findChild<QLabel*>("inspectorEvidence")->text(), "a: Response: 42");
+    }
+
+    void addressesABroadcastToItsUnknownNodes() {
+        EventBuilder events;
+        events.sent(1, "", "flush", Delivery::Broadcast)
+            .recipients(1, {.sent = 1, .unknown = 1},
+                        {{"db-1", DeliveryEvidence::PacketSent}, {"web-1"}})
+            .sent(2, "", "", Delivery::UserEvent, "deploy")
+            .recipients(2, {.unknown = 1}, {{"web-1"}});
+        m_model->apply(events.take());
+        m_view->composer().setSendingAllowed(true, {});
+        QSignalSpy sent(&m_view->composer(), &MessageComposer::sendRequested);
+        auto& resend = *m_view->findChild<QPushButton*>("resendToUnknownButton");
+        table().selectRow(1);
+        QVERIFY(resend.isHidden());
+        table().selectRow(0);
+        QVERIFY(!resend.isHidden());
+        resend.click();
+        QCOMPARE(sent.count(), 0);
+        m_view->findChild<QPushButton*>("sendButton")->click();
+        QCOMPARE(sent.count(), 1);
+        const auto message = sent[0][0].value<OutgoingMessage>();
+        QCOMPARE(message.nodes, NodeNames{"web-1"});
+        QCOMPARE(message.payload, QByteArray("flush"));
+        QCOMPARE(message.delivery, Delivery::Reliable);
+    }
+
+    void listsTheSendersOfCopies() {
+        EventBuilder events;
+        const auto addCopy = [&events](std::uint16_t port, const std::string& peer) {
+            swimscope::app_protocols::AppMessage copy;
+            copy.from = {swimscope::base::IpAddress::v4(10, 0, 0, 1), port};
+            copy.peer = peer;
+            copy.bytes = {'x'};
+            copy.copyGroup = 1;
+            events.addAppEvent(copy);
+        };
+        addCopy(1, "db-1");
+        addCopy(2, "");
+        addCopy(1, "db-1");
+        m_model->apply(events.take());
+        table().selectRow(0);
+        const auto& senders = *m_view->findChild<QTableView*>("senderTable");
+        QVERIFY(!senders.isHidden());
+        QCOMPARE(rows(*senders.model(), {0, 1}), (QStringList{"db-1 2", "10.0.0.1:2 1"}));
     }
 
     void showsResultsAndFailureReasonInASmallWindow() {
         m_view->resize(976, 394);
         EventBuilder events;
-        events.sent(1, "a", "x").sent(2, "b", "", swimscope::events::Delivery::Reliable, {}, 1);
-        events.commandResult(1, false, "timeout").commandResult(2, false, "refused");
+        events.sent(1, "a", "x").sent(2, "b", "", Delivery::Reliable, {}, 1);
+        events.recipients(1, {.failed = 2}, {failure("a", "timeout"), failure("b", "refused")});
         m_model->apply(events.take());
         table().selectRow(0);
-        auto& results = *m_view->findChild<QTableView*>("sendResultTable");
+        auto& results = recipientTable();
         QTRY_VERIFY(results.viewport()->visibleRegion().boundingRect().height() >=
                     2 * results.rowHeight(0));
         QTRY_VERIFY(results.geometry().bottom() <
                     m_view->findChild<QWidget*>("inspectorToolBar")->y());
-        const auto& summary = *m_view->findChild<QLabel*>("inspectorResult");
-        QVERIFY(summary.text().endsWith("\ntimeout"));
+        const auto& evidence = *m_view->findChild<QLabel*>("inspectorEvidence");
+        QCOMPARE(evidence.text(), "a: timeout");
         results.selectRow(1);
-        QVERIFY(summary.text().endsWith("\nrefused"));
+        QCOMPARE(evidence.text(), "b: refused");
     }
 
     void paintsItsRows() {
