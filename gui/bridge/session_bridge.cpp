@@ -8,6 +8,7 @@
 #include "engine/capture/packet_queue.h"
 #include "engine/events/event_description.h"
 #include "engine/session/console.h"
+#include "engine/session/sent_message.h"
 #include "engine/session/settings.h"
 #include "gui/bridge/background_task.h"
 #include "gui/bridge/member_listing.h"
@@ -260,6 +261,7 @@ void SessionBridge::resetModels(const ConnectionSettings& settings) {
     m_recorder.reset();
     m_historyBridge.open({});
     m_consoleCommands.clear();
+    m_consoleMessages.clear();
     m_feed.clear();
     m_status.setStarting(settings);
 }
@@ -369,7 +371,7 @@ void SessionBridge::submitLine(const QString& line, const CommandFilter& approve
     } else if (std::holds_alternative<session::QuitRequest>(*parsed)) {
         Q_EMIT quitRequested();
     } else {
-        runConsoleCommand(std::get<session::SessionCommand>(*parsed), approve);
+        runConsoleCommand(line, std::get<session::SessionCommand>(*parsed), approve);
     }
 }
 
@@ -388,7 +390,7 @@ ConsoleCompletion SessionBridge::completionsForLine(const QString& line) const {
     return completion;
 }
 
-void SessionBridge::runConsoleCommand(session::SessionCommand command,
+void SessionBridge::runConsoleCommand(const QString& line, session::SessionCommand command,
                                       const CommandFilter& approve) {
     if (!isRunning()) {
         m_console.add(ConsoleModel::Failure, tr("Not connected. Connect to a cluster first."));
@@ -402,7 +404,12 @@ void SessionBridge::runConsoleCommand(session::SessionCommand command,
         return;
     }
     unescapeNodeName(command);
-    m_consoleCommands.insert(submit(std::move(command)));
+    const bool sendsMessage = session::describeSentMessage(0, command).has_value();
+    const swim::CommandId id = submit(std::move(command));
+    m_consoleCommands.insert(id);
+    if (sendsMessage) {
+        m_consoleMessages[id] = line;
+    }
 }
 
 swim::CommandId SessionBridge::submit(session::SessionCommand command) {
@@ -510,13 +517,16 @@ void SessionBridge::handleEvent(const events::EventRecord& record) {
     } else if (const auto* event = eventAs<diagnosis::FindingEvent>(record)) {
         m_historyBridge.noteChange(wallTime(record));
         Q_EMIT findingChanged(*event);
+    } else if (const auto* update = eventAs<events::RecipientsUpdated>(record)) {
+        printRecipients(*update);
     } else if (const auto* listing = eventAs<events::MemberListing>(record)) {
         if (m_consoleCommands.count(listing->id) > 0) {
             m_console.add(ConsoleModel::Output, formatMemberList(listing->members));
         }
     } else if (const auto* reply = std::get_if<app_protocols::QueryResponse>(
                    eventAs<app_protocols::AppEvent>(record))) {
-        if (m_consoleCommands.count(reply->id) > 0) {
+        // The table of recipients lists the acks.
+        if (!reply->isAck && m_consoleCommands.contains(reply->id)) {
             m_console.add(ConsoleModel::Output, formatQueryReply(record));
         }
     }
@@ -534,6 +544,20 @@ void SessionBridge::printResult(const swim::CommandResult& result) {
     if (result.final) {
         m_consoleCommands.erase(result.id);
     }
+}
+
+void SessionBridge::printRecipients(const events::RecipientsUpdated& update) {
+    const auto message = m_consoleMessages.find(update.group);
+    if (!update.isFinal || message == m_consoleMessages.end()) {
+        return;
+    }
+    // The table can follow the output of later commands, so name its command.
+    if (!ConsoleModel::containsSecret(message->second)) {
+        m_console.add(ConsoleModel::Output, tr("Recipients of “%1”:").arg(message->second));
+    }
+    m_console.add(update.counts.failed > 0 ? ConsoleModel::Failure : ConsoleModel::Output,
+                  formatRecipientList(update));
+    m_consoleMessages.erase(message);
 }
 
 void SessionBridge::shutdownAsync() {

@@ -5,6 +5,7 @@
 #include <QThreadPool>
 #include <QTimer>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <set>
@@ -158,7 +159,9 @@ private:
     void applyEvents(const std::vector<events::EventRecord>& records);
     void handleEvent(const events::EventRecord& record);
     void printResult(const swim::CommandResult& result);
-    void runConsoleCommand(session::SessionCommand command, const CommandFilter& approve);
+    void printRecipients(const events::RecipientsUpdated& update);
+    void runConsoleCommand(const QString& line, session::SessionCommand command,
+                           const CommandFilter& approve);
     /// Destroys the session on a separate thread, because a graceful leave can take seconds.
     void shutdownAsync();
     void onShutdownFinished();
@@ -190,6 +193,8 @@ private:
     EventFeed m_feed;
     /// Console commands that are still waiting for their final result.
     std::set<swim::CommandId> m_consoleCommands;
+    /// Input lines of the console's messages whose recipients have not been printed yet.
+    std::map<swim::CommandId, QString> m_consoleMessages;
     State m_state = State::Idle;
     std::thread m_shutdownThread;
     std::optional<ConnectionSettings> m_pendingSettings;

@@ -8367,6 +8367,18 @@
             <translation>地址</translation>
         </message>
         <message>
+            <source>STATUS</source>
+            <translation>状态</translation>
+        </message>
+        <message>
+            <source>TIME</source>
+            <translation>耗时</translation>
+        </message>
+        <message>
+            <source>EVIDENCE</source>
+            <translation>证据</translation>
+        </message>
+        <message>
             <source>STATE</source>
             <translation>状态</translation>
         </message>
@@ -8843,6 +8855,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Invalid command. Details are hidden because the input may contain a key. Run “help” for the syntax.</source>
             <translation>命令无效。输入可能包含密钥，因此不显示详情。运行“help”查看语法。</translation>
+        </message>
+        <message>
+            <source>Recipients of “%1”:</source>
+            <translation>“%1”的接收方：</translation>
         </message>
         <message>
             <source>Not connected. Connect to a cluster first.</source>

@@ -129,6 +129,19 @@ private Q_SLOTS:
         QCOMPARE(m_bridge->messages().rowCount(), 1);
     }
 
+    void printsTheRecipientsOfConsoleMessagesOnly() {
+        QCOMPARE(m_bridge->start(demo()), QString());
+        m_cluster->advance();
+        m_bridge->send({{peer()}, "from the composer"});
+        m_bridge->submitLine("broadcast hello");
+        m_cluster->advance(std::chrono::minutes(1));
+        const QStringList lines = rows(m_bridge->console(), {0});
+        QVERIFY(lines.contains("Recipients of “broadcast hello”:"));
+        QCOMPARE(lines.filter("EVIDENCE").size(), 1);
+        QVERIFY(consoleContains(peer().escaped() + "  "));
+        QCOMPARE(lines.last(), lastResult());
+    }
+
     void handlesLocalCommandsWithoutSession() {
         m_bridge->submitLine("   ");
         QCOMPARE(m_bridge->console().rowCount(), 0);
@@ -238,6 +251,10 @@ private Q_SLOTS:
         QCOMPARE(log.rowCount(), 2);
         QCOMPARE(log.index(1, MessageLogModel::Preview).data().toString(),
                  QStringLiteral("deploy: v42"));
+        m_bridge->submitLine("query load");
+        m_cluster->advance(std::chrono::minutes(1));
+        QCOMPARE(lastResult(), "1 confirmed");
+        QVERIFY(consoleContains("Ack received"));
     }
 
     void leavesInTheBackground() {
