@@ -40,6 +40,10 @@ bool isInAnyNetwork(const std::vector<base::Cidr>& networks, const base::IpAddre
                        [&ip](const base::Cidr& network) { return network.contains(ip); });
 }
 
+bool hasSameContent(const MemberView& a, const MemberView& b) {
+    return a.encrypted == b.encrypted && a.tcpOnly == b.tcpOnly && a.rows == b.rows;
+}
+
 /// An encrypted row outranks a plaintext row with any incarnation.
 bool supersedes(const ViewRow& row, bool isEncrypted, const KnownMember& member) {
     if (isEncrypted != member.isAuthenticated) {
@@ -93,21 +97,24 @@ void KnownMembers::replaceView(const std::string& key, const MemberViewRef& view
     }
     const StoredView previous = known == m_views.end() ? StoredView{} : known->second;
     const bool canAddMore = !previous.complete && m_all.size() < kMaxHosts;
+    // The list with a member's highest incarnation is gone, so an unchanged list can replace it.
+    const bool hasUnconfirmed = std::ranges::count(m_all, 0u, &KnownMember::incarnationCount) > 0;
     // Fast path: in a stable cluster, most views are unchanged since the previous round.
-    if (previous.view && !canAddMore && previous.view->rows == view->rows) {
+    const bool isUnchanged = previous.view && hasSameContent(*previous.view, *view);
+    if (isUnchanged && !canAddMore && !hasUnconfirmed) {
         known->second.view = view;
         return;
     }
-    // Each member has a count of the member lists that contain it. If the previous list was cut off
-    // at the kMaxHosts limit, its omitted nodes were never counted. Subtract that list before the
-    // merge, because the merge may add those nodes, and subtracting afterward would make their
+    // The previous list never counted toward a node that it omitted at the kMaxHosts limit, or
+    // toward an incarnation that the merge restores. Subtracting it afterward would make those
     // counts too low.
-    if (!previous.complete) {
+    const bool subtractsFirst = !previous.complete || (isUnchanged && hasUnconfirmed);
+    if (subtractsFirst) {
         updateCounts(*previous.view, /*added=*/false);
     }
     const bool complete = mergeMembers(*view);
     updateCounts(*view, /*added=*/true);
-    if (previous.view && previous.complete) {
+    if (previous.view && !subtractsFirst) {
         updateCounts(*previous.view, /*added=*/false);
     }
     m_views.insert_or_assign(key, StoredView{view, complete});
@@ -260,7 +267,7 @@ void KnownMembers::updateCounts(const MemberView& view, bool added) {
             continue;
         }
         next->wasLive = isLiveState(row.state);
-        const bool isLive = next->wasLive && (added || next->isLive());
+        const bool changesLiveCount = isLiveState(row.state) && (added || next->isLive());
         if (!added && next->listedCount == 0) {
             continue;
         }
@@ -271,12 +278,12 @@ void KnownMembers::updateCounts(const MemberView& view, bool added) {
         if (next->listedCount == 0) {
             m_hasUnlisted = true;
         }
-        if (!isLive) {
+        if (!changesLiveCount) {
             continue;
         }
-        const bool wasLive = next->isLive();
+        const bool hadLiveEntry = next->isLive();
         adjustCount(next->liveCount, added);
-        if (wasLive != next->isLive()) {
+        if (hadLiveEntry != next->isLive()) {
             adjustCount(m_liveCount, added);
             ++m_version;
         }

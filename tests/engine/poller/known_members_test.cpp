@@ -48,6 +48,19 @@ TEST(KnownMembers, UsesAddressOfHighestIncarnation) {
     EXPECT_EQ(members.findByAddress(nodeAddress(2)), nullptr);
 }
 
+TEST(KnownMembers, UnchangedListRestoresAnAddress) {
+    KnownMembers members(7946);
+    const auto honest = view("a", {row("b", 2, wire::NodeState::Alive, 1)});
+    members.addView(honest);
+    members.addView(view("hostile", {row("b", 3, wire::NodeState::Alive, UINT32_MAX)}));
+    members.removeView("hostile");
+    members.addView(honest);
+    EXPECT_EQ(members.find("b")->address(), nodeAddress(2));
+    const std::uint64_t revision = members.revision();
+    members.addView(honest);
+    EXPECT_EQ(members.revision(), revision);
+}
+
 TEST(KnownMembers, IncarnationCountsOnlyWhileAListHasIt) {
     KnownMembers members(7946);
     members.addView(view("a", {row("b", 2, wire::NodeState::Alive, 1)}));
