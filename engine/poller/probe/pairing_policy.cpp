@@ -12,6 +12,10 @@ constexpr base::Duration kMinPairingPollInterval = std::chrono::seconds(2);
 /// The requested polls use at most the rate limit divided by this number.
 constexpr int kPairingRateDivisor = 4;
 
+/// A peer can still list a node as alive for this long after its leave message. This is the default
+/// BroadcastTimeout of Serf, which bounds the spread of a leave.
+constexpr base::Duration kLeaveSpreadTime = std::chrono::seconds(5);
+
 enum class Listing : std::uint8_t { Live, Undecided, Gone };
 
 Listing findListing(const MemberView& view, const LinkNode& node, std::uint16_t defaultPort) {
@@ -38,7 +42,8 @@ PairingPolicy::Decision PairingPolicy::check(base::Instant now, const LinkNode& 
         return Decision::Refused;
     }
     const bool isTooOld = now - *connectedAt >= kMaxListAge;
-    if (isTooOld || hasLeftSince(a, *connectedAt) || hasLeftSince(b, *connectedAt)) {
+    const base::Instant currentAt = *connectedAt - kLeaveSpreadTime;
+    if (isTooOld || hasLeftSince(a, currentAt) || hasLeftSince(b, currentAt)) {
         requestPoll(now, a, b);
         return Decision::NeedsPoll;
     }
@@ -51,8 +56,9 @@ void PairingPolicy::handleLeave(base::Instant now, std::string_view name) {
     }
     const bool isNew = m_leaves.insert_or_assign(std::string(name), now).second;
     if (isNew) {
-        std::erase_if(m_leaves,
-                      [now](const auto& leave) { return now - leave.second > kMaxListAge; });
+        std::erase_if(m_leaves, [now](const auto& leave) {
+            return now - leave.second > kMaxListAge + kLeaveSpreadTime;
+        });
     }
 }
 
@@ -101,10 +107,12 @@ void PairingPolicy::requestPoll(base::Instant now, const LinkNode& a, const Link
     if (now < m_pollRequestedAt + interval) {
         return;
     }
-    m_pollRequestedAt = now;
-    const bool isUseless =
-        a.address == m_context.localNode.address || hasLeftSince(a, now - kMaxListAge);
+    // A poll can fail or decide nothing, so consecutive requests go to different nodes.
+    const bool isUseless = a.name == m_lastPolledName || a.address == m_context.localNode.address ||
+                           hasLeftSince(a, now - kMaxListAge);
     m_pollRequest = isUseless ? b : a;
+    m_pollRequestedAt = now;
+    m_lastPolledName = m_pollRequest->name;
 }
 
 }  // namespace swimscope::poller

@@ -31,8 +31,8 @@ struct LinkNode {
 /// Rules:
 /// 1. The newest list that connects or separates the nodes decides. A node can move to another
 ///    cluster with its name and address, so an older list proves nothing.
-/// 2. That list must be younger than kMaxListAge, and newer than any leave message of either node.
-///    Otherwise the policy requests a poll.
+/// 2. That list must be younger than kMaxListAge, and a leave message of either node must have had
+///    time to reach its sender. Otherwise the policy requests a poll.
 /// 3. The local node's list does not count, because it is outdated after a suspend or an outage.
 /// 4. A node whose own list has no peer is never paired. It has restarted without joining.
 class PairingPolicy {
@@ -64,9 +64,10 @@ private:
     void requestPoll(base::Instant now, const LinkNode& a, const LinkNode& b);
 
     const PollerContext& m_context;
-    /// Time of the last leave message by name. Entries expire after kMaxListAge.
+    /// Time of the last leave message by name. An entry expires with the lists that it affects.
     std::map<std::string, base::Instant> m_leaves;
     std::optional<LinkNode> m_pollRequest;
+    std::string m_lastPolledName;
     base::Instant m_pollRequestedAt = base::Instant::min();
 };
 
