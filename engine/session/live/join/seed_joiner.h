@@ -12,6 +12,17 @@ namespace swimscope::session {
 
 /// Has the local node contact the seeds until one responds, after 1, 2 and then every 4 seconds.
 /// Determines why an attempt fails, for example because of a closed port or a wrong gossip key.
+///
+/// | State    | Entered by                      | At the deadline                               |
+/// |----------|---------------------------------|-----------------------------------------------|
+/// | Idle     | stop(), finish(), a join        | No deadline                                   |
+/// | Watching | watch()                         | Polls and diagnoses the seeds, without a join |
+/// | Polling  | start(), the end of a backoff   | Joins through the best list, or backs off     |
+/// | Joining  | a selected list, `allowsMerge`  | No deadline; handleResult() ends the state    |
+/// | Backoff  | a failed attempt                | Starts the next attempt                       |
+///
+/// isActive() is true in the last three states. Each failure starts diagnose(). Once addDiagnosis()
+/// returns true, the caller tries switchKey(), and otherwise calls reportFailure().
 class SeedJoiner {
 public:
     SeedJoiner(std::vector<std::string> seeds, const ClusterFilter& filter, JoinActions& actions)
