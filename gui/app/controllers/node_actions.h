@@ -79,6 +79,8 @@ private:
     PendingCommand m_pingCommand;
     swim::CommandId m_fetchCommand = 0;
     swim::CommandId m_metadataCommand = 0;
+    /// The raw metadata that was cleared for the pending tags. It is restored if they are rejected.
+    std::optional<base::Bytes> m_clearedMetadata;
     QPointer<MetadataDialog> m_dialog;
 };
 

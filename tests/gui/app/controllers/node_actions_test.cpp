@@ -121,6 +121,18 @@ private Q_SLOTS:
         QCOMPARE(localTag("zone"), "a");
     }
 
+    void keepsRawMetadataIfTheTagsAreRejected() {
+        openDialog();
+        apply(1, QStringLiteral("{\"http\":{\"port\":80}}"));
+        m_app->advance();
+        openDialog();
+        apply(0, "role=consul");
+        m_app->advance();
+        // The rejection submits a second command.
+        m_app->advance();
+        QCOMPARE(localTag("http.port"), "80");
+    }
+
     void rejectsInvalidInput() {
         openDialog();
         apply(1, QString(513, 'x'));
