@@ -12049,10 +12049,6 @@ Samples: %4 (latest %5 ago)</source>
     <context>
         <name>RecipientTableModel</name>
         <message>
-            <source>Show packets</source>
-            <translation>显示数据包</translation>
-        </message>
-        <message>
             <source>Node</source>
             <translation>节点</translation>
         </message>
@@ -12084,12 +12080,12 @@ Samples: %4 (latest %5 ago)</source>
             <translation>发送方</translation>
         </message>
         <message>
-            <source>Copies</source>
-            <translation>副本数</translation>
+            <source>After first copy</source>
+            <translation>距首个副本</translation>
         </message>
         <message>
-            <source>First copy</source>
-            <translation>首个副本</translation>
+            <source>Copies</source>
+            <translation>副本数</translation>
         </message>
     </context>
     <context>
@@ -12125,6 +12121,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Nodes that sent copies</source>
             <translation>发送了副本的节点</translation>
+        </message>
+        <message>
+            <source>Show packets</source>
+            <translation>显示数据包</translation>
         </message>
         <message>
             <source>The table lists %1 of %2 nodes.</source>

@@ -16,7 +16,7 @@ QVariant SenderTableModel::headerData(int section, Qt::Orientation orientation, 
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole) {
         return {};
     }
-    return QStringList{tr("Sender"), tr("Copies"), tr("First copy")}.value(section);
+    return QStringList{tr("Sender"), tr("Copies"), tr("After first copy")}.value(section);
 }
 
 QVariant SenderTableModel::data(const QModelIndex& index, int role) const {
@@ -52,7 +52,7 @@ QString SenderTableModel::displayText(int row, int column) const {
         case Copies:
             return TextFormat::number(static_cast<qint64>(sender.copies));
         case Delay:
-            return QLatin1Char('+') + TextFormat::rtt(sender.delay);
+            return row == 0 ? TextFormat::placeholder() : TextFormat::rtt(sender.delay);
     }
     return {};
 }
