@@ -25,7 +25,8 @@ constexpr char16_t kFirstIdeograph = 0x2E80;
 /// Returns whether a token is probably a name, address or key. Such a token is long and contains a
 /// non-letter. The first and last characters are ignored because they may be punctuation.
 bool looksLikeIdentifier(QStringView token) {
-    return token.size() > kNameLetters &&
+    const bool isJson = token.contains(QLatin1String("\":"));
+    return !isJson && token.size() > kNameLetters &&
            std::any_of(token.begin() + 1, token.end() - 1, [](QChar c) { return !c.isLetter(); });
 }
 

@@ -85,6 +85,8 @@ private Q_SLOTS:
         QVERIFY2(prose.startsWith("nobody knows the conf") && prose.endsWith(QChar(0x2026)),
                  qPrintable(prose));
         QVERIFY(cut(name, 0.5).endsWith("N6"));
+        QVERIFY(
+            cut("user: {\"key\":\"color\",\"value\":\"red\"} · msgpack", 0.7).contains("color"));
         QCOMPARE(elideText("web-1 is alive", font, 500), QStringLiteral("web-1 is alive"));
     }
 
