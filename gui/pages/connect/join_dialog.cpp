@@ -4,6 +4,7 @@
 #include <QGridLayout>
 #include <QLabel>
 #include <QPlainTextEdit>
+#include <QToolButton>
 #include <algorithm>
 #include <utility>
 
@@ -22,6 +23,8 @@ namespace swimscope::gui {
 namespace {
 
 using JoinRiskKind = events::JoinRisk::Kind;
+
+enum JoinPayloadTab { kMetadataTab, kAckPayloadTab, kJoinPayloadTabCount };
 
 constexpr int kJoinFormWidth = 560;
 constexpr int kJoinPayloadHeight = 56;
@@ -75,17 +78,12 @@ void addPlanRow(QGridLayout& grid, const QString& title, QWidget* value) {
     grid.addWidget(value, row, 1);
 }
 
-PayloadEditor* addPayloadRows(QGridLayout& grid, QWidget* form, const QString& name,
-                              const QString& title, base::BytesView planned) {
+PayloadEditor* makeJoinEditor(QWidget* form, const QString& name, const QString& title,
+                              base::BytesView planned) {
     auto* editor = new PayloadEditor(form, name, title);
     editor->textEdit().setPlaceholderText(JoinDialog::tr("Empty"));
     editor->setPayload(toByteArray(planned));
-    if (!planned.empty()) {
-        editor->textEdit().setMinimumHeight(scaled(kJoinPayloadHeight));
-    }
-    addPlanRow(grid, title, editor->viewBar());
-    grid.setAlignment(editor->viewBar(), Qt::AlignLeft);
-    grid.addWidget(editor, grid.rowCount(), 0, 1, 2);
+    editor->textEdit().setMinimumHeight(scaled(kJoinPayloadHeight));
     return editor;
 }
 
@@ -139,11 +137,7 @@ JoinDialog::JoinDialog(const events::JoinPlan& plan, const QString& cluster, boo
         versions->setText(
             tr("Protocol %1, delegate %2").arg(plan.protocolVersion).arg(plan.delegateVersion));
         addPlanRow(*grid, tr("Versions"), versions);
-        m_meta = addPayloadRows(*grid, form, QStringLiteral("joinMeta"), tr("Metadata"), plan.meta);
-        m_ackPayload = addPayloadRows(*grid, form, QStringLiteral("joinAck"), tr("Ack payload"),
-                                      plan.ackPayload);
-        connect(m_meta, &PayloadEditor::changed, this, &JoinDialog::validate);
-        connect(m_ackPayload, &PayloadEditor::changed, this, &JoinDialog::validate);
+        grid->addLayout(makePayloadEditors(form), grid->rowCount(), 0, 1, 2);
     }
     QVBoxLayout* column = makeColumnLayout(form, {makeRiskList(plan, form)}, {.spacing = 12});
     if (plan.canDamageProgram()) {
@@ -187,6 +181,34 @@ QLayout* JoinDialog::makeRiskList(const events::JoinPlan& plan, QWidget* form) {
     return list;
 }
 
+QLayout* JoinDialog::makePayloadEditors(QWidget* form) {
+    m_payloadTabs = makeSegmentButtons(form, QStringLiteral("joinPayload"), kJoinPayloadTabCount);
+    QToolButton* metaTab = m_payloadTabs[kMetadataTab];
+    QToolButton* ackTab = m_payloadTabs[kAckPayloadTab];
+    metaTab->setText(tr("Metadata"));
+    ackTab->setText(tr("Ack payload"));
+    m_meta = makeJoinEditor(form, QStringLiteral("joinMeta"), metaTab->text(), m_plannedMeta);
+    m_ackPayload =
+        makeJoinEditor(form, QStringLiteral("joinAck"), ackTab->text(), m_plannedAckPayload);
+    connect(m_meta, &PayloadEditor::changed, this, &JoinDialog::validate);
+    connect(m_ackPayload, &PayloadEditor::changed, this, &JoinDialog::validate);
+    connect(metaTab, &QToolButton::toggled, this, &JoinDialog::showSelectedPayload);
+    showSelectedPayload();
+    QLayout* header = makeRowLayout(
+        nullptr, {metaTab, ackTab, Stretch{}, m_meta->viewBar(), m_ackPayload->viewBar()});
+    return makeColumnLayout(nullptr, {header, m_meta, m_ackPayload}, {.spacing = 6});
+}
+
+void JoinDialog::showSelectedPayload() {
+    const bool isMetadata = m_payloadTabs[kMetadataTab]->isChecked();
+    PayloadEditor* shown = isMetadata ? m_meta : m_ackPayload;
+    PayloadEditor* hidden = isMetadata ? m_ackPayload : m_meta;
+    hidden->hide();
+    hidden->viewBar()->hide();
+    shown->show();
+    shown->viewBar()->show();
+}
+
 JoinConsent JoinDialog::edits() const {
     return {findEditedPayload(m_meta, m_plannedMeta),
             findEditedPayload(m_ackPayload, m_plannedAckPayload)};
@@ -198,6 +220,9 @@ void JoinDialog::validate() {
     if (m_meta) {
         metaError = validateJoinPayload(*m_meta);
         ackError = validateJoinPayload(*m_ackPayload);
+        // An error blocks the Join button, so its editor must stay visible.
+        setDisabledReason(*m_payloadTabs[kAckPayloadTab], metaError);
+        setDisabledReason(*m_payloadTabs[kMetadataTab], reasonIf(m_meta->isHidden(), ackError));
     }
     if (m_comparison && metaError.isEmpty()) {
         m_comparison->setLocalMetadata(edits().meta.value_or(m_plannedMeta));

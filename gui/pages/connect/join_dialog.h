@@ -6,6 +6,7 @@
 #include "gui/widgets/confirm_dialog.h"
 
 class QCheckBox;
+class QToolButton;
 
 namespace swimscope::gui {
 
@@ -28,6 +29,9 @@ public:
 
 private:
     QLayout* makeRiskList(const events::JoinPlan& plan, QWidget* form);
+    /// Shows one payload at a time, so that the dialog fits a small screen.
+    QLayout* makePayloadEditors(QWidget* form);
+    void showSelectedPayload();
     void validate();
 
     const base::Bytes m_plannedMeta;
@@ -35,6 +39,7 @@ private:
     /// Both are null unless the payloads are editable.
     PayloadEditor* m_meta = nullptr;
     PayloadEditor* m_ackPayload = nullptr;
+    QList<QToolButton*> m_payloadTabs;
     /// Null unless a node of an unknown program has metadata.
     MetadataComparison* m_comparison = nullptr;
     QList<QCheckBox*> m_overrides;

@@ -27,6 +27,8 @@ constexpr int kMaxEditorHeight = 124;
 constexpr int kMinPayloadRowHeight = 56;
 constexpr int kShortPageHeight = 480;
 constexpr int kWidePageWidth = 1240;
+/// In a narrower page, the footer has no space for the shortcut of the Send button.
+constexpr int kShortcutPageWidth = 900;
 /// Index in the footer at which the options are inserted, after the size label.
 constexpr int kFooterOptionsIndex = 1;
 
@@ -192,6 +194,8 @@ void MessageComposer::adaptToPage(const QSize& page) {
     grid.setRowMinimumHeight(
         kPayloadRow,
         std::clamp(page.height() / 7, scaled(kMinPayloadRowHeight), scaled(kMaxEditorHeight)));
+    findChild<QLabel*>(QStringLiteral("sendShortcut"))
+        ->setVisible(page.width() >= scaled(kShortcutPageWidth));
     const bool isNarrow = page.width() < scaled(kWidePageWidth);
     if (m_isNarrow == isNarrow) {
         return;

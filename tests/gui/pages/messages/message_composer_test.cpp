@@ -76,7 +76,7 @@ private Q_SLOTS:
         m_composer->activateWindow();
         m_composer->setFocus();
         QTRY_VERIFY(editor().hasFocus());
-        QVERIFY(editor().parentWidget()->property("focused").toBool());
+        QVERIFY(m_composer->findChild<PayloadEditor*>()->property("focused").toBool());
         useSerfLimits();
         m_composer->setFocus();
         QVERIFY(eventName().hasFocus());
