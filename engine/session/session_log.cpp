@@ -162,6 +162,10 @@ void SessionLog::logEvent(const events::EventRecord& record) {
         logResult(*result);
     } else if (const auto* pollerResult = std::get_if<poller::PollerResult>(pollerEvent)) {
         logResult(*pollerResult);
+    } else if (std::holds_alternative<events::MessageSent>(record.event)) {
+        // The recipient and the event name are unchecked input, which can be a misplaced payload.
+        // The command and its result are logged instead.
+        return;
     } else if (auto description = events::describeEvent(record)) {
         logDescription(record, *std::move(description));
     } else if (logging::isEnabled(Level::Debug)) {
