@@ -44,6 +44,10 @@ bool isOmittedFromLog(const events::EventRecord& report) {
         // The Messages page lists the replies to a query, of which there can be thousands.
         return std::holds_alternative<app_protocols::QueryResponse>(*appEvent);
     }
+    if (eventAs<events::RecipientsUpdated>(report)) {
+        // The counts arrive seconds later and would appear to belong to another message.
+        return true;
+    }
     if (eventAs<swim::NodeUpdated>(report)) {
         // The diagnosis reports a metadata update with the old and new values.
         return true;

@@ -46,9 +46,9 @@ private Q_SLOTS:
         QCOMPARE(inserted.count(), 1);
     }
 
-    void listsSentMessagesWithoutIntermediateResults() {
-        applyEvents(
-            EventBuilder().sent(1, "a", "flush").add(events::RecipientsUpdated{.group = 1}));
+    void listsSentMessagesWithoutTheirCounts() {
+        const events::RecipientsUpdated counts{.group = 1, .isFinal = true};
+        applyEvents(EventBuilder().sent(1, "a", "flush").add(counts));
         QCOMPARE(log(), QStringList{"send a"});
         QCOMPARE(rows(*m_model, {EventLogModel::Detail}),
                  QStringList{"Reliable message (5 bytes): flush"});
