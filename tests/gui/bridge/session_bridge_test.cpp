@@ -4,6 +4,7 @@
 #include <QtTest>
 
 #include "tests/gui/support/event_builder.h"
+#include "tests/gui/support/scripted_session.h"
 #include "tests/gui/support/simulated_cluster.h"
 #include "tests/gui/support/test_program.h"
 
@@ -142,6 +143,26 @@ private Q_SLOTS:
         QCOMPARE(lines.last(), lastResult());
     }
 
+    void printsQueryResponsesButNotAcks() {
+        using swimscope::app_protocols::QueryResponse;
+        Script script;
+        SessionBridge bridge;
+        bridge.setSessionFactory([&script](const auto&) -> SimulatedCluster::SessionResult {
+            return std::unique_ptr<swimscope::session::Session>(
+                std::make_unique<ScriptedSession>(script));
+        });
+        ConnectionSettings settings = demo();
+        settings.source = {};
+        QCOMPARE(bridge.start(settings), QString());
+        bridge.submitLine("query load");
+        EventBuilder events;
+        events.addAppEvent(QueryResponse{1, "a", /*isAck=*/true});
+        events.addAppEvent(QueryResponse{1, "a", /*isAck=*/false, {}, {'4', '2'}});
+        script.records = events.take();
+        QTRY_COMPARE(bridge.console().rowCount(), 2);
+        QVERIFY(rows(bridge.console(), {0}).last().endsWith(": 42"));
+    }
+
     void handlesLocalCommandsWithoutSession() {
         m_bridge->submitLine("   ");
         QCOMPARE(m_bridge->console().rowCount(), 0);
@@ -251,10 +272,6 @@ private Q_SLOTS:
         QCOMPARE(log.rowCount(), 2);
         QCOMPARE(log.index(1, MessageLogModel::Preview).data().toString(),
                  QStringLiteral("deploy: v42"));
-        m_bridge->submitLine("query load");
-        m_cluster->advance(std::chrono::minutes(1));
-        QCOMPARE(lastResult(), "1 confirmed");
-        QVERIFY(consoleContains("Ack received"));
     }
 
     void leavesInTheBackground() {
