@@ -181,7 +181,8 @@ base::Bytes Tap::takePending(Stream& stream) {
 }
 
 void Tap::addPacket(Packet packet) {
-    packet.isMeasurement = m_sources.isPoller && !isDirectMessage(packet);
+    packet.isMeasurement =
+        m_sources.involvesPoller(packet.peer, packet.isTcp) && !isDirectMessage(packet);
     m_queue.add(std::move(packet));
 }
 

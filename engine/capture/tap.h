@@ -20,8 +20,8 @@ public:
         std::function<const wire::Security&()> security;
         std::function<base::Instant()> now;
         std::function<base::WallTime()> wallTime;
-        /// True if `machine` is the poller; see Packet::isMeasurement.
-        bool isPoller = false;
+        /// Returns true if the poller is one end of the traffic with `peer`.
+        std::function<bool(const base::Endpoint& peer, bool isTcp)> involvesPoller;
     };
 
     /// `machine` and `queue` must outlive the tap.

@@ -14749,8 +14749,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>测量：Swimscope 轮询或检查该节点。</translation>
         </message>
         <message>
-            <source>Measurement: a probe by Swimscope, not a suspicion. A ping-req for swimscope-pulse-N normally ends with a nack.</source>
-            <translation>测量：这是 Swimscope 的探测，并非怀疑。针对 swimscope-pulse-N 的 ping-req 以否定应答结束属于正常情况。</translation>
+            <source>Measurement: part of a probe by Swimscope. A ping-req for swimscope-pulse-N normally ends with a nack.</source>
+            <translation>测量：属于 Swimscope 的一次探测。针对 swimscope-pulse-N 的 ping-req 以否定应答结束属于正常情况。</translation>
         </message>
         <message>
             <source>Measurements</source>

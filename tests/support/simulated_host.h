@@ -313,9 +313,9 @@ private:
         bool isNode() const { return m_isNode; }
 
         base::Endpoint localEndpoint() const override { return m_bound; }
-        void attach(io::StateMachine& machine, Owner owner,
-                    std::function<const wire::Security&()> security) override {
-            m_isNode = owner == Owner::LocalNode;
+        void attach(io::StateMachine& machine, std::function<const wire::Security&()> security,
+                    PeerPredicate involvesPoller) override {
+            m_isNode = dynamic_cast<app_protocols::AppNode*>(&machine) != nullptr;
             m_machine = &machine;
             if (m_host.packets) {
                 m_machine = &m_tap.emplace(
@@ -323,7 +323,7 @@ private:
                     capture::Tap::Sources{
                         std::move(security), [this] { return m_host.now(); },
                         [this] { return m_host.bootTime + m_host.now().time_since_epoch(); },
-                        owner == Owner::Poller});
+                        std::move(involvesPoller)});
             }
         }
         void start() override { replug(); }

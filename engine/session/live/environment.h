@@ -20,15 +20,15 @@ namespace swimscope::session {
 /// never does so from inside a method of this class. The destructor closes the sockets.
 class Transport {
 public:
-    enum class Owner { Poller, LocalNode };
+    using PeerPredicate = std::function<bool(const base::Endpoint& peer, bool isTcp)>;
 
     virtual ~Transport() = default;
 
     virtual base::Endpoint localEndpoint() const = 0;
-    /// Connects the sockets to `machine`, which must outlive the transport. `security` returns the
-    /// settings with which `machine` currently decodes its input, for the packet capture.
-    virtual void attach(io::StateMachine& machine, Owner owner,
-                        std::function<const wire::Security&()> security) = 0;
+    /// Connects the sockets to `machine`, which must outlive the transport. The packet capture
+    /// uses the callbacks; see capture::Tap::Sources.
+    virtual void attach(io::StateMachine& machine, std::function<const wire::Security&()> security,
+                        PeerPredicate involvesPoller) = 0;
     virtual void start() = 0;
     /// Performs the actions that the state machine has queued after a direct call.
     virtual void flush() = 0;

@@ -30,8 +30,8 @@ public:
           m_onDrained(std::move(onDrained)) {}
 
     base::Endpoint localEndpoint() const override { return m_endpoint; }
-    void attach(io::StateMachine& machine, Owner owner,
-                std::function<const wire::Security&()> security) override {
+    void attach(io::StateMachine& machine, std::function<const wire::Security&()> security,
+                PeerPredicate involvesPoller) override {
         m_machine = &machine;
         if (m_packets) {
             m_machine = &m_tap.emplace(
@@ -39,7 +39,7 @@ public:
                 capture::Tap::Sources{
                     std::move(security), [this] { return m_loop.now(); },
                     []() -> base::WallTime { return std::chrono::system_clock::now(); },
-                    owner == Owner::Poller});
+                    std::move(involvesPoller)});
         }
         m_driver.emplace(m_loop, std::move(m_sockets), *m_machine, m_onDrained, m_resolvConf);
     }

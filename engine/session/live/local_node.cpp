@@ -134,9 +134,14 @@ base::Status LocalNode::createNode(std::vector<base::Endpoint> listen) {
     m_countedTraffic = {};
     m_withheldJoin.clear();
     m_transport = *std::move(transport);
+    // The poller also probes the local node, and uses it as a helper.
+    const auto isPoller = [&host = m_monitor.poller()](const base::Endpoint& peer, bool isTcp) {
+        return isTcp ? host.transport().hasOutboundStream(peer) : peer == host.address();
+    };
     m_transport->attach(
-        *m_node, Transport::Owner::LocalNode,
-        [node = m_node.get()]() -> const wire::Security& { return node->node().security(); });
+        *m_node,
+        [node = m_node.get()]() -> const wire::Security& { return node->node().security(); },
+        isPoller);
     return {};
 }
 

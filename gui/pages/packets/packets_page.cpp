@@ -63,6 +63,9 @@ protected:
                 paintRunsRightAligned(painter, content, {label});
                 textRect.adjust(0, 0, -textCellSize(label.text, label.font).width(), 0);
             }
+            // paintRuns() would elide the middle of the longest word, which is usually the payload.
+            run.text =
+                QFontMetrics(run.font).elidedText(run.text, Qt::ElideRight, textRect.width());
         }
         paintRuns(painter, textRect, {run});
     }
@@ -82,7 +85,7 @@ QString explainPacket(const capture::Packet& packet) {
         return PacketsPage::tr("Measurement: Swimscope polls or checks the node.");
     }
     return PacketsPage::tr(
-        "Measurement: a probe by Swimscope, not a suspicion. A ping-req for swimscope-pulse-N "
+        "Measurement: part of a probe by Swimscope. A ping-req for swimscope-pulse-N "
         "normally ends with a nack.");
 }
 

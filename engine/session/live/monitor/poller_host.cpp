@@ -46,8 +46,9 @@ base::Status PollerHost::bind() {
     }
     m_poller =
         std::make_unique<poller::Poller>(options, *std::move(security), m_environment.drawSeed());
-    m_transport->attach(*m_poller, Transport::Owner::Poller,
-                        [this]() -> const wire::Security& { return m_poller->responseSecurity(); });
+    m_transport->attach(
+        *m_poller, [this]() -> const wire::Security& { return m_poller->responseSecurity(); },
+        /*involvesPoller=*/[](const base::Endpoint&, bool) { return true; });
     return {};
 }
 
