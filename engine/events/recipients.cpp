@@ -13,13 +13,13 @@ base::Phrase formatEvidenceKind(DeliveryEvidence evidence) {
         case DeliveryEvidence::PacketSent:
             return base::phrase("UDP packet sent");
         case DeliveryEvidence::TcpWritten:
-            return base::phrase("TCP connection not closed normally by the peer");
+            return base::phrase("Not closed normally by the TCP peer");
         case DeliveryEvidence::TcpClosed:
-            return base::phrase("TCP connection closed normally by the peer");
+            return base::phrase("Closed normally by the TCP peer");
         case DeliveryEvidence::CopyReceived:
             return base::phrase("Relayed a copy");
         case DeliveryEvidence::InPolledState:
-            return base::phrase("Event found in the polled state");
+            return base::phrase("In the polled state");
         case DeliveryEvidence::Acknowledged:
             return base::phrase("Ack received");
         case DeliveryEvidence::Responded:
@@ -90,7 +90,11 @@ base::Phrase formatDeliveryEvidence(const RecipientResult& result) {
     if (result.evidence <= DeliveryEvidence::SendFailed) {
         return result.reason;
     }
-    return base::phrase("{0}. {1}", formatEvidenceKind(result.evidence), result.reason);
+    // A narrow column shows only the first words, so the problem comes first.
+    if (result.evidence == DeliveryEvidence::TcpWritten) {
+        return base::phrase("{0}. {1}", formatEvidenceKind(result.evidence), result.reason);
+    }
+    return base::phrase("{0}. {1}", result.reason, formatEvidenceKind(result.evidence));
 }
 
 }  // namespace swimscope::events

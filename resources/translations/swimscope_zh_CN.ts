@@ -2710,20 +2710,20 @@
             <translation>已发送 UDP 数据包</translation>
         </message>
         <message>
-            <source>TCP connection not closed normally by the peer</source>
-            <translation>对端未正常关闭 TCP 连接</translation>
+            <source>Not closed normally by the TCP peer</source>
+            <translation>未正常关闭（TCP 对端）</translation>
         </message>
         <message>
-            <source>TCP connection closed normally by the peer</source>
-            <translation>对端已正常关闭 TCP 连接</translation>
+            <source>Closed normally by the TCP peer</source>
+            <translation>已正常关闭（TCP 对端）</translation>
         </message>
         <message>
             <source>Relayed a copy</source>
             <translation>转发了副本</translation>
         </message>
         <message>
-            <source>Event found in the polled state</source>
-            <translation>轮询到的状态中包含该事件</translation>
+            <source>In the polled state</source>
+            <translation>已在轮询到的状态中</translation>
         </message>
         <message>
             <source>Ack received</source>
@@ -2782,12 +2782,12 @@
             <translation>轮询失败：{0}</translation>
         </message>
         <message>
-            <source>The poll returned no state of this node</source>
-            <translation>轮询未返回该节点的状态</translation>
+            <source>No state of this node in the poll</source>
+            <translation>无状态：轮询未返回该节点的状态</translation>
         </message>
         <message>
-            <source>Event not in the polled state after {0}</source>
-            <translation>{0}后轮询到的状态中没有该事件</translation>
+            <source>Not in the polled state after {0}</source>
+            <translation>不在轮询到的状态中（{0}后）</translation>
         </message>
         <message>
             <source>Sent to {0} (UDP, {1} B, unacknowledged)</source>

@@ -353,12 +353,12 @@ void RecipientTracker::handleView(base::Instant now, const poller::MemberView& v
         }
         if (!isUsable) {
             message.recordPoll(now, view.expectedName,
-                               base::phrase("The poll returned no state of this node"));
+                               base::phrase("No state of this node in the poll"));
         } else if (containsUserEvent(*state, *message.userEvent)) {
             message.recordPoll(now, view.observer, /*problem=*/{});
         } else {
             message.recordPoll(now, view.observer,
-                               base::phrase("Event not in the polled state after {0}",
+                               base::phrase("Not in the polled state after {0}",
                                             base::formatDuration(now - message.sentAt)));
         }
     }
