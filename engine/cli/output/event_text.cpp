@@ -104,6 +104,10 @@ struct EventLineWriter {
         if (!e.isFinal) {
             return {};
         }
+        if (e.counts.total() == 1 && e.counts.failed == 1) {
+            // The table would only repeat the error in the command's result.
+            return {};
+        }
         EventLines lines;
         for (const std::string& line : formatRecipientLines(e)) {
             lines.push_back(

@@ -49,6 +49,11 @@ TEST(EventText, EvidenceStartsWithTheDistinguishingWords) {
     }
 }
 
+TEST(EventText, SingleFailureHasNoRecipientTable) {
+    const events::RecipientsUpdated update{.counts = {.failed = 1}, .isFinal = true};
+    EXPECT_EQ(eventText(makeRecord(update)), "");
+}
+
 TEST(EventText, RequestedMetricsYieldOneLineEach) {
     events::NodeMetrics metrics;
     metrics.id = 7;
