@@ -2778,6 +2778,10 @@
             <translation>接收方</translation>
         </message>
         <message>
+            <source>Repeated payload, so a copy cannot confirm receipt</source>
+            <translation>载荷重复，无法通过副本确认接收</translation>
+        </message>
+        <message>
             <source>Poll failed: {0}</source>
             <translation>轮询失败：{0}</translation>
         </message>

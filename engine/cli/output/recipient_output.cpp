@@ -117,7 +117,8 @@ std::string recipientsJson(const events::RecipientsUpdated& update, base::WallTi
 std::vector<std::string> formatRecipientLines(const events::RecipientsUpdated& update) {
     std::vector<events::RecipientResult> rows = update.nodes;
     std::ranges::stable_sort(rows, {}, [](const events::RecipientResult& row) {
-        return std::tuple(row.reason.empty(), row.status());
+        const bool hasFailed = row.status() == events::RecipientStatus::Failed;
+        return std::tuple(!hasFailed, row.reason.empty(), row.status());
     });
     rows.resize(std::min(rows.size(), kMaxRecipientRows));
 

@@ -149,7 +149,13 @@ bool RecipientTracker::Message::isConfirmedByAll() const {
 
 events::RecipientsUpdated RecipientTracker::Message::makeUpdate(bool isFinal) {
     events::RecipientsUpdated update{.group = group, .delivery = delivery, .isFinal = isFinal};
+    const bool needsCopy = isDirectMessage(delivery) || delivery == events::Delivery::Broadcast;
+    const bool isUnconfirmable = isAmbiguous && needsCopy;
     for (auto& [node, recipient] : recipients) {
+        if (isUnconfirmable && recipient.isListed && recipient.result.reason.empty()) {
+            setReason(recipient,
+                      base::phrase("Repeated payload, so a copy cannot confirm receipt"));
+        }
         countRecipient(recipient.result.status(), update.counts);
         // The successful polls end first, so an intermediate count would be too optimistic.
         if (isFinal && recipient.isChecked) {
@@ -251,6 +257,7 @@ void RecipientTracker::recordBytes(swim::CommandId id, base::BytesView bytes) {
     for (auto& [group, message] : m_messages) {
         if (message.hashes.contains(content.hash)) {
             message.isAmbiguous = true;
+            message.hasChanged = true;
         }
     }
 }

@@ -116,6 +116,18 @@ TEST_F(Recipients, CopyOfPayloadSeenLongAgoDoesNotConfirm) {
     EXPECT_EQ(awaitCounts(id), "1 sent");
 }
 
+TEST_F(Recipients, EveryUpdateExplainsARepeatedPayload) {
+    joinPrograms(1);
+    EXPECT_TRUE(awaitTable(send(BroadcastCommand{payload})).nodes.at(0).reason.empty());
+    const swim::CommandId repeated = send(BroadcastCommand{payload});
+    awaitTable(repeated);
+    for (const auto& update : laptop.all<events::RecipientsUpdated>()) {
+        if (update.group == repeated) {
+            EXPECT_TRUE(update.nodes.at(0).reason.english().starts_with("Repeated payload"));
+        }
+    }
+}
+
 TEST_F(Recipients, RefusedBroadcastHasNoTable) {
     joinPrograms(1);
     send(BroadcastCommand{base::Bytes(5000, 'x')});
