@@ -27,6 +27,8 @@ namespace {
 /// inspector repeats.
 constexpr int kFullMessageTableWidth = 720;
 constexpr int kMinInspectorWidth = 384;
+/// A narrower table also hides Time and Kind, to leave space for the result.
+constexpr int kCompactMessageTableWidth = 480;
 /// The log is hidden if it has no space for its filter, its header and one row.
 constexpr int kMinLogHeight = 100;
 
@@ -128,6 +130,9 @@ MessagesPage::MessagesPage(MessageLogModel& model, QWidget* parent)
     onWidgetEvents(*m_table, {QEvent::Resize}, [this] {
         m_table->setColumnHidden(MessageLogModel::Bytes,
                                  m_table->width() < scaled(kFullMessageTableWidth));
+        const bool isCompact = m_table->width() < scaled(kCompactMessageTableWidth);
+        m_table->setColumnHidden(MessageLogModel::Time, isCompact);
+        m_table->setColumnHidden(MessageLogModel::Delivery, isCompact);
     });
     setAccessibleName(tr("Messages"));
     m_scopes[0]->setText(tr("All"));
@@ -160,7 +165,9 @@ QWidget* MessagesPage::makeLogPane() {
     m_table->setModel(&m_model);
     m_table->setItemDelegate(new MessageDelegate(m_table));
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
-    new ColumnFitter(*m_table, [](int column) { return column >= MessageLogModel::Preview; });
+    auto* fitter =
+        new ColumnFitter(*m_table, [](int column) { return column >= MessageLogModel::Preview; });
+    fitter->setLowPriorityColumn(MessageLogModel::Preview);
     m_table->setMinimumHeight(1);
     m_empty = makePlaceholderLabel(*m_table, QStringLiteral("messagesEmpty"));
     connect(m_filter, &FilterBar::escapePressed, m_table, qOverload<>(&QWidget::setFocus));

@@ -179,6 +179,12 @@ void ColumnFitter::fit() {
         excess += columns.back().width;
     }
     excess = shrinkColumns(columns, excess, scaled(kLongValueWidth), /*freeTextOnly=*/false);
+    const auto lowPriority = std::ranges::find(columns, m_lowPriorityColumn, &FittedColumn::index);
+    if (lowPriority != columns.end() && excess > 0) {
+        const int saved = std::min(excess, lowPriority->width - lowPriority->titleWidth);
+        lowPriority->width -= saved;
+        excess -= saved;
+    }
     excess = shrinkColumns(columns, excess, scaled(kShortValueWidth), /*freeTextOnly=*/true);
     excess = shrinkColumns(columns, excess, scaled(kShortValueWidth), /*freeTextOnly=*/false);
     excess = shrinkColumns(columns, excess, 0, /*freeTextOnly=*/true);

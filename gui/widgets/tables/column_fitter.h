@@ -26,6 +26,8 @@ public:
     /// Returns the columns that the user has resized.
     QSet<int> pinnedColumns() const { return m_pinned; }
     void setPinnedColumns(const QSet<int>& columns);
+    /// Makes `column` shrink to its title before other free text of moderate length is shortened.
+    void setLowPriorityColumn(int column) { m_lowPriorityColumn = column; }
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -39,6 +41,7 @@ private:
     const std::function<bool(int)> m_isFreeText;
     QHash<int, int> m_neededWidths;
     QSet<int> m_pinned;
+    int m_lowPriorityColumn = -1;
     /// Combines all changes of one event loop iteration.
     QTimer m_timer;
     bool m_isHeaderPressed = false;

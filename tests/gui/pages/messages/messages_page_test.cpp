@@ -56,6 +56,19 @@ private Q_SLOTS:
         QVERIFY(showsPlaceholder());
     }
 
+    void shortensThePayloadBeforeTheResult() {
+        m_view->resize(1100, 600);
+        m_model->apply(EventBuilder()
+                           .sent(1, "web-1", std::string(200, 'x'))
+                           .recipients(1, {.confirmed = 2, .sent = 2, .unknown = 1})
+                           .take());
+        const QModelIndex result = m_model->index(0, MessageLogModel::Result);
+        QTRY_VERIFY(table().columnWidth(result.column()) >=
+                    table().sizeHintForIndex(result).width());
+        m_view->resize(750, 600);
+        QTRY_VERIFY(table().isColumnHidden(MessageLogModel::Delivery));
+    }
+
     void editsMessageAsNew() {
         m_model->apply(EventBuilder().sent(1, "web-1", "hello").take());
         auto* edit = m_view->findChild<QPushButton*>("editAsNewButton");
