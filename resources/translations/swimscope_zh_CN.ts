@@ -14883,6 +14883,10 @@ Samples: %4 (latest %5 ago)</source>
             <translation>本地节点</translation>
         </message>
         <message>
+            <source>Format differs</source>
+            <translation>格式不同</translation>
+        </message>
+        <message>
             <source>Whole value</source>
             <translation>完整内容</translation>
         </message>

@@ -6,6 +6,7 @@
 #include <QPlainTextEdit>
 #include <QToolButton>
 #include <algorithm>
+#include <string_view>
 #include <utility>
 
 #include "engine/app_protocols/json_marker.h"
@@ -67,6 +68,19 @@ QString overrideLabel(JoinRiskKind kind) {
             break;
     }
     return {};
+}
+
+/// The template must equal that of the join planner, because it identifies the risk in a plan.
+base::Phrase describeMissingFields(const std::vector<std::string>& fields) {
+    constexpr std::size_t kMaxNamedFields = 8;
+    return base::phrase(
+        "The program may read missing metadata fields as zero or empty. Swimscope has no value for "
+        "{0} (CLI: --meta).",
+        base::formatList(fields, kMaxNamedFields));
+}
+
+bool isMissingFieldsRisk(const events::JoinRisk& risk) {
+    return std::string_view(risk.text.key()) == describeMissingFields({}).key();
 }
 
 void addPlanRow(QGridLayout& grid, const QString& title, QWidget* value) {
@@ -169,6 +183,10 @@ QLayout* JoinDialog::makeRiskList(const events::JoinPlan& plan, QWidget* form) {
         const int row = list->rowCount();
         list->addWidget(bullet, row, 0, Qt::AlignTop);
         list->addWidget(text, row, 1);
+        if (isMissingFieldsRisk(risk)) {
+            m_missingFieldsBullet = bullet;
+            m_missingFieldsText = text;
+        }
         if (const QString label = overrideLabel(risk.kind); risk.needsConsent && !label.isEmpty()) {
             auto* box = makeWidget<QCheckBox>(form, QStringLiteral("joinOverride"));
             box->setText(label);
@@ -209,6 +227,16 @@ void JoinDialog::showSelectedPayload() {
     shown->viewBar()->show();
 }
 
+void JoinDialog::updateMissingFieldsRisk() {
+    if (m_missingFieldsText == nullptr) {
+        return;
+    }
+    const std::vector<std::string>& fields = m_comparison->missingFields();
+    m_missingFieldsText->setText(translatePhrase(describeMissingFields(fields)));
+    m_missingFieldsText->setHidden(fields.empty());
+    m_missingFieldsBullet->setHidden(fields.empty());
+}
+
 JoinConsent JoinDialog::edits() const {
     return {findEditedPayload(m_meta, m_plannedMeta),
             findEditedPayload(m_ackPayload, m_plannedAckPayload)};
@@ -226,6 +254,7 @@ void JoinDialog::validate() {
     }
     if (m_comparison && metaError.isEmpty()) {
         m_comparison->setLocalMetadata(edits().meta.value_or(m_plannedMeta));
+        updateMissingFieldsRisk();
     }
     QString error = firstReason({metaError, ackError});
     if (error.isEmpty() && !std::ranges::all_of(m_overrides, &QCheckBox::isChecked)) {

@@ -6,6 +6,7 @@
 #include "gui/widgets/confirm_dialog.h"
 
 class QCheckBox;
+class QLabel;
 class QToolButton;
 
 namespace swimscope::gui {
@@ -32,6 +33,7 @@ private:
     /// Shows one payload at a time, so that the dialog fits a small screen.
     QLayout* makePayloadEditors(QWidget* form);
     void showSelectedPayload();
+    void updateMissingFieldsRisk();
     void validate();
 
     const base::Bytes m_plannedMeta;
@@ -43,6 +45,9 @@ private:
     /// Null unless a node of an unknown program has metadata.
     MetadataComparison* m_comparison = nullptr;
     QList<QCheckBox*> m_overrides;
+    /// Both are null unless the plan has the risk of missing metadata fields.
+    QLabel* m_missingFieldsBullet = nullptr;
+    QLabel* m_missingFieldsText = nullptr;
 };
 
 }  // namespace swimscope::gui

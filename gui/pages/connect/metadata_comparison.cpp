@@ -54,8 +54,11 @@ void MetadataComparison::setLocalMetadata(base::BytesView meta) {
     const app_protocols::Tags peerFields = app_protocols::readDisplayTags(m_peerMeta);
     const app_protocols::Tags localFields = app_protocols::readDisplayTags(meta);
     setRowCount(0);
+    m_missingFields.clear();
     if (peerFields.empty()) {
         addRow({tr("Whole value"), previewMetadata(m_peerMeta), previewMetadata(meta)});
+    } else if (!meta.empty()) {
+        addFormatRowIfDifferent(meta);
     }
     for (const auto& [key, value] : peerFields) {
         // A remote engine can send more than memberlist's 512 bytes.
@@ -67,6 +70,7 @@ void MetadataComparison::setLocalMetadata(base::BytesView meta) {
         addRow({TextFormat::escapeForDisplay(key), TextFormat::escapeForDisplay(value),
                 isMissing ? tr("Missing") : TextFormat::escapeForDisplay(local->second)});
         if (isMissing) {
+            m_missingFields.push_back(key);
             item(rowCount() - 1, kLocalMetadataColumn)->setForeground(theme().warning);
         }
     }
@@ -74,6 +78,18 @@ void MetadataComparison::setLocalMetadata(base::BytesView meta) {
     setFixedHeight(horizontalHeader()->sizeHint().height() + 2 * frameWidth() +
                    std::min(rowCount(), kVisibleMetadataRows) *
                        verticalHeader()->defaultSectionSize());
+}
+
+void MetadataComparison::addFormatRowIfDifferent(base::BytesView meta) {
+    const base::Phrase peerFormat = app_protocols::decodePayload(m_peerMeta).describeFormat();
+    const base::Phrase localFormat = app_protocols::decodePayload(meta).describeFormat();
+    if (peerFormat == localFormat) {
+        return;
+    }
+    addRow({tr("Format differs"), translatePhrase(peerFormat), translatePhrase(localFormat)});
+    for (int column = 0; column < columnCount(); ++column) {
+        item(rowCount() - 1, column)->setForeground(theme().warning);
+    }
 }
 
 void MetadataComparison::addRow(const QStringList& texts) {

@@ -2,6 +2,8 @@
 
 #include <QStringList>
 #include <QTableWidget>
+#include <string>
+#include <vector>
 
 #include "engine/base/bytes.h"
 #include "gui/models/common/node_name.h"
@@ -17,11 +19,15 @@ public:
     MetadataComparison(const NodeName& peerName, base::Bytes peerMeta, QWidget* parent);
 
     void setLocalMetadata(base::BytesView meta);
+    /// Returns the keys of the peer that the local node lacks.
+    const std::vector<std::string>& missingFields() const { return m_missingFields; }
 
 private:
+    void addFormatRowIfDifferent(base::BytesView meta);
     void addRow(const QStringList& texts);
 
     const base::Bytes m_peerMeta;
+    std::vector<std::string> m_missingFields;
 };
 
 }  // namespace swimscope::gui

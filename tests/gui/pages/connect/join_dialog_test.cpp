@@ -39,10 +39,29 @@ private Q_SLOTS:
         JoinDialog dialog(makePlan("\x82\xa2id\x07\xa4role\xa2"
                                    "db"),
                           "kv", false, nullptr);
-        QCOMPARE(readComparison(dialog), (QStringList{"id|7|Missing", "role|db|Missing"}));
+        QCOMPARE(readComparison(dialog),
+                 (QStringList{"Format differs|msgpack|JSON", "id|7|Missing", "role|db|Missing"}));
         dialog.findChild<QPlainTextEdit*>("joinMetaText")->setPlainText(R"({"role": "monitor"})");
-        QCOMPARE(readComparison(dialog), (QStringList{"id|7|Missing", "role|db|monitor"}));
+        QCOMPARE(readComparison(dialog),
+                 (QStringList{"Format differs|msgpack|JSON", "id|7|Missing", "role|db|monitor"}));
         QVERIFY(dialog.findChild<QLabel*>("joinDamage") != nullptr);
+    }
+
+    void updatesTheRiskOfMissingFields() {
+        events::JoinPlan plan = makePlan("{\"id\":1,\"role\":2}");
+        plan.risks.front().text = base::phrase(
+            "The program may read missing metadata fields as zero or empty. Swimscope has no value "
+            "for "
+            "{0} (CLI: --meta).",
+            base::verbatim("id and role"));
+        const JoinDialog dialog(plan, "kv", false, nullptr);
+        const auto& risk = *dialog.findChild<QLabel*>("joinRisk");
+        auto& meta = *dialog.findChild<QPlainTextEdit*>("joinMetaText");
+        meta.setPlainText("{\"id\":3}");
+        QVERIFY(risk.text().contains("no value for role"));
+        meta.setPlainText("{\"id\":3,\"role\":4}");
+        QVERIFY(risk.isHidden());
+        QCOMPARE(readComparison(dialog), (QStringList{"id|1|3", "role|2|4"}));
     }
 
     void editsMsgpackAsJsonAndExplainsTheMarker() {
