@@ -17,6 +17,10 @@ namespace {
 
 enum class MsgpackType { Nil, Bool, Unsigned, Signed, Float, String, Extension, Array, Map };
 
+bool isFloatLiteral(std::string_view literal) {
+    return literal.find_first_of(".eE") != literal.npos;
+}
+
 MsgpackType msgpackTypeOf(std::uint8_t first) {
     const auto isIn = [first](int low, int high) { return first >= low && first <= high; };
     if (isIn(0x00, 0x7f) || isIn(0xcc, 0xcf)) {
@@ -94,6 +98,9 @@ private:
             ok = readNumber<std::int64_t>(reader, value);
         } else if (type == MsgpackType::Float) {
             ok = readNumber<double>(reader, value);
+            if (value.type == json::Type::Number && !isFloatLiteral(value.text)) {
+                value.text += ".0";
+            }
         } else if (type == MsgpackType::String) {
             std::string_view text;
             ok = reader.read(text);
@@ -127,10 +134,6 @@ private:
 
 /// Larger integers have a signed and an unsigned form.
 constexpr std::uint64_t kMaxFixint = 0x7f;
-
-bool isFloatLiteral(std::string_view literal) {
-    return literal.find_first_of(".eE") != literal.npos;
-}
 
 std::optional<std::uint64_t> parseUnsignedLiteral(std::string_view literal) {
     std::uint64_t number = 0;
@@ -175,9 +178,6 @@ private:
         }
         m_rest = reader.remainingBytes();
         if (type == MsgpackType::Float) {
-            if (!isFloatLiteral(value.text)) {
-                value.text += ".0";
-            }
             return isFloat64 && value.type == json::Type::Number;
         }
         if (parseUnsignedLiteral(value.text).value_or(0) <= kMaxFixint) {

@@ -43,6 +43,10 @@ TEST(Payload, DecodesProtobufWithoutASchema) {
     EXPECT_EQ(previewHex("0801 0802 1202ffff"), R"-({"1":[1,2],"2":"0xffff"} · protobuf (guess))-");
 }
 
+TEST(Payload, WholeFloatDiffersFromInteger) {
+    EXPECT_EQ(previewHex("93 01 cb3ff0000000000000 ca3f800000"), "[1,1.0,1.0] · msgpack");
+}
+
 TEST(Payload, FormatMustConsumeTheWholePayload) {
     for (const char* hex : {"81a16101ff", "0a05636f", "7b7d00ff", "ff7b2261223a"}) {
         EXPECT_FALSE(decodePayload(parseHex(hex)).isStructured()) << hex;
