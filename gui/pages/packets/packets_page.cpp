@@ -155,8 +155,14 @@ void PacketsPage::makeScopeBar() {
     m_showAll->setText(tr("Show all packets"));
     makeRowLayout(m_scopeBar, {{m_scope, 1}, m_showAll}, {.margins = {12, 4, 12, 4}, .spacing = 8});
     connect(m_showAll, &QPushButton::clicked, this, [this] {
+        const int row = selectedRow();
+        if (row >= 0 && m_model.packet(row).packet.isMeasurement) {
+            m_model.setMeasurementsShown(true);
+        }
         m_model.clearMessage();
-        m_table->scrollTo(m_table->currentIndex());
+        // The view defers its layout, and the old scroll range would limit the position.
+        m_table->doItemsLayout();
+        m_table->scrollTo(m_table->currentIndex(), QAbstractItemView::PositionAtCenter);
     });
 }
 

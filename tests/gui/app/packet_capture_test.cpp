@@ -144,6 +144,18 @@ private Q_SLOTS:
         QCOMPARE(packets().rowCount(), packets().totalCount());
     }
 
+    void keepsTheSelectionInViewWhenShowingAllPackets() {
+        connectTo(AccessMode::Observe);
+        m_fixture->advance(std::chrono::seconds(30));
+        m_fixture->bridge->send({{m_fixture->peer()}, "hello", Delivery::BestEffort});
+        m_fixture->advance();
+        showPacketsOfMessage(0);
+        QCoreApplication::processEvents();
+        m_fixture->find<QPushButton>("packetShowAll").click();
+        const auto& table = m_fixture->find<QTableView>("packetTable");
+        QTRY_VERIFY(table.viewport()->rect().intersects(table.visualRect(table.currentIndex())));
+    }
+
     void separatesThePacketsOfEqualEvents() {
         joinSerf();
         for (int i = 0; i < 2; ++i) {
