@@ -21,6 +21,11 @@ constexpr int kMaxRecipientChips = 3;
 constexpr int kRecipientChipChars = 30;
 constexpr QLatin1String kAllNodesKeyword("all");
 
+bool isLeftButtonRelease(const QEvent& event) {
+    return event.type() == QEvent::MouseButtonRelease &&
+           static_cast<const QMouseEvent&>(event).button() == Qt::LeftButton;
+}
+
 /// Applies a click outside the completion popup to the widget under the pointer. Qt would only
 /// close the popup.
 void forwardOutsideClick(QWidget& popup, QWidget& window, const QPoint& globalPosition) {
@@ -232,8 +237,7 @@ bool RecipientField::eventFilter(QObject* watched, QEvent* event) {
         m_entries.removeLast();
         updateChips();
         Q_EMIT changed();
-    } else if (key == Qt::Key_Down ||
-               (event->type() == QEvent::MouseButtonRelease && m_text->isEnabled())) {
+    } else if (key == Qt::Key_Down || (isLeftButtonRelease(*event) && m_text->isEnabled())) {
         m_text->completer()->setCompletionPrefix(m_text->text());
         m_text->completer()->complete();
     }

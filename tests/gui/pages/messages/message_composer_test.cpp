@@ -260,6 +260,13 @@ private Q_SLOTS:
         QCOMPARE(m_composer->focusWidget(), &editor());
     }
 
+    void onlyTheLeftButtonOpensCompletions() {
+        QTest::mouseClick(&recipients(), Qt::BackButton);
+        QVERIFY(!recipients().completer()->popup()->isVisible());
+        QTest::mouseClick(&recipients(), Qt::LeftButton);
+        QVERIFY(recipients().completer()->popup()->isVisible());
+    }
+
     void targetEndsBroadcast() {
         selectBroadcast();
         m_composer->setTarget("db-1");
