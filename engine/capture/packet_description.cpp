@@ -298,6 +298,9 @@ void MessageReader::addPayload(const char* name, base::BytesView bytes,
         return;
     }
     field.value = app_protocols::isTagMap(bytes) ? phrase("Serf tags") : payload.describeFormat();
+    if (payload.value.children.empty()) {
+        field.value = phrase("{0} · {1}", json::write(payload.value), field.value);
+    }
     addValues(payload.value, field, 0);
     locatePayloadFields(field, payload);
 }

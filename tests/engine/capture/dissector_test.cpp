@@ -61,6 +61,15 @@ TEST(Dissector, ShowsEveryLayerOfAPacket) {
               "UDP(Label Encryption(Checksum(Compression(Compound(ping suspect user(Payload))))))");
 }
 
+TEST(Dissector, ShowsTheValueOfAnEmptyContainer) {
+    const Field root = describe(dissect(makePacket(base::asBytes("{   }"))));
+    const Field* payload = &root;
+    while (!payload->children.empty()) {
+        payload = &payload->children.back();
+    }
+    EXPECT_EQ(payload->value.english(), "{} · JSON");
+}
+
 /// Returns the bytes in the range of the first field with this name.
 std::string readFieldBytes(const Field& field, std::string_view name, base::BytesView bytes = {}) {
     if (field.range && field.name.english() == name) {
