@@ -11,6 +11,7 @@
 
 #include "engine/app_protocols/json_marker.h"
 #include "engine/app_protocols/limits.h"
+#include "engine/events/join_risk_text.h"
 #include "engine/products/products.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
@@ -70,17 +71,8 @@ QString overrideLabel(JoinRiskKind kind) {
     return {};
 }
 
-/// The template must equal that of the join planner, because it identifies the risk in a plan.
-base::Phrase describeMissingFields(const std::vector<std::string>& fields) {
-    constexpr std::size_t kMaxNamedFields = 8;
-    return base::phrase(
-        "The program may read missing metadata fields as zero or empty. Swimscope has no value for "
-        "{0} (CLI: --meta).",
-        base::formatList(fields, kMaxNamedFields));
-}
-
 bool isMissingFieldsRisk(const events::JoinRisk& risk) {
-    return std::string_view(risk.text.key()) == describeMissingFields({}).key();
+    return std::string_view(risk.text.key()) == events::describeMissingFields({}).key();
 }
 
 void addPlanRow(QGridLayout& grid, const QString& title, QWidget* value) {
@@ -232,7 +224,7 @@ void JoinDialog::updateMissingFieldsRisk() {
         return;
     }
     const std::vector<std::string>& fields = m_comparison->missingFields();
-    m_missingFieldsText->setText(translatePhrase(describeMissingFields(fields)));
+    m_missingFieldsText->setText(translatePhrase(events::describeMissingFields(fields)));
     m_missingFieldsText->setHidden(fields.empty());
     m_missingFieldsBullet->setHidden(fields.empty());
 }

@@ -7,6 +7,7 @@
 
 #include "engine/app_protocols/display_tags.h"
 #include "engine/app_protocols/member_role.h"
+#include "engine/events/join_risk_text.h"
 #include "engine/products/products.h"
 #include "engine/session/demo/demo_identity.h"
 #include "engine/wire/limits.h"
@@ -21,7 +22,6 @@ using ProgramRows = std::vector<poller::ViewRow>;
 
 /// A smaller number after a colon is more likely a version or a time, as in "redis:7" or "02:30".
 constexpr std::uint16_t kMinServicePort = 80;
-constexpr std::size_t kMaxNamedFields = 8;
 
 /// Returns the rows of the nodes that run the cluster's program, sorted by name.
 ProgramRows listProgramNodes(const poller::MemberView& view, const std::string& self) {
@@ -167,7 +167,7 @@ std::optional<base::Phrase> describeAddressTagRisk(const poller::MemberView& vie
     return base::phrase(
         "All nodes have an address in their tags, but the local node lacks {0}. The program may "
         "add each member to Raft or send requests to it (CLI: --tag).",
-        base::formatList(missing, kMaxNamedFields));
+        base::formatList(missing, events::kMaxNamedFields));
 }
 
 std::optional<base::Phrase> describeMissingFields(const events::JoinPlan& plan) {
@@ -181,10 +181,7 @@ std::optional<base::Phrase> describeMissingFields(const events::JoinPlan& plan) 
     if (missing.empty()) {
         return std::nullopt;
     }
-    return base::phrase(
-        "The program may read missing metadata fields as zero or empty. Swimscope has no value for "
-        "{0} (CLI: --meta).",
-        base::formatList(missing, kMaxNamedFields));
+    return events::describeMissingFields(missing);
 }
 
 std::optional<base::Phrase> describeMetaFormatRisk(const LiveSettings& settings,
