@@ -1,6 +1,7 @@
 #include "gui/models/logs/recipient_table_model.h"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 #include "gui/models/common/engine_text.h"
@@ -42,7 +43,9 @@ QVariant RecipientTableModel::data(const QModelIndex& index, int role) const {
 void RecipientTableModel::setMessage(const LoggedMessage& message) {
     QList<events::RecipientResult> results = message.recipients.values();
     std::ranges::stable_sort(results, {}, [](const events::RecipientResult& result) {
-        return std::pair(result.status() != events::RecipientStatus::Failed, result.status());
+        const bool hasFailed = result.status() == events::RecipientStatus::Failed;
+        const bool mayBeHung = result.evidence == events::DeliveryEvidence::TcpWritten;
+        return std::tuple(!hasFailed, !mayBeHung, result.status());
     });
     if (results == m_results && message.responses == m_responses) {
         return;

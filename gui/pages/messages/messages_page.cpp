@@ -29,6 +29,8 @@ constexpr int kFullMessageTableWidth = 720;
 constexpr int kMinInspectorWidth = 384;
 /// A narrower table also hides Time and Kind, to leave space for the result.
 constexpr int kCompactMessageTableWidth = 480;
+/// The remark on a received message takes at most this much space from the payloads.
+constexpr int kMaxRemarkWidth = 180;
 /// The log is hidden if it has no space for its filter, its header and one row.
 constexpr int kMinLogHeight = 100;
 
@@ -38,9 +40,16 @@ class MessageDelegate final : public RowDelegate {
 public:
     using RowDelegate::RowDelegate;
     QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override {
-        return index.column() == MessageLogModel::Preview
-                   ? textCellSize(index.data().toString(), fontForRole(FontRole::Mono))
-                   : RowDelegate::sizeHint(option, index);
+        if (index.column() == MessageLogModel::Preview) {
+            return textCellSize(index.data().toString(), fontForRole(FontRole::Mono));
+        }
+        QSize size = RowDelegate::sizeHint(option, index);
+        const bool isRemark = index.column() == MessageLogModel::Result &&
+                              !index.data(MessageLogModel::OutgoingRole).toBool();
+        if (isRemark) {
+            size.setWidth(std::min(size.width(), scaled(kMaxRemarkWidth)));
+        }
+        return size;
     }
 
 protected:

@@ -69,6 +69,17 @@ private Q_SLOTS:
         QTRY_VERIFY(table().isColumnHidden(MessageLogModel::Delivery));
     }
 
+    void listsAPeerThatDidNotCloseTheConnectionFirst() {
+        using enum swimscope::events::DeliveryEvidence;
+        m_model->apply(EventBuilder()
+                           .sent(1, "a", "hi")
+                           .recipients(1, {.sent = 2}, {{"a", TcpClosed}, {"b", TcpWritten}})
+                           .take());
+        table().selectRow(0);
+        const auto* recipients = m_view->findChild<QTableView*>("recipientTable");
+        QCOMPARE(recipients->model()->index(0, 0).data().toString(), "b");
+    }
+
     void editsMessageAsNew() {
         m_model->apply(EventBuilder().sent(1, "web-1", "hello").take());
         auto* edit = m_view->findChild<QPushButton*>("editAsNewButton");
