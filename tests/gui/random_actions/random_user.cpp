@@ -371,8 +371,13 @@ void RandomUser::queueKey(QWidget& window, QKeyCombination key, const QString& t
         window.activateWindow();
     }
     m_input.push_back([=, handle = QPointer(window.windowHandle())] {
-        if (handle && handle->isVisible()) {
-            QTest::sendKeyEvent(QTest::Click, handle, key.key(), text, key.keyboardModifiers());
+        // QTest::sendKeyEvent() processes events between a modifier and its key, and then uses the
+        // window even if that has been deleted.
+        for (const bool isPress : {true, false}) {
+            if (handle && handle->isVisible()) {
+                QTest::simulateEvent(handle, isPress, key.key(), key.keyboardModifiers(), text,
+                                     /*repeat=*/false);
+            }
         }
     });
 }
