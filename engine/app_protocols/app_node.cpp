@@ -80,8 +80,12 @@ void AppNode::drainEvents(base::Instant now) {
                 continue;
             }
             m_protocol->handleEvent(now, event, outbox);
-            if (m_emitsRawMessages || !std::holds_alternative<swim::MessageReceived>(event)) {
+            auto* received = std::get_if<swim::MessageReceived>(&event);
+            if (!received) {
                 m_events.emplace_back(std::move(event));
+            } else if (m_emitsRawMessages) {
+                m_events.emplace_back(
+                    RawMessage{std::move(*received), std::exchange(outbox.events, {})});
             }
             applyOutput(now, outbox);
         }

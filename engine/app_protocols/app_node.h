@@ -15,7 +15,13 @@ namespace swimscope::app_protocols {
 /// ordered stream.
 class AppNode final : public io::StateMachine {
 public:
-    using AnyEvent = std::variant<swim::Event, AppEvent>;
+    /// A user message as it arrived. The bytes can contain gossip keys and must not be displayed.
+    struct RawMessage {
+        swim::MessageReceived received;
+        /// The events that the protocol has decoded. Empty for a duplicate that it discards.
+        std::vector<AppEvent> decoded;
+    };
+    using AnyEvent = std::variant<swim::Event, AppEvent, RawMessage>;
 
     /// Overrides the current delegate version in `options` with the protocol's version.
     AppNode(swim::Options options, wire::Security security, std::unique_ptr<AppProtocol> protocol,
@@ -28,8 +34,7 @@ public:
     /// second leave during that time fails.
     void submitCommand(base::Instant now, swim::CommandId id, swim::Command command);
     void takeEvents(std::vector<AnyEvent>& out);
-    /// Also emits swim::MessageReceived for every user message, including the duplicates that the
-    /// protocol discards. The bytes can contain gossip keys and must not be displayed.
+    /// Emits a RawMessage for every user message, in place of the decoded events.
     void enableRawMessages() { m_emitsRawMessages = true; }
 
     swim::Node& node();

@@ -76,6 +76,8 @@ struct UserEvent {
     std::shared_ptr<const EventEnvelope> envelope{};
     /// See AppMessage::isSample.
     bool isSample = false;
+    /// See AppMessage::copyGroup.
+    std::uint64_t copyGroup = 0;
 };
 
 /// A Serf query received by the local node. The payload of a key query is withheld.
@@ -90,6 +92,8 @@ struct QueryReceived {
     bool isAcked = false;
     /// Number of payload bytes that were truncated or withheld.
     std::size_t omitted = 0;
+    /// See AppMessage::copyGroup.
+    std::uint64_t copyGroup = 0;
 };
 
 /// A member's Serf status changed.

@@ -149,7 +149,8 @@ using SessionEvent =
     std::variant<swim::Event, app_protocols::AppEvent, SessionStarted, SessionNotice, NodeMetrics,
                  MemberListing, SessionEnded, poller::PollerEvent, StatusUpdated, diagnosis::Change,
                  diagnosis::SuspectedNode, EndpointDiagnosed, PollerMetrics, ConnectionState,
-                 PollingState, MessageSent, diagnosis::FindingEvent, RecipientsUpdated>;
+                 PollingState, MessageSent, diagnosis::FindingEvent, RecipientsUpdated,
+                 CopyReceived>;
 
 /// An event with its timestamp and the ID of the node that it comes from. Thousands may be queued,
 /// so large, rare payloads are stored out of line (base::Shared).

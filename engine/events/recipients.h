@@ -68,9 +68,6 @@ struct RecipientCounts {
 /// New evidence for the message whose MessageSent event has the same `group`. Updates can precede
 /// and follow the command's result. A broadcast, user event or query that the session refuses has
 /// no updates, and neither has a message in a recording of version 0.3.0.
-///
-/// A received message has no such event. Each copy is an app_protocols::AppMessage with the same
-/// `copyGroup`, whose `peer` is the node that sent the copy.
 struct RecipientsUpdated {
     swim::CommandId group = 0;
     Delivery delivery = Delivery::Reliable;
@@ -81,6 +78,16 @@ struct RecipientsUpdated {
     std::vector<RecipientResult> nodes{};
     /// True if tracking has ended. Only a further MessageSent of the group resumes it.
     bool isFinal = false;
+};
+
+/// A copy of the received message with the same `copyGroup` has arrived. An
+/// app_protocols::AppMessage has its own source, so this event reports only the other copies: those
+/// of a Serf event or query, including the first, and the duplicates of an envelope.
+struct CopyReceived {
+    std::uint64_t copyGroup = 0;
+    base::Endpoint from{};
+    /// The node that sent the copy, or empty unless `from` identifies one node.
+    std::string peer{};
 };
 
 /// Returns the evidence in the final result of a command that sent a message to one node.

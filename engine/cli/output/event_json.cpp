@@ -300,6 +300,9 @@ public:
     // A MessageSent event only repeats a line of the standard input.
     std::string operator()(const events::MessageSent&) { return {}; }
 
+    // A message with an ID is printed once, like a handler of the application receives it.
+    std::string operator()(const events::CopyReceived&) { return {}; }
+
     // The remaining poller and diagnosis events are printed by PollPrinter.
 
     std::string operator()(const poller::PollerEvent&) { return {}; }

@@ -235,6 +235,7 @@ void map(Mapper& mapper, pb::UserEvent& pb, app_protocols::UserEvent& value) {
     PB_FIELD(coalesce, coalesce);
     PB_FIELD(omitted, omitted);
     PB_FIELD(historical, historical);
+    PB_FIELD(copy_group, copyGroup);
     PB_FIELD(is_sample, isSample);
     if (pb.has_envelope() || value.envelope) {
         auto envelope = copyOrDefault(value.envelope);
@@ -251,6 +252,13 @@ void map(Mapper& mapper, pb::QueryReceived& pb, app_protocols::QueryReceived& va
     PB_FIELD(acked, isAcked);
     PB_FIELD(omitted, omitted);
     PB_OPTIONAL(conflicts_with, conflictsWith);
+    PB_FIELD(copy_group, copyGroup);
+}
+
+void map(Mapper& mapper, pb::CopyReceived& pb, events::CopyReceived& value) {
+    PB_FIELD(copy_group, copyGroup);
+    PB_FIELD(from, from);
+    PB_FIELD(peer, peer);
 }
 
 void map(Mapper& mapper, pb::MessageSent& pb, events::MessageSent& value) {
@@ -441,6 +449,7 @@ bool map(Mapper& mapper, pb::SessionEvent& pb, events::SessionEvent& value) {
     PB_ALTERNATIVE(input_rejected, poller::InputRejected);
     PB_ALTERNATIVE(message_sent, events::MessageSent);
     PB_ALTERNATIVE(recipients_updated, events::RecipientsUpdated);
+    PB_ALTERNATIVE(copy_received, events::CopyReceived);
     PB_ALTERNATIVE(query_response, app_protocols::QueryResponse);
     PB_ALTERNATIVE(query_finished, app_protocols::QueryFinished);
     PB_ALTERNATIVE(status, events::StatusUpdated);

@@ -2,10 +2,11 @@
 
 #include <cstdint>
 #include <deque>
+#include <optional>
 #include <unordered_map>
 #include <vector>
 
-#include "engine/app_protocols/event.h"
+#include "engine/base/bytes.h"
 #include "engine/base/time.h"
 
 namespace swimscope::session {
@@ -17,12 +18,16 @@ public:
     /// Covers the retransmissions and relays of a broadcast with the WAN preset.
     static constexpr base::Duration kCopyWindow = std::chrono::seconds(10);
     static constexpr std::size_t kMaxMessages = 16'384;
+    /// Gossip delivers far fewer, so this only limits the events that a faulty peer can cause.
+    static constexpr std::size_t kMaxCountedCopies = 256;
 
     /// Returns the value for app_protocols::AppMessage::copyGroup. It reveals nothing about the
     /// content, so a recording without payloads can store it. `wallTime` keeps the groups of
     /// sessions apart.
-    std::uint64_t findGroup(base::Instant now, base::WallTime wallTime,
-                            const app_protocols::AppMessage& message);
+    std::uint64_t findOrAddGroup(base::Instant now, base::WallTime wallTime, base::BytesView bytes);
+    /// Counts a copy and returns its group. Returns nullopt if the bytes have no group, or after
+    /// kMaxCountedCopies.
+    std::optional<std::uint64_t> countCopy(base::BytesView bytes);
 
     struct Content {
         std::size_t hash = 0;
@@ -36,10 +41,15 @@ public:
 private:
     static constexpr std::size_t kContentBits = std::size_t{1} << 22;
 
+    struct Group {
+        std::uint64_t id = 0;
+        std::size_t countedCopies = 0;
+    };
+
     /// One bit per content hash. Empty until the first message.
     std::vector<bool> m_knownContent;
     /// Groups by content hash, and the hashes in the order of their first arrival.
-    std::unordered_map<std::size_t, std::uint64_t> m_groups;
+    std::unordered_map<std::size_t, Group> m_groups;
     std::deque<std::pair<base::Instant, std::size_t>> m_arrivals;
     std::uint64_t m_lastGroup = 0;
 };

@@ -23,16 +23,53 @@ void EventOutbox::report(events::SessionEvent event) {
     release(makeRecord(std::move(event)));
 }
 
-void EventOutbox::reportAppEvent(app_protocols::AppEvent event) {
-    if (auto* message = std::get_if<app_protocols::AppMessage>(&event)) {
-        message->copyGroup =
-            m_copies.findGroup(m_now, m_environment.clocksAt(m_now).wall, *message);
-        if (const auto description =
-                message->hasEnvelope ? std::nullopt : m_product->describeMessage(message->bytes)) {
-            message->kind = description->format;
-            message->productId = std::string(m_product->traits().id);
+void EventOutbox::reportUserMessage(const swim::MessageReceived& received,
+                                    std::vector<app_protocols::AppEvent> decoded,
+                                    const std::function<std::string()>& findPeer) {
+    bool isSourceReported = false;
+    for (app_protocols::AppEvent& event : decoded) {
+        if (auto* message = std::get_if<app_protocols::AppMessage>(&event)) {
+            message->copyGroup = findCopyGroup(received);
+            reportAppMessage(std::move(*message), findPeer());
+            isSourceReported = true;
+            continue;
+        }
+        if (auto* userEvent = std::get_if<app_protocols::UserEvent>(&event)) {
+            userEvent->copyGroup = findCopyGroup(received);
+        } else if (auto* query = std::get_if<app_protocols::QueryReceived>(&event)) {
+            query->copyGroup = findCopyGroup(received);
+        }
+        reportAppEvent(std::move(event));
+    }
+    if (isSourceReported) {
+        return;
+    }
+    const std::optional<std::uint64_t> group = m_copies.countCopy(received.bytes);
+    if (group) {
+        report(events::CopyReceived{*group, received.from, findPeer()});
+    }
+}
+
+std::uint64_t EventOutbox::findCopyGroup(const swim::MessageReceived& received) {
+    if (received.via != swim::MessageTransport::Packet) {
+        return 0;
+    }
+    return m_copies.findOrAddGroup(m_now, m_environment.clocksAt(m_now).wall, received.bytes);
+}
+
+void EventOutbox::reportAppMessage(app_protocols::AppMessage message, std::string peer) {
+    if (!message.hasEnvelope) {
+        message.sender = peer;
+        if (const auto description = m_product->describeMessage(message.bytes)) {
+            message.kind = description->format;
+            message.productId = std::string(m_product->traits().id);
         }
     }
+    message.peer = std::move(peer);
+    report(app_protocols::AppEvent(std::move(message)));
+}
+
+void EventOutbox::reportAppEvent(app_protocols::AppEvent event) {
     auto* userEvent = std::get_if<app_protocols::UserEvent>(&event);
     if (userEvent != nullptr) {
         m_product->unwrapEvent(*userEvent);

@@ -1,6 +1,8 @@
 #pragma once
 
+#include <functional>
 #include <optional>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -28,9 +30,13 @@ public:
     /// Sets the time of the events that follow.
     void setTime(base::Instant now) { m_now = now; }
     void report(events::SessionEvent event);
-    /// Reports an event of the application. Marks the copies of a message, and drops a user event
-    /// that was already reported.
+    /// Reports an event of the application, unless it is a user event that was already reported.
     void reportAppEvent(app_protocols::AppEvent event);
+    /// Reports the events that were decoded from a user message, and the source of this copy.
+    /// `findPeer` returns the node at the source address, or an empty string.
+    void reportUserMessage(const swim::MessageReceived& received,
+                           std::vector<app_protocols::AppEvent> decoded,
+                           const std::function<std::string()>& findPeer);
     /// Sets the cluster's product, which decodes the messages and user events from then on.
     void setProduct(const diagnosis::Product& product) { m_product = &product; }
     void notify(events::SessionNotice::Severity severity, base::LocalizedText text) {
@@ -58,6 +64,8 @@ public:
 
 private:
     events::EventRecord makeRecord(events::SessionEvent event) const;
+    std::uint64_t findCopyGroup(const swim::MessageReceived& received);
+    void reportAppMessage(app_protocols::AppMessage message, std::string peer);
     /// Makes an event ready. It is recorded at once, so that a status precedes all later inputs.
     void release(events::EventRecord record);
 

@@ -309,9 +309,16 @@ bool LocalNode::drain(base::Instant now, bool isIdle) {
         }
         m_node->takeEvents(nodeEvents);
         for (app_protocols::AppNode::AnyEvent& event : nodeEvents) {
+            if (auto* message = std::get_if<app_protocols::AppNode::RawMessage>(&event)) {
+                if (!message->decoded.empty()) {
+                    isActive = true;
+                }
+                handleRawMessage(now, std::move(*message));
+                continue;
+            }
             auto* nodeEvent = std::get_if<swim::Event>(&event);
             if (nodeEvent) {
-                const bool isConsumed = consumeDeliveryEvent(now, *nodeEvent);
+                const bool isConsumed = consumeQueryProgress(*nodeEvent);
                 if (isConsumed) {
                     continue;
                 }
@@ -322,7 +329,7 @@ bool LocalNode::drain(base::Instant now, bool isIdle) {
             if (nodeEvent) {
                 handleNodeEvent(now, std::move(*nodeEvent), isIdle && !isActive);
             } else {
-                handleAppEvent(now, std::get<app_protocols::AppEvent>(std::move(event)));
+                handleAppEvent(std::get<app_protocols::AppEvent>(std::move(event)));
             }
         }
     } while (!nodeEvents.empty());
@@ -363,13 +370,7 @@ void LocalNode::perform(base::Instant now, JoinAction action) {
     }
 }
 
-bool LocalNode::consumeDeliveryEvent(base::Instant now, const swim::Event& event) {
-    if (const auto* message = std::get_if<swim::MessageReceived>(&event)) {
-        m_outbox.recipients().handleUserMessage(now, message->bytes, [&] {
-            return findOnlyNodeAt(node(), message->from, message->via);
-        });
-        return true;
-    }
+bool LocalNode::consumeQueryProgress(const swim::Event& event) {
     const auto* result = std::get_if<swim::CommandResult>(&event);
     if (!result || !m_gossipedQueries.contains(result->id)) {
         return false;
@@ -381,21 +382,35 @@ bool LocalNode::consumeDeliveryEvent(base::Instant now, const swim::Event& event
     return true;
 }
 
-void LocalNode::handleAppEvent(base::Instant now, app_protocols::AppEvent event) {
-    const auto* query = std::get_if<app_protocols::QueryReceived>(&event);
-    if (query != nullptr && query->conflictsWith) {
-        apply(now, join::NameClaimed{*query->conflictsWith});
-    }
-    if (auto* message = std::get_if<app_protocols::AppMessage>(&event)) {
-        message->peer = findSenderName(node(), *message);
-        if (!message->hasEnvelope) {
-            message->sender = *message->peer;
+void LocalNode::handleRawMessage(base::Instant now, app_protocols::AppNode::RawMessage message) {
+    const swim::MessageReceived& received = message.received;
+    m_outbox.recipients().handleUserMessage(
+        now, received.bytes, [&] { return findOnlyNodeAt(node(), received.from, received.via); });
+    std::vector<app_protocols::QueryFinished> finishedQueries;
+    for (const app_protocols::AppEvent& event : message.decoded) {
+        const auto* query = std::get_if<app_protocols::QueryReceived>(&event);
+        if (query != nullptr && query->conflictsWith) {
+            apply(now, join::NameClaimed{*query->conflictsWith});
+        } else if (const auto* finished = std::get_if<app_protocols::QueryFinished>(&event)) {
+            finishedQueries.push_back(*finished);
         }
     }
+    m_outbox.reportUserMessage(received, std::move(message.decoded),
+                               [&] { return findSenderName(node(), received); });
+    for (const app_protocols::QueryFinished& query : finishedQueries) {
+        finishQuery(query);
+    }
+}
+
+void LocalNode::finishQuery(const app_protocols::QueryFinished& query) {
+    m_pendingCommands.erase(query.id);
+    m_outbox.reply(query.id, query.noReply.empty(), formatQueryResult(query));
+}
+
+void LocalNode::handleAppEvent(app_protocols::AppEvent event) {
     if (const auto* finished = std::get_if<app_protocols::QueryFinished>(&event)) {
         m_outbox.report(event);
-        m_pendingCommands.erase(finished->id);
-        m_outbox.reply(finished->id, finished->noReply.empty(), formatQueryResult(*finished));
+        finishQuery(*finished);
         return;
     }
     m_outbox.reportAppEvent(std::move(event));

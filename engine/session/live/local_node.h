@@ -67,10 +67,12 @@ private:
     JoinContext context(base::Instant now) const { return {now, node(), m_monitor.status()}; }
     void perform(base::Instant now, JoinAction action);
     void attachToMonitor(base::Instant now);
-    /// Passes a raw user message or the progress of a query's gossip to the RecipientTracker.
-    /// Returns false for any other event.
-    bool consumeDeliveryEvent(base::Instant now, const swim::Event& event);
-    void handleAppEvent(base::Instant now, app_protocols::AppEvent event);
+    /// Passes the progress of a query's gossip to the RecipientTracker. Returns false for any other
+    /// event.
+    bool consumeQueryProgress(const swim::Event& event);
+    void handleRawMessage(base::Instant now, app_protocols::AppNode::RawMessage message);
+    void finishQuery(const app_protocols::QueryFinished& query);
+    void handleAppEvent(app_protocols::AppEvent event);
     void handleNodeEvent(base::Instant now, swim::Event event, bool isDeferred);
     /// Fails the commands that the node has not finished.
     void releaseNode();

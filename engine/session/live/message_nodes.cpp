@@ -44,7 +44,7 @@ bool hasQueriedTags(const swim::Identity& identity, const app_protocols::UserQue
 
 }  // namespace
 
-std::string findSenderName(const swim::Node& node, const app_protocols::AppMessage& message) {
+std::string findSenderName(const swim::Node& node, const swim::MessageReceived& message) {
     std::string_view name;
     std::size_t candidates = 0;
     forEachLivePeer(node, [&](const swim::Identity& peer) {

@@ -14,7 +14,7 @@ namespace swimscope::session {
 /// Returns the name of the only live peer that `message` can come from, or an empty string. A
 /// packet comes from the peer's gossip port. A TCP connection comes from an ephemeral port, so the
 /// peer must be the only one on its host.
-std::string findSenderName(const swim::Node& node, const app_protocols::AppMessage& message);
+std::string findSenderName(const swim::Node& node, const swim::MessageReceived& message);
 
 /// Like findSenderName(), but strict enough for a confirmation: the local node and nodes that are
 /// listed as dead or left also count as possible senders.

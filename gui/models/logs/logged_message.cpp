@@ -68,7 +68,8 @@ std::optional<LoggedMessage> LoggedMessage::fromEvent(const events::EventRecord&
         row.content.delivery = isTcp ? Delivery::Reliable : Delivery::BestEffort;
         row.content.envelope = message->hasEnvelope;
         row.isSample = message->isSample;
-        row.addCopy(*message, record.instant);
+        row.copyGroup = message->copyGroup;
+        row.addCopy(message->from, *message->peer, record.instant);
         if (!message->sender.empty()) {
             row.content.nodes << NodeName(message->sender);
         }
@@ -84,6 +85,7 @@ std::optional<LoggedMessage> LoggedMessage::fromEvent(const events::EventRecord&
                        .coalesce = user->coalesce};
         row.setPayload(user->payload, user->omitted);
         row.isSample = user->isSample;
+        row.copyGroup = user->copyGroup;
         if (user->historical) {
             row.remark = base::phrase("Sent before this session");
         } else if (!user->envelope) {
@@ -102,6 +104,7 @@ std::optional<LoggedMessage> LoggedMessage::fromEvent(const events::EventRecord&
             row.content.nodes << NodeName(query->from);
         }
         row.setPayload(query->payload, query->omitted);
+        row.copyGroup = query->copyGroup;
         if (query->isAcked) {
             row.remark = base::phrase("Ack sent");
         }
@@ -163,13 +166,14 @@ void LoggedMessage::addResponse(const app_protocols::QueryResponse& response) {
     }
 }
 
-void LoggedMessage::addCopy(const app_protocols::AppMessage& copy, base::Instant now) {
+void LoggedMessage::addCopy(const base::Endpoint& from, const std::string& peer,
+                            base::Instant now) {
     ++copies;
-    const auto sender = std::ranges::find(senders, copy.from, &CopySender::address);
+    const auto sender = std::ranges::find(senders, from, &CopySender::address);
     if (sender != senders.end()) {
         ++sender->copies;
     } else if (senders.size() < kMaxSenders) {
-        senders.append({copy.from, NodeName::fromOptionalField(*copy.peer), now - instant});
+        senders.append({from, NodeName::fromOptionalField(peer), now - instant});
     }
 }
 

@@ -38,7 +38,7 @@ public:
     void applyResult(const swim::CommandResult& result);
     void applyUpdate(const events::RecipientsUpdated& update);
     void addResponse(const app_protocols::QueryResponse& response);
-    void addCopy(const app_protocols::AppMessage& copy, base::Instant now);
+    void addCopy(const base::Endpoint& from, const std::string& peer, base::Instant now);
     /// Records that the session ended before the command's result.
     void abandon();
 
@@ -61,6 +61,8 @@ public:
     bool isResponse = false;
     /// See app_protocols::AppMessage::isSample.
     bool isSample = false;
+    /// See app_protocols::AppMessage::copyGroup.
+    std::uint64_t copyGroup = 0;
     /// Number of times that the message was received.
     std::size_t copies = 0;
     /// In the order of their first copies.

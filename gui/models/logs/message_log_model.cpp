@@ -140,16 +140,13 @@ void MessageLogModel::handleEvent(const events::EventRecord& record) {
     } else if (eventAs<events::SessionEnded>(record) != nullptr) {
         markPendingAsUnknown();
     }
-    if (auto received = LoggedMessage::fromEvent(record)) {
-        const auto* message = std::get_if<app_protocols::AppMessage>(appEvent);
-        if (message && message->copyGroup != 0 && countCopy(*message, record.instant)) {
-            return;
-        }
-        if (received->content.delivery == events::Delivery::BestEffort &&
-            !m_lastBroadcast.isEmpty() && received->content.payload == m_lastBroadcast) {
-            received->remark = base::phrase("Copy of the sent broadcast");
-        }
-        m_added.push_back(*std::move(received));
+    const auto* message = std::get_if<app_protocols::AppMessage>(appEvent);
+    if (const auto* copy = eventAs<events::CopyReceived>(record)) {
+        countCopy(*copy, record.instant);
+    } else if (message && m_copyLines.contains(message->copyGroup)) {
+        countCopy({message->copyGroup, message->from, *message->peer}, record.instant);
+    } else if (auto received = LoggedMessage::fromEvent(record)) {
+        addReceived(*std::move(received));
     }
 }
 
@@ -189,15 +186,25 @@ void MessageLogModel::updateSent(swim::CommandId group,
     }
 }
 
-bool MessageLogModel::countCopy(const app_protocols::AppMessage& message, base::Instant now) {
-    const auto [line, isNew] =
-        m_copyLines.try_emplace(message.copyGroup, m_log.nextLineNumber(m_added.size()));
-    if (!isNew) {
-        updateLine(line->second, [&](LoggedMessage& logged) { logged.addCopy(message, now); });
-    } else if (std::ssize(m_copyLines) > kMaxRows) {
+void MessageLogModel::addReceived(LoggedMessage message) {
+    if (message.content.delivery == events::Delivery::BestEffort && !m_lastBroadcast.isEmpty() &&
+        message.content.payload == m_lastBroadcast) {
+        message.remark = base::phrase("Copy of the sent broadcast");
+    }
+    if (message.copyGroup != 0) {
+        m_copyLines[message.copyGroup] = m_log.nextLineNumber(m_added.size());
+    }
+    if (std::ssize(m_copyLines) > kMaxRows) {
         m_copyLines.erase(m_copyLines.begin());
     }
-    return !isNew;
+    m_added.push_back(std::move(message));
+}
+
+void MessageLogModel::countCopy(const events::CopyReceived& copy, base::Instant now) {
+    if (const auto line = m_copyLines.find(copy.copyGroup); line != m_copyLines.end()) {
+        updateLine(line->second,
+                   [&](LoggedMessage& logged) { logged.addCopy(copy.from, copy.peer, now); });
+    }
 }
 
 void MessageLogModel::updateLine(std::uint64_t number,

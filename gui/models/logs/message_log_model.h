@@ -67,9 +67,8 @@ private:
     /// Calls `update` for the message with this events::MessageSent::group, if the log has it.
     void updateSent(swim::CommandId group, const std::function<void(LoggedMessage&)>& update);
     void updateLine(std::uint64_t number, const std::function<void(LoggedMessage&)>& update);
-    /// Counts a message if it is a copy of an earlier one and returns true. Otherwise, the message
-    /// must become the next row.
-    bool countCopy(const app_protocols::AppMessage& message, base::Instant now);
+    void addReceived(LoggedMessage message);
+    void countCopy(const events::CopyReceived& copy, base::Instant now);
     /// Adds the new rows and announces the changed ones.
     void flush();
     QString displayText(const LoggedMessage& logged, int column) const;

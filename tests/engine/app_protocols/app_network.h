@@ -24,7 +24,11 @@ struct TestAppNode {
     std::vector<T> eventsOfType() const {
         std::vector<T> found;
         for (const auto& any : log) {
-            std::visit([&](const auto& event) { collect(event, found); }, any);
+            if (const auto* event = std::get_if<swim::Event>(&any)) {
+                collect(*event, found);
+            } else {
+                collect(std::get<AppEvent>(any), found);
+            }
         }
         return found;
     }

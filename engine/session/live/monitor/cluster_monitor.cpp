@@ -416,16 +416,12 @@ void ClusterMonitor::reportSample(const poller::GossipReceived& gossip) {
     if (!sample) {
         return;
     }
-    auto* message = std::get_if<app_protocols::AppMessage>(&*sample);
-    if (message) {
-        message->peer = gossip.sender;
+    std::vector<app_protocols::AppEvent> decoded;
+    if (gossip.isFirst || std::holds_alternative<app_protocols::AppMessage>(*sample)) {
+        decoded.push_back(*std::move(sample));
     }
-    if (message && !message->hasEnvelope) {
-        message->sender = gossip.sender;
-    }
-    if (message || gossip.isFirst) {
-        m_outbox.reportAppEvent(*std::move(sample));
-    }
+    m_outbox.reportUserMessage({gossip.senderAddress, swim::MessageTransport::Packet, gossip.bytes},
+                               std::move(decoded), [&gossip] { return gossip.sender; });
 }
 
 void ClusterMonitor::handleResult(base::Instant now, const poller::PollerResult& result) {

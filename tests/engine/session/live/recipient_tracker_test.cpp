@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include "engine/app_protocols/envelope/envelope.h"
 #include "engine/app_protocols/serf/serf_codec.h"
 #include "engine/app_protocols/serf/serf_state_codec.h"
 #include "tests/engine/session/live/laptop.h"
@@ -37,6 +38,21 @@ struct Recipients : testing::Test {
     void sendFromFirstProgram() {
         programs[0].submit(laptop.cluster, swim::SendBestEffort{"laptop", payload});
         laptop.cluster.runFor(100ms);
+    }
+    void sendFromAllPrograms(const base::Bytes& bytes) {
+        for (Program& program : programs) {
+            program.submit(laptop.cluster, swim::SendBestEffort{"laptop", bytes});
+            laptop.cluster.runFor(20ms);
+        }
+    }
+    std::vector<std::string> findCopySenders(std::uint64_t group) {
+        std::vector<std::string> senders;
+        for (const auto& copy : laptop.all<events::CopyReceived>()) {
+            if (copy.copyGroup == group) {
+                senders.push_back(copy.peer);
+            }
+        }
+        return senders;
     }
     events::RecipientsUpdated awaitTable(swim::CommandId group) {
         events::RecipientsUpdated last;
@@ -126,6 +142,39 @@ TEST_F(Recipients, EveryUpdateExplainsARepeatedPayload) {
             EXPECT_TRUE(update.nodes.at(0).reason.english().starts_with("Repeated payload"));
         }
     }
+}
+
+TEST_F(Recipients, ReceivedSerfMessagesNameTheSenderOfEachCopy) {
+    laptop.settings.app = "serf";
+    joinPrograms(3, encodeState({}));
+    app_protocols::SerfQuery query;
+    query.ltime = 7;
+    query.name = "uptime";
+    sendFromAllPrograms(app_protocols::encode(query));
+    sendFromAllPrograms(app_protocols::encode(app_protocols::SerfUserEvent{7, "deploy", payload}));
+    sendFromAllPrograms(app_protocols::encode(app_protocols::SerfUserEvent{8, "deploy", payload}));
+    laptop.cluster.runFor(1s);
+    const std::vector<std::string> senders{"p1", "p2", "p3"};
+    const auto userEvents = laptop.all<app_protocols::UserEvent>();
+    ASSERT_EQ(userEvents.size(), 2u);
+    EXPECT_EQ(findCopySenders(userEvents[0].copyGroup), senders);
+    EXPECT_EQ(findCopySenders(userEvents[1].copyGroup), senders);
+    EXPECT_EQ(findCopySenders(laptop.all<app_protocols::QueryReceived>().at(0).copyGroup), senders);
+}
+
+TEST_F(Recipients, DuplicatesOfAnEnvelopeAreReportedUpToALimit) {
+    joinPrograms(2);
+    app_protocols::Envelope envelope;
+    envelope.id = base::toBytes("12345678");
+    for (std::size_t i = 0; i < CopyDetector::kMaxCountedCopies; ++i) {
+        sendFromAllPrograms(app_protocols::encode(envelope));
+    }
+    const auto messages = laptop.all<app_protocols::AppMessage>();
+    ASSERT_EQ(messages.size(), 1u);
+    EXPECT_EQ(*messages[0].peer, "p1");
+    const std::vector<std::string> senders = findCopySenders(messages[0].copyGroup);
+    ASSERT_EQ(senders.size(), CopyDetector::kMaxCountedCopies);
+    EXPECT_EQ(senders[0], "p2");
 }
 
 TEST_F(Recipients, RefusedBroadcastHasNoTable) {

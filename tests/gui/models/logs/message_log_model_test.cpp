@@ -69,6 +69,22 @@ private Q_SLOTS:
         QCOMPARE(m_model->unreadCount(), 2);
     }
 
+    void countsCopiesOfSerfMessages() {
+        using swimscope::events::CopyReceived;
+        const auto host = swimscope::base::IpAddress::v4(10, 0, 0, 1);
+        EventBuilder events;
+        events.addAppEvent(
+            swimscope::app_protocols::UserEvent{.name = "deploy", .payload = {}, .copyGroup = 1});
+        events.addAppEvent(swimscope::app_protocols::QueryReceived{
+            .name = "uptime", .from = "a", .payload = {}, .copyGroup = 2});
+        events.add(CopyReceived{1, {host, 1}, "a"}).add(CopyReceived{2, {host, 1}, "a"});
+        applyEvents(events);
+        events.add(CopyReceived{1, {host, 2}, "b"}).add(CopyReceived{2, {host, 1}, "a"});
+        applyEvents(events.add(CopyReceived{3, {host, 1}, "a"}));
+        QCOMPARE(rows(*m_model, {Log::Delivery, Log::Result}),
+                 (QStringList{"User event 2 copies from 2 nodes", "Query 2 copies from 1 node"}));
+    }
+
     void exportsRawValues() {
         addSent(1, "web-1", std::string(300, 'x'));
         EventBuilder events;
