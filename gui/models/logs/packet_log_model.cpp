@@ -6,6 +6,7 @@
 
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/member_status.h"
+#include "engine/events/payload_decoder.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 
@@ -16,6 +17,10 @@ namespace {
 /// The filter fields that are no column.
 enum PacketField { TypeField = PacketLogModel::ColumnCount, MentionedNodeField, SeqNoField };
 
+/// Limits of the decoding for a row, which is repeated on every repaint.
+constexpr std::size_t kMaxRowMessages = 8;
+constexpr std::size_t kMaxRowMessageBytes = 4096;
+constexpr int kRowPreviewChars = 60;
 constexpr int kSearchedPayloadChars = 2000;
 /// Maximum number of payload bytes of one packet that a search decodes.
 constexpr std::size_t kMaxSearchDecodedBytes = 4096;
@@ -42,7 +47,36 @@ QStringList toStringList(const std::vector<std::string_view>& names) {
     return list;
 }
 
-QString formatPacketCell(const LoggedPacket& logged, int column) {
+/// Returns the name and the first fields of a message, or "" unless the product defines it.
+QString previewProductMessage(base::BytesView payload, std::string_view productId) {
+    if (payload.size() > kMaxRowMessageBytes) {
+        return {};
+    }
+    const app_protocols::DecodedPayload decoded = events::decodeMessage(payload, productId);
+    if (decoded.productFormat.empty() || !decoded.isStructured()) {
+        return {};
+    }
+    const std::string fields = json::write(decoded.value);
+    return translatePhrase(decoded.describeFormat()) + u' ' +
+           TextFormat::preview(base::asBytes(fields), kRowPreviewChars);
+}
+
+QString formatPacketSummary(const LoggedPacket& logged, std::string_view productId) {
+    std::vector<base::BytesView> payloads = capture::listUserPayloads(logged.packet);
+    payloads.resize(std::min(payloads.size(), kMaxRowMessages));
+    QStringList parts;
+    for (const base::BytesView payload : payloads) {
+        parts << previewProductMessage(payload, productId);
+    }
+    parts.removeAll(QString());
+    if (parts.isEmpty()) {
+        return translatePhrase(capture::summarize(logged.packet, /*previewsPayloads=*/true).text);
+    }
+    parts.prepend(translatePhrase(logged.summary.text));
+    return parts.join(QStringLiteral(" · "));
+}
+
+QString formatPacketCell(const LoggedPacket& logged, int column, std::string_view productId = {}) {
     const capture::Packet& packet = logged.packet;
     switch (column) {
         case PacketLogModel::Time:
@@ -57,7 +91,7 @@ QString formatPacketCell(const LoggedPacket& logged, int column) {
         case PacketLogModel::Bytes:
             return TextFormat::number(static_cast<qint64>(packet.size()));
         default:
-            return translatePhrase(capture::summarize(packet, /*previewsPayloads=*/true).text);
+            return formatPacketSummary(logged, productId);
     }
 }
 
@@ -161,13 +195,14 @@ QVariant PacketLogModel::data(const QModelIndex& index, int role) const {
         return {};
     }
     const LoggedPacket& logged = m_log.at(index.row());
+    const std::string productId(m_status ? m_status->productId : "");
     switch (role) {
         case Qt::DisplayRole:
-            return formatPacketCell(logged, index.column());
+            return formatPacketCell(logged, index.column(), productId);
         case Qt::ToolTipRole:
             return TextFormat::toolTip(index.column() == Peer
                                            ? peerAddress(logged.packet)
-                                           : formatPacketCell(logged, index.column()));
+                                           : formatPacketCell(logged, index.column(), productId));
         case Qt::AccessibleDescriptionRole:
             return logged.packet.isMeasurement ? tr("measurement") : QString();
         case FilterRole:

@@ -111,6 +111,16 @@ private Q_SLOTS:
         QVERIFY(countRows("type:ack Adjustment") > 0);
     }
 
+    void namesASerfEventInItsRow() {
+        joinSerf();
+        m_fixture->bridge->submitLine("event deploy v2");
+        m_fixture->advance();
+        QVERIFY(countRows("type:user deploy") > 0);
+        const QString summary = packets().index(0, PacketLogModel::Summary).data().toString();
+        QVERIFY2(summary.contains("Serf user event"), qPrintable(summary));
+        QVERIFY(!summary.contains("guess"));
+    }
+
     void highlightsTheBytesOfAField() {
         connectTo(AccessMode::Observe);
         QVERIFY(countRows("type:push/pull dir:in") > 0);
