@@ -177,7 +177,14 @@ PayloadEditor::View PayloadEditor::viewOf(const Source& source) {
 }
 
 void PayloadEditor::selectView(View view) {
-    if (const auto source = findSource(view)) {
+    if (view == Text && !m_content.error.isEmpty()) {
+        // Invalid input has no bytes to preserve, so its characters become the payload.
+        const Source text{
+            .syntax = Source::Syntax::Text, .text = m_shown.text, .typeByte = m_shown.typeByte};
+        const app_protocols::EncodedPayload encoded = app_protocols::encodePayload(text);
+        m_content = {toByteArray(encoded.bytes), translatePhrase(encoded.error), text};
+        showSource(text);
+    } else if (const auto source = findSource(view)) {
         showSource(*source);
     }
 }
@@ -203,7 +210,8 @@ QString PayloadEditor::checkView(View view) const {
         return {};
     }
     if (!m_content.error.isEmpty()) {
-        return tr("Correct or remove the invalid input first");
+        const bool canKeepAsText = m_view == Json && view == Text;
+        return canKeepAsText ? QString() : tr("Correct or remove the invalid input first");
     }
     if (m_view == File &&
         std::cmp_greater(m_content.bytes.size(), app_protocols::kMaxDecodedBytes)) {

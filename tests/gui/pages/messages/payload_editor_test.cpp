@@ -154,6 +154,16 @@ private Q_SLOTS:
         QCOMPARE(text(), "[ 1 ]");
     }
 
+    void keepsInvalidJsonAsText() {
+        button(Json).click();
+        QTest::keyClicks(&m_editor->textEdit(), "hello");
+        QVERIFY(!m_editor->payload());
+        button(Text).click();
+        QCOMPARE(text(), "hello");
+        QCOMPARE(bytes(), QByteArray("hello"));
+        QVERIFY(button(Hex).isEnabled());
+    }
+
     void showsAFileInAnotherView() {
         QTemporaryFile file;
         QVERIFY(file.open());
