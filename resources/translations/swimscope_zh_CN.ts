@@ -6770,8 +6770,8 @@
             <translation>仅 TCP 模式下无法通过 UDP 发送。请改用 TCP 发送。</translation>
         </message>
         <message>
-            <source>Cannot send to {0}: the node is dead or has left</source>
-            <translation>无法发送到 {0}：该节点已失效或已离开</translation>
+            <source>the node is dead or has left</source>
+            <translation>该节点已失效或已离开</translation>
         </message>
         <message>
             <source>this Swimscope node has not joined a cluster yet</source>

@@ -226,8 +226,8 @@ base::Result<poller::SendMessage> CommandRunner::prepareNonMemberMessage(const S
     } else if (member->verdict() == diagnosis::Verdict::Dead ||
                member->verdict() == diagnosis::Verdict::Left) {
         // Another process may have the address by now.
-        return base::Error{
-            base::phrase("Cannot send to {0}: the node is dead or has left", send.node)};
+        return base::Error{base::phrase("Cannot send to {0}: {1}", send.node,
+                                        base::phrase("the node is dead or has left"))};
     } else if (cluster.isForwarded && view->observer == send.node) {
         message.address = view->address;
     } else {

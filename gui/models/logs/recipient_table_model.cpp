@@ -9,6 +9,20 @@
 
 namespace swimscope::gui {
 
+namespace {
+
+/// Returns only the reason of a send error, because the row already shows the node and the status.
+base::Phrase extractSendFailureReason(const base::Phrase& error) {
+    const std::string_view key = error.key();
+    if (key == "Cannot send to {0}: {1}") {
+        const base::Argument& reason = error.arguments().back();
+        return reason.nested.empty() ? base::verbatim(reason.text) : reason.nested;
+    }
+    return error;
+}
+
+}  // namespace
+
 int RecipientTableModel::rowCount(const QModelIndex& parent) const {
     return parent.isValid() ? 0 : static_cast<int>(m_results.size());
 }
@@ -79,7 +93,8 @@ QString RecipientTableModel::displayText(int row, int column) const {
             if (m_responses.contains(node)) {
                 return tr("Response: %1").arg(m_responses.value(node));
             }
-            return translatePhrase(events::formatDeliveryEvidence(result));
+            return translatePhrase(
+                extractSendFailureReason(events::formatDeliveryEvidence(result)));
     }
     return {};
 }

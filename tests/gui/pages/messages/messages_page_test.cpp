@@ -157,6 +157,18 @@ private Q_SLOTS:
         QCOMPARE(m_view->findChild<QLabel*>("inspectorEvidence")->text(), "a: Response: 42");
     }
 
+    void showsOnlyTheReasonOfASendFailure() {
+        auto result = failure("n5", "refused");
+        result.reason =
+            swimscope::base::phrase("Cannot send to {0}: {1}", result.node, result.reason);
+        m_model->apply(
+            EventBuilder().sent(1, "n5", "x").recipients(1, {.failed = 1}, {result}).take());
+        table().selectRow(0);
+        const QModelIndex evidence = recipientTable().model()->index(0, 3);
+        QCOMPARE(evidence.data().toString(), "refused");
+        QVERIFY(evidence.data(Qt::ToolTipRole).toString().contains("refused"));
+    }
+
     void addressesABroadcastToItsUnknownNodes() {
         EventBuilder events;
         events.sent(1, "", "flush", Delivery::Broadcast)
