@@ -245,7 +245,7 @@
         </message>
     </context>
     <context>
-        <name>OverviewText</name>
+        <name>TimelineText</name>
         <message numerus="yes">
             <source>%n suspicion(s)</source>
             <translation>

@@ -9158,8 +9158,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>消息</translation>
         </message>
         <message>
-            <source>Overview</source>
-            <translation>概览</translation>
+            <source>Timeline</source>
+            <translation>时间线</translation>
         </message>
         <message>
             <source>State</source>
@@ -12278,7 +12278,7 @@ Samples: %4 (latest %5 ago)</source>
         </message>
     </context>
     <context>
-        <name>OverviewPage</name>
+        <name>TimelinePage</name>
         <message>
             <source>No groups</source>
             <translation>不分组</translation>
@@ -12292,8 +12292,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>尚无录制数据</translation>
         </message>
         <message>
-            <source>Overview</source>
-            <translation>概览</translation>
+            <source>Timeline</source>
+            <translation>时间线</translation>
         </message>
         <message>
             <source>Timeline</source>
@@ -12344,8 +12344,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>导出报告…</translation>
         </message>
         <message>
-            <source>The overview appears when a node has responded.</source>
-            <translation>有节点响应后将显示概览。</translation>
+            <source>The timeline appears when a node has responded.</source>
+            <translation>有节点响应后将显示时间线。</translation>
         </message>
         <message>
             <source>Show the whole recording, up to 24 observed hours</source>
@@ -12353,7 +12353,7 @@ Samples: %4 (latest %5 ago)</source>
         </message>
     </context>
     <context>
-        <name>OverviewPainter</name>
+        <name>TimelinePainter</name>
         <message>
             <source>Findings</source>
             <translation>诊断</translation>
@@ -12380,7 +12380,7 @@ Samples: %4 (latest %5 ago)</source>
         </message>
     </context>
     <context>
-        <name>OverviewText</name>
+        <name>TimelineText</name>
         <message>
             <source>%1 to %2 (%3)</source>
             <translation>%1 至 %2（%3）</translation>
@@ -12501,7 +12501,7 @@ Samples: %4 (latest %5 ago)</source>
         </message>
     </context>
     <context>
-        <name>OverviewTiles</name>
+        <name>TimelineTiles</name>
         <message>
             <source>Nodes alive</source>
             <translation>存活节点</translation>
@@ -12591,7 +12591,7 @@ Samples: %4 (latest %5 ago)</source>
         </message>
     </context>
     <context>
-        <name>OverviewTimeline</name>
+        <name>TimelineView</name>
         <message>
             <source>Timeline</source>
             <translation>时间轴</translation>
@@ -12877,8 +12877,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>立即重启</translation>
         </message>
         <message>
-            <source>&amp;Theme</source>
-            <translation>主题(&amp;T)</translation>
+            <source>T&amp;heme</source>
+            <translation>主题(&amp;H)</translation>
         </message>
         <message>
             <source>System</source>
@@ -13047,8 +13047,8 @@ Samples: %4 (latest %5 ago)</source>
     <context>
         <name>PageNavigator</name>
         <message>
-            <source>Overvie&amp;w</source>
-            <translation>概览(&amp;W)</translation>
+            <source>&amp;Timeline</source>
+            <translation>时间线(&amp;T)</translation>
         </message>
         <message>
             <source>&amp;Nodes</source>
@@ -13268,7 +13268,7 @@ Samples: %4 (latest %5 ago)</source>
         </message>
     </context>
     <context>
-        <name>OverviewScene</name>
+        <name>TimelineScene</name>
         <message>
             <source>suspicion</source>
             <translation>怀疑</translation>
@@ -13317,8 +13317,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>重置</translation>
         </message>
         <message>
-            <source>Overview, Findings and Events show this range. The history covers %1 to %2.</source>
-            <translation>概览、诊断和事件页面显示此范围。历史记录涵盖 %1 至 %2。</translation>
+            <source>Timeline, Findings and Events show this range. The history covers %1 to %2.</source>
+            <translation>时间线、诊断和事件页面显示此范围。历史记录涵盖 %1 至 %2。</translation>
         </message>
         <message>
             <source>Time range</source>

@@ -22,8 +22,8 @@ if(SWIMSCOPE_BENCH)
 endif()
 
 if(SWIMSCOPE_BENCH AND TARGET swimscope_gui_pages)
-  add_executable(overview_bench overview/overview_bench.cpp)
-  target_link_libraries(overview_bench PRIVATE swimscope_build_flags swimscope_gui_pages)
+  add_executable(timeline_bench timeline/timeline_bench.cpp)
+  target_link_libraries(timeline_bench PRIVATE swimscope_build_flags swimscope_gui_pages)
 endif()
 
 if(SWIMSCOPE_BENCH AND TARGET swimscope_gui_app)

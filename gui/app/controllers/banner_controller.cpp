@@ -13,7 +13,7 @@
 #include "gui/pages/connect/diagnosis_message.h"
 #include "gui/pages/frame/headline_bar.h"
 #include "gui/pages/frame/session_pages.h"
-#include "gui/pages/overview/overview_page.h"
+#include "gui/pages/timeline/timeline_page.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
@@ -154,7 +154,7 @@ void BannerController::refresh() {
     const bool isEmpty = isBlocked || (canReconnect() && !m_status.hasReachedCluster());
     m_widgets.headline->parentWidget()->setVisible(!isEmpty);
     const bool hasHistory = !m_bridge.history().summary()->nodes.empty();
-    m_widgets.pages->overview().setContentVisible(!isEmpty || hasHistory);
+    m_widgets.pages->timeline().setContentVisible(!isEmpty || hasHistory);
 
     m_retry->setVisible(failure != nullptr);
     m_diagnose->setVisible(failure != nullptr && !m_status.isDemo());

@@ -17,8 +17,8 @@
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/frame/status_line.h"
 #include "gui/pages/history/history_dialogs.h"
-#include "gui/pages/overview/overview_page.h"
 #include "gui/pages/page.h"
+#include "gui/pages/timeline/timeline_page.h"
 #include "gui/widgets/banner.h"
 #include "gui/widgets/widget_kit.h"
 
@@ -74,9 +74,9 @@ HistoryController::HistoryController(SessionBridge& bridge, WindowMenus& menus,
             &StatusLine::showTemporaryMessage);
     connect(&bridge, &SessionBridge::commandRefused, widgets.status,
             &StatusLine::showTemporaryMessage);
-    // The Overview has its own time axis.
-    onWidgetEvents(widgets.pages->overview(), {QEvent::Show, QEvent::Hide}, [this] {
-        m_timeBar->setSliderVisible(!m_widgets.pages->overview().isVisible());
+    // The Timeline has its own time axis.
+    onWidgetEvents(widgets.pages->timeline(), {QEvent::Show, QEvent::Hide}, [this] {
+        m_timeBar->setSliderVisible(!m_widgets.pages->timeline().isVisible());
     });
     connectPages();
     refresh();

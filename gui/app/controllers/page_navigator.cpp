@@ -18,9 +18,9 @@
 #include "gui/pages/nodes/node_table_view.h"
 #include "gui/pages/nodes/nodes_page.h"
 #include "gui/pages/nodes/selection_summary.h"
-#include "gui/pages/overview/overview_page.h"
-#include "gui/pages/overview/overview_timeline.h"
 #include "gui/pages/packets/packets_page.h"
+#include "gui/pages/timeline/timeline_page.h"
+#include "gui/pages/timeline/timeline_view.h"
 #include "gui/widgets/tables/filter_bar.h"
 #include "gui/widgets/widget_kit.h"
 
@@ -31,7 +31,7 @@ PageNavigator::PageNavigator(SessionBridge& bridge, const WindowWidgets& parts, 
     : QObject(parent), m_bridge(bridge), m_widgets(parts), m_layout(layout) {
     addActions(menus);
     connectPages();
-    connectOverview();
+    connectTimeline();
     connectSession();
 }
 
@@ -45,7 +45,7 @@ void PageNavigator::addActions(WindowMenus& menus) {
              iconName},
             [this, page] { showPage(page); }, noPages);
     };
-    addPage(SideBar::Overview, tr("Overvie&w"), "overview");
+    addPage(SideBar::Timeline, tr("&Timeline"), "timeline");
     addPage(SideBar::Nodes, tr("&Nodes"), "nodes");
     addPage(SideBar::MemberViews, tr("Member &views"), "member-views");
     addPage(SideBar::Connectivity, tr("Connectivit&y"), "connectivity");
@@ -94,9 +94,9 @@ void PageNavigator::connectPages() {
     connect(m_widgets.headline, &HeadlineBar::clicked, this, &PageNavigator::showHeadlinePage);
 }
 
-void PageNavigator::connectOverview() {
-    OverviewPage& overview = m_widgets.pages->overview();
-    connect(&overview, &OverviewPage::pageRequested, this,
+void PageNavigator::connectTimeline() {
+    TimelinePage& timelinePage = m_widgets.pages->timeline();
+    connect(&timelinePage, &TimelinePage::pageRequested, this,
             [this](int page, const std::optional<NodeName>& node) {
                 if (!node) {
                     showPage(page);
@@ -104,10 +104,10 @@ void PageNavigator::connectOverview() {
                     showNode(*node);
                 }
             });
-    const OverviewTimeline* timeline = &overview.timeline();
-    connect(timeline, &OverviewTimeline::nodeSelected, this, &PageNavigator::selectNode);
-    connect(timeline, &OverviewTimeline::nodeActivated, this, &PageNavigator::showNode);
-    connect(timeline, &OverviewTimeline::findingActivated, this,
+    const TimelineView* timeline = &timelinePage.timeline();
+    connect(timeline, &TimelineView::nodeSelected, this, &PageNavigator::selectNode);
+    connect(timeline, &TimelineView::nodeActivated, this, &PageNavigator::showNode);
+    connect(timeline, &TimelineView::findingActivated, this,
             [this](const QString& id, base::WallTime end) {
                 // A replay lists a finding only after its start.
                 if (m_bridge.history().cursor() && m_bridge.findings().findRow(id) < 0) {

@@ -47,7 +47,7 @@ Q_SIGNALS:
 private:
     void addActions(WindowMenus& menus);
     void connectPages();
-    void connectOverview();
+    void connectTimeline();
     void connectSession();
     void moveSelection(int rows);
 

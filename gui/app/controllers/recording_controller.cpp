@@ -25,7 +25,7 @@
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/frame/status_line.h"
 #include "gui/pages/history/history_dialogs.h"
-#include "gui/pages/overview/overview_page.h"
+#include "gui/pages/timeline/timeline_page.h"
 #include "gui/widgets/confirm_dialog.h"
 #include "gui/widgets/file_dialogs.h"
 #include "gui/widgets/style/zoom.h"
@@ -89,7 +89,7 @@ RecordingController::RecordingController(SessionBridge& bridge, WindowMenus& men
     QAction* report = menus.add(
         Section::ExportHistory, {"actionExportReport", tr("Export repor&t…")},
         [this] { exportReport(); }, noHistory);
-    connect(&widgets.pages->overview(), &OverviewPage::reportRequested, report, &QAction::trigger);
+    connect(&widgets.pages->timeline(), &TimelinePage::reportRequested, report, &QAction::trigger);
     menus.add(Section::HistorySettings,
               {"actionHistorySettings", tr("History &settings…"), "", "settings"},
               [this] { editSettings(); });

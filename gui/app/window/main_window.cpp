@@ -104,7 +104,7 @@ void MainWindow::connectSession() {
         m_layout.setSessionVisible(true);
         if (m_bridge.history().source() == HistoryModel::Source::File) {
             m_navigator.selectNode(std::nullopt);
-            m_navigator.showPage(SideBar::Overview);
+            m_navigator.showPage(SideBar::Timeline);
         }
     });
     connect(&m_bridge, &SessionBridge::timeChanged, this, &MainWindow::tick);
@@ -116,7 +116,7 @@ void MainWindow::connectSession() {
     connect(&m_connections, &ConnectionController::started, this, [this](bool isSameCluster) {
         if (!isSameCluster) {
             m_navigator.selectNode(std::nullopt);
-            m_navigator.showPage(SideBar::Overview);
+            m_navigator.showPage(SideBar::Timeline);
         }
         refresh();
     });

@@ -23,7 +23,7 @@ namespace swimscope::gui {
 namespace {
 
 /// File name of each page's screenshot, indexed by SideBar::View.
-constexpr const char* kPageFiles[] = {"overview", "nodes",  "member-views", "connectivity", "state",
+constexpr const char* kPageFiles[] = {"timeline", "nodes",  "member-views", "connectivity", "state",
                                       "findings", "events", "messages",     "packets"};
 static_assert(std::size(kPageFiles) == SideBar::ViewCount);
 

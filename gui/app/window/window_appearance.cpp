@@ -59,7 +59,7 @@ WindowAppearance::WindowAppearance(WindowMenus& menus, const Translator& transla
 
 /// Only a choice made in the menu is saved. A command-line option applies to one run.
 void WindowAppearance::addThemeMenu(WindowMenus& menus) {
-    QMenu& menu = menus.addSubmenu(WindowMenus::Section::Appearance, {"themeMenu", tr("&Theme")});
+    QMenu& menu = menus.addSubmenu(WindowMenus::Section::Appearance, {"themeMenu", tr("T&heme")});
     const auto addTheme = [&](const WindowMenus::Label& label, ThemeChoice choice) {
         menus.addChoice(
             menu, label,

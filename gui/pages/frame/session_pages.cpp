@@ -19,10 +19,10 @@
 #include "gui/pages/nodes/node_table_view.h"
 #include "gui/pages/nodes/nodes_page.h"
 #include "gui/pages/nodes/selection_summary.h"
-#include "gui/pages/overview/overview_page.h"
 #include "gui/pages/packets/packets_page.h"
 #include "gui/pages/row_menu.h"
 #include "gui/pages/state/state_page.h"
+#include "gui/pages/timeline/timeline_page.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
@@ -56,7 +56,7 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(
     m_rowMenu->attach(m_messages->table(), *m_messages);
     m_rowMenu->attach(m_packets->table(), *m_packets);
     m_selectionSummary = new SelectionSummary(models.nodes, this);
-    m_stack->addWidget(new OverviewPage(models.history, models.findings, m_stack));
+    m_stack->addWidget(new TimelinePage(models.history, models.findings, m_stack));
     m_stack->addWidget(m_nodes);
     m_stack->addWidget(m_memberViews);
     m_stack->addWidget(m_connectivity);
@@ -68,8 +68,8 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(
     makeColumnLayout(this, {{m_stack, 1}, m_selectionSummary});
 }
 
-OverviewPage& SessionPages::overview() {
-    return *static_cast<OverviewPage*>(m_stack->widget(SideBar::Overview));
+TimelinePage& SessionPages::timeline() {
+    return *static_cast<TimelinePage*>(m_stack->widget(SideBar::Timeline));
 }
 
 void SessionPages::addTimeBar(QWidget* bar) {

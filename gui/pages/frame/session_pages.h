@@ -19,7 +19,7 @@ class MessageLogModel;
 class MessagesPage;
 class NodesPage;
 class NodeTableModel;
-class OverviewPage;
+class TimelinePage;
 class PacketLogModel;
 class PacketsPage;
 class Page;
@@ -50,7 +50,7 @@ class SessionPages final : public QWidget {
 public:
     explicit SessionPages(const PageModels& models, QWidget* parent = nullptr);
 
-    OverviewPage& overview();
+    TimelinePage& timeline();
     NodesPage& nodes() { return *m_nodes; }
     MemberViewsPage& memberViews() { return *m_memberViews; }
     ConnectivityPage& connectivity() { return *m_connectivity; }

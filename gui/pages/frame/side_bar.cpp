@@ -129,7 +129,7 @@ SideBar::SideBar(QWidget* parent) : QFrame(parent) {
         title->setMinimumHeight(scaled(kSectionTitleHeight));
         title->setAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     }
-    m_items << new SideBarItem(QStringLiteral("sideBarOverview"), QStringLiteral("overview"), this)
+    m_items << new SideBarItem(QStringLiteral("sideBarTimeline"), QStringLiteral("timeline"), this)
             << new SideBarItem(QStringLiteral("sideBarNodes"), QStringLiteral("nodes"), this)
             << new SideBarItem(QStringLiteral("sideBarMemberViews"), QStringLiteral("member-views"),
                                this)
@@ -142,7 +142,7 @@ SideBar::SideBar(QWidget* parent) : QFrame(parent) {
             << new SideBarItem(QStringLiteral("sideBarPackets"), QStringLiteral("packets"), this);
     makeColumnLayout(
         this,
-        {m_clusterTitle, m_items[Overview], m_items[Nodes], m_items[MemberViews],
+        {m_clusterTitle, m_items[Timeline], m_items[Nodes], m_items[MemberViews],
          m_items[Connectivity], m_items[State], m_items[Findings], Spacing{8}, m_activityTitle,
          m_items[Events], m_items[Messages], m_items[Packets], Stretch{}},
         {.margins = {0, 8, 0, 8}, .spacing = 1});
@@ -150,10 +150,10 @@ SideBar::SideBar(QWidget* parent) : QFrame(parent) {
     for (int i = 0; i < m_items.size(); ++i) {
         connect(m_items[i], &QAbstractButton::clicked, this, [this, i] { Q_EMIT viewSelected(i); });
     }
-    setView(Overview);
+    setView(Timeline);
     setCompact(false);
     setAccessibleName(tr("Pages"));
-    const QStringList names{tr("Overview"),     tr("Nodes"),    tr("Member views"),
+    const QStringList names{tr("Timeline"),     tr("Nodes"),    tr("Member views"),
                             tr("Connectivity"), tr("State"),    tr("Findings"),
                             tr("Events"),       tr("Messages"), tr("Packets")};
     for (int i = 0; i < m_items.size(); ++i) {
@@ -175,7 +175,7 @@ int SideBar::view() const {
             return i;
         }
     }
-    return Overview;
+    return Timeline;
 }
 
 void SideBar::setBadge(int view, int count, std::optional<Glyph> mark) {

@@ -43,7 +43,7 @@ class SideBar final : public QFrame {
 
 public:
     enum View {
-        Overview,
+        Timeline,
         Nodes,
         MemberViews,
         Connectivity,

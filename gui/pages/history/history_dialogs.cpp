@@ -111,7 +111,7 @@ void openTimeRangeDialog(HistoryModel& history, QWidget* parent) {
     QPushButton* reset = makeHistoryButton(*dialog, "rangeReset", TimeRangeText::tr("Reset"));
     const QString note =
         TimeRangeText::tr(
-            "Overview, Findings and Events show this range. The history covers %1 to %2.")
+            "Timeline, Findings and Events show this range. The history covers %1 to %2.")
             .arg(TextFormat::dayAndTime(extent.from), TextFormat::dayAndTime(extent.until));
     QPushButton* accept = layOutHistoryDialog(
         *dialog, TimeRangeText::tr("Time range"),

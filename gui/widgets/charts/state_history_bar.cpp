@@ -8,7 +8,7 @@
 #include <algorithm>
 
 #include "gui/models/common/text_format.h"
-#include "gui/models/overview/overview_text.h"
+#include "gui/models/timeline/timeline_text.h"
 #include "gui/widgets/charts/lane_paint.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/type_scale.h"
@@ -74,7 +74,7 @@ void StateHistoryBar::setRecording(const NodeHistory& history) {
 QString StateHistoryBar::describeInterval(std::size_t i) const {
     const recording::StateInterval& interval = m_history.intervals[i];
     if (m_isRecording || m_incarnations[i] == 0) {
-        return OverviewText::describeInterval(interval);
+        return TimelineText::describeInterval(interval);
     }
     return tr("%1 for %3 starting at %2, incarnation %4")
         .arg(TextFormat::stateLabel(interval.state), TextFormat::timeOfDay(interval.time.from),

@@ -8,7 +8,7 @@
 
 namespace swimscope::gui {
 
-/// Timeline bar of a node's state history, painted like a lane of the Overview.
+/// Timeline bar of a node's state history, painted like a lane of the Timeline.
 class StateHistoryBar final : public QWidget {
     Q_OBJECT
 

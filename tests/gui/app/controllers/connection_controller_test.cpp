@@ -216,7 +216,7 @@ private Q_SLOTS:
     void wrongAddressIsCorrectedInTheBanner() {
         observe(spareAddress(1));
         QVERIFY(advanceToFailure());
-        for (const char* name : {"headlineBar", "bannerDetails", "overviewExport"}) {
+        for (const char* name : {"headlineBar", "bannerDetails", "timelineExport"}) {
             QVERIFY2(!m_fixture->find<QWidget>(name).isVisible(), name);
         }
         QVERIFY(!hasRecentClusters());
@@ -232,7 +232,7 @@ private Q_SLOTS:
         editor.selectAll();
         QTest::keyClicks(&editor, spareAddress(2) + '\r');
         verifyPeerIsPolled();
-        QVERIFY(!strip().isVisible() && m_fixture->find<QWidget>("overviewExport").isVisible());
+        QVERIFY(!strip().isVisible() && m_fixture->find<QWidget>("timelineExport").isVisible());
         QVERIFY(hasRecentClusters());
     }
 

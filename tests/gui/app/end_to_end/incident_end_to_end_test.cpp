@@ -56,7 +56,7 @@ private Q_SLOTS:
         m_fixture->restartIn("zh_CN");
         openRecording();
         history().setRangeLength(std::chrono::seconds(10));
-        html = exportReport([this] { m_fixture->find<QPushButton>("overviewExport").click(); });
+        html = exportReport([this] { m_fixture->find<QPushButton>("timelineExport").click(); });
         QVERIFY(html.contains("lang=\"zh-CN\"") && html.contains("finding-2"));
         QVERIFY(!html.contains("4 + 3") && !html.contains("Node down"));
     }

@@ -7,7 +7,7 @@
 #include "engine/recording/store/store_writer.h"
 #include "engine/service/metrics.h"
 #include "gui/models/nodes/node_table_model.h"
-#include "gui/models/overview/overview_tiles.h"
+#include "gui/models/timeline/timeline_tiles.h"
 #include "gui/pages/frame/state_counts.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/support/recorded_inputs.h"
@@ -34,7 +34,7 @@ class NodeCountsTest : public QObject {
                           R"((?<count>\d+) (?<state>alive|suspect|dead|left|disputed|unknown))");
     }
     static Counts readTile(const swimscope::diagnosis::ClusterStatus& status) {
-        const auto tile = swimscope::gui::OverviewTiles::nodes(status);
+        const auto tile = swimscope::gui::TimelineTiles::nodes(status);
         if (tile.title == "Nodes responding") {
             return readProse(tile.detail);
         }
@@ -49,7 +49,7 @@ class NodeCountsTest : public QObject {
             QString::fromStdString(swimscope::service::formatMetrics({}, {&cluster, 1})),
             R"re(swimscope_nodes\{.*verdict="(?<state>\w+)"\} (?<count>\d+))re");
     }
-    /// The Overview and the report draw these intervals.
+    /// The Timeline and the report draw these intervals.
     static Counts readLanes(const swimscope::recording::Summary& summary,
                             swimscope::base::WallTime time) {
         Counts counts;

@@ -44,13 +44,13 @@ private Q_SLOTS:
         QCOMPARE(findUnnamedWidgets(window()).join('\n'), QString());
     }
 
-    void landsOnTheOverview() {
+    void landsOnTheTimeline() {
         window().showView(SideBar::Events);
         ConnectionSettings settings;
         settings.mode = AccessMode::ObserveTcp;
         settings.seeds = {SimulatedCluster::spareAddress(1).toStdString()};
         QCOMPARE(window().startSession(settings), QString());
-        QCOMPARE(view(), int(SideBar::Overview));
+        QCOMPARE(view(), int(SideBar::Timeline));
     }
 
     void showsALiveDemo() {
@@ -77,7 +77,7 @@ private Q_SLOTS:
         QCOMPARE(view(), int(SideBar::Messages));
         QCOMPARE(m_fixture->find<SideBar>("sideBar").view(), int(SideBar::Messages));
         press(Qt::Key_1, Qt::ControlModifier);
-        QCOMPARE(view(), int(SideBar::Overview));
+        QCOMPARE(view(), int(SideBar::Timeline));
         press(Qt::Key_2, Qt::ControlModifier);
         QCOMPARE(view(), int(SideBar::Nodes));
     }

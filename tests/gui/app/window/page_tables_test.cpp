@@ -66,7 +66,7 @@ private Q_SLOTS:
     void findFocusesTheFilterOfTheCurrentPage() {
         QAction& find = m_fixture->action("actionFind");
         for (const auto page :
-             {SideBar::Overview, SideBar::MemberViews, SideBar::Connectivity, SideBar::Findings}) {
+             {SideBar::Timeline, SideBar::MemberViews, SideBar::Connectivity, SideBar::Findings}) {
             show(page);
             QVERIFY(!find.isEnabled());
         }

@@ -315,7 +315,7 @@ private Q_SLOTS:
 
     void joinModePagesFit() {
         populateCluster(AccessMode::Join);
-        for (int view = SideBar::Overview; view < SideBar::ViewCount; ++view) {
+        for (int view = SideBar::Timeline; view < SideBar::ViewCount; ++view) {
             window().showView(view);
             checkWidget(QStringLiteral("page %1").arg(view), window());
             checkComboBoxes(QStringLiteral("page %1").arg(view), window());
@@ -324,7 +324,7 @@ private Q_SLOTS:
         window().findChild<QDockWidget*>("detailsDock")->show();
         checkWidget(QStringLiteral("details"), window());
         window().setConsoleVisible(true);
-        for (int view = SideBar::Overview; view < SideBar::ViewCount; ++view) {
+        for (int view = SideBar::Timeline; view < SideBar::ViewCount; ++view) {
             window().showView(view);
             checkWidget(QStringLiteral("page %1 over the console").arg(view), window());
         }
@@ -333,7 +333,7 @@ private Q_SLOTS:
 
     void observeModePagesFit() {
         populateCluster(AccessMode::ObserveTcp);
-        for (int view = SideBar::Overview; view < SideBar::ViewCount; ++view) {
+        for (int view = SideBar::Timeline; view < SideBar::ViewCount; ++view) {
             window().showView(view);
             checkWidget(QStringLiteral("observe mode page %1").arg(view), window());
         }
@@ -388,7 +388,7 @@ private Q_SLOTS:
              {AccessMode::ObserveTcp, AccessMode::Observe, AccessMode::Join}) {
             populateCluster(mode);
             window().tick();
-            for (int view = SideBar::Overview; view < SideBar::ViewCount; ++view) {
+            for (int view = SideBar::Timeline; view < SideBar::ViewCount; ++view) {
                 window().showView(view);
                 checkWidget(QStringLiteral("typical page %1, mode %2").arg(view).arg(int(mode)),
                             window());

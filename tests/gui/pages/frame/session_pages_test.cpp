@@ -16,7 +16,7 @@
 #include "gui/pages/member_views/member_views_page.h"
 #include "gui/pages/messages/messages_page.h"
 #include "gui/pages/nodes/nodes_page.h"
-#include "gui/pages/overview/overview_page.h"
+#include "gui/pages/timeline/timeline_page.h"
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/test_program.h"
 
@@ -41,7 +41,7 @@ private Q_SLOTS:
         SessionPages pages({m_nodes, m_memberViews, m_links, m_findings, m_events, m_messages,
                             m_packets, m_status, m_history});
         pages.show();
-        QVERIFY(pages.overview().isVisible());
+        QVERIFY(pages.timeline().isVisible());
         pages.setCurrentIndex(SideBar::Nodes);
         QVERIFY(pages.nodes().isVisible());
         pages.setCurrentIndex(SideBar::Events);

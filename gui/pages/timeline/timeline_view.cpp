@@ -1,4 +1,4 @@
-#include "gui/pages/overview/overview_timeline.h"
+#include "gui/pages/timeline/timeline_view.h"
 
 #include <QApplication>
 #include <QKeyEvent>
@@ -9,7 +9,7 @@
 #include <cmath>
 
 #include "gui/models/common/text_format.h"
-#include "gui/pages/overview/overview_painter.h"
+#include "gui/pages/timeline/timeline_painter.h"
 #include "gui/widgets/accessible_items.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/zoom.h"
@@ -22,8 +22,8 @@ constexpr double kRangeZoomStep = 1.5;
 constexpr double kRangePanStep = 0.2;
 constexpr double kWheelNotch = 120;
 
-struct AccessibleOverviewItems {
-    using Widget = OverviewTimeline;
+struct AccessibleTimelineItems {
+    using Widget = TimelineView;
     using Key = int;
     static constexpr QAccessible::Role kRole = QAccessible::ListItem;
 
@@ -40,7 +40,7 @@ struct AccessibleOverviewItems {
         return timeline.scene().itemRect(item).toRect().translated(timeline.mapToGlobal(QPoint()));
     }
     static void fillState(const Widget& timeline, int item, QAccessible::State& state) {
-        const OverviewScene& scene = timeline.scene();
+        const TimelineScene& scene = timeline.scene();
         state.selected = item == current(timeline);
         state.focused = state.selected && timeline.hasFocus();
         if (const recording::LaneRow* row = scene.row(item)) {
@@ -54,10 +54,10 @@ struct AccessibleOverviewItems {
 
 }  // namespace
 
-OverviewTimeline::OverviewTimeline(HistoryModel& history, QWidget* parent)
+TimelineView::TimelineView(HistoryModel& history, QWidget* parent)
     : QWidget(parent), m_history(history), m_scrollBar(new QScrollBar(Qt::Vertical, this)) {
-    installAccessible<OverviewTimeline, AccessibleList<AccessibleOverviewItems>>();
-    setObjectName(QStringLiteral("overviewTimeline"));
+    installAccessible<TimelineView, AccessibleList<AccessibleTimelineItems>>();
+    setObjectName(QStringLiteral("timelineView"));
     setFocusPolicy(Qt::StrongFocus);
     setMouseTracking(true);
     m_scrollBar->hide();
@@ -65,14 +65,14 @@ OverviewTimeline::OverviewTimeline(HistoryModel& history, QWidget* parent)
         m_scene.scroll = value;
         update();
     });
-    connect(&history, &HistoryModel::summaryChanged, this, &OverviewTimeline::refresh);
+    connect(&history, &HistoryModel::summaryChanged, this, &TimelineView::refresh);
     connect(&history, &HistoryModel::selectionChanged, this, [this] {
         if (m_history.range() != m_scene.scale.range) {
             refresh();
         }
     });
     connect(&history, &HistoryModel::cursorChanged, this, qOverload<>(&QWidget::update));
-    connect(&Zoom::instance(), &Zoom::changed, this, &OverviewTimeline::refresh);
+    connect(&Zoom::instance(), &Zoom::changed, this, &TimelineView::refresh);
     onWidgetEvents(*this, {QEvent::Show, QEvent::Resize}, [this] { refresh(); });
     setAccessibleName(tr("Timeline"));
     setAccessibleDescription(
@@ -81,7 +81,7 @@ OverviewTimeline::OverviewTimeline(HistoryModel& history, QWidget* parent)
     refresh();
 }
 
-void OverviewTimeline::setArrangement(const std::string& groupTag, bool problemsFirst) {
+void TimelineView::setArrangement(const std::string& groupTag, bool problemsFirst) {
     if (groupTag != m_options.groupTag || problemsFirst != m_options.problemsFirst) {
         m_options = {.range = {}, .groupTag = groupTag, .problemsFirst = problemsFirst};
         m_scrollBar->setValue(0);
@@ -89,12 +89,12 @@ void OverviewTimeline::setArrangement(const std::string& groupTag, bool problems
     }
 }
 
-void OverviewTimeline::refresh() {
+void TimelineView::refresh() {
     if (!isVisible()) {
         return;
     }
     const QString currentKey = m_currentItem >= 0 ? m_scene.itemKey(m_currentItem) : QString();
-    m_scene = OverviewScene::create(m_history, m_options, size());
+    m_scene = TimelineScene::create(m_history, m_options, size());
     m_currentItem = m_scene.findItem(currentKey);
     const QRect lanes = m_scene.lanesArea.toRect();
     const int barWidth = m_scrollBar->sizeHint().width();
@@ -108,7 +108,7 @@ void OverviewTimeline::refresh() {
     Q_EMIT sceneChanged();
 }
 
-bool OverviewTimeline::event(QEvent* event) {
+bool TimelineView::event(QEvent* event) {
     if (event->type() == QEvent::ToolTip) {
         const auto* help = static_cast<QHelpEvent*>(event);
         QToolTip::showText(help->globalPos(),
@@ -128,15 +128,15 @@ bool OverviewTimeline::event(QEvent* event) {
     return QWidget::event(event);
 }
 
-void OverviewTimeline::paintEvent(QPaintEvent*) {
+void TimelineView::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     if (m_scene.axisArea.isEmpty()) {
         painter.setPen(m_showsFocus && hasFocus() ? theme().focus : theme().text3);
-        painter.drawText(rect().adjusted(kOverviewMargin, scaled(8), 0, 0), Qt::AlignTop,
+        painter.drawText(rect().adjusted(kTimelineMargin, scaled(8), 0, 0), Qt::AlignTop,
                          tr("Nothing has been recorded yet."));
         return;
     }
-    OverviewPainter::Highlights highlights{.currentItem = m_currentItem,
+    TimelinePainter::Highlights highlights{.currentItem = m_currentItem,
                                            .showsFocus = m_showsFocus && hasFocus(),
                                            .cursor = m_history.cursor(),
                                            .selection = m_drag ? m_drag->selection : std::nullopt};
@@ -146,17 +146,17 @@ void OverviewTimeline::paintEvent(QPaintEvent*) {
             highlights.pointer = m_scene.scale.toTime(m_pointer->x());
         }
     }
-    OverviewPainter(painter, m_scene, highlights).paint();
+    TimelinePainter(painter, m_scene, highlights).paint();
 }
 
-void OverviewTimeline::mousePressEvent(QMouseEvent* event) {
+void TimelineView::mousePressEvent(QMouseEvent* event) {
     if (event->button() == Qt::LeftButton) {
         m_showsFocus = false;
         m_drag = Drag{event->position(), m_scene.scale.toTime(event->position().x())};
     }
 }
 
-void OverviewTimeline::mouseMoveEvent(QMouseEvent* event) {
+void TimelineView::mouseMoveEvent(QMouseEvent* event) {
     const QPointF position = event->position();
     m_pointer = position;
     const double distance = m_drag ? m_drag->origin.x() - position.x() : 0;
@@ -177,7 +177,7 @@ void OverviewTimeline::mouseMoveEvent(QMouseEvent* event) {
     update();
 }
 
-void OverviewTimeline::mouseReleaseEvent(QMouseEvent* event) {
+void TimelineView::mouseReleaseEvent(QMouseEvent* event) {
     if (event->button() != Qt::LeftButton) {
         return;
     }
@@ -191,7 +191,7 @@ void OverviewTimeline::mouseReleaseEvent(QMouseEvent* event) {
     update();
 }
 
-void OverviewTimeline::mouseDoubleClickEvent(QMouseEvent* event) {
+void TimelineView::mouseDoubleClickEvent(QMouseEvent* event) {
     // The first click has already acted on bands and labels.
     const int item = m_scene.itemAt(event->position());
     if (m_scene.row(item) != nullptr && event->position().x() >= m_scene.scale.left) {
@@ -199,7 +199,7 @@ void OverviewTimeline::mouseDoubleClickEvent(QMouseEvent* event) {
     }
 }
 
-void OverviewTimeline::click(const QPointF& position) {
+void TimelineView::click(const QPointF& position) {
     const int item = m_scene.itemAt(position);
     const bool isOnLabel = position.x() < m_scene.scale.left;
     if (item >= 0) {
@@ -212,7 +212,7 @@ void OverviewTimeline::click(const QPointF& position) {
     }
 }
 
-void OverviewTimeline::wheelEvent(QWheelEvent* event) {
+void TimelineView::wheelEvent(QWheelEvent* event) {
     const QPointF notches = QPointF(event->angleDelta()) / kWheelNotch;
     if (event->modifiers() & Qt::ControlModifier) {
         zoom(std::pow(kRangeZoomStep, -notches.y()), m_scene.scale.toTime(event->position().x()));
@@ -225,7 +225,7 @@ void OverviewTimeline::wheelEvent(QWheelEvent* event) {
     }
 }
 
-void OverviewTimeline::keyPressEvent(QKeyEvent* event) {
+void TimelineView::keyPressEvent(QKeyEvent* event) {
     if (event->modifiers() & (Qt::ControlModifier | Qt::AltModifier)) {
         QWidget::keyPressEvent(event);
         return;
@@ -274,7 +274,7 @@ void OverviewTimeline::keyPressEvent(QKeyEvent* event) {
     update();
 }
 
-void OverviewTimeline::setCurrentItem(int item) {
+void TimelineView::setCurrentItem(int item) {
     m_currentItem = std::min(std::max(item, 0), m_scene.itemCount() - 1);
     if (m_currentItem < 0) {
         return;
@@ -294,7 +294,7 @@ void OverviewTimeline::setCurrentItem(int item) {
     }
 }
 
-void OverviewTimeline::activate(int item) {
+void TimelineView::activate(int item) {
     // The signals can rebuild the scene, so their arguments are copies.
     if (const recording::FindingBand* band = m_scene.band(item)) {
         Q_EMIT findingActivated(m_scene.itemKey(item), band->span->time.until);
@@ -307,7 +307,7 @@ void OverviewTimeline::activate(int item) {
     }
 }
 
-void OverviewTimeline::seekToChange(bool forward) {
+void TimelineView::seekToChange(bool forward) {
     const recording::TimeRange range = m_scene.scale.range;
     std::vector<base::WallTime> changes;
     if (const recording::FindingBand* band = m_scene.band(m_currentItem)) {
@@ -333,7 +333,7 @@ void OverviewTimeline::seekToChange(bool forward) {
     }
 }
 
-void OverviewTimeline::zoom(double factor, base::WallTime anchor) {
+void TimelineView::zoom(double factor, base::WallTime anchor) {
     using std::chrono::milliseconds;
     const recording::TimeRange range = m_history.range();
     const base::Duration longest = std::max<base::Duration>(
@@ -349,7 +349,7 @@ void OverviewTimeline::zoom(double factor, base::WallTime anchor) {
     m_history.setRange({move(range.from), move(range.until)});
 }
 
-void OverviewTimeline::pan(const recording::TimeRange& range, double share) {
+void TimelineView::pan(const recording::TimeRange& range, double share) {
     // A longer shift has the same effect, and could overflow.
     const auto limit = 1.0 * m_history.info().extent.value_or(range).length();
     const auto shift = std::chrono::round<std::chrono::milliseconds>(
@@ -359,4 +359,4 @@ void OverviewTimeline::pan(const recording::TimeRange& range, double share) {
 
 }  // namespace swimscope::gui
 
-#include "moc_overview_timeline.cpp"
+#include "moc_timeline_view.cpp"

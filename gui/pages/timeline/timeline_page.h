@@ -19,18 +19,18 @@ namespace swimscope::gui {
 
 class FindingsModel;
 class HistoryModel;
-class OverviewTimeline;
+class TimelineView;
 class TileButton;
 
 /// The landing page: summary tiles and the timeline of the recorded history.
-class OverviewPage final : public Page {
+class TimelinePage final : public Page {
     Q_OBJECT
 
 public:
     /// `findings` supplies the cluster status at the cursor. Both models must outlive the page.
-    OverviewPage(HistoryModel& history, const FindingsModel& findings, QWidget* parent = nullptr);
+    TimelinePage(HistoryModel& history, const FindingsModel& findings, QWidget* parent = nullptr);
 
-    OverviewTimeline& timeline() { return *m_timeline; }
+    TimelineView& timeline() { return *m_timeline; }
     /// Shows the tiles and the timeline, or a note that no node has responded yet.
     void setContentVisible(bool visible);
     QSize minimumSizeHint() const override { return {320, 200}; }
@@ -62,7 +62,7 @@ private:
     QComboBox* m_sortBy = nullptr;
     QList<QToolButton*> m_rangeButtons;
     QPushButton* m_export = nullptr;
-    OverviewTimeline* m_timeline = nullptr;
+    TimelineView* m_timeline = nullptr;
     /// The tag of each entry of m_groupBy. The first one is empty.
     std::vector<std::string> m_groupTags;
     /// Unset until the user selects a tag.

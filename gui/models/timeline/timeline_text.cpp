@@ -1,4 +1,4 @@
-#include "gui/models/overview/overview_text.h"
+#include "gui/models/timeline/timeline_text.h"
 
 #include <QStringList>
 
@@ -10,18 +10,18 @@
 
 namespace swimscope::gui {
 
-QString OverviewText::period(const recording::TimeRange& time) {
+QString TimelineText::period(const recording::TimeRange& time) {
     return tr("%1 to %2 (%3)")
         .arg(TextFormat::shortTime(time.from), TextFormat::shortTime(time.until),
              TextFormat::duration(time.length()));
 }
 
-QString OverviewText::describeInterval(const recording::StateInterval& interval) {
+QString TimelineText::describeInterval(const recording::StateInterval& interval) {
     return tr("%1: %2", "state and period")
         .arg(TextFormat::stateLabel(interval.state), period(interval.time));
 }
 
-QString OverviewText::describeShares(const recording::StateShares& shares) {
+QString TimelineText::describeShares(const recording::StateShares& shares) {
     QStringList parts;
     for (const MemberState state : kMemberStates) {
         if (const int count = shares.counts[static_cast<std::size_t>(state)]; count > 0) {
@@ -32,11 +32,11 @@ QString OverviewText::describeShares(const recording::StateShares& shares) {
     return tr("%1: %2", "state and period").arg(TextFormat::joinList(parts), period(shares.time));
 }
 
-QString OverviewText::describeGap(const recording::TimeRange& gap) {
+QString TimelineText::describeGap(const recording::TimeRange& gap) {
     return tr("Not observed: %1").arg(period(gap));
 }
 
-QString OverviewText::describeSuspicion(const recording::SummarySuspicion& suspicion) {
+QString TimelineText::describeSuspicion(const recording::SummarySuspicion& suspicion) {
     const QString node = TextFormat::escapeName(suspicion.node);
     const QString time = TextFormat::shortTime(suspicion.at);
     return suspicion.suspectedBy.empty()
@@ -45,7 +45,7 @@ QString OverviewText::describeSuspicion(const recording::SummarySuspicion& suspi
                      .arg(node, TextFormat::escapeName(suspicion.suspectedBy), time);
 }
 
-QString OverviewText::describeRtt(const recording::RttRollup& rollup) {
+QString TimelineText::describeRtt(const recording::RttRollup& rollup) {
     QStringList lines{period(rollup.time)};
     if (rollup.answered > 0) {
         lines << tr("p50 %1, p99 %2").arg(TextFormat::rtt(rollup.p50), TextFormat::rtt(rollup.p99))
@@ -56,18 +56,18 @@ QString OverviewText::describeRtt(const recording::RttRollup& rollup) {
     return lines.join(QLatin1Char('\n'));
 }
 
-QString OverviewText::describeMark(const recording::SummaryEvent& event) {
+QString TimelineText::describeMark(const recording::SummaryEvent& event) {
     return tr("%1: %2", "time and event")
         .arg(TextFormat::shortTime(event.at), translatePhrase(event.text));
 }
 
-QString OverviewText::bandTitle(const recording::FindingBand& band) {
+QString TimelineText::bandTitle(const recording::FindingBand& band) {
     return tr("%1. %2", "number and title")
         .arg(band.number)
         .arg(translateCapitalized(band.span->finding.text));
 }
 
-QString OverviewText::findingTime(const recording::FindingSpan& span,
+QString TimelineText::findingTime(const recording::FindingSpan& span,
                                   const recording::TimeRange& range, bool isLive) {
     const auto format = [&range](base::WallTime at) {
         return (range.contains(at) ? TextFormat::timeOfDay(at) : TextFormat::shortTime(at))
@@ -87,7 +87,7 @@ QString OverviewText::findingTime(const recording::FindingSpan& span,
         .arg(start, TextFormat::duration(span.time.length()));
 }
 
-QString OverviewText::describeBand(const recording::FindingBand& band, bool isLive) {
+QString TimelineText::describeBand(const recording::FindingBand& band, bool isLive) {
     const diagnosis::Finding& finding = band.span->finding;
     QString pattern;
     if (band.span->isResolved) {
@@ -108,7 +108,7 @@ QString OverviewText::describeBand(const recording::FindingBand& band, bool isLi
     return lines.join(QLatin1Char('\n'));
 }
 
-QString OverviewText::rowLabel(const recording::LaneRow& row) {
+QString TimelineText::rowLabel(const recording::LaneRow& row) {
     const QString count = TextFormat::number(row.nodeCount);
     switch (row.kind) {
         case recording::LaneRow::Kind::Group:
@@ -124,7 +124,7 @@ QString OverviewText::rowLabel(const recording::LaneRow& row) {
     return TextFormat::escapeName(row.name);
 }
 
-QString OverviewText::describeRow(const recording::LaneRow& row) {
+QString TimelineText::describeRow(const recording::LaneRow& row) {
     constexpr qsizetype kMaxParts = 8;
     QStringList parts{rowLabel(row)};
     if (!row.shares.empty()) {

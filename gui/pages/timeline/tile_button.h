@@ -3,19 +3,19 @@
 #include <QAbstractButton>
 #include <optional>
 
-#include "gui/models/overview/overview_tiles.h"
+#include "gui/models/timeline/timeline_tiles.h"
 
 namespace swimscope::gui {
 
-/// A summary tile of the Overview, with a title, a large value and a line of detail.
+/// A summary tile of the Timeline, with a title, a large value and a line of detail.
 class TileButton final : public QAbstractButton {
     Q_OBJECT
 
 public:
     TileButton(const QString& objectName, QWidget* parent);
     /// Shows `tile`, or hides the button if there is none.
-    void setTile(const std::optional<OverviewTile>& tile);
-    const OverviewTile& tile() const { return m_tile; }
+    void setTile(const std::optional<TimelineTile>& tile);
+    const TimelineTile& tile() const { return m_tile; }
     /// Reduces the padding and the size of the value, for low windows.
     void setCompact(bool compact);
     QSize sizeHint() const override;
@@ -27,7 +27,7 @@ protected:
 private:
     QFont valueFont() const;
 
-    OverviewTile m_tile;
+    TimelineTile m_tile;
     bool m_isCompact = false;
 };
 

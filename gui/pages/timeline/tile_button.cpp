@@ -1,4 +1,4 @@
-#include "gui/pages/overview/tile_button.h"
+#include "gui/pages/timeline/tile_button.h"
 
 #include <QPainter>
 #include <algorithm>
@@ -29,7 +29,7 @@ TileButton::TileButton(const QString& objectName, QWidget* parent) : QAbstractBu
     connect(&Zoom::instance(), &Zoom::changed, this, &QWidget::updateGeometry);
 }
 
-void TileButton::setTile(const std::optional<OverviewTile>& tile) {
+void TileButton::setTile(const std::optional<TimelineTile>& tile) {
     setVisible(tile.has_value());
     if (tile && *tile != m_tile) {
         m_tile = *tile;

@@ -1,4 +1,4 @@
-#include "gui/models/overview/overview_tiles.h"
+#include "gui/models/timeline/timeline_tiles.h"
 
 #include <QLocale>
 #include <QStringList>
@@ -34,8 +34,8 @@ diagnosis::Severity problemSeverity(const diagnosis::ClusterStatus& status) {
 
 }  // namespace
 
-OverviewTile OverviewTiles::nodes(const diagnosis::ClusterStatus& status) {
-    OverviewTile tile{tr("Nodes alive"), TextFormat::placeholder()};
+TimelineTile TimelineTiles::nodes(const diagnosis::ClusterStatus& status) {
+    TimelineTile tile{tr("Nodes alive"), TextFormat::placeholder()};
     if (status.connectionLostSince) {
         tile.detail = tr("connection lost");
         return tile;
@@ -73,12 +73,12 @@ OverviewTile OverviewTiles::nodes(const diagnosis::ClusterStatus& status) {
     return tile;
 }
 
-std::optional<OverviewTile> OverviewTiles::servers(const diagnosis::ClusterStatus& status) {
+std::optional<TimelineTile> TimelineTiles::servers(const diagnosis::ClusterStatus& status) {
     const auto pool = std::ranges::find_if(status.pools, &diagnosis::PoolSummary::hasServers);
     if (pool == status.pools.end()) {
         return std::nullopt;
     }
-    OverviewTile tile{tr("Servers"), TextFormat::placeholder()};
+    TimelineTile tile{tr("Servers"), TextFormat::placeholder()};
     if (status.connectionLostSince) {
         return tile;
     }
@@ -91,8 +91,8 @@ std::optional<OverviewTile> OverviewTiles::servers(const diagnosis::ClusterStatu
     return tile;
 }
 
-OverviewTile OverviewTiles::memberViews(const diagnosis::ClusterStatus& status) {
-    OverviewTile tile{tr("Member views"), TextFormat::placeholder()};
+TimelineTile TimelineTiles::memberViews(const diagnosis::ClusterStatus& status) {
+    TimelineTile tile{tr("Member views"), TextFormat::placeholder()};
     if (status.connectionLostSince) {
         return tile;
     }
@@ -128,13 +128,13 @@ OverviewTile OverviewTiles::memberViews(const diagnosis::ClusterStatus& status) 
     return tile;
 }
 
-std::optional<OverviewTile> OverviewTiles::rtt(const recording::Summary& summary,
+std::optional<TimelineTile> TimelineTiles::rtt(const recording::Summary& summary,
                                                base::WallTime time) {
     const auto isAnswered = [](const recording::RttRollup& rollup) { return rollup.answered > 0; };
     if (std::ranges::none_of(summary.rtt, isAnswered)) {
         return std::nullopt;
     }
-    OverviewTile tile{tr("RTT p50 / p99"), TextFormat::placeholder(), tr("no samples")};
+    TimelineTile tile{tr("RTT p50 / p99"), TextFormat::placeholder(), tr("no samples")};
     const auto last =
         std::find_if(summary.rtt.rbegin(), summary.rtt.rend(),
                      [&](const recording::RttRollup& rollup) { return rollup.time.from <= time; });

@@ -3,16 +3,16 @@
 #include <QCoreApplication>
 #include <optional>
 
-#include "gui/pages/overview/overview_scene.h"
+#include "gui/pages/timeline/timeline_scene.h"
 #include "gui/widgets/charts/time_series.h"
 
 class QPainter;
 
 namespace swimscope::gui {
 
-/// Paints an OverviewScene. Its cost depends on the visible rows only.
-class OverviewPainter {
-    Q_DECLARE_TR_FUNCTIONS(OverviewPainter)
+/// Paints an TimelineScene. Its cost depends on the visible rows only.
+class TimelinePainter {
+    Q_DECLARE_TR_FUNCTIONS(TimelinePainter)
 
 public:
     /// The interaction state. Items are -1 if there is none.
@@ -27,7 +27,7 @@ public:
         std::optional<recording::TimeRange> selection{};
     };
 
-    OverviewPainter(QPainter& painter, const OverviewScene& scene, const Highlights& highlights)
+    TimelinePainter(QPainter& painter, const TimelineScene& scene, const Highlights& highlights)
         : m_painter(painter), m_scene(scene), m_highlights(highlights) {}
 
     void paint();
@@ -52,7 +52,7 @@ private:
     QRectF gutter(double top, double height) const;
 
     QPainter& m_painter;
-    const OverviewScene& m_scene;
+    const TimelineScene& m_scene;
     const Highlights m_highlights;
 };
 

@@ -1,4 +1,4 @@
-#include "gui/pages/overview/overview_page.h"
+#include "gui/pages/timeline/timeline_page.h"
 
 #include <QComboBox>
 #include <QPushButton>
@@ -8,7 +8,7 @@
 
 #include "gui/models/status/findings_model.h"
 #include "gui/pages/frame/side_bar.h"
-#include "gui/pages/overview/overview_timeline.h"
+#include "gui/pages/timeline/timeline_view.h"
 #include "gui/widgets/style/theme.h"
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/summary_builder.h"
@@ -17,7 +17,7 @@
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
 
-class OverviewPageTest : public QObject {
+class TimelinePageTest : public QObject {
     Q_OBJECT
 
     using State = swimscope::diagnosis::MemberState;
@@ -27,10 +27,10 @@ class OverviewPageTest : public QObject {
 
     FindingsModel m_findings;
     std::unique_ptr<HistoryModel> m_history;
-    std::unique_ptr<OverviewPage> m_page;
+    std::unique_ptr<TimelinePage> m_page;
 
-    OverviewTimeline* timeline() { return &m_page->timeline(); }
-    const OverviewScene& scene() { return timeline()->scene(); }
+    TimelineView* timeline() { return &m_page->timeline(); }
+    const TimelineScene& scene() { return timeline()->scene(); }
     QPoint position(int item, int second) {
         return QPointF(scene().scale.toX(at(second)), scene().itemRect(item).center().y())
             .toPoint();
@@ -47,7 +47,7 @@ private Q_SLOTS:
     void init() {
         m_page.reset();
         m_history = std::make_unique<HistoryModel>();
-        m_page = std::make_unique<OverviewPage>(*m_history, m_findings);
+        m_page = std::make_unique<TimelinePage>(*m_history, m_findings);
         // The size of the page in a window of 1024x600.
         m_page->resize(976, 396);
         m_page->show();
@@ -63,8 +63,8 @@ private Q_SLOTS:
     }
 
     void showsAllIncidentsInASmallWindow() {
-        QVERIFY(find<QWidget>("overviewSortBy")->isVisible());
-        const auto* list = find<QTreeWidget>("overviewFindings");
+        QVERIFY(find<QWidget>("timelineSortBy")->isVisible());
+        const auto* list = find<QTreeWidget>("timelineFindings");
         QCOMPARE(list->topLevelItemCount(), 3);
         QVERIFY(list->isVisible() && list->topLevelItem(0)->text(0).startsWith("2. "));
         QVERIFY(list->topLevelItem(0)->text(1).startsWith("active, began at "));
@@ -84,21 +84,21 @@ private Q_SLOTS:
         }
         builder.rtt(0, 400, 900, 3400).load(*m_history);
         const swimscope::recording::LaneOptions options{.range = {}, .groupTag = "zone"};
-        const auto small = OverviewScene::create(*m_history, options, {976, 220});
+        const auto small = TimelineScene::create(*m_history, options, {976, 220});
         for (const QString& node : problems) {
             QVERIFY(small.findItem("node " + node) >= 0);
         }
         QCOMPARE(small.maxScroll(), 0);
         QVERIFY(small.rttArea.isEmpty());
-        QVERIFY(!OverviewScene::create(*m_history, options, {976, 320}).rttArea.isEmpty());
+        QVERIFY(!TimelineScene::create(*m_history, options, {976, 320}).rttArea.isEmpty());
     }
 
     void hidesMinorControlsInANarrowWindow() {
         // As a window, the page would take its minimum width from its layout.
         m_page->setMinimumWidth(1);
         m_page->resize(560, 396);
-        QTRY_VERIFY(find<QWidget>("overviewSortBy")->isHidden());
-        QVERIFY(find<QWidget>("overviewExport")->isVisible());
+        QTRY_VERIFY(find<QWidget>("timelineSortBy")->isHidden());
+        QVERIFY(find<QWidget>("timelineExport")->isVisible());
     }
 
     void explainsWhatIsUnderThePointer() {
@@ -116,20 +116,20 @@ private Q_SLOTS:
         SummaryBuilder builder;
         builder.nodes("a", 2, {{"role", "node"}, {"dc", "dc1"}, {"id", "1"}});
         builder.state("a2", State::Dead, 200, 600).load(*m_history);
-        const auto consul = OverviewScene::create(*m_history, {}, {976, 320});
+        const auto consul = TimelineScene::create(*m_history, {}, {976, 320});
         QVERIFY(consul.describeItem(consul.findItem("node a2")).contains("dead: "));
     }
 
     void clickingABandOpensTheFinding() {
-        QSignalSpy activated(timeline(), &OverviewTimeline::findingActivated);
+        QSignalSpy activated(timeline(), &TimelineView::findingActivated);
         QTest::mouseClick(timeline(), Qt::LeftButton, {}, position(0, 90));
         QCOMPARE(activated.at(0).at(0).toString(), "id-b1");
         QVERIFY(!m_history->cursor());
     }
 
     void clickingALaneSelectsTheNodeAndSeeks() {
-        QSignalSpy selected(timeline(), &OverviewTimeline::nodeSelected);
-        QSignalSpy activated(timeline(), &OverviewTimeline::nodeActivated);
+        QSignalSpy selected(timeline(), &TimelineView::nodeSelected);
+        QSignalSpy activated(timeline(), &TimelineView::nodeActivated);
         QTest::mouseClick(timeline(), Qt::LeftButton, {}, lanePosition("a2", 300));
         QCOMPARE(selected.at(0).at(0).value<NodeName>(), "a2");
         QVERIFY(at(299) < m_history->cursor() && m_history->cursor() < at(301));
@@ -139,8 +139,8 @@ private Q_SLOTS:
     }
 
     void worksByKeyboard() {
-        QSignalSpy finding(timeline(), &OverviewTimeline::findingActivated);
-        QSignalSpy node(timeline(), &OverviewTimeline::nodeActivated);
+        QSignalSpy finding(timeline(), &TimelineView::findingActivated);
+        QSignalSpy node(timeline(), &TimelineView::nodeActivated);
         QTest::keyClick(timeline(), Qt::Key_Home);
         QTest::keyClick(timeline(), Qt::Key_Return);
         QCOMPARE(finding.count(), 1);
@@ -162,7 +162,7 @@ private Q_SLOTS:
 
     void zoomsPansAndReturnsToAPreset() {
         SummaryBuilder().nodes("a", 2).load(*m_history);
-        auto* fit = find<QToolButton>("overviewRange0");
+        auto* fit = find<QToolButton>("timelineRange0");
         QVERIFY(fit->isChecked());
         QTest::keyClick(timeline(), Qt::Key_Plus);
         QCOMPARE(scene().scale.range.from, at(200));
@@ -179,12 +179,12 @@ private Q_SLOTS:
         QVERIFY(std::chrono::abs(scene().scale.range.from - at(300)) < std::chrono::seconds(2));
         QVERIFY(std::chrono::abs(scene().scale.range.until - at(400)) < std::chrono::seconds(2));
         QVERIFY(!m_history->cursor());
-        find<QToolButton>("overviewRange1")->click();
+        find<QToolButton>("timelineRange1")->click();
         QCOMPARE(scene().scale.range.from, at(300));
     }
 
     void groupsByTheSelectedTag() {
-        auto* groupBy = find<QComboBox>("overviewGroupBy");
+        auto* groupBy = find<QComboBox>("timelineGroupBy");
         QCOMPARE(groupBy->currentText(), "Group by: zone");
         QVERIFY(scene().findItem("group zone=a") >= 0);
         QTest::keyClick(groupBy, Qt::Key_Up);
@@ -192,18 +192,18 @@ private Q_SLOTS:
     }
 
     void forwardsTilesAndTheReportButton() {
-        QSignalSpy page(m_page.get(), &OverviewPage::pageRequested);
-        QSignalSpy report(m_page.get(), &OverviewPage::reportRequested);
+        QSignalSpy page(m_page.get(), &TimelinePage::pageRequested);
+        QSignalSpy report(m_page.get(), &TimelinePage::reportRequested);
         QVERIFY(find<QWidget>("serversTile")->isHidden());
         QTest::keyClick(find<QWidget>("rttTile"), Qt::Key_Space);
         QCOMPARE(page.at(0).at(0).toInt(), int(SideBar::Nodes));
-        find<QPushButton>("overviewExport")->click();
+        find<QPushButton>("timelineExport")->click();
         QCOMPARE(report.count(), 1);
     }
 
     void handlesInputWithoutARecording() {
         m_history->clear();
-        QVERIFY(!find<QPushButton>("overviewExport")->isEnabled());
+        QVERIFY(!find<QPushButton>("timelineExport")->isEnabled());
         for (const Qt::Key key : {Qt::Key_Down, Qt::Key_Left, Qt::Key_Plus, Qt::Key_Return}) {
             QTest::keyClick(timeline(), key);
         }
@@ -220,7 +220,7 @@ private Q_SLOTS:
     }
 
     void wrapsTheLegendInANarrowWindow() {
-        const OverviewScene narrow = OverviewScene::create(*m_history, {}, {500, 400});
+        const TimelineScene narrow = TimelineScene::create(*m_history, {}, {500, 400});
         QVERIFY(narrow.legend.size() >= 7);
         for (const auto& [label, box] : narrow.legend) {
             QVERIFY2(box.right() <= 500, qPrintable(label));
@@ -229,5 +229,5 @@ private Q_SLOTS:
     }
 };
 
-SWIMSCOPE_GUI_TEST(OverviewPageTest)
-#include "overview_page_test.moc"
+SWIMSCOPE_GUI_TEST(TimelinePageTest)
+#include "timeline_page_test.moc"

@@ -10,8 +10,8 @@
 
 namespace swimscope::gui {
 
-/// The content of one summary tile of the Overview.
-struct OverviewTile {
+/// The content of one summary tile of the Timeline.
+struct TimelineTile {
     QString title;
     QString value;
     QString detail{};
@@ -20,20 +20,20 @@ struct OverviewTile {
     /// The node that `detail` names.
     std::optional<NodeName> node{};
 
-    bool operator==(const OverviewTile&) const = default;
+    bool operator==(const TimelineTile&) const = default;
 };
 
 /// Computes the tiles. A function returns nullopt if its tile does not apply to the cluster.
-class OverviewTiles {
-    Q_DECLARE_TR_FUNCTIONS(OverviewTiles)
+class TimelineTiles {
+    Q_DECLARE_TR_FUNCTIONS(TimelineTiles)
 
 public:
     /// Shows the alive nodes, the total, and the counts of the other states.
-    static OverviewTile nodes(const diagnosis::ClusterStatus& status);
-    static std::optional<OverviewTile> servers(const diagnosis::ClusterStatus& status);
-    static OverviewTile memberViews(const diagnosis::ClusterStatus& status);
+    static TimelineTile nodes(const diagnosis::ClusterStatus& status);
+    static std::optional<TimelineTile> servers(const diagnosis::ClusterStatus& status);
+    static TimelineTile memberViews(const diagnosis::ClusterStatus& status);
     /// Shows the last RTTs that were measured up to `time`.
-    static std::optional<OverviewTile> rtt(const recording::Summary& summary, base::WallTime time);
+    static std::optional<TimelineTile> rtt(const recording::Summary& summary, base::WallTime time);
 };
 
 }  // namespace swimscope::gui

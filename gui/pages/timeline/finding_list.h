@@ -4,7 +4,7 @@
 
 namespace swimscope::gui {
 
-class OverviewTimeline;
+class TimelineView;
 
 /// The titles of the numbered findings of a timeline: the unresolved ones first, and then the
 /// newest. The list is hidden while it is empty.
@@ -13,12 +13,12 @@ class FindingList final : public QTreeWidget {
 
 public:
     /// `timeline` must outlive the list.
-    FindingList(OverviewTimeline& timeline, QWidget* parent);
+    FindingList(TimelineView& timeline, QWidget* parent);
 
 private:
     void refresh();
 
-    OverviewTimeline& m_timeline;
+    TimelineView& m_timeline;
 };
 
 }  // namespace swimscope::gui

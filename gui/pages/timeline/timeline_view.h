@@ -4,23 +4,23 @@
 #include <optional>
 
 #include "gui/models/common/node_name.h"
-#include "gui/pages/overview/overview_scene.h"
+#include "gui/pages/timeline/timeline_scene.h"
 
 class QScrollBar;
 
 namespace swimscope::gui {
 
-/// The Overview's findings, node lanes and RTT chart on one time axis. It shows and moves the range
+/// The Timeline's findings, node lanes and RTT chart on one time axis. It shows and moves the range
 /// and the cursor of a HistoryModel.
-class OverviewTimeline final : public QWidget {
+class TimelineView final : public QWidget {
     Q_OBJECT
 
 public:
-    explicit OverviewTimeline(HistoryModel& history, QWidget* parent = nullptr);
+    explicit TimelineView(HistoryModel& history, QWidget* parent = nullptr);
 
     /// See recording::LaneOptions.
     void setArrangement(const std::string& groupTag, bool problemsFirst);
-    const OverviewScene& scene() const { return m_scene; }
+    const TimelineScene& scene() const { return m_scene; }
     /// Returns the scene's item that the keyboard acts on, or -1.
     int currentItem() const { return m_currentItem; }
     /// Opens a finding or a node, or expands or collapses a row.
@@ -67,7 +67,7 @@ private:
     HistoryModel& m_history;
     QScrollBar* m_scrollBar;
     recording::LaneOptions m_options;
-    OverviewScene m_scene;
+    TimelineScene m_scene;
     int m_currentItem = -1;
     /// True if the keyboard was used more recently than the mouse.
     bool m_showsFocus = false;

@@ -1,6 +1,6 @@
 #include "engine/recording/timeline/lane_layout.h"
 
-#include "gui/models/overview/overview_text.h"
+#include "gui/models/timeline/timeline_text.h"
 #include "tests/gui/support/summary_builder.h"
 #include "tests/gui/support/test_program.h"
 
@@ -17,7 +17,7 @@ class LaneLayoutTest : public QObject {
     QString labels(const SummaryBuilder& builder) const {
         QStringList result;
         for (const swimscope::recording::LaneRow& row : layOutLanes(builder.build(), m_options)) {
-            result << OverviewText::rowLabel(row);
+            result << TimelineText::rowLabel(row);
         }
         return result.join(", ");
     }

@@ -1,4 +1,4 @@
-#include "gui/pages/overview/overview_painter.h"
+#include "gui/pages/timeline/timeline_painter.h"
 
 #include <QLocale>
 #include <QPainter>
@@ -7,7 +7,7 @@
 #include <map>
 
 #include "gui/models/common/text_format.h"
-#include "gui/models/overview/overview_text.h"
+#include "gui/models/timeline/timeline_text.h"
 #include "gui/widgets/charts/lane_paint.h"
 #include "gui/widgets/charts/time_series.h"
 #include "gui/widgets/style/severity_glyph.h"
@@ -74,7 +74,7 @@ void paintChangeMark(QPainter& painter, const QPointF& center, diagnosis::Change
 
 }  // namespace
 
-void OverviewPainter::paint() {
+void TimelinePainter::paint() {
     paintTimeAxis();
     const QRectF& lanes = m_scene.lanesArea;
     paintGaps(m_painter, m_scene.scale, lanes.top(), lanes.height(), m_scene.gaps);
@@ -99,7 +99,7 @@ void OverviewPainter::paint() {
     }
 }
 
-void OverviewPainter::paintTimeAxis() {
+void TimelinePainter::paintTimeAxis() {
     const QRectF& area = m_scene.axisArea;
     const QFont font = fontForRole(FontRole::Tiny);
     const QFontMetrics metrics(font);
@@ -126,7 +126,7 @@ void OverviewPainter::paintTimeAxis() {
     }
 }
 
-void OverviewPainter::paintFindings() {
+void TimelinePainter::paintFindings() {
     const recording::FindingBands& findings = m_scene.findings;
     const QFont font = fontForRole(FontRole::Small);
     const QRectF title = gutter(m_scene.findingsArea.top(), scaled(20));
@@ -142,7 +142,7 @@ void OverviewPainter::paintFindings() {
     }
 }
 
-void OverviewPainter::paintBand(int item) {
+void TimelinePainter::paintBand(int item) {
     const recording::FindingBand& band = *m_scene.band(item);
     const diagnosis::Severity severity = band.span->finding.severity;
     const StateColors colors = severityColors(severity);
@@ -166,7 +166,7 @@ void OverviewPainter::paintBand(int item) {
     paintFocus(item, area);
 }
 
-void OverviewPainter::paintRows() {
+void TimelinePainter::paintRows() {
     const QRectF& area = m_scene.lanesArea;
     const int first =
         static_cast<int>(m_scene.findings.bands.size()) + m_scene.scroll / m_scene.rowHeight;
@@ -219,7 +219,7 @@ void OverviewPainter::paintRows() {
     m_painter.restore();
 }
 
-void OverviewPainter::paintRowLabel(const recording::LaneRow& row, const QRectF& box) {
+void TimelinePainter::paintRowLabel(const recording::LaneRow& row, const QRectF& box) {
     const bool isGroup = row.kind == recording::LaneRow::Kind::Group;
     const QColor color =
         isGroup || (row.kind == recording::LaneRow::Kind::Node && row.problemCount > 0)
@@ -251,11 +251,11 @@ void OverviewPainter::paintRowLabel(const recording::LaneRow& row, const QRectF&
     QFont font = fontForRole(FontRole::Small);
     font.setWeight(isGroup ? QFont::DemiBold : QFont::Normal);
     const QRectF text = box.adjusted(scaled(kLaneLabelIndent), 0, 0, 0);
-    paintText(text, elideMiddle(OverviewText::rowLabel(row), font, qRound(text.width())), font,
+    paintText(text, elideMiddle(TimelineText::rowLabel(row), font, qRound(text.width())), font,
               color);
 }
 
-void OverviewPainter::paintGapLabels() {
+void TimelinePainter::paintGapLabels() {
     const QFont font = fontForRole(FontRole::Tiny);
     const QFontMetrics metrics(font);
     for (const recording::TimeRange& gap : m_scene.gaps) {
@@ -277,7 +277,7 @@ void OverviewPainter::paintGapLabels() {
     }
 }
 
-void OverviewPainter::paintLegend() {
+void TimelinePainter::paintLegend() {
     const std::size_t stateCount = m_scene.states.size();
     const std::size_t marksEnd = stateCount + m_scene.markKinds.size();
     for (std::size_t i = 0; i < m_scene.legend.size(); ++i) {
@@ -300,7 +300,7 @@ void OverviewPainter::paintLegend() {
     }
 }
 
-void OverviewPainter::paintRtt() {
+void TimelinePainter::paintRtt() {
     const recording::WallTimeScale& scale = m_scene.scale;
     const QRectF& area = m_scene.rttArea;
     if (area.isEmpty()) {
@@ -329,7 +329,7 @@ void OverviewPainter::paintRtt() {
     paintRttPeaks(series, values);
 }
 
-void OverviewPainter::paintRttPeaks(const TimeSeries& series, const base::Axis& values) {
+void TimelinePainter::paintRttPeaks(const TimeSeries& series, const base::Axis& values) {
     const TimeSeries::Point* highest = nullptr;
     const double r = scaledF(4);
     m_painter.setRenderHint(QPainter::Antialiasing);
@@ -360,7 +360,7 @@ void OverviewPainter::paintRttPeaks(const TimeSeries& series, const base::Axis& 
     }
 }
 
-void OverviewPainter::paintTimeMarker(base::WallTime time, const QColor& color,
+void TimelinePainter::paintTimeMarker(base::WallTime time, const QColor& color,
                                       const QColor& textColor) {
     const QRectF& axis = m_scene.axisArea;
     const double x = std::round(m_scene.scale.toX(time));
@@ -377,7 +377,7 @@ void OverviewPainter::paintTimeMarker(base::WallTime time, const QColor& color,
     paintText(pill, text, font, textColor, Qt::AlignHCenter);
 }
 
-void OverviewPainter::paintFocus(int item, const QRectF& box) {
+void TimelinePainter::paintFocus(int item, const QRectF& box) {
     if (m_highlights.showsFocus && item == m_highlights.currentItem) {
         m_painter.setRenderHint(QPainter::Antialiasing);
         m_painter.setPen(QPen(theme().focus, 2));
@@ -386,7 +386,7 @@ void OverviewPainter::paintFocus(int item, const QRectF& box) {
     }
 }
 
-void OverviewPainter::paintText(const QRectF& box, const QString& text, const QFont& font,
+void TimelinePainter::paintText(const QRectF& box, const QString& text, const QFont& font,
                                 const QColor& color, Qt::Alignment alignment) {
     m_painter.setFont(font);
     m_painter.setPen(color);
@@ -394,8 +394,8 @@ void OverviewPainter::paintText(const QRectF& box, const QString& text, const QF
                        text);
 }
 
-QRectF OverviewPainter::gutter(double top, double height) const {
-    return {kOverviewMargin, top, m_scene.scale.left - kOverviewMargin - scaled(8), height};
+QRectF TimelinePainter::gutter(double top, double height) const {
+    return {kTimelineMargin, top, m_scene.scale.left - kTimelineMargin - scaled(8), height};
 }
 
 }  // namespace swimscope::gui

@@ -12,16 +12,16 @@
 
 namespace swimscope::gui {
 
-/// The content and geometry of the Overview's timeline, in widget coordinates. The findings and
+/// The content and geometry of the Timeline page, in widget coordinates. The findings and
 /// then the rows form one list of items, which the pointer, the keyboard and screen readers address
 /// by index.
-struct OverviewScene {
-    Q_DECLARE_TR_FUNCTIONS(OverviewScene)
+struct TimelineScene {
+    Q_DECLARE_TR_FUNCTIONS(TimelineScene)
 
 public:
     /// Lays out the current range of `history`. The range and the capacity of `options` are
     /// ignored.
-    static OverviewScene create(const HistoryModel& history, recording::LaneOptions options,
+    static TimelineScene create(const HistoryModel& history, recording::LaneOptions options,
                                 const QSize& size);
 
     int itemCount() const { return static_cast<int>(findings.bands.size() + rows.size()); }
@@ -70,7 +70,7 @@ inline constexpr int kBandNumberWidth = 22;
 inline constexpr int kLaneLabelIndent = 16;
 /// Width of a swatch in the legend, including its spacing.
 inline constexpr int kLegendSwatchWidth = 19;
-/// Left and right margin of the Overview's content.
-inline constexpr int kOverviewMargin = 16;
+/// Left and right margin of the Timeline's content.
+inline constexpr int kTimelineMargin = 16;
 
 }  // namespace swimscope::gui

@@ -1,12 +1,12 @@
-#include "gui/pages/overview/finding_list.h"
+#include "gui/pages/timeline/finding_list.h"
 
 #include <QHeaderView>
 #include <QPainter>
 #include <algorithm>
 
 #include "gui/models/common/text_format.h"
-#include "gui/models/overview/overview_text.h"
-#include "gui/pages/overview/overview_timeline.h"
+#include "gui/models/timeline/timeline_text.h"
+#include "gui/pages/timeline/timeline_view.h"
 #include "gui/widgets/style/severity_glyph.h"
 #include "gui/widgets/style/type_scale.h"
 #include "gui/widgets/style/zoom.h"
@@ -34,9 +34,9 @@ QPixmap makeSeverityPixmap(diagnosis::Severity severity, qreal pixelRatio) {
 
 }  // namespace
 
-FindingList::FindingList(OverviewTimeline& timeline, QWidget* parent)
+FindingList::FindingList(TimelineView& timeline, QWidget* parent)
     : QTreeWidget(parent), m_timeline(timeline) {
-    setObjectName(QStringLiteral("overviewFindings"));
+    setObjectName(QStringLiteral("timelineFindings"));
     setAccessibleName(tr("Findings in this time range"));
     setColumnCount(FindingListColumnCount);
     setHeaderHidden(true);
@@ -54,12 +54,12 @@ FindingList::FindingList(OverviewTimeline& timeline, QWidget* parent)
     };
     connect(this, &QTreeWidget::itemClicked, this, open);
     onRowActivated(*this, open);
-    connect(&timeline, &OverviewTimeline::sceneChanged, this, &FindingList::refresh);
+    connect(&timeline, &TimelineView::sceneChanged, this, &FindingList::refresh);
     hide();
 }
 
 void FindingList::refresh() {
-    const OverviewScene& scene = m_timeline.scene();
+    const TimelineScene& scene = m_timeline.scene();
     std::vector<recording::FindingBand> bands(scene.findings.bands.rbegin(),
                                               scene.findings.bands.rend());
     std::stable_partition(bands.begin(), bands.end(),
@@ -79,11 +79,11 @@ void FindingList::refresh() {
         row->setData(FindingTitleColumn, Qt::DecorationRole,
                      makeSeverityPixmap(band.span->finding.severity, devicePixelRatio()));
         row->setSizeHint(FindingTitleColumn, {0, rowHeight});
-        row->setText(FindingTitleColumn, OverviewText::bandTitle(band));
+        row->setText(FindingTitleColumn, TimelineText::bandTitle(band));
         row->setToolTip(FindingTitleColumn,
-                        TextFormat::toolTip(OverviewText::describeBand(band, scene.isLive)));
+                        TextFormat::toolTip(TimelineText::describeBand(band, scene.isLive)));
         row->setText(FindingTimeColumn,
-                     OverviewText::findingTime(*band.span, scene.scale.range, scene.isLive));
+                     TimelineText::findingTime(*band.span, scene.scale.range, scene.isLive));
     }
     setFont(fontForRole(FontRole::Small));
     const int maxRows = std::max(2, parentWidget()->height() / kPageHeightDivisor / rowHeight);

@@ -1,4 +1,4 @@
-#include "gui/pages/overview/overview_page.h"
+#include "gui/pages/timeline/timeline_page.h"
 
 #include <QButtonGroup>
 #include <QComboBox>
@@ -12,42 +12,42 @@
 #include "gui/models/common/text_format.h"
 #include "gui/models/status/findings_model.h"
 #include "gui/pages/frame/side_bar.h"
-#include "gui/pages/overview/finding_list.h"
-#include "gui/pages/overview/overview_timeline.h"
-#include "gui/pages/overview/tile_button.h"
+#include "gui/pages/timeline/finding_list.h"
+#include "gui/pages/timeline/tile_button.h"
+#include "gui/pages/timeline/timeline_view.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 namespace {
 
-enum OverviewTileIndex { NodesTile, ServersTile, MemberViewsTile, RttTile };
+enum TimelineTileIndex { NodesTile, ServersTile, MemberViewsTile, RttTile };
 
 /// The range lengths of the preset buttons. Zero fits the recording.
 constexpr std::array<std::chrono::minutes, 5> kRangePresets{
     std::chrono::minutes(0), std::chrono::minutes(5), std::chrono::hours(1), std::chrono::hours(6),
     std::chrono::hours(24)};
 /// Page height in pixels at normal zoom below which the tiles are compact.
-constexpr int kCompactOverviewHeight = 520;
+constexpr int kCompactTimelineHeight = 520;
 constexpr int kMaxGroupByWidth = 240;
 constexpr int kControlSpacing = 8;
 
 }  // namespace
 
-OverviewPage::OverviewPage(HistoryModel& history, const FindingsModel& findings, QWidget* parent)
+TimelinePage::TimelinePage(HistoryModel& history, const FindingsModel& findings, QWidget* parent)
     : Page(parent), m_history(history), m_findings(findings) {
-    setObjectName(QStringLiteral("overviewPage"));
+    setObjectName(QStringLiteral("timelinePage"));
     setProperty("panel", QStringLiteral("surface"));
     makeTiles();
     QLayout* controls = makeControls();
-    m_timeline = new OverviewTimeline(history, this);
+    m_timeline = new TimelineView(history, this);
     auto* content = new QWidget(this);
     QLayout* list = makeRowLayout(nullptr, {new FindingList(*m_timeline, content)},
-                                  {.margins = {kOverviewMargin, 0, kOverviewMargin, 0}});
+                                  {.margins = {kTimelineMargin, 0, kTimelineMargin, 0}});
     makeColumnLayout(content, {m_tileRow, controls, {m_timeline, 1}, list},
                      {.margins = {0, 10, 0, 2}, .spacing = 8});
-    QLabel* note = makeLabel(this, QStringLiteral("overviewNote"), FontRole::Body, "secondary");
-    note->setText(tr("The overview appears when a node has responded."));
+    QLabel* note = makeLabel(this, QStringLiteral("timelineNote"), FontRole::Body, "secondary");
+    note->setText(tr("The timeline appears when a node has responded."));
     note->setAlignment(Qt::AlignCenter);
     m_layout = new QStackedLayout(this);
     m_layout->addWidget(content);
@@ -59,12 +59,12 @@ OverviewPage::OverviewPage(HistoryModel& history, const FindingsModel& findings,
         }
     };
     connect(&history, &HistoryModel::summaryChanged, this, refresh);
-    connect(&history, &HistoryModel::cursorChanged, this, &OverviewPage::updateTiles);
-    connect(&history, &HistoryModel::selectionChanged, this, &OverviewPage::updateRangeButtons);
-    connect(&history, &HistoryModel::infoChanged, this, &OverviewPage::updateRangeButtons);
-    connect(&findings, &FindingsModel::statusUpdated, this, &OverviewPage::updateTiles);
+    connect(&history, &HistoryModel::cursorChanged, this, &TimelinePage::updateTiles);
+    connect(&history, &HistoryModel::selectionChanged, this, &TimelinePage::updateRangeButtons);
+    connect(&history, &HistoryModel::infoChanged, this, &TimelinePage::updateRangeButtons);
+    connect(&findings, &FindingsModel::statusUpdated, this, &TimelinePage::updateTiles);
     onWidgetEvents(*this, {QEvent::Show, QEvent::Resize}, refresh);
-    setAccessibleName(tr("Overview"));
+    setAccessibleName(tr("Timeline"));
     const QStringList lengths{tr("Fit"), tr("5 min"), tr("1 h"), tr("6 h"), tr("24 h")};
     for (int i = 0; i < m_rangeButtons.size(); ++i) {
         m_rangeButtons[i]->setText(lengths[i]);
@@ -79,13 +79,13 @@ OverviewPage::OverviewPage(HistoryModel& history, const FindingsModel& findings,
     setTraits({.mainView = m_timeline});
 }
 
-void OverviewPage::setContentVisible(bool visible) {
+void TimelinePage::setContentVisible(bool visible) {
     m_layout->setCurrentIndex(visible ? 0 : 1);
 }
 
-void OverviewPage::makeTiles() {
+void TimelinePage::makeTiles() {
     m_tileRow = makeRowLayout(nullptr, {},
-                              {.margins = {kOverviewMargin, 0, kOverviewMargin, 0}, .spacing = 10});
+                              {.margins = {kTimelineMargin, 0, kTimelineMargin, 0}, .spacing = 10});
     const auto addTile = [this](const char* name, SideBar::View page) {
         auto* tile = new TileButton(QLatin1String(name), this);
         connect(tile, &QAbstractButton::clicked, this, [this, tile, page] {
@@ -100,14 +100,14 @@ void OverviewPage::makeTiles() {
     addTile("rttTile", SideBar::Nodes);
 }
 
-QLayout* OverviewPage::makeControls() {
-    m_title = makeLabel(this, QStringLiteral("overviewTitle"), FontRole::Heading);
+QLayout* TimelinePage::makeControls() {
+    m_title = makeLabel(this, QStringLiteral("timelineTitle"), FontRole::Heading);
     m_title->setText(tr("Timeline"));
-    m_groupBy = makeWidget<QComboBox>(this, QStringLiteral("overviewGroupBy"));
+    m_groupBy = makeWidget<QComboBox>(this, QStringLiteral("timelineGroupBy"));
     m_groupBy->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     m_groupBy->setMaximumWidth(scaled(kMaxGroupByWidth));
     m_groupBy->setAccessibleName(tr("Group nodes by tag"));
-    m_sortBy = makeWidget<QComboBox>(this, QStringLiteral("overviewSortBy"));
+    m_sortBy = makeWidget<QComboBox>(this, QStringLiteral("timelineSortBy"));
     m_sortBy->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     m_sortBy->setAccessibleName(tr("Sort order"));
     m_sortBy->addItems({tr("Sort: problems first"), tr("Sort: name")});
@@ -115,9 +115,9 @@ QLayout* OverviewPage::makeControls() {
         m_selectedTag = m_groupTags.at(static_cast<std::size_t>(index));
         updateArrangement();
     });
-    connect(m_sortBy, &QComboBox::activated, this, &OverviewPage::updateArrangement);
+    connect(m_sortBy, &QComboBox::activated, this, &TimelinePage::updateArrangement);
     m_rangeButtons =
-        makeSegmentButtons(this, QStringLiteral("overviewRange"), int{kRangePresets.size()});
+        makeSegmentButtons(this, QStringLiteral("timelineRange"), int{kRangePresets.size()});
     QHBoxLayout* presets = makeRowLayout(nullptr);
     for (const std::chrono::minutes length : kRangePresets) {
         QToolButton* button = m_rangeButtons[presets->count()];
@@ -125,37 +125,37 @@ QLayout* OverviewPage::makeControls() {
         connect(button, &QToolButton::clicked, this,
                 [this, length] { m_history.setRangeLength(length); });
     }
-    m_export = makeButton(this, QStringLiteral("overviewExport"));
+    m_export = makeButton(this, QStringLiteral("timelineExport"));
     m_export->setText(tr("Export report…"));
-    connect(m_export, &QPushButton::clicked, this, &OverviewPage::reportRequested);
+    connect(m_export, &QPushButton::clicked, this, &TimelinePage::reportRequested);
     return makeRowLayout(
         nullptr, {m_title, m_groupBy, m_sortBy, Stretch{}, presets, m_export},
-        {.margins = {kOverviewMargin, 0, kOverviewMargin, 0}, .spacing = kControlSpacing});
+        {.margins = {kTimelineMargin, 0, kTimelineMargin, 0}, .spacing = kControlSpacing});
 }
 
-void OverviewPage::updateTiles() {
+void TimelinePage::updateTiles() {
     if (!isVisible()) {
         return;
     }
     const diagnosis::ClusterStatus* status = m_findings.status().get();
-    std::array<std::optional<OverviewTile>, RttTile + 1> tiles;
+    std::array<std::optional<TimelineTile>, RttTile + 1> tiles;
     if (status != nullptr && status->members.size() > 0) {
-        tiles[NodesTile] = OverviewTiles::nodes(*status);
-        tiles[ServersTile] = OverviewTiles::servers(*status);
-        tiles[MemberViewsTile] = OverviewTiles::memberViews(*status);
+        tiles[NodesTile] = TimelineTiles::nodes(*status);
+        tiles[ServersTile] = TimelineTiles::servers(*status);
+        tiles[MemberViewsTile] = TimelineTiles::memberViews(*status);
     }
     if (m_history.isAvailable()) {
-        tiles[RttTile] = OverviewTiles::rtt(*m_history.summary(),
+        tiles[RttTile] = TimelineTiles::rtt(*m_history.summary(),
                                             m_history.cursor().value_or(m_history.range().until));
     }
     // The tiles have equal widths unless that would elide a text.
     const auto count =
         std::ranges::count_if(tiles, [](const auto& tile) { return tile.has_value(); });
-    const int equalWidth = (width() - 2 * kOverviewMargin) / std::max(static_cast<int>(count), 1) -
+    const int equalWidth = (width() - 2 * kTimelineMargin) / std::max(static_cast<int>(count), 1) -
                            m_tileRow->spacing();
     bool fitsEqualWidths = true;
     for (int i = 0; i < m_tiles.size(); ++i) {
-        m_tiles[i]->setCompact(height() < scaled(kCompactOverviewHeight));
+        m_tiles[i]->setCompact(height() < scaled(kCompactTimelineHeight));
         m_tiles[i]->setTile(tiles[static_cast<std::size_t>(i)]);
         fitsEqualWidths &= m_tiles[i]->isHidden() || m_tiles[i]->sizeHint().width() <= equalWidth;
     }
@@ -164,7 +164,7 @@ void OverviewPage::updateTiles() {
     }
 }
 
-void OverviewPage::updateArrangement() {
+void TimelinePage::updateArrangement() {
     const recording::Summary& summary = *m_history.summary();
     std::vector<std::string> tags = listGroupTags(summary);
     std::erase(tags, std::string());
@@ -188,8 +188,8 @@ void OverviewPage::updateArrangement() {
     m_timeline->setArrangement(*tag, /*problemsFirst=*/m_sortBy->currentIndex() == 0);
 }
 
-void OverviewPage::fitControls() {
-    int needed = 2 * kOverviewMargin + m_export->sizeHint().width() + 2 * kControlSpacing;
+void TimelinePage::fitControls() {
+    int needed = 2 * kTimelineMargin + m_export->sizeHint().width() + 2 * kControlSpacing;
     for (const QToolButton* button : std::as_const(m_rangeButtons)) {
         needed += button->sizeHint().width();
     }
@@ -203,7 +203,7 @@ void OverviewPage::fitControls() {
     showIfFits(*m_title, true);
 }
 
-void OverviewPage::updateRangeButtons() {
+void TimelinePage::updateRangeButtons() {
     // An exclusive group cannot uncheck all buttons, which a zoomed range requires.
     QButtonGroup& group = *m_rangeButtons.first()->group();
     group.setExclusive(false);
@@ -218,4 +218,4 @@ void OverviewPage::updateRangeButtons() {
 
 }  // namespace swimscope::gui
 
-#include "moc_overview_page.cpp"
+#include "moc_timeline_page.cpp"

@@ -1,4 +1,4 @@
-#include "gui/models/overview/overview_tiles.h"
+#include "gui/models/timeline/timeline_tiles.h"
 
 #include "tests/gui/support/status_builder.h"
 #include "tests/gui/support/summary_builder.h"
@@ -7,7 +7,7 @@
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
 
-class OverviewTilesTest : public QObject {
+class TimelineTilesTest : public QObject {
     Q_OBJECT
 
     using Level = swimscope::diagnosis::Severity;
@@ -19,11 +19,11 @@ private Q_SLOTS:
         StatusBuilder builder;
         builder.recovered("a", {}).deadWithoutAddress("b").headline(
             swimscope::diagnosis::Health::Warning, {});
-        const OverviewTile tile = OverviewTiles::nodes(*builder.build());
+        const TimelineTile tile = TimelineTiles::nodes(*builder.build());
         QCOMPARE(tile.value, "3 / 4");
         QCOMPARE(tile.node, "b");
         QCOMPARE(tile.severity, Level::Warning);
-        QCOMPARE(OverviewTiles::nodes(*builder.connectionLost({}).build()).detail,
+        QCOMPARE(TimelineTiles::nodes(*builder.connectionLost({}).build()).detail,
                  "connection lost");
     }
 
@@ -36,7 +36,7 @@ private Q_SLOTS:
             status.counts.add(member.nodeVerdict);
             status.members.append({wire::Identity::create({name}), std::move(member)});
         }
-        const OverviewTile tile = OverviewTiles::nodes(status);
+        const TimelineTile tile = TimelineTiles::nodes(status);
         QCOMPARE(tile.title, "Nodes responding");
         QCOMPARE(tile.value, "4 / 4");
         QCOMPARE(tile.detail, "4 disputed");
@@ -45,19 +45,19 @@ private Q_SLOTS:
     void showsServersOnlyIfTheProductHasThem() {
         swimscope::diagnosis::ClusterStatus status;
         auto& pool = status.pools.emplace_back();
-        QVERIFY(!OverviewTiles::servers(status));
+        QVERIFY(!TimelineTiles::servers(status));
         pool.application = "Consul";
         pool.hasServers = true;
         pool.expectedServers = 3;
         pool.aliveServers = 2;
-        QCOMPARE(OverviewTiles::servers(status)->value, "2 / 3");
-        QCOMPARE(OverviewTiles::servers(status)->severity, Level::Info);
+        QCOMPARE(TimelineTiles::servers(status)->value, "2 / 3");
+        QCOMPARE(TimelineTiles::servers(status)->severity, Level::Info);
         status.headline.health = swimscope::diagnosis::Health::Critical;
-        QCOMPARE(OverviewTiles::servers(status)->severity, Level::Critical);
+        QCOMPARE(TimelineTiles::servers(status)->severity, Level::Critical);
     }
 
     void showsTheGroupsOfAPartition() {
-        const OverviewTile tile = OverviewTiles::memberViews(
+        const TimelineTile tile = TimelineTiles::memberViews(
             *StatusBuilder().partitionGroups({{"a", "b"}, {"c"}}).build());
         QCOMPARE(tile.value, "2 groups");
         QCOMPARE(tile.detail, "2 + 1 nodes");
@@ -65,14 +65,14 @@ private Q_SLOTS:
 
     void showsTheRttAtTheCursor() {
         SummaryBuilder builder;
-        QVERIFY(!OverviewTiles::rtt(builder.build(), SummaryBuilder::at(5)));
+        QVERIFY(!TimelineTiles::rtt(builder.build(), SummaryBuilder::at(5)));
         builder.rtt(0, 10, 900, 3400, "slow").rtt(10, 20, 1000, 2000);
-        QCOMPARE(OverviewTiles::rtt(builder.build(), SummaryBuilder::at(5))->value, "0.9 / 3.4 ms");
-        QCOMPARE(OverviewTiles::rtt(builder.build(), SummaryBuilder::at(5))->node, "slow");
-        QCOMPARE(OverviewTiles::rtt(builder.build(), SummaryBuilder::at(500))->detail,
+        QCOMPARE(TimelineTiles::rtt(builder.build(), SummaryBuilder::at(5))->value, "0.9 / 3.4 ms");
+        QCOMPARE(TimelineTiles::rtt(builder.build(), SummaryBuilder::at(5))->node, "slow");
+        QCOMPARE(TimelineTiles::rtt(builder.build(), SummaryBuilder::at(500))->detail,
                  "no samples");
     }
 };
 
-SWIMSCOPE_GUI_TEST(OverviewTilesTest)
-#include "overview_tiles_test.moc"
+SWIMSCOPE_GUI_TEST(TimelineTilesTest)
+#include "timeline_tiles_test.moc"

@@ -8,9 +8,9 @@
 
 namespace swimscope::gui {
 
-/// Labels and descriptions of the Overview's timeline. All results are plain text.
-class OverviewText {
-    Q_DECLARE_TR_FUNCTIONS(OverviewText)
+/// Labels and descriptions of the Timeline page. All results are plain text.
+class TimelineText {
+    Q_DECLARE_TR_FUNCTIONS(TimelineText)
 
 public:
     /// Formats a period, as in "03:12:41 to 03:14:02 (1 min 21 s)".

@@ -1,4 +1,4 @@
-// Measures the Overview with a day of a 5,000-node cluster in a window of 1440x900. Exits with
+// Measures the Timeline with a day of a 5,000-node cluster in a window of 1440x900. Exits with
 // status 1 if a repaint exceeds its limit.
 
 #include <QApplication>
@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "gui/models/status/findings_model.h"
-#include "gui/pages/overview/overview_page.h"
-#include "gui/pages/overview/overview_timeline.h"
+#include "gui/pages/timeline/timeline_page.h"
+#include "gui/pages/timeline/timeline_view.h"
 #include "gui/widgets/style/theme.h"
 #include "tests/gui/support/summary_builder.h"
 
@@ -68,21 +68,21 @@ int main(int argc, char** argv) {
     gui::ThemeNotifier::instance().apply(gui::ThemeChoice::Light);
     gui::HistoryModel history;
     const gui::FindingsModel findings;
-    gui::OverviewPage page(history, findings);
+    gui::TimelinePage page(history, findings);
     makeDay().load(history);
     page.resize(1272, 700);
     page.show();
     QApplication::processEvents();
 
-    measure("Overview layout, 5,000 nodes", [&] { history.setSummary(history.summary(), {}); });
+    measure("Timeline layout, 5,000 nodes", [&] { history.setSummary(history.summary(), {}); });
     const auto repaint = [&] { page.repaint(); };
-    const double collapsed = measure("Overview repaint, 5,000 nodes, collapsed", repaint);
+    const double collapsed = measure("Timeline repaint, 5,000 nodes, collapsed", repaint);
     // Expands the last group, which is healthy, and scrolls to its end.
     for (const Qt::Key key : {Qt::Key_End, Qt::Key_Space, Qt::Key_End}) {
         QKeyEvent press(QEvent::KeyPress, key, Qt::NoModifier);
         QApplication::sendEvent(&page.timeline(), &press);
     }
-    const double expanded = measure("Overview repaint, 5,000 nodes, expanded", repaint);
+    const double expanded = measure("Timeline repaint, 5,000 nodes, expanded", repaint);
     std::printf("Repaint limit: %.0f ms\n", kRepaintLimitMs);
     return std::max(collapsed, expanded) <= kRepaintLimitMs ? 0 : 1;
 }

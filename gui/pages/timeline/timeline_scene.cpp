@@ -1,4 +1,4 @@
-#include "gui/pages/overview/overview_scene.h"
+#include "gui/pages/timeline/timeline_scene.h"
 
 #include <QFontMetrics>
 #include <QStringList>
@@ -8,7 +8,7 @@
 
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
-#include "gui/models/overview/overview_text.h"
+#include "gui/models/timeline/timeline_text.h"
 #include "gui/widgets/style/type_scale.h"
 #include "gui/widgets/style/zoom.h"
 
@@ -48,10 +48,10 @@ int measureGutter(const recording::Summary& summary, const std::string& groupTag
                               .name = groupTag + '=' + std::string(value),
                               .nodeCount = static_cast<int>(summary.nodes.size())};
     const QFontMetrics metrics(fontForRole(FontRole::Heading));
-    const int groupWidth = metrics.horizontalAdvance(OverviewText::rowLabel(sample));
+    const int groupWidth = metrics.horizontalAdvance(TimelineText::rowLabel(sample));
     sample.kind = recording::LaneRow::Kind::Remainder;
     const int width = std::max({groupWidth, metrics.horizontalAdvance(TextFormat::escapeName(name)),
-                                metrics.horizontalAdvance(OverviewText::rowLabel(sample))});
+                                metrics.horizontalAdvance(TimelineText::rowLabel(sample))});
     return std::clamp(width + scaled(kLaneLabelIndent + 8), scaled(kMinGutterWidth),
                       scaled(kMaxGutterWidth));
 }
@@ -68,7 +68,7 @@ std::vector<diagnosis::MemberState> listLegendStates(const recording::Summary& s
 }
 
 /// Fills in the legend, which wraps at the right end of the lanes. Returns its height.
-int layOutLegend(OverviewScene& scene) {
+int layOutLegend(TimelineScene& scene) {
     QStringList labels;
     for (const diagnosis::MemberState state : scene.states) {
         labels << TextFormat::stateLabel(state);
@@ -77,13 +77,13 @@ int layOutLegend(OverviewScene& scene) {
         if (std::ranges::count(scene.summary->events, kind, &recording::SummaryEvent::kind) > 0) {
             scene.markKinds.push_back(kind);
             labels << (kind == diagnosis::Change::Kind::Restarted
-                           ? OverviewScene::tr("restart")
-                           : OverviewScene::tr("tag change"));
+                           ? TimelineScene::tr("restart")
+                           : TimelineScene::tr("tag change"));
         }
     }
-    labels << OverviewScene::tr("suspicion") << OverviewScene::tr("not observed");
+    labels << TimelineScene::tr("suspicion") << TimelineScene::tr("not observed");
     if (scene.summary->isTruncated) {
-        labels << OverviewScene::tr("Incomplete: zoom in");
+        labels << TimelineScene::tr("Incomplete: zoom in");
     }
     const QFontMetrics metrics(fontForRole(FontRole::Tiny));
     QRectF box(scene.scale.left, 0, 0, scaled(kLaneLegendHeight));
@@ -111,19 +111,19 @@ bool hidesProblemLanes(const std::vector<recording::LaneRow>& rows, int capacity
     return false;
 }
 
-QString describeLanePosition(const OverviewScene& scene, const recording::LaneRow& row, double x) {
-    QStringList lines{OverviewText::rowLabel(row)};
+QString describeLanePosition(const TimelineScene& scene, const recording::LaneRow& row, double x) {
+    QStringList lines{TimelineText::rowLabel(row)};
     const recording::TimeRange reach{scene.scale.toTime(x - kTickReach),
                                      scene.scale.toTime(x + kTickReach)};
     constexpr qsizetype kMaxLines = 8;
     for (const recording::StateInterval& interval : row.intervals) {
         if (overlaps(interval.time, reach) && lines.size() < kMaxLines) {
-            lines << OverviewText::describeInterval(interval);
+            lines << TimelineText::describeInterval(interval);
         }
     }
     for (const recording::StateShares& shares : row.shares) {
         if (overlaps(shares.time, reach) && lines.size() < kMaxLines) {
-            lines << OverviewText::describeShares(shares);
+            lines << TimelineText::describeShares(shares);
         }
     }
     for (const recording::FindingSpan* span : row.findings) {
@@ -133,7 +133,7 @@ QString describeLanePosition(const OverviewScene& scene, const recording::LaneRo
     }
     for (const recording::SummaryEvent* mark : row.marks) {
         if (reach.contains(mark->at) && lines.size() < kMaxLines) {
-            lines << OverviewText::describeMark(*mark);
+            lines << TimelineText::describeMark(*mark);
         }
     }
     for (const recording::SummarySuspicion& suspicion : scene.summary->suspicions) {
@@ -141,7 +141,7 @@ QString describeLanePosition(const OverviewScene& scene, const recording::LaneRo
             (row.kind == recording::LaneRow::Kind::Node
                  ? suspicion.node == row.name
                  : std::ranges::binary_search(row.suspicions, suspicion.at))) {
-            lines << OverviewText::describeSuspicion(suspicion);
+            lines << TimelineText::describeSuspicion(suspicion);
         }
     }
     return lines.join(QLatin1Char('\n'));
@@ -149,17 +149,17 @@ QString describeLanePosition(const OverviewScene& scene, const recording::LaneRo
 
 }  // namespace
 
-OverviewScene OverviewScene::create(const HistoryModel& history, recording::LaneOptions options,
+TimelineScene TimelineScene::create(const HistoryModel& history, recording::LaneOptions options,
                                     const QSize& size) {
-    OverviewScene scene;
+    TimelineScene scene;
     scene.summary = history.summary();
     if (!history.isAvailable()) {
         return scene;
     }
     const recording::Summary& summary = *scene.summary;
-    const double left = kOverviewMargin + measureGutter(summary, options.groupTag);
+    const double left = kTimelineMargin + measureGutter(summary, options.groupTag);
     scene.scale = {history.range(), left,
-                   std::max<double>(size.width() - kOverviewMargin, left + 1), history.gaps()};
+                   std::max<double>(size.width() - kTimelineMargin, left + 1), history.gaps()};
     scene.gaps = history.gaps();
     scene.isLive = history.source() == HistoryModel::Source::RunningSession;
     scene.findings = layOutFindings(summary, scene.scale, scaled(kBandNumberWidth));
@@ -207,29 +207,29 @@ OverviewScene OverviewScene::create(const HistoryModel& history, recording::Lane
     return scene;
 }
 
-const recording::FindingBand* OverviewScene::band(int item) const {
+const recording::FindingBand* TimelineScene::band(int item) const {
     const auto index = static_cast<std::size_t>(item);
     return item >= 0 && index < findings.bands.size() ? &findings.bands[index] : nullptr;
 }
 
-const recording::LaneRow* OverviewScene::row(int item) const {
+const recording::LaneRow* TimelineScene::row(int item) const {
     if (item >= 0 && item < itemCount() && band(item) == nullptr) {
         return &rows[static_cast<std::size_t>(item) - findings.bands.size()];
     }
     return nullptr;
 }
 
-QString OverviewScene::itemKey(int item) const {
+QString TimelineScene::itemKey(int item) const {
     return TextFormat::escapeName(band(item) != nullptr ? band(item)->span->finding.id
                                                         : row(item)->key);
 }
 
-QString OverviewScene::describeItem(int item) const {
-    return band(item) != nullptr ? OverviewText::describeBand(*band(item), isLive)
-                                 : OverviewText::describeRow(*row(item));
+QString TimelineScene::describeItem(int item) const {
+    return band(item) != nullptr ? TimelineText::describeBand(*band(item), isLive)
+                                 : TimelineText::describeRow(*row(item));
 }
 
-QRectF OverviewScene::itemRect(int item) const {
+QRectF TimelineScene::itemRect(int item) const {
     if (const recording::FindingBand* found = band(item)) {
         const double height = scaled(kBandRowHeight);
         return {found->left, found->row * height, found->right - found->left, height};
@@ -239,7 +239,7 @@ QRectF OverviewScene::itemRect(int item) const {
             static_cast<double>(rowHeight)};
 }
 
-int OverviewScene::itemAt(const QPointF& position) const {
+int TimelineScene::itemAt(const QPointF& position) const {
     const int bandCount = static_cast<int>(findings.bands.size());
     if (lanesArea.contains(position)) {
         const int item =
@@ -255,7 +255,7 @@ int OverviewScene::itemAt(const QPointF& position) const {
     return -1;
 }
 
-int OverviewScene::findItem(const QString& key) const {
+int TimelineScene::findItem(const QString& key) const {
     for (int item = 0; item < itemCount() && !key.isEmpty(); ++item) {
         if (itemKey(item) == key) {
             return item;
@@ -264,7 +264,7 @@ int OverviewScene::findItem(const QString& key) const {
     return -1;
 }
 
-QString OverviewScene::describePosition(const QPointF& position) const {
+QString TimelineScene::describePosition(const QPointF& position) const {
     const int item = itemAt(position);
     if (band(item) != nullptr || position.x() < scale.left) {
         return item >= 0 ? describeItem(item) : QString();
@@ -272,7 +272,7 @@ QString OverviewScene::describePosition(const QPointF& position) const {
     const base::WallTime time = scale.toTime(position.x());
     for (const recording::TimeRange& gap : gaps) {
         if (gap.contains(time)) {
-            return OverviewText::describeGap(gap);
+            return TimelineText::describeGap(gap);
         }
     }
     if (item >= 0) {
@@ -281,14 +281,14 @@ QString OverviewScene::describePosition(const QPointF& position) const {
     if (rttArea.contains(position)) {
         for (const recording::RttRollup& rollup : summary->rtt) {
             if (rollup.time.contains(time)) {
-                return OverviewText::describeRtt(rollup);
+                return TimelineText::describeRtt(rollup);
             }
         }
     }
     return {};
 }
 
-int OverviewScene::maxScroll() const {
+int TimelineScene::maxScroll() const {
     return std::max(0, static_cast<int>(rows.size()) * rowHeight - qRound(lanesArea.height()));
 }
 
