@@ -40,7 +40,7 @@
         </message>
     </context>
     <context>
-        <name>NodesPage</name>
+        <name>NodesPane</name>
         <message numerus="yes">
             <source>%n node(s)</source>
             <translation>

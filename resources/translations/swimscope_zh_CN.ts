@@ -8552,7 +8552,7 @@
         </message>
     </context>
     <context>
-        <name>MessagesPage</name>
+        <name>MessagesPane</name>
         <message>
             <source>No messages yet.</source>
             <translation>暂无消息。</translation>
@@ -8692,7 +8692,7 @@
         </message>
     </context>
     <context>
-        <name>NodesPage</name>
+        <name>NodesPane</name>
         <message numerus="yes">
             <source>%n node(s)</source>
             <translation>

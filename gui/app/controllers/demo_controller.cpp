@@ -17,7 +17,7 @@
 #include "gui/pages/frame/side_bar.h"
 #include "gui/pages/frame/status_line.h"
 #include "gui/pages/messages/message_composer.h"
-#include "gui/pages/messages/messages_page.h"
+#include "gui/pages/messages/messages_pane.h"
 #include "gui/widgets/banner.h"
 #include "gui/widgets/widget_kit.h"
 

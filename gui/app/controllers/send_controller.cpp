@@ -20,7 +20,7 @@
 #include "gui/pages/frame/console_view.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/messages/message_composer.h"
-#include "gui/pages/messages/messages_page.h"
+#include "gui/pages/messages/messages_pane.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

@@ -38,7 +38,7 @@
 #include "gui/pages/member_views/member_views_page.h"
 #include "gui/pages/nodes/node_details_view.h"
 #include "gui/pages/nodes/node_table_view.h"
-#include "gui/pages/nodes/nodes_page.h"
+#include "gui/pages/nodes/nodes_pane.h"
 #include "gui/pages/nodes/selection_summary.h"
 #include "gui/pages/row_menu.h"
 #include "gui/pages/table_page.h"

@@ -14,7 +14,7 @@
 #include "gui/bridge/settings_mapping.h"
 #include "gui/models/logs/console_model.h"
 #include "gui/pages/nodes/node_table_view.h"
-#include "gui/pages/nodes/nodes_page.h"
+#include "gui/pages/nodes/nodes_pane.h"
 #include "gui/widgets/confirm_dialog.h"
 #include "gui/widgets/style/motion_settings.h"
 #include "gui/widgets/style/projector_style.h"
@@ -150,7 +150,7 @@ void WindowAppearance::restoreGeometry(const QByteArray& geometry) {
         within(m_window.y(), available.top(), available.bottom() + 1 - m_window.height()));
 }
 
-void WindowAppearance::restore(WindowLayout& layout, NodesPage& nodes, ConsoleModel& console) {
+void WindowAppearance::restore(WindowLayout& layout, NodesPane& nodes, ConsoleModel& console) {
     const QSettings settings;
     restrictToOwner(settings);
     Zoom::instance().setPercent(settings.value(QStringLiteral("zoom"), 100).toInt());
@@ -166,7 +166,7 @@ void WindowAppearance::restore(WindowLayout& layout, NodesPage& nodes, ConsoleMo
     console.setHistory(settings.value(QStringLiteral("console/history")).toStringList());
 }
 
-void WindowAppearance::save(const WindowLayout& layout, NodesPage& nodes,
+void WindowAppearance::save(const WindowLayout& layout, NodesPane& nodes,
                             const ConsoleModel& console) const {
     QSettings settings;
     settings.setValue(QStringLiteral("window/geometry"), m_window.saveGeometry());

@@ -7,7 +7,7 @@ class QMainWindow;
 namespace swimscope::gui {
 
 class ConsoleModel;
-class NodesPage;
+class NodesPane;
 class Translator;
 class WindowLayout;
 class WindowMenus;
@@ -20,8 +20,8 @@ class WindowAppearance final : public QObject {
 public:
     WindowAppearance(WindowMenus& menus, const Translator& translator, QMainWindow& window);
 
-    void restore(WindowLayout& layout, NodesPage& nodes, ConsoleModel& console);
-    void save(const WindowLayout& layout, NodesPage& nodes, const ConsoleModel& console) const;
+    void restore(WindowLayout& layout, NodesPane& nodes, ConsoleModel& console);
+    void save(const WindowLayout& layout, NodesPane& nodes, const ConsoleModel& console) const;
 
 Q_SIGNALS:
     void restartRequested();

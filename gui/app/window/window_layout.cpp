@@ -15,7 +15,7 @@
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/frame/side_bar.h"
 #include "gui/pages/nodes/node_table_view.h"
-#include "gui/pages/nodes/nodes_page.h"
+#include "gui/pages/nodes/nodes_pane.h"
 #include "gui/pages/nodes/selection_summary.h"
 #include "gui/pages/page.h"
 #include "gui/widgets/style/projector_style.h"

@@ -15,9 +15,9 @@
 #include "gui/pages/frame/side_bar.h"
 #include "gui/pages/member_views/member_views_matrix.h"
 #include "gui/pages/member_views/member_views_page.h"
-#include "gui/pages/messages/messages_page.h"
+#include "gui/pages/messages/messages_pane.h"
 #include "gui/pages/nodes/node_table_view.h"
-#include "gui/pages/nodes/nodes_page.h"
+#include "gui/pages/nodes/nodes_pane.h"
 #include "gui/pages/nodes/selection_summary.h"
 #include "gui/pages/packets/packets_page.h"
 #include "gui/pages/row_menu.h"
@@ -38,13 +38,13 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(
     m_stack->setAccessibleName(tr("Pages"));
     // In a short window, the console must shrink before the pages do.
     m_stack->setMinimumHeight(kMinPageHeight);
-    m_nodes = new NodesPage(models.nodes, m_stack);
+    m_nodes = new NodesPane(models.nodes, m_stack);
     m_memberViews = new MemberViewsPage(models.memberViews, m_stack);
     m_connectivity = new ConnectivityPage(models.connectivity, m_stack);
     m_state = new StatePage(models.findings, models.status.clock(), m_stack);
     m_findings = new FindingsPage(models.findings, m_stack);
     m_events = new EventsPage(models.events, m_stack);
-    m_messages = new MessagesPage(models.messages, m_stack);
+    m_messages = new MessagesPane(models.messages, m_stack);
     m_packets = new PacketsPage(models.packets, m_stack);
     m_rowMenu = new RowMenu(this);
     m_rowMenu->attach(m_nodes->table(), *m_nodes);

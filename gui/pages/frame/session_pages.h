@@ -16,8 +16,8 @@ class HistoryModel;
 class ConnectivityModel;
 class ConnectivityPage;
 class MessageLogModel;
-class MessagesPage;
-class NodesPage;
+class MessagesPane;
+class NodesPane;
 class NodeTableModel;
 class TimelinePage;
 class PacketLogModel;
@@ -51,13 +51,13 @@ public:
     explicit SessionPages(const PageModels& models, QWidget* parent = nullptr);
 
     TimelinePage& timeline();
-    NodesPage& nodes() { return *m_nodes; }
+    NodesPane& nodes() { return *m_nodes; }
     MemberViewsPage& memberViews() { return *m_memberViews; }
     ConnectivityPage& connectivity() { return *m_connectivity; }
     StatePage& state() { return *m_state; }
     FindingsPage& findings() { return *m_findings; }
     EventsPage& events() { return *m_events; }
-    MessagesPage& messages() { return *m_messages; }
+    MessagesPane& messages() { return *m_messages; }
     PacketsPage& packets() { return *m_packets; }
     SelectionSummary& selectionSummary() { return *m_selectionSummary; }
     RowMenu& rowMenu() { return *m_rowMenu; }
@@ -73,13 +73,13 @@ public:
     void focusCurrentPage();
 
 private:
-    NodesPage* m_nodes;
+    NodesPane* m_nodes;
     MemberViewsPage* m_memberViews;
     ConnectivityPage* m_connectivity;
     StatePage* m_state;
     FindingsPage* m_findings;
     EventsPage* m_events;
-    MessagesPage* m_messages;
+    MessagesPane* m_messages;
     PacketsPage* m_packets;
     RowMenu* m_rowMenu;
     QStackedWidget* m_stack;

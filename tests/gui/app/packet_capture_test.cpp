@@ -5,7 +5,7 @@
 #include <QTableView>
 #include <QTreeWidget>
 
-#include "gui/pages/messages/messages_page.h"
+#include "gui/pages/messages/messages_pane.h"
 #include "gui/widgets/tables/filter_bar.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/window_fixture.h"
@@ -43,7 +43,7 @@ class PacketCaptureTest : public QObject {
     }
     void showPacketsOfMessage(int row) const {
         m_fixture->window->showView(SideBar::Messages);
-        m_fixture->window->findChild<MessagesPage*>()->table().selectRow(row);
+        m_fixture->window->findChild<MessagesPane*>()->table().selectRow(row);
         m_fixture->find<QPushButton>("showPacketsButton").click();
         QVERIFY(m_fixture->find<QTableView>("packetTable").isVisible());
     }

@@ -14,7 +14,7 @@
 #include "gui/models/logs/console_model.h"
 #include "gui/pages/frame/side_bar.h"
 #include "gui/pages/nodes/node_table_view.h"
-#include "gui/pages/nodes/nodes_page.h"
+#include "gui/pages/nodes/nodes_pane.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/tables/column_fitter.h"
@@ -153,7 +153,7 @@ private Q_SLOTS:
     void exportsVisibleRows() {
         QVERIFY(!m_fixture->action("actionExportRows").isEnabled());
         QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
-        m_fixture->find<NodesPage>("nodesView").setFilter("name:" + m_fixture->peer().escaped());
+        m_fixture->find<NodesPane>("nodesView").setFilter("name:" + m_fixture->peer().escaped());
         const QTemporaryDir directory;
         const QString path = directory.filePath("peers.json");
         QTimer::singleShot(0, m_fixture->window.get(), [&] {
@@ -200,7 +200,7 @@ private Q_SLOTS:
 
     void showsANodeThatTheFilterHides() {
         QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
-        m_fixture->find<NodesPage>("nodesView").setFilter("name:no-such-node");
+        m_fixture->find<NodesPane>("nodesView").setFilter("name:no-such-node");
         QCOMPARE(m_fixture->bridge->nodes().rowCount(), 0);
         m_fixture->window->selectNode(m_fixture->peer());
         m_fixture->action("actionShowInNodes").trigger();

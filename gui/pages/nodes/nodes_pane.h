@@ -15,11 +15,11 @@ class NodeTableView;
 
 /// The Nodes page: a filter bar and the node table, with a placeholder message when the table is
 /// empty.
-class NodesPage final : public TablePage {
+class NodesPane final : public TablePage {
     Q_OBJECT
 
 public:
-    explicit NodesPage(NodeTableModel& model, QWidget* parent = nullptr);
+    explicit NodesPane(NodeTableModel& model, QWidget* parent = nullptr);
     NodeTableView& table() { return *m_table; }
     void setFilter(const QString& text);
     /// Clears the filter if it hides the named node.

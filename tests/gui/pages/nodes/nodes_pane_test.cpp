@@ -1,4 +1,4 @@
-#include "gui/pages/nodes/nodes_page.h"
+#include "gui/pages/nodes/nodes_pane.h"
 
 #include <QLabel>
 #include <QLineEdit>
@@ -14,11 +14,11 @@
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
 
-class NodesPageTest : public QObject {
+class NodesPaneTest : public QObject {
     Q_OBJECT
 
     std::unique_ptr<NodeTableModel> m_model;
-    std::unique_ptr<NodesPage> m_view;
+    std::unique_ptr<NodesPane> m_view;
 
     QLineEdit& field() { return *m_view->findChild<QLineEdit*>("filterField"); }
     QString count() { return m_view->findChild<QLabel*>("filterCount")->text(); }
@@ -32,7 +32,7 @@ private Q_SLOTS:
     void init() {
         m_view.reset();
         m_model = std::make_unique<NodeTableModel>();
-        m_view = std::make_unique<NodesPage>(*m_model);
+        m_view = std::make_unique<NodesPane>(*m_model);
         m_view->resize(900, 400);
         m_view->show();
     }
@@ -98,5 +98,5 @@ private Q_SLOTS:
     void hasAccessibleNames() { QCOMPARE(findUnnamedWidgets(*m_view).join('\n'), QString()); }
 };
 
-SWIMSCOPE_GUI_TEST(NodesPageTest)
-#include "nodes_page_test.moc"
+SWIMSCOPE_GUI_TEST(NodesPaneTest)
+#include "nodes_pane_test.moc"

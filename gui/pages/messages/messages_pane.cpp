@@ -1,4 +1,4 @@
-#include "gui/pages/messages/messages_page.h"
+#include "gui/pages/messages/messages_pane.h"
 
 #include <QHeaderView>
 #include <QLabel>
@@ -92,7 +92,7 @@ protected:
 
 }  // namespace
 
-MessagesPage::MessagesPage(MessageLogModel& model, QWidget* parent)
+MessagesPane::MessagesPane(MessageLogModel& model, QWidget* parent)
     : TablePage(parent), m_model(model) {
     setObjectName(QStringLiteral("messagesView"));
     auto* splitter = makeWidget<QSplitter>(this, QStringLiteral("messagesSplitter"));
@@ -120,12 +120,12 @@ MessagesPage::MessagesPage(MessageLogModel& model, QWidget* parent)
     });
     connect(&model, &QAbstractItemModel::rowsInserted, this,
             [this](const QModelIndex&, int first, int last) { handleNewRows(first, last); });
-    connect(&model, &QAbstractItemModel::modelReset, this, &MessagesPage::refresh);
-    connect(&model, &QAbstractItemModel::layoutChanged, this, &MessagesPage::refresh);
-    connect(&model, &QAbstractItemModel::rowsRemoved, this, &MessagesPage::refresh);
-    connect(&model, &QAbstractItemModel::dataChanged, this, &MessagesPage::refresh);
+    connect(&model, &QAbstractItemModel::modelReset, this, &MessagesPane::refresh);
+    connect(&model, &QAbstractItemModel::layoutChanged, this, &MessagesPane::refresh);
+    connect(&model, &QAbstractItemModel::rowsRemoved, this, &MessagesPane::refresh);
+    connect(&model, &QAbstractItemModel::dataChanged, this, &MessagesPane::refresh);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
-            &MessagesPage::inspectCurrentRow);
+            &MessagesPane::inspectCurrentRow);
     connect(m_table, &QTableView::doubleClicked, m_inspector, &MessageInspector::reply);
     connect(m_composer, &MessageComposer::sendRequested, this,
             [this] { m_isAwaitingSentRow = true; });
@@ -151,19 +151,19 @@ MessagesPage::MessagesPage(MessageLogModel& model, QWidget* parent)
     setTraits({.mainView = m_composer, .filterBar = m_filter, .nodeInfo = NodeInfo::Summary});
 }
 
-QWidget* MessagesPage::makeLogPane() {
+QWidget* MessagesPane::makeLogPane() {
     QFrame* pane = makePanel(this, QStringLiteral("historyPane"), "surface");
     m_filter = new FilterBar(pane);
     m_filter->setObjectName(QStringLiteral("messageFilterBar"));
     m_filter->setPlaceholder(tr("Filter, e.g. from:db-1 flush"));
     m_filter->setFields(&MessageLogModel::filterFields);
-    connect(m_filter, &FilterBar::filterChanged, this, &MessagesPage::applyFilter);
+    connect(m_filter, &FilterBar::filterChanged, this, &MessagesPane::applyFilter);
     auto* scopes = makeWidget<QWidget>(m_filter, QStringLiteral("messageScopes"));
     m_scopes = makeSegmentButtons(scopes, QStringLiteral("messageScope"), 3);
     makeRowLayout(scopes, {m_scopes[0], m_scopes[1], m_scopes[2]});
     m_filter->addTrailingWidget(scopes);
     for (QToolButton* scope : std::as_const(m_scopes)) {
-        connect(scope, &QToolButton::clicked, this, &MessagesPage::applyFilter);
+        connect(scope, &QToolButton::clicked, this, &MessagesPane::applyFilter);
     }
     m_truncatedNote = makeLabel(pane, QStringLiteral("historyOlder"), FontRole::Small, "secondary");
     m_truncatedNote->setContentsMargins(12, 4, 12, 4);
@@ -184,11 +184,11 @@ QWidget* MessagesPage::makeLogPane() {
     return pane;
 }
 
-ExportTable MessagesPage::exportRows(RowScope which) const {
+ExportTable MessagesPane::exportRows(RowScope which) const {
     return m_model.exportRows(rowIndexes(*m_table, which));
 }
 
-TablePage::RowContext MessagesPage::rowContext() const {
+TablePage::RowContext MessagesPane::rowContext() const {
     const QModelIndex cell = m_table->currentIndex();
     NodeNames members;
     if (cell.isValid()) {
@@ -204,7 +204,7 @@ TablePage::RowContext MessagesPage::rowContext() const {
     return {members, text == TextFormat::placeholder() ? QString() : makeFilterTerm({}, {}, text)};
 }
 
-void MessagesPage::handleNewRows(int first, int last) {
+void MessagesPane::handleNewRows(int first, int last) {
     for (int row = first; row <= last && m_isAwaitingSentRow; ++row) {
         if (m_model.message(row).outgoing) {
             m_isAwaitingSentRow = false;
@@ -218,7 +218,7 @@ void MessagesPage::handleNewRows(int first, int last) {
     refresh();
 }
 
-void MessagesPage::applyFilter() {
+void MessagesPane::applyFilter() {
     const auto scope = std::ranges::find_if(m_scopes, &QToolButton::isChecked) - m_scopes.begin();
     m_filter->setError(
         m_model.setFilter(m_filter->text(), static_cast<MessageLogModel::Scope>(scope)));
@@ -227,13 +227,13 @@ void MessagesPage::applyFilter() {
     }
 }
 
-void MessagesPage::inspectCurrentRow() {
+void MessagesPane::inspectCurrentRow() {
     const QModelIndex cell = m_table->selectionModel()->selectedIndexes().value(0);
     m_inspector->setMessage(cell.isValid() ? &m_model.message(cell.row()) : nullptr,
                             cell.siblingAtColumn(MessageLogModel::Time).data().toString());
 }
 
-void MessagesPage::refresh() {
+void MessagesPane::refresh() {
     inspectCurrentRow();
     m_truncatedNote->setVisible(m_model.hasDroppedLines());
     m_empty->setVisible(m_model.rowCount() == 0);
@@ -242,11 +242,11 @@ void MessagesPage::refresh() {
                          : tr("No messages match the filter."));
 }
 
-void MessagesPage::resizeEvent(QResizeEvent* event) {
+void MessagesPane::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     m_composer->adaptToPage(size());
 }
 
 }  // namespace swimscope::gui
 
-#include "moc_messages_page.cpp"
+#include "moc_messages_pane.cpp"

@@ -1,4 +1,4 @@
-#include "gui/pages/messages/messages_page.h"
+#include "gui/pages/messages/messages_pane.h"
 
 #include <QLabel>
 #include <QLineEdit>
@@ -20,11 +20,11 @@ using namespace std::chrono_literals;
 using swimscope::events::Delivery;
 using swimscope::events::DeliveryEvidence;
 
-class MessagesPageTest : public QObject {
+class MessagesPaneTest : public QObject {
     Q_OBJECT
 
     std::unique_ptr<MessageLogModel> m_model;
-    std::unique_ptr<MessagesPage> m_view;
+    std::unique_ptr<MessagesPane> m_view;
 
     QTableView& table() { return *m_view->findChild<QTableView*>("messageTable"); }
     QPlainTextEdit& editor() { return *m_view->findChild<QPlainTextEdit*>("payloadText"); }
@@ -42,7 +42,7 @@ private Q_SLOTS:
     void init() {
         m_view.reset();
         m_model = std::make_unique<MessageLogModel>();
-        m_view = std::make_unique<MessagesPage>(*m_model);
+        m_view = std::make_unique<MessagesPane>(*m_model);
         m_view->composer().setNodes({"db-1", "web-1"});
         m_view->resize(900, 600);
         m_view->show();
@@ -262,5 +262,5 @@ private Q_SLOTS:
     void hasAccessibleNames() { QCOMPARE(findUnnamedWidgets(*m_view).join('\n'), QString()); }
 };
 
-SWIMSCOPE_GUI_TEST(MessagesPageTest)
-#include "messages_page_test.moc"
+SWIMSCOPE_GUI_TEST(MessagesPaneTest)
+#include "messages_pane_test.moc"

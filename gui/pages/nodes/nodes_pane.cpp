@@ -1,4 +1,4 @@
-#include "gui/pages/nodes/nodes_page.h"
+#include "gui/pages/nodes/nodes_pane.h"
 
 #include <QLabel>
 #include <QPushButton>
@@ -13,7 +13,7 @@
 
 namespace swimscope::gui {
 
-NodesPage::NodesPage(NodeTableModel& model, QWidget* parent) : TablePage(parent), m_model(model) {
+NodesPane::NodesPane(NodeTableModel& model, QWidget* parent) : TablePage(parent), m_model(model) {
     setObjectName(QStringLiteral("nodesView"));
     m_filter = new FilterBar(this);
     m_filter->setPlaceholder(tr("Filter, e.g. state:suspect rtt>50"));
@@ -56,28 +56,28 @@ NodesPage::NodesPage(NodeTableModel& model, QWidget* parent) : TablePage(parent)
     connect(m_columns, &QToolButton::clicked, this, [this] {
         m_table->showColumnMenu(m_columns->mapToGlobal(QPoint(0, m_columns->height())));
     });
-    connect(&model, &NodeTableModel::countsChanged, this, &NodesPage::refresh);
-    connect(&model, &QAbstractItemModel::layoutChanged, this, &NodesPage::refresh);
+    connect(&model, &NodeTableModel::countsChanged, this, &NodesPane::refresh);
+    connect(&model, &QAbstractItemModel::layoutChanged, this, &NodesPane::refresh);
     setAccessibleName(tr("Nodes"));
     refresh();
     setTraits({.mainView = m_table, .filterBar = m_filter, .nodeInfo = NodeInfo::Details});
 }
 
-void NodesPage::setFilter(const QString& text) {
+void NodesPane::setFilter(const QString& text) {
     m_filter->setText(text);
 }
 
-void NodesPage::revealNode(const NodeName& name) {
+void NodesPane::revealNode(const NodeName& name) {
     if (m_model.findRow(name) < 0 && m_model.record(name) != nullptr) {
         setFilter({});
     }
 }
 
-ExportTable NodesPage::exportRows(RowScope which) const {
+ExportTable NodesPane::exportRows(RowScope which) const {
     return exportNodes(m_model, rowIndexes(*m_table, which));
 }
 
-TablePage::RowContext NodesPage::rowContext() const {
+TablePage::RowContext NodesPane::rowContext() const {
     const NodeRecord* node = m_model.record(m_table->selectedNode());
     if (node == nullptr) {
         return {{}, QString()};
@@ -92,7 +92,7 @@ TablePage::RowContext NodesPage::rowContext() const {
     return {{node->name()}, makeCellFilterTerm(*node, cell.column(), m_model.referenceTime())};
 }
 
-NodeNames NodesPage::selectedNodes() const {
+NodeNames NodesPane::selectedNodes() const {
     NodeNames names;
     for (const int row : rowIndexes(*m_table, RowScope::Selected)) {
         names << m_model.index(row, 0).data(NodeTableModel::NodeNameRole).value<NodeName>();
@@ -100,7 +100,7 @@ NodeNames NodesPage::selectedNodes() const {
     return names;
 }
 
-void NodesPage::refresh() {
+void NodesPane::refresh() {
     const int total = m_model.totalCount();
     const int visibleCount = m_model.rowCount();
     m_filter->setCountText(visibleCount == total
@@ -118,11 +118,11 @@ void NodesPage::refresh() {
     m_empty->setVisible(visibleCount == 0);
 }
 
-void NodesPage::resizeEvent(QResizeEvent* event) {
+void NodesPane::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     m_empty->setGeometry(0, 0, m_table->viewport()->width(), m_empty->sizeHint().height());
 }
 
 }  // namespace swimscope::gui
 
-#include "moc_nodes_page.cpp"
+#include "moc_nodes_pane.cpp"

@@ -13,11 +13,11 @@ class MessageInspector;
 class MessageLogModel;
 
 /// The Messages page, with the message log and the inspector above the composer.
-class MessagesPage final : public TablePage {
+class MessagesPane final : public TablePage {
     Q_OBJECT
 
 public:
-    explicit MessagesPage(MessageLogModel& model, QWidget* parent = nullptr);
+    explicit MessagesPane(MessageLogModel& model, QWidget* parent = nullptr);
     MessageComposer& composer() { return *m_composer; }
     MessageInspector& inspector() { return *m_inspector; }
     QTableView& table() { return *m_table; }
