@@ -3,6 +3,8 @@
 #include <QFontMetrics>
 #include <QPainter>
 #include <algorithm>
+#include <optional>
+#include <vector>
 
 #include "gui/models/common/text_format.h"
 #include "gui/models/nodes/node_columns.h"
@@ -32,7 +34,19 @@ constexpr int kBarHeight = 4;
 constexpr int kMinBarWidth = 10;
 constexpr double kStaleRowOpacity = 0.75;
 
+constexpr int kTagSampleRows = 200;
+
 using Record = const NodeRecord&;
+
+const NodeRecord* recordOfCell(const QModelIndex& index) {
+    return static_cast<const NodeRecord*>(
+        index.data(NodeTableModel::RecordRole).value<const void*>());
+}
+
+bool containsTag(const app_protocols::Tags& tags, const app_protocols::Tags::value_type& tag) {
+    const auto found = tags.find(tag.first);
+    return found != tags.end() && found->second == tag.second;
+}
 
 bool isFaded(Record record) {
     return record.reapedAt || record.status.isAcknowledged() || record.state() == MemberState::Left;
@@ -105,7 +119,9 @@ void paintSparkline(QPainter& painter, const QRectF& rect, Record record, double
         series.points.push_back({-static_cast<double>(count - i),
                                  rtt ? std::optional(base::toMilliseconds(*rtt)) : std::nullopt});
     }
-    paintSeries(painter, series, {-double{kSparkSamples}, -1, rect.left(), rect.right()},
+    // A short history also fills the width.
+    const double span = std::max(2.0, static_cast<double>(series.points.size()));
+    paintSeries(painter, series, {-span, -1, rect.left(), rect.right()},
                 {0, scale, rect.bottom(), rect.top()}, /*lineWidth=*/1);
 }
 
@@ -117,10 +133,13 @@ void paintRtt(QPainter& painter, const QRect& content, Record record, const QStr
                               {{text, theme().text2, fontForRole(FontRole::Body)}});
         return;
     }
-    const int sparkRight = content.right() - scaled(kNumberWidth);
-    const QRectF spark(sparkRight - kSparkWidth, content.center().y() - kSparkHeight / 2.0,
-                       kSparkWidth, kSparkHeight);
-    if (spark.left() >= content.left()) {
+    const int sparkLeft = content.right() - scaled(kNumberWidth) - kSparkWidth;
+    // A long number takes space from the sparkline.
+    const int numberLeft =
+        content.right() - QFontMetrics(fontForRole(FontRole::Body)).horizontalAdvance(text);
+    const QRectF spark(sparkLeft, content.center().y() - kSparkHeight / 2.0,
+                       std::min(kSparkWidth, numberLeft - kGlyphGap - sparkLeft), kSparkHeight);
+    if (spark.left() >= content.left() && spark.isValid()) {
         paintSparkline(painter, spark, record, scale);
     }
     paintRunsRightAligned(painter, content,
@@ -202,6 +221,10 @@ int chipWidth(const QString& key, const QString& value) {
     return metrics.horizontalAdvance(key + value) + 2 * kChipPadding;
 }
 
+int tagOverflowWidth() {
+    return QFontMetrics(fontForRole(FontRole::Tiny)).horizontalAdvance(QStringLiteral("+99"));
+}
+
 void paintChip(QPainter& painter, const QRect& chip, const QString& key, const QString& value) {
     painter.setPen(QPen(theme().borderStrong, 0));
     painter.setBrush(theme().surface);
@@ -213,29 +236,61 @@ void paintChip(QPainter& painter, const QRect& chip, const QString& key, const Q
                {value, theme().text, fontForRole(FontRole::Tiny)}});
 }
 
+struct TagChip {
+    QString key;
+    QString value;
+};
+
+/// Returns the chips of a node, with the `common` tags last. If the distinguishing tags need more
+/// than `width`, their keys are omitted.
+std::vector<TagChip> makeTagChips(Record record, const app_protocols::Tags& common, int width) {
+    std::vector<TagChip> chips;
+    std::vector<TagChip> commonChips;
+    for (const auto& tag : record.tags) {
+        const TagChip chip{TextFormat::escapeForDisplay(tag.first) + QLatin1Char(' '),
+                           TextFormat::escapeForDisplay(tag.second)};
+        if (containsTag(common, tag)) {
+            commonChips.push_back(chip);
+        } else {
+            chips.push_back(chip);
+            width -= chipWidth(chip.key, chip.value) + kChipGap;
+        }
+    }
+    if (!commonChips.empty()) {
+        width -= tagOverflowWidth();
+    }
+    if (width < 0) {
+        for (TagChip& chip : chips) {
+            chip.key.clear();
+        }
+    }
+    chips.insert(chips.end(), commonChips.begin(), commonChips.end());
+    return chips;
+}
+
 /// Paints the tag chips that fit, followed by the count of the rest. If the first chip does not
 /// fit, only its value is shown.
-void paintTags(QPainter& painter, const QRect& content, Record record) {
-    const QFontMetrics metrics(fontForRole(FontRole::Tiny));
+void paintTags(QPainter& painter, const QRect& content, Record record,
+               const app_protocols::Tags& common) {
     int left = content.left();
     std::size_t paintedCount = 0;
-    for (const auto& [key, value] : record.tags) {
-        QString k = TextFormat::escapeForDisplay(key) + QLatin1Char(' ');
-        const QString v = TextFormat::escapeForDisplay(value);
+    for (TagChip& chip : makeTagChips(record, common, content.width())) {
         const bool isLast = paintedCount + 1 == record.tags.size();
-        const int overflowWidth = isLast ? 0 : metrics.horizontalAdvance(QStringLiteral("+99"));
-        const auto fits = [&] { return left + chipWidth(k, v) + overflowWidth <= content.right(); };
+        const int overflowWidth = isLast ? 0 : tagOverflowWidth();
+        const auto fits = [&] {
+            return left + chipWidth(chip.key, chip.value) + overflowWidth <= content.right();
+        };
         if (paintedCount == 0 && !fits()) {
-            k.clear();
+            chip.key.clear();
         }
         if (!fits()) {
             continue;
         }
-        const int width = chipWidth(k, v);
+        const int width = chipWidth(chip.key, chip.value);
         paintChip(painter,
                   QRect(left, content.center().y() - scaled(kChipHeight) / 2 + 1, width,
                         scaled(kChipHeight)),
-                  k, v);
+                  chip.key, chip.value);
         left += width + kChipGap;
         ++paintedCount;
     }
@@ -246,9 +301,10 @@ void paintTags(QPainter& painter, const QRect& content, Record record) {
     }
 }
 
-void paintMeta(QPainter& painter, const QRect& content, Record record) {
+void paintMeta(QPainter& painter, const QRect& content, Record record,
+               const app_protocols::Tags& common) {
     if (!record.tags.empty()) {
-        paintTags(painter, content, record);
+        paintTags(painter, content, record, common);
         return;
     }
     paintRuns(painter, content, {{tagsText(record), theme().text2, fontForRole(FontRole::Small)}});
@@ -256,14 +312,30 @@ void paintMeta(QPainter& painter, const QRect& content, Record record) {
 
 }  // namespace
 
+void NodeDelegate::updateCommonTags(const NodeTableModel& model) {
+    std::optional<app_protocols::Tags> common;
+    const int step = model.rowCount() / kTagSampleRows + 1;
+    for (int row = 0; row < model.rowCount(); row += step) {
+        Record record = *recordOfCell(model.index(row, 0));
+        if (record.isLocal || record.tags.empty()) {
+            continue;
+        }
+        if (!common) {
+            common = record.tags;
+        }
+        std::erase_if(*common,
+                      [&record](const auto& tag) { return !containsTag(record.tags, tag); });
+    }
+    m_commonTags = common.value_or(app_protocols::Tags());
+}
+
 bool NodeDelegate::isRecentlyChanged(const QModelIndex& index) const {
     return index.data(NodeTableModel::HighlightRole).toBool();
 }
 
 void NodeDelegate::paintContent(QPainter& painter, const QRect& content,
                                 const QModelIndex& index) const {
-    const auto* record =
-        static_cast<const NodeRecord*>(index.data(NodeTableModel::RecordRole).value<const void*>());
+    const NodeRecord* record = recordOfCell(index);
     if (record == nullptr) {
         RowDelegate::paintContent(painter, content, index);
         return;
@@ -298,12 +370,15 @@ void NodeDelegate::paintContent(QPainter& painter, const QRect& content,
                         record->status.flapCount() > 0 ? theme().suspectText : theme().text3);
             return;
         case NodeTableModel::Tags:
-            paintMeta(painter, content, *record);
+            paintMeta(painter, content, *record, m_commonTags);
             return;
         default:
-            index.column() < NodeTableModel::ColumnCount&& nodeColumn(index.column()).isNumber
-                ? paintNumber(painter, content, index, theme().text2)
-                : RowDelegate::paintContent(painter, content, index);
+            if (index.column() < NodeTableModel::ColumnCount &&
+                nodeColumn(index.column()).isNumber) {
+                paintNumber(painter, content, index, theme().text2);
+            } else {
+                RowDelegate::paintContent(painter, content, index);
+            }
             return;
     }
 }

@@ -67,6 +67,10 @@ void NodeTableView::setNodeModel(NodeTableModel* model) {
     m_fitter = new ColumnFitter(*this, [](int column) {
         return column < NodeTableModel::ColumnCount && nodeColumn(column).isFreeText;
     });
+    using enum NodeTableModel::Column;
+    m_fitter->setLowPriorityColumn(Tags);
+    m_fitter->setOptionalColumns({Incarnation, Flaps, LastSeen, TimeInState, Loss, Segment,
+                                  SuspectedBy, Agreement, Pod, Address, Build, Datacenter});
     horizontalHeader()->setSortIndicator(NodeTableModel::StateColumn, Qt::AscendingOrder);
     setSortingEnabled(true);
     resetColumns();
@@ -76,6 +80,12 @@ void NodeTableView::setNodeModel(NodeTableModel* model) {
         }
     });
     connect(model, &NodeTableModel::countsChanged, this, &NodeTableView::updateAppSpecificColumns);
+    const auto updateTagOrder = [this] {
+        static_cast<NodeDelegate*>(itemDelegate())->updateCommonTags(*m_model);
+        viewport()->update();
+    };
+    connect(model, &NodeTableModel::countsChanged, this, updateTagOrder);
+    connect(model, &NodeTableModel::highlightsAdded, this, updateTagOrder);
 }
 
 void NodeTableView::resetColumns() {
@@ -126,6 +136,7 @@ void NodeTableView::setAccessMode(AccessMode mode) {
 }
 
 void NodeTableView::restoreColumns() {
+    m_fitter->showDroppedColumns();
     QSet<int> pinned;
     for (const QVariant& column : m_columnStates.value(m_columnLayoutId.pinnedKey()).toList()) {
         pinned << column.toInt();
@@ -148,6 +159,7 @@ void NodeTableView::restoreColumns() {
 }
 
 QVariantMap NodeTableView::columnStates() const {
+    m_fitter->showDroppedColumns();
     QVariantMap states = m_columnStates;
     states[m_columnLayoutId.key()] = horizontalHeader()->saveState();
     const QSet<int> pinned = m_fitter->pinnedColumns();
@@ -243,7 +255,7 @@ void NodeTableView::showColumnMenu(const QPoint& globalPos) {
                                        ? QString()
                                        : tr("At least one column must be visible"));
         connect(action, &QAction::toggled, this,
-                [this, column](bool checked) { setColumnHidden(column, !checked); });
+                [this, column](bool checked) { m_fitter->setColumnShown(column, checked); });
     }
     addTagColumnMenu(menu);
     menu.exec(globalPos);

@@ -108,7 +108,8 @@ void paintState(QPainter& painter, const QPointF& c, double r, Glyph glyph, bool
         }
         case Glyph::Self:
             setPenAndBrush(painter, {QColor(), t.text}, 1.2);
-            painter.drawPolygon(placeShape(starShape(1.05, 0.48), c, r));
+            painter.drawEllipse(c, r * 0.86, r * 0.86);
+            painter.drawEllipse(c, r * 0.36, r * 0.36);
             return;
         default: {
             QPen pen(t.leftOutline, 1.3);

@@ -18,6 +18,8 @@ namespace {
 /// Widths in pixels at normal zoom. They hold about 44 and 26 characters.
 constexpr int kLongValueWidth = 320;
 constexpr int kShortValueWidth = 200;
+/// The low-priority column keeps this width until all other columns have been shortened.
+constexpr int kLowPriorityWidth = 140;
 /// Space for the sort indicator beyond the padding of a title.
 constexpr int kSortMarkWidth = 4;
 /// Width that each column gains if the table has room.
@@ -91,10 +93,6 @@ ColumnFitter::ColumnFitter(QTableView& table, std::function<bool(int)> isFreeTex
     m_timer.setSingleShot(true);
     connect(&m_timer, &QTimer::timeout, this, &ColumnFitter::fit);
     const auto schedule = [this] { m_timer.start(); };
-    const auto restart = [this] {
-        m_neededWidths.clear();
-        m_timer.start();
-    };
     const QAbstractItemModel* model = table.model();
     connect(model, &QAbstractItemModel::dataChanged, this,
             [this](const QModelIndex& first, const QModelIndex& last) {
@@ -111,9 +109,9 @@ ColumnFitter::ColumnFitter(QTableView& table, std::function<bool(int)> isFreeTex
     connect(model, &QAbstractItemModel::rowsRemoved, this, schedule);
     connect(model, &QAbstractItemModel::layoutChanged, this, schedule);
     connect(table.verticalScrollBar(), &QScrollBar::valueChanged, this, schedule);
-    connect(model, &QAbstractItemModel::modelReset, this, restart);
-    connect(header, &QHeaderView::sectionCountChanged, this, restart);
-    connect(&Zoom::instance(), &Zoom::changed, this, restart);
+    connect(model, &QAbstractItemModel::modelReset, this, &ColumnFitter::restart);
+    connect(header, &QHeaderView::sectionCountChanged, this, &ColumnFitter::restart);
+    connect(&Zoom::instance(), &Zoom::changed, this, &ColumnFitter::restart);
     connect(header, &QHeaderView::sectionResized, this, [this](int column) {
         if (m_isFitting) {
             return;
@@ -128,6 +126,63 @@ ColumnFitter::ColumnFitter(QTableView& table, std::function<bool(int)> isFreeTex
 void ColumnFitter::setPinnedColumns(const QSet<int>& columns) {
     m_pinned = columns;
     m_timer.start();
+}
+
+void ColumnFitter::restart() {
+    m_neededWidths.clear();
+    m_timer.start();
+}
+
+void ColumnFitter::setColumnShown(int column, bool isShown) {
+    m_dropped.remove(column);
+    m_table.setColumnHidden(column, !isShown);
+    if (!m_optional.contains(column)) {
+        return;
+    }
+    if (isShown) {
+        m_pinned << column;
+        m_table.setColumnWidth(
+            column, std::max(titleWidth(*m_table.horizontalHeader(), column), measure(column)));
+    } else {
+        m_pinned.remove(column);
+    }
+}
+
+void ColumnFitter::showDroppedColumns() {
+    for (const int column : std::as_const(m_dropped)) {
+        m_table.showColumn(column);
+    }
+    m_dropped.clear();
+}
+
+void ColumnFitter::dropOptionalColumns() {
+    const QHeaderView& header = *m_table.horizontalHeader();
+    const auto wantedWidth = [&](int column) {
+        const bool isHiddenByOwner = header.isSectionHidden(column) && !m_dropped.contains(column);
+        if (isHiddenByOwner || m_pinned.contains(column)) {
+            return header.sectionSize(column);
+        }
+        const int limit =
+            scaled(column == m_lowPriorityColumn ? kShortValueWidth : kLongValueWidth);
+        return std::max(titleWidth(header, column), std::min(m_neededWidths.value(column), limit));
+    };
+    int excess = -m_table.viewport()->width();
+    for (int column = 0; column < header.count(); ++column) {
+        excess += wantedWidth(column);
+    }
+    for (const int column : std::as_const(m_optional)) {
+        const int width = wantedWidth(column);
+        if (width == 0 || m_pinned.contains(column)) {
+            continue;
+        }
+        m_table.setColumnHidden(column, excess > 0);
+        if (excess > 0) {
+            m_dropped << column;
+            excess -= width;
+        } else {
+            m_dropped.remove(column);
+        }
+    }
 }
 
 bool ColumnFitter::eventFilter(QObject* watched, QEvent* event) {
@@ -165,7 +220,14 @@ void ColumnFitter::fit() {
     if (!m_table.isVisible()) {
         return;
     }
+    const QScopedValueRollback fitting(m_isFitting, true);
     const QHeaderView& header = *m_table.horizontalHeader();
+    for (int column = 0; column < header.count(); ++column) {
+        if (!header.isSectionHidden(column) || m_dropped.contains(column)) {
+            measure(column);
+        }
+    }
+    dropOptionalColumns();
     std::vector<FittedColumn> columns;
     int excess = -m_table.viewport()->width();
     for (int position = 0; position < header.count(); ++position) {
@@ -175,13 +237,14 @@ void ColumnFitter::fit() {
             continue;
         }
         const int title = titleWidth(header, column);
-        columns.push_back({column, m_isFreeText(column), title, std::max(title, measure(column))});
+        columns.push_back(
+            {column, m_isFreeText(column), title, std::max(title, m_neededWidths.value(column))});
         excess += columns.back().width;
     }
     excess = shrinkColumns(columns, excess, scaled(kLongValueWidth), /*freeTextOnly=*/false);
     const auto lowPriority = std::ranges::find(columns, m_lowPriorityColumn, &FittedColumn::index);
     if (lowPriority != columns.end() && excess > 0) {
-        const int saved = std::min(excess, lowPriority->width - lowPriority->titleWidth);
+        const int saved = std::clamp(lowPriority->width - scaled(kLowPriorityWidth), 0, excess);
         lowPriority->width -= saved;
         excess -= saved;
     }
@@ -191,7 +254,6 @@ void ColumnFitter::fit() {
     if (excess < 0 && !columns.empty()) {
         distributeSpareWidth(columns, -excess);
     }
-    const QScopedValueRollback fitting(m_isFitting, true);
     // A restored header state may have turned stretching on.
     m_table.horizontalHeader()->setStretchLastSection(false);
     for (const FittedColumn& column : columns) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <QHash>
+#include <QList>
 #include <QObject>
 #include <QSet>
 #include <QTimer>
@@ -26,14 +27,25 @@ public:
     /// Returns the columns that the user has resized.
     QSet<int> pinnedColumns() const { return m_pinned; }
     void setPinnedColumns(const QSet<int>& columns);
-    /// Makes `column` shrink to its title before other free text of moderate length is shortened.
+    /// Makes `column` shrink to a few words before other free text of moderate length is shortened.
     void setLowPriorityColumn(int column) { m_lowPriorityColumn = column; }
+    /// Sets the columns that are dropped, in this order, while the other columns do not fit. A
+    /// pinned column is never dropped.
+    void setOptionalColumns(const QList<int>& columns) { m_optional = columns; }
+    /// Shows or hides a column at the user's request. A shown optional column becomes pinned.
+    void setColumnShown(int column, bool isShown);
+    /// Shows the dropped columns until the next fit. Call before saving or replacing the header
+    /// state.
+    void showDroppedColumns();
+    /// Discards the measured widths, as a model reset does.
+    void restart();
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     void fit();
+    void dropOptionalColumns();
     /// Returns the width that the column needs, in pixels.
     int measure(int column);
 
@@ -41,6 +53,8 @@ private:
     const std::function<bool(int)> m_isFreeText;
     QHash<int, int> m_neededWidths;
     QSet<int> m_pinned;
+    QList<int> m_optional;
+    QSet<int> m_dropped;
     int m_lowPriorityColumn = -1;
     /// Combines all changes of one event loop iteration.
     QTimer m_timer;

@@ -18,7 +18,8 @@ class NodeDelegateTest : public QObject {
     std::unique_ptr<NodeTableModel> m_model;
 
     QImage cell(int row, int column, int width = 160) {
-        const NodeDelegate delegate;
+        NodeDelegate delegate;
+        delegate.updateCommonTags(*m_model);
         QStyleOptionViewItem option;
         option.rect = QRect(0, 0, width, kRowHeight);
         return renderImage({width, kRowHeight}, theme().surface, [&](QPainter& painter) {
@@ -104,6 +105,21 @@ private Q_SLOTS:
         QVERIFY(narrow > 0);
         QVERIFY(narrow < wide);
         QVERIFY(paintedPixels(row, NodeTableModel::Tags, 40) < narrow);
+    }
+
+    void showsTheTagThatDistinguishesTheNodes() {
+        m_model->apply(EventBuilder()
+                           .joined("x", 1, "app=shop dc=eu zone=a")
+                           .joined("y", 1, "app=shop dc=eu zone=b")
+                           .take());
+        QVERIFY(cell(m_model->findRow("x"), NodeTableModel::Tags, 110) !=
+                cell(m_model->findRow("y"), NodeTableModel::Tags, 110));
+    }
+
+    void shortHistoryFillsTheSparkline() {
+        const QImage start = cell(m_model->findRow("web-1"), NodeTableModel::Rtt, 130)
+                                 .copy(0, 0, 25, kRowHeight - 2);
+        QVERIFY(countPaintedPixels(start, theme().surface) > 0);
     }
 
     void longTagDoesNotHideTheOtherTags() {

@@ -84,11 +84,24 @@ private Q_SLOTS:
     }
 
     void scrollsInsteadOfElidingShortValues() {
-        m_view->resize(300, 300);
+        m_view->resize(200, 300);
         QTRY_VERIFY(!m_view->horizontalHeader()->stretchLastSection());
-        const QModelIndex cell = m_model->index(0, NodeTableModel::Address);
+        const QModelIndex cell = m_model->index(0, NodeTableModel::Rtt);
         QVERIFY(m_view->columnWidth(cell.column()) >= m_view->sizeHintForIndex(cell).width());
         QTRY_VERIFY(m_view->horizontalScrollBar()->maximum() > 0);
+    }
+
+    void dropsOptionalColumnsOnlyWhileNarrow() {
+        m_view->resize(380, 300);
+        QTRY_VERIFY(m_view->isColumnHidden(NodeTableModel::Address));
+        QVERIFY(!m_view->isColumnHidden(NodeTableModel::Tags));
+        m_view->setColumnStates(m_view->columnStates());
+        QTRY_VERIFY(m_view->isColumnHidden(NodeTableModel::Address));
+        withColumnMenu([](QMenu& menu) { menu.actions().at(NodeTableModel::Loss)->trigger(); });
+        QCoreApplication::processEvents();
+        QVERIFY(!m_view->isColumnHidden(NodeTableModel::Loss));
+        m_view->resize(900, 300);
+        QTRY_VERIFY(!m_view->isColumnHidden(NodeTableModel::Address));
     }
 
     void keepsUserColumnWidth() {
