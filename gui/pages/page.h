@@ -6,23 +6,24 @@ namespace swimscope::gui {
 
 class FilterBar;
 
-/// A page of the main window. The window derives its actions and docks from traits(). A page whose
-/// rows can be copied and exported derives from TablePage.
+/// A page of the main window, or a pane of a page. The window derives its actions and docks from
+/// traits(). A page whose rows can be copied and exported derives from TablePage.
 class Page : public QFrame {
 public:
-    /// How the selected node is shown next to the page. Details falls back to the one-line summary
-    /// if the dock is closed.
-    enum class NodeInfo { None, Summary, Details };
     struct Traits {
         /// Receives the keyboard focus when the page opens, if it is visible.
         QWidget* mainView = nullptr;
         /// The target of Find. Null if the page has no filter.
         FilterBar* filterBar = nullptr;
-        NodeInfo nodeInfo = NodeInfo::None;
+        /// True if the page has space for the summary or the details of the selected node.
+        bool showsSelectedNode = false;
     };
 
     using QFrame::QFrame;
     const Traits& traits() const { return m_traits; }
+    virtual void focusMainView();
+    /// The page must have a filter.
+    virtual void focusFilter();
 
 protected:
     /// Call this in the constructor.

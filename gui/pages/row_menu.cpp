@@ -61,6 +61,8 @@ void RowMenu::open(QAbstractScrollArea& view, TablePage& page, const QPoint& at)
     if (page.exportRows(TablePage::RowScope::Selected).count == 0) {
         return;
     }
+    // The actions depend on the focused pane.
+    view.setFocus();
     QMenu menu(&view);
     menu.setObjectName(QStringLiteral("rowMenu"));
     menu.setAccessibleName(tr("Row actions"));

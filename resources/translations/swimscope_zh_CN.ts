@@ -8402,28 +8402,12 @@
             <translation>消息载荷</translation>
         </message>
         <message>
-            <source>Enter a message</source>
-            <translation>输入消息</translation>
-        </message>
-        <message>
-            <source>To</source>
-            <translation>接收方</translation>
-        </message>
-        <message>
-            <source>Payload</source>
-            <translation>载荷</translation>
-        </message>
-        <message>
             <source>Uses TCP. Send failures are reported.</source>
             <translation>使用 TCP。发送失败时会报告。</translation>
         </message>
         <message>
             <source>Uses UDP. Delivery is not confirmed.</source>
             <translation>使用 UDP。不确认是否送达。</translation>
-        </message>
-        <message>
-            <source>Relayed only by Swimscope nodes. May not reach all nodes.</source>
-            <translation>仅由 Swimscope 节点转发，可能无法到达所有节点。</translation>
         </message>
         <message>
             <source>Send to all nodes</source>
@@ -8452,14 +8436,6 @@
         <message>
             <source>Connect to a cluster to send messages.</source>
             <translation>连接集群后才能发送消息。</translation>
-        </message>
-        <message>
-            <source>Name</source>
-            <translation>名称</translation>
-        </message>
-        <message>
-            <source>Wrap in Swimscope envelope</source>
-            <translation>用 Swimscope 信封封装</translation>
         </message>
         <message numerus="yes">
             <source>Send to %n node(s)</source>
@@ -8510,6 +8486,22 @@
         <message>
             <source>Join…</source>
             <translation>加入…</translation>
+        </message>
+        <message>
+            <source>Delivery method</source>
+            <translation>发送方式</translation>
+        </message>
+        <message>
+            <source>Payload (%1 sends)</source>
+            <translation>载荷（按 %1 发送）</translation>
+        </message>
+        <message>
+            <source>Format and options</source>
+            <translation>格式和选项</translation>
+        </message>
+        <message>
+            <source>%1 with options</source>
+            <translation>%1（含选项）</translation>
         </message>
     </context>
     <context>
@@ -8588,6 +8580,10 @@
         <message>
             <source>Received</source>
             <translation>已接收</translation>
+        </message>
+        <message>
+            <source>Direction</source>
+            <translation>方向</translation>
         </message>
     </context>
     <context>
@@ -9134,10 +9130,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>活动</translation>
         </message>
         <message>
-            <source>Nodes</source>
-            <translation>节点</translation>
-        </message>
-        <message>
             <source>Member views</source>
             <translation>成员视图</translation>
         </message>
@@ -9154,20 +9146,24 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>事件</translation>
         </message>
         <message>
-            <source>Messages</source>
-            <translation>消息</translation>
-        </message>
-        <message>
             <source>Timeline</source>
             <translation>时间线</translation>
         </message>
         <message>
-            <source>State</source>
-            <translation>状态</translation>
-        </message>
-        <message>
             <source>Packets</source>
             <translation>数据包</translation>
+        </message>
+        <message>
+            <source>Compare</source>
+            <translation>比较</translation>
+        </message>
+        <message>
+            <source>Application state</source>
+            <translation>应用状态</translation>
+        </message>
+        <message>
+            <source>Learn SWIM</source>
+            <translation>学习 SWIM</translation>
         </message>
     </context>
     <context>
@@ -9462,8 +9458,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>显示节点</translation>
         </message>
         <message>
-            <source>Show the node on the Nodes page</source>
-            <translation>在“节点”页面中显示该节点</translation>
+            <source>Show the node on the Cluster page</source>
+            <translation>在“集群”页面中显示该节点</translation>
         </message>
         <message>
             <source>Legend</source>
@@ -10389,8 +10385,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>显示节点</translation>
         </message>
         <message>
-            <source>Show the node on the Nodes page</source>
-            <translation>在“节点”页面中显示该节点</translation>
+            <source>Show the node on the Cluster page</source>
+            <translation>在“集群”页面中显示该节点</translation>
         </message>
         <message>
             <source>Check again</source>
@@ -12159,22 +12155,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>载荷未录制，仅知道其大小。</translation>
         </message>
         <message>
-            <source>Select a message to inspect its payload.</source>
-            <translation>选择消息以查看其载荷。</translation>
-        </message>
-        <message>
-            <source>Sent to %1</source>
-            <translation>发送到 %1</translation>
-        </message>
-        <message>
-            <source>Received from %1</source>
-            <translation>来自 %1</translation>
-        </message>
-        <message>
-            <source>Received by gossip</source>
-            <translation>经 gossip 收到</translation>
-        </message>
-        <message>
             <source>Resend</source>
             <translation>重新发送</translation>
         </message>
@@ -12187,8 +12167,16 @@ Samples: %4 (latest %5 ago)</source>
             <translation>无法获取完整的载荷</translation>
         </message>
         <message>
-            <source>Sent by gossip</source>
-            <translation>通过 gossip 发送</translation>
+            <source>Recipients</source>
+            <translation>接收方</translation>
+        </message>
+        <message>
+            <source>Payload</source>
+            <translation>载荷</translation>
+        </message>
+        <message>
+            <source>Senders</source>
+            <translation>发送方</translation>
         </message>
     </context>
     <context>
@@ -12290,10 +12278,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Nothing has been recorded yet</source>
             <translation>尚无录制数据</translation>
-        </message>
-        <message>
-            <source>Timeline</source>
-            <translation>时间线</translation>
         </message>
         <message>
             <source>Timeline</source>
@@ -12644,7 +12628,7 @@ Samples: %4 (latest %5 ago)</source>
             <translation>移除 %1</translation>
         </message>
         <message>
-            <source>Node, tag.role:db or all</source>
+            <source>To: node, tag.role:db or all</source>
             <translation>节点、tag.role:db 或 all</translation>
         </message>
     </context>
@@ -12980,10 +12964,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>未选择节点</translation>
         </message>
         <message>
-            <source>This node is not listed on the Nodes page</source>
-            <translation>“节点”页面中未列出此节点</translation>
-        </message>
-        <message>
             <source>The node&apos;s address is unknown</source>
             <translation>该节点的地址未知</translation>
         </message>
@@ -13043,6 +13023,10 @@ Samples: %4 (latest %5 ago)</source>
             <source>F&amp;orget</source>
             <translation>忘记(&amp;O)</translation>
         </message>
+        <message>
+            <source>This node is not in the node table</source>
+            <translation>节点表中没有此节点</translation>
+        </message>
     </context>
     <context>
         <name>PageNavigator</name>
@@ -13091,12 +13075,16 @@ Samples: %4 (latest %5 ago)</source>
             <translation>此页面没有过滤框</translation>
         </message>
         <message>
-            <source>St&amp;ate</source>
-            <translation>状态(&amp;A)</translation>
-        </message>
-        <message>
             <source>Pac&amp;kets</source>
             <translation>数据包(&amp;K)</translation>
+        </message>
+        <message>
+            <source>Cl&amp;uster</source>
+            <translation>集群(&amp;U)</translation>
+        </message>
+        <message>
+            <source>&amp;Application state</source>
+            <translation>应用状态(&amp;A)</translation>
         </message>
     </context>
     <context>
@@ -14893,6 +14881,41 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Missing</source>
             <translation>缺失</translation>
+        </message>
+    </context>
+    <context>
+        <name>ClusterPage</name>
+        <message>
+            <source>Cluster</source>
+            <translation>集群</translation>
+        </message>
+        <message>
+            <source>Panes</source>
+            <translation>窗格</translation>
+        </message>
+        <message>
+            <source>Map</source>
+            <translation>拓扑图</translation>
+        </message>
+        <message>
+            <source>Show %1</source>
+            <translation>显示%1</translation>
+        </message>
+        <message>
+            <source>Collapse %1</source>
+            <translation>折叠%1</translation>
+        </message>
+        <message>
+            <source>Restore the other panes</source>
+            <translation>恢复其他窗格</translation>
+        </message>
+        <message>
+            <source>Maximize %1</source>
+            <translation>最大化%1</translation>
+        </message>
+        <message>
+            <source>Messages (%1 unread)</source>
+            <translation>消息（%1 条未读）</translation>
         </message>
     </context>
 </TS>

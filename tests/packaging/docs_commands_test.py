@@ -245,7 +245,7 @@ class SectionTest(unittest.TestCase):
             if not 0 <= status < 128 or (is_gui and status != 0):
                 self.fail_with_logs(f"Exit status {status}: {script}")
             if is_gui:
-                self.assertTrue((screenshots / "nodes-light.png").is_file())
+                self.assertTrue((screenshots / "cluster-light.png").is_file())
                 shutil.copy(screenshots / "summary.txt", log)
             return status == 0 and re.search(pattern, self.read(log))
 

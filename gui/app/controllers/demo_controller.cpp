@@ -123,7 +123,7 @@ void DemoController::sendMessage() {
         // Raw echoes are identical and name no sender, so the log would merge them into one row.
         message.envelope = true;
     }
-    m_navigator.showPage(SideBar::Messages);
+    m_navigator.showPane(ClusterPane::Messages);
     // If the message cannot be sent, for example in Observe mode, the form shows the reason.
     MessageComposer& composer = m_widgets.pages->messages().composer();
     composer.setMessage(message);

@@ -22,6 +22,7 @@
 #include "gui/pages/frame/status_line.h"
 #include "gui/pages/nodes/metadata_dialog.h"
 #include "gui/pages/nodes/node_details_view.h"
+#include "gui/pages/nodes/nodes_pane.h"
 #include "gui/pages/row_menu.h"
 #include "gui/pages/state/state_page.h"
 #include "gui/pages/table_page.h"
@@ -135,7 +136,7 @@ void NodeActions::updateActions() {
         {status.commandBlockReason(), reasonIf(!m_bridge.isRunning(), tr("Not connected"))});
     const QString noNode =
         firstReason({reasonIf(!name, tr("No node is selected")),
-                     reasonIf(node == nullptr, tr("This node is not listed on the Nodes page"))});
+                     reasonIf(node == nullptr, tr("This node is not in the node table"))});
     const QString noAddress = reasonIf(node != nullptr && node->addressText().isEmpty(),
                                        tr("The node's address is unknown"));
     const QString noPeer = firstReason(
@@ -194,7 +195,8 @@ void NodeActions::fillRowMenu(QMenu* menu, const TablePage* page) {
 
 void NodeActions::addToRowMenu(QMenu& menu) {
     const int page = m_widgets.pages->currentIndex();
-    menu.addAction(page == SideBar::Nodes ? m_showDetails : m_showInNodes);
+    const bool isNodeTable = m_widgets.pages->currentTablePage() == &m_widgets.pages->nodes();
+    menu.addAction(isNodeTable ? m_showDetails : m_showInNodes);
     if (page != SideBar::MemberViews) {
         menu.addAction(m_showInMemberViews);
     }

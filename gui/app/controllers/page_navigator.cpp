@@ -4,6 +4,7 @@
 #include "gui/app/window/window_menus.h"
 #include "gui/app/window/window_widgets.h"
 #include "gui/bridge/session_bridge.h"
+#include "gui/pages/cluster/cluster_page.h"
 #include "gui/pages/connectivity/connectivity_page.h"
 #include "gui/pages/events/events_page.h"
 #include "gui/pages/findings/findings_page.h"
@@ -21,7 +22,6 @@
 #include "gui/pages/packets/packets_page.h"
 #include "gui/pages/timeline/timeline_page.h"
 #include "gui/pages/timeline/timeline_view.h"
-#include "gui/widgets/tables/filter_bar.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
@@ -45,19 +45,24 @@ void PageNavigator::addActions(WindowMenus& menus) {
              iconName},
             [this, page] { showPage(page); }, noPages);
     };
+    addPage(SideBar::Cluster, tr("Cl&uster"), "cluster");
     addPage(SideBar::Timeline, tr("&Timeline"), "timeline");
-    addPage(SideBar::Nodes, tr("&Nodes"), "nodes");
+    addPage(SideBar::Findings, tr("Find&ings"), "findings");
     addPage(SideBar::MemberViews, tr("Member &views"), "member-views");
     addPage(SideBar::Connectivity, tr("Connectivit&y"), "connectivity");
-    addPage(SideBar::State, tr("St&ate"), "state");
-    addPage(SideBar::Findings, tr("Find&ings"), "findings");
+    addPage(SideBar::State, tr("&Application state"), "state");
     addPage(SideBar::Events, tr("&Events"), "events");
-    addPage(SideBar::Messages, tr("&Messages"), "messages");
     addPage(SideBar::Packets, tr("Pac&kets"), "packets");
+    menus.add(
+        Section::Docks, {"actionShowNodes", tr("&Nodes"), "Ctrl+T", "nodes"},
+        [this] { showPane(ClusterPane::Nodes); }, noPages);
+    menus.add(
+        Section::Docks, {"actionShowMessages", tr("&Messages"), "Ctrl+M", "messages"},
+        [this] { showPane(ClusterPane::Messages); }, noPages);
     const auto filterBar = [this] { return m_widgets.pages->currentPage().traits().filterBar; };
     menus.add(
         Section::Find, {"actionFind", tr("&Find"), "Ctrl+F", "search"},
-        [filterBar] { filterBar()->focusField(); },
+        [this] { m_widgets.pages->currentPage().focusFilter(); },
         [noPages, filterBar] {
             return firstReason(
                 {noPages(), reasonIf(filterBar() == nullptr, tr("This page has no filter"))});
@@ -129,17 +134,19 @@ void PageNavigator::connectSession() {
     };
     connect(&nodes, &NodeTableModel::layoutChanged, this, restoreSelection);
     connect(&nodes, &NodeTableModel::countsChanged, this, restoreSelection);
-    connect(&m_bridge.messages(), &MessageLogModel::unreadChanged, this, [this] {
-        m_widgets.sideBar->setBadge(SideBar::Messages, m_bridge.messages().unreadCount());
-    });
 }
 
 void PageNavigator::showPage(int page) {
     m_widgets.pages->setCurrentIndex(page);
     m_widgets.sideBar->setView(page);
     m_layout.updateDocks();
-    m_widgets.pages->focusCurrentPage();
+    m_widgets.pages->currentPage().focusMainView();
     Q_EMIT pageShown();
+}
+
+void PageNavigator::showPane(ClusterPane pane) {
+    showPage(SideBar::Cluster);
+    m_widgets.pages->cluster().showPane(pane);
 }
 
 void PageNavigator::selectNode(const std::optional<NodeName>& name) {
@@ -147,12 +154,14 @@ void PageNavigator::selectNode(const std::optional<NodeName>& name) {
     m_widgets.pages->nodes().table().selectNode(name);
     m_widgets.details->setNode(name);
     m_widgets.pages->selectionSummary().setNode(name);
-    m_layout.setNodeSelected(name.has_value());
+    if (!name) {
+        m_layout.setDetailsVisible(false);
+    }
     Q_EMIT nodeSelected();
 }
 
 void PageNavigator::showNode(const NodeName& name) {
-    showPage(SideBar::Nodes);
+    showPane(ClusterPane::Nodes);
     m_widgets.pages->nodes().revealNode(name);
     selectNode(name);
 }
@@ -164,7 +173,7 @@ void PageNavigator::showReportedState(const NodeName& nodeName,
 }
 
 void PageNavigator::composeMessage(const NodeName& nodeName) {
-    showPage(SideBar::Messages);
+    showPane(ClusterPane::Messages);
     m_widgets.pages->messages().composer().setTarget(nodeName);
 }
 
@@ -197,7 +206,8 @@ void PageNavigator::showHeadlinePage() {
         case TargetPage::Nodes:
             break;
     }
-    showPage(SideBar::Nodes);
+    showPage(SideBar::Cluster);
+    m_widgets.pages->cluster().showNodes();
     if (first) {
         selectNode(first);
     }

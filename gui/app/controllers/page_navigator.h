@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "gui/models/common/node_name.h"
+#include "gui/pages/cluster/pane_layout.h"
 
 namespace swimscope::gui {
 
@@ -26,8 +27,10 @@ public:
     const std::optional<NodeName>& selectedNode() const { return m_node; }
     /// Switches to `page`, a SideBar::View value.
     void showPage(int page);
+    /// Switches to the Cluster page and focuses `pane`.
+    void showPane(ClusterPane pane);
     void selectNode(const std::optional<NodeName>& name);
-    /// Shows the node's row on the Nodes page, even if a filter hides it.
+    /// Shows the node's row on the Cluster page, even if a filter hides it.
     void showNode(const NodeName& name);
     /// Opens the Member views page at the cell that shows the state that `observer` reports for
     /// `nodeName`.

@@ -15,6 +15,7 @@
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/common/wall_clock.h"
+#include "gui/pages/cluster/cluster_page.h"
 #include "gui/pages/connectivity/connectivity_page.h"
 #include "gui/pages/findings/findings_page.h"
 #include "gui/pages/frame/console_view.h"
@@ -83,7 +84,10 @@ SendController::SendController(SessionBridge& bridge, const WindowWidgets& parts
             updateRecipients();
         }
     });
-    connect(&bridge, &SessionBridge::started, this, [this] { setSendingAllowed(false); });
+    connect(&bridge, &SessionBridge::started, this, [this] {
+        m_widgets.pages->cluster().setMessagesDeferred(true);
+        setSendingAllowed(false);
+    });
     connect(&connections, &ConnectionController::started, &composer,
             [&composer](bool isSameCluster) {
                 if (!isSameCluster) {
@@ -101,6 +105,10 @@ void SendController::refresh() {
         isAllowed ? tr("Message sending is unlocked. Click to lock it.")
                   : tr("Message sending is locked. Click to unlock it for this session."));
 
+    const bool acceptsCommands = m_bridge.isRunning() && status.commandBlockReason().isEmpty();
+    if (acceptsCommands && status.hasReachedCluster() && canSend()) {
+        m_widgets.pages->cluster().setMessagesDeferred(false);
+    }
     MessageComposer& composer = m_widgets.pages->messages().composer();
     composer.setPayloadLimits(status.rawPayloadLimits(), status.envelopePayloadLimits());
     composer.setMember(!isNonMember());

@@ -88,9 +88,11 @@ MainWindow::MainWindow(SessionBridge& bridge, Translator& translator, ProfileSto
     m_recordings = new RecordingController(bridge, m_menus, m_widgets, *history, m_title,
                                            persistence == Persistence::Enabled, *this);
     if (persistence == Persistence::Enabled) {
-        m_appearance.restore(m_layout, m_widgets.pages->nodes(), bridge.console());
+        m_appearance.restore(m_widgets.pages->cluster(), bridge.console());
         m_connections.restore();
     }
+    connect(m_widgets.sideBar, &SideBar::lessonsRequested, m_widgets.welcome,
+            &WelcomePage::lessonsRequested);
     connect(&m_appearance, &WindowAppearance::restartRequested, this,
             &MainWindow::restartRequested);
     updateRecentClusters();
@@ -116,7 +118,7 @@ void MainWindow::connectSession() {
     connect(&m_connections, &ConnectionController::started, this, [this](bool isSameCluster) {
         if (!isSameCluster) {
             m_navigator.selectNode(std::nullopt);
-            m_navigator.showPage(SideBar::Timeline);
+            m_navigator.showPage(SideBar::Cluster);
         }
         refresh();
     });
@@ -364,7 +366,7 @@ void MainWindow::closeEvent(QCloseEvent* event) {
         lab->close();
     }
     if (m_persistence == Persistence::Enabled) {
-        m_appearance.save(m_layout, m_widgets.pages->nodes(), m_bridge.console());
+        m_appearance.save(m_widgets.pages->cluster(), m_bridge.console());
     }
     Q_EMIT closed();
 }

@@ -23,8 +23,8 @@ namespace swimscope::gui {
 namespace {
 
 /// File name of each page's screenshot, indexed by SideBar::View.
-constexpr const char* kPageFiles[] = {"timeline", "nodes",  "member-views", "connectivity", "state",
-                                      "findings", "events", "messages",     "packets"};
+constexpr const char* kPageFiles[] = {"cluster",      "timeline", "findings", "member-views",
+                                      "connectivity", "state",    "events",   "packets"};
 static_assert(std::size(kPageFiles) == SideBar::ViewCount);
 
 constexpr int kEventLines = 20;
@@ -178,7 +178,7 @@ void ScreenshotTour::captureTheme(const QString& theme) {
         m_window.showView(static_cast<SideBar::View>(page));
         capture(QStringLiteral("%1-%2").arg(QLatin1String(kPageFiles[page]), theme));
     }
-    m_window.showView(SideBar::Nodes);
+    m_window.showView(SideBar::Cluster);
     m_window.setConsoleVisible(true);
     capture(QStringLiteral("console-") + theme);
     m_window.setConsoleVisible(false);

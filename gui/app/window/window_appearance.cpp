@@ -9,10 +9,10 @@
 
 #include "engine/platform/file.h"
 #include "gui/app/platform/translator.h"
-#include "gui/app/window/window_layout.h"
 #include "gui/app/window/window_menus.h"
 #include "gui/bridge/settings_mapping.h"
 #include "gui/models/logs/console_model.h"
+#include "gui/pages/cluster/cluster_page.h"
 #include "gui/pages/nodes/node_table_view.h"
 #include "gui/pages/nodes/nodes_pane.h"
 #include "gui/widgets/confirm_dialog.h"
@@ -150,7 +150,8 @@ void WindowAppearance::restoreGeometry(const QByteArray& geometry) {
         within(m_window.y(), available.top(), available.bottom() + 1 - m_window.height()));
 }
 
-void WindowAppearance::restore(WindowLayout& layout, NodesPane& nodes, ConsoleModel& console) {
+void WindowAppearance::restore(ClusterPage& cluster, ConsoleModel& console) {
+    NodesPane& nodes = cluster.nodes();
     const QSettings settings;
     restrictToOwner(settings);
     Zoom::instance().setPercent(settings.value(QStringLiteral("zoom"), 100).toInt());
@@ -162,19 +163,19 @@ void WindowAppearance::restore(WindowLayout& layout, NodesPane& nodes, ConsoleMo
     }
     nodes.traits().filterBar->setHistory(
         settings.value(QStringLiteral("nodes/filters")).toStringList());
-    layout.setDetailsEnabled(settings.value(QStringLiteral("window/details"), true).toBool());
+    cluster.restoreLayout(settings.value(QStringLiteral("window/panes")).toMap());
     console.setHistory(settings.value(QStringLiteral("console/history")).toStringList());
 }
 
-void WindowAppearance::save(const WindowLayout& layout, NodesPane& nodes,
-                            const ConsoleModel& console) const {
+void WindowAppearance::save(const ClusterPage& cluster, const ConsoleModel& console) const {
+    NodesPane& nodes = cluster.nodes();
     QSettings settings;
     settings.setValue(QStringLiteral("window/geometry"), m_window.saveGeometry());
     settings.setValue(QStringLiteral("window/state"), m_window.saveState(kLayoutVersion));
     settings.setValue(QStringLiteral("nodes/version"), kColumnsVersion);
     settings.setValue(QStringLiteral("nodes/columns"), nodes.table().columnStates());
     settings.setValue(QStringLiteral("nodes/filters"), nodes.traits().filterBar->history());
-    settings.setValue(QStringLiteral("window/details"), layout.isDetailsEnabled());
+    settings.setValue(QStringLiteral("window/panes"), cluster.saveLayout());
     settings.setValue(QStringLiteral("console/history"),
                       restrictToOwner(settings)
                           ? selectStorableLines(console.history(), HistoryPreferences::load())

@@ -7,9 +7,8 @@ class QMainWindow;
 namespace swimscope::gui {
 
 class ConsoleModel;
-class NodesPane;
+class ClusterPage;
 class Translator;
-class WindowLayout;
 class WindowMenus;
 
 /// Applies the user's theme, animation and zoom choices, stores the language for the next start,
@@ -20,8 +19,8 @@ class WindowAppearance final : public QObject {
 public:
     WindowAppearance(WindowMenus& menus, const Translator& translator, QMainWindow& window);
 
-    void restore(WindowLayout& layout, NodesPane& nodes, ConsoleModel& console);
-    void save(const WindowLayout& layout, NodesPane& nodes, const ConsoleModel& console) const;
+    void restore(ClusterPage& cluster, ConsoleModel& console);
+    void save(const ClusterPage& cluster, const ConsoleModel& console) const;
 
 Q_SIGNALS:
     void restartRequested();

@@ -11,6 +11,7 @@
 #include "gui/app/window/main_tool_bar.h"
 #include "gui/app/window/window_menus.h"
 #include "gui/app/window/window_widgets.h"
+#include "gui/pages/cluster/cluster_page.h"
 #include "gui/pages/frame/console_view.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/frame/side_bar.h"
@@ -75,6 +76,8 @@ void WindowLayout::connectDocks() {
     }
     connect(m_widgets.detailsDock, &QDockWidget::visibilityChanged, this,
             &WindowLayout::updateSelectionSummary);
+    onWidgetEvents(*m_widgets.detailsDock, {QEvent::Close},
+                   [this] { m_areDetailsRequested = false; });
     const auto showDetails = [this] { setDetailsVisible(true); };
     SessionPages& pages = *m_widgets.pages;
     connect(&pages.selectionSummary(), &SelectionSummary::detailsRequested, this, showDetails);
@@ -100,24 +103,15 @@ void WindowLayout::updateDocks() {
     updateSelectionSummary();
 }
 
-void WindowLayout::setNodeSelected(bool isSelected) {
-    if (m_hasSelectedNode != isSelected) {
-        m_hasSelectedNode = isSelected;
-        updateDocks();
-    }
-}
-
 bool WindowLayout::shouldShowDetails() const {
-    const bool isWanted = m_detailsEnabled && m_hasSelectedNode;
     const bool hasRoom = !m_isProjectorMode && m_window.width() >= scaled(kCompactWidth);
-    return isWanted && hasRoom &&
-           m_widgets.pages->currentPage().traits().nodeInfo == Page::NodeInfo::Details;
+    return m_areDetailsRequested && hasRoom &&
+           m_widgets.pages->currentPage().traits().showsSelectedNode;
 }
 
 /// Shows the one-line summary of the selected node unless the page already shows that information.
 void WindowLayout::updateSelectionSummary() {
-    const bool pageHasSummary =
-        m_widgets.pages->currentPage().traits().nodeInfo != Page::NodeInfo::None;
+    const bool pageHasSummary = m_widgets.pages->currentPage().traits().showsSelectedNode;
     m_widgets.pages->selectionSummary().setDetailsOpen(
         m_isProjectorMode || m_widgets.detailsDock->isVisible() || !pageHasSummary);
 }
@@ -128,6 +122,7 @@ void WindowLayout::fitToWidth() {
         return;
     }
     m_widgets.sideBar->setCompact(compact);
+    m_widgets.pages->cluster().setCompact(compact);
     updateDocks();
 }
 
@@ -139,7 +134,7 @@ void WindowLayout::setConsoleVisible(bool visible) {
 }
 
 void WindowLayout::setDetailsVisible(bool visible) {
-    m_detailsEnabled = visible;
+    m_areDetailsRequested = visible;
     m_widgets.detailsDock->setVisible(visible);
 }
 

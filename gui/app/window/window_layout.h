@@ -27,16 +27,11 @@ public:
     QString noPagesReason() const;
     /// Updates the details dock after a page change. Only some pages have space for it.
     void updateDocks();
-    /// The details dock opens only after the user has selected a node.
-    void setNodeSelected(bool isSelected);
     /// Switches between the compact and normal layout after the width or zoom changes.
     void fitToWidth();
 
     void setConsoleVisible(bool visible);
     void setDetailsVisible(bool visible);
-    bool isDetailsEnabled() const { return m_detailsEnabled; }
-    /// Sets the preference for the details dock without changing its visibility yet.
-    void setDetailsEnabled(bool enabled) { m_detailsEnabled = enabled; }
 
     /// Toggles projector mode: large text, high contrast, and only the page, the connection banner
     /// and the time controls.
@@ -58,8 +53,8 @@ private:
     WindowMenus& m_menus;
     QMainWindow& m_window;
     bool m_sessionVisible = false;
-    bool m_detailsEnabled = true;
-    bool m_hasSelectedNode = false;
+    /// The details dock opens only on request, because it takes space from the map.
+    bool m_areDetailsRequested = false;
     bool m_isProjectorMode = false;
     QShortcut* m_exitProjectorShortcut;
 };

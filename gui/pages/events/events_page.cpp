@@ -144,7 +144,7 @@ EventsPage::EventsPage(EventLogModel& model, QWidget* parent) : TablePage(parent
         m_groups[group]->setAccessibleName(tr("Show: %1").arg(groups[group]));
     }
     refresh();
-    setTraits({.mainView = m_table, .filterBar = m_filter, .nodeInfo = NodeInfo::Details});
+    setTraits({.mainView = m_table, .filterBar = m_filter, .showsSelectedNode = true});
 }
 
 /// Deletes the table first, because it emits a scroll signal during destruction that must not reach

@@ -101,7 +101,7 @@ QWidget* FindingCard::makeFooter() {
     auto* footer = makePanel(this, QStringLiteral("findingFooter"), "foot");
     m_show = makeButton(footer, QStringLiteral("findingShow"), "primary");
     m_show->setText(tr("Show node"));
-    m_show->setAccessibleName(tr("Show the node on the Nodes page"));
+    m_show->setAccessibleName(tr("Show the node on the Cluster page"));
     m_recheckButton =
         makeButton(footer, QStringLiteral("findingCheck"), nullptr, QStringLiteral("observe"));
     m_recheckButton->setText(tr("Check again"));

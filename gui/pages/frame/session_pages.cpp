@@ -8,6 +8,7 @@
 #include "gui/models/logs/message_log_model.h"
 #include "gui/models/nodes/node_table_model.h"
 #include "gui/models/status/session_status.h"
+#include "gui/pages/cluster/cluster_page.h"
 #include "gui/pages/connectivity/connectivity_matrix.h"
 #include "gui/pages/connectivity/connectivity_page.h"
 #include "gui/pages/events/events_page.h"
@@ -38,34 +39,41 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(
     m_stack->setAccessibleName(tr("Pages"));
     // In a short window, the console must shrink before the pages do.
     m_stack->setMinimumHeight(kMinPageHeight);
-    m_nodes = new NodesPane(models.nodes, m_stack);
+    m_cluster = new ClusterPage(models.nodes, models.messages, m_stack);
     m_memberViews = new MemberViewsPage(models.memberViews, m_stack);
     m_connectivity = new ConnectivityPage(models.connectivity, m_stack);
     m_state = new StatePage(models.findings, models.status.clock(), m_stack);
     m_findings = new FindingsPage(models.findings, m_stack);
     m_events = new EventsPage(models.events, m_stack);
-    m_messages = new MessagesPane(models.messages, m_stack);
     m_packets = new PacketsPage(models.packets, m_stack);
     m_rowMenu = new RowMenu(this);
-    m_rowMenu->attach(m_nodes->table(), *m_nodes);
+    m_rowMenu->attach(nodes().table(), nodes());
     m_rowMenu->attach(m_memberViews->matrix(), *m_memberViews);
     m_rowMenu->attach(m_connectivity->matrix(), *m_connectivity);
     m_rowMenu->attach(m_state->table(), *m_state);
     m_rowMenu->attach(m_findings->list(), *m_findings);
     m_rowMenu->attach(m_events->table(), *m_events);
-    m_rowMenu->attach(m_messages->table(), *m_messages);
+    m_rowMenu->attach(messages().table(), messages());
     m_rowMenu->attach(m_packets->table(), *m_packets);
     m_selectionSummary = new SelectionSummary(models.nodes, this);
+    m_stack->addWidget(m_cluster);
     m_stack->addWidget(new TimelinePage(models.history, models.findings, m_stack));
-    m_stack->addWidget(m_nodes);
+    m_stack->addWidget(m_findings);
     m_stack->addWidget(m_memberViews);
     m_stack->addWidget(m_connectivity);
     m_stack->addWidget(m_state);
-    m_stack->addWidget(m_findings);
     m_stack->addWidget(m_events);
-    m_stack->addWidget(m_messages);
     m_stack->addWidget(m_packets);
-    makeColumnLayout(this, {{m_stack, 1}, m_selectionSummary});
+    makeColumnLayout(this, {{m_stack, 1}});
+    m_cluster->setSelectionSummary(m_selectionSummary);
+}
+
+NodesPane& SessionPages::nodes() {
+    return m_cluster->nodes();
+}
+
+MessagesPane& SessionPages::messages() {
+    return m_cluster->messages();
 }
 
 TimelinePage& SessionPages::timeline() {
@@ -78,17 +86,25 @@ void SessionPages::addTimeBar(QWidget* bar) {
 }
 
 void SessionPages::setCurrentIndex(int view) {
+    if (view == currentIndex()) {
+        return;
+    }
+    // QStackedWidget would focus the first widget of the page, and thereby change its current pane.
+    if (m_stack->isAncestorOf(window()->focusWidget())) {
+        setFocus();
+    }
     m_stack->setCurrentIndex(view);
+    if (view == SideBar::Cluster) {
+        m_cluster->setSelectionSummary(m_selectionSummary);
+    } else {
+        auto* column = static_cast<QBoxLayout*>(layout());
+        column->insertWidget(column->indexOf(m_stack) + 1, m_selectionSummary);
+    }
+    setTabOrderFromLayout(*this);
 }
 
 int SessionPages::currentIndex() const {
     return m_stack->currentIndex();
-}
-
-void SessionPages::focusCurrentPage() {
-    if (QWidget* view = currentPage().traits().mainView; view->isVisible()) {
-        view->setFocus();
-    }
 }
 
 Page& SessionPages::currentPage() const {
@@ -96,6 +112,9 @@ Page& SessionPages::currentPage() const {
 }
 
 TablePage* SessionPages::currentTablePage() const {
+    if (currentIndex() == SideBar::Cluster) {
+        return &m_cluster->currentTable();
+    }
     return dynamic_cast<TablePage*>(m_stack->currentWidget());
 }
 

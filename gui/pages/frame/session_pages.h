@@ -6,6 +6,7 @@ class QStackedWidget;
 
 namespace swimscope::gui {
 
+class ClusterPage;
 class MemberViewsModel;
 class MemberViewsPage;
 class EventLogModel;
@@ -51,13 +52,14 @@ public:
     explicit SessionPages(const PageModels& models, QWidget* parent = nullptr);
 
     TimelinePage& timeline();
-    NodesPane& nodes() { return *m_nodes; }
+    ClusterPage& cluster() { return *m_cluster; }
+    NodesPane& nodes();
     MemberViewsPage& memberViews() { return *m_memberViews; }
     ConnectivityPage& connectivity() { return *m_connectivity; }
     StatePage& state() { return *m_state; }
     FindingsPage& findings() { return *m_findings; }
     EventsPage& events() { return *m_events; }
-    MessagesPane& messages() { return *m_messages; }
+    MessagesPane& messages();
     PacketsPage& packets() { return *m_packets; }
     SelectionSummary& selectionSummary() { return *m_selectionSummary; }
     RowMenu& rowMenu() { return *m_rowMenu; }
@@ -67,19 +69,16 @@ public:
     void setCurrentIndex(int view);
     int currentIndex() const;
     Page& currentPage() const;
-    /// Returns the current page, or null if it is not a TablePage.
+    /// Returns the current page or its focused pane, or null if it is not a TablePage.
     TablePage* currentTablePage() const;
-    /// Gives keyboard focus to the main widget of the current page.
-    void focusCurrentPage();
 
 private:
-    NodesPane* m_nodes;
+    ClusterPage* m_cluster;
     MemberViewsPage* m_memberViews;
     ConnectivityPage* m_connectivity;
     StatePage* m_state;
     FindingsPage* m_findings;
     EventsPage* m_events;
-    MessagesPane* m_messages;
     PacketsPage* m_packets;
     RowMenu* m_rowMenu;
     QStackedWidget* m_stack;

@@ -10,7 +10,7 @@
 namespace swimscope::gui {
 namespace {
 
-constexpr int kWideWidth = 168;
+constexpr int kWideWidth = 176;
 constexpr int kCompactWidth = 48;
 constexpr int kItemHeight = 30;
 constexpr int kIconSize = 18;
@@ -32,8 +32,6 @@ QColor badgeBackground(std::optional<Glyph> mark) {
 SideBarItem::SideBarItem(const QString& objectName, const QString& iconName, QWidget* parent)
     : QAbstractButton(parent), m_iconName(iconName) {
     setObjectName(objectName);
-    setCheckable(true);
-    setAutoExclusive(true);
     setFocusPolicy(Qt::TabFocus);
     setAttribute(Qt::WA_Hover);
     setScaledHeight(*this, kItemHeight);
@@ -80,7 +78,7 @@ void SideBarItem::paintEvent(QPaintEvent*) {
     if (!m_compact) {
         painter.setPen(foreground);
         painter.setFont(fontForRole(isChecked() ? FontRole::Heading : FontRole::Body));
-        painter.drawText(box.adjusted(35, 0, -8, 0), Qt::AlignVCenter | Qt::AlignLeft, text());
+        painter.drawText(box.adjusted(35, 0, 0, 0), Qt::AlignVCenter | Qt::AlignLeft, text());
     }
     if (m_badge > 0) {
         paintBadge(painter, box);
@@ -116,53 +114,55 @@ void SideBarItem::paintBadge(QPainter& painter, const QRect& box) const {
 SideBar::SideBar(QWidget* parent) : QFrame(parent) {
     setObjectName(QStringLiteral("sideBar"));
     setProperty("panel", QStringLiteral("sideBar"));
-    m_clusterTitle =
-        makeLabel(this, QStringLiteral("sideBarCluster"), FontRole::TinyStrong, "secondary");
-    m_clusterTitle->setText(tr("Cluster"));
-    m_activityTitle =
-        makeLabel(this, QStringLiteral("sideBarActivity"), FontRole::TinyStrong, "secondary");
-    m_activityTitle->setText(tr("Activity"));
+    setAccessibleName(tr("Pages"));
+    m_column = makeColumnLayout(this, {}, {.margins = {0, 6, 0, 6}, .spacing = 1});
+    addPage("sideBarCluster", "cluster", tr("Cluster"));
+    addPage("sideBarTimeline", "timeline", tr("Timeline"));
+    addPage("sideBarFindings", "findings", tr("Findings"));
+    addSection("sideBarCompare", tr("Compare"));
+    addPage("sideBarMemberViews", "member-views", tr("Member views"));
+    addPage("sideBarConnectivity", "connectivity", tr("Connectivity"));
+    addPage("sideBarState", "state", tr("Application state"));
+    addSection("sideBarActivity", tr("Activity"));
+    addPage("sideBarEvents", "events", tr("Events"));
+    addPage("sideBarPackets", "packets", tr("Packets"));
+    m_column->addStretch(1);
+    connect(addItem("sideBarLearn", "lab", tr("Learn SWIM")), &QAbstractButton::clicked, this,
+            &SideBar::lessonsRequested);
+    connect(&Zoom::instance(), &Zoom::changed, this, [this] { setCompact(m_compact); });
+    setView(Cluster);
+    setCompact(false);
+}
+
+SideBarItem* SideBar::addItem(const char* name, const char* iconName, const QString& text) {
+    auto* item = new SideBarItem(QLatin1String(name), QLatin1String(iconName), this);
+    item->setText(text);
+    item->setAccessibleName(text);
+    item->setToolTip(text);
+    m_column->addWidget(item);
+    return item;
+}
+
+void SideBar::addPage(const char* name, const char* iconName, const QString& text) {
+    const auto page = static_cast<int>(m_items.size());
+    SideBarItem* item = addItem(name, iconName, text);
+    item->setCheckable(true);
+    item->setAutoExclusive(true);
+    const QKeySequence keys(QStringLiteral("Ctrl+%1").arg(page + 1));
+    item->setToolTip(QStringLiteral("%1 (%2)").arg(text, keys.toString(QKeySequence::NativeText)));
+    connect(item, &QAbstractButton::clicked, this, [this, page] { Q_EMIT viewSelected(page); });
+    m_items << item;
+}
+
+void SideBar::addSection(const char* name, const QString& text) {
+    QLabel* title = makeLabel(this, QLatin1String(name), FontRole::TinyStrong, "secondary");
+    title->setText(text);
     // Use setIndent() instead of contents margins, because a hidden label loses its margins when
     // the style sheet changes.
-    for (QLabel* title : {m_clusterTitle, m_activityTitle}) {
-        title->setIndent(16);
-        title->setMinimumHeight(scaled(kSectionTitleHeight));
-        title->setAlignment(Qt::AlignLeft | Qt::AlignVCenter);
-    }
-    m_items << new SideBarItem(QStringLiteral("sideBarTimeline"), QStringLiteral("timeline"), this)
-            << new SideBarItem(QStringLiteral("sideBarNodes"), QStringLiteral("nodes"), this)
-            << new SideBarItem(QStringLiteral("sideBarMemberViews"), QStringLiteral("member-views"),
-                               this)
-            << new SideBarItem(QStringLiteral("sideBarConnectivity"),
-                               QStringLiteral("connectivity"), this)
-            << new SideBarItem(QStringLiteral("sideBarState"), QStringLiteral("state"), this)
-            << new SideBarItem(QStringLiteral("sideBarFindings"), QStringLiteral("findings"), this)
-            << new SideBarItem(QStringLiteral("sideBarEvents"), QStringLiteral("events"), this)
-            << new SideBarItem(QStringLiteral("sideBarMessages"), QStringLiteral("messages"), this)
-            << new SideBarItem(QStringLiteral("sideBarPackets"), QStringLiteral("packets"), this);
-    makeColumnLayout(
-        this,
-        {m_clusterTitle, m_items[Timeline], m_items[Nodes], m_items[MemberViews],
-         m_items[Connectivity], m_items[State], m_items[Findings], Spacing{8}, m_activityTitle,
-         m_items[Events], m_items[Messages], m_items[Packets], Stretch{}},
-        {.margins = {0, 8, 0, 8}, .spacing = 1});
-    connect(&Zoom::instance(), &Zoom::changed, this, [this] { setCompact(m_compact); });
-    for (int i = 0; i < m_items.size(); ++i) {
-        connect(m_items[i], &QAbstractButton::clicked, this, [this, i] { Q_EMIT viewSelected(i); });
-    }
-    setView(Timeline);
-    setCompact(false);
-    setAccessibleName(tr("Pages"));
-    const QStringList names{tr("Timeline"),     tr("Nodes"),    tr("Member views"),
-                            tr("Connectivity"), tr("State"),    tr("Findings"),
-                            tr("Events"),       tr("Messages"), tr("Packets")};
-    for (int i = 0; i < m_items.size(); ++i) {
-        m_items[i]->setText(names[i]);
-        m_items[i]->setAccessibleName(names[i]);
-        const QKeySequence keys(QStringLiteral("Ctrl+%1").arg(i + 1));
-        m_items[i]->setToolTip(
-            QStringLiteral("%1 (%2)").arg(names[i], keys.toString(QKeySequence::NativeText)));
-    }
+    title->setIndent(16);
+    title->setMinimumHeight(scaled(kSectionTitleHeight));
+    m_column->addSpacing(6);
+    m_column->addWidget(title);
 }
 
 void SideBar::setView(int view) {
@@ -175,7 +175,7 @@ int SideBar::view() const {
             return i;
         }
     }
-    return Timeline;
+    return Cluster;
 }
 
 void SideBar::setBadge(int view, int count, std::optional<Glyph> mark) {
@@ -185,9 +185,10 @@ void SideBar::setBadge(int view, int count, std::optional<Glyph> mark) {
 void SideBar::setCompact(bool compact) {
     m_compact = compact;
     setFixedWidth(compact ? kCompactWidth : scaled(kWideWidth));
-    m_clusterTitle->setVisible(!compact);
-    m_activityTitle->setVisible(!compact);
-    for (SideBarItem* item : std::as_const(m_items)) {
+    for (QLabel* title : findChildren<QLabel*>()) {
+        title->setVisible(!compact);
+    }
+    for (SideBarItem* item : findChildren<SideBarItem*>()) {
         item->setCompact(compact);
     }
 }

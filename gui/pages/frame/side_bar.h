@@ -7,7 +7,7 @@
 
 #include "gui/widgets/style/state_glyph.h"
 
-class QLabel;
+class QBoxLayout;
 
 namespace swimscope::gui {
 
@@ -43,14 +43,13 @@ class SideBar final : public QFrame {
 
 public:
     enum View {
+        Cluster,
         Timeline,
-        Nodes,
+        Findings,
         MemberViews,
         Connectivity,
         State,
-        Findings,
         Events,
-        Messages,
         Packets,
         ViewCount
     };
@@ -64,11 +63,17 @@ public:
 
 Q_SIGNALS:
     void viewSelected(int view);
+    void lessonsRequested();
 
 private:
+    SideBarItem* addItem(const char* name, const char* iconName, const QString& text);
+    /// Adds the item of the next View.
+    void addPage(const char* name, const char* iconName, const QString& text);
+    void addSection(const char* name, const QString& text);
+
+    QBoxLayout* m_column;
+    /// Indexed by View.
     QList<SideBarItem*> m_items;
-    QLabel* m_clusterTitle;
-    QLabel* m_activityTitle;
     bool m_compact = false;
 };
 

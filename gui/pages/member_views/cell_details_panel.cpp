@@ -115,7 +115,7 @@ QWidget* CellDetailsPanel::makeCellSection() {
                      {.margins = {10, 8, 10, 8}, .spacing = kInheritedSpacing});
     m_showNode = makeButton(cell, QStringLiteral("viewShowNode"), nullptr, QStringLiteral("nodes"));
     m_showNode->setText(tr("Show node"));
-    m_showNode->setAccessibleName(tr("Show the node on the Nodes page"));
+    m_showNode->setAccessibleName(tr("Show the node on the Cluster page"));
     connect(m_showNode, &QPushButton::clicked, this, [this] {
         if (m_details) {
             // Pass a copy to the signal, because a connected slot may replace m_details and

@@ -1,12 +1,12 @@
 #include "gui/pages/messages/message_composer.h"
 
 #include <QCheckBox>
-#include <QGridLayout>
+#include <QComboBox>
 #include <QKeyEvent>
 #include <QLabel>
+#include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
-#include <QToolButton>
 #include <algorithm>
 #include <utility>
 
@@ -18,19 +18,16 @@
 namespace swimscope::gui {
 namespace {
 
-enum ComposerRow { kRecipientRow, kNameRow, kPayloadRow, kFooterRow };
-enum DeliveryButton { kReliableButton, kBestEffortButton, kGossipButton, kQueryButton };
+/// In pixels at 100% zoom. The form wraps if less width remains for the payload and its buttons.
+constexpr int kMinPayloadRowWidth = 460;
 
-/// Sizes in pixels at 100% zoom. The editor takes a seventh of the page height, up to
-/// kMaxEditorHeight. All options fit in its first row if the page is kWidePageWidth wide.
-constexpr int kMaxEditorHeight = 124;
-constexpr int kMinPayloadRowHeight = 56;
-constexpr int kShortPageHeight = 480;
-constexpr int kWidePageWidth = 1240;
-/// In a narrower page, the footer has no space for the shortcut of the Send button.
-constexpr int kShortcutPageWidth = 900;
-/// Index in the footer at which the options are inserted, after the size label.
-constexpr int kFooterOptionsIndex = 1;
+bool hasRecipientList(events::Delivery method) {
+    return isDirectDelivery(method) || method == events::Delivery::Query;
+}
+
+bool hasSerfName(events::Delivery method) {
+    return method == events::Delivery::UserEvent || method == events::Delivery::Query;
+}
 
 /// Serf agents parse every user message as a Serf message.
 bool acceptsDirectMessages(const diagnosis::Recipient& peer) {
@@ -46,60 +43,71 @@ MessageComposer::MessageComposer(QWidget* parent)
     // The wide layout must not prevent the window from shrinking to the narrow one.
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     m_recipients = new RecipientField(this);
-    m_deliveryButtons = makeSegmentButtons(this, QStringLiteral("how"), 4);
+    m_delivery = makeWidget<QComboBox>(this, QStringLiteral("delivery"));
+    m_delivery->setAccessibleName(tr("Delivery method"));
+    m_delivery->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     m_serfFields = new SerfFields(this);
     m_editor = new PayloadEditor(this, QStringLiteral("payload"), tr("Message payload"));
-    m_editor->textEdit().setPlaceholderText(tr("Enter a message"));
-    m_options = makeWidget<QWidget>(this, QStringLiteral("payloadOptions"));
-    m_envelope = makeWidget<QCheckBox>(m_options, QStringLiteral("envelope"));
-    m_envelope->setToolTip(
-        tr("Wrap the payload in an envelope with the sender, a timestamp and an ID. Only "
-           "Swimscope nodes can decode it. If unchecked, the payload is sent unchanged."));
-    m_envelope->setAccessibleDescription(m_envelope->toolTip());
-    makeRowLayout(m_options, {m_editor->viewBar(), Spacing{16}, m_envelope});
-    QLayout* how = makeRowLayout(nullptr, {m_deliveryButtons[0], m_deliveryButtons[1],
-                                           m_deliveryButtons[2], m_deliveryButtons[3]});
-    const auto makeRowLabel = [this](const char* name) {
-        return makeLabel(this, QLatin1String(name), FontRole::Body, "secondary");
-    };
-    QLabel* to = makeRowLabel("toLabel");
-    QLabel* name = makeRowLabel("nameLabel");
-    QLabel* payload = makeRowLabel("payloadLabel");
-    payload->setContentsMargins(0, 4, 0, 0);
-    auto* grid = new QGridLayout(this);
-    grid->setHorizontalSpacing(16);
-    grid->setColumnStretch(1, 1);
-    grid->setRowStretch(kPayloadRow, 1);
-    grid->addWidget(to, kRecipientRow, 0);
-    grid->addLayout(makeRowLayout(nullptr, {{m_recipients, 1}, how, m_options}, {.spacing = 16}),
-                    kRecipientRow, 1);
-    grid->addWidget(name, kNameRow, 0);
-    grid->addWidget(m_serfFields, kNameRow, 1);
-    grid->addWidget(payload, kPayloadRow, 0, Qt::AlignTop);
-    grid->addWidget(m_editor, kPayloadRow, 1);
-    grid->addLayout(makeFooter(), kFooterRow, 1);
+    m_editor->useInlineLayout();
+    const QKeySequence sendKeys(Qt::CTRL | Qt::Key_Enter);
+    m_editor->textEdit().setPlaceholderText(
+        tr("Payload (%1 sends)").arg(sendKeys.toString(QKeySequence::NativeText)));
+    makeNoteRow();
+    makeOptionsRow();
+    QLayout* address = makeRowLayout(
+        nullptr, {m_delivery, {m_recipients, 1}, {m_serfFields->nameField(), 1}}, {.spacing = 8});
+    address->setAlignment(Qt::AlignBottom);
+    m_fields = makeRowLayout(nullptr, {address, {makePayloadRow(), 1}}, {.spacing = 8});
+    makeColumnLayout(this, {m_noteRow, m_options, m_fields},
+                     {.margins = {12, 6, 12, 6}, .spacing = 4});
+    onWidgetEvents(*this, {QEvent::Resize, QEvent::LayoutRequest}, [this] { updateWrapping(); });
 
     for (QWidget* field : findChildren<QWidget*>()) {
         field->installEventFilter(this);
     }
-    for (QToolButton* button : std::as_const(m_deliveryButtons)) {
-        connect(button, &QToolButton::toggled, this, &MessageComposer::refresh);
-    }
+    connect(m_delivery, &QComboBox::currentIndexChanged, this, &MessageComposer::refresh);
+    connect(m_showOptions, &QPushButton::clicked, this, &MessageComposer::refresh);
+    connect(&m_editor->textEdit(), &QPlainTextEdit::modificationChanged, this,
+            &MessageComposer::refresh);
     connect(m_recipients, &RecipientField::changed, this, &MessageComposer::refresh);
     connect(m_serfFields, &SerfFields::changed, this, &MessageComposer::refresh);
     connect(m_editor, &PayloadEditor::changed, this, &MessageComposer::refresh);
     connect(m_envelope, &QCheckBox::toggled, this, &MessageComposer::refresh);
     setAccessibleName(tr("New message"));
-    to->setText(tr("To"));
-    name->setText(tr("Name"));
-    payload->setText(tr("Payload"));
-    refresh();
+    selectOfferedDelivery(/*isReset=*/true);
 }
 
-QLayout* MessageComposer::makeFooter() {
-    m_size = makeParagraph(this, QStringLiteral("sizeMeter"), FontRole::Small, "secondary");
-    QLabel* shortcut = makeLabel(this, QStringLiteral("sendShortcut"), FontRole::Small, "hint");
-    shortcut->setText(QKeySequence(Qt::CTRL | Qt::Key_Enter).toString(QKeySequence::NativeText));
+void MessageComposer::makeNoteRow() {
+    m_noteRow = makeWidget<QWidget>(this, QStringLiteral("composerNoteRow"));
+    m_note = makeParagraph(m_noteRow, QStringLiteral("composerNote"), FontRole::Small, "secondary");
+    m_size = makeLabel(m_noteRow, QStringLiteral("sizeMeter"), FontRole::Small, "secondary");
+    makeRowLayout(m_noteRow, {{m_note, 1}, m_size}, {.spacing = 12});
+}
+
+void MessageComposer::makeOptionsRow() {
+    m_options = makeWidget<QWidget>(this, QStringLiteral("payloadOptions"));
+    m_envelope = makeWidget<QCheckBox>(m_options, QStringLiteral("envelope"));
+    m_envelope->setText(tr("Envelope"));
+    m_envelope->setToolTip(
+        tr("Wrap the payload in an envelope with the sender, a timestamp and an ID. Only "
+           "Swimscope nodes can decode it. If unchecked, the payload is sent unchanged."));
+    m_envelope->setAccessibleDescription(m_envelope->toolTip());
+    makeRowLayout(m_options, {m_editor->viewBar(), m_envelope, m_serfFields, Stretch{}},
+                  {.spacing = 12});
+}
+
+void MessageComposer::updateWrapping() {
+    const int addressWidth = m_fields->itemAt(0)->sizeHint().width();
+    const bool fits = width() - addressWidth >= scaled(kMinPayloadRowWidth);
+    m_fields->setDirection(fits ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+}
+
+QLayout* MessageComposer::makePayloadRow() {
+    m_showOptions = makeButton(this, QStringLiteral("payloadOptionsButton"), nullptr,
+                               QStringLiteral("settings"));
+    m_showOptions->setCheckable(true);
+    m_showOptions->setAccessibleName(tr("Format and options"));
+    m_showOptions->setToolTip(m_showOptions->accessibleName());
     m_unlock = makeButton(this, QStringLiteral("unlockButton"));
     m_send = makeButton(this, QStringLiteral("sendButton"), "primary", QStringLiteral("send"));
     connect(m_send, &QPushButton::clicked, this, &MessageComposer::sendDraft);
@@ -110,14 +118,18 @@ QLayout* MessageComposer::makeFooter() {
             Q_EMIT joinRequested();
         }
     });
-    return makeRowLayout(nullptr, {{m_size, 1}, m_unlock, shortcut, m_send}, {.spacing = 12});
+    return makeRowLayout(nullptr,
+                         {{m_editor, 1},
+                          {m_showOptions, 0, Qt::AlignBottom},
+                          {m_unlock, 0, Qt::AlignBottom},
+                          {m_send, 0, Qt::AlignBottom}},
+                         {.spacing = 8});
 }
 
 void MessageComposer::setNodes(const NodeNames& names, const NodeApplicationMap& applications) {
     m_applications = applications;
     m_recipients->setKnownNodes(names);
     selectOfferedDelivery(/*isReset=*/false);
-    refresh();
     Q_EMIT conditionsChanged();
 }
 
@@ -128,7 +140,7 @@ void MessageComposer::setNodeMatcher(NodeMatcher matcher) {
 void MessageComposer::setTarget(const NodeName& node) {
     if (!acceptsDirectMessages(m_applications.value(node))) {
         setDelivery(events::Delivery::Query);
-    } else if (m_deliveryButtons[kGossipButton]->isChecked()) {
+    } else if (!hasRecipientList(delivery())) {
         setDelivery(events::Delivery::Reliable);
     }
     m_recipients->setRecipients({node});
@@ -167,7 +179,6 @@ void MessageComposer::setPayloadLimits(const MessageSizeLimits& raw,
     m_rawLimits = raw;
     m_envelopeLimits = envelope;
     selectOfferedDelivery(isOtherApplication);
-    refresh();
     Q_EMIT conditionsChanged();
 }
 
@@ -186,78 +197,40 @@ std::optional<MessageComposer::SendLock> MessageComposer::findLock(events::Deliv
     return SendLock{tr("Join the cluster to send a broadcast."), tr("Join…")};
 }
 
-void MessageComposer::adaptToPage(const QSize& page) {
-    auto& grid = static_cast<QGridLayout&>(*layout());
-    const int gap = page.height() < scaled(kShortPageHeight) ? 6 : 10;
-    grid.setVerticalSpacing(gap);
-    grid.setContentsMargins(16, gap + 2, 16, gap);
-    grid.setRowMinimumHeight(
-        kPayloadRow,
-        std::clamp(page.height() / 7, scaled(kMinPayloadRowHeight), scaled(kMaxEditorHeight)));
-    findChild<QLabel*>(QStringLiteral("sendShortcut"))
-        ->setVisible(page.width() >= scaled(kShortcutPageWidth));
-    const bool isNarrow = page.width() < scaled(kWidePageWidth);
-    if (m_isNarrow == isNarrow) {
-        return;
-    }
-    m_isNarrow = isNarrow;
-    const auto rowAt = [&grid](int row) {
-        return static_cast<QBoxLayout*>(grid.itemAtPosition(row, 1)->layout());
-    };
-    rowAt(isNarrow ? kRecipientRow : kFooterRow)->removeWidget(m_options);
-    rowAt(isNarrow ? kFooterRow : kRecipientRow)
-        ->insertWidget(isNarrow ? kFooterOptionsIndex : -1, m_options);
-    setTabOrderFromLayout(*this);
-    refresh();
-}
-
 events::Delivery MessageComposer::delivery() const {
-    using events::Delivery;
-    if (m_deliveryButtons[kReliableButton]->isChecked()) {
-        return Delivery::Reliable;
-    }
-    if (m_deliveryButtons[kBestEffortButton]->isChecked()) {
-        return Delivery::BestEffort;
-    }
-    if (m_deliveryButtons[kQueryButton]->isChecked()) {
-        return Delivery::Query;
-    }
-    if (m_rawLimits.broadcastIsUserEvent) {
-        return Delivery::UserEvent;
-    }
-    return Delivery::Broadcast;
+    return static_cast<events::Delivery>(m_delivery->currentData().toInt());
 }
 
 void MessageComposer::setDelivery(events::Delivery method) {
-    using events::Delivery;
-    DeliveryButton button = kGossipButton;
-    if (method == Delivery::Reliable) {
-        button = kReliableButton;
-    } else if (method == Delivery::BestEffort) {
-        button = kBestEffortButton;
-    } else if (method == Delivery::Query) {
-        button = kQueryButton;
+    if (method == events::Delivery::Broadcast && m_rawLimits.broadcastIsUserEvent) {
+        method = events::Delivery::UserEvent;
     }
-    if (isOffered(button)) {
-        m_deliveryButtons[button]->setChecked(true);
+    if (const int index = m_delivery->findData(static_cast<int>(method)); index >= 0) {
+        m_delivery->setCurrentIndex(index);
     }
 }
 
-bool MessageComposer::isOffered(int button) const {
+QList<events::Delivery> MessageComposer::offeredDeliveries() const {
+    using events::Delivery;
     if (!m_rawLimits.broadcastIsUserEvent) {
-        return button != kQueryButton;
+        return {Delivery::Reliable, Delivery::BestEffort, Delivery::Broadcast};
     }
-    if (button == kGossipButton) {
-        return std::all_of(
-            m_applications.begin(), m_applications.end(),
-            [](const diagnosis::Recipient& peer) { return bool(peer.checkUserEvent()); });
+    const auto acceptsEvents = [](const diagnosis::Recipient& peer) {
+        return bool(peer.checkUserEvent());
+    };
+    QList<Delivery> methods;
+    if (std::all_of(m_applications.begin(), m_applications.end(), acceptsEvents)) {
+        methods << Delivery::UserEvent;
     }
-    return button == kQueryButton ||
-           std::any_of(m_applications.begin(), m_applications.end(), acceptsDirectMessages);
+    methods << Delivery::Query;
+    if (std::any_of(m_applications.begin(), m_applications.end(), acceptsDirectMessages)) {
+        methods << Delivery::Reliable << Delivery::BestEffort;
+    }
+    return methods;
 }
 
 bool MessageComposer::offersDirectMessages() const {
-    return isOffered(kReliableButton);
+    return offeredDeliveries().contains(events::Delivery::Reliable);
 }
 
 bool MessageComposer::canUseEnvelope() const {
@@ -265,16 +238,21 @@ bool MessageComposer::canUseEnvelope() const {
 }
 
 void MessageComposer::selectOfferedDelivery(bool isReset) {
-    const auto selected = std::ranges::find_if(m_deliveryButtons, &QToolButton::isChecked);
-    if (!isReset && isOffered(static_cast<int>(selected - m_deliveryButtons.begin()))) {
-        return;
+    const QList<events::Delivery> offered = offeredDeliveries();
+    const events::Delivery selected = isReset ? offered.first() : delivery();
+    const QSignalBlocker blocker(m_delivery);
+    // The nodes can change while the list is open.
+    if (m_listedDeliveries != offered) {
+        m_listedDeliveries = offered;
+        m_delivery->clear();
+        for (const events::Delivery method : offered) {
+            m_delivery->addItem(deliveryName(method), static_cast<int>(method));
+            m_delivery->setItemData(m_delivery->count() - 1, describeDelivery(method),
+                                    Qt::ToolTipRole);
+        }
     }
-    if (!m_rawLimits.broadcastIsUserEvent) {
-        setDelivery(events::Delivery::Reliable);
-    } else {
-        setDelivery(isOffered(kGossipButton) ? events::Delivery::UserEvent
-                                             : events::Delivery::Query);
-    }
+    setDelivery(selected);
+    refresh();
 }
 
 MessageDraft MessageComposer::toDraft(const OutgoingMessage& message) const {
@@ -285,12 +263,12 @@ MessageDraft MessageComposer::draft() const {
     const std::optional<QByteArray> payload = m_editor->payload();
     OutgoingMessage message{{}, payload.value_or(QByteArray()), delivery(), m_editor->isText()};
     const bool isQuery = message.delivery == events::Delivery::Query;
-    if (isQuery || message.delivery == events::Delivery::UserEvent) {
+    if (hasSerfName(message.delivery)) {
         m_serfFields->store(message);
     } else {
         message.envelope = m_envelope->isChecked() && canUseEnvelope();
     }
-    if (isQuery || isDirectDelivery(message.delivery)) {
+    if (hasRecipientList(message.delivery)) {
         const RecipientField::Recipients recipients = m_recipients->recipients();
         message.nodes = isQuery && recipients.isAll ? NodeNames() : recipients.nodes;
     }
@@ -305,8 +283,8 @@ QString MessageComposer::validationError() const {
     if (const auto lock = findLock(delivery())) {
         return lock->reason;
     }
-    const bool isGossip = m_deliveryButtons[kGossipButton]->isChecked();
-    const QString error = isGossip ? QString() : m_recipients->recipients().error;
+    const QString error =
+        hasRecipientList(delivery()) ? m_recipients->recipients().error : QString();
     return error.isEmpty() ? draft().error() : error;
 }
 
@@ -323,98 +301,121 @@ void MessageComposer::send(const OutgoingMessage& message) {
 
 void MessageComposer::sendDraft() {
     if (validationError().isEmpty()) {
+        m_editor->textEdit().document()->setModified(false);
         send(draft().message);
     }
 }
 
 void MessageComposer::refresh() {
-    const bool isGossip = m_deliveryButtons[kGossipButton]->isChecked();
-    m_recipients->setBroadcast(isGossip);
     const MessageDraft current = draft();
-    const OutgoingMessage& message = current.message;
+    const events::Delivery method = current.message.delivery;
     const QString error = validationError();
-    const bool hasName = message.delivery == events::Delivery::UserEvent ||
-                         message.delivery == events::Delivery::Query;
-    refreshDeliveryButtons();
-    m_serfFields->refresh(current, !m_isNarrow);
-    m_serfFields->setVisible(hasName);
-    static_cast<QGridLayout*>(layout())->itemAtPosition(kNameRow, 0)->widget()->setVisible(hasName);
-    m_envelope->setVisible(!hasName && canUseEnvelope());
-    m_envelope->setText(m_isNarrow ? tr("Envelope") : tr("Wrap in Swimscope envelope"));
-    const bool refused = !current.recipientError().isEmpty();
-    const auto lock = findLock(message.delivery);
+    m_delivery->setToolTip(describeDelivery(method));
+    m_recipients->setVisible(hasRecipientList(method));
+    m_serfFields->refresh(current);
+    m_serfFields->nameField()->setVisible(hasSerfName(method));
+    refreshOptions(current.message);
+    refreshNote(current, error);
+    const auto lock = findLock(method);
     m_unlock->setText(lock ? lock->unlockLabel : QString());
     m_unlock->setAccessibleDescription(error);
     m_unlock->setVisible(!m_unlock->text().isEmpty());
-    // Do not style the text as an error if the user has not entered a payload yet or sending is
-    // locked.
-    const bool hasInput = !message.payload.isEmpty() || current.payloadError;
-    const bool isRejected = !lock && !error.isEmpty();
-    const bool isInputError = isRejected && (refused || hasInput);
-    const bool showsGuarantees =
-        message.delivery == events::Delivery::Broadcast && !lock && !isInputError;
-    m_editor->setError(showsGuarantees
-                           ? tr("memberlist guarantees neither delivery nor uniqueness: a "
-                                "broadcast can miss a node or arrive several times.")
-                           : error,
-                       isInputError);
+    m_send->setText(sendButtonText(current.message));
+    setDisabledReason(*m_send, error);
+}
+
+void MessageComposer::refreshOptions(const OutgoingMessage& message) {
+    const bool isSerf = hasSerfName(message.delivery);
+    m_serfFields->setVisible(isSerf);
+    m_envelope->setVisible(!isSerf && canUseEnvelope());
+    m_options->setVisible(m_showOptions->isChecked());
+    // An option that changes the message must be evident while the row is hidden.
+    const bool isCoalesced = message.coalesce && message.delivery == events::Delivery::UserEvent;
+    const bool hasOptions = m_editor->hasEncodingOptions() || message.envelope || isCoalesced;
+    m_showOptions->setText(hasOptions ? tr("%1 with options").arg(m_editor->viewName())
+                                      : m_editor->viewName());
+}
+
+void MessageComposer::refreshNote(const MessageDraft& current, const QString& error) {
+    const events::Delivery method = current.message.delivery;
+    const bool isLocked = findLock(method).has_value();
+    const bool hasInput = !current.message.payload.isEmpty() || !current.message.name.isEmpty() ||
+                          current.payloadError;
+    // A draft that is only empty or locked is not an error of the user.
+    const bool isRejected = !isLocked && !error.isEmpty();
+    const bool isInputError = isRejected && (hasInput || !current.recipientError().isEmpty());
+    const bool showsError = isLocked || isInputError;
+    if (showsError) {
+        m_note->setText(error);
+    } else if (hasSerfName(method)) {
+        m_note->setText(SerfFields::describe(current));
+    } else if (method == events::Delivery::Broadcast) {
+        m_note->setText(
+            tr("memberlist guarantees neither delivery nor uniqueness: a "
+               "broadcast can miss a node or arrive several times."));
+    } else {
+        m_note->setText(describeDelivery(method));
+    }
+    setStyleProperty(*m_note, "tone", QLatin1String(isInputError ? "error" : "secondary"));
     m_size->setText(current.sizeText());
+    m_size->setVisible(hasInput);
     setStyleProperty(*m_size, "tone",
                      QLatin1String(isInputError && current.isTooLong() ? "error" : "secondary"));
-    setDisabledReason(*m_send, error);
+    // After a send, the results need the space.
+    const bool isEditing = hasInput && m_editor->textEdit().document()->isModified();
+    m_noteRow->setVisible(showsError || isEditing || m_showOptions->isChecked());
+}
+
+QString MessageComposer::sendButtonText(const OutgoingMessage& message) const {
     constexpr qsizetype kMaxButtonName = 24;
     const auto count = static_cast<int>(message.nodes.size());
     QString name = escapeOrEmpty(firstNode(message.nodes));
     if (count == 1 && name.size() <= kMaxButtonName) {
-        m_send->setText(tr("Send to %1").arg(name.replace(u'&', QLatin1String("&&"))));
-    } else if (count > 0) {
-        m_send->setText(tr("Send to %n node(s)", nullptr, count));
-    } else if (isGossip || m_recipients->recipients().isAll) {
-        m_send->setText(tr("Send to all nodes"));
-    } else {
-        m_send->setText(tr("Send"));
+        return tr("Send to %1").arg(name.replace(u'&', QLatin1String("&&")));
     }
+    if (count > 0) {
+        return tr("Send to %n node(s)", nullptr, count);
+    }
+    const bool isForAll = !hasRecipientList(message.delivery) || m_recipients->recipients().isAll;
+    return isForAll ? tr("Send to all nodes") : tr("Send");
 }
 
-void MessageComposer::refreshDeliveryButtons() {
-    const bool isSerf = m_rawLimits.broadcastIsUserEvent;
-    const auto label = [this](DeliveryButton button, const QString& text, const QString& tip) {
-        m_deliveryButtons[button]->setText(text);
-        m_deliveryButtons[button]->setToolTip(tip);
-        m_deliveryButtons[button]->setAccessibleDescription(tip);
-    };
-    label(kReliableButton, tr("Reliable (TCP)"), tr("Uses TCP. Send failures are reported."));
-    label(kBestEffortButton, tr("Best effort (UDP)"), tr("Uses UDP. Delivery is not confirmed."));
-    if (isSerf) {
-        label(kGossipButton, tr("User event"), tr("Uses gossip. Relayed by all agents."));
-    } else {
-        label(kGossipButton, tr("Broadcast (gossip)"),
-              m_envelope->isChecked()
-                  ? tr("Relayed only by Swimscope nodes. May not reach all nodes.")
-                  : tr("Uses gossip. Relayed only if the application re-queues the message."));
+QString MessageComposer::deliveryName(events::Delivery method) {
+    switch (method) {
+        case events::Delivery::Reliable:
+            return tr("Reliable (TCP)");
+        case events::Delivery::BestEffort:
+            return tr("Best effort (UDP)");
+        case events::Delivery::Broadcast:
+            return tr("Broadcast (gossip)");
+        case events::Delivery::UserEvent:
+            return tr("User event");
+        case events::Delivery::Query:
+            return tr("Query");
     }
-    label(kQueryButton, tr("Query"), tr("Uses gossip. Agents send acks and responses over UDP."));
-    QList<QToolButton*> offered;
-    for (int button = 0; button < m_deliveryButtons.size(); ++button) {
-        m_deliveryButtons[button]->setVisible(isOffered(button));
-        if (isOffered(button)) {
-            offered << m_deliveryButtons[button];
-        }
+    return {};
+}
+
+QString MessageComposer::describeDelivery(events::Delivery method) {
+    switch (method) {
+        case events::Delivery::Reliable:
+            return tr("Uses TCP. Send failures are reported.");
+        case events::Delivery::BestEffort:
+            return tr("Uses UDP. Delivery is not confirmed.");
+        case events::Delivery::Broadcast:
+            return tr("Uses gossip. Relayed only if the application re-queues the message.");
+        case events::Delivery::UserEvent:
+            return tr("Uses gossip. Relayed by all agents.");
+        case events::Delivery::Query:
+            return tr("Uses gossip. Agents send acks and responses over UDP.");
     }
-    for (QToolButton* button : std::as_const(offered)) {
-        const bool isLast = button == offered.constLast();
-        const char* position = isLast ? "last" : "middle";
-        if (button == offered.constFirst()) {
-            position = isLast ? "only" : "first";
-        }
-        setStyleProperty(*button, "segment", QLatin1String(position));
-    }
+    return {};
 }
 
 /// A focus proxy would make the form itself a stop in the tab order.
 void MessageComposer::focusInEvent(QFocusEvent*) {
-    if (m_serfFields->isVisible() && draft().message.name.isEmpty()) {
-        m_serfFields->focusName();
+    if (hasSerfName(delivery()) && draft().message.name.isEmpty()) {
+        m_serfFields->nameField()->setFocus();
     } else {
         m_editor->textEdit().setFocus();
     }

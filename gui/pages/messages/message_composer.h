@@ -8,10 +8,11 @@
 #include "gui/models/connection/message_draft.h"
 #include "gui/pages/messages/recipient_field.h"
 
+class QBoxLayout;
 class QCheckBox;
+class QComboBox;
 class QLabel;
 class QPushButton;
-class QToolButton;
 
 namespace swimscope::gui {
 
@@ -22,6 +23,9 @@ class SerfFields;
 /// sent, the form shows the reason before the user tries. The form offers only the delivery methods
 /// that a peer accepts. In a Serf cluster, user events and queries replace broadcasts. The focus
 /// goes to the first field that the message needs.
+///
+/// The form is one row. It grows upward for a note, the options or a long payload, and wraps if the
+/// payload would be too narrow.
 class MessageComposer final : public QFrame {
     Q_OBJECT
 
@@ -44,8 +48,6 @@ public:
     void setPayloadLimits(const MessageSizeLimits& raw, const MessageSizeLimits& envelope);
     /// A non-member can send only direct messages. For any other, the form offers to join.
     void setMember(bool isMember);
-    /// Adapts the layout to the page size so that the message log keeps enough space.
-    void adaptToPage(const QSize& page);
     bool offersDirectMessages() const;
     /// Returns why the draft cannot be sent, or an empty string if it can.
     QString validationError() const;
@@ -76,27 +78,40 @@ private:
     };
 
     std::optional<SendLock> findLock(events::Delivery method) const;
-    QLayout* makeFooter();
+    void makeNoteRow();
+    void makeOptionsRow();
+    QLayout* makePayloadRow();
+    void updateWrapping();
     events::Delivery delivery() const;
     void setDelivery(events::Delivery method);
-    bool isOffered(int button) const;
+    /// Returns the methods that some peer accepts, starting with the application's usual one.
+    QList<events::Delivery> offeredDeliveries() const;
+    static QString deliveryName(events::Delivery method);
+    static QString describeDelivery(events::Delivery method);
     bool canUseEnvelope() const;
-    /// Selects the application's usual delivery method if `isReset` is set or the selected method
-    /// is not offered.
+    /// Lists the offered delivery methods. Selects the first one if `isReset` is set or the
+    /// selected method is not offered.
     void selectOfferedDelivery(bool isReset);
     MessageDraft toDraft(const OutgoingMessage& message) const;
     MessageDraft draft() const;
     void sendDraft();
     void refresh();
-    void refreshDeliveryButtons();
+    void refreshOptions(const OutgoingMessage& message);
+    void refreshNote(const MessageDraft& current, const QString& error);
+    QString sendButtonText(const OutgoingMessage& message) const;
 
     RecipientField* m_recipients;
-    QList<QToolButton*> m_deliveryButtons;
-    /// The format buttons and the envelope check box, which move to the footer in a narrow window.
+    QComboBox* m_delivery;
+    QList<events::Delivery> m_listedDeliveries;
+    /// Contains the row of the recipients and the row of the payload.
+    QBoxLayout* m_fields;
     QWidget* m_options;
+    QPushButton* m_showOptions;
     QCheckBox* m_envelope;
     SerfFields* m_serfFields;
     PayloadEditor* m_editor;
+    QWidget* m_noteRow;
+    QLabel* m_note;
     QLabel* m_size;
     QPushButton* m_unlock;
     QPushButton* m_send;
@@ -106,7 +121,6 @@ private:
     NodeApplicationMap m_applications;
     std::optional<SendLock> m_sendLock;
     bool m_isMember = true;
-    bool m_isNarrow = false;
 };
 
 }  // namespace swimscope::gui

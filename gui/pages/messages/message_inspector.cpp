@@ -4,6 +4,8 @@
 #include <QLabel>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QScrollArea>
+#include <QTabBar>
 #include <QTableView>
 #include <algorithm>
 
@@ -22,9 +24,8 @@
 namespace swimscope::gui {
 namespace {
 
-/// Range of the number of nodes that are visible without scrolling their table.
-constexpr int kMinVisibleNodes = 3;
-constexpr int kMaxVisibleNodes = 20;
+/// In pixels at 100% zoom. Equals the height of the filter bar next to the header.
+constexpr int kInspectorHeaderHeight = 41;
 
 class RecipientDelegate final : public RowDelegate {
 public:
@@ -45,20 +46,11 @@ QTableView* makeInspectorTable(QWidget* parent, const QString& name, QAbstractIt
     table->setItemDelegate(new RecipientDelegate(table));
     table->setSelectionMode(QAbstractItemView::SingleSelection);
     table->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
+    table->setMinimumHeight(kRowHeight);
     return table;
 }
 
-void fitHeightToRows(QTableView& table) {
-    const auto heightFor = [&table](int maxRows) {
-        const int rows = std::min(table.model()->rowCount(), maxRows);
-        return table.horizontalHeader()->minimumHeight() +
-               rows * table.verticalHeader()->defaultSectionSize() + 2 * table.frameWidth();
-    };
-    table.setMinimumHeight(heightFor(kMinVisibleNodes));
-    table.setMaximumHeight(heightFor(kMaxVisibleNodes));
-}
-
-/// Returns true if the senders of the copies add anything to the sender in the title.
+/// Returns true if the senders of the copies add anything to the sender in the log.
 bool isRepeatedOrRelayed(const LoggedMessage& message) {
     if (message.copies != 1) {
         return message.copies > 1;
@@ -77,37 +69,25 @@ MessageInspector::MessageInspector(MessageComposer& composer, QWidget* parent)
     : QFrame(parent), m_composer(composer) {
     setObjectName(QStringLiteral("messageInspector"));
     setProperty("panel", QStringLiteral("surface"));
-    m_title = makeParagraph(this, QStringLiteral("inspectorTitle"), FontRole::Heading);
-    m_details =
-        makeParagraph(this, QStringLiteral("inspectorDetails"), FontRole::Small, "secondary");
+    QWidget* header = makeHeader();
     m_result = makeParagraph(this, QStringLiteral("inspectorResult"), FontRole::Small, "secondary");
-    m_packets = makeButton(this, QStringLiteral("showPacketsButton"), "flat");
-    m_packets->setText(tr("Show packets"));
-    connect(m_packets, &QPushButton::clicked, this,
-            [this] { Q_EMIT packetsRequested(LoggedMessage(*m_message)); });
-    m_edit = makeButton(this, QStringLiteral("editAsNewButton"), "flat");
-    m_edit->setText(tr("Edit as new"));
-    m_resendToUnknown = makeButton(this, QStringLiteral("resendToUnknownButton"));
+    m_result->setMargin(kCellPadding / 2);
+    m_result->setIndent(kCellPadding / 2);
     makeNodeTables();
-    m_send = makeButton(this, QStringLiteral("replyButton"));
-    m_payload = new PayloadView(this, m_send);
-    // Next to wrapped labels, only a nested layout reserves the minimum heights of these widgets.
-    QLayout* content = makeColumnLayout(nullptr,
-                                        {{m_recipientTable, 30},
-                                         {m_senderTable, 30},
-                                         m_evidence,
-                                         m_payload->toolBar(),
-                                         {m_payload->editor(), 10}},
-                                        {.spacing = 6});
+    m_payloadTab = makeWidget<QWidget>(this, QStringLiteral("inspectorPayloadTab"));
+    m_details = makeParagraph(m_payloadTab, QStringLiteral("inspectorDetails"), FontRole::Small,
+                              "secondary");
+    m_send = makeButton(m_payloadTab, QStringLiteral("replyButton"));
+    m_payload = new PayloadView(m_payloadTab, m_send);
+    makeColumnLayout(m_payloadTab, {m_payload->toolBar(), {m_payload->editor(), 1}, m_details},
+                     {.margins = {8, 4, 8, 4}, .spacing = 2});
+    auto* body = makeWidget<QWidget>(this, QStringLiteral("inspectorBody"));
+    makeColumnLayout(
+        body, {{m_recipientTable, 1}, {m_senderTable, 1}, {m_payloadTab, 1}, m_evidence, m_result});
+
     makeColumnLayout(this,
-                     {makeRowLayout(nullptr, {{m_title, 1}, m_edit}),
-                      makeRowLayout(nullptr, {{m_details, 1}, m_packets}),
-                      makeRowLayout(nullptr, {{m_result, 1}, m_resendToUnknown}, {.spacing = 8}),
-                      {content, 40},
-                      Stretch{}},
-                     {.margins = {16, 10, 16, 6}, .spacing = 6});
+                     {header, {makeScrollArea(this, QStringLiteral("inspectorScroll"), body), 1}});
     connect(m_resendToUnknown, &QPushButton::clicked, this, &MessageInspector::editForUnknownNodes);
-    connect(&Zoom::instance(), &Zoom::changed, this, &MessageInspector::refresh);
     connect(m_edit, &QPushButton::clicked, this, [this] {
         m_composer.setMessage(m_message->content);
         m_composer.setFocus();
@@ -126,14 +106,55 @@ MessageInspector::MessageInspector(MessageComposer& composer, QWidget* parent)
     refresh();
 }
 
+/// The scroll area has no minimum width, but must not cut off the buttons of the payload.
+QSize MessageInspector::minimumSizeHint() const {
+    return QFrame::minimumSizeHint().expandedTo({m_payloadTab->minimumSizeHint().width(), 0});
+}
+
+QWidget* MessageInspector::makeHeader() {
+    QFrame* header = makePanel(this, QStringLiteral("inspectorHeader"), "bar");
+    setScaledHeight(*header, kInspectorHeaderHeight);
+    m_tabs = makeWidget<QTabBar>(header, QStringLiteral("inspectorTabs"));
+    m_tabs->setAccessibleName(tr("Message details"));
+    m_tabs->setUsesScrollButtons(false);
+    m_tabs->addTab(tr("Recipients"));
+    m_tabs->addTab(tr("Payload"));
+    connect(m_tabs, &QTabBar::currentChanged, this, [this](int tab) {
+        if (m_message && m_message->outgoing) {
+            m_sentTab = tab;
+        } else {
+            m_receivedTab = tab;
+        }
+        refresh();
+    });
+    m_resendToUnknown = makeButton(header, QStringLiteral("resendToUnknownButton"), "link");
+    m_edit = makeButton(header, QStringLiteral("editAsNewButton"), "link");
+    m_edit->setText(tr("Edit as new"));
+    m_packets = makeButton(header, QStringLiteral("showPacketsButton"), "link");
+    m_packets->setText(tr("Show packets"));
+    connect(m_packets, &QPushButton::clicked, this,
+            [this] { Q_EMIT packetsRequested(LoggedMessage(*m_message)); });
+    makeRowLayout(header, {m_tabs, Stretch{}, m_resendToUnknown, m_edit, Spacing{8}, m_packets},
+                  {.margins = {8, 0, 8, 0}});
+    return header;
+}
+
 void MessageInspector::makeNodeTables() {
     m_recipients = new RecipientTableModel(this);
     m_recipientTable = makeInspectorTable(this, QStringLiteral("recipientTable"), m_recipients);
     m_recipientTable->setAccessibleName(tr("Result per node"));
-    new ColumnFitter(*m_recipientTable,
-                     [](int column) { return column == RecipientTableModel::Evidence; });
+    m_recipientTable->horizontalHeader()->hide();
+    auto* fitter = new ColumnFitter(
+        *m_recipientTable, [](int column) { return column == RecipientTableModel::Evidence; });
+    fitter->setOptionalColumns({RecipientTableModel::Elapsed});
+    // Long evidence is often temporary.
+    connect(m_recipients, &QAbstractItemModel::layoutChanged, fitter, &ColumnFitter::restart);
     m_evidence =
         makeParagraph(this, QStringLiteral("inspectorEvidence"), FontRole::Small, "secondary");
+    m_evidence->setMargin(kCellPadding / 2);
+    m_evidence->setIndent(kCellPadding / 2);
+    connect(m_recipientTable->horizontalHeader(), &QHeaderView::sectionResized, this,
+            &MessageInspector::refreshEvidence);
     connect(m_recipientTable->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
             &MessageInspector::refreshEvidence);
 
@@ -151,6 +172,11 @@ void MessageInspector::setMessage(const LoggedMessage* message, const QString& t
                               ? tr("The payload was not recorded. Only its size is known.")
                               : tr("The payload is empty."),
                           {}, message ? message->productId : "");
+    refresh();
+}
+
+void MessageInspector::showRecipients() {
+    m_sentTab = NodesTab;
     refresh();
 }
 
@@ -210,12 +236,15 @@ QString MessageInspector::describeOrigin() const {
 
 QString MessageInspector::describeResult() const {
     const LoggedMessage& message = *m_message;
-    QStringList lines{translatePhrase(message.describeResult())};
+    QStringList lines;
+    const auto total = static_cast<qsizetype>(message.counts ? message.counts->total() : 0);
+    if (message.recipients.isEmpty()) {
+        lines << translatePhrase(message.describeResult());
+    }
     if (message.hasCommandFailed && !message.hasFailed()) {
         // The failure concerns no particular node, so the table does not show it.
         lines << translatePhrase(message.remark);
     }
-    const auto total = static_cast<qsizetype>(message.counts ? message.counts->total() : 0);
     if (message.recipients.size() < total) {
         lines << tr("The table lists %1 of %2 nodes.")
                      .arg(TextFormat::number(message.recipients.size()), TextFormat::number(total));
@@ -224,67 +253,59 @@ QString MessageInspector::describeResult() const {
 }
 
 void MessageInspector::refresh() {
-    m_title->setVisible(m_message.has_value());
-    m_payload->toolBar()->setVisible(m_message.has_value());
-    const bool isQuery = m_message && m_message->content.delivery == events::Delivery::Query;
-    refreshNodeTables();
-    m_payload->editor()->setVisible(m_message &&
-                                    (m_message->size > 0 || m_message->recipients.isEmpty()));
-    refreshButtons();
+    setVisible(m_message.has_value());
     if (!m_message) {
-        m_result->hide();
-        m_details->setText(tr("Select a message to inspect its payload."));
         return;
     }
-    const bool hasSender = !m_message->content.nodes.isEmpty() || !m_message->address.isEmpty();
-    if (m_message->outgoing && m_message->content.nodes.isEmpty() && !isQuery) {
-        m_title->setText(tr("Sent by gossip"));
-    } else if (m_message->outgoing) {
-        m_title->setText(tr("Sent to %1").arg(m_message->nodeText()));
-    } else if (hasSender) {
-        m_title->setText(tr("Received from %1").arg(m_message->nodeText()));
-    } else {
-        m_title->setText(tr("Received by gossip"));
-    }
+    m_recipients->setMessage(*m_message);
+    m_senders->setSenders(m_message->senders);
+    refreshTabs();
+    refreshEvidence();
+    refreshButtons();
     m_details->setText(describeOrigin());
     setStyleProperty(*m_result, "tone",
                      QLatin1String(m_message->hasFailed() ? "error" : "secondary"));
     setTextOrHide(*m_result, describeResult());
 }
 
-void MessageInspector::refreshNodeTables() {
-    const LoggedMessage message = m_message.value_or(LoggedMessage());
-    m_recipients->setMessage(message);
-    m_recipientTable->setVisible(!message.recipients.isEmpty());
-    fitHeightToRows(*m_recipientTable);
-    refreshEvidence();
-    m_senders->setSenders(message.senders);
-    m_senderTable->setVisible(isRepeatedOrRelayed(message));
-    fitHeightToRows(*m_senderTable);
+void MessageInspector::refreshTabs() {
+    const bool isSent = m_message->outgoing;
+    const bool hasNodes =
+        isSent ? !m_message->recipients.isEmpty() : isRepeatedOrRelayed(*m_message);
+    const int preferred = isSent ? m_sentTab : m_receivedTab;
+    const bool showsNodes = hasNodes && preferred == NodesTab;
+    const QSignalBlocker blocker(m_tabs);
+    m_tabs->setTabVisible(NodesTab, hasNodes);
+    m_tabs->setTabText(NodesTab, isSent ? tr("Recipients") : tr("Senders"));
+    m_tabs->setCurrentIndex(showsNodes ? NodesTab : PayloadTab);
+    m_recipientTable->setVisible(showsNodes && isSent);
+    m_senderTable->setVisible(showsNodes && !isSent);
+    m_payloadTab->setVisible(!showsNodes);
 }
 
 void MessageInspector::refreshEvidence() {
     // Without a selection, explain the first row, which has the worst result.
     const int row = std::max(m_recipientTable->currentIndex().row(), 0);
-    setTextOrHide(*m_evidence,
-                  row < m_recipients->rowCount() ? m_recipients->describeRow(row) : QString());
+    const QModelIndex cell = m_recipients->index(row, RecipientTableModel::Evidence);
+    const bool isElided = m_recipientTable->sizeHintForIndex(cell).width() >
+                          m_recipientTable->columnWidth(RecipientTableModel::Evidence);
+    m_evidence->setText(cell.isValid() ? m_recipients->describeRow(row) : QString());
+    m_evidence->setVisible(isElided && !m_recipientTable->isHidden());
 }
 
 void MessageInspector::refreshButtons() {
-    m_packets->setVisible(m_message.has_value());
-    const qsizetype unknown = resendTargets().size();
-    m_resendToUnknown->setText(tr("Resend to %1 unknown…").arg(unknown));
-    m_resendToUnknown->setVisible(unknown > 0);
-    m_send->setText(m_message && m_message->outgoing ? tr("Resend") : tr("Reply"));
     if (!m_message) {
-        m_edit->hide();
         return;
     }
+    const qsizetype unknown = resendTargets().size();
+    m_resendToUnknown->setText(tr("Resend to %1 unknown…").arg(unknown));
+    m_resendToUnknown->setVisible(unknown > 0 && m_tabs->currentIndex() == NodesTab);
+    m_send->setText(m_message->outgoing ? tr("Resend") : tr("Reply"));
     const OutgoingMessage& content = m_message->content;
     const QString incomplete =
         m_message->isTruncated() ? tr("The complete payload is not available") : QString();
     // The composer has no field for the tag filter of a console query.
-    m_edit->setVisible(content.tags.empty());
+    m_edit->setVisible(content.tags.empty() && m_resendToUnknown->isHidden());
     setDisabledReason(*m_edit, incomplete);
     setDisabledReason(*m_resendToUnknown, incomplete);
     if (!m_message->outgoing) {

@@ -7,6 +7,7 @@
 
 class QLabel;
 class QPushButton;
+class QTabBar;
 class QTableView;
 
 namespace swimscope::gui {
@@ -20,24 +21,30 @@ struct TextRun;
 /// Returns the result text. Only a failure is colored.
 TextRun makeResultRun(const QString& text, bool hasFailed);
 
-/// Shows one message: its origin, its recipients or senders, and its payload as JSON, text or hex.
+/// Shows one message in two tabs: its recipients or senders, and its payload with the origin.
 class MessageInspector final : public QFrame {
     Q_OBJECT
 
 public:
     /// Replies and resends go through `composer`, which must outlive the inspector.
     MessageInspector(MessageComposer& composer, QWidget* parent);
-    /// Shows `message`, or a placeholder for null. `time` is its formatted time. The format and the
-    /// scroll position are kept if the payload is unchanged.
+    /// Shows `message`, or hides the inspector for null. `time` is its formatted time. The format
+    /// and the scroll position are kept if the payload is unchanged.
     void setMessage(const LoggedMessage* message, const QString& time);
     /// Addresses the draft to the sender and keeps its payload. Does nothing unless the message was
     /// received from a known node.
     void reply();
+    /// Selects the Recipients tab for sent messages.
+    void showRecipients();
+    QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
     void packetsRequested(const LoggedMessage& message);
 
 private:
+    enum Tab { NodesTab, PayloadTab };
+
+    QWidget* makeHeader();
     void makeNodeTables();
     /// Returns the recipients for editForUnknownNodes(), or none if the action does not apply.
     NodeNames resendTargets() const;
@@ -47,12 +54,16 @@ private:
     QString describeOrigin() const;
     QString describeResult() const;
     void refresh();
-    void refreshNodeTables();
+    void refreshTabs();
     void refreshEvidence();
     void refreshButtons();
 
     MessageComposer& m_composer;
-    QLabel* m_title;
+    QTabBar* m_tabs;
+    /// The tabs that the user last selected for a sent and for a received message.
+    int m_sentTab = NodesTab;
+    int m_receivedTab = PayloadTab;
+    QWidget* m_payloadTab;
     QLabel* m_details;
     QLabel* m_result;
     QPushButton* m_edit;
@@ -62,7 +73,7 @@ private:
     PayloadView* m_payload;
     RecipientTableModel* m_recipients;
     QTableView* m_recipientTable;
-    /// The evidence of the current recipient, for which the table's column can be too narrow.
+    /// The evidence of the current recipient, shown if the table's column is too narrow.
     QLabel* m_evidence;
     QPushButton* m_resendToUnknown;
     SenderTableModel* m_senders;

@@ -1,12 +1,10 @@
 #include "gui/pages/messages/messages_pane.h"
 
-#include <QHeaderView>
+#include <QComboBox>
 #include <QLabel>
-#include <QScrollArea>
 #include <QScrollBar>
 #include <QSplitter>
 #include <QTableView>
-#include <QToolButton>
 #include <algorithm>
 
 #include "gui/models/common/text_format.h"
@@ -23,15 +21,15 @@
 namespace swimscope::gui {
 namespace {
 
-/// Widths in pixels at 100% zoom. A narrower table hides the Bytes column, which the
-/// inspector repeats.
-constexpr int kFullMessageTableWidth = 720;
-constexpr int kMinInspectorWidth = 384;
-/// A narrower table also hides Time and Kind, to leave space for the result.
-constexpr int kCompactMessageTableWidth = 480;
+/// Sizes in pixels at 100% zoom. A pane that is narrower and taller than this size shows the
+/// inspector below the log.
+constexpr QSize kStackedInspectorSize(900, 380);
+/// Initial proportions, which QSplitter uses as weights.
+constexpr int kMessageLogWeight = 5800;
+constexpr int kMessageInspectorWeight = 4200;
 /// The remark on a received message takes at most this much space from the payloads.
 constexpr int kMaxRemarkWidth = 180;
-/// The log is hidden if it has no space for its filter, its header and one row.
+/// The height of the log's filter, its header and one row.
 constexpr int kMinLogHeight = 100;
 
 /// Paints a message row: the direction as an arrow, the payload in a monospace font and a failure
@@ -95,24 +93,17 @@ protected:
 MessagesPane::MessagesPane(MessageLogModel& model, QWidget* parent)
     : TablePage(parent), m_model(model) {
     setObjectName(QStringLiteral("messagesView"));
-    auto* splitter = makeWidget<QSplitter>(this, QStringLiteral("messagesSplitter"));
+    m_splitter = makeWidget<QSplitter>(this, QStringLiteral("messagesSplitter"));
     m_composer = new MessageComposer(this);
-    QFrame* side = makePanel(splitter, QStringLiteral("inspectorPane"), "side");
-    m_inspector = new MessageInspector(*m_composer, side);
-    makeColumnLayout(side, {makeScrollArea(side, QStringLiteral("inspectorScroll"), m_inspector)});
-    side->setMinimumWidth(scaled(kMinInspectorWidth));
-    splitter->addWidget(makeLogPane());
-    splitter->addWidget(side);
-    splitter->setHandleWidth(0);
-    splitter->setCollapsible(0, false);
-    // The sizes act as weights.
-    splitter->setSizes({6400, 3600});
-    // In a short window, let the log shrink before the composer does.
-    splitter->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-    makeColumnLayout(this, {{splitter, 1}, m_composer});
-    onWidgetEvents(*this, {QEvent::Resize, QEvent::LayoutRequest}, [this, splitter] {
-        splitter->setVisible(height() - m_composer->sizeHint().height() >= scaled(kMinLogHeight));
-    });
+    m_splitter->addWidget(makeLogPane());
+    m_inspector = new MessageInspector(*m_composer, m_splitter);
+    m_splitter->setHandleWidth(1);
+    m_splitter->setChildrenCollapsible(false);
+    m_splitter->setSizes({kMessageLogWeight, kMessageInspectorWeight});
+    // In a short pane, let the log shrink before the composer does.
+    m_splitter->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    m_splitter->setMinimumHeight(kMinLogHeight);
+    makeColumnLayout(this, {{m_splitter, 1}, m_composer});
 
     connect(&model, &QAbstractItemModel::rowsAboutToBeInserted, this, [this] {
         m_isAtEnd =
@@ -136,19 +127,9 @@ MessagesPane::MessagesPane(MessageLogModel& model, QWidget* parent)
     };
     connect(&model, &MessageLogModel::unreadChanged, this, markRead);
     onWidgetEvents(*this, {QEvent::Show}, markRead);
-    onWidgetEvents(*m_table, {QEvent::Resize}, [this] {
-        m_table->setColumnHidden(MessageLogModel::Bytes,
-                                 m_table->width() < scaled(kFullMessageTableWidth));
-        const bool isCompact = m_table->width() < scaled(kCompactMessageTableWidth);
-        m_table->setColumnHidden(MessageLogModel::Time, isCompact);
-        m_table->setColumnHidden(MessageLogModel::Delivery, isCompact);
-    });
     setAccessibleName(tr("Messages"));
-    m_scopes[0]->setText(tr("All"));
-    m_scopes[1]->setText(tr("Sent"));
-    m_scopes[2]->setText(tr("Received"));
     refresh();
-    setTraits({.mainView = m_composer, .filterBar = m_filter, .nodeInfo = NodeInfo::Summary});
+    setTraits({.mainView = m_composer, .filterBar = m_filter});
 }
 
 QWidget* MessagesPane::makeLogPane() {
@@ -158,13 +139,11 @@ QWidget* MessagesPane::makeLogPane() {
     m_filter->setPlaceholder(tr("Filter, e.g. from:db-1 flush"));
     m_filter->setFields(&MessageLogModel::filterFields);
     connect(m_filter, &FilterBar::filterChanged, this, &MessagesPane::applyFilter);
-    auto* scopes = makeWidget<QWidget>(m_filter, QStringLiteral("messageScopes"));
-    m_scopes = makeSegmentButtons(scopes, QStringLiteral("messageScope"), 3);
-    makeRowLayout(scopes, {m_scopes[0], m_scopes[1], m_scopes[2]});
-    m_filter->addTrailingWidget(scopes);
-    for (QToolButton* scope : std::as_const(m_scopes)) {
-        connect(scope, &QToolButton::clicked, this, &MessagesPane::applyFilter);
-    }
+    m_scope = makeWidget<QComboBox>(m_filter, QStringLiteral("messageScope"));
+    m_scope->setAccessibleName(tr("Direction"));
+    m_scope->addItems({tr("All"), tr("Sent"), tr("Received")});
+    m_filter->addTrailingWidget(m_scope);
+    connect(m_scope, &QComboBox::currentIndexChanged, this, &MessagesPane::applyFilter);
     m_truncatedNote = makeLabel(pane, QStringLiteral("historyOlder"), FontRole::Small, "secondary");
     m_truncatedNote->setContentsMargins(12, 4, 12, 4);
     m_truncatedNote->setText(tr("Older messages were discarded"));
@@ -177,6 +156,8 @@ QWidget* MessagesPane::makeLogPane() {
     auto* fitter =
         new ColumnFitter(*m_table, [](int column) { return column >= MessageLogModel::Preview; });
     fitter->setLowPriorityColumn(MessageLogModel::Preview);
+    fitter->setOptionalColumns(
+        {MessageLogModel::Bytes, MessageLogModel::Delivery, MessageLogModel::Time});
     m_table->setMinimumHeight(1);
     m_empty = makePlaceholderLabel(*m_table, QStringLiteral("messagesEmpty"));
     connect(m_filter, &FilterBar::escapePressed, m_table, qOverload<>(&QWidget::setFocus));
@@ -209,7 +190,11 @@ void MessagesPane::handleNewRows(int first, int last) {
         if (m_model.message(row).outgoing) {
             m_isAwaitingSentRow = false;
             m_isAtEnd = true;
-            m_table->selectRow(row);
+            // Avoid selectRow(), which behaves differently while Ctrl is still pressed.
+            m_table->selectionModel()->setCurrentIndex(
+                m_model.index(row, MessageLogModel::Preview),
+                QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+            m_inspector->showRecipients();
         }
     }
     if (m_isAtEnd) {
@@ -219,9 +204,8 @@ void MessagesPane::handleNewRows(int first, int last) {
 }
 
 void MessagesPane::applyFilter() {
-    const auto scope = std::ranges::find_if(m_scopes, &QToolButton::isChecked) - m_scopes.begin();
-    m_filter->setError(
-        m_model.setFilter(m_filter->text(), static_cast<MessageLogModel::Scope>(scope)));
+    const auto scope = static_cast<MessageLogModel::Scope>(m_scope->currentIndex());
+    m_filter->setError(m_model.setFilter(m_filter->text(), scope));
     if (m_table->currentIndex().isValid()) {
         m_table->scrollTo(m_table->currentIndex());
     }
@@ -229,22 +213,25 @@ void MessagesPane::applyFilter() {
 
 void MessagesPane::inspectCurrentRow() {
     const QModelIndex cell = m_table->selectionModel()->selectedIndexes().value(0);
-    m_inspector->setMessage(cell.isValid() ? &m_model.message(cell.row()) : nullptr,
-                            cell.siblingAtColumn(MessageLogModel::Time).data().toString());
+    const LoggedMessage* message = cell.isValid() ? &m_model.message(cell.row()) : nullptr;
+    m_inspector->setMessage(message, cell.siblingAtColumn(MessageLogModel::Time).data().toString());
+    Q_EMIT messageSelected(message);
 }
 
 void MessagesPane::refresh() {
     inspectCurrentRow();
     m_truncatedNote->setVisible(m_model.hasDroppedLines());
     m_empty->setVisible(m_model.rowCount() == 0);
-    m_empty->setText(m_filter->text().isEmpty() && m_scopes[0]->isChecked()
+    m_empty->setText(m_filter->text().isEmpty() && m_scope->currentIndex() == 0
                          ? tr("No messages yet.")
                          : tr("No messages match the filter."));
 }
 
 void MessagesPane::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
-    m_composer->adaptToPage(size());
+    const bool isStacked = width() < scaled(kStackedInspectorSize.width()) &&
+                           height() > scaled(kStackedInspectorSize.height());
+    m_splitter->setOrientation(isStacked ? Qt::Vertical : Qt::Horizontal);
 }
 
 }  // namespace swimscope::gui

@@ -2,17 +2,19 @@
 
 #include "gui/pages/table_page.h"
 
+class QComboBox;
 class QLabel;
+class QSplitter;
 class QTableView;
-class QToolButton;
 
 namespace swimscope::gui {
 
 class MessageComposer;
 class MessageInspector;
 class MessageLogModel;
+struct LoggedMessage;
 
-/// The Messages page, with the message log and the inspector above the composer.
+/// The Messages pane, with the message log and the inspector above the composer.
 class MessagesPane final : public TablePage {
     Q_OBJECT
 
@@ -23,6 +25,11 @@ public:
     QTableView& table() { return *m_table; }
     ExportTable exportRows(RowScope which) const override;
     RowContext rowContext() const override;
+
+Q_SIGNALS:
+    /// Emitted when the selection or the selected message may have changed. `message` is null
+    /// without a selection, and is valid only during the call.
+    void messageSelected(const swimscope::gui::LoggedMessage* message);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -37,9 +44,10 @@ private:
     MessageLogModel& m_model;
     MessageComposer* m_composer;
     MessageInspector* m_inspector;
+    QSplitter* m_splitter;
     FilterBar* m_filter;
     /// Indexed by MessageLogModel::Scope.
-    QList<QToolButton*> m_scopes;
+    QComboBox* m_scope;
     QLabel* m_truncatedNote;
     QTableView* m_table;
     QLabel* m_empty;

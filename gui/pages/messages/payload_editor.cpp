@@ -1,5 +1,6 @@
 #include "gui/pages/messages/payload_editor.h"
 
+#include <QAbstractTextDocumentLayout>
 #include <QCheckBox>
 #include <QFileInfo>
 #include <QLabel>
@@ -7,6 +8,7 @@
 #include <QPushButton>
 #include <QRegularExpressionValidator>
 #include <QToolButton>
+#include <algorithm>
 #include <utility>
 
 #include "engine/app_protocols/limits.h"
@@ -23,6 +25,7 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kMinEditorHeight = 28;
+constexpr int kMaxInlineLines = 4;
 constexpr int kTypeByteWidth = 56;
 /// memberlist's limit for a TCP message.
 constexpr qint64 kMaxPayloadFileBytes = 20 << 20;
@@ -109,6 +112,39 @@ void PayloadEditor::makeViewBar(const QString& name, const QString& title) {
         });
     }
     connect(m_viewButtons[File], &QToolButton::clicked, this, &PayloadEditor::chooseFile);
+}
+
+void PayloadEditor::useInlineLayout() {
+    auto* encoding = static_cast<QBoxLayout*>(m_encodingPane->layout());
+    encoding->setDirection(QBoxLayout::LeftToRight);
+    encoding->setContentsMargins(12, 0, 0, 0);
+    encoding->setSpacing(12);
+    m_viewBar->layout()->addWidget(m_encodingPane);
+    setError({}, /*highlighted=*/false);
+    // Queued, because the document emits this signal in the middle of its layout.
+    connect(m_text->document()->documentLayout(), &QAbstractTextDocumentLayout::documentSizeChanged,
+            this, &PayloadEditor::fitHeightToText, Qt::QueuedConnection);
+    onWidgetEvents(*m_text, {QEvent::FontChange}, [this] { fitHeightToText(); });
+    fitHeightToText();
+}
+
+void PayloadEditor::fitHeightToText() {
+    const QTextDocument& document = *m_text->document();
+    const int lines = std::clamp(document.lineCount(), 1, kMaxInlineLines);
+    // The font of the widgets is taller than the monospace font, as are the CJK fallback fonts.
+    const int lineHeight =
+        std::max(fontMetrics().lineSpacing(), m_text->fontMetrics().lineSpacing());
+    m_text->setFixedHeight(lines * lineHeight + qRound(2 * document.documentMargin()));
+    m_text->setVerticalScrollBarPolicy(document.lineCount() > lines ? Qt::ScrollBarAsNeeded
+                                                                    : Qt::ScrollBarAlwaysOff);
+}
+
+QString PayloadEditor::viewName() const {
+    return m_viewButtons[m_view]->text();
+}
+
+bool PayloadEditor::hasEncodingOptions() const {
+    return m_view != File && (m_shown.typeByte || m_shown.syntax == Source::Syntax::Msgpack);
 }
 
 std::optional<QByteArray> PayloadEditor::payload() const {
@@ -294,7 +330,7 @@ void PayloadEditor::refresh() {
     m_textPane->setVisible(m_view != File);
     m_filePane->setVisible(m_view == File);
     // The hex view includes the type byte in its digits.
-    m_encodingPane->setVisible(m_view != Hex);
+    m_encodingPane->setVisible(m_view == Text || m_view == Json);
     m_msgpack->setVisible(m_view == Json);
     Q_EMIT changed();
 }

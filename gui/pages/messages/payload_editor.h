@@ -27,6 +27,12 @@ public:
     QPlainTextEdit& textEdit() const { return *m_text; }
     /// Returns the buttons that select the view, which the parent adds to its layout.
     QWidget* viewBar() const { return m_viewBar; }
+    /// Makes the editor as high as its text, up to a few lines, and moves the type byte and the
+    /// msgpack option to viewBar().
+    void useInlineLayout();
+    QString viewName() const;
+    /// Returns true if the type byte or the msgpack option changes the entered text.
+    bool hasEncodingOptions() const;
     /// Returns true if the payload is printable, in any view.
     bool isText() const { return m_isText; }
     /// Returns the payload, or nullopt if the input is invalid. inputError() then gives the reason.
@@ -57,6 +63,7 @@ private:
     QWidget* makeTextPane(const QString& name, const QString& title);
     QWidget* makeFilePane(const QString& name);
     void makeViewBar(const QString& name, const QString& title);
+    void fitHeightToText();
     void chooseFile();
     void removeFile();
     void selectView(View view);

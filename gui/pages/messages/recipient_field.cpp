@@ -19,6 +19,9 @@ namespace {
 constexpr int kMaxRecipientChips = 3;
 /// Width of the text of all chips together, in average characters.
 constexpr int kRecipientChipChars = 30;
+/// Width of the text field without and with chips, in average characters.
+constexpr int kFirstRecipientChars = 26;
+constexpr int kNextRecipientChars = 10;
 constexpr QLatin1String kAllNodesKeyword("all");
 
 bool isLeftButtonRelease(const QEvent& event) {
@@ -61,6 +64,7 @@ RecipientField::RecipientField(QWidget* parent) : QFrame(parent) {
     }
     m_text = makeWidget<QLineEdit>(this, QStringLiteral("recipientText"));
     m_text->setAccessibleName(tr("Recipients"));
+    m_text->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     row->addWidget(m_text, 1);
     m_completions = new QStringListModel(this);
     auto* completer = new QCompleter(m_completions, this);
@@ -172,14 +176,6 @@ RecipientField::Recipients RecipientField::recipients() const {
     return result;
 }
 
-void RecipientField::setBroadcast(bool isBroadcast) {
-    if (isBroadcast != testAttribute(Qt::WA_ForceDisabled)) {
-        commitText();
-        setDisabled(isBroadcast);
-        updateChips();
-    }
-}
-
 void RecipientField::commitText() {
     const Entry entry = parseEntry(m_text->text().trimmed());
     NodeNames nodes;
@@ -193,13 +189,9 @@ void RecipientField::commitText() {
 }
 
 void RecipientField::updateChips() {
-    const bool isBroadcast = testAttribute(Qt::WA_ForceDisabled);
     QStringList texts;
     for (const Entry& entry : std::as_const(m_entries)) {
         texts << (entry.kind == Entry::Kind::All ? tr("all nodes") : entry.text);
-    }
-    if (isBroadcast) {
-        texts = QStringList{tr("all nodes")};
     }
     const auto shown = static_cast<int>(std::min(texts.size(), m_chips.size()));
     const int width = kRecipientChipChars * fontMetrics().averageCharWidth() / std::max(shown, 1);
@@ -209,13 +201,14 @@ void RecipientField::updateChips() {
         QString label = entries.size() > 1
                             ? QStringLiteral("+%1").arg(entries.size())
                             : fontMetrics().elidedText(names, Qt::ElideMiddle, width);
-        m_chips[i]->setText(label.replace(u'&', QLatin1String("&&")) +
-                            (isBroadcast ? QString() : QStringLiteral("  ×")));
+        m_chips[i]->setText(label.replace(u'&', QLatin1String("&&")) + QStringLiteral("  ×"));
         m_chips[i]->setAccessibleName(tr("Remove %1").arg(names));
         m_chips[i]->setToolTip(TextFormat::toolTip(m_chips[i]->accessibleName()));
         m_chips[i]->setVisible(i < shown);
     }
-    m_text->setPlaceholderText(shown > 0 ? QString() : tr("Node, tag.role:db or all"));
+    m_text->setPlaceholderText(shown > 0 ? QString() : tr("To: node, tag.role:db or all"));
+    m_text->setMinimumWidth(fontMetrics().averageCharWidth() *
+                            (shown > 0 ? kNextRecipientChars : kFirstRecipientChars));
     m_text->setAccessibleDescription(TextFormat::joinList(texts));
 }
 
@@ -237,7 +230,7 @@ bool RecipientField::eventFilter(QObject* watched, QEvent* event) {
         m_entries.removeLast();
         updateChips();
         Q_EMIT changed();
-    } else if (key == Qt::Key_Down || (isLeftButtonRelease(*event) && m_text->isEnabled())) {
+    } else if (key == Qt::Key_Down || isLeftButtonRelease(*event)) {
         m_text->completer()->setCompletionPrefix(m_text->text());
         m_text->completer()->complete();
     }

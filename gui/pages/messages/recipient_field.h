@@ -37,8 +37,6 @@ public:
     void setRecipients(const NodeNames& names);
     void clear();
     Recipients recipients() const;
-    /// Disables the field and shows all nodes as the recipients, without discarding the entries.
-    void setBroadcast(bool isBroadcast);
 
 Q_SIGNALS:
     void changed();

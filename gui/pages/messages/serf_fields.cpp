@@ -12,9 +12,7 @@ namespace swimscope::gui {
 
 SerfFields::SerfFields(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("serfFields"));
-    m_name = makeWidget<QLineEdit>(this, QStringLiteral("eventName"));
-    m_name->setMinimumWidth(100);
-    m_name->setMaximumWidth(240);
+    m_name = makeWidget<QLineEdit>(parent, QStringLiteral("eventName"));
     m_coalesce = makeWidget<QCheckBox>(this, QStringLiteral("coalesce"));
     m_coalesce->setText(tr("Coalesce"));
     m_coalesce->setToolTip(
@@ -27,15 +25,10 @@ SerfFields::SerfFields(QWidget* parent) : QWidget(parent) {
     m_timeout->setRange(1, static_cast<int>(app_protocols::kMaxQueryTimeout.count()));
     m_timeout->setAccessibleName(tr("Query timeout"));
     m_timeout->setSuffix(tr(" s", "unit of a time in seconds"));
-    m_hint = makeLabel(this, QStringLiteral("eventHint"), FontRole::Small, "secondary");
-    makeRowLayout(this, {{m_name, 10}, m_coalesce, m_timeoutLabel, m_timeout, m_hint, Stretch{}},
-                  {.spacing = 12});
+    makeRowLayout(this, {m_coalesce, m_timeoutLabel, m_timeout}, {.spacing = 12});
     load({});
     connect(m_name, &QLineEdit::textChanged, this, &SerfFields::changed);
-}
-
-void SerfFields::focusName() {
-    m_name->setFocus();
+    connect(m_coalesce, &QCheckBox::toggled, this, &SerfFields::changed);
 }
 
 void SerfFields::store(OutgoingMessage& message) const {
@@ -52,26 +45,24 @@ void SerfFields::load(const OutgoingMessage& message) {
     m_timeout->setValue(static_cast<int>(base::toSeconds(message.timeout)));
 }
 
-void SerfFields::refresh(const MessageDraft& draft, bool showHint) {
+void SerfFields::refresh(const MessageDraft& draft) {
     const bool isQuery = draft.message.delivery == events::Delivery::Query;
     m_coalesce->setVisible(!isQuery);
     m_timeoutLabel->setVisible(isQuery);
     m_timeout->setVisible(isQuery);
-    m_hint->setVisible(showHint);
     m_name->setPlaceholderText(isQuery ? tr("Name, e.g. uptime") : tr("Name, e.g. deploy"));
     m_name->setAccessibleName(isQuery ? tr("Query name") : tr("User event name"));
-    if (isQuery) {
-        m_hint->setText(
-            tr("Each recipient sends an ack and the output of its handler for this query"));
-    } else if (const auto envelope = draft.message.delivery == events::Delivery::UserEvent
-                                         ? draft.encodedEvent().envelope
-                                         : nullptr) {
-        m_hint->setText(tr("The event will be sent in %1's format")
-                            .arg(QString::fromStdString(envelope->product)));
-    } else {
-        m_hint->setText(
-            tr("Each agent runs its handlers for this event and gossips it to other agents"));
+}
+
+QString SerfFields::describe(const MessageDraft& draft) {
+    if (draft.message.delivery == events::Delivery::Query) {
+        return tr("Each recipient sends an ack and the output of its handler for this query");
     }
+    if (const auto envelope = draft.encodedEvent().envelope) {
+        return tr("The event will be sent in %1's format")
+            .arg(QString::fromStdString(envelope->product));
+    }
+    return tr("Each agent runs its handlers for this event and gossips it to other agents");
 }
 
 }  // namespace swimscope::gui

@@ -17,13 +17,16 @@ class SerfFields final : public QWidget {
     Q_OBJECT
 
 public:
-    explicit SerfFields(QWidget* parent = nullptr);
+    explicit SerfFields(QWidget* parent);
     /// Copies the fields into or from `message`.
     void store(OutgoingMessage& message) const;
     void load(const OutgoingMessage& message);
     /// Shows the fields and the texts for the delivery method of `draft`.
-    void refresh(const MessageDraft& draft, bool showHint);
-    void focusName();
+    void refresh(const MessageDraft& draft);
+    /// Returns the field for the name, which the parent adds to its layout.
+    QLineEdit* nameField() const { return m_name; }
+    /// Returns a sentence about the effect of a user event or query.
+    static QString describe(const MessageDraft& draft);
 
 Q_SIGNALS:
     void changed();
@@ -33,7 +36,6 @@ private:
     QCheckBox* m_coalesce;
     QLabel* m_timeoutLabel;
     QSpinBox* m_timeout;
-    QLabel* m_hint;
 };
 
 }  // namespace swimscope::gui

@@ -1,17 +1,26 @@
 #include "gui/pages/nodes/nodes_pane.h"
 
+#include <QHeaderView>
 #include <QLabel>
 #include <QPushButton>
 #include <QToolButton>
+#include <vector>
 
 #include "gui/models/export/node_export.h"
 #include "gui/models/filter/filter_tokens.h"
 #include "gui/models/nodes/node_table_model.h"
 #include "gui/pages/nodes/node_table_view.h"
+#include "gui/widgets/style/zoom.h"
 #include "gui/widgets/tables/filter_bar.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
+namespace {
+
+/// In pixels at 100% zoom. In a narrower pane, the filter field needs the space of the chips.
+constexpr int kMinWidthForFilterChips = 700;
+
+}  // namespace
 
 NodesPane::NodesPane(NodeTableModel& model, QWidget* parent) : TablePage(parent), m_model(model) {
     setObjectName(QStringLiteral("nodesView"));
@@ -60,7 +69,7 @@ NodesPane::NodesPane(NodeTableModel& model, QWidget* parent) : TablePage(parent)
     connect(&model, &QAbstractItemModel::layoutChanged, this, &NodesPane::refresh);
     setAccessibleName(tr("Nodes"));
     refresh();
-    setTraits({.mainView = m_table, .filterBar = m_filter, .nodeInfo = NodeInfo::Details});
+    setTraits({.mainView = m_table, .filterBar = m_filter, .showsSelectedNode = true});
 }
 
 void NodesPane::setFilter(const QString& text) {
@@ -100,6 +109,21 @@ NodeNames NodesPane::selectedNodes() const {
     return names;
 }
 
+QString NodesPane::selectedText() const {
+    const QHeaderView& header = *m_table->horizontalHeader();
+    std::vector<ExportField<int>> fields;
+    for (int position = 0; position < header.count(); ++position) {
+        const int column = header.logicalIndex(position);
+        if (!header.isSectionHidden(column)) {
+            fields.push_back(
+                {m_model.headerData(column, Qt::Horizontal, Qt::DisplayRole).toString(),
+                 [this, column](int row) { return m_model.index(row, column).data(); }});
+        }
+    }
+    const QList<int> rows = rowIndexes(*m_table, RowScope::Selected);
+    return toTsv(makeExportTable({}, fields, std::vector<int>(rows.begin(), rows.end())));
+}
+
 void NodesPane::refresh() {
     const int total = m_model.totalCount();
     const int visibleCount = m_model.rowCount();
@@ -120,6 +144,9 @@ void NodesPane::refresh() {
 
 void NodesPane::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
+    for (QToolButton* chip : {m_notAlive, m_suspects}) {
+        chip->setVisible(width() >= scaled(kMinWidthForFilterChips));
+    }
     m_empty->setGeometry(0, 0, m_table->viewport()->width(), m_empty->sizeHint().height());
 }
 

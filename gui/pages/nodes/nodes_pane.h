@@ -13,7 +13,7 @@ class FilterBar;
 class NodeTableModel;
 class NodeTableView;
 
-/// The Nodes page: a filter bar and the node table, with a placeholder message when the table is
+/// The Nodes pane: a filter bar and the node table, with a placeholder message when the table is
 /// empty.
 class NodesPane final : public TablePage {
     Q_OBJECT
@@ -27,6 +27,8 @@ public:
     ExportTable exportRows(RowScope which) const override;
     RowContext rowContext() const override;
     NodeNames selectedNodes() const override;
+    /// Returns the visible columns of the selected rows, as displayed.
+    QString selectedText() const override;
 
 protected:
     void resizeEvent(QResizeEvent* event) override;

@@ -15,8 +15,6 @@
 namespace swimscope::gui {
 namespace {
 
-constexpr int kSummaryHeight = 34;
-
 /// Returns the node's status text or, for a healthy node, its state, age and address.
 QString summaryText(const NodeRecord& record, base::WallTime now) {
     QString text = nodeStatusText(record, now);
@@ -35,7 +33,7 @@ QString summaryText(const NodeRecord& record, base::WallTime now) {
 SelectionSummary::SelectionSummary(const NodeTableModel& model, QWidget* parent)
     : QFrame(parent), m_model(model) {
     setObjectName(QStringLiteral("selectionSummary"));
-    setScaledHeight(*this, kSummaryHeight);
+    setScaledHeight(*this, kHeight);
     m_glyph = new GlyphLabel(Glyph::Unknown, 14, this);
     m_name = makeLabel(this, QStringLiteral("summaryName"), FontRole::Heading);
     m_summary = makeLabel(this, QStringLiteral("summaryMessage"));

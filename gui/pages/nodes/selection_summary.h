@@ -19,6 +19,9 @@ class SelectionSummary final : public QFrame {
     Q_OBJECT
 
 public:
+    /// In pixels at 100% zoom.
+    static constexpr int kHeight = 30;
+
     explicit SelectionSummary(const NodeTableModel& model, QWidget* parent = nullptr);
     void setNode(const std::optional<NodeName>& name);
     /// Sets whether the details dock is open, in which case the summary is hidden.

@@ -94,10 +94,10 @@ void TimelinePage::makeTiles() {
         m_tileRow->addWidget(tile);
         m_tiles << tile;
     };
-    addTile("nodesTile", SideBar::Nodes);
-    addTile("serversTile", SideBar::Nodes);
+    addTile("nodesTile", SideBar::Cluster);
+    addTile("serversTile", SideBar::Cluster);
     addTile("memberViewsTile", SideBar::MemberViews);
-    addTile("rttTile", SideBar::Nodes);
+    addTile("rttTile", SideBar::Cluster);
 }
 
 QLayout* TimelinePage::makeControls() {

@@ -43,6 +43,8 @@ public:
     QToolButton* addChip(const QString& objectName, const QString& filter);
     /// Adds a widget at the right end of the bar.
     void addTrailingWidget(QWidget* tool);
+    /// Returns the layout of the line that contains the field.
+    QBoxLayout& row() { return *m_row; }
     void focusField();
 
 Q_SIGNALS:

@@ -145,7 +145,7 @@ int main(int argc, char** argv) {
     for (const bool hasTrouble : {false, true}) {
         const Capture capture = simulate(nodes, hasTrouble);
         measure(capture, gui::SideBar::Timeline, "Timeline");
-        measure(capture, gui::SideBar::Nodes, "Nodes");
+        measure(capture, gui::SideBar::Cluster, "Cluster");
         measure(capture, gui::SideBar::MemberViews, "Member views");
         measure(capture, gui::SideBar::Events, "Events");
     }

@@ -42,7 +42,7 @@ class PacketCaptureTest : public QObject {
         return packets().rowCount();
     }
     void showPacketsOfMessage(int row) const {
-        m_fixture->window->showView(SideBar::Messages);
+        m_fixture->action("actionShowMessages").trigger();
         m_fixture->window->findChild<MessagesPane*>()->table().selectRow(row);
         m_fixture->find<QPushButton>("showPacketsButton").click();
         QVERIFY(m_fixture->find<QTableView>("packetTable").isVisible());

@@ -118,10 +118,10 @@ private Q_SLOTS:
         sideBar.setView(SideBar::Events);
         open(sideBar);
         sideBar.findChild<QWidget*>("sideBarConnectivity")->setFocus();
-        sideBar.findChild<QWidget*>("sideBarNodes")->setFocus(Qt::TabFocusReason);
+        sideBar.findChild<QWidget*>("sideBarCluster")->setFocus(Qt::TabFocusReason);
         QCOMPARE(focused(), QStringLiteral("sideBarEvents"));
         press(Qt::Key_Down);
-        QCOMPARE(sideBar.view(), int(SideBar::Messages));
+        QCOMPARE(sideBar.view(), int(SideBar::Packets));
         QCOMPARE(selected.count(), 1);
     }
 };

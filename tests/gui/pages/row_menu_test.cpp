@@ -2,6 +2,7 @@
 
 #include <QApplication>
 #include <QClipboard>
+#include <QHeaderView>
 #include <QLineEdit>
 #include <QMenu>
 
@@ -60,7 +61,7 @@ private Q_SLOTS:
         m_builder = EventBuilder();
         m_window->status.apply(m_builder.started("me").take());
         m_window->pages.resize(1100, 500);
-        m_window->pages.setCurrentIndex(SideBar::Nodes);
+        m_window->pages.setCurrentIndex(SideBar::Cluster);
         m_window->pages.show();
         m_window->pages.activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(&m_window->pages, kTimeoutMs));
@@ -75,7 +76,9 @@ private Q_SLOTS:
         QTest::keyClick(&table, Qt::Key_C, Qt::ControlModifier);
         const QStringList lines = QApplication::clipboard()->text().split('\n', Qt::SkipEmptyParts);
         QCOMPARE(lines.size(), 2);
-        QVERIFY(lines[0].startsWith("node\taddress\t") && lines[1].startsWith("b\t10.0.0.1:7946"));
+        QCOMPARE(lines[0].split('\t').size(), table.horizontalHeader()->count() -
+                                                  table.horizontalHeader()->hiddenSectionCount());
+        QVERIFY(lines[0].startsWith("State\tName\t") && lines[1].startsWith("alive\tb\t"));
         QVERIFY(withMenu([&] { QTest::keyClick(&table, Qt::Key_F10, Qt::ShiftModifier); },
                          [](QMenu& menu) { findAction(menu, "Copy rows as JSON")->trigger(); }));
         QVERIFY(QApplication::clipboard()->text().startsWith("[\n{"));
@@ -102,7 +105,6 @@ private Q_SLOTS:
 
     void disablesFilterForEmptyCell() {
         m_window->messages.apply(m_builder.message("a", "hello").take());
-        m_window->pages.setCurrentIndex(SideBar::Messages);
         QTableView& table = m_window->pages.messages().table();
         table.setCurrentIndex(m_window->messages.index(0, MessageLogModel::Result));
         QVERIFY(withMenu(rightClick(table), [](QMenu& menu) {

@@ -217,7 +217,10 @@ void RandomUser::operateWindow() {
     } else if (choice < 22) {
         triggerMenuAction(window);
     } else if (choice < 30) {
-        queueKey(window, Qt::CTRL | static_cast<Qt::Key>(Qt::Key_1 + draw(9)));
+        // The pages, and the panes of the Cluster page.
+        const QByteArray keys("12345678TM");
+        queueKey(window,
+                 Qt::CTRL | static_cast<Qt::Key>(keys.at(draw(static_cast<int>(keys.size())))));
     } else if (choice < 32) {
         const int width = 300 + draw(1400);
         const int height = 200 + draw(900);

@@ -81,7 +81,7 @@ public:
         profiles.reset();
     }
 
-    /// Starts a demo cluster and opens the Nodes page.
+    /// Starts a demo cluster and shows the node table.
     QString startDemo(swim::Timing timing = swim::Timing::Local) {
         ConnectionSettings settings;
         settings.name = "scope";
@@ -89,7 +89,7 @@ public:
         settings.timing = timing;
         settings.source = swimscope::session::DemoSource{};
         QString error = window->startSession(settings);
-        window->showView(SideBar::Nodes);
+        action("actionShowNodes").trigger();
         return error;
     }
 

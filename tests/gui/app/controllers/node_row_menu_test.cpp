@@ -56,7 +56,7 @@ private Q_SLOTS:
         settings.mode = AccessMode::Observe;
         settings.seeds = {SimulatedCluster::spareAddress(1).toStdString()};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
-        m_fixture->window->showView(SideBar::Nodes);
+        m_fixture->action("actionShowNodes").trigger();
     }
     void cleanup() { m_fixture.reset(); }
 

@@ -349,7 +349,7 @@ private Q_SLOTS:
     void showsThePodColumnIfNamesDiffer() {
         QCOMPARE(m_fixture->window->startSession(viaBastion(AccessMode::Observe)), QString());
         establish(AccessMode::Observe);
-        m_fixture->window->showView(SideBar::Nodes);
+        m_fixture->action("actionShowNodes").trigger();
         diagnosis::ClusterStatus status = *m_fixture->bridge->findings().status();
         for (const QString pod : {"db", "store-0"}) {
             status.podNames["db"] = pod.toStdString();

@@ -115,7 +115,7 @@ private Q_SLOTS:
         startDemo();
         const NodeNames nodes{"api-1", "cache-1", "db-1", "web-1", "web-2"};
         button("demoSendButton").click();
-        QCOMPARE(m_fixture->find<SideBar>("sideBar").view(), int(SideBar::Messages));
+        QCOMPARE(m_fixture->find<SideBar>("sideBar").view(), int(SideBar::Cluster));
         QTRY_COMPARE_WITH_TIMEOUT(listEchoSenders("hello"), escapeAll(nodes), kTimeoutMs);
         // A surplus echo would arrive before these replies.
         QTRY_VERIFY_WITH_TIMEOUT(bridge().messages().message(0).remark.english() != "Sending",

@@ -1,3 +1,4 @@
+#include <QComboBox>
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QProcess>
@@ -64,15 +65,15 @@ private Q_SLOTS:
     }
 
     void deliversATypedMessageUnchanged() {
-        m_fixture->window->showView(SideBar::Messages);
+        m_fixture->action("actionShowMessages").trigger();
         m_fixture->find<QLineEdit>("recipientText").setText("go");
         auto& editor = m_fixture->find<QPlainTextEdit>("payloadText");
         auto& send = m_fixture->find<QPushButton>("sendButton");
-        for (const char* mode : {"how0", "how1"}) {
+        for (const char* mode : {"Reliable (TCP)", "Best effort (UDP)"}) {
             const QByteArray typed = QByteArray(" {\"via\": \"") + mode + "\"} ";
             editor.clear();
             QTest::keyClicks(&editor, QString::fromUtf8(typed));
-            m_fixture->find<QToolButton>(mode).click();
+            m_fixture->find<QComboBox>("delivery").setCurrentText(mode);
             QTRY_VERIFY_WITH_TIMEOUT(send.isEnabled(), kTimeoutMs);
             QTest::mouseClick(&send, Qt::LeftButton);
             QTRY_VERIFY_WITH_TIMEOUT(hasPeerPrinted('"' + typed.toHex() + '"'), kTimeoutMs);

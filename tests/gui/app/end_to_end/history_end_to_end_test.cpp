@@ -123,7 +123,7 @@ private Q_SLOTS:
 
     void replaysThePastAndReturnsToLive() {
         recordIncident();
-        m_fixture->window->showView(SideBar::Nodes);
+        m_fixture->action("actionShowNodes").trigger();
         m_fixture->window->selectNode(m_killed);
         const int eventCount = bridge().events().totalCount();
 
@@ -133,7 +133,8 @@ private Q_SLOTS:
         QCOMPARE(bridge().status().clock().now(), m_healthy);
         QVERIFY(bridge().events().totalCount() < eventCount);
         QCOMPARE(m_fixture->find<NodeTableView>("nodeTable").selectedNode(), m_killed);
-        QCOMPARE(m_fixture->find<SessionPages>("sessionPages").currentIndex(), int{SideBar::Nodes});
+        QCOMPARE(m_fixture->find<SessionPages>("sessionPages").currentIndex(),
+                 int{SideBar::Cluster});
         QVERIFY(m_fixture->find<QWidget>("replayBanner").isVisible());
         QCOMPARE(m_fixture->find<QLabel>("replayLive").text(), QStringLiteral("Now: Warning"));
         QVERIFY(m_fixture->window->windowTitle().startsWith("Replay"));
@@ -205,7 +206,7 @@ private Q_SLOTS:
 
     void keepsMessagesAndMeasurementsAcrossReplay() {
         recordHealthyDemo();
-        m_fixture->window->showView(SideBar::Nodes);
+        m_fixture->action("actionShowNodes").trigger();
         bridge().submitLine("connectivity --yes");
         m_fixture->advance(std::chrono::seconds(20));
         QVERIFY(!bridge().connectivity().isMeasuring());

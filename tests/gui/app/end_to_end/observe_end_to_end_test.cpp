@@ -137,9 +137,9 @@ private Q_SLOTS:
         settings.seeds = {ownHost(1).toStdString()};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 4, kTimeoutMs);
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->find<QWidget>("how0").isHidden(), kTimeoutMs);
-        QVERIFY(m_fixture->find<QWidget>("how1").isHidden());
-        QVERIFY(m_fixture->find<QAbstractButton>("how2").isChecked());
+        const auto& delivery = m_fixture->find<QComboBox>("delivery");
+        QTRY_COMPARE_WITH_TIMEOUT(delivery.count(), 2, kTimeoutMs);
+        QCOMPARE(delivery.currentText(), "User event");
     }
 
     void confirmsMeasurementOncePerSession() {

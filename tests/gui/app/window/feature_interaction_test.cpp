@@ -131,7 +131,7 @@ private Q_SLOTS:
         QVERIFY(matrix.rows() >= 2);
         pages().connectivity().selectPair(matrix.rowName(0), matrix.rowName(1));
         QCOMPARE(matrix.selectedColumn(), 1);
-        window().showView(SideBar::Nodes);
+        window().showView(SideBar::Cluster);
         QCOMPARE(m_fixture->startDemo(), QString());
         m_fixture->advance();
         QCOMPARE(matrix.selectedColumn(), -1);

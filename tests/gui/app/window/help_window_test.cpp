@@ -107,7 +107,7 @@ private Q_SLOTS:
         search("partition no-such-word");
         QCOMPARE(contents(), QStringList());
         QVERIFY(!text().isEmpty());
-        m_help->showPage(SideBar::Nodes);
+        m_help->showPage(SideBar::Cluster);
         QVERIFY(contents().contains("Key"));
     }
 

@@ -140,7 +140,7 @@ private Q_SLOTS:
         processEvents();
         window().selectNode("web-1");
         QStringList violations = checkTabChain("first", window());
-        for (int view = SideBar::Timeline; view < SideBar::ViewCount; ++view) {
+        for (int view = 0; view < SideBar::ViewCount; ++view) {
             window().showView(view);
             processEvents();
             violations << checkTabChain(QStringLiteral("page %1").arg(view), window());

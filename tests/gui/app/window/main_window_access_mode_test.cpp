@@ -212,8 +212,8 @@ private Q_SLOTS:
     void blocksBroadcastWithoutPeers() {
         startWithoutPeers(false);
         QCOMPARE(kind(), Kind::Alone);
-        m_fixture->window->showView(SideBar::Messages);
-        m_fixture->find<QAbstractButton>("how2").click();
+        m_fixture->action("actionShowMessages").trigger();
+        m_fixture->find<QComboBox>("delivery").setCurrentText("Broadcast (gossip)");
         const auto& send = m_fixture->find<QPushButton>("sendButton");
         QVERIFY(!send.isEnabled());
         QVERIFY2(send.toolTip().contains("only cluster member"), qPrintable(send.toolTip()));

@@ -44,13 +44,13 @@ private Q_SLOTS:
         QCOMPARE(findUnnamedWidgets(window()).join('\n'), QString());
     }
 
-    void landsOnTheTimeline() {
+    void landsOnTheClusterPage() {
         window().showView(SideBar::Events);
         ConnectionSettings settings;
         settings.mode = AccessMode::ObserveTcp;
         settings.seeds = {SimulatedCluster::spareAddress(1).toStdString()};
         QCOMPARE(window().startSession(settings), QString());
-        QCOMPARE(view(), int(SideBar::Timeline));
+        QCOMPARE(view(), int(SideBar::Cluster));
     }
 
     void showsALiveDemo() {
@@ -69,30 +69,51 @@ private Q_SLOTS:
 
     void switchesViewsByKey() {
         QCOMPARE(m_fixture->startDemo(), QString());
-        press(Qt::Key_3, Qt::ControlModifier);
+        press(Qt::Key_4, Qt::ControlModifier);
         QCOMPARE(view(), int(SideBar::MemberViews));
         press(Qt::Key_7, Qt::ControlModifier);
         QCOMPARE(view(), int(SideBar::Events));
-        press(Qt::Key_8, Qt::ControlModifier);
-        QCOMPARE(view(), int(SideBar::Messages));
-        QCOMPARE(m_fixture->find<SideBar>("sideBar").view(), int(SideBar::Messages));
         press(Qt::Key_1, Qt::ControlModifier);
-        QCOMPARE(view(), int(SideBar::Timeline));
+        QCOMPARE(view(), int(SideBar::Cluster));
         press(Qt::Key_2, Qt::ControlModifier);
-        QCOMPARE(view(), int(SideBar::Nodes));
+        QCOMPARE(view(), int(SideBar::Timeline));
+        press(Qt::Key_M, Qt::ControlModifier);
+        QCOMPARE(m_fixture->find<SideBar>("sideBar").view(), int(SideBar::Cluster));
+        QVERIFY(m_fixture->find<QWidget>("payloadText").hasFocus());
     }
 
-    void togglesTheDetailsByF9() {
-        window().resize(1280, 800);
-        QCOMPARE(m_fixture->startDemo(), QString());
+    void opensTheDetailsOnlyOnRequest() {
+        window().resize(1280, 720);
+        QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
         auto& dock = m_fixture->find<QDockWidget>("detailsDock");
-        QVERIFY(!dock.isVisible());
+        const auto& map = m_fixture->find<QWidget>("mapPane");
+        QCoreApplication::processEvents();
+        const QSize mapSize = map.size();
         window().selectNode("db-1");
-        QVERIFY(dock.isVisible());
-        press(Qt::Key_F9);
+        QCoreApplication::processEvents();
+        QVERIFY(m_fixture->find<QWidget>("selectionSummary").isVisible());
+        QCOMPARE(map.size(), mapSize);
+        QCOMPARE(m_fixture->find<QAbstractButton>("sendButton").text(), "Send");
         QVERIFY(!dock.isVisible());
         press(Qt::Key_F9);
         QVERIFY(dock.isVisible());
+        dock.close();
+        window().showView(SideBar::Events);
+        QVERIFY(!dock.isVisible());
+        QVERIFY(m_fixture->find<QWidget>("selectionSummary").isVisible());
+    }
+
+    void remembersThePanesAfterARestart() {
+        window().resize(1280, 720);
+        QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
+        m_fixture->find<QAbstractButton>("mapPaneCollapse").click();
+        window().close();
+        m_fixture->advance();
+        QTRY_VERIFY(!window().isVisible());
+        m_fixture->restartIn("en");
+        QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
+        QVERIFY(m_fixture->find<QWidget>("mapPaneExpand").isVisible());
+        QVERIFY(m_fixture->find<QWidget>("messagesView").isVisible());
     }
 
     void rejectsInvalidBindAddress() {

@@ -26,6 +26,10 @@ using namespace swimscope::gui::test;
 class PageTablesTest : public QObject {
     Q_OBJECT
 
+    /// The actions that show the nodes, the events and the messages.
+    static constexpr const char* kFilteredTableActions[] = {"actionShowNodes", "actionView6",
+                                                            "actionShowMessages"};
+
     Script m_script;
     EventBuilder m_events;
     std::unique_ptr<WindowFixture> m_fixture;
@@ -36,7 +40,9 @@ class PageTablesTest : public QObject {
         m_script.records = builder.take();
         m_fixture->cluster.drain();
     }
-    void setFilter(const QString& text) { pages().currentPage().traits().filterBar->setText(text); }
+    void setFilter(const QString& text) {
+        pages().currentTablePage()->traits().filterBar->setText(text);
+    }
     qsizetype visibleRowCount() {
         return pages().currentTablePage()->exportRows(TablePage::RowScope::Visible).count;
     }
@@ -70,11 +76,11 @@ private Q_SLOTS:
             show(page);
             QVERIFY(!find.isEnabled());
         }
-        for (const auto page : {SideBar::Nodes, SideBar::Events, SideBar::Messages}) {
-            show(page);
+        for (const char* action : kFilteredTableActions) {
+            m_fixture->action(action).trigger();
             find.trigger();
             QWidget* field = m_fixture->window->focusWidget();
-            QCOMPARE(field, pages().currentPage().findChild<QLineEdit*>("filterField"));
+            QCOMPARE(field, pages().currentTablePage()->findChild<QLineEdit*>("filterField"));
             QVERIFY(field->isVisible());
         }
     }
@@ -84,8 +90,8 @@ private Q_SLOTS:
             m_events.joined(name).message(name, "hello");
         }
         deliver(m_events);
-        for (const auto page : {SideBar::Nodes, SideBar::Events, SideBar::Messages}) {
-            show(page);
+        for (const char* action : kFilteredTableActions) {
+            m_fixture->action(action).trigger();
             const qsizetype all = visibleRowCount();
             const qsizetype perNode = all / 3;
             QVERIFY(perNode > 0);
@@ -97,7 +103,7 @@ private Q_SLOTS:
                 setFilter(text);
                 QVERIFY2(visibleRowCount() == nodes * perNode, text);
             }
-            QVERIFY(pages().currentPage().findChild<QWidget*>("filterError")->isVisible());
+            QVERIFY(pages().currentTablePage()->findChild<QWidget*>("filterError")->isVisible());
         }
     }
 
@@ -131,7 +137,7 @@ private Q_SLOTS:
             QCOMPARE(visibleRowCount(), 1);
             pages().events().table().selectRow(0);
             QTest::keyClick(&pages().events().table(), Qt::Key_Return);
-            show(SideBar::Nodes);
+            show(SideBar::Cluster);
             QCOMPARE(selectedNodes(), NodeNames{name});
             QCOMPARE(m_fixture->bridge->nodes().record(name)->status.name(), raw);
         }
@@ -145,7 +151,7 @@ private Q_SLOTS:
         QCOMPARE(pages().events().table().currentIndex().row(), 1);
         QCOMPARE(selectedNodes(), NodeNames{"c"});
 
-        show(SideBar::Nodes);
+        show(SideBar::Cluster);
         pages().nodes().table().selectRow(1);
         setFilter("!node:b");
         QCOMPARE(selectedNodes(), NodeNames());
@@ -158,7 +164,7 @@ private Q_SLOTS:
         deliver(m_events);
         show(SideBar::Connectivity);
         pages().connectivity().selectPair("m", "\xff");
-        show(SideBar::Nodes);
+        show(SideBar::Cluster);
         m_fixture->bridge->connectivity().beginMeasurement(7);
         addLink("a", "\\xff");
         deliver(m_events);

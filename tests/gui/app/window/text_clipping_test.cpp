@@ -315,25 +315,37 @@ private Q_SLOTS:
 
     void joinModePagesFit() {
         populateCluster(AccessMode::Join);
-        for (int view = SideBar::Timeline; view < SideBar::ViewCount; ++view) {
+        for (int view = 0; view < SideBar::ViewCount; ++view) {
             window().showView(view);
             checkWidget(QStringLiteral("page %1").arg(view), window());
             checkComboBoxes(QStringLiteral("page %1").arg(view), window());
         }
-        window().showView(SideBar::Nodes);
+        m_fixture->action("actionShowNodes").trigger();
         window().findChild<QDockWidget*>("detailsDock")->show();
         checkWidget(QStringLiteral("details"), window());
         window().setConsoleVisible(true);
-        for (int view = SideBar::Timeline; view < SideBar::ViewCount; ++view) {
+        for (int view = 0; view < SideBar::ViewCount; ++view) {
             window().showView(view);
             checkWidget(QStringLiteral("page %1 over the console").arg(view), window());
         }
         verifyNoViolations();
     }
 
+    void clusterPanesFit() {
+        populateCluster(AccessMode::Join);
+        m_fixture->action("actionShowNodes").trigger();
+        checkWidget(QStringLiteral("nodes"), window());
+        m_fixture->action("actionShowMessages").trigger();
+        m_fixture->find<QTableView>("messageTable").selectRow(0);
+        m_fixture->find<QPushButton>("payloadOptionsButton").click();
+        checkWidget(QStringLiteral("messages"), window());
+        checkComboBoxes(QStringLiteral("messages"), window());
+        verifyNoViolations();
+    }
+
     void observeModePagesFit() {
         populateCluster(AccessMode::ObserveTcp);
-        for (int view = SideBar::Timeline; view < SideBar::ViewCount; ++view) {
+        for (int view = 0; view < SideBar::ViewCount; ++view) {
             window().showView(view);
             checkWidget(QStringLiteral("observe mode page %1").arg(view), window());
         }
@@ -388,7 +400,7 @@ private Q_SLOTS:
              {AccessMode::ObserveTcp, AccessMode::Observe, AccessMode::Join}) {
             populateCluster(mode);
             window().tick();
-            for (int view = SideBar::Timeline; view < SideBar::ViewCount; ++view) {
+            for (int view = 0; view < SideBar::ViewCount; ++view) {
                 window().showView(view);
                 checkWidget(QStringLiteral("typical page %1, mode %2").arg(view).arg(int(mode)),
                             window());
@@ -422,7 +434,7 @@ private Q_SLOTS:
         EventBuilder events;
         applyEvents(gui::test::addPollRound(events, {view}));
         Q_EMIT bridge.started();
-        window().showView(SideBar::Nodes);
+        m_fixture->action("actionShowNodes").trigger();
         checkWidget(QStringLiteral("Consul columns"), window());
         auto& details = m_fixture->find<NodeDetailsView>("nodeDetails");
         details.parentWidget()->show();
@@ -433,7 +445,7 @@ private Q_SLOTS:
 
     void completionPopupsFit() {
         populateCluster(AccessMode::Join);
-        window().showView(SideBar::Nodes);
+        m_fixture->action("actionShowNodes").trigger();
         m_fixture->action("actionFind").trigger();
         for (const char* prefix : {"s", "state:", "name:"}) {
             auto* field = qobject_cast<QLineEdit*>(window().focusWidget());
@@ -498,7 +510,7 @@ private Q_SLOTS:
             menu->popup({0, 0});
             checkMenu(*menu);
         }
-        window().showView(SideBar::Nodes);
+        m_fixture->action("actionShowNodes").trigger();
         checkContextMenu(m_fixture->find<QWidget>("nodeTable"));
         verifyNoViolations();
     }

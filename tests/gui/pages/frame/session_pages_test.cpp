@@ -40,9 +40,12 @@ private Q_SLOTS:
     void showsSelectedPage() {
         SessionPages pages({m_nodes, m_memberViews, m_links, m_findings, m_events, m_messages,
                             m_packets, m_status, m_history});
+        pages.resize(1100, 600);
         pages.show();
+        QCOMPARE(pages.currentIndex(), int(SideBar::Cluster));
+        pages.setCurrentIndex(SideBar::Timeline);
         QVERIFY(pages.timeline().isVisible());
-        pages.setCurrentIndex(SideBar::Nodes);
+        pages.setCurrentIndex(SideBar::Cluster);
         QVERIFY(pages.nodes().isVisible());
         pages.setCurrentIndex(SideBar::Events);
         QVERIFY(pages.events().isVisible());
@@ -53,8 +56,8 @@ private Q_SLOTS:
         QVERIFY(pages.connectivity().isVisible());
         pages.setCurrentIndex(SideBar::Findings);
         QVERIFY(pages.findings().isVisible());
-        pages.setCurrentIndex(SideBar::Messages);
-        QCOMPARE(pages.currentIndex(), int(SideBar::Messages));
+        pages.setCurrentIndex(SideBar::Cluster);
+        QCOMPARE(pages.currentIndex(), int(SideBar::Cluster));
         QVERIFY(pages.messages().isVisible());
     }
 

@@ -31,29 +31,29 @@ private Q_SLOTS:
 
     void selectsPageByKeyboard() {
         QSignalSpy selected(m_sideBar.get(), &SideBar::viewSelected);
-        for (const char* name : {"sideBarNodes", "sideBarMemberViews", "sideBarConnectivity",
-                                 "sideBarFindings", "sideBarEvents", "sideBarMessages"}) {
+        for (const char* name : {"sideBarCluster", "sideBarMemberViews", "sideBarConnectivity",
+                                 "sideBarFindings", "sideBarEvents", "sideBarPackets"}) {
             QVERIFY(item(name).focusPolicy() & Qt::TabFocus);
         }
-        QTest::keyClick(&item("sideBarMessages"), Qt::Key_Space);
-        QCOMPARE(selected.at(0).at(0).toInt(), int(SideBar::Messages));
-        QCOMPARE(m_sideBar->view(), int(SideBar::Messages));
+        QTest::keyClick(&item("sideBarPackets"), Qt::Key_Space);
+        QCOMPARE(selected.at(0).at(0).toInt(), int(SideBar::Packets));
+        QCOMPARE(m_sideBar->view(), int(SideBar::Packets));
     }
 
     void selectionIsExclusive() {
-        m_sideBar->setView(SideBar::Messages);
-        QVERIFY(!item("sideBarNodes").isChecked());
-        QVERIFY(item("sideBarMessages").isChecked());
-        QVERIFY(item("sideBarMessages").toolTip().contains("Ctrl+8"));
+        m_sideBar->setView(SideBar::Packets);
+        QVERIFY(!item("sideBarCluster").isChecked());
+        QVERIFY(item("sideBarPackets").isChecked());
+        QVERIFY(item("sideBarPackets").toolTip().contains("Ctrl+8"));
     }
 
     void showsBadges() {
         const QImage without = grabImage(*m_sideBar);
-        m_sideBar->setBadge(SideBar::Messages, 12);
-        QCOMPARE(item("sideBarMessages").badge(), 12);
+        m_sideBar->setBadge(SideBar::Packets, 12);
+        QCOMPARE(item("sideBarPackets").badge(), 12);
         const QImage plain = grabImage(*m_sideBar);
         QVERIFY(plain != without);
-        m_sideBar->setBadge(SideBar::Messages, 12, Glyph::Error);
+        m_sideBar->setBadge(SideBar::Packets, 12, Glyph::Error);
         QVERIFY(grabImage(*m_sideBar) != plain);
     }
 
@@ -62,7 +62,7 @@ private Q_SLOTS:
         m_sideBar->setCompact(true);
         QVERIFY(m_sideBar->isCompact());
         QVERIFY(m_sideBar->maximumWidth() < wide);
-        QVERIFY(!item("sideBarNodes").toolTip().isEmpty());
+        QVERIFY(!item("sideBarCluster").toolTip().isEmpty());
         QCOMPARE(findUnnamedWidgets(*m_sideBar).join('\n'), QString());
     }
 };

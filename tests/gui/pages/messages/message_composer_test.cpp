@@ -2,6 +2,7 @@
 
 #include <QAbstractItemView>
 #include <QCheckBox>
+#include <QComboBox>
 #include <QCompleter>
 #include <QLabel>
 #include <QLineEdit>
@@ -37,7 +38,8 @@ class MessageComposerTest : public QObject {
     void clickSegment(const char* segment) {
         m_composer->findChild<QToolButton*>(segment)->click();
     }
-    void selectBroadcast() { clickSegment("how2"); }
+    QComboBox& delivery() { return *m_composer->findChild<QComboBox*>("delivery"); }
+    void selectBroadcast() { delivery().setCurrentText("Broadcast (gossip)"); }
     QLineEdit& recipients() { return *m_composer->findChild<QLineEdit*>("recipientText"); }
     static OutgoingMessage first(const QSignalSpy& sent) {
         return sent.at(0).at(0).value<OutgoingMessage>();
@@ -49,14 +51,12 @@ class MessageComposerTest : public QObject {
         limits.broadcastIsUserEvent = true;
         m_composer->setPayloadLimits(limits, limits);
     }
-    /// Returns the visible delivery buttons, with the selected one in brackets.
+    /// Returns the delivery methods, with the selected one in brackets.
     QStringList offeredKinds() {
         QStringList kinds;
-        for (const char* name : {"how0", "how1", "how2", "how3"}) {
-            if (const auto* button = m_composer->findChild<QToolButton*>(name);
-                button->isVisible()) {
-                kinds << QString(button->isChecked() ? "[%1]" : "%1").arg(button->text());
-            }
+        for (int i = 0; i < delivery().count(); ++i) {
+            kinds << QString(i == delivery().currentIndex() ? "[%1]" : "%1")
+                         .arg(delivery().itemText(i));
         }
         return kinds;
     }
@@ -70,6 +70,26 @@ private Q_SLOTS:
         m_composer->setSendingAllowed(true, {});
         m_composer->setTarget("db-1");
         m_composer->show();
+    }
+
+    void isOneRowUntilItNeedsMore() {
+        m_composer->resize(1000, 200);
+        const auto rowCount = [this] {
+            return m_composer->sizeHint().height() / sendButton().height();
+        };
+        QTRY_COMPARE(rowCount(), 1);
+        QTest::keyClicks(&editor(), "hello");
+        QVERIFY(m_composer->findChild<QLabel*>("sizeMeter")->isVisible());
+        pressCtrlEnter();
+        QTRY_COMPARE(rowCount(), 1);
+        editor().setPlainText("a\nb\nc");
+        QTRY_VERIFY(rowCount() > 1);
+    }
+
+    void indicatesHiddenOptions() {
+        m_composer->setMessage({{"db-1"}, "\x01\x91\x01"});
+        QCOMPARE(m_composer->findChild<QPushButton*>("payloadOptionsButton")->text(),
+                 "JSON with options");
     }
 
     void focusesTheFirstRequiredField() {
@@ -98,7 +118,6 @@ private Q_SLOTS:
     void sendsByCtrlEnterInEveryField() {
         QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);
         useSerfLimits();
-        selectBroadcast();
         editor().setPlainText("hello");
         eventName().setText(" deploy ");
         QTest::keyClick(&eventName(), Qt::Key_Return, Qt::ControlModifier);
@@ -121,6 +140,7 @@ private Q_SLOTS:
     }
 
     void addsTheEnvelopeOnlyWhenChecked() {
+        m_composer->findChild<QPushButton*>("payloadOptionsButton")->click();
         QVERIFY(m_composer->findChild<QCheckBox*>("envelope")->isHidden());
         m_composer->setNodes({"db-1"}, {{"db-1", {findProduct("plain"), /*isSwimscope=*/true}}});
         QVERIFY(m_composer->findChild<QCheckBox*>("envelope")->isVisible());
@@ -146,14 +166,14 @@ private Q_SLOTS:
 
     void countsTheConsulEnvelopeAndRefusesEventsForNomad() {
         useSerfLimits();
-        selectBroadcast();
         eventName().setText("deploy");
         editor().setPlainText(QString(440, 'x'));
         QCOMPARE(m_composer->validationError(), QString());
         m_composer->setNodes({"agent"}, {{"agent", {findProduct("consul")}}});
-        QVERIFY(text("eventHint").contains("Consul"));
+
         QVERIFY(!m_composer->validationError().isEmpty());
         editor().setPlainText("v1");
+        QVERIFY(text("composerNote").contains("Consul"));
         QCOMPARE(m_composer->validationError(), QString());
         m_composer->setNodes(
             {"agent"}, {{"agent", {.product = findProduct("nomad"), .isInServerPool = true}}});
@@ -167,8 +187,8 @@ private Q_SLOTS:
         sendButton().click();
         QCOMPARE(first(sent).nodes, NodeNames());
         QCOMPARE(first(sent).delivery, Delivery::Broadcast);
-        QVERIFY(text("payloadVerdict").contains("neither delivery nor uniqueness"));
-        QVERIFY(!recipients().isEnabled());
+        QVERIFY(text("composerNote").contains("neither delivery nor uniqueness"));
+        QVERIFY(!recipients().isVisible());
     }
 
     void validatesHex() {
@@ -187,7 +207,7 @@ private Q_SLOTS:
     }
 
     void checksSizeAgainstPacketLimit() {
-        clickSegment("how1");
+        delivery().setCurrentText("Best effort (UDP)");
         editor().setPlainText(QString(1300, 'x'));
         QCOMPARE(m_composer->validationError(), QString());
         editor().setPlainText(QString(1301, 'x'));
@@ -195,7 +215,7 @@ private Q_SLOTS:
         QVERIFY2(text("sizeMeter").contains("1,301 of 1,300 B"), qPrintable(text("sizeMeter")));
         QCOMPARE(m_composer->findChild<QLabel*>("sizeMeter")->property("tone").toString(),
                  QStringLiteral("error"));
-        clickSegment("how0");
+        delivery().setCurrentText("Reliable (TCP)");
         QCOMPARE(m_composer->validationError(), QString());
         QVERIFY(text("sizeMeter").contains("sent exactly as entered"));
     }
@@ -203,7 +223,6 @@ private Q_SLOTS:
     void broadcastsUserEventInSerfCluster() {
         useSerfLimits();
         editor().setPlainText("v42");
-        selectBroadcast();
         QVERIFY(!fields().isHidden());
         QVERIFY2(m_composer->validationError().contains("name"),
                  qPrintable(m_composer->validationError()));
@@ -223,7 +242,6 @@ private Q_SLOTS:
 
     void userEventSizeIncludesName() {
         useSerfLimits();
-        selectBroadcast();
         eventName().setText("deploy");
         editor().setPlainText(QString(512, 'x'));
         QVERIFY2(text("sizeMeter").contains(" of 512 B"), qPrintable(text("sizeMeter")));
@@ -270,7 +288,7 @@ private Q_SLOTS:
     void targetEndsBroadcast() {
         selectBroadcast();
         m_composer->setTarget("db-1");
-        QVERIFY(m_composer->findChild<QAbstractButton*>("how0")->isChecked());
+        QCOMPARE(delivery().currentText(), "Reliable (TCP)");
     }
 
     void combinesNamesAndFilters() {
@@ -306,7 +324,7 @@ private Q_SLOTS:
 
     void sendsQueries() {
         useSerfLimits();
-        clickSegment("how3");
+        delivery().setCurrentText("Query");
         recipients().setText("all");
         eventName().setText("_serf_list-keys");
         QVERIFY(m_composer->validationError().contains("reserved"));
@@ -357,7 +375,7 @@ private Q_SLOTS:
         QVERIFY(!sendButton().isEnabled());
         QCOMPARE(sendButton().toolTip(), QStringLiteral("Sending is locked."));
         QCOMPARE(sendButton().accessibleDescription(), QStringLiteral("Sending is locked."));
-        QCOMPARE(text("payloadVerdict"), QStringLiteral("Sending is locked."));
+        QCOMPARE(text("composerNote"), QStringLiteral("Sending is locked."));
         auto* unlockButton = m_composer->findChild<QPushButton*>("unlockButton");
         QVERIFY(unlockButton->isHidden());
         m_composer->setSendingAllowed(false, "Sending is locked.", "Connect…");
@@ -384,9 +402,9 @@ private Q_SLOTS:
         m_composer->setPayloadLimits({0, 0, 0, false}, {0, 0, 0, false});
         QCOMPARE(editor().toPlainText(), QStringLiteral("hello"));
         QCOMPARE(text("sizeMeter"), QStringLiteral("5 B, sent exactly as entered"));
-        QCOMPARE(text("payloadVerdict"), QStringLiteral("Observe mode is read-only."));
+        QCOMPARE(text("composerNote"), QStringLiteral("Observe mode is read-only."));
         QCOMPARE(tone("sizeMeter"), QStringLiteral("secondary"));
-        QCOMPARE(tone("payloadVerdict"), QStringLiteral("secondary"));
+        QCOMPARE(tone("composerNote"), QStringLiteral("secondary"));
     }
 
     void keepsRecipientWhenNodesChange() {

@@ -5,6 +5,7 @@
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSignalSpy>
+#include <QTabBar>
 #include <QTableView>
 #include <QToolButton>
 
@@ -65,8 +66,10 @@ private Q_SLOTS:
         const QModelIndex result = m_model->index(0, MessageLogModel::Result);
         QTRY_VERIFY(table().columnWidth(result.column()) >=
                     table().sizeHintForIndex(result).width());
-        m_view->resize(750, 600);
+        m_view->resize(712, 300);
+        table().selectRow(0);
         QTRY_VERIFY(table().isColumnHidden(MessageLogModel::Delivery));
+        QVERIFY(table().columnWidth(MessageLogModel::Preview) >= 100);
     }
 
     void listsAPeerThatDidNotCloseTheConnectionFirst() {
@@ -78,6 +81,18 @@ private Q_SLOTS:
         table().selectRow(0);
         const auto* recipients = m_view->findChild<QTableView*>("recipientTable");
         QCOMPARE(recipients->model()->index(0, 0).data().toString(), "b");
+    }
+
+    void showsTheRecipientsOfAMessageJustSent() {
+        m_view->composer().setSendingAllowed(true, {});
+        for (const swimscope::swim::CommandId id : {1u, 2u}) {
+            m_view->composer().send({{"db-1"}, "x"});
+            m_model->apply(EventBuilder().sent(id, "db-1", "x").take());
+            m_model->apply(EventBuilder().recipients(id, {.unknown = 1}, {{"db-1"}}).take());
+            QVERIFY(recipientTable().isVisible());
+            m_view->findChild<QTabBar*>()->setCurrentIndex(1);
+            QVERIFY(!recipientTable().isVisible());
+        }
     }
 
     void editsMessageAsNew() {
@@ -210,12 +225,13 @@ private Q_SLOTS:
         m_model->apply(events.take());
         table().selectRow(0);
         const auto& senders = *m_view->findChild<QTableView*>("senderTable");
-        QVERIFY(!senders.isHidden());
+        m_view->findChild<QTabBar*>()->setCurrentIndex(0);
+        QVERIFY(senders.isVisible());
         QCOMPARE(rows(*senders.model(), {0, 1}), (QStringList{"db-1 2", "10.0.0.1:2 1"}));
     }
 
     void showsResultsAndFailureReasonInASmallWindow() {
-        m_view->resize(976, 394);
+        m_view->resize(976, 215);
         EventBuilder events;
         events.sent(1, "a", "x").sent(2, "b", "", Delivery::Reliable, {}, 1);
         events.recipients(1, {.failed = 2}, {failure("a", "timeout"), failure("b", "refused")});
@@ -224,8 +240,7 @@ private Q_SLOTS:
         auto& results = recipientTable();
         QTRY_VERIFY(results.viewport()->visibleRegion().boundingRect().height() >=
                     2 * results.rowHeight(0));
-        QTRY_VERIFY(results.geometry().bottom() <
-                    m_view->findChild<QWidget*>("inspectorToolBar")->y());
+
         const auto& evidence = *m_view->findChild<QLabel*>("inspectorEvidence");
         QCOMPARE(evidence.text(), "a: timeout");
         results.selectRow(1);

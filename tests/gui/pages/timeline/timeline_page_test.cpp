@@ -196,7 +196,7 @@ private Q_SLOTS:
         QSignalSpy report(m_page.get(), &TimelinePage::reportRequested);
         QVERIFY(find<QWidget>("serversTile")->isHidden());
         QTest::keyClick(find<QWidget>("rttTile"), Qt::Key_Space);
-        QCOMPARE(page.at(0).at(0).toInt(), int(SideBar::Nodes));
+        QCOMPARE(page.at(0).at(0).toInt(), int(SideBar::Cluster));
         find<QPushButton>("timelineExport")->click();
         QCOMPARE(report.count(), 1);
     }
