@@ -100,16 +100,7 @@ void PageNavigator::connectPages() {
 }
 
 void PageNavigator::connectTimeline() {
-    TimelinePage& timelinePage = m_widgets.pages->timeline();
-    connect(&timelinePage, &TimelinePage::pageRequested, this,
-            [this](int page, const std::optional<NodeName>& node) {
-                if (!node) {
-                    showPage(page);
-                } else {
-                    showNode(*node);
-                }
-            });
-    const TimelineView* timeline = &timelinePage.timeline();
+    const TimelineView* timeline = &m_widgets.pages->timeline().timeline();
     connect(timeline, &TimelineView::nodeSelected, this, &PageNavigator::selectNode);
     connect(timeline, &TimelineView::nodeActivated, this, &PageNavigator::showNode);
     connect(timeline, &TimelineView::findingActivated, this,

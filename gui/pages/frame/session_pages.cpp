@@ -9,6 +9,7 @@
 #include "gui/models/nodes/node_table_model.h"
 #include "gui/models/status/session_status.h"
 #include "gui/pages/cluster/cluster_page.h"
+#include "gui/pages/cluster/cluster_summary_line.h"
 #include "gui/pages/connectivity/connectivity_matrix.h"
 #include "gui/pages/connectivity/connectivity_page.h"
 #include "gui/pages/events/events_page.h"
@@ -56,8 +57,9 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(
     m_rowMenu->attach(messages().table(), messages());
     m_rowMenu->attach(m_packets->table(), *m_packets);
     m_selectionSummary = new SelectionSummary(models.nodes, this);
+    m_cluster->setStatistics(new ClusterSummaryLine(models.nodes, models.findings, m_cluster));
     m_stack->addWidget(m_cluster);
-    m_stack->addWidget(new TimelinePage(models.history, models.findings, m_stack));
+    m_stack->addWidget(new TimelinePage(models.history, m_stack));
     m_stack->addWidget(m_findings);
     m_stack->addWidget(m_memberViews);
     m_stack->addWidget(m_connectivity);

@@ -10,10 +10,7 @@
 #include <array>
 
 #include "gui/models/common/text_format.h"
-#include "gui/models/status/findings_model.h"
-#include "gui/pages/frame/side_bar.h"
 #include "gui/pages/timeline/finding_list.h"
-#include "gui/pages/timeline/tile_button.h"
 #include "gui/pages/timeline/timeline_view.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
@@ -21,30 +18,25 @@
 namespace swimscope::gui {
 namespace {
 
-enum TimelineTileIndex { NodesTile, ServersTile, MemberViewsTile, RttTile };
-
 /// The range lengths of the preset buttons. Zero fits the recording.
 constexpr std::array<std::chrono::minutes, 5> kRangePresets{
     std::chrono::minutes(0), std::chrono::minutes(5), std::chrono::hours(1), std::chrono::hours(6),
     std::chrono::hours(24)};
-/// Page height in pixels at normal zoom below which the tiles are compact.
-constexpr int kCompactTimelineHeight = 520;
 constexpr int kMaxGroupByWidth = 240;
 constexpr int kControlSpacing = 8;
 
 }  // namespace
 
-TimelinePage::TimelinePage(HistoryModel& history, const FindingsModel& findings, QWidget* parent)
-    : Page(parent), m_history(history), m_findings(findings) {
+TimelinePage::TimelinePage(HistoryModel& history, QWidget* parent)
+    : Page(parent), m_history(history) {
     setObjectName(QStringLiteral("timelinePage"));
     setProperty("panel", QStringLiteral("surface"));
-    makeTiles();
     QLayout* controls = makeControls();
     m_timeline = new TimelineView(history, this);
     auto* content = new QWidget(this);
     QLayout* list = makeRowLayout(nullptr, {new FindingList(*m_timeline, content)},
                                   {.margins = {kTimelineMargin, 0, kTimelineMargin, 0}});
-    makeColumnLayout(content, {m_tileRow, controls, {m_timeline, 1}, list},
+    makeColumnLayout(content, {controls, {m_timeline, 1}, list},
                      {.margins = {0, 10, 0, 2}, .spacing = 8});
     QLabel* note = makeLabel(this, QStringLiteral("timelineNote"), FontRole::Body, "secondary");
     note->setText(tr("The timeline appears when a node has responded."));
@@ -55,14 +47,11 @@ TimelinePage::TimelinePage(HistoryModel& history, const FindingsModel& findings,
     const auto refresh = [this] {
         if (isVisible()) {
             updateArrangement();
-            updateTiles();
         }
     };
     connect(&history, &HistoryModel::summaryChanged, this, refresh);
-    connect(&history, &HistoryModel::cursorChanged, this, &TimelinePage::updateTiles);
     connect(&history, &HistoryModel::selectionChanged, this, &TimelinePage::updateRangeButtons);
     connect(&history, &HistoryModel::infoChanged, this, &TimelinePage::updateRangeButtons);
-    connect(&findings, &FindingsModel::statusUpdated, this, &TimelinePage::updateTiles);
     onWidgetEvents(*this, {QEvent::Show, QEvent::Resize}, refresh);
     setAccessibleName(tr("Timeline"));
     const QStringList lengths{tr("Fit"), tr("5 min"), tr("1 h"), tr("6 h"), tr("24 h")};
@@ -75,29 +64,11 @@ TimelinePage::TimelinePage(HistoryModel& history, const FindingsModel& findings,
     }
     updateArrangement();
     updateRangeButtons();
-    updateTiles();
     setTraits({.mainView = m_timeline});
 }
 
 void TimelinePage::setContentVisible(bool visible) {
     m_layout->setCurrentIndex(visible ? 0 : 1);
-}
-
-void TimelinePage::makeTiles() {
-    m_tileRow = makeRowLayout(nullptr, {},
-                              {.margins = {kTimelineMargin, 0, kTimelineMargin, 0}, .spacing = 10});
-    const auto addTile = [this](const char* name, SideBar::View page) {
-        auto* tile = new TileButton(QLatin1String(name), this);
-        connect(tile, &QAbstractButton::clicked, this, [this, tile, page] {
-            Q_EMIT pageRequested(page, std::optional<NodeName>(tile->tile().node));
-        });
-        m_tileRow->addWidget(tile);
-        m_tiles << tile;
-    };
-    addTile("nodesTile", SideBar::Cluster);
-    addTile("serversTile", SideBar::Cluster);
-    addTile("memberViewsTile", SideBar::MemberViews);
-    addTile("rttTile", SideBar::Cluster);
 }
 
 QLayout* TimelinePage::makeControls() {
@@ -131,37 +102,6 @@ QLayout* TimelinePage::makeControls() {
     return makeRowLayout(
         nullptr, {m_title, m_groupBy, m_sortBy, Stretch{}, presets, m_export},
         {.margins = {kTimelineMargin, 0, kTimelineMargin, 0}, .spacing = kControlSpacing});
-}
-
-void TimelinePage::updateTiles() {
-    if (!isVisible()) {
-        return;
-    }
-    const diagnosis::ClusterStatus* status = m_findings.status().get();
-    std::array<std::optional<TimelineTile>, RttTile + 1> tiles;
-    if (status != nullptr && status->members.size() > 0) {
-        tiles[NodesTile] = TimelineTiles::nodes(*status);
-        tiles[ServersTile] = TimelineTiles::servers(*status);
-        tiles[MemberViewsTile] = TimelineTiles::memberViews(*status);
-    }
-    if (m_history.isAvailable()) {
-        tiles[RttTile] = TimelineTiles::rtt(*m_history.summary(),
-                                            m_history.cursor().value_or(m_history.range().until));
-    }
-    // The tiles have equal widths unless that would elide a text.
-    const auto count =
-        std::ranges::count_if(tiles, [](const auto& tile) { return tile.has_value(); });
-    const int equalWidth = (width() - 2 * kTimelineMargin) / std::max(static_cast<int>(count), 1) -
-                           m_tileRow->spacing();
-    bool fitsEqualWidths = true;
-    for (int i = 0; i < m_tiles.size(); ++i) {
-        m_tiles[i]->setCompact(height() < scaled(kCompactTimelineHeight));
-        m_tiles[i]->setTile(tiles[static_cast<std::size_t>(i)]);
-        fitsEqualWidths &= m_tiles[i]->isHidden() || m_tiles[i]->sizeHint().width() <= equalWidth;
-    }
-    for (int i = 0; i < m_tiles.size(); ++i) {
-        m_tileRow->setStretch(i, fitsEqualWidths ? 1 : m_tiles[i]->sizeHint().width());
-    }
 }
 
 void TimelinePage::updateArrangement() {

@@ -10,7 +10,6 @@
 #include <string>
 #include <vector>
 
-#include "gui/models/status/findings_model.h"
 #include "gui/pages/timeline/timeline_page.h"
 #include "gui/pages/timeline/timeline_view.h"
 #include "gui/widgets/style/theme.h"
@@ -67,8 +66,7 @@ int main(int argc, char** argv) {
     const QApplication application(argc, argv);
     gui::ThemeNotifier::instance().apply(gui::ThemeChoice::Light);
     gui::HistoryModel history;
-    const gui::FindingsModel findings;
-    gui::TimelinePage page(history, findings);
+    gui::TimelinePage page(history);
     makeDay().load(history);
     page.resize(1272, 700);
     page.show();

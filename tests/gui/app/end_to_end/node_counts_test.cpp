@@ -7,7 +7,6 @@
 #include "engine/recording/store/store_writer.h"
 #include "engine/service/metrics.h"
 #include "gui/models/nodes/node_table_model.h"
-#include "gui/models/timeline/timeline_tiles.h"
 #include "gui/pages/frame/state_counts.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/support/recorded_inputs.h"
@@ -32,14 +31,6 @@ class NodeCountsTest : public QObject {
     static Counts readProse(const QString& text) {
         return readCounts(text,
                           R"((?<count>\d+) (?<state>alive|suspect|dead|left|disputed|unknown))");
-    }
-    static Counts readTile(const swimscope::diagnosis::ClusterStatus& status) {
-        const auto tile = swimscope::gui::TimelineTiles::nodes(status);
-        if (tile.title == "Nodes responding") {
-            return readProse(tile.detail);
-        }
-        return readProse(tile.value.section(' ', 0, 0) + " alive, " +
-                         (tile.node ? "1 dead" : tile.detail));
     }
     static Counts readMetrics(const StatusRef& status) {
         swimscope::service::ClusterState cluster;
@@ -106,7 +97,6 @@ private Q_SLOTS:
                 total += count;
             }
             QCOMPARE(total, nodes.rowCount());
-            QCOMPARE(readTile(*status), shown);
             QCOMPARE(readProse(
                          QString::fromStdString(cli::membersText(*status, {})).section('\n', 0, 0)),
                      shown);

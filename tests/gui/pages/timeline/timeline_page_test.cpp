@@ -6,8 +6,6 @@
 #include <QToolButton>
 #include <QTreeWidget>
 
-#include "gui/models/status/findings_model.h"
-#include "gui/pages/frame/side_bar.h"
 #include "gui/pages/timeline/timeline_view.h"
 #include "gui/widgets/style/theme.h"
 #include "tests/gui/support/images.h"
@@ -25,7 +23,6 @@ class TimelinePageTest : public QObject {
     using Level = swimscope::diagnosis::Severity;
     static constexpr auto at = SummaryBuilder::at;
 
-    FindingsModel m_findings;
     std::unique_ptr<HistoryModel> m_history;
     std::unique_ptr<TimelinePage> m_page;
 
@@ -47,7 +44,7 @@ private Q_SLOTS:
     void init() {
         m_page.reset();
         m_history = std::make_unique<HistoryModel>();
-        m_page = std::make_unique<TimelinePage>(*m_history, m_findings);
+        m_page = std::make_unique<TimelinePage>(*m_history);
         // The size of the page in a window of 1024x600.
         m_page->resize(976, 396);
         m_page->show();
@@ -191,12 +188,8 @@ private Q_SLOTS:
         QCOMPARE(scene().rows.size(), 7U);
     }
 
-    void forwardsTilesAndTheReportButton() {
-        QSignalSpy page(m_page.get(), &TimelinePage::pageRequested);
+    void forwardsTheReportButton() {
         QSignalSpy report(m_page.get(), &TimelinePage::reportRequested);
-        QVERIFY(find<QWidget>("serversTile")->isHidden());
-        QTest::keyClick(find<QWidget>("rttTile"), Qt::Key_Space);
-        QCOMPARE(page.at(0).at(0).toInt(), int(SideBar::Cluster));
         find<QPushButton>("timelineExport")->click();
         QCOMPARE(report.count(), 1);
     }

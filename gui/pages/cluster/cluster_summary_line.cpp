@@ -1,0 +1,85 @@
+#include "gui/pages/cluster/cluster_summary_line.h"
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+#include "gui/models/common/text_format.h"
+#include "gui/models/nodes/node_table_model.h"
+#include "gui/models/status/findings_model.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr std::chrono::seconds kSummaryLineInterval{1};
+constexpr int kSlowestNameWidth = 90;
+
+}  // namespace
+
+ClusterSummaryLine::ClusterSummaryLine(const NodeTableModel& nodes, const FindingsModel& findings,
+                                       QWidget* parent)
+    : QLabel(parent), m_nodes(nodes), m_findings(findings) {
+    setObjectName(QStringLiteral("clusterSummaryLine"));
+    setTextFormat(Qt::PlainText);
+    setFont(fontForRole(FontRole::Small));
+    setProperty("tone", "secondary");
+    m_timer.setSingleShot(true);
+    connect(&m_timer, &QTimer::timeout, this, &ClusterSummaryLine::refresh);
+    // A jump in the history resets the model and then fills it.
+    connect(&nodes, &QAbstractItemModel::modelReset, this, &ClusterSummaryLine::refresh,
+            Qt::QueuedConnection);
+    onWidgetEvents(*this, {QEvent::Show}, [this] { refresh(); });
+}
+
+void ClusterSummaryLine::refresh() {
+    if (!isVisible()) {
+        return;
+    }
+    QStringList parts;
+    if (m_findings.status() && !m_findings.status()->connectionLostSince) {
+        parts << describeServers() << describeRtt();
+        parts.removeAll(QString());
+    }
+    setText(parts.join(QStringLiteral("  ·  ")));
+    m_timer.start(kSummaryLineInterval);
+}
+
+QString ClusterSummaryLine::describeServers() const {
+    const auto& pools = m_findings.status()->pools;
+    const auto pool = std::ranges::find_if(pools, &diagnosis::PoolSummary::hasServers);
+    if (pool == pools.end()) {
+        return {};
+    }
+    const std::size_t total = std::max(pool->expectedServers, pool->aliveServers);
+    return tr("Servers: %1 of %2 (quorum %3)")
+        .arg(pool->aliveServers)
+        .arg(total)
+        .arg(total / 2 + 1);
+}
+
+QString ClusterSummaryLine::describeRtt() const {
+    using NodeRtt = std::pair<base::Duration, const NodeRecord*>;
+    std::vector<NodeRtt> rtts;
+    for (const diagnosis::MemberStatus& member : m_findings.status()->members) {
+        const NodeRecord* node = m_nodes.record(NodeName(member.name()));
+        if (node == nullptr || member.verdict() != diagnosis::Verdict::Alive) {
+            continue;
+        }
+        if (const std::optional<base::Duration> rtt = node->currentRtt()) {
+            rtts.emplace_back(*rtt, node);
+        }
+    }
+    if (rtts.empty()) {
+        return tr("RTT: no samples");
+    }
+    const auto median = rtts.begin() + (std::ssize(rtts) - 1) / 2;
+    std::ranges::nth_element(rtts, median, {}, &NodeRtt::first);
+    const NodeRtt slowest = std::ranges::max(rtts, {}, &NodeRtt::first);
+    return tr("RTT: median %1, max %2 (%3)")
+        .arg(TextFormat::rtt(median->first), TextFormat::rtt(slowest.first),
+             elideMiddle(slowest.second->name().escaped(), font(), scaled(kSlowestNameWidth)));
+}
+
+}  // namespace swimscope::gui
