@@ -10,7 +10,7 @@ namespace swimscope::gui {
 namespace {
 
 /// Limits on the observed time in a range that fits the recording.
-constexpr base::Duration kMinFittedLength = std::chrono::minutes(1);
+constexpr base::Duration kMinFittedLength = std::chrono::seconds(1);
 constexpr base::Duration kMaxFittedLength = std::chrono::hours(24);
 /// Time after a diagnosis within which the member lists show the fault too.
 constexpr base::Duration kFaultSpreadTime = std::chrono::seconds(15);

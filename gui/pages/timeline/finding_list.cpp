@@ -19,16 +19,18 @@ enum FindingListColumn { FindingTitleColumn, FindingTimeColumn, FindingListColum
 /// int: the item of the timeline's scene.
 constexpr int kSceneItemRole = Qt::UserRole;
 constexpr int kFindingRowHeight = 20;
+constexpr double kResolvedRowOpacity = 0.4;
 /// The list takes at most this part of the page's height, and at least two rows.
 constexpr int kPageHeightDivisor = 6;
 
-QPixmap makeSeverityPixmap(diagnosis::Severity severity, qreal pixelRatio) {
+QPixmap makeSeverityPixmap(const recording::FindingSpan& span, qreal pixelRatio) {
     const int size = scaled(14);
     QPixmap pixmap(QSize(size, size) * pixelRatio);
     pixmap.setDevicePixelRatio(pixelRatio);
     pixmap.fill(Qt::transparent);
     QPainter painter(&pixmap);
-    paintGlyph(painter, QRectF(0, 0, size, size), severityGlyph(severity));
+    painter.setOpacity(span.isResolved ? kResolvedRowOpacity : 1);
+    paintGlyph(painter, QRectF(0, 0, size, size), severityGlyph(span.finding.severity));
     return pixmap;
 }
 
@@ -77,7 +79,7 @@ void FindingList::refresh() {
         ++index;
         row->setData(FindingTitleColumn, kSceneItemRole, static_cast<int>(band.number) - 1);
         row->setData(FindingTitleColumn, Qt::DecorationRole,
-                     makeSeverityPixmap(band.span->finding.severity, devicePixelRatio()));
+                     makeSeverityPixmap(*band.span, devicePixelRatio()));
         row->setSizeHint(FindingTitleColumn, {0, rowHeight});
         row->setText(FindingTitleColumn, TimelineText::bandTitle(band));
         row->setToolTip(FindingTitleColumn,

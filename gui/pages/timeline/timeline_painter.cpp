@@ -5,7 +5,9 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <numeric>
 
+#include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/timeline/timeline_text.h"
 #include "gui/widgets/charts/lane_paint.h"
@@ -23,6 +25,8 @@ constexpr int kMinTickDistance = 96;
 constexpr int kTimeMarkerReach = 38;
 constexpr double kLaneBarShare = 0.8;
 constexpr int kMaxLaneBarHeight = 20;
+constexpr int kBandTitlePadding = 6;
+constexpr int kMinBandTitleWidth = 48;
 /// Buckets that are further apart are not connected.
 constexpr std::chrono::seconds kMaxRttPause{15};
 
@@ -70,6 +74,40 @@ void paintChangeMark(QPainter& painter, const QPointF& center, diagnosis::Change
     painter.setBrush(theme().accent);
     const double tip = 1.5 * r;
     painter.drawPolygon(QPolygonF{{-tip, 0}, {0, -tip}, {tip, 0}, {0, tip}}.translated(center));
+}
+
+/// An unresolved finding is filled with the color of its severity. A resolved one is gray, and only
+/// its outline has that color.
+StateColors bandColors(const recording::FindingSpan& span) {
+    StateColors colors = severityColors(span.finding.severity);
+    if (span.isResolved) {
+        colors.outline = colors.fill;
+        colors.fill = theme().leftTint;
+        colors.text = theme().text2;
+    } else if (span.finding.severity == diagnosis::Severity::Critical) {
+        colors.text = theme().onAccent;
+    } else {
+        // The warning fill is light in both themes.
+        colors.text = Theme::light().text;
+    }
+    return colors;
+}
+
+/// Returns the larger free area to the left or right of `box`, which is the area of `band`. Two
+/// bands share the gap between them equally.
+QRectF findSpaceBesideBand(const TimelineScene& scene, const recording::FindingBand& band,
+                           const QRectF& box) {
+    QRectF before(QPointF(scene.scale.left, box.top()), box.bottomLeft());
+    QRectF after(box.topRight(), QPointF(scene.scale.right, box.bottom()));
+    for (const recording::FindingBand& other : scene.findings.bands) {
+        if (other.row == band.row && other.number < band.number) {
+            before.setLeft(std::max(before.left(), std::midpoint(other.right, band.left)));
+        }
+        if (other.row == band.row && other.number != band.number && other.right >= band.right) {
+            after.setRight(std::min(after.right(), std::midpoint(band.right, other.left)));
+        }
+    }
+    return before.width() > after.width() ? before : after;
 }
 
 }  // namespace
@@ -144,11 +182,10 @@ void TimelinePainter::paintFindings() {
 
 void TimelinePainter::paintBand(int item) {
     const recording::FindingBand& band = *m_scene.band(item);
-    const diagnosis::Severity severity = band.span->finding.severity;
-    const StateColors colors = severityColors(severity);
+    const StateColors colors = bandColors(*band.span);
     const QRectF area = m_scene.itemRect(item);
     const bool isHovered = item == m_highlights.hoveredItem;
-    QColor outline = colors.text;
+    QColor outline = colors.outline;
     if (!isHovered) {
         outline.setAlphaF(0.7F);
     }
@@ -157,13 +194,32 @@ void TimelinePainter::paintBand(int item) {
     const double radius = std::min(4.0, box.width() / 2);
     m_painter.setRenderHint(QPainter::Antialiasing);
     m_painter.setPen(QPen(outline, 1));
-    m_painter.setBrush(colors.tint);
+    m_painter.setBrush(colors.fill);
     m_painter.drawRoundedRect(box, radius, radius);
 
     paintText({box.topLeft(), QSizeF(scaled(kBandNumberWidth) - 1, box.height())},
               QString::number(band.number), fontForRole(FontRole::TinyStrong), colors.text,
               Qt::AlignHCenter);
+    paintBandTitle(band, box);
     paintFocus(item, area);
+}
+
+void TimelinePainter::paintBandTitle(const recording::FindingBand& band, const QRectF& box) {
+    const QFont font = fontForRole(FontRole::Tiny);
+    const QFontMetrics metrics(font);
+    const QString title = translateCapitalized(band.span->finding.text);
+    const int padding = scaled(kBandTitlePadding);
+    const QRectF beside = findSpaceBesideBand(m_scene, band, box).adjusted(padding, 0, -padding, 0);
+    QRectF area = box.adjusted(scaled(kBandNumberWidth), 0, -padding, 0);
+    QColor color = bandColors(*band.span).text;
+    if (area.width() < metrics.horizontalAdvance(title) && area.width() < beside.width()) {
+        area = beside;
+        color = theme().text2;
+    }
+    if (area.width() >= scaled(kMinBandTitleWidth)) {
+        paintText(area, metrics.elidedText(title, Qt::ElideRight, qRound(area.width())), font,
+                  color, area.left() < box.left() ? Qt::AlignRight : Qt::AlignLeft);
+    }
 }
 
 void TimelinePainter::paintRows() {

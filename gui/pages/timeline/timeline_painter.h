@@ -36,6 +36,8 @@ private:
     void paintTimeAxis();
     void paintFindings();
     void paintBand(int item);
+    /// Paints the title in the band's `box`, or beside a band that is too short.
+    void paintBandTitle(const recording::FindingBand& band, const QRectF& box);
     void paintRows();
     void paintRowLabel(const recording::LaneRow& row, const QRectF& box);
     void paintGapLabels();

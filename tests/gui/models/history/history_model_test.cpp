@@ -111,6 +111,12 @@ private Q_SLOTS:
         QCOMPARE(scale.toX(recordedAt(5)), 1.0);
         QVERIFY(scale.toTime(0.5) == recordedAt(5));
     }
+
+    void fitStartsWithTheSession() {
+        HistoryModel history;
+        loadOutline(history, {recordedRange(0, 4)});
+        QVERIFY(history.range() == recordedRange(0, 4));
+    }
 };
 
 SWIMSCOPE_GUI_TEST(HistoryModelTest)

@@ -6,9 +6,11 @@
 #include <QToolButton>
 #include <QTreeWidget>
 
+#include "gui/models/common/engine_text.h"
 #include "gui/pages/timeline/timeline_view.h"
 #include "gui/widgets/style/theme.h"
 #include "tests/gui/support/images.h"
+#include "tests/gui/support/painted_text.h"
 #include "tests/gui/support/summary_builder.h"
 #include "tests/gui/support/test_program.h"
 
@@ -218,6 +220,20 @@ private Q_SLOTS:
         for (const auto& [label, box] : narrow.legend) {
             QVERIFY2(box.right() <= 500, qPrintable(label));
             QVERIFY2(box.bottom() <= narrow.legendArea.height(), qPrintable(label));
+        }
+    }
+
+    void titlesEachBandAndFillsOnlyActiveOnes() {
+        const QImage image = grabImage(*timeline());
+        const QList<PaintedText> texts = paintedTexts(*timeline());
+        // The third band is too short for its title.
+        for (const int item : {1, 2}) {
+            const auto& span = *scene().band(item)->span;
+            const QRect box = scene().itemRect(item).toRect();
+            QCOMPARE(countPixels(image.copy(box), theme().leftTint) > 0, span.isResolved);
+            QVERIFY(std::ranges::any_of(texts, [&](const PaintedText& painted) {
+                return painted.text.contains(translateCapitalized(span.finding.text));
+            }));
         }
     }
 };
