@@ -1,5 +1,6 @@
 #include "gui/app/controllers/page_navigator.h"
 
+#include "gui/app/window/main_tool_bar.h"
 #include "gui/app/window/window_layout.h"
 #include "gui/app/window/window_menus.h"
 #include "gui/app/window/window_widgets.h"
@@ -9,6 +10,7 @@
 #include "gui/pages/events/events_page.h"
 #include "gui/pages/findings/findings_page.h"
 #include "gui/pages/frame/headline_bar.h"
+#include "gui/pages/frame/health_button.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/frame/side_bar.h"
 #include "gui/pages/member_views/member_views_page.h"
@@ -97,6 +99,8 @@ void PageNavigator::connectPages() {
     connect(m_widgets.details, &NodeDetailsView::memberViewRequested, this,
             &PageNavigator::showReportedState);
     connect(m_widgets.headline, &HeadlineBar::clicked, this, &PageNavigator::showHeadlinePage);
+    connect(m_widgets.toolBar->healthButton, &HealthButton::clicked, this,
+            &PageNavigator::showHeadlinePage);
 }
 
 void PageNavigator::connectTimeline() {

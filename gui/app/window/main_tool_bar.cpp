@@ -7,6 +7,7 @@
 
 #include "gui/app/window/cluster_menus.h"
 #include "gui/models/status/session_status.h"
+#include "gui/pages/frame/health_button.h"
 #include "gui/pages/frame/mode_switch.h"
 #include "gui/pages/frame/state_counts.h"
 #include "gui/widgets/style/zoom.h"
@@ -36,8 +37,9 @@ QLabel* makeAttachedBadge(QWidget* parent, const SessionStatus& status) {
 
 }  // namespace
 
-MainToolBar::MainToolBar(NodeTableModel& nodes, const SessionStatus& status,
-                         ConnectionController& connections, QWidget* parent)
+MainToolBar::MainToolBar(NodeTableModel& nodes, const FindingsModel& findings,
+                         const SessionStatus& status, ConnectionController& connections,
+                         QWidget* parent)
     : QToolBar(parent) {
     auto* row = makeWidget<QFrame>(this, QStringLiteral("toolRow"));
     setScaledHeight(*row, kToolBarHeight);
@@ -59,6 +61,7 @@ MainToolBar::MainToolBar(NodeTableModel& nodes, const SessionStatus& status,
     refreshButton = makeToolButton(row, QStringLiteral("pollingControls"), Qt::ToolButtonTextOnly);
     disconnectButton =
         makeToolButton(row, QStringLiteral("actionDisconnectButton"), Qt::ToolButtonTextOnly);
+    healthButton = new HealthButton(findings, row);
     auto* counts = new StateCounts(nodes, row);
     consoleButton =
         makeToolButton(row, QStringLiteral("actionConsoleButton"), Qt::ToolButtonIconOnly);
@@ -72,6 +75,7 @@ MainToolBar::MainToolBar(NodeTableModel& nodes, const SessionStatus& status,
                    refreshButton,
                    disconnectButton,
                    Stretch{},
+                   healthButton,
                    counts,
                    consoleButton,
                    detailsButton},

@@ -45,7 +45,8 @@ QDockWidget* makeDock(QMainWindow& window, Qt::DockWidgetArea area, const QStrin
 
 WindowWidgets::WindowWidgets(QMainWindow& window, SessionBridge& bridge,
                              ConnectionController& connections) {
-    toolBar = new MainToolBar(bridge.nodes(), bridge.status(), connections, &window);
+    toolBar =
+        new MainToolBar(bridge.nodes(), bridge.findings(), bridge.status(), connections, &window);
     addFixedToolBar(window, Qt::TopToolBarArea, toolBar, QStringLiteral("mainToolBar"));
     makeWindowBars(window, bridge);
     makeCentralWidget(window, bridge);

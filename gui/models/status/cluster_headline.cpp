@@ -31,6 +31,24 @@ QString ClusterHeadline::healthLabel() const {
     return translatePhrase(diagnosis::formatHealth(health()));
 }
 
+bool ClusterHeadline::isProblem() const {
+    using diagnosis::CauseCode;
+    using diagnosis::Check;
+    if (!isAvailable()) {
+        return false;
+    }
+    if (health() == diagnosis::Health::Incomplete) {
+        const bool isStale = m_status->connectionLostSince || m_status->isPaused;
+        return isStale ||
+               std::ranges::count(m_status->checks, Check::State::Failed, &Check::state) > 0;
+    }
+    if (health() == diagnosis::Health::Healthy) {
+        return std::ranges::count(m_status->findings, CauseCode(CauseCode::ServerLost),
+                                  &diagnosis::Finding::cause) > 0;
+    }
+    return isAlarm();
+}
+
 QString ClusterHeadline::text() const {
     return isAvailable() ? translateCapitalized(headline().text) : QString();
 }

@@ -44,22 +44,16 @@ HeadlineColors headlineColors(const ClusterHeadline& headline) {
             return {t.danger, t.onAccent, t.onAccent};
         case Health::Warning:
             return {t.warningTint, t.text, t.text2};
-        case Health::Converging:
+        default:
             return {t.infoTint, t.text, t.text2};
-        case Health::Alone:
-        case Health::Healthy:
-            return {t.okTint, t.ok, t.text2};
-        case Health::Incomplete:
-            break;
     }
-    return {t.window, t.text2, t.text2};
 }
 
 QFont headlineFont(Health health) {
     if (health == Health::Critical) {
         return fontForRole(FontRole::Heading);
     }
-    return fontForRole(health == Health::Healthy ? FontRole::Body : FontRole::BodyStrong);
+    return fontForRole(FontRole::BodyStrong);
 }
 
 QString targetIconName(Target target) {
@@ -123,7 +117,7 @@ void HeadlineBar::refresh() {
     const ClusterHeadline& headline = m_model.headline();
     const QString fullText =
         QStringList{headline.text(), headline.timeText()}.join(QLatin1Char(' '));
-    setVisible(headline.isAvailable());
+    setVisible(headline.isProblem());
     // A headline without an alarm already starts with its status.
     const QString labeled =
         fullText.startsWith(headline.healthLabel())
@@ -210,7 +204,8 @@ void HeadlineBar::paintEvent(QPaintEvent*) {
     } else {
         painter.fillRect(QRect(0, height() - 1, width(), 1), theme().border);
     }
-    paintGlyph(painter, mark, severityGlyph(headline.health()));
+    paintGlyph(painter, mark,
+               headline.isAlarm() ? severityGlyph(headline.health()) : Glyph::Notice);
 
     const QStringList textLines = elidedLines();
     const QFontMetrics metrics(headlineFont(headline.health()));

@@ -13,8 +13,8 @@ class FindingsModel;
 /// One-sentence cluster summary, shown on every page below the tool bar. The glyph and
 /// background show the severity, and the text is followed by the start time and a link to the most
 /// relevant page. Clicking the bar requests that page. A button acknowledges the finding that
-/// the summary names. The bar wraps to a second line if needed and is hidden until the status is
-/// known.
+/// the summary names. The bar wraps to a second line if needed and is hidden unless
+/// ClusterHeadline::isProblem() is true.
 class HeadlineBar final : public QAbstractButton {
     Q_OBJECT
 

@@ -34,10 +34,10 @@ int StateCounts::count(MemberState state) const {
 
 std::vector<MemberState> StateCounts::visibleStates() const {
     std::vector<MemberState> states(kMemberStates.begin(), kMemberStates.end());
-    std::erase_if(states, [this](MemberState state) {
-        const bool rare = state == MemberState::Disputed || state == MemberState::Unknown;
-        return rare && count(state) == 0;
-    });
+    std::erase_if(states, [this](MemberState state) { return count(state) == 0; });
+    if (states.empty()) {
+        return {MemberState::Alive};
+    }
     return states;
 }
 

@@ -11,8 +11,8 @@ class NodeTableModel;
 
 /// Toolbar widget that shows the number of nodes in each state with glyphs, such as "21 alive 1
 /// suspect 1 dead 1 left". The state names are omitted if they do not fit. A disputed node also
-/// counts under its verdict, so a node that responds is alive even in a partition. Disputed and
-/// unknown appear only if their count is not zero. While the connection is lost, the glyphs are
+/// counts under its verdict, so a node that responds is alive even in a partition. A state
+/// appears only if its count is not zero. While the connection is lost, the glyphs are
 /// gray and the time of the last data is shown.
 class StateCounts final : public QWidget {
     Q_OBJECT

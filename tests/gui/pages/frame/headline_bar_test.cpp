@@ -4,6 +4,7 @@
 #include <QSignalSpy>
 
 #include "gui/models/status/findings_model.h"
+#include "gui/pages/frame/health_button.h"
 #include "gui/widgets/style/style_sheet.h"
 #include "gui/widgets/style/theme.h"
 #include "tests/gui/support/event_builder.h"
@@ -38,12 +39,30 @@ private Q_SLOTS:
         m_page->show();
     }
 
-    void isHiddenUntilStatusIsKnown() {
-        QVERIFY(m_bar->isHidden());
-        applyStatus(StatusBuilder().healthy());
-        QVERIFY(!m_bar->isHidden());
-        QCOMPARE(m_bar->accessibleName(),
-                 QStringLiteral("Healthy: All nodes alive, views consistent"));
+    void leavesAStatusWithoutAProblemToTheToolbar() {
+        using enum diagnosis::Health;
+        const HealthButton button(m_model, m_page.get());
+        QVERIFY(m_bar->isHidden() && button.isHidden());
+        for (const diagnosis::Health health :
+             {Critical, Warning, Converging, Incomplete, Alone, Healthy}) {
+            applyStatus(StatusBuilder().headline(health, base::phrase("sample headline")));
+            QCOMPARE(m_bar->isVisible(), health == Critical || health == Warning);
+            QCOMPARE(button.isVisible(), m_bar->isHidden());
+        }
+        QCOMPARE(button.text(), "Gossip healthy");
+        QCOMPARE(button.accessibleName(), "Sample headline");
+        m_model.markEnded();
+        QVERIFY(button.isHidden());
+    }
+
+    void showsStaleDataAndAQuorumInDoubt() {
+        applyStatus(StatusBuilder().connectionLost({}).headline(diagnosis::Health::Incomplete,
+                                                                base::phrase("sample headline")));
+        QVERIFY(m_bar->isVisible());
+        applyStatus(StatusBuilder()
+                        .finding(diagnosis::CauseCode::ServerLost, "s1", Severity::Info)
+                        .healthy());
+        QVERIFY(m_bar->isVisible());
     }
 
     void disabledButtonIsReadableOnTheCriticalBackground() {
@@ -75,8 +94,7 @@ private Q_SLOTS:
 
     void onlyACriticalHeadlineIsSaturated() {
         const auto background = [this] { return grabImage(*m_bar).pixelColor(4, 4); };
-        applyStatus(StatusBuilder().healthy());
-        QCOMPARE(background(), theme().okTint);
+
         applyStatus(
             StatusBuilder().headline(diagnosis::Health::Warning, base::phrase("sample headline")));
         QCOMPARE(background(), theme().warningTint);

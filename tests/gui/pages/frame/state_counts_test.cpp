@@ -25,7 +25,7 @@ private Q_SLOTS:
         QCOMPARE(counts.toolTip(), counts.summaryText());
     }
 
-    void showsRareStatesOnlyIfPresent() {
+    void showsStatesOnlyIfPresent() {
         namespace poller = swimscope::poller;
         NodeTableModel model;
         StateCounts counts(model);
@@ -34,7 +34,7 @@ private Q_SLOTS:
             addPollRound(builder, {MemberViewBuilder("a").add("a").add("x"),
                                    MemberViewBuilder("b").add("a").add("x", wire::NodeState::Dead)})
                 .take());
-        QVERIFY2(counts.summaryText().contains("0 left, 1 disputed"),
+        QVERIFY2(counts.summaryText().contains("alive, 1 disputed"),
                  qPrintable(counts.summaryText()));
     }
 
@@ -61,8 +61,7 @@ private Q_SLOTS:
             addPollRound(builder, {MemberViewBuilder("a").add("a").add("b", wire::NodeState::Dead),
                                    MemberViewBuilder("b").add("b").add("a", wire::NodeState::Dead)})
                 .take());
-        QCOMPARE(counts.summaryText(),
-                 QStringLiteral("0 alive, 0 suspect, 0 dead, 0 left, 2 disputed"));
+        QCOMPARE(counts.summaryText(), QStringLiteral("2 disputed"));
     }
 
     void omitsStateNamesWhenNarrow() {
