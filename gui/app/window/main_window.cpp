@@ -144,6 +144,11 @@ void MainWindow::connectStartPage() {
         cluster.settings.seeds = parseSeeds(seed).value;
         m_connections.openDialog(cluster);
     });
+    connect(welcome, &WelcomePage::newClusterRequested, this, [this] {
+        ClusterProfile cluster;
+        cluster.settings.mode = AccessMode::Join;
+        m_connections.openDialog(cluster, {}, ConnectionForm::Field::Name);
+    });
     connect(welcome, &WelcomePage::recentClusterRequested, &m_connections,
             &ConnectionController::startRecentCluster);
     connect(welcome, &WelcomePage::openFileRequested, this, &MainWindow::openFile);

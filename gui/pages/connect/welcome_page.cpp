@@ -11,6 +11,7 @@
 
 #include "gui/models/common/text_format.h"
 #include "gui/models/connection/profile_store.h"
+#include "gui/widgets/illustration.h"
 #include "gui/widgets/style/cluster_color.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/zoom.h"
@@ -19,28 +20,23 @@
 namespace swimscope::gui {
 namespace {
 
-constexpr int kContentWidth = 940;
+constexpr int kContentWidth = 1040;
+constexpr int kEntrySpacing = 16;
+constexpr int kEntryControlHeight = 32;
+/// The illustrations take this share of the window's height, up to a maximum.
+constexpr double kIllustrationShare = 0.21;
+constexpr int kMaxIllustrationHeight = 176;
 constexpr int kWelcomeMarkSize = 48;
 constexpr int kRecentHeight = 34;
 constexpr int kRecentNameWidth = 180;
 constexpr int kMinRecentNameWidth = 60;
 constexpr int kMinRecentRows = 2;
 
-/// Creates a card's icon as a non-interactive button. Button icons follow the theme's color
-/// automatically, whereas a QLabel would need a subclass for that.
-QPushButton* makeCardIcon(QWidget* parent, const QString& name) {
-    auto* button = makeButton(parent, name + QStringLiteral("CardIcon"), "flat");
-    button->setIcon(icon(name, IconTone::Accent));
-    button->setIconSize({20, 20});
-    button->setFocusPolicy(Qt::NoFocus);
-    button->setAttribute(Qt::WA_TransparentForMouseEvents);
-    button->setFixedSize(24, 28);
-    button->setStyleSheet(QStringLiteral("padding: 0; border: none;"));
+QPushButton* makeEntryButton(QWidget* parent, const char* name, const char* kind,
+                             const QString& text) {
+    QPushButton* button = makeButton(parent, QLatin1String(name), kind);
+    button->setText(text);
     return button;
-}
-
-QHBoxLayout* makeTitleRow(QWidget* iconWidget, QLabel* title) {
-    return makeRowLayout(nullptr, {iconWidget, {title, 1}}, {.spacing = 8});
 }
 
 /// Label that shrinks to leave space for its neighbors. It elides the middle of the text, because
@@ -124,18 +120,31 @@ QWidget* makeRecentRow(QWidget* parent, const RecentCluster& recent, const QStri
 
 }  // namespace
 
+struct WelcomePage::Entry {
+    /// Names the illustration and the widgets.
+    QString name;
+    QColor Theme::* tint;
+    QString title;
+    QString text;
+    QLayout* controls;
+    QPushButton* link;
+};
+
 WelcomePage::WelcomePage(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("welcomeView"));
     auto* middle = makeWidget<QWidget>(this, QStringLiteral("welcomeContent"));
-    middle->setMaximumWidth(kContentWidth);
+    middle->setMaximumWidth(scaled(kContentWidth));
+    connect(&Zoom::instance(), &Zoom::changed, middle,
+            [middle] { middle->setMaximumWidth(scaled(kContentWidth)); });
     QWidget* header = makeHeader();
     auto* cards =
-        makeRowLayout(nullptr, {{makeObserveCard(), 11}, {makeLabCard(), 10}}, {.spacing = 20});
-    makeColumnLayout(middle, {header, cards}, {.spacing = 24});
+        makeRowLayout(nullptr, {{makeConnectCard(), 1}, {makeDemoCard(), 1}, {makeLearnCard(), 1}},
+                      {.spacing = kEntrySpacing});
+    makeColumnLayout(middle, {header, cards, makeRecentCard()}, {.spacing = kEntrySpacing});
     auto* center = makeRowLayout(nullptr, {Stretch{}, {middle, 1000}, Stretch{}},
                                  {.spacing = kInheritedSpacing});
     auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(24, 24, 24, 24);
+    column->setContentsMargins(16, 12, 16, 12);
     column->addStretch(2);
     column->addLayout(center);
     column->addStretch(3);
@@ -159,64 +168,106 @@ QWidget* WelcomePage::makeHeader() {
     return header;
 }
 
-QWidget* WelcomePage::makeObserveCard() {
-    QFrame* card = makePanel(this, QStringLiteral("observeCard"), "card");
-    QLabel* title = makeLabel(card, QStringLiteral("observeTitle"), FontRole::Title);
-    QLabel* text = makeParagraph(card, QStringLiteral("observeText"), FontRole::Body, "secondary");
-    title->setText(tr("Connect to a cluster"));
-    text->setText(tr("Observe the cluster from outside, or join it as a member."));
-    m_seed = makeWidget<QLineEdit>(card, QStringLiteral("welcomeSeed"));
-    m_seed->setMinimumHeight(32);
-    m_seed->setPlaceholderText(tr("e.g. 10.0.1.50:7946"));
+QWidget* WelcomePage::makeCard(const Entry& entry) {
+    QFrame* card = makePanel(this, entry.name + QStringLiteral("Card"), "card");
+    auto* picture = new Illustration(QStringLiteral("start-") + entry.name, entry.tint, card);
+    onWidgetEvents(*this, {QEvent::Resize}, [this, picture] {
+        picture->setFixedHeight(std::min(qRound(window()->height() * kIllustrationShare),
+                                         scaled(kMaxIllustrationHeight)));
+    });
+    QLabel* title = makeLabel(card, entry.name + QStringLiteral("Title"), FontRole::Title);
+    title->setText(entry.title);
+    QLabel* text =
+        makeParagraph(card, entry.name + QStringLiteral("Text"), FontRole::Body, "secondary");
+    text->setText(entry.text);
+    text->setAlignment(Qt::AlignTop);
+    QLayout* body = makeColumnLayout(
+        nullptr, {title, {text, 1}, Spacing{2}, entry.controls, {entry.link, 0, Qt::AlignHCenter}},
+        {.margins = {10, 10, 10, 2}, .spacing = 6});
+    makeColumnLayout(card, {picture, body}, {.margins = {6, 6, 6, 6}});
+    return card;
+}
+
+QWidget* WelcomePage::makeConnectCard() {
+    m_seed = makeWidget<QLineEdit>(this, QStringLiteral("welcomeSeed"));
+    setScaledHeight(*m_seed, kEntryControlHeight);
+    m_seed->setPlaceholderText(tr("host:port"));
     m_seed->setAccessibleName(tr("Address of any node"));
-    m_observeButton = makeButton(card, QStringLiteral("welcomeObserve"), "primary");
-    m_observeButton->setMinimumHeight(32);
-    m_observeButton->setText(tr("Observe"));
-    m_observeButton->setAccessibleName(tr("Observe the cluster at this address"));
-    m_joinButton = makeButton(card, QStringLiteral("welcomeJoin"));
-    m_joinButton->setMinimumHeight(32);
-    m_joinButton->setText(tr("Join…"));
-    m_joinButton->setAccessibleName(tr("Join the cluster at this address"));
-    m_error = makeParagraph(card, QStringLiteral("welcomeProblem"), FontRole::Small, "error");
+    connect(m_seed, &QLineEdit::textEdited, this, [this] { setError({}); });
+    m_error = makeParagraph(this, QStringLiteral("welcomeProblem"), FontRole::Small, "error");
     m_error->hide();
+
+    QPushButton* more = makeEntryButton(this, "welcomeMore", "link", tr("Options…"));
+    more->setAccessibleName(tr("More connection options"));
+    more->setToolTip(tr("Set keys or a label, or connect through SSH or Kubernetes"));
+    connect(more, &QPushButton::clicked, this,
+            [this] { Q_EMIT connectRequested(m_seed->text().trimmed()); });
+    QPushButton* observe = makeEntryButton(this, "welcomeObserve", "primary", tr("Observe"));
+    observe->setAccessibleName(tr("Observe the cluster at this address"));
+    connect(observe, &QPushButton::clicked, this, [this] { requestSession(AccessMode::Observe); });
+    connect(m_seed, &QLineEdit::returnPressed, observe, &QPushButton::click);
+    QPushButton* join = makeEntryButton(this, "welcomeJoin", nullptr, tr("Join…"));
+    join->setAccessibleName(tr("Join the cluster at this address"));
+    connect(join, &QPushButton::clicked, this, [this] { requestSession(AccessMode::Join); });
+    QPushButton* create =
+        makeEntryButton(this, "welcomeCreate", "link", tr("Start a new cluster…"));
+    connect(create, &QPushButton::clicked, this, &WelcomePage::newClusterRequested);
+
+    QLayout* address = makeRowLayout(nullptr, {{m_seed, 1}, more}, {.spacing = 8});
+    QLayout* buttons = makeRowLayout(nullptr, {{observe, 1}, {join, 1}}, {.spacing = 8});
+    return makeCard(
+        {.name = QStringLiteral("connect"),
+         .tint = &Theme::series1,
+         .title = tr("Connect"),
+         .text = tr("Enter the address of any node. Observe its cluster from outside, or join it."),
+         .controls = makeColumnLayout(nullptr, {address, m_error, buttons}, {.spacing = 8}),
+         .link = create});
+}
+
+QWidget* WelcomePage::makeDemoCard() {
+    QPushButton* start = makeEntryButton(this, "welcomeDemo", "primary", tr("Start demo cluster"));
+    connect(start, &QPushButton::clicked, this, &WelcomePage::demoRequested);
+    QPushButton* open = makeEntryButton(this, "welcomeOpen", "link", tr("Open a recording…"));
+    connect(open, &QPushButton::clicked, this, &WelcomePage::openFileRequested);
+    return makeCard(
+        {.name = QStringLiteral("demo"),
+         .tint = &Theme::aliveFill,
+         .title = tr("Demo"),
+         .text = tr("Run a cluster of real nodes on this host, without any setup. Kill a node, "
+                    "cause a partition or send a broadcast, and watch the gossip."),
+         .controls = makeRowLayout(nullptr, {start}),
+         .link = open});
+}
+
+QWidget* WelcomePage::makeLearnCard() {
+    QPushButton* lessons = makeEntryButton(this, "welcomeLessons", "primary", tr("Open lessons"));
+    connect(lessons, &QPushButton::clicked, this, &WelcomePage::lessonsRequested);
+    QPushButton* lab = makeEntryButton(this, "welcomeSimulation", "link", tr("Open free lab"));
+    connect(lab, &QPushButton::clicked, this, &WelcomePage::simulationRequested);
+    return makeCard({.name = QStringLiteral("learn"),
+                     .tint = &Theme::series3,
+                     .title = tr("Learn"),
+                     .text = tr("Step through SWIM one packet at a time. Short lessons with "
+                                "exercises explain probes, suspicion, gossip and partitions."),
+                     .controls = makeRowLayout(nullptr, {lessons}),
+                     .link = lab});
+}
+
+QWidget* WelcomePage::makeRecentCard() {
+    QFrame* card = makePanel(this, QStringLiteral("recentCard"), "card");
     m_recentTitle = makeLabel(card, QStringLiteral("recentTitle"), FontRole::Small, "secondary");
+    m_recentTitle->setIndent(8);
     m_recent = makeWidget<QListWidget>(card, QStringLiteral("recentList"));
     m_recent->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     // QListWidget lays out its rows again after a resize only if word wrap is on. Without it, rows
     // would keep their initial width.
     m_recent->setWordWrap(true);
     m_recentTitle->setBuddy(m_recent);
-    m_noRecent = makeParagraph(card, QStringLiteral("noRecent"), FontRole::Small, "hint");
-    m_noRecent->setText(tr("No recent clusters."));
-    m_more = makeButton(card, QStringLiteral("welcomeMore"), "link");
-    m_more->setText(tr("More connection options…"));
-    m_more->setAccessibleName(tr("More connection options"));
-    auto* line =
-        makeRowLayout(nullptr, {{m_seed, 1}, m_observeButton, m_joinButton}, {.spacing = 8});
-    makeColumnLayout(card,
-                     {makeTitleRow(makeCardIcon(card, QStringLiteral("observe")), title),
-                      text,
-                      Spacing{6},
-                      line,
-                      m_error,
-                      m_recentTitle,
-                      m_noRecent,
-                      m_recent,
-                      {m_more, 0, Qt::AlignLeft},
-                      Stretch{}},
-                     {.margins = {20, 16, 20, 16}, .spacing = 8});
-    const auto observe = [this] { requestSession(AccessMode::Observe); };
-    connect(m_observeButton, &QPushButton::clicked, this, observe);
-    connect(m_joinButton, &QPushButton::clicked, this,
-            [this] { requestSession(AccessMode::Join); });
-    connect(m_seed, &QLineEdit::returnPressed, this, observe);
-    connect(m_seed, &QLineEdit::textEdited, this, [this] { setError({}); });
-    connect(m_more, &QPushButton::clicked, this,
-            [this] { Q_EMIT connectRequested(m_seed->text().trimmed()); });
-    connect(m_recent, &QListWidget::itemClicked, this,
-            [this](QListWidgetItem* item) { openRecentCluster(m_recent->row(item)); });
-    connect(m_recent, &QListWidget::itemActivated, this,
-            [this](QListWidgetItem* item) { openRecentCluster(m_recent->row(item)); });
+    for (const auto signal : {&QListWidget::itemClicked, &QListWidget::itemActivated}) {
+        connect(m_recent, signal, this,
+                [this](QListWidgetItem* item) { openRecentCluster(m_recent->row(item)); });
+    }
+    makeColumnLayout(card, {m_recentTitle, m_recent}, {.margins = {8, 8, 8, 6}, .spacing = 2});
     return card;
 }
 
@@ -262,8 +313,7 @@ void WelcomePage::populateRecentList() {
     const int rows = static_cast<int>(m_recents.size());
     m_recent->setMinimumHeight(height * qMin(rows, kMinRecentRows));
     m_recent->setMaximumHeight(height * rows);
-    m_recent->setVisible(!m_recents.isEmpty());
-    m_noRecent->setVisible(m_recents.isEmpty());
+    m_recent->parentWidget()->setVisible(!m_recents.isEmpty());
 }
 
 void WelcomePage::openRecentCluster(int row) {
@@ -273,42 +323,6 @@ void WelcomePage::openRecentCluster(int row) {
         const RecentCluster selected = m_recents[row];
         Q_EMIT recentClusterRequested(selected);
     }
-}
-
-QWidget* WelcomePage::makeLabCard() {
-    QFrame* card = makePanel(this, QStringLiteral("labCard"), "card");
-    QLabel* title = makeLabel(card, QStringLiteral("labTitle"), FontRole::Title);
-    title->setText(tr("Try it without a cluster"));
-    const auto makeOffer = [&](const QString& name, const QString& text, const QString& description,
-                               void (WelcomePage::*request)()) {
-        QPushButton* button = makeButton(card, name);
-        button->setMinimumHeight(32);
-        button->setText(text);
-        connect(button, &QPushButton::clicked, this, request);
-        QLabel* label =
-            makeParagraph(card, name + QStringLiteral("Text"), FontRole::Small, "secondary");
-        label->setText(description);
-        return makeColumnLayout(nullptr, {button, {label, 1, Qt::AlignTop}}, {.spacing = 4});
-    };
-    QLayout* demo =
-        makeOffer(QStringLiteral("welcomeDemo"), tr("Start demo cluster"),
-                  tr("Monitor real nodes that run on this host."), &WelcomePage::demoRequested);
-    QLayout* simulation = makeOffer(QStringLiteral("welcomeSimulation"), tr("Open free lab"),
-                                    tr("Step through the protocol in virtual time."),
-                                    &WelcomePage::simulationRequested);
-    QPushButton* lessons = makeButton(card, QStringLiteral("welcomeLessons"), "link");
-    lessons->setText(tr("Learn SWIM in short lessons"));
-    connect(lessons, &QPushButton::clicked, this, &WelcomePage::lessonsRequested);
-    QPushButton* open = makeButton(card, QStringLiteral("welcomeOpen"), "link");
-    open->setText(tr("Open file…"));
-    connect(open, &QPushButton::clicked, this, &WelcomePage::openFileRequested);
-    makeColumnLayout(
-        card,
-        {makeTitleRow(makeCardIcon(card, QStringLiteral("lab")), title), Spacing{4},
-         makeRowLayout(nullptr, {{demo, 1}, {simulation, 1}}, {.spacing = 12}), Spacing{4},
-         makeRowLayout(nullptr, {lessons, open, Stretch{}}, {.spacing = 16}), Stretch{}},
-        {.margins = {20, 16, 20, 16}, .spacing = 8});
-    return card;
 }
 
 }  // namespace swimscope::gui

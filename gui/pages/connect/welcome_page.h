@@ -10,12 +10,10 @@
 class QLabel;
 class QLineEdit;
 class QListWidget;
-class QPushButton;
 
 namespace swimscope::gui {
 
-/// The start page. From here the user can connect to a cluster, reopen a recent one, or start a
-/// demo cluster, a simulation or a lesson.
+/// The start page: the entries Connect, Demo and Learn, and the recent clusters below them.
 class WelcomePage final : public QWidget {
     Q_OBJECT
 
@@ -32,6 +30,7 @@ Q_SIGNALS:
     void sessionRequested(const QString& seed, AccessMode mode);
     /// Requests the connection dialog. `seed` is the entered address, which may be empty.
     void connectRequested(const QString& seed);
+    void newClusterRequested();
     void recentClusterRequested(const RecentCluster& recent);
     void demoRequested();
     void simulationRequested();
@@ -39,9 +38,14 @@ Q_SIGNALS:
     void openFileRequested();
 
 private:
+    struct Entry;
+
     QWidget* makeHeader();
-    QWidget* makeObserveCard();
-    QWidget* makeLabCard();
+    QWidget* makeCard(const Entry& entry);
+    QWidget* makeConnectCard();
+    QWidget* makeDemoCard();
+    QWidget* makeLearnCard();
+    QWidget* makeRecentCard();
     void populateRecentList();
     void openRecentCluster(int row);
     void requestSession(AccessMode mode);
@@ -49,13 +53,9 @@ private:
     QList<RecentCluster> m_recents;
     base::WallTime m_now{};
     QLineEdit* m_seed;
-    QPushButton* m_observeButton;
-    QPushButton* m_joinButton;
     QLabel* m_error;
     QLabel* m_recentTitle;
     QListWidget* m_recent;
-    QLabel* m_noRecent;
-    QPushButton* m_more;
 };
 
 }  // namespace swimscope::gui

@@ -52,7 +52,6 @@ private Q_SLOTS:
     void reopensRecentCluster() {
         auto* list = m_view->findChild<QListWidget*>("recentList");
         QVERIFY(!list->isVisible());
-        QVERIFY(m_view->findChild<QLabel*>("noRecent")->isVisible());
         RecentCluster recent;
         recent.profile = "id";
         recent.name = "prod-eu";
@@ -91,7 +90,7 @@ private Q_SLOTS:
             QCOMPARE(m_view->size(), size);
             const auto* list = m_view->findChild<QListWidget*>("recentList");
             const auto* more = m_view->findChild<QPushButton*>("welcomeMore");
-            QVERIFY(!list->geometry().intersects(more->geometry()));
+            QVERIFY(!list->parentWidget()->geometry().intersects(more->parentWidget()->geometry()));
             const QWidget* row = list->itemWidget(list->item(0));
             QTRY_VERIFY(list->viewport()->rect().contains(row->geometry()));
             QVERIFY(more->parentWidget()->rect().contains(more->geometry()));
@@ -120,6 +119,21 @@ private Q_SLOTS:
     }
 
     void hasAccessibleNames() { QCOMPARE(findUnnamedWidgets(*m_view).join('\n'), QString()); }
+
+    void showsThreeEqualIllustratedEntries() {
+        const QSize size = m_view->findChild<QWidget*>("connectCard")->size();
+        for (const char* name : {"connectCard", "demoCard", "learnCard"}) {
+            QWidget& card = *m_view->findChild<QWidget*>(name);
+            QVERIFY(qAbs(card.width() - size.width()) <= 1 && card.height() == size.height());
+            QVERIFY(countPixels(grabImage(card), theme().aliveFill) > 10);
+        }
+    }
+
+    void offersANewClusterWithoutAnAddress() {
+        const QSignalSpy requested(m_view.get(), &WelcomePage::newClusterRequested);
+        m_view->findChild<QPushButton*>("welcomeCreate")->click();
+        QCOMPARE(requested.count(), 1);
+    }
 };
 
 SWIMSCOPE_GUI_TEST(WelcomePageTest)
