@@ -3837,7 +3837,7 @@
         </message>
         <message>
             <source>Plain memberlist</source>
-            <translation>原生 memberlist</translation>
+            <translation>普通 memberlist</translation>
         </message>
         <message>
             <source>{0} {1} pool</source>

@@ -20,7 +20,7 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kScrollBarWidth = 16;
-constexpr QSize kInitialSize(920, 660);
+constexpr int kConnectionDialogWidth = 920;
 
 }  // namespace
 
@@ -31,14 +31,20 @@ ConnectionDialog::ConnectionDialog(ProfileStore& store, KeyStore& keyStore, QWid
     QWidget* sheet = makeFormPanel();
     m_scroll = makeScrollArea(this, QStringLiteral("connectionScroll"), sheet);
     auto* sides = makeRowLayout(nullptr, {m_profiles, {m_scroll, 1}});
-    makeColumnLayout(this, {{sides, 1}, makeFooter()});
+    QWidget* footer = makeFooter();
+    makeColumnLayout(this, {{sides, 1}, footer});
     connectSignals();
     setWindowTitle(tr("Connect to cluster"));
     setAccessibleName(windowTitle());
     editProfile(makeDefaultProfile());
     m_form->lineEdit(ConnectionForm::Field::Seeds).setFocus();
     m_scroll->setMinimumWidth(sheet->minimumSizeHint().width() + kScrollBarWidth);
-    resize(kInitialSize.boundedTo(screen()->availableGeometry().size() * 9 / 10));
+    // The dialog is tall enough for the form without the advanced settings.
+    ensurePolished();
+    const int sheetWidth = kConnectionDialogWidth - m_profiles->width() - kScrollBarWidth;
+    const QSize size(kConnectionDialogWidth,
+                     sheet->heightForWidth(sheetWidth) + footer->sizeHint().height());
+    resize(size.boundedTo(screen()->availableGeometry().size() * 9 / 10));
 }
 
 QWidget* ConnectionDialog::makeFormPanel() {

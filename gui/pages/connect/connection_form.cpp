@@ -113,13 +113,12 @@ ConnectionForm::ConnectionForm(KeyStore& keyStore, QWidget* parent)
     m_form->setHorizontalSpacing(16);
     m_form->setVerticalSpacing(8);
     m_form->setColumnStretch(1, 1);
-    addProfileInfoFields();
+    addField(Field::Seeds, QStringLiteral("seeds"));
     QLabel* modeLabel = makeLabel(this, QStringLiteral("modeLabel"), FontRole::Body, "secondary");
     setScaledHeight(*modeLabel, kLineHeight);
     modeLabel->setText(tr("Mode"));
     m_modeSelector = new ModeSelector(this);
     addFormRow(*m_form, modeLabel, m_modeSelector);
-    addField(Field::Seeds, QStringLiteral("seeds"));
     addField(Field::Kube, QStringLiteral("kube"));
     addField(Field::KubeContext, QStringLiteral("kubeContext"));
     addField(Field::KubeImage, QStringLiteral("kubeImage"));
@@ -134,6 +133,7 @@ ConnectionForm::ConnectionForm(KeyStore& keyStore, QWidget* parent)
     addField(Field::Keys, QStringLiteral("keys"));
     addKeyControls();
     addField(Field::RemoteKeyFile, QStringLiteral("remoteKeyFile"));
+    addProfileInfoFields();
     addAdvancedSection();
     connect(m_modeSelector, &ModeSelector::modeChanged, this, &ConnectionForm::onFieldChanged);
     connect(m_timing.box, &QComboBox::currentIndexChanged, this, &ConnectionForm::onFieldChanged);
@@ -162,8 +162,9 @@ void ConnectionForm::addProfileInfoFields() {
     auto* line = makeRowLayout(
         nullptr, {{m_profileInfo.name, 1}, m_profileInfo.color, m_profileInfo.production},
         {.spacing = 12});
-    m_form->addWidget(m_profileInfo.label, 0, 0, Qt::AlignTop);
-    m_form->addLayout(line, 0, 1);
+    const int row = m_form->rowCount();
+    m_form->addWidget(m_profileInfo.label, row, 0, Qt::AlignTop);
+    m_form->addLayout(line, row, 1);
     connect(m_profileInfo.name, &QLineEdit::textChanged, this, &ConnectionForm::profileInfoEdited);
     connect(m_profileInfo.color, &QComboBox::currentIndexChanged, this,
             &ConnectionForm::profileInfoEdited);
@@ -260,9 +261,9 @@ void ConnectionForm::updateRows(bool showsAdvanced) {
     };
     setRowsVisible({Field::Cluster, Field::Socket, Field::History}, attaches);
     const ConnectionSettings entered = settings();
-    setRowsVisible({Field::Seeds, Field::Kube, Field::Name, Field::Label, Field::Keys}, !attaches);
-    // The row stays, so that the field below does not move while the user types.
-    lineEdit(Field::Seeds).setEnabled(!entered.kube());
+    setRowsVisible({Field::Kube, Field::Name, Field::Label, Field::Keys}, !attaches);
+    // The row stays, so that the controls below do not move while they are in use.
+    lineEdit(Field::Seeds).setEnabled(!attaches && !entered.kube());
     setRowsVisible({Field::KubeContext, Field::KubeImage}, entered.kube() != nullptr);
     setRowsVisible({Field::Via}, !entered.kube());
     setRowsVisible({Field::RemoteKeyFile}, !attaches && entered.isRemote());
@@ -518,6 +519,7 @@ void ConnectionForm::validate() {
     if (m_modeSelector->isAttachSelected()) {
         // Attach mode hides the cluster fields, so their validation errors are discarded.
         m_validationError.clear();
+        setFieldStatus(Field::Seeds, {}, tr("The service has its own seeds."));
         setFieldStatus(Field::History, parseHours(lineEdit(Field::History).text()).error);
     }
     setFieldStatus(Field::Via, {}, describeCommand(settings()));
@@ -611,7 +613,7 @@ void ConnectionForm::labelFields() {
 }
 
 void ConnectionForm::labelProfileFields() {
-    m_profileInfo.label->setText(tr("Name"));
+    m_profileInfo.label->setText(tr("Profile"));
     m_profileInfo.name->setAccessibleName(tr("Profile name"));
     m_profileInfo.name->setPlaceholderText(tr("Profile name (optional)"));
     m_profileInfo.color->setAccessibleName(tr("Profile color"));

@@ -412,7 +412,7 @@ private Q_SLOTS:
     void savesAttachSettingsFromTheDialog() {
         m_handlers << [](QWidget& dialog) {
             pressing("modeAttach")(dialog);
-            QVERIFY(!field(dialog, "seedsEdit").isVisible());
+            QVERIFY(!field(dialog, "seedsEdit").isEnabled());
             field(dialog, "clusterEdit").setText("prod");
             field(dialog, "socketEdit").setText("/s");
             field(dialog, "historyEdit").setText("0.5");

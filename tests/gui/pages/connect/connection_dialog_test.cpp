@@ -231,6 +231,17 @@ private Q_SLOTS:
     }
 
     void hasAccessibleNames() { QCOMPARE(findUnnamedWidgets(*m_dialog).join('\n'), QString()); }
+
+    void startsWithTheAddressAndShowsTheLastLink() {
+        QCoreApplication::processEvents();
+        const auto top = [this](const QWidget& widget) {
+            return widget.mapTo(m_dialog.get(), QPoint()).y();
+        };
+        QVERIFY(top(edit("seedsEdit")) < top(*m_dialog->findChild<ModeSelector*>()));
+        QVERIFY(top(edit("seedsEdit")) < top(edit("titleEdit")));
+        const auto& link = *m_dialog->findChild<QPushButton*>("advancedButton");
+        QCOMPARE(link.visibleRegion().boundingRect(), link.rect());
+    }
 };
 
 SWIMSCOPE_GUI_TEST(ConnectionDialogTest)
