@@ -122,6 +122,7 @@ void ConnectivityModel::apply(const std::vector<events::EventRecord>& reports) {
             const WallClock clock = WallClock::fromEvent(report);
             removeDepartedNodes(clock.wall, *update->status);
             modified |= updateAvailability(clock, *update->status);
+            modified |= updateGroups(*update->status);
         } else if (const auto* probed = eventAs<poller::LinkProbed>(report)) {
             addMeasurement(report, *probed);
             modified = true;
@@ -272,6 +273,7 @@ void ConnectivityModel::clear() {
     m_lastResultTimes.clear();
     m_freeIds.clear();
     m_ids.clear();
+    m_groupByName.clear();
 }
 
 void ConnectivityModel::beginJump() {
@@ -292,6 +294,35 @@ void ConnectivityModel::clearLinks() {
     m_failure = {};
 }
 
+bool ConnectivityModel::updateGroups(const diagnosis::ClusterStatus& status) {
+    std::unordered_map<std::string, std::size_t> groups;
+    for (std::size_t group = 0; group < status.partitions.size(); ++group) {
+        for (const std::string& name : status.partitions[group]) {
+            groups.emplace(name, group);
+        }
+    }
+    m_groupByName.swap(groups);
+    return m_groupByName != groups;
+}
+
+std::pair<std::size_t, std::string_view> ConnectivityModel::sortKey(const std::string& name) const {
+    const auto group = m_groupByName.find(name);
+    if (group == m_groupByName.end()) {
+        return {std::numeric_limits<std::size_t>::max(), name};
+    }
+    return {group->second, name};
+}
+
+std::vector<int> ConnectivityModel::groupBreaks() const {
+    std::vector<int> breaks;
+    for (std::size_t i = 1; i < m_order.size(); ++i) {
+        if (sortKey(m_names[m_order[i]]).first != sortKey(m_names[m_order[i - 1]]).first) {
+            breaks.push_back(static_cast<int>(i));
+        }
+    }
+    return breaks;
+}
+
 void ConnectivityModel::rebuildDisplayData() {
     std::set<std::uint32_t> shown = m_members;
     if (isMeasuring()) {
@@ -308,8 +339,7 @@ void ConnectivityModel::rebuildDisplayData() {
     }
     changeCells([&] {
         m_order.assign(shown.begin(), shown.end());
-        std::sort(m_order.begin(), m_order.end(),
-                  [this](auto a, auto b) { return m_names[a] < m_names[b]; });
+        std::ranges::sort(m_order, {}, [this](std::uint32_t id) { return sortKey(m_names[id]); });
     });
 }
 
@@ -359,8 +389,8 @@ NodeName ConnectivityModel::nodeNameAt(int at) const {
 
 int ConnectivityModel::indexOf(const NodeName& name) const {
     const std::string& raw = name.wireBytes();
-    const auto found = std::lower_bound(m_order.begin(), m_order.end(), raw,
-                                        [this](auto id, const auto& n) { return m_names[id] < n; });
+    const auto found = std::ranges::lower_bound(
+        m_order, sortKey(raw), {}, [this](std::uint32_t id) { return sortKey(m_names[id]); });
     return found != m_order.end() && m_names[*found] == raw
                ? static_cast<int>(found - m_order.begin())
                : -1;
@@ -370,17 +400,17 @@ const LinkMeasurement* ConnectivityModel::link(int from, int to) const {
     return findLink(m_order[static_cast<std::size_t>(from)], m_order[static_cast<std::size_t>(to)]);
 }
 
-ExportTable ConnectivityModel::exportRows(const QList<int>& from) const {
+ExportTable ConnectivityModel::exportRows(const QList<int>& targets) const {
     struct Pair {
         NodeName from;
         NodeName to;
         LinkMeasurement link;
     };
     std::vector<Pair> pairs;
-    for (const int row : from) {
-        for (int to = 0; to < nodeCount(); ++to) {
-            if (const LinkMeasurement* measured = link(row, to)) {
-                pairs.push_back({nodeNameAt(row), nodeNameAt(to), *measured});
+    for (int from = 0; from < nodeCount(); ++from) {
+        for (const int to : targets) {
+            if (const LinkMeasurement* measured = link(from, to)) {
+                pairs.push_back({nodeNameAt(from), nodeNameAt(to), *measured});
             }
         }
     }

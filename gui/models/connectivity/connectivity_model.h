@@ -4,7 +4,9 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <unordered_map>
+#include <utility>
 #include <vector>
 
 #include "engine/events/event_record.h"
@@ -52,9 +54,10 @@ struct LinkAnomaly {
     bool operator<(const LinkAnomaly& other) const;
 };
 
-/// Matrix of link measurements, with source nodes as rows and targets as columns, sorted by name.
-/// The cost of adding a result does not depend on the number of pairs already measured. A node
-/// that no member list includes is removed ten minutes after its last result.
+/// Matrix of link measurements, with targets as rows and source nodes as columns, sorted by
+/// partition group and name. The cost of adding a result does not depend on the number of pairs
+/// already measured. A node that no member list includes is removed ten minutes after its last
+/// result.
 class ConnectivityModel final : public MatrixModel {
     Q_OBJECT
 
@@ -82,10 +85,12 @@ public:
     int columnCount(const QModelIndex& parent = {}) const override { return rowCount(parent); }
     NodeName rowName(int row) const override { return nodeNameAt(row); }
     NodeName columnName(int column) const override { return nodeNameAt(column); }
-    QModelIndex findCell(const NodeName& from, const NodeName& to) const override {
-        return index(indexOf(from), indexOf(to));
+    QModelIndex findCell(const NodeName& to, const NodeName& from) const override {
+        return index(indexOf(to), indexOf(from));
     }
     int indexOf(const NodeName& name) const;
+    /// Returns the indexes at which the partition group changes.
+    std::vector<int> groupBreaks() const;
     /// Returns null if the pair has not been measured.
     const LinkMeasurement* link(int from, int to) const;
     /// Returns whether the pair's result is still current. The pair must have been measured.
@@ -102,8 +107,8 @@ public:
     /// Returns the number of live nodes that joined after the session began and are not part of the
     /// measurement.
     int unmeasuredNodeCount() const { return m_unmeasuredNodes; }
-    /// Exports the measurements from the given source nodes, with one record per pair.
-    ExportTable exportRows(const QList<int>& from) const;
+    /// Exports the measurements of the given targets, with one record per pair.
+    ExportTable exportRows(const QList<int>& targets) const;
 
     static constexpr std::size_t kMaxAnomalies = 1000;
 
@@ -118,6 +123,10 @@ private:
     LinkFreshness freshness(std::uint32_t from, std::uint32_t to,
                             const LinkMeasurement& link) const;
     void updateAnomaly(std::uint32_t from, std::uint32_t to);
+    /// Returns false if the partition groups have not changed.
+    bool updateGroups(const diagnosis::ClusterStatus& status);
+    /// Returns the node's partition group and its name. Nodes without a group come last.
+    std::pair<std::size_t, std::string_view> sortKey(const std::string& name) const;
     void rebuildDisplayData();
     const LinkMeasurement* findLink(std::uint32_t from, std::uint32_t to) const;
 
@@ -146,7 +155,8 @@ private:
     bool m_isJumping = false;
     /// IDs of the nodes in this measurement.
     std::set<std::uint32_t> m_members;
-    /// IDs of the displayed nodes, sorted by name.
+    std::unordered_map<std::string, std::size_t> m_groupByName;
+    /// IDs of the displayed nodes, sorted by sortKey().
     std::vector<std::uint32_t> m_order;
     /// All anomalies, stored twice: in a map by node pair, and in a set sorted in display order.
     std::unordered_map<std::uint64_t, LinkAnomaly> m_anomalyByPair;

@@ -78,6 +78,13 @@ void paintUnreachableIcon(QPainter& painter, const QRectF& box) {
 ConnectivityMatrix::ConnectivityMatrix(ConnectivityModel& model, QWidget* parent)
     : MatrixView(model, parent), m_model(model) {
     setObjectName(QStringLiteral("linksMatrix"));
+    setAxisTitles(tr("Target"), tr("Probed by"));
+}
+
+void ConnectivityMatrix::syncWithModel() {
+    const std::vector<int> breaks = m_model.groupBreaks();
+    setGroupBreaks(breaks, breaks);
+    rebuild();
 }
 
 QString ConnectivityMatrix::cellText(int row, int column) const {
@@ -85,8 +92,8 @@ QString ConnectivityMatrix::cellText(int row, int column) const {
         return m_model.nodeNameAt(row).escaped();
     }
     return tr("%1 to %2: %3")
-        .arg(m_model.nodeNameAt(row).escaped(), m_model.nodeNameAt(column).escaped(),
-             describeLink(row, column));
+        .arg(m_model.nodeNameAt(column).escaped(), m_model.nodeNameAt(row).escaped(),
+             describeLink(column, row));
 }
 
 void ConnectivityMatrix::paintCell(QPainter& painter, const QRect& cell, int row, int column) {
@@ -96,9 +103,9 @@ void ConnectivityMatrix::paintCell(QPainter& painter, const QRect& cell, int row
         painter.drawLine(box.center() - QPoint(2, 0), box.center() + QPoint(2, 0));
         return;
     }
-    const LinkMeasurement* link = m_model.link(row, column);
+    const LinkMeasurement* link = m_model.link(column, row);
     const LinkFreshness age =
-        link == nullptr ? LinkFreshness::DuringOutage : m_model.freshness(row, column);
+        link == nullptr ? LinkFreshness::DuringOutage : m_model.freshness(column, row);
     if (age == LinkFreshness::DuringOutage) {
         painter.setPen(QPen(theme().borderStrong, 1, Qt::DotLine));
         painter.setBrush(Qt::NoBrush);

@@ -14,13 +14,16 @@ inline constexpr std::array kHeatThresholds{
     std::chrono::milliseconds(2), std::chrono::milliseconds(5), std::chrono::milliseconds(20),
     std::chrono::milliseconds(50), std::chrono::milliseconds(150)};
 
-/// Matrix of measured round-trip times. Rows are the probing nodes and columns are the targets.
+/// Matrix of measured round-trip times. Columns are the probing nodes, like the observers of the
+/// member views, and rows are the targets.
 /// A cell shows its RTT or failure as text if the text fits.
 class ConnectivityMatrix final : public MatrixView {
     Q_OBJECT
 
 public:
     explicit ConnectivityMatrix(ConnectivityModel& model, QWidget* parent = nullptr);
+    /// Adopts the model's nodes and partition groups.
+    void syncWithModel();
     QString cellText(int row, int column) const override;
     /// Returns a translated description of a link, such as "reachable (RTT 0.9 ms)",
     /// "unreachable" or "not measured".

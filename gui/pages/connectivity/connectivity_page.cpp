@@ -101,7 +101,7 @@ ConnectivityPage::ConnectivityPage(ConnectivityModel& model, QWidget* parent)
     setObjectName(QStringLiteral("linksView"));
     auto* left = makeWidget<QWidget>(this, QStringLiteral("linksLeft"));
     m_matrix = new ConnectivityMatrix(model, left);
-    m_matrix->setAccessibleName(tr("Connectivity matrix (rows are sources, columns are targets)"));
+    m_matrix->setAccessibleName(tr("Connectivity matrix (rows are targets, columns are sources)"));
     m_stack = makeWidget<QStackedWidget>(left, QStringLiteral("linksStack"));
     m_stack->addWidget(makeEmptyView());
     m_stack->addWidget(m_matrix);
@@ -126,7 +126,7 @@ QWidget* ConnectivityPage::makeToolBar() {
     setScaledHeight(*bar, kConnectivityBarHeight);
     QLabel* note = makeLabel(bar, QStringLiteral("linksNote"), FontRole::Small, "secondary");
     note->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    note->setText(tr("Rows: source. Columns: target. Measured with indirect probes."));
+    note->setText(tr("Measured with indirect probes."));
     m_progress = makeLabel(bar, QStringLiteral("linksProgress"), FontRole::Small, "secondary");
     m_measure =
         makeButton(bar, QStringLiteral("measureLinks"), nullptr, QStringLiteral("connectivity"));
@@ -207,7 +207,7 @@ QWidget* ConnectivityPage::makeLegend() {
 }
 
 void ConnectivityPage::selectPair(const NodeName& from, const NodeName& to) {
-    m_matrix->selectCell(m_model.findCell(from, to));
+    m_matrix->selectCell(m_model.findCell(to, from));
 }
 
 ExportTable ConnectivityPage::exportRows(RowScope which) const {
@@ -286,7 +286,7 @@ void ConnectivityPage::refresh() {
     m_legend->findChild<QWidget*>(QStringLiteral("linkKey"))->update();
     m_progress->setText(any ? progressText() : QString());
     updateMeasureButtons();
-    m_matrix->rebuild();
+    m_matrix->syncWithModel();
     updateAnomalyList();
     showLinkDetails();
 }
@@ -320,21 +320,20 @@ void ConnectivityPage::updateAnomalyList() {
 }
 
 void ConnectivityPage::showLinkDetails() {
-    const int row = m_matrix->selectedRow();
-    const int column = m_matrix->selectedColumn();
-    m_grid->setVisible(row >= 0 && row != column);
-    if (row < 0 || row == column) {
-        m_pair->setText(row < 0 ? QString() : m_model.nodeNameAt(row).escaped());
+    const int from = m_matrix->selectedColumn();
+    const int to = m_matrix->selectedRow();
+    m_grid->setVisible(from >= 0 && from != to);
+    if (from < 0 || from == to) {
+        m_pair->setText(from < 0 ? QString() : m_model.nodeNameAt(from).escaped());
         m_summary->setText(tr("Select a cell for details."));
         return;
     }
-    const LinkMeasurement* forward = m_model.link(row, column);
+    const LinkMeasurement* forward = m_model.link(from, to);
     m_pair->setText(
-        tr("%1 to %2")
-            .arg(m_model.nodeNameAt(row).escaped(), m_model.nodeNameAt(column).escaped()));
-    m_summary->setText(tr("Status: %1").arg(m_matrix->describeLink(row, column)));
-    m_grid->setRow(Forward, tr("Forward"), m_matrix->describeLink(row, column));
-    m_grid->setRow(Reverse, tr("Reverse"), m_matrix->describeLink(column, row));
+        tr("%1 to %2").arg(m_model.nodeNameAt(from).escaped(), m_model.nodeNameAt(to).escaped()));
+    m_summary->setText(tr("Status: %1").arg(m_matrix->describeLink(from, to)));
+    m_grid->setRow(Forward, tr("Forward"), m_matrix->describeLink(from, to));
+    m_grid->setRow(Reverse, tr("Reverse"), m_matrix->describeLink(to, from));
     QString measured;
     if (forward != nullptr) {
         measured = tr("%1 ago, via indirect probe")

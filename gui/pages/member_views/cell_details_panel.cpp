@@ -133,7 +133,13 @@ QWidget* CellDetailsPanel::makeLegend() {
     auto* legend = makeWidget<QWidget>(this, QStringLiteral("viewKey"));
     m_legendTitle = makeLabel(legend, QStringLiteral("viewKeyTitle"), FontRole::Heading);
     m_legendTitle->setText(tr("Legend"));
-    auto* column = makeColumnLayout(legend, {m_legendTitle}, {.spacing = 6});
+    QLabel* numbers =
+        makeParagraph(legend, QStringLiteral("viewKeyNumbers"), FontRole::Small, "secondary");
+    numbers->setText(
+        tr("The number in a cell is the incarnation, which a node increases to refute a suspicion "
+           "or to update its metadata. The verdict “alive 4/7” means that 4 of 7 member lists "
+           "agree. Data age is the time since a member list was fetched."));
+    auto* column = makeColumnLayout(legend, {m_legendTitle, numbers}, {.spacing = 6});
     const QList<QWidget*> marks{new MatrixLegendIcon(MatrixLegendIcon::Dot, legend),
                                 new GlyphLabel(Glyph::Suspect, 14, legend),
                                 new GlyphLabel(Glyph::Dead, 14, legend),

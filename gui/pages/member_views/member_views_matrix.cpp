@@ -13,7 +13,11 @@
 namespace swimscope::gui {
 namespace {
 
-constexpr double kCellGlyphSize = 12;
+/// The sizes of the marks, relative to the height of a cell. They grow up to kMaxMarkedHeight.
+constexpr double kCellGlyphShare = 0.6;
+constexpr double kAliveRadiusShare = 0.15;
+constexpr double kSelfRadiusShare = 0.29;
+constexpr int kMaxMarkedHeight = 32;
 
 /// Minimum cell width, at 100% zoom, for showing the incarnation next to the state mark.
 constexpr int kWideCellWidth = 44;
@@ -21,9 +25,10 @@ constexpr int kMarkShift = 11;
 constexpr int kGroupTitleHeight = 22;
 constexpr double kPastColumnOpacity = 0.45;
 
-/// Returns the cell background for a state. Alive cells have none, so that other states stand out.
+/// Returns the cell background for a state. Alive cells are neutral, so that other states stand
+/// out.
 QColor stateTint(wire::NodeState reported) {
-    return reported == wire::NodeState::Alive ? QColor()
+    return reported == wire::NodeState::Alive ? theme().sunken
                                               : stateColors(toMemberState(reported)).tint;
 }
 
@@ -32,9 +37,7 @@ QString incarnationText(std::uint32_t incarnation) {
 }
 
 void fillTint(QPainter& painter, const QRect& cell, const QColor& tint) {
-    if (tint.isValid()) {
-        painter.fillRect(cell.adjusted(1, 1, -1, -1), tint);
-    }
+    painter.fillRect(cell.adjusted(1, 1, -1, -1), tint);
 }
 
 }  // namespace
@@ -42,6 +45,7 @@ void fillTint(QPainter& painter, const QRect& cell, const QColor& tint) {
 MemberViewsMatrix::MemberViewsMatrix(MemberViewsModel& model, QWidget* parent)
     : MatrixView(model, parent), m_model(model) {
     setObjectName(QStringLiteral("memberViewsMatrix"));
+    setAxisTitles(tr("Node"), tr("Reported by"));
     connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, this,
             [this] { m_stateIconCache.clear(); });
 }
@@ -115,12 +119,13 @@ const QPixmap& MemberViewsMatrix::cachedStateIcon(wire::NodeState reported, bool
     QPainter painter(&pixmap);
     painter.setRenderHint(QPainter::Antialiasing);
     const QPointF center(size.width() / 2.0, size.height() / 2.0);
+    const int height = std::min(size.height(), scaled(kMaxMarkedHeight));
     if (reported == wire::NodeState::Alive) {
         painter.setPen(Qt::NoPen);
         painter.setBrush(theme().aliveFill);
-        painter.drawEllipse(center, 2.6, 2.6);
+        painter.drawEllipse(center, height * kAliveRadiusShare, height * kAliveRadiusShare);
     } else {
-        const double edge = kCellGlyphSize * size.height() / 19;
+        const double edge = height * kCellGlyphShare;
         paintGlyph(painter, QRectF(center.x() - edge / 2, center.y() - edge / 2, edge, edge),
                    severityGlyph(toMemberState(reported)));
     }
@@ -128,7 +133,7 @@ const QPixmap& MemberViewsMatrix::cachedStateIcon(wire::NodeState reported, bool
         painter.setPen(
             QPen(reported == wire::NodeState::Alive ? theme().aliveOutline : theme().text, 1.2));
         painter.setBrush(Qt::NoBrush);
-        painter.drawEllipse(center, size.height() * 0.29, size.height() * 0.29);
+        painter.drawEllipse(center, height * kSelfRadiusShare, height * kSelfRadiusShare);
     }
     return pixmap;
 }
@@ -197,7 +202,8 @@ void MemberViewsMatrix::paintEntry(QPainter& painter, const QRect& cell, int row
     }
     if (m_mode == Incarnation) {
         fillTint(painter, cell, stateTint(reported->state));
-        painter.setFont(fontForRole(FontRole::Tiny));
+        painter.setFont(
+            fontForRole(cell.width() < scaled(kWideCellWidth) ? FontRole::Tiny : FontRole::Body));
         painter.setPen(reported->state == wire::NodeState::Alive ? theme().text2 : theme().text);
         painter.drawText(cell, Qt::AlignCenter, incarnationText(reported->incarnation));
         return;

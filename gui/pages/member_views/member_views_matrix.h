@@ -35,8 +35,7 @@ protected:
     QString rowNoteTitle() const override { return tr("Verdict"); }
     QString columnNoteTitle() const override { return tr("Data age (s)"); }
     void paintOverlay(QPainter& painter) override;
-    /// Large enough for a state mark and an incarnation number.
-    QSize maxCellSize() const override { return {72, 30}; }
+    QSize maxCellSize() const override { return {120, 64}; }
 
 private:
     void paintEntry(QPainter& painter, const QRect& cell, int row, int column);

@@ -29,6 +29,7 @@ constexpr int kBaseHeaderWidth = 110;
 constexpr int kPreferredCellWidth = 48;
 constexpr int kNoteHeight = 17;
 constexpr int kNoteWidth = 64;
+constexpr int kAxisTitleHeight = 18;
 constexpr double kHeaderAngle = 60;
 constexpr int kHeaderMargin = 14;
 /// Maximum number of row or column names whose width is measured to size the margins.
@@ -52,6 +53,11 @@ MatrixView::MatrixView(MatrixModel& model, QWidget* parent)
 
 QColor MatrixView::rowNoteColor(int) const {
     return theme().text2;
+}
+
+void MatrixView::setAxisTitles(const QString& rowTitle, const QString& columnTitle) {
+    m_rows.title = rowTitle;
+    m_columns.title = columnTitle;
 }
 
 void MatrixView::setGroupBreaks(std::vector<int> rowBreaks, std::vector<int> columnBreaks,
@@ -98,8 +104,7 @@ void MatrixView::updateMetrics() {
         maxViewport.width() - m_margins.notes - columns() * scaled(kPreferredCellWidth);
     m_margins.names = std::min(
         name + 12, std::max(scaled(kBaseNameWidth), std::min(freeWidth, maxViewport.width() / 2)));
-    const int availableWidth =
-        viewport()->width() - 2 * kMargin - m_margins.names - m_margins.notes;
+    const int availableWidth = viewport()->width() - gridOrigin().x() - kMargin - m_margins.notes;
     m_columns.pitch =
         fitPitch(availableWidth, m_columns, columns(), minimum.width(),
                  maximum.isEmpty() ? 0 : std::max(maximum.width(), header + kHeaderMargin));
@@ -126,13 +131,18 @@ int MatrixView::Margins::overhang() const {
 
 QPoint MatrixView::gridOrigin() const {
     const int note = columnNoteTitle().isEmpty() ? 4 : scaled(kNoteHeight);
-    return {kMargin + m_margins.names, kMargin + m_margins.headers + note};
+    return {kMargin + m_rows.titleHeight() + m_margins.names,
+            kMargin + m_columns.titleHeight() + m_margins.headers + note};
 }
 
 QRect MatrixView::cellsArea() const {
     const QPoint start = gridOrigin();
     return {start.x() - 3, start.y() - 3, viewport()->width() - start.x() + 3 - m_margins.notes,
             viewport()->height() - start.y() + 3};
+}
+
+int MatrixView::Axis::titleHeight() const {
+    return title.isEmpty() ? 0 : scaled(kAxisTitleHeight);
 }
 
 int MatrixView::Axis::offsetOf(int index) const {
@@ -232,15 +242,29 @@ void MatrixView::paintEvent(QPaintEvent*) {
         painter.setBrush(Qt::NoBrush);
         painter.setPen(QPen(theme().focus, hasFocus() ? 2 : 1.5));
         painter.drawRoundedRect(QRectF(cellRect(selectedRow(), selectedColumn())), 3, 3);
+    } else if (hasFocus()) {
+        painter.setBrush(Qt::NoBrush);
+        painter.setPen(QPen(theme().focus, 1, Qt::DotLine));
+        painter.drawRect(cellRect(visible.top(), visible.left()).adjusted(0, 0, -1, -1));
     }
     painter.restore();
     paintRowNames(painter, visible.top(), visible.bottom());
     paintColumnHeaders(painter, visible.left(), visible.right());
-    if (hasFocus() && !hasSelection()) {
-        painter.setBrush(Qt::NoBrush);
-        painter.setPen(QPen(theme().focus, 2));
-        painter.drawRect(viewport()->rect().adjusted(1, 1, -1, -1));
-    }
+    paintAxisTitles(painter);
+}
+
+void MatrixView::paintAxisTitles(QPainter& painter) const {
+    const QRect cells = cellRect(0, 0).united(cellRect(rows() - 1, columns() - 1)) & cellsArea();
+    constexpr int kFlags = Qt::AlignCenter | Qt::TextDontClip;
+    painter.save();
+    painter.setFont(fontForRole(FontRole::SmallStrong));
+    painter.setPen(theme().text2);
+    painter.drawText(QRect(cells.left(), kMargin / 2, cells.width(), m_columns.titleHeight()),
+                     kFlags, m_columns.title);
+    painter.translate(QPoint(kMargin / 2, cells.bottom()));
+    painter.rotate(-90);
+    painter.drawText(QRect(0, 0, cells.height(), m_rows.titleHeight()), kFlags, m_rows.title);
+    painter.restore();
 }
 
 void MatrixView::paintHighlightBands(QPainter& painter) const {
@@ -253,9 +277,10 @@ void MatrixView::paintHighlightBands(QPainter& painter) const {
     const QRect last = cellRect(rows() - 1, columns() - 1);
     const int right = std::min(last.right() + m_margins.notes, viewport()->width());
     if (cell.bottom() >= area.top()) {
-        painter.fillRect(QRect(QPoint(kMargin / 2, std::max(cell.top(), area.top())),
-                               QPoint(right, cell.bottom())),
-                         theme().band);
+        painter.fillRect(
+            QRect(QPoint(kMargin / 2 + m_rows.titleHeight(), std::max(cell.top(), area.top())),
+                  QPoint(right, cell.bottom())),
+            theme().band);
     }
     if (cell.right() >= area.left() && cell.left() <= area.right()) {
         painter.fillRect(QRect(QPoint(std::max(cell.left(), area.left()), area.top() - kNoteHeight),
@@ -267,6 +292,7 @@ void MatrixView::paintHighlightBands(QPainter& painter) const {
 void MatrixView::paintRowNames(QPainter& painter, int first, int last) const {
     const QRect area = cellsArea();
     const QRect lastCell = cellRect(0, columns() - 1);
+    const int nameLeft = kMargin + m_rows.titleHeight();
     const int noteLeft = std::min(lastCell.right() + 4, area.right());
     painter.save();
     painter.setClipRect(QRect(0, area.top(), viewport()->width(), area.height()));
@@ -276,7 +302,7 @@ void MatrixView::paintRowNames(QPainter& painter, int first, int last) const {
         const QFont font = fontForRole(strong ? FontRole::BodyStrong : FontRole::Body);
         painter.setFont(font);
         painter.setPen(theme().text);
-        painter.drawText(QRect(kMargin, cell.top(), m_margins.names - 8, cell.height()),
+        painter.drawText(QRect(nameLeft, cell.top(), m_margins.names - 8, cell.height()),
                          Qt::AlignRight | Qt::AlignVCenter | Qt::TextSingleLine,
                          elideMiddle(rowName(row).escaped(), font, m_margins.names - 8));
         if (m_margins.notes > 0) {
@@ -290,7 +316,7 @@ void MatrixView::paintRowNames(QPainter& painter, int first, int last) const {
     painter.setFont(fontForRole(FontRole::Small));
     painter.setPen(theme().text2);
     const int line = gridOrigin().y() - scaled(kNoteHeight) - 2;
-    painter.drawText(QRect(kMargin, line, m_margins.names - 8, scaled(kNoteHeight)),
+    painter.drawText(QRect(nameLeft, line, m_margins.names - 8, scaled(kNoteHeight)),
                      Qt::AlignRight | Qt::AlignVCenter, columnNoteTitle());
     painter.drawText(QRect(noteLeft, line, m_margins.notes - 8, scaled(kNoteHeight)),
                      Qt::AlignRight | Qt::AlignVCenter, rowNoteTitle());
@@ -319,7 +345,8 @@ void MatrixView::paintColumnHeaders(QPainter& painter, int first, int last) cons
         painter.setFont(font);
         painter.setPen(strong ? theme().text : theme().text2);
         if (m_margins.upright) {
-            painter.drawText(QRect(cell.left(), kMargin, cell.width(), m_margins.headers),
+            painter.drawText(QRect(cell.left(), kMargin + m_columns.titleHeight(), cell.width(),
+                                   m_margins.headers),
                              Qt::AlignCenter | Qt::TextSingleLine, columnName(column).escaped());
             continue;
         }

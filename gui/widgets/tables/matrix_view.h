@@ -62,6 +62,8 @@ protected:
     /// Paints on top of the cells, clipped to the cell area.
     virtual void paintOverlay(QPainter&) {}
 
+    /// Sets the titles to the left of the row names and above the column names.
+    void setAxisTitles(const QString& rowTitle, const QString& columnTitle);
     /// Inserts a gap before each listed row and column. `rowGap` is the height of the row gaps; 0
     /// selects the default.
     void setGroupBreaks(std::vector<int> rowBreaks, std::vector<int> columnBreaks, int rowGap = 0);
@@ -77,10 +79,13 @@ protected:
 private:
     /// Positions of the rows or columns, ignoring scrolling.
     struct Axis {
+        QString title;
         int pitch = 1;
         int gap = 0;
         std::vector<int> breaks;
 
+        /// Returns the space that the title takes.
+        int titleHeight() const;
         int offsetOf(int index) const;
         /// Returns the index at `offset`, or -1 if the offset is outside the content.
         int indexAt(int offset, int count) const;
@@ -96,6 +101,7 @@ private:
     void scrollToCell(int row, int column);
     void updateScrollRanges();
     void paintHighlightBands(QPainter& painter) const;
+    void paintAxisTitles(QPainter& painter) const;
     void paintColumnHeaders(QPainter& painter, int first, int last) const;
     void paintRowNames(QPainter& painter, int first, int last) const;
     void updateAccessibleDescription();

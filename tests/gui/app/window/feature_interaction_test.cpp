@@ -129,7 +129,7 @@ private Q_SLOTS:
         auto& matrix = m_fixture->find<MatrixView>("linksMatrix");
         m_fixture->advance();
         QVERIFY(matrix.rows() >= 2);
-        pages().connectivity().selectPair(matrix.rowName(0), matrix.rowName(1));
+        pages().connectivity().selectPair(matrix.columnName(1), matrix.rowName(0));
         QCOMPARE(matrix.selectedColumn(), 1);
         window().showView(SideBar::Cluster);
         QCOMPARE(m_fixture->startDemo(), QString());

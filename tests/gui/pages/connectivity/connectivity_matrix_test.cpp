@@ -32,8 +32,8 @@ private Q_SLOTS:
         matrix.rebuild();
         QVERIFY(countPixels(grabImage(matrix), theme().danger) > 50);
         QVERIFY(countPixels(grabImage(matrix), theme().heat[1]) > 50);
-        QCOMPARE(matrix.cellText(0, 1), QStringLiteral("a to b: reachable (RTT 3.0 ms)"));
-        QCOMPARE(matrix.cellText(1, 0), QStringLiteral("b to a: unreachable"));
+        QCOMPARE(matrix.cellText(1, 0), QStringLiteral("a to b: reachable (RTT 3.0 ms)"));
+        QCOMPARE(matrix.cellText(0, 1), QStringLiteral("b to a: unreachable"));
         QCOMPARE(matrix.describeLink(1, 0), QStringLiteral("unreachable"));
     }
 

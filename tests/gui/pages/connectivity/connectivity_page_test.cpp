@@ -9,6 +9,7 @@
 #include "gui/pages/connectivity/connectivity_matrix.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/images.h"
+#include "tests/gui/support/status_builder.h"
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope;
@@ -93,10 +94,31 @@ private Q_SLOTS:
         QCOMPARE(view.findChild<QLabel*>("linkPair")->text(), QStringLiteral("b to a"));
         QCOMPARE(view.findChild<QLabel*>("linkReverse")->text(), QStringLiteral("reachable"));
         QCOMPARE(view.findChild<QLabel*>("linksProgress")->text(), QStringLiteral("3 of 6 pairs"));
-        QCOMPARE(view.rowContext().members, (NodeNames{"b", "a"}));
+        QCOMPARE(view.rowContext().members, (NodeNames{"a", "b"}));
         QCOMPARE(view.exportRows(TablePage::RowScope::Selected).count, 1);
         QCOMPARE(view.exportRows(TablePage::RowScope::Visible).count, 3);
         QCOMPARE(findUnnamedWidgets(view).join('\n'), QString());
+    }
+
+    void ordersByPartitionGroupAndKeepsTheSelection() {
+        ConnectivityModel model;
+        ConnectivityPage view(model);
+        view.show();
+        EventBuilder builder;
+        addProbeResult(builder, "a", "c", Verdict::Reachable);
+        addProbeResult(builder, "b", "d", Verdict::Reachable);
+        model.apply(builder.take());
+        view.selectPair("b", "d");
+        model.apply(builder
+                        .add(events::StatusUpdated{
+                            StatusBuilder().partitionGroups({{"a", "c"}, {"b", "d"}})})
+                        .take());
+        const auto& matrix = *view.findChild<ConnectivityMatrix*>();
+        QCOMPARE(matrix.columnName(1), NodeName("c"));
+        QCOMPARE(matrix.selectedColumn(), 2);
+        QVERIFY(matrix.cellRect(0, 2).left() > matrix.cellRect(0, 1).right() + 1);
+        model.apply(builder.add(events::StatusUpdated{StatusBuilder()}).take());
+        QCOMPARE(matrix.selectedColumn(), 1);
     }
 };
 
