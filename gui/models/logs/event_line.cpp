@@ -100,7 +100,19 @@ QString EventLine::detailWithCount() const {
         .arg(detailText(), TextFormat::number(repeatCount), TextFormat::timeOfDay(*lastAt));
 }
 
+void EventLine::namePeer(const NodeName& name) {
+    source = name.escaped();
+    if (severity == EventLogModel::Severity::Info) {
+        detail.replace(peerAddress(), source);
+    }
+}
+
+QString EventLine::peerAddress() const {
+    return peer ? QString::fromStdString(peer->toString()) : QString();
+}
+
 void EventLine::convertToOverflowLine() {
+    peer.reset();
     kind = translatePhrase(base::phrase("rejected"));
     detail = translatePhrase(
         base::phrase("More incoming traffic was rejected (too many distinct errors to list)"));
@@ -129,6 +141,9 @@ std::optional<EventLine> makeEventLine(const events::EventRecord& report,
         (pushPull != nullptr && !pushPull->join) || eventAs<swim::HealthChanged>(report) != nullptr;
     line.kind = translatePhrase(event->kind);
     line.source = translatePhrase(event->source);
+    if (!event->peer.ip.empty() && line.source.toStdString() == event->peer.toString()) {
+        line.peer = event->peer;
+    }
     const auto* change = std::get_if<diagnosis::Change>(&report.event);
     line.detail =
         change != nullptr ? translateCapitalized(event->text()) : translatePhrase(event->text());

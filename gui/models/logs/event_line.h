@@ -25,6 +25,8 @@ public:
     /// Without the payload; see detailText().
     QString detail;
     QString source;
+    /// The address that is or was the `source`; see namePeer().
+    std::optional<base::Endpoint> peer;
     /// The nodes that the event concerns. A finding can name several.
     NodeNames nodeNames;
     EventLogModel::Severity severity = EventLogModel::Severity::Info;
@@ -52,6 +54,10 @@ public:
     QString detailText() const;
     /// Returns the detail text, followed by the repeat count if the event was repeated.
     QString detailWithCount() const;
+    /// Replaces the address of `peer` with its name. The details of a failure keep the address.
+    void namePeer(const NodeName& name);
+    /// Returns `peer` as text, or an empty string.
+    QString peerAddress() const;
     /// Turns this line into a generic "rejected" line. When packets are rejected from too many
     /// different sources, the additional rejections are all counted in this one line.
     void convertToOverflowLine();

@@ -25,6 +25,9 @@ constexpr std::chrono::seconds kDuplicateWindow{30};
 /// Maximum number of changes taken from the history. Each jump of a replay formats them again.
 constexpr std::size_t kMaxRecordedChanges = 3000;
 
+/// Maximum number of lines that wait for the next status to name their peer.
+constexpr std::size_t kMaxUnnamedLines = 100;
+
 bool isLaterLine(const EventLine& a, const EventLine& b) {
     return a.instant > b.instant;
 }
@@ -152,6 +155,9 @@ QVariant EventLogModel::data(const QModelIndex& index, int role) const {
             if (index.column() == Time) {
                 return TextFormat::dateAndTime(line.at);
             }
+            if (index.column() == Source) {
+                return TextFormat::toolTip(line.peer ? line.peerAddress() : line.source);
+            }
             return TextFormat::toolTip(index.column() == Node ? line.node : line.detailText());
         case FilterRole:
             return makeCellTerm(line, index.column());
@@ -215,6 +221,9 @@ void EventLogModel::apply(const std::vector<events::EventRecord>& reports) {
         if (const auto* started = std::get_if<events::SessionStarted>(&report.event)) {
             m_localName = NodeName::fromOptionalField(started->name);
         }
+        if (const auto* status = eventAs<events::StatusUpdated>(report)) {
+            m_peerNames.setStatus(status->status);
+        }
         auto line = makeEventLine(report, m_localName);
         const bool isRepetition = m_repetitions.add(report);
         if (isRepetition && line) {
@@ -241,10 +250,16 @@ void EventLogModel::apply(const std::vector<events::EventRecord>& reports) {
         if (line->instant < report.instant) {
             late.push_back(std::move(*line));
         } else {
+            namePeer(*line, m_log->nextLineNumber(lines.size()));
             lines.push_back(std::move(*line));
         }
     }
     m_log->append(std::move(lines));
+    if (std::ranges::any_of(reports, [](const auto& report) {
+            return eventAs<events::StatusUpdated>(report) != nullptr;
+        })) {
+        nameRecentPeers();
+    }
     // A change can be detected after later events were logged. Insert its line in chronological
     // order instead of appending it.
     std::ranges::stable_sort(late, {}, &EventLine::instant);
@@ -330,10 +345,34 @@ bool EventLogModel::mergeRepeatedLine(EventLine& line, std::vector<EventLine>& b
     return true;
 }
 
+void EventLogModel::namePeer(EventLine& line, std::uint64_t number) {
+    if (!line.peer) {
+        return;
+    }
+    if (const std::optional<NodeName> name = m_peerNames.find(*line.peer)) {
+        line.namePeer(*name);
+    } else if (m_unnamedLines.size() < kMaxUnnamedLines) {
+        m_unnamedLines.push_back(number);
+    }
+}
+
+void EventLogModel::nameRecentPeers() {
+    for (const std::uint64_t number : std::exchange(m_unnamedLines, {})) {
+        const EventLine* line = m_log->find(number);
+        if (line == nullptr || !line->peer) {
+            continue;
+        }
+        if (const std::optional<NodeName> name = m_peerNames.find(*line->peer)) {
+            m_log->updateLine(number, [&name](EventLine& named) { named.namePeer(*name); });
+            m_updatedLines.insert(number);
+        }
+    }
+}
+
 void EventLogModel::emitLineChanged(std::uint64_t number) {
     const int row = m_log->findRow(number);
     if (row >= 0) {
-        Q_EMIT dataChanged(index(row, Detail), index(row, Detail));
+        Q_EMIT dataChanged(index(row, Detail), index(row, Source));
     }
 }
 
@@ -342,6 +381,8 @@ void EventLogModel::clear() {
     m_log->clear();
     m_repeatGroups.clear();
     m_repetitions = {};
+    m_peerNames = {};
+    m_unnamedLines.clear();
     m_localStateTimes.clear();
     m_clock = {};
     m_streamStart = base::WallTime::max();
@@ -414,8 +455,12 @@ bool EventLogModel::matches(const EventLine& line) const {
     }
     return m_filter.matches([&](const FilterTerm& term) {
         if (!term.field) {
-            return term.matchesAny({line.detailText(), line.node, line.kind, line.source}) ||
+            return term.matchesAny({line.detailText(), line.node, line.kind, line.source,
+                                    line.peerAddress()}) ||
                    term.matchesText(cellText(line, Time));
+        }
+        if (term.field == Source && line.peer) {
+            return term.matchesAny({line.source, line.peerAddress()});
         }
         return term.field == Node ? term.matchesAny(escapeAll(line.nodeNames))
                                   : term.matchesText(cellText(line, *term.field));

@@ -16,6 +16,7 @@
 #include "gui/models/export/export_table.h"
 #include "gui/models/filter/filter.h"
 #include "gui/models/history/history_model.h"
+#include "gui/models/logs/peer_names.h"
 #include "gui/models/logs/repetition_tracker.h"
 
 namespace swimscope::gui {
@@ -103,12 +104,16 @@ private:
     /// Tries to merge `line` into an earlier line, either in the log or in `batch`. Returns true on
     /// success. Otherwise the caller must append `line` to `batch`.
     bool mergeRepeatedLine(EventLine& line, std::vector<EventLine>& batch);
+    /// Names the peer of a new line, or defers that to nameRecentPeers().
+    void namePeer(EventLine& line, std::uint64_t number);
+    /// Names the peers of the lines that arrived before the status that lists those peers.
+    void nameRecentPeers();
     void emitLineChanged(std::uint64_t number);
 
     std::unique_ptr<FilteredLog<EventLine>> m_log;
     /// Keyed by source and detail text.
     std::map<std::pair<QString, QString>, RepeatGroup> m_repeatGroups;
-    /// Numbers of existing lines whose repeat count changed during the current batch.
+    /// Numbers of existing lines that changed during the current batch.
     std::set<std::uint64_t> m_updatedLines;
     /// The clock of the last applied event.
     WallClock m_clock;
@@ -123,6 +128,9 @@ private:
     Filter m_filter;
     Group m_group = All;
     RepetitionTracker m_repetitions;
+    PeerNames m_peerNames;
+    /// Numbers of the lines since the last status whose peer has no name.
+    std::vector<std::uint64_t> m_unnamedLines;
     bool m_isRoutineVisible = false;
     /// Time at which the local node last reported each node and state.
     std::map<std::pair<NodeNames, swim::State>, base::WallTime> m_localStateTimes;

@@ -270,42 +270,20 @@ void PacketLogModel::append(capture::PacketBatch batch, const diagnosis::Cluster
     if (batch.packets.empty() && batch.dropped == 0) {
         return;
     }
-    updatePeerNames(status);
+    m_status = status;
+    m_peerNames.setStatus(status);
     m_droppedCount += batch.dropped;
     if (m_log.size() == 0 && !batch.packets.empty()) {
         m_startsLate = batch.packets.front().number > 1;
     }
     std::vector<LoggedPacket> rows;
     for (capture::Packet& packet : batch.packets) {
-        const auto name = m_peerNames.find(packet.peer);
-        const bool isNamed = name != m_peerNames.end() && !name->second.empty();
+        std::optional<NodeName> name = m_peerNames.find(packet.peer);
         capture::PacketSummary summary = capture::summarize(packet);
-        rows.push_back({std::move(packet), std::move(summary),
-                        isNamed ? std::optional(NodeName(name->second)) : std::nullopt});
+        rows.push_back({std::move(packet), std::move(summary), std::move(name)});
     }
     m_log.append(std::move(rows));
     Q_EMIT stateChanged();
-}
-
-void PacketLogModel::updatePeerNames(const diagnosis::ClusterStatusRef& status) {
-    if (m_status == status) {
-        return;
-    }
-    m_status = status;
-    m_peerNames.clear();
-    if (!status) {
-        return;
-    }
-    for (const diagnosis::MemberStatus& member : status->members) {
-        if (member.verdict() != diagnosis::Verdict::Left &&
-            !status->successors.contains(member.name())) {
-            const auto [entry, isNew] = m_peerNames.emplace(member.address(), member.name());
-            if (!isNew) {
-                // Several nodes share the address, so it identifies none of them.
-                entry->second = {};
-            }
-        }
-    }
 }
 
 void PacketLogModel::reset(Source source) {
@@ -318,7 +296,8 @@ void PacketLogModel::reset(Source source) {
     m_startsLate = false;
     m_message.reset();
     m_measurementChoice.reset();
-    updatePeerNames(nullptr);
+    m_status = nullptr;
+    m_peerNames = {};
     endResetModel();
     Q_EMIT stateChanged();
 }

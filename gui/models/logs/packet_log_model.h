@@ -1,7 +1,6 @@
 #pragma once
 
 #include <QAbstractTableModel>
-#include <map>
 #include <optional>
 
 #include "engine/capture/packet_description.h"
@@ -12,6 +11,7 @@
 #include "gui/models/filter/filter.h"
 #include "gui/models/logs/filtered_log.h"
 #include "gui/models/logs/message_matcher.h"
+#include "gui/models/logs/peer_names.h"
 
 namespace swimscope::gui {
 
@@ -104,7 +104,6 @@ Q_SIGNALS:
 private:
     bool isShown(const LoggedPacket& logged) const;
     void applyFilters();
-    void updatePeerNames(const diagnosis::ClusterStatusRef& status);
 
     FilteredLog<LoggedPacket> m_log;
     Capture m_capture = Capture::NotRequested;
@@ -117,9 +116,8 @@ private:
     std::optional<MessageMatcher> m_message;
     bool m_isJoinMode = false;
     std::optional<bool> m_measurementChoice;
-    /// The status from which m_peerNames was built. The names point into it.
     diagnosis::ClusterStatusRef m_status;
-    std::map<base::Endpoint, std::string_view> m_peerNames;
+    PeerNames m_peerNames;
 };
 
 }  // namespace swimscope::gui

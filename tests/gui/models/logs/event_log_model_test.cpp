@@ -365,6 +365,22 @@ private Q_SLOTS:
         QCOMPARE(m_model->rowCount(), 0);
         QCOMPARE(m_model->totalCount(), 0);
     }
+
+    void namesThePeerAtAnUnambiguousAddress() {
+        const swim::PushPullDone join{.peer = swimscope::gui::test::member("a").identity->address(),
+                                      .initiated = true,
+                                      .join = true};
+        EventBuilder events;
+        applyEvents(events.addSwimEvent(join));
+        applyEvents(events.joined("a"));
+        applyEvents(events.addSwimEvent(join));
+        // The builder gives all nodes the same address.
+        applyEvents(events.joined("b"));
+        applyEvents(events.addSwimEvent(join));
+        m_model->setFilter("source:10.0.0.1*");
+        QCOMPARE(rows(*m_model, {EventLogModel::Source}), (QStringList{"a", "a", "10.0.0.1:7946"}));
+        QVERIFY(rows(*m_model, {EventLogModel::Detail}).first().contains("with a completed"));
+    }
 };
 
 SWIMSCOPE_GUI_TEST(EventLogModelTest)
