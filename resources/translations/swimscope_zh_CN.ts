@@ -9221,24 +9221,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>观察此地址的集群</translation>
         </message>
         <message>
-            <source>More connection options…</source>
-            <translation>更多连接选项…</translation>
-        </message>
-        <message>
             <source>More connection options</source>
             <translation>更多连接选项</translation>
-        </message>
-        <message>
-            <source>Connect to a cluster</source>
-            <translation>连接集群</translation>
-        </message>
-        <message>
-            <source>Observe the cluster from outside, or join it as a member.</source>
-            <translation>从外部观察集群，或作为成员加入。</translation>
-        </message>
-        <message>
-            <source>e.g. 10.0.1.50:7946</source>
-            <translation>例如 10.0.1.50:7946</translation>
         </message>
         <message>
             <source>Join…</source>
@@ -9249,36 +9233,60 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>加入此地址上的集群</translation>
         </message>
         <message>
-            <source>No recent clusters.</source>
-            <translation>没有最近的集群。</translation>
-        </message>
-        <message>
-            <source>Try it without a cluster</source>
-            <translation>无需集群即可试用</translation>
-        </message>
-        <message>
             <source>Start demo cluster</source>
             <translation>启动演示集群</translation>
-        </message>
-        <message>
-            <source>Monitor real nodes that run on this host.</source>
-            <translation>监控本机上的真实节点。</translation>
-        </message>
-        <message>
-            <source>Step through the protocol in virtual time.</source>
-            <translation>按虚拟时间单步执行协议。</translation>
-        </message>
-        <message>
-            <source>Open file…</source>
-            <translation>打开文件…</translation>
         </message>
         <message>
             <source>Open free lab</source>
             <translation>打开自由实验</translation>
         </message>
         <message>
-            <source>Learn SWIM in short lessons</source>
-            <translation>通过简短课程学习 SWIM</translation>
+            <source>host:port</source>
+            <translation>主机:端口</translation>
+        </message>
+        <message>
+            <source>Options…</source>
+            <translation>选项…</translation>
+        </message>
+        <message>
+            <source>Set keys or a label, or connect through SSH or Kubernetes</source>
+            <translation>设置密钥或标签，或通过 SSH、Kubernetes 连接</translation>
+        </message>
+        <message>
+            <source>Start a new cluster…</source>
+            <translation>启动新集群…</translation>
+        </message>
+        <message>
+            <source>Connect</source>
+            <translation>连接</translation>
+        </message>
+        <message>
+            <source>Enter the address of any node. Observe its cluster from outside, or join it.</source>
+            <translation>输入任意节点的地址，从外部观察其集群，或加入该集群。</translation>
+        </message>
+        <message>
+            <source>Open a recording…</source>
+            <translation>打开录制文件…</translation>
+        </message>
+        <message>
+            <source>Demo</source>
+            <translation>演示</translation>
+        </message>
+        <message>
+            <source>Run a cluster of real nodes on this host, without any setup. Kill a node, cause a partition or send a broadcast, and watch the gossip.</source>
+            <translation>无需任何配置，在本机运行由真实节点组成的集群。终止节点、制造分区或发送广播，观察 gossip 的传播。</translation>
+        </message>
+        <message>
+            <source>Open lessons</source>
+            <translation>打开课程</translation>
+        </message>
+        <message>
+            <source>Learn</source>
+            <translation>学习</translation>
+        </message>
+        <message>
+            <source>Step through SWIM one packet at a time. Short lessons with exercises explain probes, suspicion, gossip and partitions.</source>
+            <translation>逐个数据包了解 SWIM。简短的课程配有练习，讲解探测、怀疑、gossip 和分区。</translation>
         </message>
     </context>
     <context>
@@ -9489,6 +9497,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>a node&apos;s entry for itself</source>
             <translation>节点自身的条目</translation>
         </message>
+        <message>
+            <source>The number in a cell is the incarnation, which a node increases to refute a suspicion or to update its metadata. The verdict “alive 4/7” means that 4 of 7 member lists agree. Data age is the time since a member list was fetched.</source>
+            <translation>单元格中的数字是 incarnation，节点在反驳怀疑或更新元数据时将其递增。判定“存活 4/7”表示 7 份成员表中有 4 份一致。“数据距今”是获取该成员表后经过的时间。</translation>
+        </message>
     </context>
     <context>
         <name>MemberViewsMatrix</name>
@@ -9527,6 +9539,14 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>history</source>
             <comment>source of a node&apos;s state</comment>
             <translation>历史记录</translation>
+        </message>
+        <message>
+            <source>Node</source>
+            <translation>节点</translation>
+        </message>
+        <message>
+            <source>Reported by</source>
+            <translation>报告方</translation>
         </message>
     </context>
     <context>
@@ -9721,6 +9741,14 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>no response</source>
             <translation>无响应</translation>
         </message>
+        <message>
+            <source>Target</source>
+            <translation>目标节点</translation>
+        </message>
+        <message>
+            <source>Probed by</source>
+            <translation>探测方</translation>
+        </message>
     </context>
     <context>
         <name>ConnectivityPage</name>
@@ -9823,14 +9851,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>连通性</translation>
         </message>
         <message>
-            <source>Connectivity matrix (rows are sources, columns are targets)</source>
-            <translation>连通性矩阵（行为源节点，列为目标节点）</translation>
-        </message>
-        <message>
-            <source>Rows: source. Columns: target. Measured with indirect probes.</source>
-            <translation>行：源节点。列：目标节点。通过间接探测测量。</translation>
-        </message>
-        <message>
             <source>Measure</source>
             <translation>测量</translation>
         </message>
@@ -9861,6 +9881,14 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>not measured</source>
             <translation>未测量</translation>
+        </message>
+        <message>
+            <source>Connectivity matrix (rows are targets, columns are sources)</source>
+            <translation>连通性矩阵（行是目标节点，列是源节点）</translation>
+        </message>
+        <message>
+            <source>Measured with indirect probes.</source>
+            <translation>通过间接探测测量。</translation>
         </message>
     </context>
     <context>
@@ -11100,10 +11128,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>Local（超时较短，适用于单机）</translation>
         </message>
         <message>
-            <source>Name</source>
-            <translation>名称</translation>
-        </message>
-        <message>
             <source>Profile name</source>
             <translation>连接配置名称</translation>
         </message>
@@ -11258,6 +11282,14 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Used only if no pod has a shell, a writable folder and 64 MB of free memory.</source>
             <translation>仅当没有 Pod 同时具备 shell、可写文件夹和 64 MB 可用内存时使用。</translation>
+        </message>
+        <message>
+            <source>The service has its own seeds.</source>
+            <translation>服务使用自己的种子。</translation>
+        </message>
+        <message>
+            <source>Profile</source>
+            <translation>连接配置</translation>
         </message>
     </context>
     <context>
@@ -12485,96 +12517,6 @@ Samples: %4 (latest %5 ago)</source>
         </message>
     </context>
     <context>
-        <name>TimelineTiles</name>
-        <message>
-            <source>Nodes alive</source>
-            <translation>存活节点</translation>
-        </message>
-        <message>
-            <source>connection lost</source>
-            <translation>连接中断</translation>
-        </message>
-        <message>
-            <source>%1 is down</source>
-            <translation>%1 已宕机</translation>
-        </message>
-        <message>
-            <source>none down</source>
-            <translation>无宕机</translation>
-        </message>
-        <message>
-            <source>Servers</source>
-            <translation>服务器</translation>
-        </message>
-        <message>
-            <source>quorum requires %1</source>
-            <translation>法定人数为 %1</translation>
-        </message>
-        <message>
-            <source>Member views</source>
-            <translation>成员视图</translation>
-        </message>
-        <message>
-            <source>%1 groups</source>
-            <translation>%1 组</translation>
-        </message>
-        <message>
-            <source>%1 nodes</source>
-            <comment>sum of group sizes</comment>
-            <translation>%1 个节点</translation>
-        </message>
-        <message>
-            <source>%1 views compared</source>
-            <translation>已对比 %1 个视图</translation>
-        </message>
-        <message>
-            <source>too few to compare</source>
-            <translation>数量过少，无法对比</translation>
-        </message>
-        <message>
-            <source>%1 disputed</source>
-            <comment>nodes</comment>
-            <translation>%1 个有争议</translation>
-        </message>
-        <message>
-            <source>Converging</source>
-            <translation>收敛中</translation>
-        </message>
-        <message>
-            <source>Consistent</source>
-            <translation>一致</translation>
-        </message>
-        <message>
-            <source>RTT p50 / p99</source>
-            <translation>RTT p50 / p99</translation>
-        </message>
-        <message>
-            <source>no samples</source>
-            <translation>无样本</translation>
-        </message>
-        <message>
-            <source>%1 / %2 ms</source>
-            <translation>%1 / %2 毫秒</translation>
-        </message>
-        <message>
-            <source>slowest: %1</source>
-            <translation>最慢：%1</translation>
-        </message>
-        <message>
-            <source>%1 %2</source>
-            <comment>node count and state</comment>
-            <translation>%1 个%2</translation>
-        </message>
-        <message>
-            <source>Nodes alive and undisputed</source>
-            <translation>存活且无争议的节点</translation>
-        </message>
-        <message>
-            <source>Nodes responding</source>
-            <translation>有响应的节点</translation>
-        </message>
-    </context>
-    <context>
         <name>TimelineView</name>
         <message>
             <source>Timeline</source>
@@ -12821,14 +12763,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Not available while viewing the past</source>
             <translation>查看过去的状态时不可用</translation>
-        </message>
-    </context>
-    <context>
-        <name>TileButton</name>
-        <message>
-            <source>%1: %2</source>
-            <comment>title and value</comment>
-            <translation>%1：%2</translation>
         </message>
     </context>
     <context>
@@ -14916,6 +14850,32 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Messages (%1 unread)</source>
             <translation>消息（%1 条未读）</translation>
+        </message>
+    </context>
+    <context>
+        <name>ClusterSummaryLine</name>
+        <message>
+            <source>Servers: %1 of %2 (quorum %3)</source>
+            <translation>服务器：%1/%2（法定人数 %3）</translation>
+        </message>
+        <message>
+            <source>RTT: no samples</source>
+            <translation>RTT：无样本</translation>
+        </message>
+        <message>
+            <source>RTT: median %1, max %2 (%3)</source>
+            <translation>RTT：中位数 %1，最大 %2（%3）</translation>
+        </message>
+    </context>
+    <context>
+        <name>HealthButton</name>
+        <message>
+            <source>Gossip healthy</source>
+            <translation>Gossip 健康</translation>
+        </message>
+        <message>
+            <source>Checks</source>
+            <translation>检查项</translation>
         </message>
     </context>
 </TS>
