@@ -156,7 +156,9 @@ const KnownMember* GossipSampler::nextTarget(base::Instant now) {
         return nullptr;
     }
     m_last = next->name();
-    return next;
+    // An ack from the local node would pass for a response from the cluster.
+    const bool isLocalNode = next->address() == context().localNode.address;
+    return isLocalNode ? nullptr : next;
 }
 
 void GossipSampler::recordMiss(const std::string& name) {
