@@ -11,7 +11,7 @@ namespace swimscope::app_protocols {
 /// Protocol for plain memberlist clusters. Wraps outgoing messages in the Swimscope envelope and
 /// passes other messages through unchanged. Sends no push/pull state. The metadata and the ack
 /// payload have the formats in AppOptions::formats.
-class PlainProtocol final : public AppProtocol {
+class PlainProtocol : public AppProtocol {
 public:
     explicit PlainProtocol(AppOptions options);
 

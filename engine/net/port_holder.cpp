@@ -1,7 +1,6 @@
 #include "engine/net/port_holder.h"
 
 #include <asio/ip/tcp.hpp>
-#include <asio/ip/udp.hpp>
 
 #include "engine/net/asio_address.h"
 #include "engine/net/open_socket.h"
@@ -11,16 +10,12 @@ namespace swimscope::net {
 using asio::ip::tcp;
 
 struct PortHolder::Impl {
-    explicit Impl(asio::io_context& context)
-        : backlogFiller(context), acceptor(context), unreadSocket(context) {}
+    explicit Impl(asio::io_context& context) : acceptor(context) {}
 
-    /// Declared first, so that closing the acceptor resets it and leaves no TIME_WAIT state.
-    tcp::socket backlogFiller;
     tcp::acceptor acceptor;
-    asio::ip::udp::socket unreadSocket;
 };
 
-PortHolder::PortHolder(Loop& loop, const base::Endpoint& at, Traffic traffic)
+PortHolder::PortHolder(Loop& loop, const base::Endpoint& at)
     : m_impl(std::make_unique<Impl>(loop.context())) {
     const auto address = toAsio(at.ip);
     if (!address) {
@@ -34,19 +29,8 @@ PortHolder::PortHolder(Loop& loop, const base::Endpoint& at, Traffic traffic)
     if (error) {
         return;
     }
-    if (traffic == Traffic::Refused) {
-        // Clearing the option prevents other sockets from listening on the address.
-        m_impl->acceptor.set_option(tcp::socket::reuse_address(false), error);
-        return;
-    }
-    // One connection fills a backlog of zero, after which Linux drops every SYN.
-    m_impl->acceptor.listen(0, error);
-    error = openSocket(m_impl->backlogFiller, where.protocol());
-    m_impl->backlogFiller.async_connect(where, [](const asio::error_code&) {});
-    // A bound socket prevents the ICMP error for a closed port.
-    const asio::ip::udp::endpoint udpAddress(*address, at.port);
-    error = openSocket(m_impl->unreadSocket, udpAddress.protocol());
-    m_impl->unreadSocket.bind(udpAddress, error);
+    // Clearing the option prevents other sockets from listening on the address.
+    m_impl->acceptor.set_option(tcp::socket::reuse_address(false), error);
 }
 
 PortHolder::~PortHolder() = default;

@@ -158,10 +158,14 @@ inline constexpr std::uint16_t kFirstDemoPort = 17946;
 inline constexpr int kDemoPortCount = 100;
 /// Maximum time for the nodes of the demo cluster to join each other.
 inline constexpr base::Duration kDemoStartTimeout = std::chrono::seconds(5);
-/// Number of recent UDP messages whose copies the demo cluster recognizes.
-inline constexpr std::size_t kMaxDemoMessages = 256;
-/// Number of gossip intervals in which a node of a small cluster sends all copies of a broadcast.
-inline constexpr int kDemoCopyIntervals = 5;
+/// Number of members outside the demo cluster to which a demo node sends copies and echoes.
+inline constexpr std::size_t kMaxDemoGuests = 32;
+/// A demo node ignores a larger application state.
+inline constexpr std::size_t kMaxDemoStateBytes = 4096;
+/// Limits of FaultInjector. Peers time out long before their connection is the oldest of this many.
+inline constexpr std::size_t kMaxFrozenStreams = 48;
+inline constexpr std::size_t kMaxFrozenStreamBytes = 65'536;
+inline constexpr std::size_t kMaxDelayedPackets = 1024;
 
 /// Limits of RecipientTracker. The time exceeds the longest timeout of a query.
 inline constexpr std::size_t kMaxTrackedMessages = 64;

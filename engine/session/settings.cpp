@@ -230,6 +230,12 @@ bool usesSerfProtocol(std::string_view application) {
 
 base::Result<swim::Options> makeOptions(const LiveSettings& settings) {
     swim::Options options = swim::Options::preset(settings.timing.value_or(swim::Timing::Lan));
+    if (settings.isDemo() && settings.timing == swim::Timing::Lan) {
+        // The preset ends a suspicion after 4 s, which is too short to watch. This value gives 10
+        // s.
+        constexpr std::uint32_t kDemoSuspicionMult = 10;
+        options.suspicionMult = kDemoSuspicionMult;
+    }
     options.name = settings.name;
     auto allowed = base::AllowList::parse(settings.allow);
     if (!allowed) {

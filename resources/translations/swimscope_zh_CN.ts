@@ -6872,20 +6872,8 @@
             <translation>无法启动演示集群：{0}</translation>
         </message>
         <message>
-            <source>Cannot kill {0}: the node is not running</source>
-            <translation>无法终止 {0}：该节点未在运行</translation>
-        </message>
-        <message>
             <source>Cannot restart {0}: the node is still running</source>
             <translation>无法重启 {0}：该节点仍在运行</translation>
-        </message>
-        <message>
-            <source>Cannot isolate {0}: the node is killed or already isolated</source>
-            <translation>无法隔离 {0}：该节点已被终止或已被隔离</translation>
-        </message>
-        <message>
-            <source>Cannot heal {0}: the node is not isolated</source>
-            <translation>无法恢复 {0}：该节点未被隔离</translation>
         </message>
         <message>
             <source>an explanation must follow &quot;question&quot;, &quot;wrong&quot;, &quot;fail&quot; or &quot;done&quot;</source>
@@ -7802,6 +7790,10 @@
         <message>
             <source>The join probably crashed {0}, which stopped listening within seconds. Swimscope switched to Observe mode and will not rejoin by itself. Check the program&apos;s log for an error about the local node&apos;s metadata or ack payload.</source>
             <translation>{0} 在加入后几秒内停止监听，很可能是这次加入导致了崩溃。Swimscope 已切换到观察模式，不会自动重新加入。请检查该程序的日志中是否有关于本地节点元数据或应答载荷的错误。</translation>
+        </message>
+        <message>
+            <source>Cannot apply the fault: {0} already has the same or a worse fault</source>
+            <translation>无法施加故障：{0} 已有相同或更严重的故障</translation>
         </message>
     </context>
     <context>
@@ -13513,26 +13505,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>启动演示集群(&amp;D)</translation>
         </message>
         <message>
-            <source>Kill a node</source>
-            <translation>终止一个节点</translation>
-        </message>
-        <message>
-            <source>Restart</source>
-            <translation>重启</translation>
-        </message>
-        <message>
-            <source>Isolate</source>
-            <translation>隔离</translation>
-        </message>
-        <message>
-            <source>Send a message</source>
-            <translation>发送一条消息</translation>
-        </message>
-        <message>
-            <source>Killed %1</source>
-            <translation>已终止 %1</translation>
-        </message>
-        <message>
             <source>Restarted %1</source>
             <translation>已重启 %1</translation>
         </message>
@@ -13545,24 +13517,12 @@ Samples: %4 (latest %5 ago)</source>
             <translation>复制一个可加入演示集群的程序</translation>
         </message>
         <message>
-            <source>Isolated %1</source>
-            <translation>已隔离 %1</translation>
-        </message>
-        <message>
-            <source>Reconnected %1</source>
-            <translation>已恢复 %1 的连通</translation>
-        </message>
-        <message>
             <source>Command copied to the clipboard.</source>
             <translation>命令已复制到剪贴板。</translation>
         </message>
         <message>
             <source>Program copied. Save it as %1 and follow the instructions at its top.</source>
             <translation>已复制程序。请将其保存为 %1，并按文件开头的说明操作。</translation>
-        </message>
-        <message>
-            <source>Demo cluster</source>
-            <translation>演示集群</translation>
         </message>
         <message>
             <source>Your own program can join at %1.</source>
@@ -13573,32 +13533,80 @@ Samples: %4 (latest %5 ago)</source>
             <translation>未连接</translation>
         </message>
         <message>
-            <source>No node has been killed</source>
-            <translation>没有已终止的节点</translation>
-        </message>
-        <message>
-            <source>No node is running</source>
-            <translation>没有正在运行的节点</translation>
-        </message>
-        <message>
-            <source>Stop %1 without a graceful leave</source>
-            <translation>直接停止 %1，不发送离开通知</translation>
-        </message>
-        <message>
-            <source>Start %1 again</source>
-            <translation>重新启动 %1</translation>
-        </message>
-        <message>
-            <source>Drop all traffic to and from %1</source>
-            <translation>丢弃 %1 收发的所有流量</translation>
-        </message>
-        <message>
             <source>Heal</source>
-            <translation>恢复连通</translation>
+            <translation>恢复</translation>
         </message>
         <message>
-            <source>Restore the traffic of %1 and join again</source>
-            <translation>恢复 %1 的流量并重新加入集群</translation>
+            <source>Cause a fault</source>
+            <translation>制造故障</translation>
+        </message>
+        <message>
+            <source>Kill %1</source>
+            <translation>终止 %1</translation>
+        </message>
+        <message>
+            <source>Stop the node without a graceful leave</source>
+            <translation>直接停止节点，不发送离开通知</translation>
+        </message>
+        <message>
+            <source>Freeze %1</source>
+            <translation>冻结 %1</translation>
+        </message>
+        <message>
+            <source>Pause the node, which then accepts connections but handles nothing</source>
+            <translation>暂停节点：仍接受连接，但不做任何处理</translation>
+        </message>
+        <message>
+            <source>Add packet loss to %1</source>
+            <translation>让 %1 丢包</translation>
+        </message>
+        <message>
+            <source>Drop about a third of the node&apos;s UDP packets</source>
+            <translation>丢弃该节点约三分之一的 UDP 数据包</translation>
+        </message>
+        <message>
+            <source>Partition zone %1</source>
+            <translation>使可用区 %1 发生分区</translation>
+        </message>
+        <message>
+            <source>Cut the links to the other zones. Swimscope still reaches both sides.</source>
+            <translation>切断到其他可用区的链路。Swimscope 仍可访问两侧。</translation>
+        </message>
+        <message>
+            <source>Cut the links. Waiting for indirect probes to detect the partition.</source>
+            <translation>已切断链路。正在等待间接探测发现分区。</translation>
+        </message>
+        <message>
+            <source>The cluster is already partitioned</source>
+            <translation>集群已处于分区状态</translation>
+        </message>
+        <message>
+            <source>Applied the fault to %1. Waiting for the cluster to detect it.</source>
+            <translation>已对 %1 施加故障。正在等待集群检测到该故障。</translation>
+        </message>
+        <message>
+            <source>Restart %1</source>
+            <translation>重启 %1</translation>
+        </message>
+        <message>
+            <source>Start the node again at its previous address</source>
+            <translation>在原地址重新启动节点</translation>
+        </message>
+        <message>
+            <source>End the partition and the packet loss, and resume frozen nodes</source>
+            <translation>结束分区和丢包，并恢复被冻结的节点</translation>
+        </message>
+        <message>
+            <source>Healed. The findings resolve when probes confirm the recovery.</source>
+            <translation>已恢复。探测确认后，相关诊断将标记为已解决。</translation>
+        </message>
+        <message>
+            <source>The cluster has no partition, packet loss or frozen node</source>
+            <translation>集群没有分区、丢包或被冻结的节点</translation>
+        </message>
+        <message>
+            <source>Copy join address %1</source>
+            <translation>复制加入地址 %1</translation>
         </message>
     </context>
     <context>

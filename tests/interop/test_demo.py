@@ -33,7 +33,7 @@ class DemoTest(Case):
         # The example receives no gossip, so each suspicion comes from its own probes.
         since = example.mark()
         for name in demo.names:
-            demo.execute(f"isolate {name}")
+            demo.execute(f"freeze {name}")
         example.wait(lambda line: line.endswith(" is suspect"), "a suspicion", since=since)
 
     def test_the_python_example_interoperates_with_go(self):
@@ -51,9 +51,9 @@ class DemoTest(Case):
     def test_a_serf_agent_detects_failures_and_recoveries(self):
         demo = DemoCluster(self.scratch, app="serf")
         agent = SerfAgent("agent", self.network.address(), [demo.address])
-        for fault, repair in (("kill", "restart"), ("isolate", "heal")):
+        for fault, repair in (("kill", "restart api-1"), ("freeze", "heal")):
             wait_until(lambda: agent.alive() == {*demo.names, "agent"}, "the agent lists all nodes")
             demo.execute(f"{fault} api-1")
             agent.wait_status("api-1", "failed", dead_within("local", 6))
-            demo.execute(f"{repair} api-1")
+            demo.execute(repair)
             agent.wait_status("api-1", "alive")

@@ -1,14 +1,14 @@
 #include "engine/session/demo/demo_cluster.h"
 
 #include <algorithm>
+#include <chrono>
+#include <functional>
 #include <future>
-#include <initializer_list>
 #include <stdexcept>
 #include <thread>
 #include <utility>
 
 #include "engine/platform/process.h"
-#include "engine/session/demo/demo_echo.h"
 #include "engine/session/demo/demo_host.h"
 #include "engine/session/demo/demo_identity.h"
 #include "engine/session/demo/example_programs.h"
@@ -19,29 +19,33 @@ namespace swimscope::session {
 
 namespace {
 
-base::Status listenOnFreePort(DemoHost& host) {
+/// High enough for one ping series to prove the loss, and too low to resemble an outage.
+constexpr double kDemoPacketLoss = 0.35;
+constexpr base::Duration kDemoPollInterval = std::chrono::seconds(1);
+/// Pings per second. The poller still spaces the pings to each node.
+constexpr double kDemoPingRate = 10;
+/// Indirect probes per second and node. At the default rate, the link tests delay the join.
+constexpr double kDemoProbeRate = 10;
+
+base::Status startOnFreePort(DemoHost& host) {
     const base::IpAddress loopback = base::IpAddress::v4(127, 0, 0, 1);
     for (int i = 0; i < kDemoPortCount; ++i) {
-        if (host.listen({loopback, static_cast<std::uint16_t>(kFirstDemoPort + i)})) {
+        if (host.start({loopback, static_cast<std::uint16_t>(kFirstDemoPort + i)})) {
             return {};
         }
     }
-    return host.listen({loopback, 0});
+    return host.start({loopback, 0});
 }
 
 struct DemoNetwork {
-    explicit DemoNetwork(const LiveSettings& liveSettings)
-        : settings(liveSettings),
-          options(swim::Options::preset(settings.timing.value_or(swim::Timing::Lan))),
-          echo(options.gossipInterval * kDemoCopyIntervals) {}
+    explicit DemoNetwork(const LiveSettings& liveSettings) : settings(liveSettings) {}
 
     base::Status startHosts();
     DemoHost* findHost(std::string_view name) const;
-    /// Joins each running peer directly, so that the result does not depend on gossip.
+    /// Joins each responsive peer directly, so that the result does not depend on gossip.
     void joinPeers(DemoHost& host) const;
-    base::Status reconnect(DemoHost& host) const;
-    std::vector<base::Endpoint> findSenders(const app_protocols::AppMessage& message) const;
-    void echoMessage(const std::string& receiver, const app_protocols::AppMessage& message);
+    LinkConditions findLink(const DemoHost& from, const base::Endpoint& to) const;
+    void heal();
 
     /// Runs `work` on the cluster's thread and returns its result.
     template <typename Work>
@@ -64,32 +68,24 @@ struct DemoNetwork {
     }
 
     const LiveSettings settings;
-    const swim::Options options;
     net::Loop loop;
     std::vector<std::unique_ptr<DemoHost>> hosts;
-    DemoEcho echo;
+    bool isPartitioned = false;
     std::thread thread;
 };
 
 base::Status DemoNetwork::startHosts() {
     for (const DemoIdentity& identity : kDemoIdentities) {
-        DemoHost::Config config{options, settings, identity.tags()};
-        config.options.name = identity.name;
-        const auto onMessage = [this, name = identity.name](app_protocols::AppMessage message) {
-            loop.post([this, name, message = std::move(message)] { echoMessage(name, message); });
-        };
-        hosts.push_back(std::make_unique<DemoHost>(loop, std::move(config), onMessage));
-        if (base::Status status = listenOnFreePort(*hosts.back()); !status) {
+        DemoHost::Config config{identity, settings, std::bind_front(&DemoNetwork::findLink, this),
+                                /*sendsFirstBroadcast=*/hosts.empty()};
+        hosts.push_back(std::make_unique<DemoHost>(loop, std::move(config)));
+        if (base::Status status = startOnFreePort(*hosts.back()); !status) {
             return status;
         }
         joinPeers(*hosts.back());
     }
     // If nodes joined after a session's first poll, the diagnosis would report a merge.
-    const auto isFormed = [this] {
-        return std::all_of(hosts.begin(), hosts.end(), [this](const auto& host) {
-            return !host->isJoining() && host->members().size() >= hosts.size();
-        });
-    };
+    const auto isFormed = [this] { return std::ranges::all_of(hosts, &DemoHost::hasJoined); };
     loop.runUntil(isFormed, kDemoStartTimeout);
     if (!isFormed()) {
         return base::Error{base::phrase("Cannot start the demo cluster: the nodes did not join")};
@@ -109,7 +105,7 @@ DemoHost* DemoNetwork::findHost(std::string_view name) const {
 void DemoNetwork::joinPeers(DemoHost& host) const {
     std::vector<std::string> seeds;
     for (const auto& peer : hosts) {
-        if (peer.get() != &host && peer->isRunning()) {
+        if (peer.get() != &host && peer->isResponsive()) {
             seeds.push_back(peer->address().toString());
         }
     }
@@ -118,56 +114,31 @@ void DemoNetwork::joinPeers(DemoHost& host) const {
     }
 }
 
-base::Status DemoNetwork::reconnect(DemoHost& host) const {
-    base::Status status = host.listen(host.address());
-    if (status) {
-        joinPeers(host);
+LinkConditions DemoNetwork::findLink(const DemoHost& from, const base::Endpoint& to) const {
+    LinkConditions link;
+    if (from.state() == DemoNode::State::Lossy) {
+        link.loss = kDemoPacketLoss;
     }
-    return status;
+    const auto peer = std::ranges::find_if(
+        hosts, [&to](const auto& host) { return host->address().isSameAddress(to); });
+    if (peer == hosts.end()) {
+        // Another program does not delay its packets, so this direction has the whole RTT.
+        link.delay = from.zone()->rtt;
+        return link;
+    }
+    const DemoZone* peerZone = (*peer)->zone();
+    link.delay = std::chrono::abs(from.zone()->rtt - peerZone->rtt) / 2;
+    link.isCut = isPartitioned && (from.zone() == &kDemoZoneA) != (peerZone == &kDemoZoneA);
+    return link;
 }
 
-/// Returns the address of the message's sender. A raw TCP message comes from an ephemeral port and
-/// names no sender, so all live members outside the demo are candidates.
-std::vector<base::Endpoint> DemoNetwork::findSenders(
-    const app_protocols::AppMessage& message) const {
-    if (!message.hasEnvelope && message.via == swim::MessageTransport::Packet) {
-        return {message.from};
-    }
-    // A message can arrive before the gossip that adds its sender to the receiver's member list.
-    std::vector<base::Endpoint> senders;
+void DemoNetwork::heal() {
+    isPartitioned = false;
     for (const auto& host : hosts) {
-        if (!host->isRunning()) {
-            continue;
-        }
-        for (const swim::Member& member : host->members()) {
-            const bool isLive =
-                member.state == swim::State::Alive || member.state == swim::State::Suspect;
-            const bool isCandidate = message.hasEnvelope ? member.name() == message.sender
-                                                         : findHost(member.name()) == nullptr;
-            const base::Endpoint address = member.identity->address();
-            if (isLive && isCandidate && std::ranges::count(senders, address) == 0) {
-                senders.push_back(address);
-            }
-        }
-    }
-    return senders;
-}
-
-void DemoNetwork::echoMessage(const std::string& receiver,
-                              const app_protocols::AppMessage& message) {
-    const DemoEcho::Decision decision = echo.handleMessage(loop.now(), receiver, message);
-    if (decision.responders == DemoEcho::Responders::None) {
-        return;
-    }
-    base::Bytes text = base::toBytes(kEchoPrefix);
-    text.insert(text.end(), message.bytes.begin(), message.bytes.end());
-    const bool isFromReceiver = decision.responders == DemoEcho::Responders::Receiver;
-    for (const base::Endpoint& sender : findSenders(message)) {
-        for (const auto& host : hosts) {
-            const bool isReceiver = host->name() == decision.firstReceiver;
-            if (host->isRunning() && isReceiver == isFromReceiver) {
-                host->reply(sender, text, message.hasEnvelope);
-            }
+        if (host->state() != DemoNode::State::Killed) {
+            host->setState(DemoNode::State::Running);
+            // memberlist never contacts a node again after it has reaped that node.
+            joinPeers(*host);
         }
     }
 }
@@ -180,10 +151,11 @@ public:
 
     std::vector<DemoNode> nodes() const override;
     std::vector<ExampleProgram> examplePrograms() const override;
-    base::Status kill(const std::string& name) override;
+    bool isPartitioned() const override;
+    base::Status degrade(const std::string& name, DemoNode::State state) override;
     base::Status restart(const std::string& name) override;
-    base::Status isolate(const std::string& name) override;
-    base::Status heal(const std::string& name) override;
+    void partition() override;
+    void heal() override;
 
 private:
     const std::unique_ptr<DemoNetwork> m_network;
@@ -208,46 +180,44 @@ std::vector<ExampleProgram> LoopbackCluster::examplePrograms() const {
     return makeExamplePrograms(m_network->settings, joinAddress());
 }
 
-base::Status LoopbackCluster::kill(const std::string& name) {
-    return m_network->changeHost(name, [](DemoHost& host) -> base::Status {
-        if (host.state() == DemoNode::State::Killed) {
-            return base::Error{
-                base::phrase("Cannot kill {0}: the node is not running", host.name())};
+bool LoopbackCluster::isPartitioned() const {
+    return m_network->call([this] { return m_network->isPartitioned; });
+}
+
+base::Status LoopbackCluster::degrade(const std::string& name, DemoNode::State state) {
+    return m_network->changeHost(name, [state](DemoHost& host) -> base::Status {
+        if (state <= host.state()) {
+            return base::Error{base::phrase(
+                "Cannot apply the fault: {0} already has the same or a worse fault", host.name())};
         }
-        host.kill();
+        host.setState(state);
         return {};
     });
 }
 
 base::Status LoopbackCluster::restart(const std::string& name) {
     return m_network->changeHost(name, [this](DemoHost& host) -> base::Status {
-        if (host.state() != DemoNode::State::Killed) {
+        if (host.isResponsive()) {
             return base::Error{
                 base::phrase("Cannot restart {0}: the node is still running", host.name())};
         }
-        return m_network->reconnect(host);
+        if (host.state() == DemoNode::State::Frozen) {
+            host.setState(DemoNode::State::Killed);
+        }
+        base::Status status = host.start(host.address());
+        if (status) {
+            m_network->joinPeers(host);
+        }
+        return status;
     });
 }
 
-base::Status LoopbackCluster::isolate(const std::string& name) {
-    return m_network->changeHost(name, [](DemoHost& host) -> base::Status {
-        if (!host.isRunning()) {
-            return base::Error{base::phrase(
-                "Cannot isolate {0}: the node is killed or already isolated", host.name())};
-        }
-        host.isolate();
-        return {};
-    });
+void LoopbackCluster::partition() {
+    m_network->call([this] { m_network->isPartitioned = true; });
 }
 
-base::Status LoopbackCluster::heal(const std::string& name) {
-    return m_network->changeHost(name, [this](DemoHost& host) -> base::Status {
-        if (host.state() != DemoNode::State::Isolated) {
-            return base::Error{
-                base::phrase("Cannot heal {0}: the node is not isolated", host.name())};
-        }
-        return m_network->reconnect(host);
-    });
+void LoopbackCluster::heal() {
+    m_network->call([this] { m_network->heal(); });
 }
 
 }  // namespace
@@ -268,6 +238,17 @@ base::Result<std::unique_ptr<DemoCluster>> DemoCluster::start(const LiveSettings
 }
 
 LiveSettings DemoCluster::sessionSettings(LiveSettings settings) const {
+    settings.source = DemoSource{};
+    settings.timing = settings.timing.value_or(swim::Timing::Lan);
+    if (settings.pollInterval == LiveSettings().pollInterval) {
+        settings.pollInterval = kDemoPollInterval;
+    }
+    if (settings.pingRate == 0) {
+        settings.pingRate = kDemoPingRate;
+    }
+    if (settings.probeRate == 0) {
+        settings.probeRate = kDemoProbeRate;
+    }
     settings.seeds.clear();
     for (const DemoNode& node : nodes()) {
         settings.seeds.push_back(node.address.toString());

@@ -12,7 +12,16 @@
 namespace swimscope::session {
 
 struct DemoNode {
-    enum class State : std::uint8_t { Running, Killed, Isolated };
+    /// Ordered by severity.
+    enum class State : std::uint8_t {
+        Running,
+        /// Some of the node's outgoing UDP packets are dropped.
+        Lossy,
+        /// The node accepts connections but handles nothing, like a process after SIGSTOP.
+        Frozen,
+        /// The node has closed its sockets without a leave, like a process after SIGKILL.
+        Killed,
+    };
 
     std::string name;
     base::Endpoint address;
@@ -29,8 +38,8 @@ struct ExampleProgram {
 };
 
 /// Five real nodes on loopback, which run on one thread of their own. A session or any other
-/// program joins them like any other cluster. The nodes return the messages that they receive; see
-/// DemoEcho. Any thread may call the methods, which wait briefly for the cluster's thread.
+/// program joins them like any other cluster. DemoMessenger and DemoProtocol are their application.
+/// Any thread may call the methods, which wait briefly for the cluster's thread.
 class DemoCluster {
 public:
     /// Starts the nodes with the timing, keys, label and application of `settings`. Blocks until
@@ -40,7 +49,8 @@ public:
     virtual ~DemoCluster() = default;
 
     /// Returns `settings` with the cluster's nodes as seeds. The default bind address becomes an
-    /// ephemeral port on loopback, because port 7946 may belong to an agent on this host.
+    /// ephemeral port on loopback, because port 7946 may belong to an agent on this host. The
+    /// default polls and pings become more frequent, so that faults show sooner.
     LiveSettings sessionSettings(LiveSettings settings) const;
 
     /// Returns all nodes, always in the same order.
@@ -51,14 +61,18 @@ public:
     /// encrypted.
     virtual std::vector<ExampleProgram> examplePrograms() const = 0;
 
-    /// Closes the sockets of a running or isolated node without a leave, like kill -9.
-    virtual base::Status kill(const std::string& name) = 0;
-    /// Starts a killed node at its previous address and joins the running nodes.
+    /// Returns true between partition() and heal().
+    virtual bool isPartitioned() const = 0;
+
+    /// Puts a node into `state`, which must be more severe than its current state.
+    virtual base::Status degrade(const std::string& name, DemoNode::State state) = 0;
+    base::Status kill(const std::string& name) { return degrade(name, DemoNode::State::Killed); }
+    /// Replaces a killed or frozen node with a new one at the same address, which joins its peers.
     virtual base::Status restart(const std::string& name) = 0;
-    /// Silently drops all UDP and TCP traffic of a running node, in both directions.
-    virtual base::Status isolate(const std::string& name) = 0;
-    /// Ends the isolation of a node and joins the running nodes again.
-    virtual base::Status heal(const std::string& name) = 0;
+    /// Cuts the links between the first zone and the other zones. Other programs reach both sides.
+    virtual void partition() = 0;
+    /// Ends the partition and the packet loss, and resumes the frozen nodes.
+    virtual void heal() = 0;
 };
 
 }  // namespace swimscope::session

@@ -1,9 +1,12 @@
 #include "engine/session/demo/demo_host.h"
 
-#include <chrono>
+#include <string_view>
 #include <utility>
 
+#include "engine/net/driver.h"
 #include "engine/products/products.h"
+#include "engine/session/demo/demo_messenger.h"
+#include "engine/session/demo/demo_protocol.h"
 #include "engine/session/entropy.h"
 #include "engine/session/settings.h"
 
@@ -12,113 +15,141 @@ namespace swimscope::session {
 namespace {
 
 constexpr swim::CommandId kDemoJoinId = 1;
-constexpr swim::CommandId kDemoReplyId = 2;
+/// With memberlist's default of 4, about one broadcast in a hundred would miss a node.
+constexpr std::uint32_t kDemoRetransmitMult = 8;
+constexpr std::string_view kFirstDemoBroadcast = R"({"deployed":"web","version":"2.4.1"})";
 
 }  // namespace
 
-DemoHost::DemoHost(net::Loop& loop, Config config, MessageHandler onMessage)
-    : m_loop(loop), m_config(std::move(config)), m_onMessage(std::move(onMessage)) {}
+/// Everything that a kill destroys.
+struct DemoHost::Process {
+    Process(DemoHost& host, std::unique_ptr<app_protocols::AppNode> appNode,
+            std::unique_ptr<net::Sockets> sockets)
+        : node(std::move(appNode)),
+          messenger(*node),
+          faults(*node,
+                 {[&host] { return host.m_loop.now(); },
+                  [&host](const base::Endpoint& to) { return host.m_config.findLink(host, to); }},
+                 randomSeed()),
+          driver(host.m_loop, std::move(sockets), faults,
+                 [&host](base::Instant) { host.drainEvents(); }) {}
+
+    const std::unique_ptr<app_protocols::AppNode> node;
+    DemoMessenger messenger;
+    FaultInjector faults;
+    net::Driver driver;
+    int pendingJoins = 0;
+};
+
+DemoHost::DemoHost(net::Loop& loop, Config config) : m_loop(loop), m_config(std::move(config)) {}
+
+DemoHost::~DemoHost() = default;
 
 DemoNode::State DemoHost::state() const {
-    if (isRunning()) {
-        return DemoNode::State::Running;
-    }
-    return m_node ? DemoNode::State::Isolated : DemoNode::State::Killed;
+    return m_state;
 }
 
-std::vector<swim::Member> DemoHost::members() const {
-    return std::as_const(*m_node).node().members();
-}
-
-base::Status DemoHost::listen(base::Endpoint address) {
+base::Status DemoHost::start(base::Endpoint address) {
     m_portHolder.reset();
     auto sockets = net::Sockets::bind(m_loop, address);
     if (!sockets) {
         return base::Error{sockets.error()};
     }
     m_address = (*sockets)->localEndpoint();
-    if (!m_node) {
-        if (base::Status status = startNode(); !status) {
-            return status;
-        }
+    ++m_startCount;
+    auto node = makeNode();
+    if (!node) {
+        return base::Error{node.error()};
     }
-    m_driver = std::make_unique<net::Driver>(m_loop, *std::move(sockets), *m_node,
-                                             [this](base::Instant) { drainEvents(); });
-    m_driver->start();
+    m_state = DemoNode::State::Running;
+    m_process = std::make_unique<Process>(*this, *std::move(node), *std::move(sockets));
+    m_process->node->enableRawMessages();
+    m_process->node->start(m_loop.now());
+    m_process->driver.start();
     return {};
 }
 
-base::Status DemoHost::startNode() {
-    auto security = makeSecurity(m_config.settings.keys, m_config.settings.label);
+base::Result<std::unique_ptr<app_protocols::AppNode>> DemoHost::makeNode() const {
+    const LiveSettings& settings = m_config.settings;
+    auto security = makeSecurity(settings.keys, settings.label);
     if (!security) {
         return base::Error{security.error()};
     }
-    swim::Options options = m_config.options;
+    LiveSettings nodeSettings;
+    nodeSettings.source = DemoSource{};
+    nodeSettings.name = name();
+    nodeSettings.timing = settings.timing.value_or(swim::Timing::Lan);
+    swim::Options options = *makeOptions(nodeSettings);
     options.advertise = m_address;
     options.bindPort = m_address.port;
+    options.retransmitMult = kDemoRetransmitMult;
+    // With all peers as helpers, the local node bridges a partition without making nodes flap.
+    options.indirectChecks = kDemoIdentities.size();
+
     app_protocols::AppOptions appOptions;
     appOptions.nodeName = name();
-    appOptions.tags = m_config.tags;
+    appOptions.tags = m_config.identity.tags();
     appOptions.retransmitMult = options.retransmitMult;
     appOptions.seed = randomSeed();
-    m_node = std::make_unique<app_protocols::AppNode>(
-        std::move(options), *std::move(security),
-        products::all().find(m_config.settings.app).makeProtocol(std::move(appOptions)),
-        randomSeed());
-    m_node->start(m_loop.now());
-    return {};
+    std::unique_ptr<app_protocols::AppProtocol> protocol;
+    if (usesSerfProtocol(settings.app)) {
+        protocol = products::all().find(settings.app).makeProtocol(std::move(appOptions));
+    } else {
+        protocol = std::make_unique<DemoProtocol>(appOptions, m_startCount);
+    }
+    return std::make_unique<app_protocols::AppNode>(std::move(options), *std::move(security),
+                                                    std::move(protocol), randomSeed());
 }
 
-void DemoHost::kill() {
-    m_driver.reset();
-    m_node.reset();
-    m_pendingJoins = 0;
-    m_portHolder.reset();
-    m_portHolder =
-        std::make_unique<net::PortHolder>(m_loop, m_address, net::PortHolder::Traffic::Refused);
-}
-
-void DemoHost::isolate() {
-    m_driver.reset();
-    m_portHolder =
-        std::make_unique<net::PortHolder>(m_loop, m_address, net::PortHolder::Traffic::Dropped);
+void DemoHost::setState(DemoNode::State state) {
+    m_state = state;
+    if (state == DemoNode::State::Killed) {
+        m_process.reset();
+        m_portHolder = std::make_unique<net::PortHolder>(m_loop, m_address);
+        return;
+    }
+    if (state == DemoNode::State::Frozen) {
+        m_process->faults.freeze();
+    } else {
+        m_process->faults.resume(m_loop.now());
+    }
+    m_process->driver.flush();
 }
 
 void DemoHost::join(std::vector<std::string> seeds) {
-    ++m_pendingJoins;
-    submit(kDemoJoinId, swim::Join{std::move(seeds)});
+    ++m_process->pendingJoins;
+    m_process->node->submitCommand(m_loop.now(), kDemoJoinId, swim::Join{std::move(seeds)});
+    m_process->driver.flush();
 }
 
-void DemoHost::reply(const base::Endpoint& to, base::Bytes text, bool hasEnvelope) {
-    // The source port of a packet identifies the node. Over TCP, only an envelope does.
-    if (!hasEnvelope && text.size() <= std::as_const(*m_node).node().payloadLimits().bestEffort) {
-        submit(kDemoReplyId, swim::SendToAddress{to, std::move(text)});
-        return;
-    }
-    auto bytes =
-        m_node->protocol().wrapMessage(text, "text/plain", std::chrono::system_clock::now());
-    if (bytes) {
-        submit(kDemoReplyId, swim::SendReliable{{}, *std::move(bytes), to});
-    }
-}
-
-void DemoHost::submit(swim::CommandId id, swim::Command command) {
-    m_node->submitCommand(m_loop.now(), id, std::move(command));
-    m_driver->flush();
+bool DemoHost::hasJoined() const {
+    return m_process->pendingJoins == 0 &&
+           m_process->node->node().liveCount() >= kDemoIdentities.size();
 }
 
 void DemoHost::drainEvents() {
     std::vector<app_protocols::AppNode::AnyEvent> events;
-    m_node->takeEvents(events);
-    for (app_protocols::AppNode::AnyEvent& event : events) {
-        auto* message =
-            std::get_if<app_protocols::AppMessage>(std::get_if<app_protocols::AppEvent>(&event));
-        const auto* result = std::get_if<swim::CommandResult>(std::get_if<swim::Event>(&event));
-        if (message != nullptr) {
-            m_onMessage(std::move(*message));
-        } else if (result != nullptr && result->id == kDemoJoinId && result->final) {
-            --m_pendingJoins;
+    m_process->node->takeEvents(events);
+    for (const app_protocols::AppNode::AnyEvent& event : events) {
+        if (const auto* message = std::get_if<app_protocols::AppNode::RawMessage>(&event)) {
+            m_process->messenger.handleMessage(m_loop.now(), *message);
+        } else if (const auto* nodeEvent = std::get_if<swim::Event>(&event)) {
+            handleNodeEvent(*nodeEvent);
         }
+    }
+}
+
+void DemoHost::handleNodeEvent(const swim::Event& event) {
+    const auto* result = std::get_if<swim::CommandResult>(&event);
+    if (result && result->id == kDemoJoinId && result->final) {
+        --m_process->pendingJoins;
+    }
+    const auto* joined = std::get_if<swim::NodeJoined>(&event);
+    const bool isGuest =
+        joined && !hasDemoIdentity(joined->member.name(), joined->member.identity->meta());
+    if (isGuest && m_config.sendsFirstBroadcast) {
+        m_config.sendsFirstBroadcast = false;
+        m_process->messenger.broadcast(m_loop.now(), "deploy", base::asBytes(kFirstDemoBroadcast));
     }
 }
 

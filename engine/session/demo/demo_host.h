@@ -1,68 +1,65 @@
 #pragma once
 
+#include <cstdint>
 #include <functional>
 #include <memory>
 #include <string>
 #include <vector>
 
 #include "engine/app_protocols/app_node.h"
-#include "engine/net/driver.h"
 #include "engine/net/port_holder.h"
 #include "engine/session/demo/demo_cluster.h"
+#include "engine/session/demo/demo_identity.h"
+#include "engine/session/demo/fault_injector.h"
 
 namespace swimscope::session {
 
 /// One node of the demo cluster and its sockets. Use only on the loop's thread.
-///
-/// A running host has a node and a driver, an isolated host has only the node, and a killed host
-/// has neither. Without a driver, a net::PortHolder reserves the address. The timers of an isolated
-/// node stop with its driver, so the node does not suspect healthy peers when it returns.
 class DemoHost {
 public:
     struct Config {
-        /// The advertise address and the bind port are overwritten.
-        swim::Options options;
-        /// Provides the keys, the label and the application.
+        DemoIdentity identity;
+        /// Provides the timing, the keys, the label and the application.
         LiveSettings settings;
-        app_protocols::Tags tags;
+        std::function<LinkConditions(const DemoHost& from, const base::Endpoint& to)> findLink;
+        /// If true, the node sends one broadcast when the first program outside the demo joins.
+        bool sendsFirstBroadcast = false;
     };
-    /// Called from within the driver, so it must not call any host.
-    using MessageHandler = std::function<void(app_protocols::AppMessage)>;
 
     /// Creates a killed host without an address.
-    DemoHost(net::Loop& loop, Config config, MessageHandler onMessage);
+    DemoHost(net::Loop& loop, Config config);
+    ~DemoHost();
 
-    const std::string& name() const { return m_config.options.name; }
+    std::string name() const { return m_config.identity.name; }
+    const DemoZone* zone() const { return m_config.identity.zone; }
     const base::Endpoint& address() const { return m_address; }
     DemoNode::State state() const;
-    bool isRunning() const { return m_driver != nullptr; }
-    bool isJoining() const { return m_pendingJoins > 0; }
-    /// Returns the member list. The host must not be killed.
-    std::vector<swim::Member> members() const;
+    bool isResponsive() const { return m_state < DemoNode::State::Frozen; }
 
-    /// Listens on `address`. A killed host starts a new node, and an isolated host keeps its node.
-    base::Status listen(base::Endpoint address);
-    void kill();
-    void isolate();
+    /// Starts a new node at `address`. The host must be killed.
+    base::Status start(base::Endpoint address);
 
-    /// The remaining functions require a running host.
+    /// The remaining functions require a host that is not killed.
+    void setState(DemoNode::State state);
     void join(std::vector<std::string> seeds);
-    /// Sends `text` in the format of the message that it answers.
-    void reply(const base::Endpoint& to, base::Bytes text, bool hasEnvelope);
+    /// Returns true if no join is pending and the node lists all demo nodes.
+    bool hasJoined() const;
 
 private:
-    base::Status startNode();
-    void submit(swim::CommandId id, swim::Command command);
+    struct Process;
+
+    base::Result<std::unique_ptr<app_protocols::AppNode>> makeNode() const;
     void drainEvents();
+    void handleNodeEvent(const swim::Event& event);
 
     net::Loop& m_loop;
     Config m_config;
-    MessageHandler m_onMessage;
     base::Endpoint m_address;
-    std::unique_ptr<app_protocols::AppNode> m_node;
-    std::unique_ptr<net::Driver> m_driver;
+    DemoNode::State m_state = DemoNode::State::Killed;
+    std::int64_t m_startCount = 0;
+    std::unique_ptr<Process> m_process;
+    /// Reserves the address while the host is killed.
     std::unique_ptr<net::PortHolder> m_portHolder;
-    int m_pendingJoins = 0;
 };
 
 }  // namespace swimscope::session

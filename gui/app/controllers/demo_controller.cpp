@@ -4,21 +4,19 @@
 #include <QGuiApplication>
 #include <QMenu>
 #include <QToolButton>
+#include <utility>
 
+#include "engine/session/demo/demo_identity.h"
 #include "gui/app/controllers/confirmations.h"
 #include "gui/app/controllers/connection_controller.h"
 #include "gui/app/controllers/page_navigator.h"
+#include "gui/app/window/main_tool_bar.h"
 #include "gui/app/window/window_menus.h"
 #include "gui/app/window/window_widgets.h"
 #include "gui/bridge/session_bridge.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/pages/connect/welcome_page.h"
-#include "gui/pages/frame/session_pages.h"
-#include "gui/pages/frame/side_bar.h"
 #include "gui/pages/frame/status_line.h"
-#include "gui/pages/messages/message_composer.h"
-#include "gui/pages/messages/messages_pane.h"
-#include "gui/widgets/banner.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
@@ -31,21 +29,29 @@ DemoController::DemoController(SessionBridge& bridge, ConnectionController& conn
       m_connections(connections),
       m_widgets(widgets),
       m_navigator(navigator),
-      m_bar(widgets.addBanner(QStringLiteral("demoBar"))) {
+      m_menu(makeWidget<QMenu>(widgets.toolBar->demoButton, QStringLiteral("demoMenu"))),
+      m_examples(makeWidget<QMenu>(m_menu, QStringLiteral("demoExamplesMenu"))) {
     const QAction* demo =
         menus.add(WindowMenus::Section::LabStart,
                   {"actionDemo", tr("Start &demo cluster"), "", "nodes"}, [this] { start(); });
     connect(widgets.welcome, &WelcomePage::demoRequested, demo, &QAction::trigger);
-    addButtons();
-    connect(&bridge, &SessionBridge::started, this, &DemoController::reload);
-    connect(&bridge, &SessionBridge::sessionDestroyed, this, &DemoController::reload);
-    connect(&bridge.status(), &SessionStatus::changed, this, &DemoController::updateActions);
-    connect(&navigator, &PageNavigator::nodeSelected, this, &DemoController::updateActions);
-    updateActions();
+
+    QToolButton& button = *widgets.toolBar->demoButton;
+    button.setText(tr("Cause a fault"));
+    button.setAccessibleName(button.text());
+    button.setMenu(m_menu);
+    button.setPopupMode(QToolButton::InstantPopup);
+    m_menu->setToolTipsVisible(true);
+    m_examples->setTitle(tr("Copy example"));
+    connect(m_menu, &QMenu::aboutToShow, this, &DemoController::fillMenu);
+    connect(&bridge, &SessionBridge::started, this, &DemoController::updateButton);
+    connect(&bridge, &SessionBridge::sessionDestroyed, this, &DemoController::updateButton);
+    connect(&bridge.status(), &SessionStatus::changed, this, &DemoController::updateButton);
+    updateButton();
 }
 
 void DemoController::start() {
-    if (!confirmEndMonitoring(m_bridge, m_bar->window())) {
+    if (!confirmEndMonitoring(m_bridge, m_widgets.toolBar->window())) {
         return;
     }
     ClusterProfile cluster;
@@ -53,81 +59,128 @@ void DemoController::start() {
     m_widgets.status->showTemporaryMessage(m_connections.start(cluster));
 }
 
-void DemoController::addButtons() {
-    using session::DemoCluster;
-    m_kill = m_bar->addButton("demoKill", tr("Kill a node"));
-    m_restart = m_bar->addButton("demoRestart", tr("Restart"));
-    m_isolate = m_bar->addButton("demoIsolate", tr("Isolate"));
-    m_send = m_bar->addButton("demoSend", tr("Send a message"));
-    connect(m_kill, &QAction::triggered, this,
-            [this] { changeNode(NodeState::Running, &DemoCluster::kill, tr("Killed %1")); });
-    connect(m_restart, &QAction::triggered, this,
-            [this] { changeNode(NodeState::Killed, &DemoCluster::restart, tr("Restarted %1")); });
-    connect(m_isolate, &QAction::triggered, this, &DemoController::toggleIsolation);
-    connect(m_send, &QAction::triggered, this, &DemoController::sendMessage);
-
-    m_examples =
-        makeToolButton(m_bar, QStringLiteral("demoExamplesButton"), Qt::ToolButtonTextOnly);
-    m_examples->setText(tr("Copy example"));
-    m_examples->setAccessibleName(m_examples->text());
-    m_examples->setToolTip(tr("Copy a program that joins the demo cluster"));
-    m_examples->setMenu(makeWidget<QMenu>(m_examples, QStringLiteral("demoExamplesMenu")));
-    m_examples->setPopupMode(QToolButton::InstantPopup);
-    m_bar->addWidget(m_examples);
+void DemoController::updateButton() {
+    QToolButton& button = *m_widgets.toolBar->demoButton;
+    const bool hasCluster = m_bridge.demoCluster() != nullptr;
+    button.setVisible(hasCluster);
+    setDisabledReason(button, firstReason({reasonIf(!m_bridge.isRunning(), tr("Not connected")),
+                                           m_bridge.status().commandBlockReason()}));
+    if (!hasCluster) {
+        m_menu->close();
+        m_menu->clear();
+    }
 }
 
-std::optional<NodeName> DemoController::findTarget(NodeState state) const {
+void DemoController::fillMenu() {
+    m_menu->clear();
+    if (m_bridge.demoCluster() == nullptr) {
+        return;
+    }
+    addFault("demoKill", NodeState::Killed, tr("Kill %1"),
+             tr("Stop the node without a graceful leave"));
+    addFault("demoFreeze", NodeState::Frozen, tr("Freeze %1"),
+             tr("Pause the node, which then accepts connections but handles nothing"));
+    addFault("demoLoss", NodeState::Lossy, tr("Add packet loss to %1"),
+             tr("Drop about a third of the node's UDP packets"));
+    QAction* partition = addItem(
+        "demoPartition", tr("Partition zone %1").arg(QLatin1String(session::kDemoZoneA.name)),
+        tr("Cut the links to the other zones. Swimscope still reaches both sides."), [this] {
+            cluster().partition();
+            showResult({},
+                       tr("Cut the links. Waiting for indirect probes to detect the partition."));
+        });
+    if (cluster().isPartitioned()) {
+        setDisabledReason(*partition, tr("The cluster is already partitioned"));
+    }
+    m_menu->addSeparator();
+    addRepairs();
+    m_menu->addSeparator();
+    addExamples();
+}
+
+void DemoController::addFault(const char* objectName, NodeState fault, const QString& text,
+                              const QString& toolTip) {
+    const std::optional<NodeName> target = findTarget(fault);
+    if (!target) {
+        return;
+    }
+    addItem(objectName, text.arg(target->escaped()), toolTip, [this, target, fault] {
+        showResult(cluster().degrade(target->wireBytes(), fault),
+                   tr("Applied the fault to %1. Waiting for the cluster to detect it.")
+                       .arg(target->escaped()));
+        m_navigator.selectNode(target);
+    });
+}
+
+void DemoController::addRepairs() {
+    bool canHeal = cluster().isPartitioned();
+    for (const session::DemoNode& node : cluster().nodes()) {
+        if (node.state == NodeState::Lossy || node.state == NodeState::Frozen) {
+            canHeal = true;
+        }
+        if (node.state >= NodeState::Frozen) {
+            addItem("demoRestart", tr("Restart %1").arg(NodeName(node.name).escaped()),
+                    tr("Start the node again at its previous address"), [this, node] {
+                        showResult(cluster().restart(node.name),
+                                   tr("Restarted %1").arg(NodeName(node.name).escaped()));
+                    });
+        }
+    }
+    QAction* heal = addItem(
+        "demoHeal", tr("Heal"),
+        tr("End the partition and the packet loss, and resume frozen nodes"), [this] {
+            cluster().heal();
+            showResult({}, tr("Healed. The findings resolve when probes confirm the recovery."));
+        });
+    if (!canHeal) {
+        setDisabledReason(*heal, tr("The cluster has no partition, packet loss or frozen node"));
+    }
+}
+
+void DemoController::addExamples() {
+    const QString address = QString::fromStdString(cluster().joinAddress().toString());
+    addItem("demoAddress", tr("Copy join address %1").arg(address),
+            tr("Your own program can join at %1.").arg(address),
+            [address] { QGuiApplication::clipboard()->setText(address); });
+    m_examples->clear();
+    for (const session::ExampleProgram& example : cluster().examplePrograms()) {
+        m_examples->addAction(QString::fromStdString(example.language), this,
+                              [this, example] { copyExample(example); });
+    }
+    if (!m_examples->isEmpty()) {
+        m_menu->addMenu(m_examples)->setToolTip(tr("Copy a program that joins the demo cluster"));
+    }
+}
+
+QAction* DemoController::addItem(const char* objectName, const QString& text,
+                                 const QString& toolTip, std::function<void()> run) {
+    QAction* item = m_menu->addAction(text, this, std::move(run));
+    item->setObjectName(QLatin1String(objectName));
+    item->setToolTip(toolTip);
+    return item;
+}
+
+std::optional<NodeName> DemoController::findTarget(NodeState fault) const {
     std::optional<NodeName> target;
-    for (const session::DemoNode& node : m_nodes) {
-        if (node.state != state) {
+    NodeState targetState = fault;
+    for (const session::DemoNode& node : cluster().nodes()) {
+        if (node.state >= fault) {
             continue;
         }
-        target = NodeName(node.name);
-        if (target == m_navigator.selectedNode()) {
-            break;
+        if (NodeName(node.name) == m_navigator.selectedNode()) {
+            return m_navigator.selectedNode();
+        }
+        if (node.state <= targetState) {
+            target = NodeName(node.name);
+            targetState = node.state;
         }
     }
     return target;
 }
 
-void DemoController::changeNode(NodeState state, NodeChange change, const QString& report) {
-    const std::optional<NodeName> name = findTarget(state);
-    if (!name) {
-        return;
-    }
-    const base::Status status = (m_bridge.demoCluster()->*change)(name->wireBytes());
-    if (!status) {
-        m_widgets.status->showTemporaryMessage(translatePhrase(status.error().phrase()));
-        return;
-    }
-    reload();
-    m_navigator.selectNode(name);
-    m_widgets.status->showTemporaryMessage(report.arg(name->escaped()));
-}
-
-void DemoController::toggleIsolation() {
-    using session::DemoCluster;
-    if (!findTarget(NodeState::Isolated)) {
-        changeNode(NodeState::Running, &DemoCluster::isolate, tr("Isolated %1"));
-    } else {
-        changeNode(NodeState::Isolated, &DemoCluster::heal, tr("Reconnected %1"));
-    }
-}
-
-void DemoController::sendMessage() {
-    OutgoingMessage message{.payload = "hello", .delivery = events::Delivery::Broadcast};
-    if (m_bridge.status().rawPayloadLimits().broadcastIsUserEvent) {
-        message.delivery = events::Delivery::UserEvent;
-        message.name = QStringLiteral("greeting");
-    } else {
-        // Raw echoes are identical and name no sender, so the log would merge them into one row.
-        message.envelope = true;
-    }
-    m_navigator.showPane(ClusterPane::Messages);
-    // If the message cannot be sent, for example in Observe mode, the form shows the reason.
-    MessageComposer& composer = m_widgets.pages->messages().composer();
-    composer.setMessage(message);
-    composer.send(message);
+void DemoController::showResult(const base::Status& status, const QString& success) {
+    m_widgets.status->showTemporaryMessage(status ? success
+                                                  : translatePhrase(status.error().phrase()));
 }
 
 void DemoController::copyExample(const session::ExampleProgram& example) {
@@ -141,48 +194,8 @@ void DemoController::copyExample(const session::ExampleProgram& example) {
     }
 }
 
-void DemoController::reload() {
-    m_nodes.clear();
-    Banner::Message message;
-    QMenu& menu = *m_examples->menu();
-    menu.clear();
-    if (const session::DemoCluster* cluster = m_bridge.demoCluster()) {
-        m_nodes = cluster->nodes();
-        message.title = tr("Demo cluster");
-        message.text = tr("Your own program can join at %1.")
-                           .arg(QString::fromStdString(cluster->joinAddress().toString()));
-        for (const session::ExampleProgram& example : cluster->examplePrograms()) {
-            menu.addAction(QString::fromStdString(example.language), this,
-                           [this, example] { copyExample(example); });
-        }
-    }
-    m_examples->setVisible(!menu.isEmpty());
-    m_bar->setMessage(message);
-    updateActions();
-}
-
-void DemoController::updateActions() {
-    const QString blocked = firstReason({reasonIf(!m_bridge.isRunning(), tr("Not connected")),
-                                         m_bridge.status().commandBlockReason()});
-    const auto update = [&](QAction& action, NodeState state, const QString& effect) {
-        const std::optional<NodeName> target = findTarget(state);
-        const QString noTarget =
-            state == NodeState::Killed ? tr("No node has been killed") : tr("No node is running");
-        setDisabledReason(action, firstReason({blocked, reasonIf(!target, noTarget)}));
-        if (action.isEnabled()) {
-            action.setToolTip(effect.arg(target->escaped()));
-        }
-    };
-    update(*m_kill, NodeState::Running, tr("Stop %1 without a graceful leave"));
-    update(*m_restart, NodeState::Killed, tr("Start %1 again"));
-    if (!findTarget(NodeState::Isolated)) {
-        m_isolate->setText(tr("Isolate"));
-        update(*m_isolate, NodeState::Running, tr("Drop all traffic to and from %1"));
-    } else {
-        m_isolate->setText(tr("Heal"));
-        update(*m_isolate, NodeState::Isolated, tr("Restore the traffic of %1 and join again"));
-    }
-    setDisabledReason(*m_send, blocked);
+session::DemoCluster& DemoController::cluster() const {
+    return *m_bridge.demoCluster();
 }
 
 }  // namespace swimscope::gui

@@ -2,28 +2,27 @@
 
 #include <QObject>
 #include <QString>
+#include <functional>
 #include <optional>
-#include <vector>
 
 #include "engine/session/demo/demo_cluster.h"
 #include "gui/models/common/node_name.h"
 
 class QAction;
-class QToolButton;
+class QMenu;
 
 namespace swimscope::gui {
 
-class Banner;
 class ConnectionController;
 class PageNavigator;
 class SessionBridge;
 class WindowMenus;
 class WindowWidgets;
 
-/// Owns the action that starts the demo cluster, and the bar that controls its nodes.
+/// Owns the action that starts the demo cluster, and the toolbar menu that causes its faults.
 ///
-/// A button acts on the selected node if that node is in a suitable state, and otherwise on the
-/// last node that is. Isolate becomes Heal while a node is isolated.
+/// A fault applies to the selected node if that node is in a suitable state, and otherwise to the
+/// last of the healthiest nodes. The item's text names the node.
 class DemoController final : public QObject {
     Q_OBJECT
 
@@ -33,34 +32,30 @@ public:
 
 private:
     using NodeState = session::DemoNode::State;
-    using NodeChange = base::Status (session::DemoCluster::*)(const std::string&);
 
     void start();
-    void addButtons();
-    /// Returns the name of the node in `state` on which a button acts, if there is one.
-    std::optional<NodeName> findTarget(NodeState state) const;
-    /// Applies `change` to the target in `state`. `report` has a placeholder for the node's name.
-    void changeNode(NodeState state, NodeChange change, const QString& report);
-    void toggleIsolation();
-    void sendMessage();
+    void updateButton();
+    /// Fills the menu from the current state of the cluster.
+    void fillMenu();
+    void addFault(const char* objectName, NodeState fault, const QString& text,
+                  const QString& toolTip);
+    void addRepairs();
+    void addExamples();
+    QAction* addItem(const char* objectName, const QString& text, const QString& toolTip,
+                     std::function<void()> run);
+    /// Returns the node to which `fault` would apply, if there is one.
+    std::optional<NodeName> findTarget(NodeState fault) const;
+    void showResult(const base::Status& status, const QString& success);
     void copyExample(const session::ExampleProgram& example);
-    /// Reads the nodes, the join address and the examples from the cluster.
-    void reload();
-    void updateActions();
+    /// Requires a demo session. The menu is empty without one.
+    session::DemoCluster& cluster() const;
 
     SessionBridge& m_bridge;
     ConnectionController& m_connections;
     const WindowWidgets& m_widgets;
     PageNavigator& m_navigator;
-    /// Empty while no demo cluster is running.
-    std::vector<session::DemoNode> m_nodes;
-
-    Banner* m_bar;
-    QAction* m_kill;
-    QAction* m_restart;
-    QAction* m_isolate;
-    QAction* m_send;
-    QToolButton* m_examples;
+    QMenu* m_menu;
+    QMenu* m_examples;
 };
 
 }  // namespace swimscope::gui

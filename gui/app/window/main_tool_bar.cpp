@@ -62,6 +62,7 @@ MainToolBar::MainToolBar(NodeTableModel& nodes, const FindingsModel& findings,
     disconnectButton =
         makeToolButton(row, QStringLiteral("actionDisconnectButton"), Qt::ToolButtonTextOnly);
     healthButton = new HealthButton(findings, row);
+    demoButton = makeToolButton(row, QStringLiteral("demoButton"), Qt::ToolButtonTextOnly);
     auto* counts = new StateCounts(nodes, row);
     consoleButton =
         makeToolButton(row, QStringLiteral("actionConsoleButton"), Qt::ToolButtonIconOnly);
@@ -74,6 +75,7 @@ MainToolBar::MainToolBar(NodeTableModel& nodes, const FindingsModel& findings,
                    modeSwitch,
                    refreshButton,
                    disconnectButton,
+                   demoButton,
                    Stretch{},
                    healthButton,
                    counts,

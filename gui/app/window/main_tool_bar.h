@@ -33,6 +33,7 @@ public:
     /// The owner of each action binds its button with bindButton().
     QToolButton* refreshButton;
     QToolButton* disconnectButton;
+    QToolButton* demoButton;
     QToolButton* consoleButton;
     QToolButton* detailsButton;
 

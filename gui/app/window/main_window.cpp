@@ -128,7 +128,7 @@ void MainWindow::connectSession() {
     ticker->start(kTickInterval);
 }
 
-/// Connects the start page, the demo bar and the banner of a failed connection.
+/// Connects the start page, the demo menu and the banner of a failed connection.
 void MainWindow::connectStartPage() {
     const WelcomePage* welcome = m_widgets.welcome;
     connect(welcome, &WelcomePage::sessionRequested, this,

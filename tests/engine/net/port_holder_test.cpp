@@ -16,7 +16,7 @@ TEST(PortHolder, ReservesPortUntilDestroyed) {
     ASSERT_TRUE(sockets);
     const base::Endpoint at = (*sockets)->localEndpoint();
     sockets->reset();
-    std::optional<PortHolder> holder(std::in_place, loop, at, PortHolder::Traffic::Refused);
+    std::optional<PortHolder> holder(std::in_place, loop, at);
     const auto taken = Sockets::bind(loop, at);
     ASSERT_FALSE(taken);
     EXPECT_EQ(taken.error(), "Cannot listen on " + at.toString() + ": address already in use");
@@ -28,7 +28,7 @@ TEST(PortHolder, IgnoresPortInUse) {
     Loop loop;
     const auto sockets = Sockets::bind(loop, kAnyLoopbackPort);
     ASSERT_TRUE(sockets);
-    const PortHolder holder(loop, (*sockets)->localEndpoint(), PortHolder::Traffic::Refused);
+    const PortHolder holder(loop, (*sockets)->localEndpoint());
     EXPECT_FALSE(Sockets::bind(loop, (*sockets)->localEndpoint()));
 }
 

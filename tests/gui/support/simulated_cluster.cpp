@@ -168,10 +168,31 @@ public:
     std::vector<session::ExampleProgram> examplePrograms() const override {
         return session::makeExamplePrograms(m_settings, joinAddress());
     }
-    base::Status kill(const std::string& name) override { return change(name, State::Killed); }
+    bool isPartitioned() const override { return m_isPartitioned; }
+    base::Status degrade(const std::string& name, session::DemoNode::State state) override {
+        return change(name, state);
+    }
     base::Status restart(const std::string& name) override { return change(name, State::Running); }
-    base::Status isolate(const std::string& name) override { return change(name, State::Isolated); }
-    base::Status heal(const std::string& name) override { return change(name, State::Running); }
+    void partition() override {
+        const std::lock_guard lock(m_network->mutex);
+        sim::Cluster& cluster = m_network->cluster;
+        for (const char* inside : {"web-1", "api-1"}) {
+            for (const char* outside : {"web-2", "db-1", "cache-1"}) {
+                m_network->require(sim::Cut{cluster.find(inside), cluster.find(outside)});
+            }
+        }
+        m_isPartitioned = true;
+    }
+    void heal() override {
+        const std::lock_guard lock(m_network->mutex);
+        m_network->require(sim::Heal{});
+        for (session::DemoNode& node : m_nodes) {
+            if (node.state != State::Killed) {
+                node.state = State::Running;
+            }
+        }
+        m_isPartitioned = false;
+    }
 
 private:
     using State = session::DemoNode::State;
@@ -184,14 +205,20 @@ private:
         const std::lock_guard lock(m_network->mutex);
         sim::Cluster& cluster = m_network->cluster;
         const sim::HostId host = cluster.find(name);
-        for (const auto transport : {sim::Transport::Datagram, sim::Transport::Stream}) {
-            m_network->require(sim::Block{{host}, transport, state == State::Isolated});
-        }
         const State previous = std::exchange(node->state, state);
+        if (state == State::Lossy) {
+            return cluster.apply(sim::SetLoss{{host}, /*probability=*/0.2});
+        }
+        if (state == State::Frozen) {
+            return cluster.apply(sim::Pause{host});
+        }
         if (state == State::Killed) {
             return cluster.apply(sim::Kill{host});
         }
-        if (previous == State::Killed) {
+        if (previous == State::Frozen) {
+            static_cast<void>(cluster.apply(sim::Kill{host}));
+        }
+        if (previous >= State::Frozen) {
             m_network->require(sim::Restart{host});
         }
         return cluster.apply(sim::JoinHosts{host, {}});
@@ -200,6 +227,7 @@ private:
     const std::shared_ptr<Network> m_network;
     const session::LiveSettings m_settings;
     std::vector<session::DemoNode> m_nodes;
+    bool m_isPartitioned = false;
 };
 
 SimulatedCluster::SimulatedCluster() : m_wallTime(std::make_shared<base::WallTime>(kStartDate)) {

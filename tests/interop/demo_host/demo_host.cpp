@@ -3,7 +3,6 @@
 // Prints the join address, and then "ok" or an error for each input line such as "kill web-1".
 #include <fstream>
 #include <iostream>
-#include <map>
 #include <string>
 #include <vector>
 
@@ -11,6 +10,28 @@
 
 using namespace swimscope;
 using session::DemoCluster;
+
+namespace {
+
+base::Status execute(DemoCluster& demo, const std::string& line) {
+    const std::string name = line.substr(line.find(' ') + 1);
+    if (line.starts_with("kill ")) {
+        return demo.kill(name);
+    }
+    if (line.starts_with("freeze ")) {
+        return demo.degrade(name, session::DemoNode::State::Frozen);
+    }
+    if (line.starts_with("restart ")) {
+        return demo.restart(name);
+    }
+    if (line == "heal") {
+        demo.heal();
+        return {};
+    }
+    return base::Error{base::verbatim("Unknown command: " + line)};
+}
+
+}  // namespace
 
 int main(int argc, char** argv) {
     const std::vector<std::string> arguments(argv + 1, argv + argc);
@@ -30,13 +51,8 @@ int main(int argc, char** argv) {
         }
     }
     std::cout << "address " << demo.joinAddress().toString() << std::endl;
-    const std::map<std::string, base::Status (DemoCluster::*)(const std::string&)> actions{
-        {"kill", &DemoCluster::kill},
-        {"restart", &DemoCluster::restart},
-        {"isolate", &DemoCluster::isolate},
-        {"heal", &DemoCluster::heal}};
-    for (std::string action, name; std::cin >> action >> name;) {
-        const base::Status status = (demo.*actions.at(action))(name);
+    for (std::string line; std::getline(std::cin, line);) {
+        const base::Status status = execute(demo, line);
         std::cout << (status ? std::string("ok") : status.error().text()) << std::endl;
     }
     return 0;

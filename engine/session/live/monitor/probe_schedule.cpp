@@ -72,7 +72,12 @@ void ProbeSchedule::handleEvent(base::Instant now, const poller::PollerEvent& ev
         updateLinkSampling();
         // The local node pings its peers itself, but only reverse probes reveal their settings.
         if (m_settings.mode == AccessMode::Join && m_isSamplingLinks && !m_isReverseProbing) {
-            startReverseProbes();
+            // One probe per second would leave the demo's first page without RTTs.
+            if (m_settings.isDemo()) {
+                startSampling();
+            } else {
+                startReverseProbes();
+            }
         }
     } else if (link && !link->isAutomatic && m_pendingStop == 0) {
         handleMeasuredLink(now, *link);

@@ -7,6 +7,8 @@
 
 #include "engine/app_protocols/app_protocol.h"
 #include "engine/diagnosis/cluster_status.h"
+#include "engine/session/demo/demo_identity.h"
+#include "engine/session/demo/demo_protocol.h"
 #include "tests/engine/session/live/session_harness.h"
 
 namespace swimscope::session {
@@ -28,11 +30,27 @@ protected:
             [](const auto& state) { return state.kind == events::ConnectionState::Kind::Joined; }));
         ASSERT_TRUE(awaitAllAlive());
     }
-    /// Starts with LAN timing, whose retransmit limit includes a full gossip round.
-    void startForMessages() {
+    /// Starts with the demo's default timing, and waits until every node lists the local node.
+    void startWithLanTiming(const std::string& app = "auto") {
         LiveSettings settings = memberSettings("me");
-        settings.timing = swim::Timing::Lan;
-        start(settings);
+        settings.timing.reset();
+        settings.app = app;
+        ASSERT_NO_FATAL_FAILURE(start(settings));
+        ASSERT_TRUE(session->awaitEvent<events::ConnectionState>(
+            [](const auto& state) { return state.listedBy == 5; }));
+    }
+    bool awaitRecovery() {
+        return session->awaitEvent<diagnosis::FindingEvent>([](const auto& event) {
+            return event.finding->state != diagnosis::FindingState::Active;
+        });
+    }
+    /// Sends a message and returns the final number of confirmed recipients.
+    std::size_t countConfirmed(SessionCommand command) {
+        session->clearEvents();
+        session->submit(std::move(command));
+        const auto* update = session->awaitEvent<events::RecipientsUpdated>(
+            [](const auto& event) { return event.isFinal; });
+        return update ? update->counts.confirmed : 0;
     }
 
     const events::StatusUpdated* awaitAllAlive() {
@@ -125,52 +143,87 @@ TEST_F(DemoClusterTest, KilledNodeIsDownUntilItRestartsAtTheSameAddress) {
     EXPECT_EQ(demo->joinAddress(), address);
 }
 
-TEST_F(DemoClusterTest, IsolatedNodeIsUnreachableUntilHealed) {
+TEST_F(DemoClusterTest, FrozenNodeIsHungUntilHealed) {
     ASSERT_NO_FATAL_FAILURE(start());
-    ASSERT_TRUE(demo->isolate("api-1"));
-    EXPECT_EQ(demo->nodes()[2].state, DemoNode::State::Isolated);
+    ASSERT_TRUE(demo->degrade("api-1", DemoNode::State::Frozen));
     EXPECT_TRUE(session->awaitNode<swim::NodeDied>("api-1"));
-    EXPECT_TRUE(awaitFinding("Node down: api-1 (host down or unreachable)"));
+    EXPECT_TRUE(awaitFinding("Node hung: api-1"));
     session->clearEvents();
-    ASSERT_TRUE(demo->heal("api-1"));
+    demo->heal();
     EXPECT_TRUE(awaitAllAlive());
+}
+
+TEST_F(DemoClusterTest, LossyNodeHasPacketLoss) {
+    ASSERT_NO_FATAL_FAILURE(startWithLanTiming());
+    ASSERT_TRUE(demo->degrade("db-1", DemoNode::State::Lossy));
+    EXPECT_TRUE(awaitFinding("High UDP packet loss: db-1"));
+}
+
+TEST_F(DemoClusterTest, LocalNodeBridgesThePartitionUntilHealed) {
+    ASSERT_NO_FATAL_FAILURE(startWithLanTiming());
+    demo->partition();
+    EXPECT_TRUE(awaitFinding("Partial partition"));
+    session->clearEvents();
+    demo->heal();
+    EXPECT_TRUE(awaitRecovery());
+}
+
+TEST_F(DemoClusterTest, StartsWithABroadcastAndLatency) {
+    ASSERT_NO_FATAL_FAILURE(startWithLanTiming());
+    EXPECT_TRUE(session->awaitEvent<app_protocols::AppMessage>());
+    const auto* ping = session->awaitEvent<poller::PingCompleted>(
+        [](const auto& event) { return event.node == "db-1" && event.rtt; });
+    ASSERT_TRUE(ping);
+    EXPECT_GE(*ping->rtt, kDemoZoneC.rtt);
+}
+
+TEST_F(DemoClusterTest, StateKeepsTheHighestCountOfEachDemoNode) {
+    app_protocols::AppOptions options;
+    options.nodeName = "db-1";
+    DemoProtocol protocol(options, /*startCount=*/2);
+    for (const std::string_view state : {R"({"starts":{"db-1":1,"web-1":3,"other":1}})",
+                                         R"({"starts":{"api-1":"x"}})", "[1]", "{"}) {
+        protocol.mergeRemoteState(base::asBytes(state), /*join=*/false);
+    }
+    const base::Bytes merged = protocol.localState(/*join=*/false);
+    EXPECT_EQ(base::asText(merged), R"({"starts":{"db-1":2,"web-1":3}})");
 }
 
 TEST_F(DemoClusterTest, RejectsChangesThatDoNotApply) {
     ASSERT_NO_FATAL_FAILURE(start());
     EXPECT_EQ(demo->kill("me").error(), "The demo cluster has no node named me");
     EXPECT_FALSE(demo->restart("db-1"));
-    EXPECT_FALSE(demo->heal("db-1"));
-    EXPECT_TRUE(demo->isolate("db-1"));
-    EXPECT_FALSE(demo->isolate("db-1"));
+    EXPECT_TRUE(demo->degrade("db-1", DemoNode::State::Frozen));
+    EXPECT_FALSE(demo->degrade("db-1", DemoNode::State::Frozen));
     EXPECT_TRUE(demo->kill("db-1"));
     EXPECT_FALSE(demo->kill("db-1"));
-    EXPECT_FALSE(demo->heal("db-1"));
     EXPECT_TRUE(demo->restart("db-1"));
 }
 
 TEST_F(DemoClusterTest, DirectMessageGetsOneEcho) {
-    ASSERT_NO_FATAL_FAILURE(startForMessages());
+    ASSERT_NO_FATAL_FAILURE(startWithLanTiming());
     const Names receiver{"db-1"};
-    for (const bool reliable : {true, false}) {
-        for (const bool envelope : {false, true}) {
-            const SendCommand send{"db-1", payload("hello"), "text/plain", reliable, envelope};
-            EXPECT_EQ(collectEchoes(send, "hello", receiver), receiver);
-        }
+    for (const auto& [reliable, envelope] : {std::pair(true, false), {true, true}, {false, true}}) {
+        const SendCommand send{"db-1", payload("hello"), "text/plain", reliable, envelope};
+        EXPECT_EQ(collectEchoes(send, "hello", receiver), receiver);
     }
     const std::string large(5000, 'x');
     EXPECT_EQ(collectEchoes(SendCommand{"db-1", payload(large)}, large, receiver), receiver);
 }
 
-TEST_F(DemoClusterTest, BroadcastGetsOneEchoPerRunningNode) {
-    ASSERT_NO_FATAL_FAILURE(startForMessages());
-    Names running{"web-1", "web-2", "api-1", "db-1", "cache-1"};
-    EXPECT_EQ(collectEchoes(BroadcastCommand{payload("raw")}, "raw", running), running);
+TEST_F(DemoClusterTest, OnlyResponsiveNodesConfirmABroadcast) {
+    ASSERT_NO_FATAL_FAILURE(startWithLanTiming());
+    EXPECT_EQ(countConfirmed(BroadcastCommand{payload("raw")}), 5U);
     const BroadcastCommand wrapped{payload("wrapped"), "text/plain", /*envelope=*/true};
-    EXPECT_EQ(collectEchoes(wrapped, "wrapped", running), running);
-    ASSERT_TRUE(demo->isolate("web-2"));
-    running.erase("web-2");
-    EXPECT_EQ(collectEchoes(wrapped, "wrapped", running), running);
+    EXPECT_EQ(countConfirmed(wrapped), 5U);
+    ASSERT_TRUE(demo->degrade("web-2", DemoNode::State::Frozen));
+    EXPECT_EQ(countConfirmed(wrapped), 4U);
+}
+
+TEST_F(DemoClusterTest, SerfNodesConfirmABroadcast) {
+    ASSERT_NO_FATAL_FAILURE(startWithLanTiming("serf"));
+    EXPECT_EQ(countConfirmed(BroadcastCommand{payload("hello"), "text/plain", /*envelope=*/true}),
+              5U);
 }
 
 }  // namespace

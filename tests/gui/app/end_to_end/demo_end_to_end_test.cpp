@@ -8,7 +8,6 @@
 #include <QToolButton>
 #include <QTreeWidget>
 
-#include "gui/pages/nodes/node_table_view.h"
 #include "gui/widgets/tables/filter_bar.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/test_program.h"
@@ -38,20 +37,15 @@ class DemoEndToEndTest : public QObject {
         return false;
     }
     QString joinAddress() const {
-        const QString text = m_fixture->bannerMessage("demoBar").text;
+        const QString text = findItem("demoAddress")->text();
         return QRegularExpression("[0-9.]+:[0-9]+").match(text).captured();
     }
-    /// Returns the Node column of the echoes of `text`, sorted.
-    QStringList listEchoSenders(const QString& text) const {
-        QStringList senders;
-        for (const QString& row :
-             rows(bridge().messages(), {MessageLogModel::Peer, MessageLogModel::Preview})) {
-            if (row.endsWith(" echo: " + text)) {
-                senders << row.section(' ', 0, 0);
-            }
-        }
-        senders.sort();
-        return senders;
+    /// Opens the demo menu and returns one of its items, or null.
+    QAction* findItem(const char* name) const {
+        QMenu& menu = *button("demoButton").menu();
+        menu.popup({});
+        menu.close();
+        return menu.findChild<QAction*>(name);
     }
     void startDemo() {
         // The timeouts of the local preset are too short for a loaded machine.
@@ -66,63 +60,52 @@ private Q_SLOTS:
     void startsFromTheStartPageAndEndsWithItsSession() {
         m_fixture->find<QAbstractButton>("welcomeDemo").click();
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
-        QVERIFY(m_fixture->find<QWidget>("demoBar").isVisible());
+        QVERIFY(button("demoButton").isVisible());
         QVERIFY(m_fixture->window->windowTitle().contains("Demo cluster"));
         QVERIFY(QApplication::activeModalWidget() == nullptr);
 
         m_fixture->action("actionDisconnect").trigger();
-        QVERIFY(!button("demoKillButton").isEnabled());
+        QVERIFY(!button("demoButton").isEnabled());
         QTRY_VERIFY_WITH_TIMEOUT(button("reconnectButton").isVisible(), kTimeoutMs);
-        QTRY_VERIFY_WITH_TIMEOUT(!m_fixture->find<QWidget>("demoBar").isVisible(), kTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!button("demoButton").isVisible(), kTimeoutMs);
         QVERIFY(bridge().demoCluster() == nullptr);
         QVERIFY(m_fixture->window->findChild<ConnectionController*>()->recents().list(1).isEmpty());
 
         button("reconnectButton").click();
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->find<QWidget>("demoBar").isVisible(), kTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(button("demoButton").isVisible(), kTimeoutMs);
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
     }
 
     void killsAndRestartsTheSelectedNode() {
         startDemo();
-        QVERIFY(!button("demoRestartButton").isEnabled());
+        QVERIFY(!findItem("demoRestart"));
         const QString firstAddress = joinAddress();
         m_fixture->window->selectNode("web-1");
-        button("demoKillButton").click();
+        findItem("demoKill")->trigger();
         QVERIFY(joinAddress() != firstAddress);
         QTRY_COMPARE_WITH_TIMEOUT(shownState("web-1"), QString("dead"), kTimeoutMs);
         // Unlike a simulated test, this one leaves the reloading of the history to the bridge.
         QTRY_VERIFY(isRecordedAsDead("web-1"));
-        // Restart does not apply to the selected node, so it acts on the killed one.
-        m_fixture->window->selectNode("db-1");
-        button("demoRestartButton").click();
-        QCOMPARE(m_fixture->find<NodeTableView>("nodeTable").selectedNode(), NodeName("web-1"));
+        QCOMPARE(findItem("demoRestart")->text(), QString("Restart web-1"));
+        findItem("demoRestart")->trigger();
         QTRY_COMPARE_WITH_TIMEOUT(shownState("web-1"), QString("alive"), kTimeoutMs);
-        QVERIFY(!button("demoRestartButton").isEnabled());
+        QVERIFY(!findItem("demoRestart"));
     }
 
-    void isolatesAndHealsANode() {
+    void healsAllFaultsOfRunningNodes() {
+        using State = swimscope::session::DemoNode::State;
         startDemo();
-        m_fixture->window->selectNode("db-1");
-        button("demoIsolateButton").click();
-        QCOMPARE(button("demoIsolateButton").text(), QString("Heal"));
-        QTRY_COMPARE_WITH_TIMEOUT(shownState("db-1"), QString("dead"), kTimeoutMs);
-        button("demoIsolateButton").click();
-        QCOMPARE(button("demoIsolateButton").text(), QString("Isolate"));
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
-    }
-
-    void getsOneEchoPerNodeForABroadcast() {
-        startDemo();
-        const NodeNames nodes{"api-1", "cache-1", "db-1", "web-1", "web-2"};
-        button("demoSendButton").click();
-        QCOMPARE(m_fixture->find<SideBar>("sideBar").view(), int(SideBar::Cluster));
-        QTRY_COMPARE_WITH_TIMEOUT(listEchoSenders("hello"), escapeAll(nodes), kTimeoutMs);
-        // A surplus echo would arrive before these replies.
-        QTRY_VERIFY_WITH_TIMEOUT(bridge().messages().message(0).remark.english() != "Sending",
-                                 kTimeoutMs);
-        bridge().send({.nodes = nodes, .payload = "last", .envelope = true});
-        QTRY_COMPARE_WITH_TIMEOUT(listEchoSenders("last"), escapeAll(nodes), kTimeoutMs);
-        QCOMPARE(listEchoSenders("hello"), escapeAll(nodes));
+        QVERIFY(!findItem("demoHeal")->isEnabled());
+        m_fixture->window->selectNode("web-1");
+        for (const char* fault : {"demoFreeze", "demoLoss", "demoPartition"}) {
+            findItem(fault)->trigger();
+        }
+        const swimscope::session::DemoCluster& cluster = *bridge().demoCluster();
+        QCOMPARE(cluster.nodes().front().state, State::Frozen);
+        QCOMPARE(cluster.nodes().back().state, State::Lossy);
+        QVERIFY(!findItem("demoPartition")->isEnabled());
+        findItem("demoHeal")->trigger();
+        QVERIFY(!findItem("demoHeal")->isEnabled());
     }
 
     void followsABroadcastOnThePacketsPage() {
@@ -170,9 +153,9 @@ private Q_SLOTS:
         m_fixture->action("actionModeObserve").trigger();
         QTRY_VERIFY_WITH_TIMEOUT(bridge().status().isObserving(), kTimeoutMs);
         m_fixture->window->selectNode("db-1");
-        button("demoKillButton").click();
+        findItem("demoKill")->trigger();
         QTRY_COMPARE_WITH_TIMEOUT(shownState("db-1"), QString("dead"), kTimeoutMs);
-        button("demoRestartButton").click();
+        findItem("demoRestart")->trigger();
         m_fixture->action("actionModeJoin").trigger();
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
     }
@@ -207,11 +190,12 @@ private Q_SLOTS:
 
     void acceptsAnotherProgramAtTheShownAddress() {
         startDemo();
+        const QString address = joinAddress();
         QStringList languages;
-        for (QAction* example : button("demoExamplesButton").menu()->actions()) {
+        for (QAction* example : m_fixture->find<QMenu>("demoExamplesMenu").actions()) {
             languages << example->text();
             example->trigger();
-            QVERIFY(QApplication::clipboard()->text().contains(joinAddress()));
+            QVERIFY(QApplication::clipboard()->text().contains(address));
         }
         QCOMPARE(languages, (QStringList{"Python", "Go"}));
 

@@ -150,7 +150,7 @@ private Q_SLOTS:
 
     void reachesTheWelcomeScreen() { verifyNoViolations(checkTabChain("start page", window())); }
 
-    void reachesTheDemoBar() {
+    void reachesTheDemoMenu() {
         QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
         m_fixture->window->selectNode("db-1");
         verifyNoViolations(checkTabChain("demo", window()));

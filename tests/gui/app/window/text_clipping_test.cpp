@@ -352,10 +352,10 @@ private Q_SLOTS:
         verifyNoViolations();
     }
 
-    void demoBarFits() {
+    void demoToolBarFits() {
         m_tooltips = Tooltips::NotAllowed;
         QCOMPARE(m_fixture->startDemo(), QString());
-        checkWidget(QStringLiteral("demo bar"), m_fixture->find<QWidget>("demoBar"));
+        checkWidget(QStringLiteral("demo toolbar"), m_fixture->find<QWidget>("mainToolBar"));
         verifyNoViolations();
     }
 

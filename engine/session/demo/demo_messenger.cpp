@@ -1,0 +1,104 @@
+#include "engine/session/demo/demo_messenger.h"
+
+#include <chrono>
+#include <utility>
+
+#include "engine/app_protocols/envelope/envelope.h"
+#include "engine/session/demo/demo_identity.h"
+#include "engine/session/limits.h"
+
+namespace swimscope::session {
+
+namespace {
+
+constexpr std::string_view kEchoPrefix = "echo: ";
+
+bool mayBeBroadcast(const swim::MessageReceived& received) {
+    if (const auto envelope = app_protocols::decodeEnvelope(received.bytes)) {
+        return envelope->rebroadcast;
+    }
+    return received.via == swim::MessageTransport::Packet;
+}
+
+}  // namespace
+
+void DemoMessenger::handleMessage(base::Instant now,
+                                  const app_protocols::AppNode::RawMessage& message) {
+    for (const app_protocols::AppEvent& event : message.decoded) {
+        const auto* decoded = std::get_if<app_protocols::AppMessage>(&event);
+        if (decoded && !mayBeBroadcast(message.received)) {
+            echo(now, *decoded);
+        } else if (decoded && !decoded->hasEnvelope) {
+            relay(now, message.received.bytes);
+        } else if (decoded || std::holds_alternative<app_protocols::UserEvent>(event)) {
+            // The protocol relays envelopes and user events, and discards their duplicates.
+            copyToGuests(now, message.received.bytes);
+        }
+    }
+}
+
+void DemoMessenger::broadcast(base::Instant now, std::string_view eventName,
+                              base::BytesView payload) {
+    const auto event = m_node.protocol().wrapEvent(eventName, payload, /*coalesce=*/false);
+    relay(now, event ? event->bytes : base::toBytes(payload));
+}
+
+std::vector<swim::Member> DemoMessenger::listGuests() const {
+    std::vector<swim::Member> guests;
+    for (const swim::Member& member : m_node.node().members()) {
+        const bool isLive =
+            member.state == swim::State::Alive || member.state == swim::State::Suspect;
+        const bool isGuest = isLive && !hasDemoIdentity(member.name(), member.identity->meta());
+        if (isGuest && guests.size() < kMaxDemoGuests) {
+            guests.push_back(member);
+        }
+    }
+    return guests;
+}
+
+void DemoMessenger::relay(base::Instant now, const base::Bytes& bytes) {
+    if (bytes.size() > m_node.node().payloadLimits().broadcast) {
+        return;
+    }
+    const bool isNew = m_relayed.insert(bytes);
+    if (isNew) {
+        submit(now, swim::Broadcast{bytes});
+        copyToGuests(now, bytes);
+    }
+}
+
+void DemoMessenger::copyToGuests(base::Instant now, const base::Bytes& bytes) {
+    for (const swim::Member& guest : listGuests()) {
+        submit(now, swim::SendToAddress{guest.identity->address(), bytes});
+    }
+}
+
+void DemoMessenger::echo(base::Instant now, const app_protocols::AppMessage& message) {
+    // The user's program may return messages too, which must not start an endless exchange.
+    if (base::asText(message.bytes).starts_with(kEchoPrefix)) {
+        return;
+    }
+    base::Bytes text = base::toBytes(kEchoPrefix);
+    text.insert(text.end(), message.bytes.begin(), message.bytes.end());
+    // The source port of a packet identifies this node. Over TCP, only an envelope does.
+    if (!message.hasEnvelope && text.size() <= m_node.node().payloadLimits().bestEffort) {
+        copyToGuests(now, text);
+        return;
+    }
+    const auto wrapped =
+        m_node.protocol().wrapMessage(text, "text/plain", std::chrono::system_clock::now());
+    if (!wrapped) {
+        return;
+    }
+    for (const swim::Member& guest : listGuests()) {
+        if (!message.hasEnvelope || guest.name() == message.sender) {
+            submit(now, swim::SendReliable{{}, *wrapped, guest.identity->address()});
+        }
+    }
+}
+
+void DemoMessenger::submit(base::Instant now, swim::Command command) {
+    m_node.submitCommand(now, /*id=*/0, std::move(command));
+}
+
+}  // namespace swimscope::session
