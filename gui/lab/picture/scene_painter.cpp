@@ -5,6 +5,7 @@
 #include <cmath>
 
 #include "gui/lab/picture/scene_labels.h"
+#include "gui/widgets/network_paint.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/type_scale.h"
 
@@ -99,25 +100,6 @@ private:
         return false;
     }
 
-    void paintArrow(const QLineF& line, const QColor& color, double width) {
-        QPolygonF head{line.p2()};
-        for (const double turn : {160, 200}) {
-            head << line.p2() + QLineF::fromPolar(8 + 4 * width, line.angle() + turn).p2();
-        }
-        m_painter.setPen(QPen(color, width));
-        m_painter.drawLine(line.p1(), (head[1] + head[2]) / 2);
-        m_painter.setPen(Qt::NoPen);
-        m_painter.setBrush(color);
-        m_painter.drawPolygon(head);
-    }
-
-    void paintCross(const QPointF& center, double size) {
-        m_painter.setPen(QPen(m_colors.error, size / 2, Qt::SolidLine, Qt::RoundCap));
-        for (const QPointF arm : {QPointF(size, size), QPointF(size, -size)}) {
-            m_painter.drawLine(center - arm, center + arm);
-        }
-    }
-
     void paintCuts() {
         const auto& cuts = m_scene.network.cuts();
         QList<QLineF> paths;
@@ -132,9 +114,9 @@ private:
             };
             // Two diagonals would share one cross.
             const bool isShared = std::ranges::count_if(paths, hasSameCenter) > 1;
-            m_painter.setPen(QPen(m_colors.error, 2, Qt::DotLine));
-            m_painter.drawLine(path);
-            paintCross(path.pointAt(isShared ? 0.3 : 0.5), 9);
+            paintBrokenLink(
+                m_painter, path,
+                {.color = m_colors.error, .crossSize = 9, .crossPosition = isShared ? 0.3 : 0.5});
         }
     }
 
@@ -188,15 +170,16 @@ private:
             for (lab::HostId to = 1; m_display.has(Item::Heartbeats) && to <= m_scene.nodes.size();
                  ++to) {
                 if (from != to) {
-                    paintArrow(m_layout.findPath(from, to), m_colors.accent, 1.5);
+                    paintArrow(m_painter, m_layout.findPath(from, to), m_colors.accent, 1.5);
                 }
             }
             if (m_display.has(Item::Probes) && node.probe) {
-                paintArrow(m_layout.findPath(from, node.probe->target), m_colors.accent, 1.5);
+                paintArrow(m_painter, m_layout.findPath(from, node.probe->target), m_colors.accent,
+                           1.5);
             }
             if (m_display.has(Item::Suspicions)) {
                 for (const lab::HostId to : node.failedProbes) {
-                    paintArrow(m_layout.findPath(from, to), m_colors.suspectOutline, 3);
+                    paintArrow(m_painter, m_layout.findPath(from, to), m_colors.suspectOutline, 3);
                 }
             }
         }
@@ -215,7 +198,7 @@ private:
         for (const auto& [host, receipt] : spread->receipts) {
             const bool isRecent = receipt.at > m_scene.at - m_scene.period;
             if (receipt.from != lab::kNoHost) {
-                paintArrow(m_layout.findPath(receipt.from, host),
+                paintArrow(m_painter, m_layout.findPath(receipt.from, host),
                            isRecent ? m_colors.aliveText : m_colors.borderStrong, isRecent ? 2 : 1);
             }
         }
@@ -254,16 +237,14 @@ private:
             if (isLost(packet)) {
                 path.setLength(std::max(QLineF(path.p1(), position).length() - 12, 1.0));
             }
-            paintArrow(path, findPacketColor(packet), 3);
+            paintArrow(m_painter, path, findPacketColor(packet), 3);
         }
         if (isLost(packet)) {
-            paintCross(position, isInFocus ? 9 : 4);
+            paintCross(m_painter, position, isInFocus ? 9 : 4, m_colors.error);
             return;
         }
-        m_painter.setPen(Qt::NoPen);
-        m_painter.setBrush(isInFocus ? m_colors.accent : m_colors.borderStrong);
-        const double radius = isInFocus ? 7 : 4;
-        m_painter.drawEllipse(position, radius, radius);
+        paintPacketDot(m_painter, position, isInFocus ? 7 : 4,
+                       isInFocus ? m_colors.accent : m_colors.borderStrong);
     }
 
     void paintPacketLabel(const lab::Packet& packet) {
@@ -392,17 +373,13 @@ private:
         const QPointF center = m_layout.position(host);
         const double radius = m_layout.radius();
         if (m_options.selection == SceneSelection{host}) {
-            m_painter.setPen(QPen(m_colors.accent, 3));
-            m_painter.setBrush(Qt::NoBrush);
-            m_painter.drawEllipse(center, radius + 4, radius + 4);
+            paintNodeSelection(m_painter, center, radius, m_colors.accent);
         }
         const bool isCrowded = m_labels.isCrowded();
         const bool isRunning = node.hasProcess() && node.process != lab::ProcessState::Suspended;
         const NodeColors colors =
             findNodeColors(isCrowded ? m_labels.findListedState(node) : std::nullopt);
-        m_painter.setPen(QPen(colors.outline, 2, isRunning ? Qt::SolidLine : Qt::DashLine));
-        m_painter.setBrush(colors.fill);
-        m_painter.drawEllipse(center, radius, radius);
+        paintNodeBody(m_painter, center, radius, {colors.fill, colors.outline, !isRunning});
         if (m_scene.nodes.size() <= SceneLayout::kMaxNodesWithNames) {
             const QString name = QString::fromStdString(node.name);
             QRectF rect(0, 0, 1.6 * radius, radius);
@@ -457,9 +434,7 @@ private:
             QRectF rect(10, top, measure(line.text), kLineHeight - 2);
             if (line.isLegend) {
                 const NodeColors colors = findNodeColors(line.state);
-                m_painter.setPen(QPen(colors.outline, 2));
-                m_painter.setBrush(colors.fill);
-                m_painter.drawEllipse(QPointF(18, rect.center().y()), 7, 7);
+                paintNodeBody(m_painter, {18, rect.center().y()}, 7, {colors.fill, colors.outline});
                 rect.translate(24, 0);
             }
             paintText(rect, line.text, m_colors.text2);
