@@ -1,5 +1,6 @@
 #include "engine/capture/packet_queue.h"
 
+#include <algorithm>
 #include <iterator>
 #include <utility>
 
@@ -51,6 +52,15 @@ PacketBatch PacketQueue::take() {
     m_dropped = 0;
     m_bytes = 0;
     return batch;
+}
+
+std::vector<Packet> PacketQueue::copyAfter(std::uint64_t number, base::WallTime since) {
+    const std::lock_guard lock(m_mutex);
+    std::vector<Packet> copies;
+    std::copy_if(std::ranges::upper_bound(m_packets, number, {}, &Packet::number), m_packets.end(),
+                 std::back_inserter(copies),
+                 [since](const Packet& packet) { return packet.time >= since; });
+    return copies;
 }
 
 bool PacketQueue::isFull() const {

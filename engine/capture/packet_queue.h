@@ -3,6 +3,7 @@
 #include <atomic>
 #include <deque>
 #include <mutex>
+#include <vector>
 
 #include "engine/capture/packet.h"
 
@@ -27,6 +28,9 @@ public:
     void add(Packet packet);
     void addDropped(std::uint64_t count);
     PacketBatch take();
+    /// Returns copies of the packets after the one with `number`, from `since` on. They stay
+    /// queued.
+    std::vector<Packet> copyAfter(std::uint64_t number, base::WallTime since);
 
 private:
     bool isFull() const;

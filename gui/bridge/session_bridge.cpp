@@ -465,8 +465,17 @@ void SessionBridge::fetchEvents() {
 }
 
 void SessionBridge::fetchPackets() {
-    if (m_packetQueue && m_packets.capture() != PacketLogModel::Capture::NotRequested) {
-        m_packets.append(m_packetQueue->take(), m_models.liveHeadline().status());
+    if (!m_packetQueue) {
+        return;
+    }
+    const diagnosis::ClusterStatusRef& latest = m_models.liveHeadline().status();
+    if (m_packets.capture() != PacketLogModel::Capture::NotRequested) {
+        m_packets.append(m_packetQueue->take(), latest);
+    } else if (m_packets.isPreviewWanted()) {
+        // Older packets were captured before the preview began.
+        constexpr std::chrono::seconds kMaxAge{1};
+        const base::WallTime since = m_status.clock().liveTime() - kMaxAge;
+        m_packets.preview(m_packetQueue->copyAfter(m_packets.lastAnnounced(), since), latest);
     }
 }
 

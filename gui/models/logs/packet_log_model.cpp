@@ -1,5 +1,6 @@
 #include "gui/models/logs/packet_log_model.h"
 
+#include <QMetaMethod>
 #include <algorithm>
 #include <numeric>
 #include <utility>
@@ -278,12 +279,34 @@ void PacketLogModel::append(capture::PacketBatch batch, const diagnosis::Cluster
     }
     std::vector<LoggedPacket> rows;
     for (capture::Packet& packet : batch.packets) {
-        std::optional<NodeName> name = m_peerNames.find(packet.peer);
-        capture::PacketSummary summary = capture::summarize(packet);
-        rows.push_back({std::move(packet), std::move(summary), std::move(name)});
+        rows.push_back(makeRow(std::move(packet)));
+        announce(rows.back());
     }
     m_log.append(std::move(rows));
     Q_EMIT stateChanged();
+}
+
+bool PacketLogModel::isPreviewWanted() const {
+    return isSignalConnected(QMetaMethod::fromSignal(&PacketLogModel::packetCaptured));
+}
+
+void PacketLogModel::preview(std::vector<capture::Packet> packets,
+                             const diagnosis::ClusterStatusRef& status) {
+    m_peerNames.setStatus(status);
+    for (capture::Packet& packet : packets) {
+        announce(makeRow(std::move(packet)));
+    }
+}
+
+LoggedPacket PacketLogModel::makeRow(capture::Packet packet) {
+    std::optional<NodeName> name = m_peerNames.find(packet.peer);
+    capture::PacketSummary summary = capture::summarize(packet);
+    return {std::move(packet), std::move(summary), std::move(name)};
+}
+
+void PacketLogModel::announce(const LoggedPacket& logged) {
+    m_lastAnnounced = logged.packet.number;
+    Q_EMIT packetCaptured(logged);
 }
 
 void PacketLogModel::reset(Source source) {
@@ -293,6 +316,7 @@ void PacketLogModel::reset(Source source) {
     m_source = source;
     m_isLive = source != Source::None;
     m_droppedCount = 0;
+    m_lastAnnounced = 0;
     m_startsLate = false;
     m_message.reset();
     m_measurementChoice.reset();

@@ -70,6 +70,12 @@ public:
     void markEnded();
     /// `status` supplies the node names and the product, and may be null.
     void append(capture::PacketBatch batch, const diagnosis::ClusterStatusRef& status);
+    /// Emits packetCaptured() for copies of the packets of a background capture, and adds no rows.
+    void preview(std::vector<capture::Packet> packets, const diagnosis::ClusterStatusRef& status);
+    /// Returns true if packetCaptured() is connected.
+    bool isPreviewWanted() const;
+    /// Returns the number of the last packet for which packetCaptured() was emitted.
+    std::uint64_t lastAnnounced() const { return m_lastAnnounced; }
     /// Removes all packets and restores the defaults for a new session. Keeps the filter
     /// expression.
     void reset(Source source);
@@ -98,10 +104,14 @@ public:
 
 Q_SIGNALS:
     void captureChanged();
+    /// Emitted for each new packet, regardless of the filters.
+    void packetCaptured(const swimscope::gui::LoggedPacket& packet);
     /// Emitted when a count or any other property has changed.
     void stateChanged();
 
 private:
+    LoggedPacket makeRow(capture::Packet packet);
+    void announce(const LoggedPacket& logged);
     bool isShown(const LoggedPacket& logged) const;
     void applyFilters();
 
@@ -110,6 +120,7 @@ private:
     Source m_source = Source::None;
     bool m_isLive = false;
     std::uint64_t m_droppedCount = 0;
+    std::uint64_t m_lastAnnounced = 0;
     /// True if the first packet of the capture never reached the model.
     bool m_startsLate = false;
     Filter m_filter;
