@@ -374,6 +374,27 @@ void ConnectivityModel::updateAnomaly(std::uint32_t from, std::uint32_t to) {
     }
 }
 
+std::vector<TestedLink> ConnectivityModel::listTestedLinks() const {
+    const auto isTested = [this](std::uint32_t from, std::uint32_t to,
+                                 const LinkMeasurement* link) {
+        return link != nullptr && link->verdict != Verdict::HelperUnresponsive &&
+               freshness(from, to, *link) == LinkFreshness::Current;
+    };
+    std::vector<TestedLink> links;
+    for (const auto& [key, forward] : m_links) {
+        const auto from = static_cast<std::uint32_t>(key >> 32);
+        const auto to = static_cast<std::uint32_t>(key);
+        const LinkMeasurement* reverse = findLink(to, from);
+        const bool isSuperseded =
+            isTested(to, from, reverse) && std::tie(reverse->at, to) > std::tie(forward.at, from);
+        if (isTested(from, to, &forward) && !isSuperseded) {
+            links.push_back(
+                {NodeName(m_names[from]), NodeName(m_names[to]), !isReachable(forward)});
+        }
+    }
+    return links;
+}
+
 bool LinkAnomaly::operator<(const LinkAnomaly& other) const {
     return std::tie(kind, from, to) < std::tie(other.kind, other.from, other.to);
 }

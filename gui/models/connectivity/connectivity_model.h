@@ -54,6 +54,14 @@ struct LinkAnomaly {
     bool operator<(const LinkAnomaly& other) const;
 };
 
+/// A pair of nodes with a current result in at least one direction.
+struct TestedLink {
+    NodeName from;
+    NodeName to;
+    /// True if the latest probe between the two nodes failed.
+    bool isBroken = false;
+};
+
 /// Matrix of link measurements, with targets as rows and source nodes as columns, sorted by
 /// partition group and name. The cost of adding a result does not depend on the number of pairs
 /// already measured. A node that no member list includes is removed ten minutes after its last
@@ -98,6 +106,8 @@ public:
     /// Returns up to kMaxAnomalies anomalies: one-way links, then unreachable pairs, then
     /// partial failures, then asymmetric round-trip times.
     const std::vector<LinkAnomaly>& anomalies() const { return m_anomalies; }
+    /// Returns each pair once, in no particular order.
+    std::vector<TestedLink> listTestedLinks() const;
     qint64 measuredPairCount() const {
         return static_cast<qint64>(m_links.size()) - m_untestedPairCount;
     }

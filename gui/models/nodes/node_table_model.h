@@ -105,6 +105,8 @@ public:
     /// totalCount().
     int countByState(MemberState state) const;
 
+    /// Returns all records, ignoring the filter.
+    const NodeStore& store() const { return m_store; }
     const NodeRecord* record(const std::optional<NodeName>& name) const;
     int findRow(const std::optional<NodeName>& name) const;
     /// Returns the state that each polled observer reports for the node, with dissenting observers

@@ -1,0 +1,241 @@
+#include "gui/models/map/map_snapshot.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <string_view>
+
+#include "gui/models/common/saturating.h"
+#include "gui/models/common/text_format.h"
+#include "gui/models/map/partition_sides.h"
+#include "gui/models/nodes/node_order.h"
+#include "gui/models/nodes/node_table_model.h"
+#include "gui/models/nodes/node_text.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr std::size_t kMaxGroupTags = 30;
+
+std::string_view readGroupTag(const NodeRecord& record, const std::string& key) {
+    const auto tag = record.tags.find(key);
+    return key.empty() || tag == record.tags.end() ? std::string_view() : tag->second;
+}
+
+std::optional<MapTimer> readSuspicionTimer(const NodeRecord& record, base::WallTime now) {
+    if (record.state() != MemberState::Suspect || record.suspicionDeadline.value_or(now) <= now) {
+        return std::nullopt;
+    }
+    const base::Duration remaining = timeBetween(now, *record.suspicionDeadline);
+    const base::Duration total =
+        timeBetween(std::min(record.since, now), *record.suspicionDeadline);
+    return MapTimer{std::chrono::ceil<std::chrono::seconds>(remaining),
+                    base::toSeconds(remaining) / base::toSeconds(total)};
+}
+
+void addLabelFields(MapNode& node, const NodeRecord& record, base::WallTime now) {
+    constexpr std::size_t kMinPings = 3;
+    if (node.state != MemberState::Alive || record.isLeaving()) {
+        node.stateText = stateText(record);
+    }
+    if (const std::optional<base::Duration> rtt = displayedRtt(record)) {
+        node.rttText = TextFormat::rtt(rtt);
+    }
+    node.losesPings = !node.hasEnded() && record.rtt.size() >= kMinPings && !record.currentRtt();
+    node.timer = readSuspicionTimer(record, now);
+}
+
+class MapSnapshotBuilder {
+public:
+    MapSnapshotBuilder(const NodeTableModel& model, const std::string& groupTag)
+        : m_model(model), m_groupTag(groupTag), m_records(model.totalCount()) {
+        const NodeStore& store = model.store();
+        for (int i = 0; i < store.size(); ++i) {
+            m_records[store.nameRanks()[static_cast<std::size_t>(i)]] = &store.at(i);
+        }
+    }
+
+    MapSnapshot build(const ConnectivityModel& connectivity,
+                      const diagnosis::ClusterStatusRef& status, base::WallTime now) {
+        m_map.isStale = m_model.connectionLostSince().has_value();
+        addNodes(now);
+        if (status && hasPartitionFinding(*status)) {
+            groupByPartition(*status, connectivity.listTestedLinks());
+        }
+        if (!m_map.partition) {
+            groupByTag();
+        }
+        if (canHaveLabels()) {
+            addBrokenLinks(connectivity);
+        }
+        return m_map;
+    }
+
+private:
+    bool canHaveLabels() const { return m_records.size() <= kMaxLabeledMapNodes; }
+
+    void addNodes(base::WallTime now) {
+        const bool isFiltered = m_model.rowCount() < m_model.totalCount();
+        m_map.nodes.reserve(m_records.size());
+        for (int i = 0; i < m_records.size(); ++i) {
+            const NodeRecord& record = *m_records[i];
+            MapNode node{record.name(), record.state(), record.findingSeverity};
+            node.isFilteredOut = isFiltered && m_model.findRow(node.name) < 0;
+            if (canHaveLabels()) {
+                addLabelFields(node, record, now);
+            }
+            if (record.isLocal && node.state != MemberState::Left && !m_map.localNode) {
+                m_map.localNode = i;
+            } else {
+                m_peers << i;
+            }
+            m_map.nodes << std::move(node);
+        }
+    }
+
+    std::map<std::string_view, QList<int>> splitByTag(const QList<int>& nodes) const {
+        std::map<std::string_view, QList<int>> byValue;
+        for (const int node : nodes) {
+            byValue[readGroupTag(*m_records[node], m_groupTag)] << node;
+        }
+        return byValue;
+    }
+
+    void groupByTag() {
+        auto byValue = splitByTag(m_peers);
+        const auto untagged = byValue.extract(std::string_view());
+        for (const auto& [value, nodes] : byValue) {
+            m_map.groups << MapGroup{TextFormat::escapeName(value), nodes};
+        }
+        std::ranges::sort(m_map.groups, [](const MapGroup& a, const MapGroup& b) {
+            return compareNatural(a.title, b.title) < 0;
+        });
+        if (untagged) {
+            const QString title = MapText::tr("no %1").arg(TextFormat::escapeName(m_groupTag));
+            m_map.groups << MapGroup{byValue.empty() ? QString() : title, untagged.mapped()};
+        }
+    }
+
+    void groupByPartition(const diagnosis::ClusterStatus& status,
+                          const std::vector<TestedLink>& links) {
+        m_sides = findPartitionSides(status, links);
+        std::map<int, QList<int>> bySide;
+        QList<int> others;
+        for (const int node : m_peers) {
+            const auto side = m_sides.constFind(m_map.nodes[node].name);
+            QList<int>& group = side == m_sides.constEnd() ? others : bySide[*side];
+            group << node;
+        }
+        if (bySide.size() < 2) {
+            m_sides.clear();
+            return;
+        }
+        for (const auto& [side, nodes] : bySide) {
+            m_map.groups << MapGroup{{}, nodes};
+        }
+        // The numbers of the sides can change during a partition, so they must not set the order.
+        std::ranges::sort(m_map.groups, {}, [](const MapGroup& group) { return group.nodes[0]; });
+        for (int i = 0; i < m_map.groups.size(); ++i) {
+            m_map.groups[i].title = nameSide(i);
+        }
+        m_map.partition = countCrossingLinks(links);
+        if (!others.isEmpty()) {
+            m_map.groups << MapGroup{MapText::tr("Other nodes"), others};
+        }
+    }
+
+    /// Returns the tag value that all nodes of the group share, or else a number.
+    QString nameSide(int group) const {
+        const auto byValue = splitByTag(m_map.groups[group].nodes);
+        if (byValue.size() == 1 && !byValue.begin()->first.empty()) {
+            return TextFormat::escapeName(byValue.begin()->first);
+        }
+        return MapText::tr("Group %1").arg(group + 1);
+    }
+
+    bool crossesPartition(const NodeName& from, const NodeName& to) const {
+        return m_sides.contains(from) && m_sides.contains(to) && m_sides[from] != m_sides[to];
+    }
+
+    MapPartition countCrossingLinks(const std::vector<TestedLink>& links) const {
+        MapPartition partition{static_cast<int>(m_map.groups.size())};
+        for (const TestedLink& link : links) {
+            if (crossesPartition(link.from, link.to)) {
+                ++partition.testedLinks;
+                partition.brokenLinks += link.isBroken ? 1 : 0;
+            }
+        }
+        return partition;
+    }
+
+    void addBrokenLinks(const ConnectivityModel& connectivity) {
+        for (const LinkAnomaly& link : connectivity.anomalies()) {
+            const bool isOneWay = link.kind == LinkAnomaly::OneWay;
+            const bool isBroken = isOneWay || link.kind == LinkAnomaly::Unreachable;
+            if (!isBroken || crossesPartition(link.from, link.to)) {
+                continue;
+            }
+            const std::optional<int> from = m_map.find(link.from);
+            const std::optional<int> to = m_map.find(link.to);
+            if (from != to && isResponding(from) && isResponding(to)) {
+                m_map.brokenLinks << MapLink{*from, *to, isOneWay};
+            }
+        }
+    }
+
+    /// A failed probe of any other node is no evidence about the link.
+    bool isResponding(std::optional<int> node) const {
+        return node && !m_map.nodes[*node].hasEnded() && !m_map.nodes[*node].losesPings;
+    }
+
+    const NodeTableModel& m_model;
+    const std::string& m_groupTag;
+    /// In the order of MapSnapshot::nodes.
+    QList<const NodeRecord*> m_records;
+    QList<int> m_peers;
+    QHash<NodeName, int> m_sides;
+    MapSnapshot m_map;
+};
+
+}  // namespace
+
+std::optional<int> MapSnapshot::find(const NodeName& name) const {
+    const int index = findRowOf(nodes, name, &MapNode::name);
+    return index < 0 ? std::nullopt : std::optional(index);
+}
+
+MapSnapshot takeMapSnapshot(const NodeTableModel& nodes, const ConnectivityModel& connectivity,
+                            const diagnosis::ClusterStatusRef& status, const std::string& groupTag,
+                            base::WallTime now) {
+    return MapSnapshotBuilder(nodes, groupTag).build(connectivity, status, now);
+}
+
+std::vector<std::string> listGroupTags(const NodeStore& store) {
+    std::set<std::string> keys;
+    for (int i = 0; i < store.size(); ++i) {
+        for (const auto& [key, value] : store.at(i).tags) {
+            if (!store.at(i).isLocal && !key.empty() && keys.size() < kMaxGroupTags) {
+                keys.insert(key);
+            }
+        }
+    }
+    return {keys.begin(), keys.end()};
+}
+
+std::string findDefaultGroupTag(const NodeStore& store) {
+    for (const std::string key : {"zone", "az", "rack", "dc", "region", "role"}) {
+        std::set<std::string_view> values;
+        for (int i = 0; i < store.size(); ++i) {
+            const std::string_view value = readGroupTag(store.at(i), key);
+            if (!value.empty() && !store.at(i).status.isSwimscopeNode()) {
+                values.insert(value);
+            }
+            if (values.size() > 1) {
+                return key;
+            }
+        }
+    }
+    return {};
+}
+
+}  // namespace swimscope::gui
