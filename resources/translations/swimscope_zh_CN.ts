@@ -14886,4 +14886,139 @@ Samples: %4 (latest %5 ago)</source>
             <translation>检查项</translation>
         </message>
     </context>
+    <context>
+        <name>ClusterMap</name>
+        <message>
+            <source>No groups</source>
+            <translation>不分组</translation>
+        </message>
+        <message>
+            <source>Group the nodes by a tag</source>
+            <translation>按标签对节点分组</translation>
+        </message>
+        <message>
+            <source>By %1</source>
+            <translation>按 %1 分组</translation>
+        </message>
+        <message>
+            <source>local node</source>
+            <translation>本地节点</translation>
+        </message>
+        <message>
+            <source>pod</source>
+            <translation>Pod</translation>
+        </message>
+        <message>
+            <source>remote host</source>
+            <translation>远程主机</translation>
+        </message>
+        <message>
+            <source>recording</source>
+            <translation>录制</translation>
+        </message>
+        <message>
+            <source>service</source>
+            <translation>服务</translation>
+        </message>
+        <message>
+            <source>this host</source>
+            <translation>本机</translation>
+        </message>
+        <message>
+            <source>Selected message: %1</source>
+            <translation>所选消息：%1</translation>
+        </message>
+        <message>
+            <source>No packets in a replay</source>
+            <translation>回放不含数据包</translation>
+        </message>
+        <message>
+            <source>No packets: no capture</source>
+            <translation>无数据包：未捕获</translation>
+        </message>
+        <message>
+            <source>No packets at this size</source>
+            <translation>此尺寸下不显示数据包</translation>
+        </message>
+        <message>
+            <source>No packets until you open Packets</source>
+            <translation>打开“数据包”页面后才显示数据包</translation>
+        </message>
+        <message>
+            <source>No packets: capture paused</source>
+            <translation>无数据包：捕获已暂停</translation>
+        </message>
+        <message>
+            <source>Swimscope’s measurements only</source>
+            <translation>仅 Swimscope 的测量数据包</translation>
+        </message>
+        <message>
+            <source>Packets of the local node only</source>
+            <translation>仅本地节点的数据包</translation>
+        </message>
+    </context>
+    <context>
+        <name>MapText</name>
+        <message>
+            <source>%1 groups</source>
+            <translation>%1 个组</translation>
+        </message>
+        <message>
+            <source>no %1</source>
+            <translation>无 %1</translation>
+        </message>
+        <message>
+            <source>Other nodes</source>
+            <translation>其他节点</translation>
+        </message>
+        <message>
+            <source>Group %1</source>
+            <translation>第 %1 组</translation>
+        </message>
+        <message>
+            <source>message</source>
+            <translation>消息</translation>
+        </message>
+        <message>
+            <source>error</source>
+            <translation>错误</translation>
+        </message>
+        <message>
+            <source>Partition:
+%1 groups</source>
+            <translation>分区：
+%1 个组</translation>
+        </message>
+        <message>
+            <source>%1 of %2 tested
+links down</source>
+            <translation>已测 %2 条链路
+%1 条中断</translation>
+        </message>
+        <message>
+            <source>no ack</source>
+            <translation>无 ack</translation>
+        </message>
+        <message>
+            <source>at most %1 s</source>
+            <translation>最多 %1 秒</translation>
+        </message>
+        <message>
+            <source>%1 %2</source>
+            <comment>count and state</comment>
+            <translation>%1 个%2</translation>
+        </message>
+        <message>
+            <source>Nodes</source>
+            <translation>节点</translation>
+        </message>
+        <message>
+            <source>%1 more</source>
+            <translation>另有 %1 个</translation>
+        </message>
+        <message>
+            <source>Cluster map</source>
+            <translation>集群拓扑图</translation>
+        </message>
+    </context>
 </TS>

@@ -15,6 +15,7 @@
 #include "gui/pages/events/events_page.h"
 #include "gui/pages/findings/findings_page.h"
 #include "gui/pages/frame/side_bar.h"
+#include "gui/pages/map/cluster_map.h"
 #include "gui/pages/member_views/member_views_matrix.h"
 #include "gui/pages/member_views/member_views_page.h"
 #include "gui/pages/messages/messages_pane.h"
@@ -47,7 +48,11 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(
     m_findings = new FindingsPage(models.findings, m_stack);
     m_events = new EventsPage(models.events, m_stack);
     m_packets = new PacketsPage(models.packets, m_stack);
+    auto* map = new ClusterMap(models, nodes(), m_cluster);
+    m_cluster->setMap(map, map->controls());
+    connect(&messages(), &MessagesPane::messageSelected, map, &ClusterMap::markRecipients);
     m_rowMenu = new RowMenu(this);
+    m_rowMenu->attach(*map, nodes());
     m_rowMenu->attach(nodes().table(), nodes());
     m_rowMenu->attach(m_memberViews->matrix(), *m_memberViews);
     m_rowMenu->attach(m_connectivity->matrix(), *m_connectivity);

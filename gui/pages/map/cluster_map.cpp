@@ -1,0 +1,239 @@
+#include "gui/pages/map/cluster_map.h"
+
+#include <QLabel>
+#include <QMenu>
+#include <QPushButton>
+#include <QSysInfo>
+#include <algorithm>
+
+#include "gui/models/common/engine_text.h"
+#include "gui/models/common/text_format.h"
+#include "gui/models/connectivity/connectivity_model.h"
+#include "gui/models/logs/logged_message.h"
+#include "gui/models/logs/packet_log_model.h"
+#include "gui/models/nodes/node_table_model.h"
+#include "gui/models/nodes/node_text.h"
+#include "gui/models/status/findings_model.h"
+#include "gui/models/status/session_status.h"
+#include "gui/pages/nodes/node_table_view.h"
+#include "gui/pages/nodes/nodes_pane.h"
+#include "gui/pages/row_menu.h"
+#include "gui/widgets/style/motion_settings.h"
+#include "gui/widgets/tables/filter_bar.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr std::chrono::milliseconds kMapRefreshDelay{200};
+constexpr std::chrono::milliseconds kLargeMapRefreshDelay{1000};
+
+}  // namespace
+
+ClusterMap::ClusterMap(const PageModels& models, NodesPane& nodes, QWidget* parent)
+    : MapView(parent), m_models(models), m_nodes(nodes) {
+    makeControls();
+    m_refreshTimer.setSingleShot(true);
+    connect(&m_refreshTimer, &QTimer::timeout, this, &ClusterMap::refresh);
+    const auto schedule = &ClusterMap::scheduleRefresh;
+    connect(&models.nodes, &NodeTableModel::countsChanged, this, schedule);
+    connect(&models.nodes, &NodeTableModel::dataChanged, this, schedule);
+    connect(&models.nodes, &NodeTableModel::layoutChanged, this, schedule);
+    connect(&models.connectivity, &ConnectivityModel::layoutChanged, this, schedule);
+    connect(&models.findings, &FindingsModel::statusUpdated, this, schedule);
+    connect(&models.status, &SessionStatus::changed, this, schedule);
+    connect(&models.status.clock(), &SessionClock::replayingChanged, this, schedule);
+    connect(&models.packets, &PacketLogModel::stateChanged, this, schedule);
+    connect(&models.packets, &PacketLogModel::modelReset, this, [this] { m_chosenTag.reset(); });
+    connect(nodes.traits().filterBar, &FilterBar::filterChanged, this, &ClusterMap::refresh);
+    connect(nodes.table().selectionModel(), &QItemSelectionModel::selectionChanged, this,
+            &ClusterMap::updateSelection);
+    connect(this, &MapView::nodeActivated, &nodes.table(), &NodeTableView::detailsRequested);
+    connect(this, &MapView::formChanged, this, &ClusterMap::updatePacketSource);
+}
+
+void ClusterMap::makeControls() {
+    m_controls = makeWidget<QWidget>(this, QStringLiteral("mapControls"));
+    m_groupButton = makeButton(m_controls, QStringLiteral("mapGroupButton"));
+    m_groupButton->setText(tr("No groups"));
+    m_groupButton->setToolTip(tr("Group the nodes by a tag"));
+    auto* menu = makeWidget<QMenu>(m_groupButton, QStringLiteral("mapGroupMenu"));
+    menu->setAccessibleName(m_groupButton->toolTip());
+    m_groupButton->setMenu(menu);
+    connect(menu, &QMenu::aboutToShow, this, [this, menu] { fillGroupMenu(*menu); });
+    m_packetSource =
+        makeLabel(m_controls, QStringLiteral("mapPacketSource"), FontRole::Small, "secondary");
+    m_packetSource->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+    m_packetSource->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    makeRowLayout(m_controls, {m_groupButton, {m_packetSource, 1}}, {.spacing = 8});
+}
+
+void ClusterMap::fillGroupMenu(QMenu& menu) {
+    const std::string current = findGroupTag();
+    const auto addChoice = [&](const QString& text, const std::string& key) {
+        QAction* action = menu.addAction(text, this, [this, key] {
+            m_chosenTag = key;
+            refresh();
+        });
+        action->setCheckable(true);
+        action->setChecked(key == current);
+    };
+    menu.clear();
+    addChoice(tr("No groups"), {});
+    menu.addSeparator();
+    for (const std::string& key : listGroupTags(m_models.nodes.store())) {
+        addChoice(RowMenu::toItemText(menu, TextFormat::escapeName(key)), key);
+    }
+}
+
+std::string ClusterMap::findGroupTag() const {
+    return m_chosenTag ? *m_chosenTag : findDefaultGroupTag(m_models.nodes.store());
+}
+
+void ClusterMap::showEvent(QShowEvent*) {
+    m_isShown = true;
+    refresh();
+}
+
+void ClusterMap::hideEvent(QHideEvent*) {
+    m_isShown = false;
+    m_refreshTimer.stop();
+    disconnect(m_packetConnection);
+    clearPackets();
+}
+
+void ClusterMap::scheduleRefresh() {
+    if (m_isShown && !m_refreshTimer.isActive()) {
+        const bool isLarge = scene().map.nodes.size() > kMaxLabeledMapNodes;
+        m_refreshTimer.start(isLarge ? kLargeMapRefreshDelay : kMapRefreshDelay);
+    }
+}
+
+void ClusterMap::refresh() {
+    if (!m_isShown) {
+        return;
+    }
+    const std::string tag = findGroupTag();
+    const QString tagText =
+        RowMenu::toItemText(*m_groupButton->menu(), TextFormat::escapeName(tag));
+    m_groupButton->setText(tag.empty() ? tr("No groups") : tr("By %1").arg(tagText));
+    const MapSnapshot map =
+        takeMapSnapshot(m_models.nodes, m_models.connectivity, m_models.findings.status(), tag,
+                        m_models.status.clock().now());
+    const bool hasTimer =
+        std::ranges::any_of(map.nodes, [](const MapNode& node) { return node.timer.has_value(); });
+    const bool isCountingDown = hasTimer && map != scene().map;
+    setSnapshot(map, describeCenter(map));
+    updateSelection();
+    updatePacketSource();
+    if (isCountingDown && !isMotionReduced()) {
+        scheduleRefresh();
+    }
+}
+
+MapCenter ClusterMap::describeCenter(const MapSnapshot& map) const {
+    if (map.localNode) {
+        return {map.nodes[*map.localNode].name.escaped(), tr("local node")};
+    }
+    const diagnosis::ClusterStatusRef& status = m_models.findings.status();
+    if (status && !status->enginePod.empty()) {
+        return {TextFormat::escapeName(status->enginePod), tr("pod")};
+    }
+    const RemoteStatus& remote = m_models.status.remote();
+    if (!remote.command().isEmpty()) {
+        return {remote.command(), tr("remote host")};
+    }
+    if (m_models.history.source() == HistoryModel::Source::File) {
+        return {QStringLiteral("Swimscope"), tr("recording")};
+    }
+    return {QSysInfo::machineHostName(), remote.isAttached() ? tr("service") : tr("this host")};
+}
+
+QString ClusterMap::describeNode(const NodeName& name) const {
+    const NodeRecord* record = m_models.nodes.record(name);
+    const diagnosis::ClusterStatusRef& status = m_models.findings.status();
+    if (record == nullptr || !status) {
+        return {};
+    }
+    QStringList lines{accessibleSummary(*record, m_models.status.clock().now())};
+    for (const diagnosis::Finding& finding : status->findings) {
+        if (finding.isAlarm() && std::ranges::count(finding.nodes, name.wireBytes()) > 0) {
+            lines << translatePhrase(finding.text);
+        }
+    }
+    if (scene().recipients.contains(name)) {
+        const base::Phrase result =
+            events::formatRecipientStatus(scene().recipients[name].status());
+        lines << tr("Selected message: %1").arg(translatePhrase(result));
+    }
+    return lines.join(u'\n');
+}
+
+void ClusterMap::selectNode(const NodeName& name, bool isToggle) {
+    m_nodes.revealNode(name);
+    const auto command =
+        isToggle ? QItemSelectionModel::Toggle : QItemSelectionModel::ClearAndSelect;
+    m_nodes.table().selectionModel()->setCurrentIndex(
+        m_models.nodes.index(m_models.nodes.findRow(name), NodeTableModel::Name),
+        command | QItemSelectionModel::Rows);
+}
+
+void ClusterMap::updateSelection() {
+    if (m_isShown) {
+        const NodeNames names = m_nodes.selectedNodes();
+        setSelection({names.begin(), names.end()}, m_nodes.table().selectedNode());
+    }
+}
+
+void ClusterMap::markRecipients(const LoggedMessage* message) {
+    setRecipients(message ? message->recipients : MapRecipients());
+}
+
+QString ClusterMap::explainMissingPackets() const {
+    using Capture = PacketLogModel::Capture;
+    const PacketLogModel& packets = m_models.packets;
+    if (m_models.status.clock().isReplaying()) {
+        return tr("No packets in a replay");
+    }
+    if (!packets.isLive()) {
+        return tr("No packets: no capture");
+    }
+    if (scene().layout.form != MapLayout::Form::Ring) {
+        return tr("No packets at this size");
+    }
+    if (packets.source() == PacketLogModel::Source::Remote &&
+        packets.capture() == Capture::NotRequested) {
+        return tr("No packets until you open Packets");
+    }
+    return reasonIf(packets.capture() == Capture::Paused, tr("No packets: capture paused"));
+}
+
+void ClusterMap::updatePacketSource() {
+    if (!m_isShown) {
+        return;
+    }
+    if (const QString reason = explainMissingPackets(); !reason.isEmpty()) {
+        m_packetSource->setText(reason);
+        disconnect(m_packetConnection);
+        clearPackets();
+        return;
+    }
+    m_packetSource->setText(m_models.status.isObserving() ? tr("Swimscope’s measurements only")
+                                                          : tr("Packets of the local node only"));
+    if (!m_packetConnection) {
+        m_packetConnection = connect(&m_models.packets, &PacketLogModel::packetCaptured, this,
+                                     &ClusterMap::handlePacket);
+    }
+}
+
+void ClusterMap::handlePacket(const LoggedPacket& logged) {
+    const bool isWanted = m_models.status.isObserving() || !logged.packet.isMeasurement;
+    const std::optional<MapPacket> packet = MapPacket::fromCapture(logged);
+    if (isWanted && packet) {
+        addPacket(*packet);
+    }
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_cluster_map.cpp"

@@ -1,0 +1,56 @@
+#pragma once
+
+#include <QMap>
+#include <QSet>
+
+#include "engine/events/recipients.h"
+#include "gui/models/map/map_layout.h"
+#include "gui/models/map/packet_schedule.h"
+
+class QPainter;
+
+namespace swimscope::gui {
+
+using MapRecipients = QMap<NodeName, events::RecipientResult>;
+
+/// The text in the center of the map.
+struct MapCenter {
+    QString name;
+    QString role;
+
+    bool operator==(const MapCenter&) const = default;
+};
+
+/// Everything on the map except the packets.
+struct MapScene {
+    MapSnapshot map;
+    MapCenter center;
+    MapLayout layout;
+    QSet<NodeName> selection;
+    /// The recipients of the selected message.
+    MapRecipients recipients;
+    /// Below 1 while the nodes move to new groups.
+    double groupOpacity = 1;
+};
+
+/// Returns the metrics of the fonts that paintMap() uses.
+MapMetrics makeMapMetrics(const QSizeF& size, const MapCenter& center);
+void paintMap(QPainter& painter, const MapScene& scene);
+
+/// A packet at one point of its flight.
+class PacketSprite {
+public:
+    /// `spoke` leads from the center to the peer. `progress` runs from 0 to 1.
+    PacketSprite(MapPacket packet, const QLineF& spoke, double progress);
+    QRectF bounds() const;
+    void paint(QPainter& painter) const;
+
+private:
+    MapPacket m_packet;
+    QRectF m_pill;
+    /// From the end of the trail to the tip of the arrow.
+    QLineF m_arrow;
+    double m_opacity;
+};
+
+}  // namespace swimscope::gui

@@ -1,0 +1,339 @@
+#include "gui/pages/map/map_view.h"
+
+#include <QHelpEvent>
+#include <QKeyEvent>
+#include <QMouseEvent>
+#include <QPainter>
+#include <QToolTip>
+#include <algorithm>
+#include <chrono>
+
+#include "gui/models/common/text_format.h"
+#include "gui/widgets/style/motion_settings.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/type_scale.h"
+#include "gui/widgets/style/zoom.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr std::chrono::milliseconds kMapFrameInterval{33};
+/// With reduced motion, packets only appear and disappear.
+constexpr std::chrono::milliseconds kMapStillInterval{300};
+constexpr int kMapTransitionMs = 450;
+
+base::Instant readAnimationClock() {
+    return base::Instant(std::chrono::steady_clock::now().time_since_epoch());
+}
+
+/// Follows the application font, and enlarges a small cluster in a large pane.
+double findMapScale(const QSizeF& size, qsizetype nodeCount) {
+    constexpr double kBodyPixels = 13;
+    constexpr int kMaxEnlargedNodes = 10;
+    constexpr double kMaxEnlargement = 1.5;
+    constexpr QSizeF kRoomySize(700, 400);
+    const double scale = QFontInfo(fontForRole(FontRole::Body)).pixelSize() / kBodyPixels;
+    if (nodeCount > kMaxEnlargedNodes) {
+        return scale;
+    }
+    const double fit =
+        std::min(size.width() / kRoomySize.width(), size.height() / kRoomySize.height());
+    return std::clamp(fit, scale, scale * kMaxEnlargement);
+}
+
+/// Returns the nearest target above (`sign` is -1) or below (1) the current one.
+qsizetype findVerticalNeighbor(const QList<PlacedNode>& targets, qsizetype current, int sign) {
+    qsizetype nearest = current;
+    double shortest = qInf();
+    for (qsizetype i = 0; i < targets.size(); ++i) {
+        const QPointF offset = targets[i].body.center() - targets[current].body.center();
+        if (offset.y() * sign > 1 && offset.manhattanLength() < shortest) {
+            nearest = i;
+            shortest = offset.manhattanLength();
+        }
+    }
+    return nearest;
+}
+
+/// Returns the target that `key` selects. `current` is the size of `targets` if none is selected.
+std::optional<qsizetype> findKeyTarget(const QList<PlacedNode>& targets, qsizetype current,
+                                       int key) {
+    const qsizetype count = targets.size();
+    if (count == 0) {
+        return std::nullopt;
+    }
+    switch (key) {
+        case Qt::Key_Home:
+            return 0;
+        case Qt::Key_End:
+            return count - 1;
+        case Qt::Key_Left:
+            return (current + count - 1) % count;
+        case Qt::Key_Right:
+            return current + 1 < count ? current + 1 : 0;
+        case Qt::Key_Up:
+            return current < count ? findVerticalNeighbor(targets, current, -1) : 0;
+        case Qt::Key_Down:
+            return current < count ? findVerticalNeighbor(targets, current, 1) : 0;
+        default:
+            return std::nullopt;
+    }
+}
+
+}  // namespace
+
+MapView::MapView(QWidget* parent) : QAbstractScrollArea(parent) {
+    setObjectName(QStringLiteral("mapView"));
+    setAccessibleName(MapText::tr("Cluster map"));
+    setFrameShape(QFrame::NoFrame);
+    setFocusPolicy(Qt::StrongFocus);
+    viewport()->setAttribute(Qt::WA_OpaquePaintEvent);
+    m_transition.setStartValue(0.0);
+    m_transition.setEndValue(1.0);
+    m_transition.setDuration(kMapTransitionMs);
+    m_transition.setEasingCurve(QEasingCurve::InOutCubic);
+    connect(&m_transition, &QVariantAnimation::valueChanged, this, &MapView::invalidate);
+    connect(&m_frameTimer, &QTimer::timeout, this, &MapView::advanceFrame);
+    connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, this, &MapView::invalidate);
+    connect(&Zoom::instance(), &Zoom::changed, this, &MapView::updateLayout);
+}
+
+void MapView::setSnapshot(MapSnapshot map, MapCenter center) {
+    if (m_scene.map == map && m_scene.center == center) {
+        return;
+    }
+    if (m_scene.map.groups != map.groups) {
+        startTransition();
+    }
+    m_scene.map = std::move(map);
+    m_scene.center = std::move(center);
+    updateLayout();
+}
+
+void MapView::setSelection(QSet<NodeName> selection, std::optional<NodeName> current) {
+    if (m_current != current) {
+        m_current = std::move(current);
+        setAccessibleDescription(m_current ? describeNode(*m_current) : QString());
+    }
+    if (m_scene.selection != selection) {
+        m_scene.selection = std::move(selection);
+        invalidate();
+    }
+}
+
+void MapView::setRecipients(MapRecipients recipients) {
+    if (m_scene.recipients != recipients) {
+        m_scene.recipients = std::move(recipients);
+        invalidate();
+    }
+}
+
+void MapView::updateLayout() {
+    const MapLayout::Form before = m_scene.layout.form;
+    const QSizeF size = viewport()->size();
+    m_scale = findMapScale(size, m_scene.map.nodes.size());
+    m_scene.layout = layOutMap(m_scene.map, makeMapMetrics(size / m_scale, m_scene.center));
+    invalidate();
+    if (m_scene.layout.form != before) {
+        m_transition.stop();
+        Q_EMIT formChanged();
+    }
+}
+
+void MapView::invalidate() {
+    m_cache = {};
+    viewport()->update();
+}
+
+void MapView::startTransition() {
+    const bool hasRing =
+        m_scene.layout.form == MapLayout::Form::Ring && !m_scene.layout.nodes.isEmpty();
+    if (!hasRing || isMotionReduced()) {
+        return;
+    }
+    const MapScene shown = interpolateScene();
+    m_origins.clear();
+    for (const PlacedNode& placed : shown.layout.nodes) {
+        m_origins.insert(shown.map.nodes[placed.node].name, placed.body.center());
+    }
+    m_transition.stop();
+    m_transition.start();
+}
+
+MapScene MapView::interpolateScene() const {
+    MapScene shown = m_scene;
+    if (m_transition.state() == QAbstractAnimation::Running) {
+        const double progress = m_transition.currentValue().toDouble();
+        shown.groupOpacity = progress;
+        for (PlacedNode& placed : shown.layout.nodes) {
+            const QPointF target = placed.body.center();
+            const QPointF origin = m_origins.value(m_scene.map.nodes[placed.node].name, target);
+            placed.body.translate((origin - target) * (1 - progress));
+            placed.label.translate((origin - target) * (1 - progress));
+        }
+    }
+    return shown;
+}
+
+void MapView::addPacket(const MapPacket& packet) {
+    const PlacedNode* peer = m_scene.layout.find(m_scene.map.find(packet.peer));
+    if (peer == nullptr || m_scene.map.nodes.at(peer->node).isFilteredOut) {
+        return;
+    }
+    m_schedule.add(packet, readAnimationClock());
+    if (!m_frameTimer.isActive()) {
+        advanceFrame();
+    }
+}
+
+void MapView::clearPackets() {
+    m_schedule = {};
+    advanceFrame();
+}
+
+void MapView::advanceFrame() {
+    const auto repaintSprites = [this] {
+        for (const PacketSprite& sprite : m_sprites) {
+            viewport()->update(toViewport(sprite.bounds()));
+        }
+    };
+    const base::Instant now = readAnimationClock();
+    const bool areNodesMoving = m_transition.state() == QAbstractAnimation::Running;
+    m_schedule.expire(now);
+    repaintSprites();
+    m_sprites.clear();
+    for (const PacketFlight& flight : flights()) {
+        const PlacedNode* peer = m_scene.layout.find(m_scene.map.find(flight.packet.peer));
+        if (peer != nullptr && flight.departure <= now && !areNodesMoving) {
+            m_sprites.emplace_back(flight.packet, m_scene.layout.findSpoke(*peer),
+                                   isMotionReduced() ? 0.5 : flight.progress(now));
+        }
+    }
+    repaintSprites();
+    if (flights().empty()) {
+        m_frameTimer.stop();
+    } else {
+        m_frameTimer.start(isMotionReduced() ? kMapStillInterval : kMapFrameInterval);
+    }
+}
+
+void MapView::renderScene() {
+    m_cache = QPixmap(viewport()->size() * devicePixelRatioF());
+    m_cache.setDevicePixelRatio(devicePixelRatioF());
+    m_cache.fill(theme().surface);
+    QPainter painter(&m_cache);
+    if (hasFocus() && window()->testAttribute(Qt::WA_KeyboardFocusChange)) {
+        painter.setPen(QPen(theme().focus, 2));
+        painter.drawRect(viewport()->rect());
+    }
+    painter.scale(m_scale, m_scale);
+    paintMap(painter, interpolateScene());
+}
+
+void MapView::paintEvent(QPaintEvent*) {
+    if (m_cache.isNull() || m_cache.devicePixelRatio() != devicePixelRatioF()) {
+        renderScene();
+    }
+    QPainter painter(viewport());
+    painter.drawPixmap(0, 0, m_cache);
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.scale(m_scale, m_scale);
+    for (const PacketSprite& sprite : m_sprites) {
+        sprite.paint(painter);
+    }
+}
+
+void MapView::resizeEvent(QResizeEvent*) {
+    updateLayout();
+}
+
+QRect MapView::toViewport(const QRectF& rect) const {
+    return QTransform::fromScale(m_scale, m_scale).mapRect(rect).toAlignedRect();
+}
+
+QList<PlacedNode> MapView::listTargets() const {
+    QList<PlacedNode> targets = m_scene.layout.nodes;
+    if (m_scene.map.localNode) {
+        targets.prepend({*m_scene.map.localNode, m_scene.layout.center});
+    }
+    return targets;
+}
+
+QRect MapView::findNodeRect(const NodeName& name) const {
+    for (const PlacedNode& target : listTargets()) {
+        if (m_scene.map.nodes[target.node].name == name) {
+            return toViewport(target.body);
+        }
+    }
+    return {};
+}
+
+std::optional<NodeName> MapView::findNodeAt(const QPoint& position) const {
+    const QPointF point = QPointF(position) / m_scale;
+    for (const PlacedNode& target : listTargets()) {
+        if (target.body.adjusted(-1, -1, 1, 1).contains(point) || target.label.contains(point)) {
+            return m_scene.map.nodes[target.node].name;
+        }
+    }
+    return std::nullopt;
+}
+
+QVariant MapView::inputMethodQuery(Qt::InputMethodQuery query) const {
+    if (query == Qt::ImCursorRectangle && m_current) {
+        return findNodeRect(*m_current);
+    }
+    return QAbstractScrollArea::inputMethodQuery(query);
+}
+
+void MapView::mousePressEvent(QMouseEvent* event) {
+    const std::optional<NodeName> name = findNodeAt(event->position().toPoint());
+    if (!name) {
+        return;
+    }
+    const bool opensMenuOfSelection =
+        event->button() == Qt::RightButton && m_scene.selection.contains(*name);
+    if (!opensMenuOfSelection) {
+        selectNode(*name, event->modifiers().testFlag(Qt::ControlModifier));
+    }
+}
+
+void MapView::mouseDoubleClickEvent(QMouseEvent* event) {
+    const std::optional<NodeName> name = findNodeAt(event->position().toPoint());
+    if (name && event->button() == Qt::LeftButton) {
+        Q_EMIT nodeActivated(*name);
+    }
+}
+
+void MapView::keyPressEvent(QKeyEvent* event) {
+    const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
+    if (isEnter && m_current) {
+        Q_EMIT nodeActivated(NodeName(*m_current));
+        return;
+    }
+    // A copy, because a slot can replace the scene.
+    const QList<MapNode> nodes = m_scene.map.nodes;
+    QList<PlacedNode> targets = listTargets();
+    targets.removeIf([&](const PlacedNode& target) { return nodes[target.node].isFilteredOut; });
+    const auto current = std::ranges::find_if(
+        targets, [&](const PlacedNode& target) { return nodes[target.node].name == m_current; });
+    if (const auto next = findKeyTarget(targets, current - targets.begin(), event->key())) {
+        selectNode(nodes[targets[*next].node].name, /*isToggle=*/false);
+    } else {
+        event->ignore();
+    }
+}
+
+bool MapView::viewportEvent(QEvent* event) {
+    if (event->type() != QEvent::ToolTip) {
+        return QAbstractScrollArea::viewportEvent(event);
+    }
+    const auto* help = static_cast<QHelpEvent*>(event);
+    const std::optional<NodeName> name = findNodeAt(help->pos());
+    QToolTip::showText(help->globalPos(),
+                       name ? TextFormat::toolTip(describeNode(*name)) : QString(), viewport());
+    return true;
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_map_view.cpp"

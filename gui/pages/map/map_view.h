@@ -1,0 +1,83 @@
+#pragma once
+
+#include <QAbstractScrollArea>
+#include <QHash>
+#include <QPixmap>
+#include <QTimer>
+#include <QVariantAnimation>
+#include <optional>
+#include <vector>
+
+#include "gui/pages/map/map_painter.h"
+
+namespace swimscope::gui {
+
+/// Shows a MapSnapshot and animates packets on it. The scene is cached in a pixmap, so a frame
+/// repaints only the surroundings of the packets. It is a scroll area for RowMenu, and never
+/// scrolls.
+class MapView : public QAbstractScrollArea {
+    Q_OBJECT
+
+public:
+    explicit MapView(QWidget* parent = nullptr);
+
+    const MapScene& scene() const { return m_scene; }
+    void setSnapshot(MapSnapshot map, MapCenter center);
+    void setSelection(QSet<NodeName> selection, std::optional<NodeName> current);
+    void setRecipients(MapRecipients recipients);
+
+    /// Ignores a packet whose peer is not on the ring or is filtered out.
+    void addPacket(const MapPacket& packet);
+    void clearPackets();
+    const std::vector<PacketFlight>& flights() const { return m_schedule.flights(); }
+
+    /// Returns an empty rectangle if the node is not shown.
+    QRect findNodeRect(const NodeName& name) const;
+    QVariant inputMethodQuery(Qt::InputMethodQuery query) const override;
+
+Q_SIGNALS:
+    void nodeActivated(const NodeName& name);
+    void formChanged();
+
+protected:
+    /// Returns plain text for tooltips and screen readers.
+    virtual QString describeNode(const NodeName& name) const = 0;
+    /// With `isToggle`, adds the node to the selection or removes it.
+    virtual void selectNode(const NodeName& name, bool isToggle) = 0;
+
+    void focusInEvent(QFocusEvent*) override { invalidate(); }
+    void focusOutEvent(QFocusEvent*) override { invalidate(); }
+    void paintEvent(QPaintEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+    void mousePressEvent(QMouseEvent* event) override;
+    void mouseDoubleClickEvent(QMouseEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
+    bool viewportEvent(QEvent* event) override;
+
+private:
+    void updateLayout();
+    void invalidate();
+    void renderScene();
+    void startTransition();
+    MapScene interpolateScene() const;
+    void advanceFrame();
+    QRect toViewport(const QRectF& rect) const;
+    /// Returns the placed nodes, starting with the local node.
+    QList<PlacedNode> listTargets() const;
+    std::optional<NodeName> findNodeAt(const QPoint& position) const;
+
+    MapScene m_scene;
+    std::optional<NodeName> m_current;
+    /// Widget pixels per layout pixel.
+    double m_scale = 1;
+    /// Null if it is out of date.
+    QPixmap m_cache;
+    /// Moves the nodes from `m_origins` to their new places.
+    QVariantAnimation m_transition;
+    QHash<NodeName, QPointF> m_origins;
+    PacketSchedule m_schedule;
+    std::vector<PacketSprite> m_sprites;
+    QTimer m_frameTimer;
+};
+
+}  // namespace swimscope::gui

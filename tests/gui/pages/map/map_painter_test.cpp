@@ -1,0 +1,157 @@
+#include "gui/pages/map/map_painter.h"
+
+#include "gui/widgets/style/theme.h"
+#include "tests/gui/support/painted_text.h"
+#include "tests/gui/support/test_program.h"
+
+using namespace swimscope::gui;
+
+/// Set SWIMSCOPE_MAP_PICTURES to a directory to keep the pictures.
+class MapPainterTest : public QObject {
+    Q_OBJECT
+
+    using Form = MapLayout::Form;
+    static constexpr QSize kPane{520, 285};
+    static constexpr QSize kMaximized{1100, 520};
+
+    /// Returns the local node and `count` - 1 peers. `variant` is "zones", "long", "partition",
+    /// "flat" or "racks".
+    static MapScene makeScene(int count, const QString& variant, const QSize& size) {
+        const QHash<QString, int> groupCounts{{"partition", 2}, {"flat", 1}, {"racks", 125}};
+        const int groups = std::min(count - 1, groupCounts.value(variant, 3));
+        const std::string prefix =
+            variant == "long" ? "loki-ingester-production-7d9f8b6c5d-" : "web-";
+        const QString zone = variant == "long" ? "northamerica-northeast-%1" : "us-east-%1";
+        MapScene scene;
+        scene.center = {QString::fromStdString(prefix + "0"), "local node"};
+        MapSnapshot& map = scene.map;
+        map.localNode = 0;
+        for (int i = 0; i < groups; ++i) {
+            map.groups << MapGroup{groups > 1 ? zone.arg(i + 1) : QString(), {}};
+        }
+        for (int i = 0; i < count; ++i) {
+            map.nodes << MapNode{.name = NodeName(prefix + std::to_string(i)),
+                                 .state = MemberState::Alive,
+                                 .rttText = "12.4 ms"};
+            if (i > 0) {
+                map.groups[(i - 1) % groups].nodes << i;
+            }
+        }
+        if (variant == "partition" && groups > 1) {
+            map.partition = {2, 12, 12};
+        }
+        scene.layout = layOutMap(map, makeMapMetrics(size, scene.center));
+        return scene;
+    }
+
+    static void addFaults(MapScene& scene, const QSize& size) {
+        QList<MapNode>& nodes = scene.map.nodes;
+        for (int i = 2; i + 1 < nodes.size(); i += 97) {
+            nodes[i] = {.name = nodes[i].name,
+                        .state = MemberState::Suspect,
+                        .stateText = "suspect",
+                        .losesPings = true,
+                        .timer = MapTimer{std::chrono::seconds(19), 0.7}};
+            nodes[i + 1] = {.name = nodes[i + 1].name,
+                            .state = MemberState::Dead,
+                            .findingSeverity = swimscope::diagnosis::Severity::Warning,
+                            .stateText = "dead"};
+            scene.map.brokenLinks = {{1, 5, true}};
+        }
+        scene.layout = layOutMap(scene.map, makeMapMetrics(size, scene.center));
+    }
+
+    static void savePicture(const MapScene& scene, const QSize& size) {
+        const QString folder = qEnvironmentVariable("SWIMSCOPE_MAP_PICTURES");
+        if (folder.isEmpty()) {
+            return;
+        }
+        QImage image(size, QImage::Format_RGB32);
+        image.fill(theme().surface);
+        QPainter painter(&image);
+        paintMap(painter, scene);
+        QVERIFY(image.save(folder + '/' + QTest::currentDataTag() +
+                           (theme().isDark ? "-dark.png" : ".png")));
+    }
+
+    static void checkLabels(const MapScene& scene, const QSize& size) {
+        QWidget widget;
+        widget.resize(size);
+        swimscope::gui::test::TextCaptureDevice device(widget);
+        QPainter painter(&device);
+        paintMap(painter, scene);
+        QVERIFY(!device.texts().isEmpty());
+        for (const swimscope::gui::test::PaintedText& label : device.texts()) {
+            const auto overlaps = [&label](const QRectF& rect) {
+                return rect.intersects(label.bounds);
+            };
+            const QByteArray text = label.text.toUtf8();
+            QVERIFY2(QRectF(widget.rect()).contains(label.bounds), text);
+            QVERIFY2(std::ranges::count_if(device.texts(), overlaps,
+                                           &swimscope::gui::test::PaintedText::bounds) == 1,
+                     text);
+            QVERIFY2(std::ranges::none_of(scene.layout.nodes, overlaps, &PlacedNode::body), text);
+        }
+    }
+
+private Q_SLOTS:
+    void hasNoOverlappingLabels_data() {
+        QTest::addColumn<int>("count");
+        QTest::addColumn<QString>("variant");
+        QTest::addColumn<QSize>("size");
+        for (const int count : {1, 6, 25, 200, 5000}) {
+            for (const char* variant : {"zones", "long", "partition", "flat", "racks"}) {
+                for (const QSize size : {QSize(340, 180), kPane, kMaximized}) {
+                    QTest::addRow("%d-%d-%s", size.width(), count, variant)
+                        << count << QString(variant) << size;
+                }
+            }
+        }
+    }
+
+    void hasNoOverlappingLabels() {
+        QFETCH(int, count);
+        QFETCH(QString, variant);
+        QFETCH(QSize, size);
+        MapScene scene = makeScene(count, variant, size);
+        addFaults(scene, size);
+        for (const ThemeChoice choice : {ThemeChoice::Dark, ThemeChoice::Light}) {
+            ThemeNotifier::instance().apply(choice);
+            savePicture(scene, size);
+            checkLabels(scene, size);
+        }
+    }
+
+    void usesTheMostDetailedFormThatFits() {
+        for (const char* variant : {"zones", "long", "partition", "flat"}) {
+            QVERIFY2(makeScene(6, variant, kPane).layout.form == Form::Ring, variant);
+            QVERIFY2(makeScene(25, variant, kMaximized).layout.form == Form::Ring, variant);
+            QVERIFY2(makeScene(200, variant, kPane).layout.form == Form::Squares, variant);
+            QVERIFY2(makeScene(5000, variant, kPane).layout.form == Form::Summary, variant);
+        }
+    }
+
+    void keepsThePlaceOfAFailedNode() {
+        for (const int count : {6, 25, 200}) {
+            MapScene scene = makeScene(count, "zones", kMaximized);
+            const QList<PlacedNode> before = scene.layout.nodes;
+            addFaults(scene, kMaximized);
+            for (const PlacedNode& placed : before) {
+                QCOMPARE(scene.layout.find(placed.node)->body, placed.body);
+            }
+        }
+    }
+
+    void accountsForEveryUnhealthyNodeInASummary() {
+        MapScene scene = makeScene(5000, "racks", kPane);
+        addFaults(scene, kPane);
+        qsizetype shown = scene.layout.nodes.size();
+        for (const PlacedGroup& group : scene.layout.groups) {
+            shown += group.unlistedCount;
+        }
+        QCOMPARE(shown, std::ranges::count_if(scene.map.nodes, &MapNode::isUnhealthy));
+    }
+};
+
+SWIMSCOPE_GUI_TEST(MapPainterTest)
+#include "map_painter_test.moc"
