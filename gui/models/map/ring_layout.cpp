@@ -68,12 +68,12 @@ public:
 
     std::optional<MapLayout> build() {
         assignSections();
+        m_layout.orbit = findOrbit();
         m_layout.bandWidth = 2 * (m_style.nodeRadius + kBandPadding);
         m_layout.center = makeRectAround(
-            m_bounds.center(),
+            m_layout.orbit.center(),
             {std::min(m_metrics.centerTextWidth, m_style.labelWidth) + kCenterPadding,
              kCenterHeight});
-        m_layout.orbit = makeRectAround(m_bounds.center(), 2 * findRadii());
         for (int i = 0; i < m_sections.size(); ++i) {
             placeGroup(m_map.groups[i], m_sections[i]);
         }
@@ -196,14 +196,26 @@ private:
         return shape;
     }
 
+    /// Moves the ring away from the side whose labels need more room, if that makes it wider.
+    QRectF findOrbit() const {
+        QRectF widest;
+        for (const double shift : {0, -12, 12, -24, 24}) {
+            const QSizeF size = 2 * findRadii(shift);
+            if (size.width() > widest.width()) {
+                widest = makeRectAround(m_bounds.center() + QPointF(shift, 0), size);
+            }
+        }
+        return widest;
+    }
+
     /// Returns the largest radii with which the bands and the labels stay within the bounds.
-    QSizeF findRadii() const {
+    QSizeF findRadii(double shift) const {
         constexpr double kEpsilon = 1e-6;
-        QSizeF radii = findRoom() - QSizeF(2 * labelGap(), labelGap());
+        QSizeF radii = findRoom() - QSizeF(2 * labelGap() + std::abs(shift), labelGap());
         for (const RingSection& section : m_sections) {
             for (const double position : section.nodes) {
                 const QPointF unit = findDirection(position);
-                const QPointF label = shapeNode(position).label.center();
+                const QPointF label = shapeNode(position).label.center() + QPointF(shift, 0);
                 const QSizeF room =
                     findRoom() - labelSize() / 2 - QSizeF(std::abs(label.x()), std::abs(label.y()));
                 radii = radii.boundedTo({room.width() / (std::abs(unit.x()) + kEpsilon),
@@ -238,7 +250,7 @@ private:
             end = m_length;
         } else if (group.nodes.size() == 1) {
             // The band ends with the title, which is wider than a node.
-            constexpr double kTitleOverhang = 0.25;
+            constexpr double kTitleOverhang = 0.18;
             end += kTitleOverhang;
         }
         for (int step = 0; step <= kArcSteps; ++step) {
