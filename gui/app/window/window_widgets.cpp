@@ -73,11 +73,14 @@ void WindowWidgets::makeWindowBars(QMainWindow& window, SessionBridge& bridge) {
     makeColumnLayout(headlineRow, {headline});
     QLayout* column = makeColumnLayout(container, {headlineRow});
     // The layout of a tool bar ignores heightForWidth(), so the height must be fixed.
-    onWidgetEvents(*container, {QEvent::Resize, QEvent::LayoutRequest}, [container, column] {
-        container->setFixedHeight(column->hasHeightForWidth()
-                                      ? column->heightForWidth(container->width())
-                                      : column->sizeHint().height());
-    });
+    onWidgetEvents(*container, {QEvent::Resize, QEvent::LayoutRequest},
+                   [bar = bannerBar, container, column] {
+                       container->setFixedHeight(column->hasHeightForWidth()
+                                                     ? column->heightForWidth(container->width())
+                                                     : column->sizeHint().height());
+                       // An empty tool bar would otherwise keep a minimum height.
+                       bar->setFixedHeight(container->height());
+                   });
     bannerBar->addWidget(container);
     sideToolBar = new QToolBar(&window);
     addFixedToolBar(window, Qt::LeftToolBarArea, sideToolBar, QStringLiteral("sideBarMenu"));
