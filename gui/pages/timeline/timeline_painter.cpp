@@ -212,7 +212,7 @@ void TimelinePainter::paintBandTitle(const recording::FindingBand& band, const Q
     const QRectF beside = findSpaceBesideBand(m_scene, band, box).adjusted(padding, 0, -padding, 0);
     QRectF area = box.adjusted(scaled(kBandNumberWidth), 0, -padding, 0);
     QColor color = bandColors(*band.span).text;
-    if (area.width() < metrics.horizontalAdvance(title) && area.width() < beside.width()) {
+    if (area.width() < metrics.horizontalAdvance(title) && area.width() < beside.width() / 2) {
         area = beside;
         color = theme().text2;
     }
