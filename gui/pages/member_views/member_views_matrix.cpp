@@ -250,9 +250,13 @@ void MemberViewsMatrix::paintOverlay(QPainter& painter) {
         painter.setPen(QPen(theme().text, 2));
         painter.drawRoundedRect(QRectF(first.united(last)).adjusted(-2, -2, 2, 2), 4, 4);
         const int title = scaled(kGroupTitleHeight);
-        painter.drawText(QRect(first.left(), first.top() - title, viewport()->width(), title - 4),
-                         Qt::AlignLeft | Qt::AlignVCenter,
-                         tr("Group %1: %n node(s)", nullptr, group.columns).arg(number));
+        const QString text = tr("Group %1: %n node(s)", nullptr, group.columns).arg(number);
+        // The title of a narrow group extends to the left, so that it stays above the cells.
+        const int width = painter.fontMetrics().horizontalAdvance(text);
+        const int left =
+            std::max(cellRect(0, 0).left(), std::min(first.left(), last.right() - width));
+        painter.drawText(QRect(left, first.top() - title, viewport()->width(), title - 4),
+                         Qt::AlignLeft | Qt::AlignVCenter, text);
     }
     painter.restore();
 }

@@ -29,13 +29,13 @@ MemberViewsPage::MemberViewsPage(MemberViewsModel& model, QWidget* parent)
     m_stack = makeWidget<QStackedWidget>(left, QStringLiteral("memberViewsStack"));
     m_stack->addWidget(makeEmptyView());
     m_stack->addWidget(m_matrix);
-    auto* column = makeColumnLayout(left, {makeToolBar(), {m_stack, 1}});
+    auto* column = makeColumnLayout(left, {{m_stack, 1}});
     QFrame* footer = makePanel(left, QStringLiteral("memberViewsFooter"), "foot");
     m_progress = makeLabel(footer, QStringLiteral("pollProgress"), FontRole::Small, "secondary");
     makeRowLayout(footer, {m_progress}, {.margins = {12, 5, 12, 5}, .spacing = kInheritedSpacing});
     column->addWidget(footer);
     m_panel = new CellDetailsPanel(this);
-    makeRowLayout(this, {{left, 1}, m_panel});
+    makeColumnLayout(this, {makeToolBar(), {makeRowLayout(nullptr, {{left, 1}, m_panel}), 1}});
     connect(&model, &MemberViewsModel::layoutChanged, this, &MemberViewsPage::refresh);
     connect(&model, &MemberViewsModel::pollProgressChanged, this, &MemberViewsPage::refresh);
     connect(m_matrix, &MatrixView::cellSelected, this, &MemberViewsPage::showCellDetails);
