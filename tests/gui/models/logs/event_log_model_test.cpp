@@ -377,7 +377,7 @@ private Q_SLOTS:
         // The builder gives all nodes the same address.
         applyEvents(events.joined("b"));
         applyEvents(events.addSwimEvent(join));
-        m_model->setFilter("source:10.0.0.1*");
+        m_model->setFilter("source:10.0.0.1:7946");
         QCOMPARE(rows(*m_model, {EventLogModel::Source}), (QStringList{"a", "a", "10.0.0.1:7946"}));
         QVERIFY(rows(*m_model, {EventLogModel::Detail}).first().contains("with a completed"));
     }
