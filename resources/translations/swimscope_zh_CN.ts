@@ -9266,7 +9266,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         </message>
         <message>
             <source>Run a cluster of real nodes on this host, without any setup. Kill a node, cause a partition or send a broadcast, and watch the gossip.</source>
-            <translation>无需任何配置，在本机运行由真实节点组成的集群。终止节点、制造分区或发送广播，观察 gossip 的传播。</translation>
+            <translation>无需任何配置，在本机运行由真实节点组成的集群。终止节点、制造分区或发送广播，观察 gossip。</translation>
         </message>
         <message>
             <source>Open lessons</source>
@@ -14884,6 +14884,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Checks</source>
             <translation>检查项</translation>
+        </message>
+        <message>
+            <source>Checking…</source>
+            <translation>正在检查…</translation>
         </message>
     </context>
     <context>

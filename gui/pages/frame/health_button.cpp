@@ -1,6 +1,7 @@
 #include "gui/pages/frame/health_button.h"
 
 #include <QPainter>
+#include <algorithm>
 
 #include "gui/models/common/text_format.h"
 #include "gui/models/status/findings_model.h"
@@ -15,6 +16,22 @@ namespace {
 constexpr int kHealthHeight = 26;
 constexpr int kHealthGlyphInset = 6;
 constexpr int kHealthTextPadding = 10;
+
+QString labelHealth(const ClusterHeadline& headline) {
+    using diagnosis::Check;
+    if (headline.health() == diagnosis::Health::Healthy) {
+        return HealthButton::tr("Gossip healthy");
+    }
+    if (headline.isAvailable() && headline.health() == diagnosis::Health::Incomplete) {
+        const diagnosis::ClusterStatus& status = *headline.status();
+        const bool canComplete = !status.isForwarded && status.skippedNodeCount == 0;
+        if (canComplete &&
+            std::ranges::count(status.checks, Check::State::Pending, &Check::state) > 0) {
+            return HealthButton::tr("Checking…");
+        }
+    }
+    return headline.healthLabel();
+}
 
 }  // namespace
 
@@ -39,16 +56,14 @@ QSize HealthButton::minimumSizeHint() const {
 
 void HealthButton::refresh() {
     const ClusterHeadline& headline = m_model.headline();
-    const bool isHealthy = headline.health() == diagnosis::Health::Healthy;
-    setText(isHealthy ? tr("Gossip healthy") : headline.healthLabel());
+    setText(labelHealth(headline));
     setAccessibleName(headline.text());
     setToolTip(TextFormat::toolTip(headline.text()));
     setVisible(headline.isAvailable() && !headline.isProblem() && !headline.hasEnded());
 }
 
 QString HealthButton::linkText() const {
-    return m_model.headline().targetPage() == diagnosis::Headline::Page::Checks ? tr("Checks")
-                                                                                : QString();
+    return m_model.headline().health() == diagnosis::Health::Healthy ? tr("Checks") : QString();
 }
 
 int HealthButton::measure(const QString& part) const {
