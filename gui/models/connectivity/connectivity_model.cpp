@@ -388,8 +388,8 @@ std::vector<TestedLink> ConnectivityModel::listTestedLinks() const {
         const bool isSuperseded =
             isTested(to, from, reverse) && std::tie(reverse->at, to) > std::tie(forward.at, from);
         if (isTested(from, to, &forward) && !isSuperseded) {
-            links.push_back(
-                {NodeName(m_names[from]), NodeName(m_names[to]), !isReachable(forward)});
+            links.push_back({NodeName(m_names[from]), NodeName(m_names[to]), !isReachable(forward),
+                             forward.at});
         }
     }
     return links;

@@ -60,6 +60,7 @@ struct TestedLink {
     NodeName to;
     /// True if the latest probe between the two nodes failed.
     bool isBroken = false;
+    base::WallTime at{};
 };
 
 /// Matrix of link measurements, with targets as rows and source nodes as columns, sorted by

@@ -59,8 +59,10 @@ public:
                       const diagnosis::ClusterStatusRef& status, base::WallTime now) {
         m_map.isStale = m_model.connectionLostSince().has_value();
         addNodes(now);
-        if (status && hasPartitionFinding(*status)) {
-            groupByPartition(*status, connectivity.listTestedLinks());
+        const diagnosis::Finding* finding = status ? findPartitionFinding(*status) : nullptr;
+        if (finding != nullptr) {
+            groupByPartition(*status, connectivity.listTestedLinks(),
+                             m_model.store().toWallTime(finding->since));
         }
         if (!m_map.partition) {
             groupByTag();
@@ -117,7 +119,7 @@ private:
     }
 
     void groupByPartition(const diagnosis::ClusterStatus& status,
-                          const std::vector<TestedLink>& links) {
+                          const std::vector<TestedLink>& links, base::WallTime since) {
         m_sides = findPartitionSides(status, links);
         std::map<int, QList<int>> bySide;
         QList<int> others;
@@ -135,32 +137,35 @@ private:
         }
         // The numbers of the sides can change during a partition, so they must not set the order.
         std::ranges::sort(m_map.groups, {}, [](const MapGroup& group) { return group.nodes[0]; });
-        for (int i = 0; i < m_map.groups.size(); ++i) {
-            m_map.groups[i].title = nameSide(i);
-        }
-        m_map.partition = countCrossingLinks(links);
+        nameSides();
+        m_map.partition = countCrossingLinks(links, since);
         if (!others.isEmpty()) {
             m_map.groups << MapGroup{MapText::tr("Other nodes"), others};
         }
     }
 
-    /// Returns the tag value that all nodes of the group share, or else a number.
-    QString nameSide(int group) const {
-        const auto byValue = splitByTag(m_map.groups[group].nodes);
-        if (byValue.size() == 1 && !byValue.begin()->first.empty()) {
-            return TextFormat::escapeName(byValue.begin()->first);
+    /// Uses the tag value that exactly the nodes of a group have, or else a number.
+    void nameSides() {
+        const auto byValue = splitByTag(m_peers);
+        for (int i = 0; i < m_map.groups.size(); ++i) {
+            MapGroup& group = m_map.groups[i];
+            const std::string_view value = readGroupTag(*m_records[group.nodes[0]], m_groupTag);
+            const bool matchesTag = !value.empty() && byValue.at(value) == group.nodes;
+            group.title =
+                matchesTag ? TextFormat::escapeName(value) : MapText::tr("Group %1").arg(i + 1);
         }
-        return MapText::tr("Group %1").arg(group + 1);
     }
 
     bool crossesPartition(const NodeName& from, const NodeName& to) const {
         return m_sides.contains(from) && m_sides.contains(to) && m_sides[from] != m_sides[to];
     }
 
-    MapPartition countCrossingLinks(const std::vector<TestedLink>& links) const {
+    MapPartition countCrossingLinks(const std::vector<TestedLink>& links,
+                                    base::WallTime since) const {
         MapPartition partition{static_cast<int>(m_map.groups.size())};
         for (const TestedLink& link : links) {
-            if (crossesPartition(link.from, link.to)) {
+            const bool isOutdated = !link.isBroken && link.at < since;
+            if (!isOutdated && crossesPartition(link.from, link.to)) {
                 ++partition.testedLinks;
                 partition.brokenLinks += link.isBroken ? 1 : 0;
             }

@@ -78,16 +78,19 @@ PartitionSides findSidesInLinks(const std::vector<TestedLink>& links) {
 
 }  // namespace
 
-bool hasPartitionFinding(const diagnosis::ClusterStatus& status) {
+const diagnosis::Finding* findPartitionFinding(const diagnosis::ClusterStatus& status) {
     using diagnosis::CauseCode;
     const auto separates = [](CauseCode cause) {
         return cause == CauseCode::Partition || cause == CauseCode::PartialPartition ||
                cause == CauseCode::Isolated;
     };
-    return std::ranges::any_of(status.findings, [&](const diagnosis::Finding& finding) {
-        return finding.state == diagnosis::FindingState::Active &&
-               (separates(finding.cause) || std::ranges::any_of(finding.relatedCauses, separates));
-    });
+    const auto found =
+        std::ranges::find_if(status.findings, [&](const diagnosis::Finding& finding) {
+            return finding.state == diagnosis::FindingState::Active &&
+                   (separates(finding.cause) ||
+                    std::ranges::any_of(finding.relatedCauses, separates));
+        });
+    return found == status.findings.end() ? nullptr : &*found;
 }
 
 QHash<NodeName, int> findPartitionSides(const diagnosis::ClusterStatus& status,

@@ -149,7 +149,8 @@ private:
         double best = 0;
         double bestDistance = 0;
         for (int step = 0; step < kSteps; ++step) {
-            const double top = halfTurn * step / kSteps;
+            // The first group is on the left, as in a partition.
+            const double top = halfTurn / 2 + halfTurn * step / kSteps;
             double distance = halfTurn;
             for (const RingSection& section : m_sections) {
                 for (const double position : section.nodes) {

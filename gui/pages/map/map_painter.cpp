@@ -64,6 +64,7 @@ public:
             if (isRing()) {
                 paintSpoke(placed, node);
                 paintDisc(placed.body, node);
+                m_painter.setOpacity(m_painter.opacity() * m_scene.groupOpacity);
                 paintLabel(placed, node);
             } else {
                 paintSquare(placed, node);
@@ -315,8 +316,8 @@ private:
         if (node.state != MemberState::Alive) {
             const bool hasFrame =
                 placed.label.isEmpty() && (node.hasFinding() || body.width() > mark.width());
-            paintBox(body, radius, colors.tint,
-                     hasFrame ? QPen(colors.fill, node.hasFinding() ? 2 : 1) : QPen(Qt::NoPen));
+            const QPen frame(colors.fill, node.hasFinding() ? 2 : 1);
+            paintBox(body, radius, colors.tint, hasFrame ? frame : QPen(Qt::NoPen));
             paintGlyph(m_painter, growMapRect(mark, -mark.width() / 12), severityGlyph(node.state),
                        m_map.isStale);
         } else if (node.hasFinding()) {

@@ -7,6 +7,7 @@
 #include <QToolTip>
 #include <algorithm>
 #include <chrono>
+#include <cmath>
 
 #include "gui/models/common/text_format.h"
 #include "gui/widgets/style/motion_settings.h"
@@ -168,8 +169,15 @@ MapScene MapView::interpolateScene() const {
         for (PlacedNode& placed : shown.layout.nodes) {
             const QPointF target = placed.body.center();
             const QPointF origin = m_origins.value(m_scene.map.nodes[placed.node].name, target);
-            placed.body.translate((origin - target) * (1 - progress));
-            placed.label.translate((origin - target) * (1 - progress));
+            // A straight path could lead through the center.
+            const QLineF from(shown.layout.center.center(), origin);
+            const QLineF to(from.p1(), target);
+            const double turn = std::remainder(from.angleTo(to), 360);
+            const QLineF between = QLineF::fromPolar(
+                std::lerp(from.length(), to.length(), progress), from.angle() + turn * progress);
+            const QPointF offset = from.p1() + between.p2() - target;
+            placed.body.translate(offset);
+            placed.label.translate(offset);
         }
     }
     return shown;
