@@ -1,0 +1,164 @@
+#include <QDir>
+#include <QLabel>
+
+#include "gui/pages/map/cluster_map.h"
+#include "gui/pages/messages/messages_pane.h"
+#include "gui/pages/nodes/node_table_view.h"
+#include "gui/pages/nodes/nodes_pane.h"
+#include "tests/gui/support/context_menu.h"
+#include "tests/gui/support/test_program.h"
+#include "tests/gui/support/window_fixture.h"
+
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+
+class MapEndToEndTest : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<WindowFixture> m_fixture;
+
+    ClusterMap& map() const { return m_fixture->find<ClusterMap>("mapView"); }
+    NodesPane& pane() const { return *m_fixture->window->findChild<NodesPane*>(); }
+    QString packetSource() const { return m_fixture->find<QLabel>("mapPacketSource").text(); }
+    const MapSnapshot& snapshot() const {
+        map().refresh();
+        return map().scene().map;
+    }
+    MapNode node(const NodeName& name) const {
+        const MapSnapshot& current = snapshot();
+        return current.nodes[current.find(name).value()];
+    }
+    void join() {
+        QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
+        QVERIFY(snapshot().localNode);
+    }
+    void observe(const swimscope::session::Source& source) {
+        ConnectionSettings settings;
+        settings.seeds = {m_fixture->cluster.seed()};
+        settings.mode = AccessMode::Observe;
+        settings.source = source;
+        settings.approveCommand();
+        QCOMPARE(m_fixture->bridge->start(settings), QString());
+        m_fixture->advance();
+        m_fixture->window->showView(SideBar::Cluster);
+        QVERIFY(!snapshot().nodes.isEmpty());
+    }
+    bool awaitPacket() const {
+        return m_fixture->cluster.advanceUntil([this] { return !map().flights().empty(); });
+    }
+
+    void compareWithTable() const {
+        const NodeTableModel& table = m_fixture->bridge->nodes();
+        const MapSnapshot& shown = snapshot();
+        QCOMPARE(map().scene().layout.nodes.size() + (shown.localNode ? 1 : 0), table.rowCount());
+        for (const MapNode& drawn : shown.nodes) {
+            const QModelIndex rtt = table.index(table.findRow(drawn.name), NodeTableModel::Rtt);
+            QVERIFY(!map().findNodeRect(drawn.name).isEmpty());
+            QCOMPARE(static_cast<int>(drawn.state), rtt.data(NodeTableModel::StateRole).toInt());
+            const QString cell = rtt.data().toString();
+            QCOMPARE(drawn.rttText, cell.endsWith("ms") ? cell : QString());
+            QCOMPARE(drawn.findingSeverity, table.record(drawn.name)->findingSeverity);
+        }
+    }
+
+private Q_SLOTS:
+    void init() {
+        m_fixture = std::make_unique<WindowFixture>();
+        m_fixture->window->resize(1280, 720);
+    }
+    void cleanup() { m_fixture.reset(); }
+
+    void agreesWithTheTable_data() {
+        QTest::addColumn<QString>("path");
+        const QDir folder(SWIMSCOPE_RESOURCES "/../tests/incidents");
+        for (const QString& name : folder.entryList({"*.swimscope"})) {
+            QTest::newRow(qPrintable(name)) << folder.filePath(name);
+        }
+    }
+
+    void agreesWithTheTable() {
+        constexpr int kSteps = 10;
+        QFETCH(QString, path);
+        observe(swimscope::session::FileSource{path.toStdString()});
+        HistoryModel& history = m_fixture->bridge->history();
+        const auto [from, until] = history.info().extent.value();
+        bool hasPartition = false;
+        bool hasBrokenLink = false;
+        for (int step = 1; step <= kSteps; ++step) {
+            history.seek(from + (until - from) * step / kSteps);
+            m_fixture->cluster.drain();
+            compareWithTable();
+            hasPartition |= snapshot().partition.has_value();
+            hasBrokenLink |= !snapshot().brokenLinks.isEmpty();
+        }
+        const QString name = QTest::currentDataTag();
+        QCOMPARE(hasPartition, name.contains("partition") || name.contains("isolated"));
+        QVERIFY(hasBrokenLink || !name.contains("link_broken"));
+        QCOMPARE(packetSource(), "No packets in a replay");
+    }
+
+    void sharesTheSelectionTheFilterAndTheMenu() {
+        join();
+        const QRect place = map().findNodeRect("db-1");
+        QTest::mouseClick(map().viewport(), Qt::LeftButton, {}, place.center());
+        m_fixture->cluster.drain();
+        QVERIFY(pane().table().selectedNode() == NodeName("db-1"));
+        QCOMPARE(map().findNodeRect("db-1"), place);
+        QVERIFY(
+            withMenu(rightClick(map()), [](QMenu& menu) { QVERIFY(findAction(menu, "Ping")); }));
+
+        pane().setFilter("name~web");
+        QVERIFY(node("db-1").isFilteredOut);
+        QSet<NodeName> visited;
+        for (int i = 0; i < kDemoMembers; ++i) {
+            QTest::keyClick(&map(), Qt::Key_Right);
+            visited += map().scene().selection;
+        }
+        QCOMPARE(visited.size(), m_fixture->bridge->nodes().rowCount());
+        QCOMPARE(map().findNodeRect("db-1"), place);
+    }
+
+    void countsASuspicionDown() {
+        join();
+        m_fixture->cluster.kill("db-1");
+        QVERIFY(m_fixture->cluster.advanceUntil([this] { return node("db-1").timer.has_value(); }));
+        m_fixture->advance(node("db-1").timer->remaining + std::chrono::seconds(1));
+        QCOMPARE(node("db-1").state, MemberState::Dead);
+        QVERIFY(!node("db-1").timer);
+        QVERIFY(snapshot().brokenLinks.isEmpty());
+    }
+
+    void marksTheRecipientsOfTheSelectedMessage() {
+        join();
+        m_fixture->bridge->send({{"db-1"}, "hello"});
+        m_fixture->advance();
+        m_fixture->window->findChild<MessagesPane*>()->table().selectRow(0);
+        QCOMPARE(map().scene().recipients.keys(), NodeNames{"db-1"});
+    }
+
+    void showsProtocolTrafficOnlyWhileVisible() {
+        join();
+        QVERIFY(awaitPacket());
+        for (const PacketFlight& flight : map().flights()) {
+            QVERIFY(!flight.packet.isMeasurement);
+        }
+        m_fixture->window->showView(SideBar::Events);
+        m_fixture->advance();
+        QVERIFY(map().flights().empty());
+    }
+
+    void neverStartsARemoteCapture() {
+        observe(swimscope::session::ViaSource{"ssh bastion"});
+        m_fixture->advance();
+        QVERIFY(map().flights().empty());
+        QVERIFY(packetSource().startsWith("No packets"));
+        QCOMPARE(map().scene().center.name, "ssh bastion");
+        m_fixture->window->showView(SideBar::Packets);
+        m_fixture->window->showView(SideBar::Cluster);
+        QVERIFY(awaitPacket());
+        QVERIFY(packetSource().contains("measurements"));
+    }
+};
+
+SWIMSCOPE_GUI_TEST(MapEndToEndTest)
+#include "map_end_to_end_test.moc"
