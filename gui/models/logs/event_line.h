@@ -36,8 +36,8 @@ public:
     /// True for events that peers can trigger at any rate. Such lines are merged if their source
     /// and detail text are equal.
     bool isMergeable = false;
-    /// True for a successful periodic push/pull, a health score, a repeated poll failure, and
-    /// gossip that repeats the state of a node.
+    /// True for a successful periodic push/pull, a health score and a repetition; see
+    /// RepetitionTracker.
     bool isRoutine = false;
     /// True if the line comes from the history instead of the event stream.
     bool isRecorded = false;

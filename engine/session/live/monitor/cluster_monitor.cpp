@@ -360,6 +360,10 @@ void ClusterMonitor::handleObservation(base::Instant now, poller::PollerEvent ev
     } else if (pinged && pinged->rtt && !pinged->viaTcp) {
         output.inputs.emplace_back(*pinged);
     }
+    // The demo also samples gossip in Join mode, where the local node reports the same messages.
+    if (gossip && m_config.settings.isDemo() && m_config.settings.mode == AccessMode::Join) {
+        return;
+    }
     // A session with a local node reports no fetches. See handleFetch().
     if (!failed || !hasLocalNode()) {
         m_outbox.report(std::move(event));

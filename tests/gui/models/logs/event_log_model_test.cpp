@@ -46,6 +46,18 @@ private Q_SLOTS:
         QCOMPARE(inserted.count(), 1);
     }
 
+    void treatsFurtherCopiesOfAMessageAsRoutine() {
+        for (const std::uint64_t group : {1U, 2U, 1U, 2U, 0U}) {
+            swimscope::app_protocols::AppMessage message;
+            message.bytes = {1};
+            message.copyGroup = group;
+            applyEvents(EventBuilder().add(swimscope::app_protocols::AppEvent(message)));
+        }
+        QCOMPARE(m_model->rowCount(), 3);
+        m_model->setRoutineVisible(true);
+        QCOMPARE(m_model->rowCount(), 5);
+    }
+
     void listsSentMessagesWithoutTheirCounts() {
         const events::RecipientsUpdated counts{.group = 1, .isFinal = true};
         applyEvents(EventBuilder().sent(1, "a", "flush").add(counts));
