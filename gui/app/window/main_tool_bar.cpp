@@ -58,11 +58,14 @@ MainToolBar::MainToolBar(NodeTableModel& nodes, const FindingsModel& findings,
         tr("This profile is marked as production. Sending messages requires confirmation."));
     QLabel* attached = makeAttachedBadge(row, status);
     modeSwitch = new ModeSwitch(status, row);
-    refreshButton = makeToolButton(row, QStringLiteral("pollingControls"), Qt::ToolButtonTextOnly);
+    auto* refreshSlot = new QWidget(row);
+    refreshButton =
+        makeToolButton(refreshSlot, QStringLiteral("pollingControls"), Qt::ToolButtonTextOnly);
+    makeRowLayout(refreshSlot, {refreshButton});
     disconnectButton =
         makeToolButton(row, QStringLiteral("actionDisconnectButton"), Qt::ToolButtonTextOnly);
-    healthButton = new HealthButton(findings, row);
     demoButton = makeToolButton(row, QStringLiteral("demoButton"), Qt::ToolButtonTextOnly);
+    healthButton = new HealthButton(findings, row);
     auto* counts = new StateCounts(nodes, row);
     consoleButton =
         makeToolButton(row, QStringLiteral("actionConsoleButton"), Qt::ToolButtonIconOnly);
@@ -73,7 +76,7 @@ MainToolBar::MainToolBar(NodeTableModel& nodes, const FindingsModel& findings,
                    {m_production, 0, Qt::AlignVCenter},
                    {attached, 0, Qt::AlignVCenter},
                    modeSwitch,
-                   refreshButton,
+                   refreshSlot,
                    disconnectButton,
                    demoButton,
                    Stretch{},
@@ -83,6 +86,11 @@ MainToolBar::MainToolBar(NodeTableModel& nodes, const FindingsModel& findings,
                    detailsButton},
                   {.margins = {12, 0, 12, 0}, .spacing = 8});
     addWidget(row);
+    // In a narrow window, the demo's menu replaces Refresh, which the Cluster menu also has.
+    onWidgetEvents(*row, {QEvent::Resize, QEvent::LayoutRequest}, [this, refreshSlot] {
+        refreshSlot->setVisible(demoButton->isHidden() ||
+                                width() >= scaled(kMinWidthForDockButtons));
+    });
 }
 
 void MainToolBar::resizeEvent(QResizeEvent* event) {
