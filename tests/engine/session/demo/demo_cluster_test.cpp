@@ -220,10 +220,9 @@ TEST_F(DemoClusterTest, OnlyResponsiveNodesConfirmABroadcast) {
     EXPECT_EQ(countConfirmed(wrapped), 4U);
 }
 
-TEST_F(DemoClusterTest, SerfNodesConfirmABroadcast) {
+TEST_F(DemoClusterTest, SerfNodesConfirmAUserEvent) {
     ASSERT_NO_FATAL_FAILURE(startWithLanTiming("serf"));
-    EXPECT_EQ(countConfirmed(BroadcastCommand{payload("hello"), "text/plain", /*envelope=*/true}),
-              5U);
+    EXPECT_EQ(countConfirmed(UserEventCommand{"greeting", payload("hello")}), 5U);
 }
 
 }  // namespace
