@@ -23,10 +23,10 @@ namespace {
 
 /// Sizes in pixels at 100% zoom. A pane that is narrower and taller than this size shows the
 /// inspector below the log.
-constexpr QSize kStackedInspectorSize(900, 380);
+constexpr QSize kStackedInspectorSize(900, 340);
 /// Initial proportions, which QSplitter uses as weights.
-constexpr int kMessageLogWeight = 5800;
-constexpr int kMessageInspectorWeight = 4200;
+constexpr int kMessageLogWeight = 5500;
+constexpr int kMessageInspectorWeight = 4500;
 /// The remark on a received message takes at most this much space from the payloads.
 constexpr int kMaxRemarkWidth = 180;
 /// The height of the log's filter, its header and one row.

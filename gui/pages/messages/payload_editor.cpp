@@ -26,6 +26,9 @@ namespace {
 
 constexpr int kMinEditorHeight = 28;
 constexpr int kMaxInlineLines = 4;
+/// In pixels. They align one line of text with the adjacent buttons.
+constexpr int kInlineTextMargin = 5;
+constexpr int kInlineExtraHeight = 8;
 constexpr int kTypeByteWidth = 56;
 /// memberlist's limit for a TCP message.
 constexpr qint64 kMaxPayloadFileBytes = 20 << 20;
@@ -120,6 +123,8 @@ void PayloadEditor::useInlineLayout() {
     encoding->setContentsMargins(12, 0, 0, 0);
     encoding->setSpacing(12);
     m_viewBar->layout()->addWidget(m_encodingPane);
+    layout()->setContentsMargins(3, 0, 1, 0);
+    m_text->document()->setDocumentMargin(kInlineTextMargin);
     setError({}, /*highlighted=*/false);
     // Queued, because the document emits this signal in the middle of its layout.
     connect(m_text->document()->documentLayout(), &QAbstractTextDocumentLayout::documentSizeChanged,
@@ -134,7 +139,7 @@ void PayloadEditor::fitHeightToText() {
     // The font of the widgets is taller than the monospace font, as are the CJK fallback fonts.
     const int lineHeight =
         std::max(fontMetrics().lineSpacing(), m_text->fontMetrics().lineSpacing());
-    m_text->setFixedHeight(lines * lineHeight + qRound(2 * document.documentMargin()));
+    m_text->setFixedHeight(lines * lineHeight + kInlineExtraHeight);
     m_text->setVerticalScrollBarPolicy(document.lineCount() > lines ? Qt::ScrollBarAsNeeded
                                                                     : Qt::ScrollBarAlwaysOff);
 }

@@ -221,6 +221,9 @@ void ColumnFitter::fit() {
         return;
     }
     const QScopedValueRollback fitting(m_isFitting, true);
+    // A restored header state may have turned stretching on. Qt would then postpone the hiding of a
+    // column.
+    m_table.horizontalHeader()->setStretchLastSection(false);
     const QHeaderView& header = *m_table.horizontalHeader();
     for (int column = 0; column < header.count(); ++column) {
         if (!header.isSectionHidden(column) || m_dropped.contains(column)) {
@@ -254,8 +257,6 @@ void ColumnFitter::fit() {
     if (excess < 0 && !columns.empty()) {
         distributeSpareWidth(columns, -excess);
     }
-    // A restored header state may have turned stretching on.
-    m_table.horizontalHeader()->setStretchLastSection(false);
     for (const FittedColumn& column : columns) {
         m_table.setColumnWidth(column.index, column.width);
     }
