@@ -158,6 +158,12 @@ QWidget* MessagesPane::makeLogPane() {
     fitter->setLowPriorityColumn(MessageLogModel::Preview);
     fitter->setOptionalColumns(
         {MessageLogModel::Bytes, MessageLogModel::Delivery, MessageLogModel::Time});
+    // The result of a sent message gets shorter as the nodes confirm it.
+    connect(&m_model, &QAbstractItemModel::dataChanged, fitter, [fitter](const QModelIndex& first) {
+        if (first.data(MessageLogModel::OutgoingRole).toBool()) {
+            fitter->restart();
+        }
+    });
     m_table->setMinimumHeight(1);
     m_empty = makePlaceholderLabel(*m_table, QStringLiteral("messagesEmpty"));
     connect(m_filter, &FilterBar::escapePressed, m_table, qOverload<>(&QWidget::setFocus));

@@ -130,6 +130,10 @@ void PayloadEditor::useInlineLayout() {
     connect(m_text->document()->documentLayout(), &QAbstractTextDocumentLayout::documentSizeChanged,
             this, &PayloadEditor::fitHeightToText, Qt::QueuedConnection);
     onWidgetEvents(*m_text, {QEvent::FontChange}, [this] { fitHeightToText(); });
+    // Wrapping the text for another width emits no signal.
+    onWidgetEvents(*m_text, {QEvent::Resize}, [this] {
+        QMetaObject::invokeMethod(this, &PayloadEditor::fitHeightToText, Qt::QueuedConnection);
+    });
     fitHeightToText();
 }
 
