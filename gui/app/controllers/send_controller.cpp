@@ -106,7 +106,9 @@ void SendController::refresh() {
                   : tr("Message sending is locked. Click to unlock it for this session."));
 
     const bool acceptsCommands = m_bridge.isRunning() && status.commandBlockReason().isEmpty();
-    if (acceptsCommands && status.hasReachedCluster() && canSend()) {
+    // The application, which determines what a non-member can send, arrives with the first nodes.
+    const bool isApplicationKnown = m_bridge.nodes().totalCount() > 0;
+    if (acceptsCommands && isApplicationKnown && canSend()) {
         m_widgets.pages->cluster().setMessagesDeferred(false);
     }
     MessageComposer& composer = m_widgets.pages->messages().composer();

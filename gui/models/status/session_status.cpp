@@ -11,10 +11,18 @@ namespace swimscope::gui {
 
 namespace {
 
-MessageSizeLimits toMessageSizeLimits(const swim::PayloadLimits& limits, const QString& app) {
+MessageSizeLimits toMessageSizeLimits(const swim::PayloadLimits& limits,
+                                      const diagnosis::Product& product) {
     return {static_cast<int>(limits.reliable), static_cast<int>(limits.bestEffort),
-            static_cast<int>(limits.broadcast),
-            products::all().find(app.toStdString()).traits().usesSerfProtocol()};
+            static_cast<int>(limits.broadcast), product.traits().usesSerfProtocol()};
+}
+
+/// Returns the application that the local node runs, or would run after a join.
+const diagnosis::Product& findSendingProduct(const SessionStatus& status) {
+    if (status.isObserving()) {
+        return status.cluster().product();
+    }
+    return products::all().find(status.cluster().application.toStdString());
 }
 
 void updateFromStart(ClusterProperties& cluster, const events::SessionStarted& event) {
@@ -93,11 +101,11 @@ QString SessionStatus::nonMemberSendReason() const {
 }
 
 MessageSizeLimits SessionStatus::rawPayloadLimits() const {
-    return toMessageSizeLimits(m_payloadLimits.raw, m_cluster.application);
+    return toMessageSizeLimits(m_payloadLimits.raw, findSendingProduct(*this));
 }
 
 MessageSizeLimits SessionStatus::envelopePayloadLimits() const {
-    return toMessageSizeLimits(m_payloadLimits.envelope, m_cluster.application);
+    return toMessageSizeLimits(m_payloadLimits.envelope, findSendingProduct(*this));
 }
 
 void SessionStatus::setStarting(const ConnectionSettings& settings) {
