@@ -89,6 +89,8 @@ private:
     static constexpr double kCenterPadding = 24;
     static constexpr double kCenterHeight = 38;
     static constexpr double kMinSpokeLength = 26;
+    /// The band of a single node extends this far to both sides, and so includes the title.
+    static constexpr double kLoneBandReach = 0.9;
 
     QSizeF labelSize() const { return {m_style.labelWidth, 2 * kMapLineHeight}; }
     /// Returns the distance from a node's center to its label.
@@ -106,7 +108,7 @@ private:
     static RingSection makeSection(const MapGroup& group, double start) {
         constexpr double kTitleDistance = 0.85;
         RingSection section{.start = start, .end = start};
-        double next = start;
+        double next = group.nodes.size() == 1 ? start + kLoneBandReach : start;
         for (int i = 0; i < group.nodes.size(); ++i) {
             section.nodes << next;
             section.end = next;
@@ -241,6 +243,7 @@ private:
             m_layout.nodes << node;
         }
         PlacedGroup placed{group};
+        double start = section.start;
         double end = section.end;
         if (!group.title.isEmpty()) {
             const double width = std::min(m_metrics.measureTitle(group.title), m_style.labelWidth);
@@ -250,12 +253,11 @@ private:
         if (isClosedRing()) {
             end = m_length;
         } else if (group.nodes.size() == 1) {
-            // The band ends with the title, which is wider than a node.
-            constexpr double kTitleOverhang = 0.18;
-            end += kTitleOverhang;
+            start = section.nodes[0] - kLoneBandReach;
+            end = section.nodes[0] + kLoneBandReach;
         }
         for (int step = 0; step <= kArcSteps; ++step) {
-            placed.arc << findPoint(std::lerp(section.start, end, 1.0 * step / kArcSteps));
+            placed.arc << findPoint(std::lerp(start, end, 1.0 * step / kArcSteps));
         }
         m_layout.groups << placed;
     }
