@@ -54,9 +54,22 @@ std::optional<int> findReachedSide(const TestedPeers& peers, const PartitionSide
     return reached.empty() ? std::nullopt : std::optional(*reached.begin());
 }
 
-PartitionSides findSidesInLinks(const std::vector<TestedLink>& links) {
+bool isDownOrUnlisted(const diagnosis::ClusterStatus& status, const NodeName& name) {
+    const diagnosis::MemberStatus* member = status.find(name.wireBytes());
+    if (member == nullptr || member->history()->currentAbsence) {
+        return true;
+    }
+    return member->verdict() == diagnosis::Verdict::Dead ||
+           member->verdict() == diagnosis::Verdict::Left;
+}
+
+PartitionSides findSidesInLinks(const diagnosis::ClusterStatus& status,
+                                const std::vector<TestedLink>& links) {
     std::map<NodeName, TestedPeers> peers;
     for (const TestedLink& link : links) {
+        if (isDownOrUnlisted(status, link.from) || isDownOrUnlisted(status, link.to)) {
+            continue;
+        }
         const auto list = link.isBroken ? &TestedPeers::unreached : &TestedPeers::reached;
         (peers[link.from].*list).append(link.to);
         (peers[link.to].*list).append(link.from);
@@ -95,7 +108,7 @@ const diagnosis::Finding* findPartitionFinding(const diagnosis::ClusterStatus& s
 
 QHash<NodeName, int> findPartitionSides(const diagnosis::ClusterStatus& status,
                                         const std::vector<TestedLink>& links) {
-    return status.partitions.empty() ? findSidesInLinks(links) : findSidesInViews(status);
+    return status.partitions.empty() ? findSidesInLinks(status, links) : findSidesInViews(status);
 }
 
 }  // namespace swimscope::gui
