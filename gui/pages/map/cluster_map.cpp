@@ -25,8 +25,8 @@
 namespace swimscope::gui {
 namespace {
 
-constexpr std::chrono::milliseconds kMapRefreshDelay{200};
-constexpr std::chrono::milliseconds kLargeMapRefreshDelay{1000};
+constexpr std::chrono::milliseconds kMapCountdownInterval{200};
+constexpr std::chrono::milliseconds kMapRefreshDelay{1000};
 
 }  // namespace
 
@@ -35,10 +35,10 @@ ClusterMap::ClusterMap(const PageModels& models, NodesPane& nodes, QWidget* pare
     makeControls();
     m_refreshTimer.setSingleShot(true);
     connect(&m_refreshTimer, &QTimer::timeout, this, &ClusterMap::refresh);
-    const auto schedule = &ClusterMap::scheduleRefresh;
-    connect(&models.nodes, &NodeTableModel::countsChanged, this, schedule);
-    connect(&models.nodes, &NodeTableModel::dataChanged, this, schedule);
-    connect(&models.nodes, &NodeTableModel::layoutChanged, this, schedule);
+    const auto schedule = [this] { scheduleRefresh(kMapRefreshDelay); };
+    connect(&models.nodes, &NodeTableModel::countsChanged, this, &ClusterMap::followTable);
+    connect(&models.nodes, &NodeTableModel::dataChanged, this, &ClusterMap::followTable);
+    connect(&models.nodes, &NodeTableModel::layoutChanged, this, &ClusterMap::followTable);
     connect(&models.connectivity, &ConnectivityModel::layoutChanged, this, schedule);
     connect(&models.findings, &FindingsModel::statusUpdated, this, schedule);
     connect(&models.status, &SessionStatus::changed, this, schedule);
@@ -102,11 +102,18 @@ void ClusterMap::hideEvent(QHideEvent*) {
     clearPackets();
 }
 
-void ClusterMap::scheduleRefresh() {
-    if (m_isShown && !m_refreshTimer.isActive()) {
-        const bool isLarge = scene().map.nodes.size() > kMaxLabeledMapNodes;
-        m_refreshTimer.start(isLarge ? kLargeMapRefreshDelay : kMapRefreshDelay);
+void ClusterMap::scheduleRefresh(std::chrono::milliseconds delay) {
+    const bool isDueEarlier =
+        m_refreshTimer.isActive() && m_refreshTimer.intervalAsDuration() <= delay;
+    if (m_isShown && !isDueEarlier) {
+        m_refreshTimer.start(delay);
     }
+}
+
+/// Labels repeat the table's values, so they change at the same time.
+void ClusterMap::followTable() {
+    const bool isLarge = scene().map.nodes.size() > kMaxLabeledMapNodes;
+    scheduleRefresh(isLarge ? kMapRefreshDelay : std::chrono::milliseconds::zero());
 }
 
 void ClusterMap::refresh() {
@@ -122,12 +129,18 @@ void ClusterMap::refresh() {
                         m_models.status.clock().now());
     const bool hasTimer =
         std::ranges::any_of(map.nodes, [](const MapNode& node) { return node.timer.has_value(); });
-    const bool isCountingDown = hasTimer && map != scene().map;
+    const bool hasChanged = map != scene().map;
+    if (hasChanged) {
+        // The model announces new RTTs only once per second, so the table could show older ones.
+        const NodeTableView& table = m_nodes.table();
+        table.viewport()->update(table.columnViewportPosition(NodeTableModel::Rtt), 0,
+                                 table.columnWidth(NodeTableModel::Rtt), table.height());
+    }
     setSnapshot(map, describeCenter(map));
     updateSelection();
     updatePacketSource();
-    if (isCountingDown && !isMotionReduced()) {
-        scheduleRefresh();
+    if (hasTimer && hasChanged && !isMotionReduced()) {
+        scheduleRefresh(kMapCountdownInterval);
     }
 }
 

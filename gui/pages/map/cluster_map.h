@@ -1,6 +1,7 @@
 #pragma once
 
 #include <QTimer>
+#include <chrono>
 #include <optional>
 #include <string>
 
@@ -42,7 +43,8 @@ private:
     void fillGroupMenu(QMenu& menu);
     std::string findGroupTag() const;
     MapCenter describeCenter(const MapSnapshot& map) const;
-    void scheduleRefresh();
+    void scheduleRefresh(std::chrono::milliseconds delay);
+    void followTable();
     void updateSelection();
     /// Returns an empty string if the map shows packets.
     QString explainMissingPackets() const;

@@ -282,7 +282,8 @@ private:
 
     void paintCenter() {
         const MapNode* node = m_map.localNode ? &m_map.nodes[*m_map.localNode] : nullptr;
-        m_painter.setOpacity(node && node->isFilteredOut ? kDimmedOpacity : 1);
+        const bool isDimmed = node && node->isFilteredOut;
+        m_painter.setOpacity(isDimmed ? kDimmedOpacity : 1);
         const QRectF& pill = m_layout.center;
         const QRectF halo = growMapRect(pill, 4);
         const bool isSelected = node && m_scene.selection.contains(node->name);
@@ -291,7 +292,7 @@ private:
         // A host is only outlined, because it is not a member.
         paintBox(pill, pill.height() / 2, node ? m_colors.accent : m_colors.surface,
                  QPen(m_colors.accent, 1.5));
-        const QColor color = node ? m_colors.onAccent : m_colors.text;
+        const QColor color = node && !isDimmed ? m_colors.onAccent : m_colors.text;
         const QRectF text = pill.adjusted(10, 0, -10, 0);
         paintText(isRing() ? findLine(text, 0) : text, m_scene.center.name, m_nameFont, color);
         if (isRing()) {
