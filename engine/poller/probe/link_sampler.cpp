@@ -99,12 +99,6 @@ void LinkSampler::updateNodes() {
     for (const KnownMember& member : known.all()) {
         if (known.canPing(member)) {
             order.emplace_back(scrambleName(member.name()), member.name());
-            // A join changes the rotation, so a first pass that continued would miss some links.
-            const bool hasJustJoined = member.address() == context().localNode.address &&
-                                       std::ranges::count(m_nodes, member.name()) == 0;
-            if (hasJustJoined && m_position < kFirstPassLinks) {
-                m_position = 0;
-            }
         }
     }
     std::sort(order.begin(), order.end());

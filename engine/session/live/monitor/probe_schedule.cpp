@@ -130,6 +130,14 @@ void ProbeSchedule::measure(poller::MeasureConnectivity command) {
 }
 
 void ProbeSchedule::tick(base::Instant now) {
+    // The first link samples precede the join, which would leave the demo Incomplete for 10 s.
+    const diagnosis::ClusterStatus& status = m_analyzer.status();
+    const bool isInDemo = m_settings.isDemo() && m_isSamplingLinks && status.find(m_settings.name);
+    if (isInDemo && status.headline.health == diagnosis::Health::Incomplete) {
+        for (const diagnosis::MemberStatus& member : status.members) {
+            m_poller.submitInternal(poller::ScanLinks{std::string(member.name())});
+        }
+    }
     if (m_followUpEnd && now >= *m_followUpEnd) {
         m_followUpEnd.reset();
         if (std::holds_alternative<Off>(m_sampling)) {
