@@ -54,6 +54,6 @@ class DemoTest(Case):
         for fault, repair in (("kill", "restart api-1"), ("freeze", "heal")):
             wait_until(lambda: agent.alive() == {*demo.names, "agent"}, "the agent lists all nodes")
             demo.execute(f"{fault} api-1")
-            agent.wait_status("api-1", "failed", dead_within("local", 6))
+            agent.wait_status("api-1", "failed", dead_within("local", 7))
             demo.execute(repair)
             agent.wait_status("api-1", "alive")

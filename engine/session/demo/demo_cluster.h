@@ -37,7 +37,7 @@ struct ExampleProgram {
     std::string source;
 };
 
-/// Five real nodes on loopback, which run on one thread of their own. A session or any other
+/// Six real nodes on loopback, which run on one thread of their own. A session or any other
 /// program joins them like any other cluster. DemoMessenger and DemoProtocol are their application.
 /// Any thread may call the methods, which wait briefly for the cluster's thread.
 class DemoCluster {

@@ -37,6 +37,7 @@ inline constexpr auto kDemoIdentities = std::to_array<DemoIdentity>({
     {"web-2", "web", &kDemoZoneB, "2.4.1"},
     {"api-1", "api", &kDemoZoneA, "1.18.0"},
     {"db-1", "db", &kDemoZoneC, "16.3"},
+    {"db-2", "db", &kDemoZoneC, "16.3"},
     {"cache-1", "cache", &kDemoZoneB, "7.2.5"},
 });
 

@@ -24,7 +24,7 @@ struct ConnectionSettings;
 
 namespace swimscope::gui::test {
 
-/// The nodes of the demo cluster and the local node.
+/// The nodes of the simulated demo cluster and the local node.
 constexpr int kDemoMembers = 6;
 /// Simulated time in which a session connects, joins, leaves or completes a command.
 constexpr std::chrono::seconds kSettleTime{3};
@@ -33,7 +33,7 @@ constexpr std::chrono::seconds kSettleTime{3};
 /// LiveEngine with a real recording, but has no thread, socket or child process. Time passes only
 /// in advance() and run(), so the load of the machine does not affect the results.
 ///
-/// The first five nodes have the names of the demo nodes. A demo session replaces the cluster, and
+/// The first five nodes have the names of demo nodes. A demo session replaces the cluster, and
 /// its DemoCluster controls the new nodes. The nodes do not echo messages. GUI thread only.
 class SimulatedCluster {
 public:

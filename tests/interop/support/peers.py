@@ -89,7 +89,7 @@ class DemoCluster(Process):
     """The demo cluster. Other programs join at `address`. `directory` receives the example
     programs that it offers."""
 
-    names = ("web-1", "web-2", "api-1", "db-1", "cache-1")
+    names = ("web-1", "web-2", "api-1", "db-1", "db-2", "cache-1")
 
     def __init__(self, directory, app="plain", timing="local", label="", host="127.0.0.1"):
         command = [built("SWIMSCOPE_DEMO_HOST", "demo_host"), app, timing, label, directory]

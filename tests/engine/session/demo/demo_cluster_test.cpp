@@ -18,7 +18,7 @@ class DemoClusterTest : public testing::Test {
 protected:
     using Names = std::multiset<std::string>;
 
-    /// Starts the demo and a session, and waits until all six nodes are alive.
+    /// Starts the demo and a session, and waits until all seven nodes are alive.
     void start(LiveSettings settings = memberSettings("me")) {
         settings.bind.clear();
         auto started = DemoCluster::start(settings);
@@ -37,7 +37,7 @@ protected:
         settings.app = app;
         ASSERT_NO_FATAL_FAILURE(start(settings));
         ASSERT_TRUE(session->awaitEvent<events::ConnectionState>(
-            [](const auto& state) { return state.listedBy == 5; }));
+            [](const auto& state) { return state.listedBy == 6; }));
     }
     bool awaitRecovery() {
         return session->awaitEvent<diagnosis::FindingEvent>([](const auto& event) {
@@ -55,7 +55,7 @@ protected:
 
     const events::StatusUpdated* awaitAllAlive() {
         return session->awaitEvent<events::StatusUpdated>(
-            [](const auto& event) { return event.status->counts.alive == 6; });
+            [](const auto& event) { return event.status->counts.alive == 7; });
     }
     bool awaitFinding(const std::string& title) {
         return session->awaitEvent<diagnosis::FindingEvent>(
@@ -213,16 +213,16 @@ TEST_F(DemoClusterTest, DirectMessageGetsOneEcho) {
 
 TEST_F(DemoClusterTest, OnlyResponsiveNodesConfirmABroadcast) {
     ASSERT_NO_FATAL_FAILURE(startWithLanTiming());
-    EXPECT_EQ(countConfirmed(BroadcastCommand{payload("raw")}), 5U);
+    EXPECT_EQ(countConfirmed(BroadcastCommand{payload("raw")}), 6U);
     const BroadcastCommand wrapped{payload("wrapped"), "text/plain", /*envelope=*/true};
-    EXPECT_EQ(countConfirmed(wrapped), 5U);
+    EXPECT_EQ(countConfirmed(wrapped), 6U);
     ASSERT_TRUE(demo->degrade("web-2", DemoNode::State::Frozen));
-    EXPECT_EQ(countConfirmed(wrapped), 4U);
+    EXPECT_EQ(countConfirmed(wrapped), 5U);
 }
 
 TEST_F(DemoClusterTest, SerfNodesConfirmAUserEvent) {
     ASSERT_NO_FATAL_FAILURE(startWithLanTiming("serf"));
-    EXPECT_EQ(countConfirmed(UserEventCommand{"greeting", payload("hello")}), 5U);
+    EXPECT_EQ(countConfirmed(UserEventCommand{"greeting", payload("hello")}), 6U);
 }
 
 }  // namespace

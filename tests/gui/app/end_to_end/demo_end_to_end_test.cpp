@@ -19,6 +19,9 @@ using namespace swimscope::gui::test;
 class DemoEndToEndTest : public QObject {
     Q_OBJECT
 
+    /// The real demo nodes and the local node.
+    static constexpr int kNodeCount = 7;
+
     std::unique_ptr<WindowFixture> m_fixture;
 
     SessionBridge& bridge() const { return *m_fixture->bridge; }
@@ -50,7 +53,7 @@ class DemoEndToEndTest : public QObject {
     void startDemo() {
         // The timeouts of the local preset are too short for a loaded machine.
         QCOMPARE(m_fixture->startDemo(swimscope::swim::Timing::Lan), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kNodeCount, kTimeoutMs);
     }
 
 private Q_SLOTS:
@@ -59,7 +62,7 @@ private Q_SLOTS:
 
     void startsFromTheStartPageAndEndsWithItsSession() {
         m_fixture->find<QAbstractButton>("welcomeDemo").click();
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kNodeCount, kTimeoutMs);
         QVERIFY(button("demoButton").isVisible());
         QVERIFY(m_fixture->window->windowTitle().contains("Demo cluster"));
         QVERIFY(QApplication::activeModalWidget() == nullptr);
@@ -73,7 +76,7 @@ private Q_SLOTS:
 
         button("reconnectButton").click();
         QTRY_VERIFY_WITH_TIMEOUT(button("demoButton").isVisible(), kTimeoutMs);
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kNodeCount, kTimeoutMs);
     }
 
     void killsAndRestartsTheSelectedNode() {
@@ -157,7 +160,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(shownState("db-1"), QString("dead"), kTimeoutMs);
         findItem("demoRestart")->trigger();
         m_fixture->action("actionModeJoin").trigger();
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kDemoMembers, kTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kNodeCount, kTimeoutMs);
     }
 
     void copiesDiagnosticsWithTheSessionLogButNoKeys() {
