@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "gui/models/common/text_format.h"
+#include "gui/widgets/network_paint.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/type_scale.h"
 #include "gui/widgets/style/zoom.h"
@@ -17,11 +18,6 @@ constexpr double kMinStateWidth = 3;
 constexpr double kStateRadius = 2.5;
 constexpr double kQuietHeightShare = 0.7;
 constexpr int kStateMarkWidth = 14;
-
-QColor withOpacity(QColor color, float opacity) {
-    color.setAlphaF(opacity);
-    return color;
-}
 
 bool isQuietState(MemberState state) {
     return state == MemberState::Alive || state == MemberState::Left ||
@@ -40,7 +36,7 @@ LaneStyle laneStyle(MemberState state) {
     const QColor onFill = Theme::light().text;
     switch (state) {
         case MemberState::Alive:
-            return {withOpacity(t.aliveFill, t.isDark ? 0.32F : 0.22F), Qt::NoPen, {}};
+            return {withOpacity(t.aliveFill, t.isDark ? 0.32 : 0.22), Qt::NoPen, {}};
         case MemberState::Suspect:
             return {t.suspectFill, Qt::NoPen, onFill};
         case MemberState::Dead:
