@@ -86,7 +86,7 @@ endforeach()
 
 # tests/studies runs every demo. This test covers the CLI's script option.
 add_test(NAME cli.simulate_script COMMAND swimscope-node simulate
-  --script ${CMAKE_SOURCE_DIR}/resources/demos/08-leave.demo)
+  --script ${CMAKE_SOURCE_DIR}/resources/demos/09-leave.demo)
 set_tests_properties(cli.simulate_script PROPERTIES LABELS "unit;cli" TIMEOUT 900)
 
 find_package(Python3 3.9 REQUIRED COMPONENTS Interpreter)
