@@ -147,16 +147,6 @@ void paintSeverity(QPainter& painter, const QPointF& c, double r, Glyph glyph) {
 
 }  // namespace
 
-QPolygonF starShape(double outer, double inner) {
-    QPolygonF star;
-    for (int i = 0; i < 10; ++i) {
-        const double radius = i % 2 == 0 ? outer : inner;
-        const double angle = M_PI * i / 5 - M_PI / 2;
-        star << QPointF(radius * qCos(angle), radius * qSin(angle));
-    }
-    return star;
-}
-
 Glyph severityGlyph(MemberState state) {
     switch (state) {
         case MemberState::Alive:

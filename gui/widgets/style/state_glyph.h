@@ -44,9 +44,6 @@ struct StateColors {
 };
 StateColors stateColors(MemberState state);
 
-/// Returns a five-pointed star centered on the origin, with its tips at radius `outer` and its
-/// inner corners at radius `inner`.
-QPolygonF starShape(double outer, double inner);
 /// Paints the glyph in the largest square centered in `rect`, using the current theme. If `stale`
 /// is true, a state glyph is painted in gray.
 void paintGlyph(QPainter& painter, const QRectF& rect, Glyph glyph, bool stale = false);
