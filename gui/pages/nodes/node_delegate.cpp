@@ -241,27 +241,45 @@ struct TagChip {
     QString value;
 };
 
-/// Returns the chips of a node, with the `common` tags last. If the distinguishing tags need more
-/// than `width`, their keys are omitted.
-std::vector<TagChip> makeTagChips(Record record, const app_protocols::Tags& common, int width) {
+TagChip toTagChip(const app_protocols::Tags::value_type& tag) {
+    return {TextFormat::escapeForDisplay(tag.first) + QLatin1Char(' '),
+            TextFormat::escapeForDisplay(tag.second)};
+}
+
+std::size_t totalTagLength(const app_protocols::Tags& tags) {
+    std::size_t length = 0;
+    for (const auto& [key, value] : tags) {
+        length += key.size() + value.size();
+    }
+    return length;
+}
+
+/// Returns the width that the tags other than `common` need with their keys.
+int distinguishingTagsWidth(const app_protocols::Tags& tags, const app_protocols::Tags& common) {
+    int width = common.empty() ? 0 : tagOverflowWidth();
+    for (const auto& tag : tags) {
+        if (!containsTag(common, tag)) {
+            const TagChip chip = toTagChip(tag);
+            width += chipWidth(chip.key, chip.value) + kChipGap;
+        }
+    }
+    return width;
+}
+
+/// Returns the chips of a node, with the `common` tags last.
+std::vector<TagChip> makeTagChips(Record record, const app_protocols::Tags& common,
+                                  bool showsKeys) {
     std::vector<TagChip> chips;
     std::vector<TagChip> commonChips;
     for (const auto& tag : record.tags) {
-        const TagChip chip{TextFormat::escapeForDisplay(tag.first) + QLatin1Char(' '),
-                           TextFormat::escapeForDisplay(tag.second)};
+        TagChip chip = toTagChip(tag);
+        if (!showsKeys) {
+            chip.key.clear();
+        }
         if (containsTag(common, tag)) {
             commonChips.push_back(chip);
         } else {
             chips.push_back(chip);
-            width -= chipWidth(chip.key, chip.value) + kChipGap;
-        }
-    }
-    if (!commonChips.empty()) {
-        width -= tagOverflowWidth();
-    }
-    if (width < 0) {
-        for (TagChip& chip : chips) {
-            chip.key.clear();
         }
     }
     chips.insert(chips.end(), commonChips.begin(), commonChips.end());
@@ -271,10 +289,10 @@ std::vector<TagChip> makeTagChips(Record record, const app_protocols::Tags& comm
 /// Paints the tag chips that fit, followed by the count of the rest. If the first chip does not
 /// fit, only its value is shown.
 void paintTags(QPainter& painter, const QRect& content, Record record,
-               const app_protocols::Tags& common) {
+               const app_protocols::Tags& common, bool showsKeys) {
     int left = content.left();
     std::size_t paintedCount = 0;
-    for (TagChip& chip : makeTagChips(record, common, content.width())) {
+    for (TagChip& chip : makeTagChips(record, common, showsKeys)) {
         const bool isLast = paintedCount + 1 == record.tags.size();
         const int overflowWidth = isLast ? 0 : tagOverflowWidth();
         const auto fits = [&] {
@@ -302,9 +320,10 @@ void paintTags(QPainter& painter, const QRect& content, Record record,
 }
 
 void paintMeta(QPainter& painter, const QRect& content, Record record,
-               const app_protocols::Tags& common) {
+               const app_protocols::Tags& common, const app_protocols::Tags& longest) {
     if (!record.tags.empty()) {
-        paintTags(painter, content, record, common);
+        const bool showsKeys = distinguishingTagsWidth(longest, common) <= content.width();
+        paintTags(painter, content, record, common, showsKeys);
         return;
     }
     paintRuns(painter, content, {{tagsText(record), theme().text2, fontForRole(FontRole::Small)}});
@@ -314,11 +333,15 @@ void paintMeta(QPainter& painter, const QRect& content, Record record,
 
 void NodeDelegate::updateCommonTags(const NodeTableModel& model) {
     std::optional<app_protocols::Tags> common;
+    m_longestTags.clear();
     const int step = model.rowCount() / kTagSampleRows + 1;
     for (int row = 0; row < model.rowCount(); row += step) {
         Record record = *recordOfCell(model.index(row, 0));
         if (record.isLocal || record.tags.empty()) {
             continue;
+        }
+        if (totalTagLength(record.tags) > totalTagLength(m_longestTags)) {
+            m_longestTags = record.tags;
         }
         if (!common) {
             common = record.tags;
@@ -370,7 +393,7 @@ void NodeDelegate::paintContent(QPainter& painter, const QRect& content,
                         record->status.flapCount() > 0 ? theme().suspectText : theme().text3);
             return;
         case NodeTableModel::Tags:
-            paintMeta(painter, content, *record, m_commonTags);
+            paintMeta(painter, content, *record, m_commonTags, m_longestTags);
             return;
         default:
             if (index.column() < NodeTableModel::ColumnCount &&
