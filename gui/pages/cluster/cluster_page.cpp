@@ -21,8 +21,8 @@ namespace {
 
 /// Sizes in pixels at 100% zoom. A page below kMinSplitPageSize shows tabs, which happens next to
 /// the console or the node details even in a wide window.
-constexpr QSize kMinSplitPageSize(760, 400);
-constexpr int kMinClusterPaneWidth = 340;
+constexpr QSize kMinSplitPageSize(770, 400);
+constexpr int kMinClusterPaneWidth = 384;
 constexpr int kPaneHeaderHeight = 41;
 /// Initial proportions. The values exceed any window size, so QSplitter uses them as weights.
 constexpr int kMapPaneWeight = 4800;

@@ -37,12 +37,17 @@ void ClusterSummaryLine::refresh() {
     if (!isVisible()) {
         return;
     }
-    QStringList parts;
-    if (m_findings.status() && !m_findings.status()->connectionLostSince) {
-        parts << describeServers() << describeRtt();
-        parts.removeAll(QString());
-    }
-    setText(parts.join(QStringLiteral("  ·  ")));
+    const auto describe = [this](int maxNameWidth) {
+        QStringList parts;
+        if (m_findings.status() && !m_findings.status()->connectionLostSince) {
+            parts << describeServers() << describeRtt(maxNameWidth);
+            parts.removeAll(QString());
+        }
+        return parts.join(QStringLiteral("  ·  "));
+    };
+    setText(describe(scaled(kSlowestNameWidth)));
+    const bool isElided = text().contains(u'…');
+    setToolTip(isElided ? TextFormat::toolTip(describe(QWIDGETSIZE_MAX)) : QString());
     m_timer.start(kSummaryLineInterval);
 }
 
@@ -59,7 +64,7 @@ QString ClusterSummaryLine::describeServers() const {
         .arg(total / 2 + 1);
 }
 
-QString ClusterSummaryLine::describeRtt() const {
+QString ClusterSummaryLine::describeRtt(int maxNameWidth) const {
     using NodeRtt = std::pair<base::Duration, const NodeRecord*>;
     std::vector<NodeRtt> rtts;
     for (const diagnosis::MemberStatus& member : m_findings.status()->members) {
@@ -79,7 +84,7 @@ QString ClusterSummaryLine::describeRtt() const {
     const NodeRtt slowest = std::ranges::max(rtts, {}, &NodeRtt::first);
     return tr("RTT: median %1, max %2 (%3)")
         .arg(TextFormat::rtt(median->first), TextFormat::rtt(slowest.first),
-             elideMiddle(slowest.second->name().escaped(), font(), scaled(kSlowestNameWidth)));
+             elideMiddle(slowest.second->name().escaped(), font(), maxNameWidth));
 }
 
 }  // namespace swimscope::gui

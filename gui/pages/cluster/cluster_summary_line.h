@@ -22,7 +22,7 @@ public:
 private:
     void refresh();
     QString describeServers() const;
-    QString describeRtt() const;
+    QString describeRtt(int maxNameWidth) const;
 
     const NodeTableModel& m_nodes;
     const FindingsModel& m_findings;

@@ -31,7 +31,7 @@
 namespace swimscope::gui {
 namespace {
 
-constexpr int kMinPageHeight = 240;
+constexpr int kMinPageHeight = 250;
 
 }  // namespace
 

@@ -136,7 +136,8 @@ QString elideText(const QString& text, const QFont& font, int width) {
     if (names == 0) {
         return metrics.elidedText(text, Qt::ElideRight, width);
     }
-    int left = width;
+    // The widths of the tokens are rounded. Without a reserve, the end of a name could be cut off.
+    int left = width - static_cast<int>(tokens.size());
     for (const QString& token : std::as_const(tokens)) {
         left -= looksLikeIdentifier(token) ? 0 : metrics.horizontalAdvance(token);
     }
