@@ -88,6 +88,14 @@ SendController::SendController(SessionBridge& bridge, const WindowWidgets& parts
         m_widgets.pages->cluster().setMessagesDeferred(true);
         setSendingAllowed(false);
     });
+    connect(&bridge, &SessionBridge::updated, this, [this] {
+        // The application, which determines what a non-member can send, arrives with the first
+        // nodes.
+        const bool isApplicationKnown = m_bridge.nodes().totalCount() > 0;
+        if (isApplicationKnown && canSend() && m_bridge.status().commandBlockReason().isEmpty()) {
+            m_widgets.pages->cluster().setMessagesDeferred(false);
+        }
+    });
     connect(&connections, &ConnectionController::started, &composer,
             [&composer](bool isSameCluster) {
                 if (!isSameCluster) {
@@ -105,12 +113,6 @@ void SendController::refresh() {
         isAllowed ? tr("Message sending is unlocked. Click to lock it.")
                   : tr("Message sending is locked. Click to unlock it for this session."));
 
-    const bool acceptsCommands = m_bridge.isRunning() && status.commandBlockReason().isEmpty();
-    // The application, which determines what a non-member can send, arrives with the first nodes.
-    const bool isApplicationKnown = m_bridge.nodes().totalCount() > 0;
-    if (acceptsCommands && isApplicationKnown && canSend()) {
-        m_widgets.pages->cluster().setMessagesDeferred(false);
-    }
     MessageComposer& composer = m_widgets.pages->messages().composer();
     composer.setPayloadLimits(status.rawPayloadLimits(), status.envelopePayloadLimits());
     composer.setMember(!isNonMember());

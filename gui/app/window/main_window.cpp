@@ -118,6 +118,7 @@ void MainWindow::connectSession() {
     connect(&m_connections, &ConnectionController::started, this, [this](bool isSameCluster) {
         if (!isSameCluster) {
             m_navigator.selectNode(std::nullopt);
+            m_widgets.pages->nodes().setFilter({});
             m_navigator.showPage(SideBar::Cluster);
         }
         refresh();
