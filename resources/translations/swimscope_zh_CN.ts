@@ -13005,8 +13005,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>数据包(&amp;K)</translation>
         </message>
         <message>
-            <source>Cl&amp;uster</source>
-            <translation>集群(&amp;U)</translation>
+            <source>Cluste&amp;r</source>
+            <translation>集群(&amp;R)</translation>
         </message>
         <message>
             <source>&amp;Application state</source>

@@ -47,7 +47,7 @@ void PageNavigator::addActions(WindowMenus& menus) {
              iconName},
             [this, page] { showPage(page); }, noPages);
     };
-    addPage(SideBar::Cluster, tr("Cl&uster"), "cluster");
+    addPage(SideBar::Cluster, tr("Cluste&r"), "cluster");
     addPage(SideBar::Timeline, tr("&Timeline"), "timeline");
     addPage(SideBar::Findings, tr("Find&ings"), "findings");
     addPage(SideBar::MemberViews, tr("Member &views"), "member-views");
