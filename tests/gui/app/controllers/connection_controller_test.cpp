@@ -216,6 +216,7 @@ private Q_SLOTS:
     void wrongAddressIsCorrectedInTheBanner() {
         observe(spareAddress(1));
         QVERIFY(advanceToFailure());
+        m_fixture->window->showView(SideBar::Timeline);
         for (const char* name : {"headlineBar", "bannerDetails", "timelineExport"}) {
             QVERIFY2(!m_fixture->find<QWidget>(name).isVisible(), name);
         }
@@ -232,6 +233,7 @@ private Q_SLOTS:
         editor.selectAll();
         QTest::keyClicks(&editor, spareAddress(2) + '\r');
         verifyPeerIsPolled();
+        m_fixture->window->showView(SideBar::Timeline);
         QVERIFY(!strip().isVisible() && m_fixture->find<QWidget>("timelineExport").isVisible());
         QVERIFY(hasRecentClusters());
     }

@@ -14,6 +14,7 @@ class PollingControllerTest : public QObject {
 private Q_SLOTS:
     void controlsChangeTheSession() {
         WindowFixture fixture;
+        fixture.window->resize(1280, 720);
         const SessionStatus& status = fixture.bridge->status();
         QVERIFY(!fixture.action("actionRefresh").isEnabled());
         QCOMPARE(fixture.startDemo(), QString());

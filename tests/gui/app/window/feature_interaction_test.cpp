@@ -63,6 +63,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
         auto& table = m_fixture->find<NodeTableView>("nodeTable");
         table.selectRow(m_fixture->bridge->nodes().findRow(m_fixture->peer()));
+        m_fixture->action("actionDetails").trigger();
         m_fixture->advance();
         QVERIFY(m_fixture->find<QWidget>("rttChart").isVisible() &&
                 m_fixture->find<QWidget>("reportedBy").isVisible());

@@ -52,7 +52,8 @@ private Q_SLOTS:
         m_translator.setLanguage(language);
         m_help = std::make_unique<HelpWindow>(nullptr);
         const SideBar sideBar;
-        const auto items = sideBar.findChildren<SideBarItem*>();
+        auto items = sideBar.findChildren<SideBarItem*>();
+        items.removeIf([](const SideBarItem* item) { return !item->isCheckable(); });
         QCOMPARE(items.size(), int(SideBar::ViewCount));
         for (int view = 0; view < items.size(); ++view) {
             m_help->showPage(view);

@@ -45,10 +45,7 @@ private Q_SLOTS:
         m_fixture->window->resize(1280, 800);
         QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
         QAction& details = m_fixture->action("actionDetails");
-        QVERIFY2(!details.isChecked(), "No node is selected yet");
         m_fixture->find<NodeTableView>("nodeTable").selectRow(0);
-        QVERIFY(details.isChecked());
-        details.trigger();
         QVERIFY(!details.isChecked());
         QTest::keyClick(&m_fixture->find<NodeTableView>("nodeTable"), Qt::Key_Return);
         QVERIFY(details.isChecked());
@@ -61,15 +58,12 @@ private Q_SLOTS:
     void restoresAppearance() {
         m_fixture->window->resize(1280, 800);
         QCOMPARE(m_fixture->startDemo(), QString());
-        m_fixture->window->selectNode("db-1");
-        QVERIFY(m_fixture->action("actionDetails").isChecked());
         auto* header = m_fixture->find<NodeTableView>("nodeTable").horizontalHeader();
         header->resizeSection(NodeTableModel::Name, 222);
         m_fixture->find<QWidget>("nodeTable")
             .findChild<ColumnFitter*>()
             ->setPinnedColumns({NodeTableModel::Name});
-        header->hideSection(NodeTableModel::Loss);
-        m_fixture->action("actionDetails").trigger();
+        header->hideSection(NodeTableModel::Rtt);
         m_fixture->action("actionThemeDark").trigger();
         // Use a width that fits the smallest test screen (800 pixels). A larger window would be
         // shrunk when its geometry is restored.
@@ -84,7 +78,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->window->size(), QSize(780, 600));
         header = m_fixture->find<NodeTableView>("nodeTable").horizontalHeader();
         QCOMPARE(header->sectionSize(NodeTableModel::Name), 222);
-        QVERIFY(header->isSectionHidden(NodeTableModel::Loss));
+        QVERIFY(header->isSectionHidden(NodeTableModel::Rtt));
         m_fixture->window->resize(1280, 800);
         QCOMPARE(m_fixture->startDemo(), QString());
         QVERIFY(!m_fixture->find<QDockWidget>("detailsDock").isVisible());

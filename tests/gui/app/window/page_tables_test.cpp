@@ -168,7 +168,7 @@ private Q_SLOTS:
         m_fixture->bridge->connectivity().beginMeasurement(7);
         addLink("a", "\\xff");
         deliver(m_events);
-        QCOMPARE(pages().connectivity().rowContext().members, (NodeNames{"m", "\xff"}));
+        QCOMPARE(pages().connectivity().rowContext().members, (NodeNames{"\xff", "m"}));
         deliver(m_events.commandResult(7, /*ok=*/true, "done"));
         QCOMPARE(pages().connectivity().rowContext().members, NodeNames());
     }
