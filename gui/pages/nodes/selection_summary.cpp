@@ -2,6 +2,7 @@
 
 #include <QLabel>
 #include <QPushButton>
+#include <QTextDocumentFragment>
 
 #include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
@@ -17,15 +18,15 @@ namespace {
 
 /// Returns the node's status text or, for a healthy node, its state, age and address.
 QString summaryText(const NodeRecord& record, base::WallTime now) {
-    QString text = nodeStatusText(record, now);
+    const QString text = nodeStatusText(record, now);
     if (!text.isEmpty()) {
-        return text;
+        // The style elides only plain text.
+        return QTextDocumentFragment::fromHtml(text).toPlainText();
     }
-    return QStringLiteral("%1 %2  ·  %3")
+    return QStringLiteral("%1 %2 · %3")
         .arg(stateText(record),
              TextFormat::age(timeBetween(record.since, now), record.status.isStartTimeEstimated()),
-             record.addressText())
-        .toHtmlEscaped();
+             record.addressText());
 }
 
 }  // namespace
@@ -37,7 +38,6 @@ SelectionSummary::SelectionSummary(const NodeTableModel& model, QWidget* parent)
     m_glyph = new GlyphLabel(Glyph::Unknown, 14, this);
     m_name = makeLabel(this, QStringLiteral("summaryName"), FontRole::Heading);
     m_summary = makeLabel(this, QStringLiteral("summaryMessage"));
-    m_summary->setTextFormat(Qt::RichText);
     m_summary->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     m_details = makeButton(this, QStringLiteral("summaryDetails"), "link");
     m_details->setText(tr("Details (F9)"));

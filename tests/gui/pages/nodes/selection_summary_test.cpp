@@ -56,7 +56,8 @@ private Q_SLOTS:
         summary.setNode("db-1");
         summary.tick(m_builder.now() + 1000ms);
         QCOMPARE(summary.findChild<QLabel*>("summaryName")->text(), QStringLiteral("db-1"));
-        QVERIFY2(message->text().contains("Suspect for"), qPrintable(message->text()));
+        QCOMPARE(message->textFormat(), Qt::PlainText);
+        QVERIFY2(message->text().startsWith("Suspect for"), qPrintable(message->text()));
         QCOMPARE(summary.property("banner").toString(), QStringLiteral("suspect"));
     }
 
