@@ -54,6 +54,8 @@ bool SessionNotices::apply(const events::EventRecord& report) {
         } else if (isJoinMode && !wasJoinMode) {
             m_abortReason = {};
         }
+    } else if (eventAs<events::SessionEnded>(report) && m_mode == events::AccessMode::Join) {
+        m_persistent = {};
     } else if (const auto* exchange = eventAs<swim::PushPullDone>(report);
                exchange != nullptr && exchange->join) {
         if (m_text.isEmpty() && m_failures.empty()) {

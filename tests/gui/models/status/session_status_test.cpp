@@ -138,6 +138,11 @@ private Q_SLOTS:
         state.mode = AccessMode::Observe;
         status.apply(EventBuilder().add(state).take());
         QCOMPARE(status.notices().text(), QString());
+        state.mode = AccessMode::Join;
+        status.apply(EventBuilder().add(warning).add(state).take());
+        status.setLeaving();
+        status.apply(EventBuilder().add(events::SessionEnded{}).take());
+        QCOMPARE(status.notices().text(), QString());
     }
 
     void keepsTheReasonForAnAbortedJoinUntilTheNextJoin() {
