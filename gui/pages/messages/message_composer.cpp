@@ -34,6 +34,16 @@ bool acceptsDirectMessages(const diagnosis::Recipient& peer) {
     return peer.acceptsAnyPayload() || !peer.product->traits().usesSerfProtocol();
 }
 
+/// Omits the shortcut in a narrow field, where Qt would wrap and clip the placeholder.
+void fitPayloadPlaceholder(QPlainTextEdit& field) {
+    const QKeySequence sendKeys(Qt::CTRL | Qt::Key_Enter);
+    const QString text =
+        MessageComposer::tr("Payload (%1 sends)").arg(sendKeys.toString(QKeySequence::NativeText));
+    const double available = field.contentsRect().width() - 2 * field.document()->documentMargin();
+    const bool fits = field.fontMetrics().horizontalAdvance(text) <= available;
+    field.setPlaceholderText(fits ? text : MessageComposer::tr("Payload"));
+}
+
 }  // namespace
 
 MessageComposer::MessageComposer(QWidget* parent)
@@ -49,9 +59,9 @@ MessageComposer::MessageComposer(QWidget* parent)
     m_serfFields = new SerfFields(this);
     m_editor = new PayloadEditor(this, QStringLiteral("payload"), tr("Message payload"));
     m_editor->useInlineLayout();
-    const QKeySequence sendKeys(Qt::CTRL | Qt::Key_Enter);
-    m_editor->textEdit().setPlaceholderText(
-        tr("Payload (%1 sends)").arg(sendKeys.toString(QKeySequence::NativeText)));
+    QPlainTextEdit& payload = m_editor->textEdit();
+    onWidgetEvents(payload, {QEvent::Resize, QEvent::FontChange},
+                   [&payload] { fitPayloadPlaceholder(payload); });
     makeNoteRow();
     makeOptionsRow();
     QLayout* address = makeRowLayout(
@@ -302,6 +312,8 @@ void MessageComposer::send(const OutgoingMessage& message) {
 void MessageComposer::sendDraft() {
     if (validationError().isEmpty()) {
         m_editor->textEdit().document()->setModified(false);
+        // The payload stays for another attempt, and typing replaces it.
+        m_editor->textEdit().selectAll();
         send(draft().message);
     }
 }

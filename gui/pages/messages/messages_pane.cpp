@@ -1,6 +1,7 @@
 #include "gui/pages/messages/messages_pane.h"
 
 #include <QComboBox>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QScrollBar>
 #include <QSplitter>
@@ -231,6 +232,15 @@ void MessagesPane::refresh() {
     m_empty->setText(m_filter->text().isEmpty() && m_scope->currentIndex() == 0
                          ? tr("No messages yet.")
                          : tr("No messages match the filter."));
+}
+
+/// A QShortcut would conflict with the one that ends the projector mode.
+void MessagesPane::keyPressEvent(QKeyEvent* event) {
+    if (event->matches(QKeySequence::Cancel)) {
+        m_table->selectionModel()->clear();
+        return;
+    }
+    TablePage::keyPressEvent(event);
 }
 
 void MessagesPane::resizeEvent(QResizeEvent* event) {

@@ -32,6 +32,7 @@ Q_SIGNALS:
     void messageSelected(const swimscope::gui::LoggedMessage* message);
 
 protected:
+    void keyPressEvent(QKeyEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
 private:

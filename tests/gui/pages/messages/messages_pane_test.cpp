@@ -95,6 +95,32 @@ private Q_SLOTS:
         }
     }
 
+    void escapeDeselectsTheMessage() {
+        m_model->apply(EventBuilder().sent(1, "web-1", "hello").take());
+        for (QWidget* focused : QWidgetList{&table(), &editor()}) {
+            table().selectRow(0);
+            QTest::keyClick(focused, Qt::Key_Escape);
+            QVERIFY(!table().selectionModel()->hasSelection());
+        }
+    }
+
+    void typingReplacesTheSentPayload() {
+        m_view->composer().setSendingAllowed(true, {});
+        m_view->composer().setTarget("db-1");
+        QTest::keyClicks(&editor(), "first");
+        QTest::keyClick(&editor(), Qt::Key_Return, Qt::ControlModifier);
+        QCOMPARE(editor().toPlainText(), "first");
+        QTest::keyClicks(&editor(), "second");
+        QCOMPARE(editor().toPlainText(), "second");
+    }
+
+    void shortensThePlaceholderOfANarrowPayloadField() {
+        editor().setFixedWidth(400);
+        QVERIFY(editor().placeholderText().contains("sends"));
+        editor().setFixedWidth(120);
+        QCOMPARE(editor().placeholderText(), "Payload");
+    }
+
     void editsMessageAsNew() {
         m_model->apply(EventBuilder().sent(1, "web-1", "hello").take());
         auto* edit = m_view->findChild<QPushButton*>("editAsNewButton");
