@@ -8495,6 +8495,10 @@
             <source>%1 with options</source>
             <translation>%1（含选项）</translation>
         </message>
+        <message>
+            <source>Payload</source>
+            <translation>载荷</translation>
+        </message>
     </context>
     <context>
         <name>MessageLogModel</name>
@@ -9702,10 +9706,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>未测量</translation>
         </message>
         <message>
-            <source>not measured since the connection was lost</source>
-            <translation>连接中断后未再测量</translation>
-        </message>
-        <message>
             <source>no response from the source node</source>
             <translation>源节点无响应</translation>
         </message>
@@ -9740,6 +9740,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Probed by</source>
             <translation>探测方</translation>
+        </message>
+        <message>
+            <source>not measured since the last outage</source>
+            <translation>上次中断后未再测量</translation>
         </message>
     </context>
     <context>
@@ -9881,6 +9885,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Measured with indirect probes.</source>
             <translation>通过间接探测测量。</translation>
+        </message>
+        <message>
+            <source>Links between the partition groups may be missing here. Swimscope skips a pair unless a member list has both nodes alive, because a probe could merge separate clusters.</source>
+            <translation>此处可能缺少分区各组之间的链路。只有某个成员表将两个节点都列为存活时，Swimscope 才会探测这对节点，因为探测可能合并相互独立的集群。</translation>
         </message>
     </context>
     <context>

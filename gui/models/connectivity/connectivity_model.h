@@ -100,6 +100,8 @@ public:
     int indexOf(const NodeName& name) const;
     /// Returns the indexes at which the partition group changes.
     std::vector<int> groupBreaks() const;
+    /// Returns true while the member views form several groups.
+    bool isPartitioned() const { return !m_groupByName.empty(); }
     /// Returns null if the pair has not been measured.
     const LinkMeasurement* link(int from, int to) const;
     /// Returns whether the pair's result is still current. The pair must have been measured.

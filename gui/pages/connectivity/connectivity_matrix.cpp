@@ -49,7 +49,7 @@ QString ConnectivityMatrix::describeLink(int from, int to) const {
     }
     const LinkFreshness age = m_model.freshness(from, to);
     if (age == LinkFreshness::DuringOutage) {
-        return tr("not measured since the connection was lost");
+        return tr("not measured since the last outage");
     }
     QString text = tr("reachable");
     if (link->verdict == Verdict::HelperUnresponsive) {

@@ -156,6 +156,11 @@ QWidget* ConnectivityPage::makeSidePanel() {
     setScaledHeight(*bar, 32);
     m_anomalyTitle = makeLabel(bar, QStringLiteral("linkProblemsTitle"), FontRole::Heading);
     makeRowLayout(bar, {m_anomalyTitle}, {.margins = {12, 0, 12, 0}, .spacing = kInheritedSpacing});
+    m_partitionNote = makeParagraph(panel, QStringLiteral("linksPartitionNote"));
+    m_partitionNote->setContentsMargins(12, 8, 12, 8);
+    m_partitionNote->setText(
+        tr("Links between the partition groups may be missing here. Swimscope skips a pair unless "
+           "a member list has both nodes alive, because a probe could merge separate clusters."));
     m_anomalyList = makeWidget<QListWidget>(panel, QStringLiteral("linkProblems"));
     m_anomalyList->setFrameShape(QFrame::NoFrame);
     m_anomalyList->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -176,7 +181,8 @@ QWidget* ConnectivityPage::makeSidePanel() {
     makeColumnLayout(body, {m_pair, m_summary, m_grid, Stretch{}},
                      {.margins = {12, 12, 12, 12}, .spacing = 10});
     QScrollArea* scroll = makeScrollArea(panel, QStringLiteral("linkScroll"), body);
-    makeColumnLayout(panel, {bar, {m_anomalyList, 1}, makeHairline(panel), {scroll, 1}},
+    makeColumnLayout(panel,
+                     {bar, m_partitionNote, {m_anomalyList, 1}, makeHairline(panel), {scroll, 1}},
                      {.margins = {1, 0, 0, 0}});
     return panel;
 }
@@ -299,7 +305,10 @@ void ConnectivityPage::updateAnomalyList() {
     for (const LinkAnomaly& anomaly : m_model.anomalies()) {
         texts << describeAnomaly(anomaly, elide(anomaly.from), elide(anomaly.to));
     }
-    m_anomalyTitle->setText(tr("Link problems (%1)").arg(texts.size()));
+    // A count would imply that the skipped links work.
+    m_anomalyTitle->setText(m_model.isPartitioned() ? tr("Link problems")
+                                                    : tr("Link problems (%1)").arg(texts.size()));
+    m_partitionNote->setVisible(m_model.isPartitioned());
     QStringList current;
     for (int row = 0; row < m_anomalyList->count(); ++row) {
         current << m_anomalyList->item(row)->text();

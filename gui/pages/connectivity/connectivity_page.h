@@ -60,6 +60,7 @@ private:
     QLabel* m_empty;
     QPushButton* m_emptyMeasure;
     QLabel* m_anomalyTitle;
+    QLabel* m_partitionNote;
     QListWidget* m_anomalyList;
     QLabel* m_pair;
     QLabel* m_summary;

@@ -78,6 +78,24 @@ private Q_SLOTS:
         QCOMPARE(progress.text(), QStringLiteral("1 of 2 pairs (1 could not be measured)"));
     }
 
+    void explainsTheMissingLinksOfAPartition() {
+        ConnectivityModel model;
+        ConnectivityPage view(model);
+        view.show();
+        const auto& note = *view.findChild<QLabel*>("linksPartitionNote");
+        const auto& title = *view.findChild<QLabel*>("linkProblemsTitle");
+        auto status = std::make_shared<diagnosis::ClusterStatus>(*StatusBuilder().build());
+        status->partitions = {{"a", "b"}, {"c"}};
+        EventBuilder builder;
+        addProbeResult(builder, "a", "b", Verdict::Reachable);
+        model.apply(builder.add(events::StatusUpdated{status}).take());
+        QVERIFY(note.isVisible());
+        QCOMPARE(title.text(), "Link problems");
+        model.apply(builder.add(events::StatusUpdated{StatusBuilder().build()}).take());
+        QVERIFY(!note.isVisible());
+        QCOMPARE(title.text(), "Link problems (0)");
+    }
+
     void selectsAnomalousLinkFirst() {
         ConnectivityModel model;
         ConnectivityPage view(model);
