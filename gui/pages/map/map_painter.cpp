@@ -10,6 +10,7 @@
 #include "gui/models/nodes/node_order.h"
 #include "gui/widgets/network_paint.h"
 #include "gui/widgets/style/packet_color.h"
+#include "gui/widgets/style/receipt_glyph.h"
 #include "gui/widgets/style/severity_glyph.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/type_scale.h"
@@ -230,30 +231,8 @@ private:
                        severityGlyph(node.findingSeverity));
         }
         if (m_scene.recipients.contains(node.name)) {
-            paintReceipt(makeRectAround(body.topRight(), kBadge),
-                         m_scene.recipients[node.name].status());
-        }
-    }
-
-    /// Paints a check mark, an arrow, a cross or a dash.
-    void paintReceipt(const QRectF& rect, Status status) {
-        static const std::map<Status, QList<QLineF>> kStrokes{
-            {Status::Confirmed, {{-3, 0, -1, 2.5}, {-1, 2.5, 3, -2.5}}},
-            {Status::Sent, {{-3, 0, 3, 0}, {0.5, -2.5, 3, 0}, {0.5, 2.5, 3, 0}}},
-            {Status::Failed, {{-2.5, -2.5, 2.5, 2.5}, {-2.5, 2.5, 2.5, -2.5}}},
-            {Status::Unknown, {{-2.5, 0, 2.5, 0}}}};
-        QColor ink =
-            status == Status::Failed ? m_colors.error : packetColor(capture::PacketKind::User);
-        QColor fill = m_colors.surface;
-        if (status == Status::Confirmed) {
-            std::swap(ink, fill);
-        }
-        paintBox(rect, rect.width() / 2, fill, ink);
-        m_painter.setPen(QPen(ink, 1.5, Qt::SolidLine, Qt::RoundCap));
-        const double scale = rect.width() / kBadge.width();
-        for (const QLineF& stroke : kStrokes.at(status)) {
-            m_painter.drawLine(rect.center() + stroke.p1() * scale,
-                               rect.center() + stroke.p2() * scale);
+            paintReceiptGlyph(m_painter, makeRectAround(body.topRight(), kBadge),
+                              m_scene.recipients[node.name].status());
         }
     }
 
@@ -330,7 +309,7 @@ private:
         }
         const Status receipt = m_scene.recipients.value(node.name).status();
         if (receipt != Status::Unknown && !node.isUnhealthy()) {
-            paintReceipt(mark, receipt);
+            paintReceiptGlyph(m_painter, mark, receipt);
         }
         if (m_scene.selection.contains(node.name)) {
             paintBox(growMapRect(body | placed.label, 1), radius, Qt::NoBrush,
