@@ -13763,7 +13763,7 @@ Samples: %4 (latest %5 ago)</source>
         </message>
         <message>
             <source>Start</source>
-            <translation>起点</translation>
+            <translation>开始</translation>
         </message>
         <message>
             <source>Contents</source>
@@ -14366,10 +14366,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>%1 探测 %2：超时</translation>
         </message>
         <message>
-            <source>Entries for %1</source>
-            <translation>%1 的条目</translation>
-        </message>
-        <message>
             <source>not listed</source>
             <translation>未列出</translation>
         </message>
@@ -14416,6 +14412,22 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>unread packets: %1</source>
             <translation>未读数据包：%1</translation>
+        </message>
+        <message>
+            <source>Broadcast “%1”</source>
+            <translation>广播“%1”</translation>
+        </message>
+        <message>
+            <source>on %1 of %2 nodes</source>
+            <translation>已到达 %1/%2 个节点</translation>
+        </message>
+        <message>
+            <source>Member lists</source>
+            <translation>各节点的成员表</translation>
+        </message>
+        <message>
+            <source>%1: %2 in %3 of %4</source>
+            <translation>%1：%2（%3/%4 份）</translation>
         </message>
     </context>
     <context>

@@ -18,6 +18,7 @@ std::optional<Entry> findEntry(const sim::Cluster& cluster, HostId observer, Hos
     Entry entry{subject, table.state(slot), table.incarnation(slot),
                 std::string(base::asText(table.identity(slot).meta()))};
     if (const swim::Suspicion* suspicion = table.suspicion(slot)) {
+        entry.suspectedAt = suspicion->start();
         entry.deadline = suspicion->deadline();
         entry.confirmations = suspicion->confirmations();
     }

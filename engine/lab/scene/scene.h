@@ -33,6 +33,8 @@ struct Entry {
     std::optional<base::Instant> deadline = {};
     /// The number of other nodes that have confirmed the suspicion. Only Lifeguard counts them.
     std::uint32_t confirmations = 0;
+    /// The start of the suspicion timer. Valid if `deadline` is set.
+    base::Instant suspectedAt{};
 
     bool isSameUpdate(const Entry& other) const {
         return subject == other.subject && state == other.state && incarnation == other.incarnation;

@@ -2,6 +2,7 @@
 
 #include <QLocale>
 #include <algorithm>
+#include <map>
 
 #include "gui/lab/picture/scene_layout.h"
 #include "gui/models/common/text_format.h"
@@ -18,6 +19,42 @@ QString joinLabelLines(const QString& title, const SceneLabels::Lines& lines) {
         texts << line.text;
     }
     return texts.join(QLatin1String(", "));
+}
+
+capture::PacketKind classifyCarrier(lab::Packet::Kind kind) {
+    using enum lab::Packet::Kind;
+    switch (kind) {
+        case Ping:
+        case Ack:
+            return capture::PacketKind::Probe;
+        case PingReq:
+        case Nack:
+            return capture::PacketKind::IndirectProbe;
+        case PushPull:
+            return capture::PacketKind::PushPull;
+        case Message:
+            return capture::PacketKind::User;
+        case Gossip:
+        case Connect:
+            break;
+    }
+    return capture::PacketKind::Unknown;
+}
+
+capture::PacketKind classifyUpdate(swim::State state) {
+    switch (state) {
+        case swim::State::Alive:
+            return capture::PacketKind::Alive;
+        case swim::State::Suspect:
+            return capture::PacketKind::Suspect;
+        case swim::State::Dead:
+            return capture::PacketKind::Dead;
+        case swim::State::Left:
+            return capture::PacketKind::Leave;
+        case swim::State::Unknown:
+            break;
+    }
+    return capture::PacketKind::Unknown;
 }
 
 }  // namespace
@@ -61,14 +98,26 @@ QString SceneLabels::formatTimer(const lab::Entry& entry) const {
                           : QString();
 }
 
+std::optional<double> SceneLabels::measureTimer(const lab::Entry& entry) const {
+    if (!m_display.has(DisplayItem::Timer) || !entry.deadline) {
+        return std::nullopt;
+    }
+    if (*entry.deadline <= m_scene.at) {
+        return 0;
+    }
+    return base::toSeconds(*entry.deadline - m_scene.at) /
+           base::toSeconds(*entry.deadline - entry.suspectedAt);
+}
+
 void SceneLabels::addEntry(const lab::Entry& entry, Lines& lines) const {
     lines << Line{tr("%1: %2").arg(nameOf(entry.subject), TextFormat::stateLabel(entry.state)),
-                  entry.state};
+                  entry.state, Mark::State};
     if (m_display.has(DisplayItem::Incarnation)) {
         lines << Line{tr("incarnation %1").arg(entry.incarnation), entry.state};
     }
-    if (m_display.has(DisplayItem::Timer) && entry.deadline) {
-        lines << Line{tr("timer: %1").arg(formatTimer(entry)), entry.state};
+    if (const std::optional<double> remaining = measureTimer(entry)) {
+        lines << Line{tr("timer: %1").arg(formatTimer(entry)), entry.state, Mark::Timer,
+                      *remaining};
         if (entry.confirmations > 0) {
             lines << Line{tr("confirmations: %1").arg(entry.confirmations), entry.state};
         }
@@ -94,7 +143,7 @@ SceneLabels::Line SceneLabels::describeRecord(const lab::DataRecord& record) con
     if (record.version > 0 && m_display.has(DisplayItem::Versions)) {
         text = tr("%1 (version %2)").arg(text, QString::number(record.version));
     }
-    return {text, swim::State::Alive};
+    return {.text = text, .isUserData = true};
 }
 
 void SceneLabels::addData(const lab::Node& node, Lines& lines) const {
@@ -144,8 +193,8 @@ SceneLabels::Lines SceneLabels::describeNode(lab::HostId host) const {
         addData(node, lines);
     }
     if (m_display.has(DisplayItem::Messages) && !node.message.empty()) {
-        lines << Line{tr("received: %1").arg(QString::fromStdString(node.message)),
-                      swim::State::Alive};
+        lines << Line{.text = tr("received: %1").arg(QString::fromStdString(node.message)),
+                      .isUserData = true};
     }
     if (m_display.has(DisplayItem::Messages) && lines.isEmpty()) {
         lines << Line{tr("nothing received")};
@@ -215,7 +264,7 @@ SceneLabels::Lines SceneLabels::describePacket(const lab::Packet& packet) const 
         }
     }
     for (const lab::DataRecord& record : packet.data) {
-        if (record.version == 0 || m_display.has(DisplayItem::Data)) {
+        if (isDisplayed(record)) {
             lines << describeRecord(record);
         }
     }
@@ -230,6 +279,28 @@ SceneLabels::Lines SceneLabels::describePacket(const lab::Packet& packet) const 
         }
     }
     return lines;
+}
+
+bool SceneLabels::isDisplayed(const lab::DataRecord& record) const {
+    return record.version == 0 || m_display.has(DisplayItem::Data);
+}
+
+capture::PacketKind SceneLabels::classifyPacket(const lab::Packet& packet) const {
+    capture::PacketKind kind = classifyCarrier(packet.kind);
+    if (packet.isTcp) {
+        return kind;
+    }
+    for (const lab::Entry& update : packet.updates) {
+        if (m_display.subjects.contains(update.subject)) {
+            kind = std::max(kind, classifyUpdate(update.state));
+        }
+    }
+    for (const lab::DataRecord& record : packet.data) {
+        if (isDisplayed(record)) {
+            kind = std::max(kind, capture::PacketKind::User);
+        }
+    }
+    return kind;
 }
 
 QString SceneLabels::describeStatus(lab::HostId host) const {
@@ -279,25 +350,51 @@ bool SceneLabels::isCrowded() const {
     return m_scene.nodes.size() > SceneLayout::kMaxNodesWithValues;
 }
 
-std::optional<swim::State> SceneLabels::findListedState(const lab::Node& node) const {
+const lab::Entry* SceneLabels::findEntry(const lab::Node& node) const {
     if (m_display.subjects.empty()) {
-        return std::nullopt;
+        return nullptr;
     }
     const auto entry = node.entries.find(*m_display.subjects.begin());
-    return entry == node.entries.end() ? std::nullopt : std::optional(entry->second.state);
+    return entry == node.entries.end() ? nullptr : &entry->second;
+}
+
+const lab::Spread* SceneLabels::findBroadcast() const {
+    const bool showsUserData =
+        m_display.has(DisplayItem::Messages) || m_display.has(DisplayItem::Data);
+    if (!showsUserData || m_display.subjects.empty()) {
+        return nullptr;
+    }
+    const lab::HostId subject = *m_display.subjects.begin();
+    if (subject > m_scene.nodes.size()) {
+        return nullptr;
+    }
+    const std::optional<lab::Spread>& spread = m_scene.node(subject).spread;
+    return spread && !spread->entry ? &*spread : nullptr;
 }
 
 void SceneLabels::addLegend(Lines& lines) const {
+    const auto total = std::ranges::count_if(m_scene.nodes, &lab::Node::hasProcess);
+    if (const lab::Spread* broadcast = findBroadcast()) {
+        lines << Line{tr("Broadcast “%1”").arg(QString::fromStdString(broadcast->text))}
+              << Line{.text = tr("on %1 of %2 nodes").arg(broadcast->receipts.size()).arg(total),
+                      .mark = Mark::Receipt};
+        return;
+    }
     std::map<std::optional<swim::State>, int> counts;
     for (const lab::Node& node : m_scene.nodes) {
-        if (node.hasProcess()) {
-            ++counts[findListedState(node)];
+        if (const lab::Entry* entry = findEntry(node)) {
+            ++counts[entry->state];
+        } else if (node.hasProcess()) {
+            ++counts[std::nullopt];
         }
     }
-    lines << Line{tr("Entries for %1").arg(nameOf(*m_display.subjects.begin()))};
+    lines << Line{tr("Member lists")};
     for (const auto& [state, count] : counts) {
         const QString label = state ? TextFormat::stateLabel(*state) : tr("not listed");
-        lines << Line{tr("%1: %2").arg(label).arg(count), state, /*isLegend=*/true};
+        lines << Line{tr("%1: %2 in %3 of %4")
+                          .arg(nameOf(*m_display.subjects.begin()), label, QString::number(count),
+                               QString::number(total)),
+                      state, Mark::State};
     }
 }
 

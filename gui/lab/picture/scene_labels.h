@@ -5,6 +5,7 @@
 #include <QString>
 #include <optional>
 
+#include "engine/capture/packet_kind.h"
 #include "engine/lab/scene/scene.h"
 
 namespace swimscope::gui {
@@ -14,12 +15,16 @@ class SceneLabels {
     Q_DECLARE_TR_FUNCTIONS(SceneLabels)
 
 public:
+    /// The symbol of a line: the glyph of its state, a countdown ring or a check mark.
+    enum class Mark { None, State, Timer, Receipt };
     struct Line {
         QString text;
         /// Selects the color. Empty for a line that is not about a member's state.
         std::optional<swim::State> state = {};
-        /// True if the line explains the color of the nodes.
-        bool isLegend = false;
+        Mark mark = Mark::None;
+        /// The remaining share of a suspicion timer, from 1 to 0.
+        double remaining = 0;
+        bool isUserData = false;
     };
     using Lines = QList<Line>;
 
@@ -46,6 +51,9 @@ public:
     QString describeKind(const lab::Packet& packet) const;
     /// Returns the kind of the packet, followed by what it carries.
     Lines describePacket(const lab::Packet& packet) const;
+    /// Returns the most significant content, as capture::classify() does. Ignores piggybacked
+    /// content that the label omits, so that the label explains the color.
+    capture::PacketKind classifyPacket(const lab::Packet& packet) const;
     /// Returns the state of the displayed protocol period at `now`, or an empty string.
     QString describeProbe(base::Instant now) const;
     /// Returns the time and the counts that concern the whole picture.
@@ -56,13 +64,18 @@ public:
     QString summarizePacket(const lab::Packet& packet) const;
     QString summarizePicture() const;
 
-    /// Returns true if the nodes are too many for values beside them. Their color is then the state
-    /// that findListedState() returns.
+    /// Returns true if the nodes are too many for values beside them. Each node then has one glyph
+    /// for its receipt of findBroadcast(), or else for findEntry().
     bool isCrowded() const;
-    /// Returns the state in which a node lists the first subject.
-    std::optional<swim::State> findListedState(const lab::Node& node) const;
+    /// Returns a node's entry for the first subject, or null.
+    const lab::Entry* findEntry(const lab::Node& node) const;
+    /// Returns the broadcast of the first subject, or null if an update about the subject is newer.
+    const lab::Spread* findBroadcast() const;
+    /// Returns the remaining share of the entry's suspicion timer, if the timer is displayed.
+    std::optional<double> measureTimer(const lab::Entry& entry) const;
 
 private:
+    bool isDisplayed(const lab::DataRecord& record) const;
     QString nameKind(const lab::Packet& packet) const;
     void addEntry(const lab::Entry& entry, Lines& lines) const;
     void addTransmissions(lab::HostId host, lab::HostId subject, Lines& lines) const;

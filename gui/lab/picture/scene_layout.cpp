@@ -9,6 +9,8 @@ namespace swimscope::gui {
 namespace {
 
 constexpr double kPeriodStripHeight = 64;
+/// Leaves room for the selection ring between a node and its glyph.
+constexpr double kNodeGlyphGap = 6;
 
 /// Places a few nodes counterclockwise from the top left, so the first half is on the left.
 QPolygonF placeOnPolygon(std::size_t count, const QRectF& area) {
@@ -59,9 +61,13 @@ SceneLayout::SceneLayout(Canvas canvas, std::size_t nodeCount) : m_canvas(canvas
         m_positions = placeOnPolygon(
             nodeCount, isWide ? QRectF(255, 84, 450, 246) : QRectF(95, 210, 330, 290));
     } else {
-        m_radius = nodeCount <= kMaxNodesWithNames ? 17 : 8;
-        m_positions = placeOnEllipse(
-            nodeCount, isWide ? QRectF(240, 36, 660, 336) : QRectF(30, 120, 460, 510));
+        const bool hasNames = nodeCount <= kMaxNodesWithNames;
+        // The nodes of a small ring are larger, so that their names are legible on a projector.
+        m_radius = hasNames ? std::clamp(480.0 / static_cast<double>(nodeCount), 17.0, 22.0) : 6.5;
+        m_glyphSize = hasNames ? 20 : 12;
+        const QRectF area = isWide ? QRectF(220, 4, 734, 394) : QRectF(4, 110, 512, 548);
+        m_positions = placeOnEllipse(nodeCount,
+                                     area - (QMarginsF() + m_radius + kNodeGlyphGap + m_glyphSize));
     }
     for (const QPointF& point : std::as_const(m_positions)) {
         m_center += point / static_cast<double>(nodeCount);
@@ -92,11 +98,27 @@ QRectF SceneLayout::placeValues(lab::HostId host, const QSizeF& size) const {
 
 QRectF SceneLayout::placeStatus(lab::HostId host, const QSizeF& size) const {
     if (m_canvas == Canvas::Wide) {
-        return placeAboveOrBelow(host, size, 4);
+        return placeAboveOrBelow(host, size, 7);
     }
     // The outer side has the values, so the status is on the opposite one.
     QRectF rect = placeAboveOrBelow(host, size, 4);
     rect.moveCenter({rect.center().x(), 2 * position(host).y() - rect.center().y()});
+    return rect;
+}
+
+QRectF SceneLayout::placeGlyph(lab::HostId host) const {
+    const QPointF node = position(host);
+    const auto count = static_cast<lab::HostId>(m_positions.size());
+    QLineF offset;
+    if (count <= kMaxNodesWithValues) {
+        offset = QLineF::fromPolar(m_radius, node.x() + 1 < m_center.x() ? 135 : 45);
+    } else {
+        const QLineF tangent(position(host % count + 1), position(host == 1 ? count : host - 1));
+        offset = QLineF::fromPolar(m_radius + kNodeGlyphGap + m_glyphSize / 2,
+                                   tangent.normalVector().angle());
+    }
+    QRectF rect(0, 0, m_glyphSize, m_glyphSize);
+    rect.moveCenter(node + offset.p2());
     return rect;
 }
 

@@ -35,6 +35,9 @@ public:
     /// Return the places of a node's values and of its status, on sides that have no arrows.
     QRectF placeValues(lab::HostId host, const QSizeF& size) const;
     QRectF placeStatus(lab::HostId host, const QSizeF& size) const;
+    /// Returns the place of a node's glyph: on the node's edge if it has values, or else outside
+    /// the ring.
+    QRectF placeGlyph(lab::HostId host) const;
 
 private:
     QRectF placeBeside(lab::HostId host, const QSizeF& size, double gap) const;
@@ -46,6 +49,7 @@ private:
     QPolygonF m_positions;
     QPointF m_center;
     double m_radius = 0;
+    double m_glyphSize = 22;
 };
 
 }  // namespace swimscope::gui

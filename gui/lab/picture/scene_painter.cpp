@@ -5,7 +5,11 @@
 #include <cmath>
 
 #include "gui/lab/picture/scene_labels.h"
+#include "gui/lab/picture/scene_style.h"
 #include "gui/widgets/network_paint.h"
+#include "gui/widgets/style/packet_color.h"
+#include "gui/widgets/style/receipt_glyph.h"
+#include "gui/widgets/style/state_glyph.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/type_scale.h"
 
@@ -17,11 +21,9 @@ class ScenePainter {
     Q_DECLARE_TR_FUNCTIONS(ScenePainter)
 
 public:
-    ScenePainter(QPainter& painter, const Theme& colors, const SceneLayout& layout,
-                 const lab::Scene& scene, const lab::Display& display,
-                 const ScenePaintOptions& options)
+    ScenePainter(QPainter& painter, const SceneLayout& layout, const lab::Scene& scene,
+                 const lab::Display& display, const ScenePaintOptions& options)
         : m_painter(painter),
-          m_colors(colors),
           m_layout(layout),
           m_scene(scene),
           m_display(display),
@@ -40,6 +42,7 @@ public:
         paintPeriod();
         for (lab::HostId host = 1; host <= m_scene.nodes.size(); ++host) {
             paintNode(host);
+            paintNodeGlyph(host);
         }
         for (lab::HostId host = 1; host <= m_scene.nodes.size(); ++host) {
             paintStatus(host);
@@ -56,12 +59,10 @@ private:
     using Item = lab::Display::Item;
     static constexpr int kTextSize = 17;
     static constexpr double kLineHeight = 26;
-
-    struct NodeColors {
-        QColor fill;
-        QColor outline;
-        QColor text;
-    };
+    static constexpr double kCardRadius = 6;
+    static constexpr double kCardPadding = 20;
+    /// The width of the column for the marks, as a share of the line height.
+    static constexpr double kMarkColumn = 0.8;
 
     double measure(const QString& text) const {
         return QFontMetricsF(m_font).horizontalAdvance(text);
@@ -73,8 +74,10 @@ private:
         m_font.setHintingPreference(QFont::PreferNoHinting);
     }
 
-    void paintText(const QRectF& rect, const QString& text, const QColor& color) {
-        m_painted.labels << PaintedLabel{text, rect, color, m_font.pixelSize(), m_font.weight()};
+    void paintText(const QRectF& rect, const QString& text, const QColor& color,
+                   std::uint64_t packet = 0) {
+        m_painted.labels << PaintedLabel{text,  rect, color, m_font.pixelSize(), m_font.weight(),
+                                         packet};
         if (m_options.drawsText) {
             m_painter.setFont(m_font);
             m_painter.setPen(color);
@@ -159,6 +162,7 @@ private:
     }
 
     void paintRelations() {
+        const QColor probeColor = packetColor(capture::PacketKind::Probe);
         for (const auto& [hosts, link] : m_scene.network.pairLinks()) {
             if (hosts.first < hosts.second && !m_labels.describeLink(link).isEmpty()) {
                 m_painter.setPen(QPen(m_colors.error, 2, Qt::DotLine));
@@ -170,12 +174,11 @@ private:
             for (lab::HostId to = 1; m_display.has(Item::Heartbeats) && to <= m_scene.nodes.size();
                  ++to) {
                 if (from != to) {
-                    paintArrow(m_painter, m_layout.findPath(from, to), m_colors.accent, 1.5);
+                    paintArrow(m_painter, m_layout.findPath(from, to), probeColor, 1.5);
                 }
             }
             if (m_display.has(Item::Probes) && node.probe) {
-                paintArrow(m_painter, m_layout.findPath(from, node.probe->target), m_colors.accent,
-                           1.5);
+                paintArrow(m_painter, m_layout.findPath(from, node.probe->target), probeColor, 1.5);
             }
             if (m_display.has(Item::Suspicions)) {
                 for (const lab::HostId to : node.failedProbes) {
@@ -221,7 +224,12 @@ private:
     }
 
     QColor findPacketColor(const lab::Packet& packet) const {
-        return isLost(packet) ? m_colors.error : m_colors.accent;
+        return packetColor(m_labels.classifyPacket(packet));
+    }
+
+    QPainter& findPainter(const lab::Packet* packet) const {
+        return packet && m_options.findPacketPainter ? m_options.findPacketPainter(packet->id)
+                                                     : m_painter;
     }
 
     /// Draws a dot, and an arrow if the packet is in the focus.
@@ -231,7 +239,8 @@ private:
         }
         QLineF path = m_layout.findPath(packet.from, packet.to);
         const QPointF position = path.pointAt(measureProgress(packet));
-        m_painted.packets[packet.id] = QRectF(position - QPointF(10, 10), QSizeF(20, 20));
+        m_painted.packets[packet.id] = {QRectF(position - QPointF(10, 10), QSizeF(20, 20)),
+                                        {path.p1(), position}};
         const bool isInFocus = std::ranges::count(m_scene.focus, packet.id) > 0;
         if (isInFocus) {
             if (isLost(packet)) {
@@ -243,8 +252,9 @@ private:
             paintCross(m_painter, position, isInFocus ? 9 : 4, m_colors.error);
             return;
         }
-        paintPacketDot(m_painter, position, isInFocus ? 7 : 4,
-                       isInFocus ? m_colors.accent : m_colors.borderStrong);
+        constexpr double kBackgroundOpacity = 0.5;
+        paintPacketDot(findPainter(&packet), position, isInFocus ? 7 : 4,
+                       withOpacity(findPacketColor(packet), isInFocus ? 1 : kBackgroundOpacity));
     }
 
     void paintPacketLabel(const lab::Packet& packet) {
@@ -262,7 +272,7 @@ private:
         QRectF box({}, measureBox(lines, kTextSize));
         QList<QPointF> centers;
         if (isLost(packet)) {
-            const QPointF cross = m_painted.packets[packet.id].center();
+            const QPointF cross = m_painted.packets[packet.id].traveled.p2();
             // The label is beyond the cross, where it does not cover the arrow.
             const QPointF offset(0, std::copysign(16 + box.height() / 2, -path.dy()));
             centers << cross - offset << cross + offset;
@@ -274,7 +284,9 @@ private:
         const QPointF middle = path.pointAt(progress);
         const QPointF inward = m_layout.center() - middle;
         if (!inward.isNull()) {
-            centers << middle + inward * (box.width() / 2 + 16) / QLineF({}, inward).length();
+            for (const double gap : {16, 48, 80}) {
+                centers << middle + inward * (box.width() / 2 + gap) / QLineF({}, inward).length();
+            }
         }
         const auto fits = [&](const QPointF& center) {
             box.moveCenter(center);
@@ -295,74 +307,108 @@ private:
                 box.moveCenter(m_layout.center());
             }
         }
-        paintBox(box, lines, findPacketColor(packet));
-        m_painted.packets[packet.id] = box;
+        paintPacketBox(box, lines, packet);
+    }
+
+    /// Draws a pill, or a card if the label has several lines.
+    void paintPacketBox(const QRectF& box, const Lines& lines, const lab::Packet& packet) {
+        m_painted.packets[packet.id].rect = box;
+        double radius = kCardRadius;
+        if (lines.size() == 1) {
+            radius = box.height() / 2;
+            paintPacketPill(findPainter(&packet), box, {},
+                            {findPacketColor(packet), m_colors.surface, m_font, isLost(packet)});
+            paintText(box, lines.front().text, findHeaderColors(packet).text, packet.id);
+        } else {
+            paintBox(box, lines, &packet);
+        }
         if (packet.id == m_options.selection.packet) {
-            m_painter.setPen(QPen(m_colors.text, 3));
-            m_painter.drawRoundedRect(box.adjusted(-4, -4, 4, 4), 9, 9);
+            constexpr double kGap = 4;
+            m_painter.setPen(QPen(m_colors.focus, 3));
+            m_painter.setBrush(Qt::NoBrush);
+            m_painter.drawRoundedRect(box + (QMarginsF() + kGap), radius + kGap, radius + kGap);
         }
     }
 
-    /// Returns the background and the text color.
-    std::pair<QColor, QColor> findLineColors(std::optional<swim::State> state) const {
-        if (state == swim::State::Alive) {
-            return {m_colors.aliveTint, m_colors.aliveText};
+    /// A lost packet is hollow, because red is the color of a dead message.
+    CardLineColors findHeaderColors(const lab::Packet& packet) const {
+        if (isLost(packet)) {
+            return {m_colors.surface, findPacketColor(packet)};
         }
-        if (state == swim::State::Suspect) {
-            return {m_colors.suspectTint, m_colors.suspectText};
-        }
-        if (state == swim::State::Dead) {
-            return {m_colors.deadTint, m_colors.deadText};
-        }
-        return {m_colors.sunken, m_colors.text};
+        return {findPacketColor(packet), m_colors.surface};
     }
 
-    /// Alive is dark and the other states are light, so the colors differ not only in hue.
-    NodeColors findNodeColors(std::optional<swim::State> state) const {
-        if (!state) {
-            return {m_colors.raised, m_colors.text2, m_colors.text2};
-        }
-        const auto [tint, text] = findLineColors(state);
-        if (state == swim::State::Alive) {
-            return {text, text, m_colors.surface};
-        }
-        if (state == swim::State::Suspect) {
-            return {m_colors.suspectFill, text, Theme::light().text};
-        }
-        return {state == swim::State::Dead ? tint : m_colors.borderStrong, text, text};
+    static double measureMark(const SceneLabels::Line& line, double height) {
+        return line.mark == SceneLabels::Mark::None ? 0 : kMarkColumn * height;
+    }
+
+    /// Draws the mark of a line at the left of `row`.
+    static void paintMark(QPainter& painter, const QRectF& row, const SceneLabels::Line& line) {
+        constexpr double kMarkSize = 0.62;
+        QRectF rect({}, kMarkSize * QSizeF(row.height(), row.height()));
+        rect.moveCenter({row.left() + rect.width(), row.center().y()});
+        paintLineMark(painter, rect, line);
     }
 
     /// Also sets the font for paintBox().
     QSizeF measureBox(const Lines& lines, int pixels) {
         setFont(pixels, QFont::Medium);
+        const double height = kLineHeight * pixels / kTextSize;
         double width = 0;
         for (const SceneLabels::Line& line : lines) {
-            width = std::max(width, measure(line.text));
+            width = std::max(width, measureMark(line, height) + measure(line.text));
         }
-        return {width + 20, kLineHeight * pixels / kTextSize * static_cast<double>(lines.size())};
+        return {width + kCardPadding, height * static_cast<double>(lines.size())};
     }
 
-    /// A valid `header` is the color of the frame and of the first line. Does not clip, because Qt
-    /// 6.4 cannot write a clip path to SVG.
-    void paintBox(const QRectF& box, const Lines& lines, const QColor& header = {}) {
-        constexpr double kRadius = 6;
+    /// Draws the card of a node, or of a packet, whose first line is a header. Does not clip,
+    /// because Qt 6.4 cannot write a clip path to SVG.
+    void paintBox(const QRectF& box, const Lines& lines, const lab::Packet* packet = nullptr) {
+        QPainter& painter = findPainter(packet);
         const double height = box.height() / static_cast<double>(lines.size());
         QRectF row(box.topLeft(), QSizeF(box.width(), height));
         for (qsizetype i = 0; i < lines.size(); ++i, row.translate(0, height)) {
-            const auto [background, color] = header.isValid() && i == 0
-                                                 ? std::pair(header, m_colors.onAccent)
-                                                 : findLineColors(lines[i].state);
-            m_painter.setPen(Qt::NoPen);
-            m_painter.setBrush(background);
-            m_painter.drawRoundedRect(QRectF(row.topLeft(), box.bottomRight()), kRadius, kRadius);
+            const CardLineColors colors =
+                packet && i == 0 ? findHeaderColors(*packet) : findCardLineColors(lines[i]);
+            painter.setPen(Qt::NoPen);
+            painter.setBrush(colors.background);
+            painter.drawRoundedRect(QRectF(row.topLeft(), box.bottomRight()), kCardRadius,
+                                    kCardRadius);
             if (i > 0) {
-                m_painter.drawRect(QRectF(row.topLeft(), QSizeF(row.width(), kRadius)));
+                painter.drawRect(QRectF(row.topLeft(), QSizeF(row.width(), kCardRadius)));
             }
-            paintText(row.adjusted(0, 1, 0, -1), lines[i].text, color);
+            paintMark(painter, row, lines[i]);
+            // The text leaves the center only as far as its mark requires.
+            const double slack = row.width() - kCardPadding - measure(lines[i].text);
+            const double indent = std::max(2 * measureMark(lines[i], height) - slack, 0.0);
+            paintText(row.adjusted(indent, 1, 0, -1), lines[i].text, colors.text,
+                      packet ? packet->id : 0);
         }
-        m_painter.setPen(QPen(header.isValid() ? header : m_colors.borderStrong, 1.5));
-        m_painter.setBrush(Qt::NoBrush);
-        m_painter.drawRoundedRect(box, kRadius, kRadius);
+        painter.setPen(QPen(packet ? findPacketColor(*packet) : m_colors.borderStrong, 1.5));
+        painter.setBrush(Qt::NoBrush);
+        painter.drawRoundedRect(box, kCardRadius, kCardRadius);
+    }
+
+    /// Draws the receipt of a broadcast, or the entry of a node that has no card.
+    void paintNodeGlyph(lab::HostId host) {
+        QRectF rect = m_layout.placeGlyph(host);
+        if (const lab::Spread* broadcast = m_labels.findBroadcast()) {
+            if (broadcast->receipts.contains(host)) {
+                paintReceiptGlyph(m_painter, rect, events::RecipientStatus::Confirmed);
+            }
+            return;
+        }
+        const lab::Entry* entry = m_labels.findEntry(m_scene.node(host));
+        if (!entry || !m_labels.isCrowded()) {
+            return;
+        }
+        const std::optional<double> remaining = m_labels.measureTimer(*entry);
+        if (remaining && m_scene.nodes.size() <= SceneLayout::kMaxNodesWithNames) {
+            paintTimerRing(m_painter, rect.center(), rect.width() / 2 + 1, *remaining,
+                           m_colors.suspectFill);
+            rect.adjust(4, 3, -4, -5);
+        }
+        paintGlyph(m_painter, rect, severityGlyph(entry->state));
     }
 
     void paintNode(lab::HostId host) {
@@ -373,24 +419,21 @@ private:
         const QPointF center = m_layout.position(host);
         const double radius = m_layout.radius();
         if (m_options.selection == SceneSelection{host}) {
-            paintNodeSelection(m_painter, center, radius, m_colors.accent);
+            paintNodeSelection(m_painter, center, radius, m_colors.focus);
         }
         const bool isCrowded = m_labels.isCrowded();
-        const bool isRunning = node.hasProcess() && node.process != lab::ProcessState::Suspended;
-        const NodeColors colors =
-            findNodeColors(isCrowded ? m_labels.findListedState(node) : std::nullopt);
-        paintNodeBody(m_painter, center, radius, {colors.fill, colors.outline, !isRunning});
+        paintNodeBody(m_painter, center, radius, findProcessStyle(node.process));
         if (m_scene.nodes.size() <= SceneLayout::kMaxNodesWithNames) {
             const QString name = QString::fromStdString(node.name);
             QRectF rect(0, 0, 1.6 * radius, radius);
             rect.moveCenter(center);
-            const int pixels = isCrowded ? 13 : 20;
+            const int pixels = std::min(qRound(0.75 * radius), 20);
             setFont(pixels, QFont::DemiBold);
             setFont(
                 std::clamp(static_cast<int>(pixels * 1.85 * radius / std::max(measure(name), 1.0)),
                            7, pixels),
                 QFont::DemiBold);
-            paintText(rect, name, colors.text);
+            paintText(rect, name, m_colors.text);
         }
         if (const Lines lines = isCrowded ? Lines() : m_labels.describeNode(host);
             !lines.isEmpty()) {
@@ -405,7 +448,10 @@ private:
     void paintStatus(lab::HostId host) {
         QString text = m_labels.describeStatus(host);
         const bool isNamed = m_scene.nodes.size() <= SceneLayout::kMaxNodesWithNames;
-        const QColor color = text.isEmpty() ? m_colors.text : m_colors.error;
+        QColor color = text.isEmpty() ? m_colors.text : m_colors.error;
+        if (const NodeStyle body = findProcessStyle(m_scene.node(host).process); body.isDashed) {
+            color = body.outline;
+        }
         if (!isNamed && (!text.isEmpty() || host == m_options.selection.node)) {
             text = (m_labels.nameOf(host) + QLatin1Char(' ') + text).trimmed();
         }
@@ -418,11 +464,13 @@ private:
             // The neighbors are close, so only the inside of the ring has room.
             const QPointF node = m_layout.position(host);
             const QPointF inward = QLineF(node, m_layout.center()).unitVector().p2() - node;
-            const double gap = m_layout.radius() + 6;
+            const double gap = m_layout.radius() + 8;
             rect.moveCenter(node + QPointF(inward.x() * (gap + rect.width() / 2),
                                            inward.y() * (gap + rect.height() / 2)));
         }
         if (!m_labels.isCrowded() || isFree(rect)) {
+            // Keeps the text legible where an arrow crosses it.
+            m_painter.fillRect(rect, withOpacity(m_colors.surface, 0.8));
             paintText(rect, text, color);
         }
     }
@@ -432,9 +480,8 @@ private:
         double top = 4;
         for (const SceneLabels::Line& line : m_labels.describeCluster()) {
             QRectF rect(10, top, measure(line.text), kLineHeight - 2);
-            if (line.isLegend) {
-                const NodeColors colors = findNodeColors(line.state);
-                paintNodeBody(m_painter, {18, rect.center().y()}, 7, {colors.fill, colors.outline});
+            if (line.mark != SceneLabels::Mark::None) {
+                paintMark(m_painter, rect.translated(-7, 0), line);
                 rect.translate(24, 0);
             }
             paintText(rect, line.text, m_colors.text2);
@@ -486,7 +533,7 @@ private:
     }
 
     QPainter& m_painter;
-    const Theme& m_colors;
+    const Theme& m_colors = theme();
     const SceneLayout& m_layout;
     const lab::Scene& m_scene;
     const lab::Display& m_display;
@@ -498,12 +545,11 @@ private:
 
 }  // namespace
 
-PaintedScene paintScene(QPainter& painter, const Theme& colors, const SceneLayout& layout,
-                        const lab::Scene& scene, const lab::Display& display,
-                        const ScenePaintOptions& options) {
+PaintedScene paintScene(QPainter& painter, const SceneLayout& layout, const lab::Scene& scene,
+                        const lab::Display& display, const ScenePaintOptions& options) {
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
-    PaintedScene painted = ScenePainter(painter, colors, layout, scene, display, options).paint();
+    PaintedScene painted = ScenePainter(painter, layout, scene, display, options).paint();
     painter.restore();
     return painted;
 }

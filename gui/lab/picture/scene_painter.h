@@ -5,6 +5,7 @@
 #include <QRectF>
 #include <QString>
 #include <cstdint>
+#include <functional>
 #include <map>
 
 #include "engine/lab/scene/scene.h"
@@ -13,8 +14,6 @@
 class QPainter;
 
 namespace swimscope::gui {
-
-struct Theme;
 
 /// A selected node, and a selected packet, which takes precedence. Both can be empty.
 struct SceneSelection {
@@ -31,12 +30,21 @@ struct PaintedLabel {
     QColor color;
     int pixelSize = 0;
     int weight = 0;
+    /// The ID of the packet that the label belongs to, or 0.
+    std::uint64_t packet = 0;
+};
+
+struct PaintedPacket {
+    /// The label or the dot.
+    QRectF rect;
+    /// The path from the sender to the current position.
+    QLineF traveled;
 };
 
 struct PaintedScene {
     QList<PaintedLabel> labels;
-    /// The label or the dot of each packet, by ID.
-    std::map<std::uint64_t, QRectF> packets;
+    /// By ID.
+    std::map<std::uint64_t, PaintedPacket> packets;
 };
 
 struct ScenePaintOptions {
@@ -46,13 +54,14 @@ struct ScenePaintOptions {
     SceneSelection selection = {};
     /// If false, the caller draws the returned labels.
     bool drawsText = true;
+    /// If set, returns a separate painter for the dot and the label of the packet with this ID.
+    std::function<QPainter&(std::uint64_t)> findPacketPainter = {};
 };
 
 /// Draws a scene in the coordinates of the layout's canvas. This is the only renderer of the
 /// lessons, the exercises, the free lab and the exported course. A packet or a status whose label
 /// would cover another label is drawn without it.
-PaintedScene paintScene(QPainter& painter, const Theme& colors, const SceneLayout& layout,
-                        const lab::Scene& scene, const lab::Display& display,
-                        const ScenePaintOptions& options);
+PaintedScene paintScene(QPainter& painter, const SceneLayout& layout, const lab::Scene& scene,
+                        const lab::Display& display, const ScenePaintOptions& options);
 
 }  // namespace swimscope::gui

@@ -4,9 +4,13 @@
 #include <QPainter>
 #include <QRegularExpression>
 #include <QSvgGenerator>
+#include <algorithm>
+#include <cstdint>
+#include <map>
 
 #include "gui/lab/picture/scene_painter.h"
 #include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/theme_override.h"
 
 namespace swimscope::gui {
 
@@ -28,24 +32,33 @@ QString extractShapes(QString svg) {
         .simplified();
 }
 
-}  // namespace
+/// Records shapes as SVG elements.
+class SvgLayer {
+public:
+    SvgLayer() {
+        m_generator.setOutputDevice(&m_buffer);
+        m_painter.begin(&m_generator);
+    }
 
-QString renderSceneAsSvg(const lab::Scene& scene, const lab::Display& display, Canvas canvas) {
-    const SceneLayout layout(canvas, scene.nodes.size());
-    QBuffer buffer;
-    QSvgGenerator generator;
-    generator.setOutputDevice(&buffer);
-    QPainter painter(&generator);
-    const PaintedScene painted = paintScene(painter, Theme::light(), layout, scene, display,
-                                            {.now = scene.at, .drawsText = false});
-    painter.end();
+    QPainter& painter() { return m_painter; }
+    QString finish() {
+        m_painter.end();
+        return extractShapes(QString::fromUtf8(m_buffer.data()));
+    }
 
-    QString svg = QStringLiteral(R"(<svg class="%1" viewBox="0 0 %2 %3" aria-hidden="true">)")
-                      .arg(QLatin1String(canvas == Canvas::Wide ? "wide" : "tall"))
-                      .arg(layout.size().width())
-                      .arg(layout.size().height());
-    svg += extractShapes(QString::fromUtf8(buffer.data()));
+private:
+    QBuffer m_buffer;
+    QSvgGenerator m_generator;
+    QPainter m_painter;
+};
+
+/// Returns the labels of a packet, or all other labels if `packet` is 0.
+QString formatSvgLabels(const PaintedScene& painted, std::uint64_t packet) {
+    QString svg;
     for (const PaintedLabel& label : painted.labels) {
+        if (label.packet != packet) {
+            continue;
+        }
         svg += QStringLiteral(R"(<text x="%1" y="%2" fill="%3" font-size="%4" font-weight="%5">)")
                    .arg(qRound(label.rect.center().x()))
                    .arg(qRound(label.rect.center().y()))
@@ -54,6 +67,45 @@ QString renderSceneAsSvg(const lab::Scene& scene, const lab::Display& display, C
                    .arg(label.weight);
         svg += label.text.toHtmlEscaped() + QLatin1String("</text>");
     }
+    return svg;
+}
+
+QString formatSvgPacket(const PaintedScene& painted, std::uint64_t id, const QString& shapes) {
+    const QLineF traveled = painted.packets.at(id).traveled;
+    return QStringLiteral(R"(<g class="packet" style="--start:%1px,%2px">%3</g>)")
+        .arg(qRound(-traveled.dx()))
+        .arg(qRound(-traveled.dy()))
+        .arg(shapes + formatSvgLabels(painted, id));
+}
+
+}  // namespace
+
+QString renderSceneAsSvg(const lab::Scene& scene, const lab::Display& display, Canvas canvas) {
+    const ThemeOverride light(Theme::light());
+    const SceneLayout layout(canvas, scene.nodes.size());
+    SvgLayer background;
+    std::map<std::uint64_t, SvgLayer> packets;
+    const auto findPainter = [&packets](std::uint64_t id) -> QPainter& {
+        return packets[id].painter();
+    };
+    const PaintedScene painted =
+        paintScene(background.painter(), layout, scene, display,
+                   {.now = scene.at, .drawsText = false, .findPacketPainter = findPainter});
+
+    // As in the window, plain dots pass under the cards, and labeled packets pass over them.
+    QString below;
+    QString above;
+    for (auto& [id, layer] : packets) {
+        const bool hasLabel = std::ranges::count(painted.labels, id, &PaintedLabel::packet) > 0;
+        QString& groups = hasLabel ? above : below;
+        groups += formatSvgPacket(painted, id, layer.finish());
+    }
+
+    QString svg = QStringLiteral(R"(<svg class="%1" viewBox="0 0 %2 %3" aria-hidden="true">)")
+                      .arg(QLatin1String(canvas == Canvas::Wide ? "wide" : "tall"))
+                      .arg(layout.size().width())
+                      .arg(layout.size().height());
+    svg += below + background.finish() + formatSvgLabels(painted, /*packet=*/0) + above;
     return svg + QLatin1String("</svg>");
 }
 

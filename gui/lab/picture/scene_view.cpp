@@ -114,8 +114,8 @@ void SceneView::paintEvent(QPaintEvent*) {
         painter.drawRect(rect().adjusted(1, 1, -1, -1));
     }
     painter.setTransform(canvasTransform(), /*combine=*/true);
-    m_painted = paintScene(painter, theme(), m_layout, frame.scene, frame.display,
-                           {m_paintedTime, m_selection});
+    m_painted =
+        paintScene(painter, m_layout, frame.scene, frame.display, {m_paintedTime, m_selection});
 }
 
 int SceneView::itemCount() const {
@@ -140,8 +140,8 @@ SceneSelection SceneView::selectionAt(const QPoint& position) const {
             return {host};
         }
     }
-    for (const auto& [id, rect] : m_painted.packets) {
-        if (rect.contains(point) && scene().findPacket(id)) {
+    for (const auto& [id, packet] : m_painted.packets) {
+        if (packet.rect.contains(point) && scene().findPacket(id)) {
             return {m_selection.node, id};
         }
     }
@@ -181,7 +181,7 @@ QRect SceneView::itemRect(int index) const {
         rect.moveCenter(m_layout.position(item.node));
     } else if (const auto painted = m_painted.packets.find(item.packet);
                painted != m_painted.packets.end()) {
-        rect = painted->second;
+        rect = painted->second.rect;
     }
     return canvasTransform().mapRect(rect).toRect();
 }

@@ -382,7 +382,7 @@ private Q_SLOTS:
         QVERIFY(m_lab->runFor(2s));
         const QStringList labels = m_lab->labels();
         QCOMPARE(labels.count("n1: alive"), nodes <= 6 ? nodes : 0);
-        QCOMPARE(labels.contains(QStringLiteral("alive: %1").arg(nodes)), nodes > 6);
+        QCOMPARE(labels.contains(QStringLiteral("n1: alive in %1 of %1").arg(nodes)), nodes > 6);
         QCOMPARE(labels.contains(QStringLiteral("n%1").arg(nodes)), nodes <= 40);
         for (int index = 0; index < nodes; ++index) {
             QTest::mouseClick(&m_lab->view(), Qt::LeftButton, {},

@@ -67,7 +67,7 @@ class LessonEndToEndTest : public QObject {
         QImage image(1, 1, QImage::Format_RGB32);
         QPainter painter(&image);
         const PaintedScene painted =
-            paintScene(painter, theme(), layout, step.scene, step.display, {step.scene.at});
+            paintScene(painter, layout, step.scene, step.display, {step.scene.at});
         const QString shape = canvas == Canvas::Wide ? "" : " (tall)";
         QStringList texts;
         for (const PaintedLabel& label : painted.labels) {

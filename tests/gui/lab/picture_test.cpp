@@ -1,0 +1,111 @@
+// Checks the colors of the lab's picture.
+
+#include <QPainter>
+
+#include "gui/lab/picture/scene_svg.h"
+#include "gui/widgets/style/packet_color.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/theme_override.h"
+#include "tests/gui/lab/lab_fixture.h"
+#include "tests/gui/support/test_program.h"
+
+namespace swimscope::gui {
+namespace {
+
+using namespace std::chrono_literals;
+
+class PictureTest : public QObject {
+    Q_OBJECT
+
+    /// A scene that is painted with n1 as its subject.
+    struct Picture {
+        explicit Picture(const lab::Scene& scene) : layout(Canvas::Wide, scene.nodes.size()) {
+            image.fill(theme().surface);
+            QPainter painter(&image);
+            painted = paintScene(painter, layout, scene, {{lab::Display::Item::Messages}, {1}},
+                                 {.now = scene.at, .drawsText = false});
+        }
+        QColor colorAt(const QPointF& point) const { return image.pixelColor(point.toPoint()); }
+
+        SceneLayout layout;
+        QImage image{layout.size().toSize(), QImage::Format_RGB32};
+        PaintedScene painted;
+    };
+
+private Q_SLOTS:
+    void bodyShowsTheProcessAndGlyphTheEntry() {
+        test::LabFixture fixture;
+        for (const lab::HostId nodes : {5u, 16u, 100u}) {
+            QCOMPARE(fixture.window.openFreeLab({nodes, {}}), QString());
+            QVERIFY(fixture.act("Kill n1"));
+            QVERIFY(fixture.runFor(25s));
+            lab::Scene scene = fixture.view().scene();
+            scene.focus.clear();
+            const Picture picture(scene);
+            QCOMPARE(picture.colorAt(picture.layout.position(1)), theme().deadTint);
+            for (lab::HostId host = 2; host <= nodes; ++host) {
+                QCOMPARE(picture.colorAt(picture.layout.position(host)), theme().aliveTint);
+                const QColor glyph = picture.colorAt(picture.layout.placeGlyph(host).center());
+                const bool isRed = glyph.red() > 2 * glyph.green();
+                QCOMPARE(isRed, nodes > 6);
+            }
+            QCOMPARE(
+                fixture.labels().contains(QStringLiteral("n1: dead in %1 of %1").arg(nodes - 1)),
+                nodes > 6);
+        }
+    }
+
+    void onlyNodesWithTheBroadcastHaveACheckMark() {
+        test::LabFixture fixture;
+        for (const lab::HostId nodes : {5u, 16u}) {
+            QCOMPARE(fixture.window.openFreeLab({nodes, {}}), QString());
+            fixture.playback().apply(sim::Pause{2});
+            fixture.clickItem(0);
+            QVERIFY(fixture.act("Broadcast “hi 1” from n1"));
+            QVERIFY(fixture.runFor(10s));
+            const Picture picture(fixture.view().scene());
+            for (lab::HostId host = 1; host <= nodes; ++host) {
+                const QPointF aboveCheck = picture.layout.placeGlyph(host).center() - QPointF(0, 6);
+                QCOMPARE(picture.colorAt(aboveCheck) == packetColor(capture::PacketKind::User),
+                         host != 2);
+            }
+        }
+    }
+
+    void packetHasTheColorOfItsLabeledContent() {
+        lab::Scene scene;
+        scene.nodes.resize(2);
+        scene.focus = {1};
+        lab::Packet& packet = scene.packets.emplace_back();
+        packet.id = 1;
+        packet.from = 1;
+        packet.to = 2;
+        const auto findColor = [&scene] {
+            const Picture picture(scene);
+            return picture.colorAt(picture.painted.packets.at(1).rect.topLeft() + QPointF(12, 12));
+        };
+        packet.kind = lab::Packet::Kind::PingReq;
+        QCOMPARE(findColor(), packetColor(capture::PacketKind::IndirectProbe));
+        packet.kind = lab::Packet::Kind::Ping;
+        packet.updates.push_back({2, swim::State::Dead});
+        QCOMPARE(findColor(), packetColor(capture::PacketKind::Probe));
+        packet.updates.push_back({1, swim::State::Suspect});
+        QCOMPARE(findColor(), packetColor(capture::PacketKind::Suspect));
+    }
+
+    void courseIsLightInADarkWindow() {
+        const test::LabFixture fixture;
+        const ThemeOverride dark(Theme::dark());
+        const QString svg = renderSceneAsSvg(fixture.view().scene(), {{}, {1}}, Canvas::Wide);
+        QVERIFY(svg.contains(Theme::light().aliveOutline.name()));
+        QVERIFY(!svg.contains(Theme::dark().aliveOutline.name()));
+        QVERIFY(theme().isDark);
+    }
+};
+
+}  // namespace
+}  // namespace swimscope::gui
+
+using swimscope::gui::PictureTest;
+SWIMSCOPE_GUI_TEST(PictureTest)
+#include "picture_test.moc"
