@@ -40,6 +40,25 @@ return {
 };
 """
 
+# Returns the text of each visible packet, and the distance that each of its animations covers.
+MEASURE_PACKETS = """
+const picture = document.querySelector(":target .wide");
+// Displaying the picture again restarts the animations, which may have ended.
+picture.style.display = "none";
+picture.getAnimations({ subtree: true });
+picture.style.display = "";
+return [...picture.querySelectorAll(".packet")].map((packet) => [
+  packet.textContent.trim(),
+  packet.getAnimations().map((animation) => {
+    animation.currentTime = 0;
+    const start = packet.getBoundingClientRect();
+    animation.finish();
+    const end = packet.getBoundingClientRect();
+    return Math.hypot(end.x - start.x, end.y - start.y);
+  }),
+]);
+"""
+
 
 def read_steps(language):
     """Returns the anchor and the text of each step, and whether the step is a question."""
@@ -120,6 +139,30 @@ class Course(unittest.TestCase):
         self.assertNotEqual(self.page()["pages"], [anchor])
         self.browser.back()
         self.assertEqual(self.page()["pages"], [anchor])
+
+    def measure_ping(self, reduced_motion):
+        self.browser.execute_cdp_cmd("Emulation.setEmulatedMedia", {
+            "features": [{"name": "prefers-reduced-motion", "value": reduced_motion}]})
+        self.addCleanup(self.browser.execute_cdp_cmd, "Emulation.setEmulatedMedia", {"features": []})
+        self.open("en", DESKTOP)
+        step = self.browser.find_element(
+            By.XPATH, "//section[.//*[@class='packet'][normalize-space()='ping']]")
+        self.open("en", DESKTOP, "#" + step.get_attribute("id"))
+        return dict(self.browser.execute_script(MEASURE_PACKETS))["ping"]
+
+    def test_packet_moves_once_with_its_label(self):
+        [distance] = self.measure_ping("no-preference")
+        self.assertGreater(distance, 50)
+
+    def test_reduced_motion_stops_the_packets(self):
+        self.assertEqual(self.measure_ping("reduce"), [])
+
+    def test_contents_have_a_cover(self):
+        for screen in (DESKTOP, PHONE):
+            self.open("en", screen)
+            page = self.page()
+            self.assertEqual((page["pictures"], page["overflows"]), (1, False))
+            self.assertTrue(page["shapes"] and page["nextIsOnScreen"])
 
     def test_unknown_link_shows_the_contents(self):
         self.open("en", PHONE, "#99.99")

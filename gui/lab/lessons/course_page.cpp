@@ -2,6 +2,7 @@
 
 #include <QFile>
 #include <QLocale>
+#include <algorithm>
 
 #include "gui/lab/lessons/lesson_text.h"
 #include "gui/lab/picture/scene_labels.h"
@@ -26,9 +27,9 @@ constexpr const char* kCourseDocument = R"(<!DOCTYPE html>
 
 constexpr const char* kCourseStep = R"(<section id="%1">
 <header><a href="#contents">%2</a><h2>%3</h2><span>%4</span><a href="#%1">%5</a></header>
-<div class="picture" role="img" aria-label="%6">%7</div>
-<div class="text">%8</div>
-<nav>%9</nav>
+%6
+<div class="text">%7</div>
+<nav>%8</nav>
 </section>
 )";
 
@@ -50,6 +51,22 @@ QString makeLink(const char* relation, const QString& anchor, const QString& tex
         .arg(QLatin1String(relation), anchor, text);
 }
 
+QString formatCoursePicture(const lab::Step& step) {
+    return QStringLiteral(R"(<div class="picture" role="img" aria-label="%1">%2%3</div>)")
+        .arg(SceneLabels(step.scene, step.display).summarizePicture().toHtmlEscaped(),
+             renderSceneAsSvg(step.scene, step.display, Canvas::Wide),
+             renderSceneAsSvg(step.scene, step.display, Canvas::Tall));
+}
+
+/// Returns the picture of the first lesson that has the most labeled packets.
+QString formatCourseCover(const std::vector<lab::Lesson>& lessons) {
+    if (lessons.empty() || lessons.front().steps.empty()) {
+        return {};
+    }
+    const auto countPackets = [](const lab::Step& step) { return step.scene.focus.size(); };
+    return formatCoursePicture(*std::ranges::max_element(lessons.front().steps, {}, countPackets));
+}
+
 }  // namespace
 
 QString CoursePage::toHtml(const std::vector<lab::Lesson>& lessons) {
@@ -67,8 +84,8 @@ QString CoursePage::toHtml(const std::vector<lab::Lesson>& lessons) {
 }
 
 QString CoursePage::formatContents(const std::vector<lab::Lesson>& lessons) {
-    QString html = QStringLiteral("<main id=\"contents\">\n<h1>%1</h1>\n<p>%2</p>\n")
-                       .arg(tr("SWIM and memberlist, step by step"),
+    QString html = QStringLiteral("<main id=\"contents\">\n<h1>%1</h1>\n%2\n<p>%3</p>\n")
+                       .arg(tr("SWIM and memberlist, step by step"), formatCourseCover(lessons),
                             tr("Each picture is one moment of a simulated cluster. Use the buttons "
                                "or the arrow keys to move between steps. The exercises and the "
                                "free lab are in the Swimscope application."));
@@ -108,9 +125,7 @@ QString CoursePage::formatStep(const std::vector<lab::Lesson>& lessons, std::siz
                                           escapeLessonText(lesson.title)),
              SceneLabels::nameProtocol(step.scene.protocol),
              tr("Step %1 of %2").arg(stepIndex + 1).arg(lesson.steps.size()),
-             SceneLabels(step.scene, step.display).summarizePicture().toHtmlEscaped(),
-             renderSceneAsSvg(step.scene, step.display, Canvas::Wide) +
-                 renderSceneAsSvg(step.scene, step.display, Canvas::Tall),
+             formatCoursePicture(step),
              QStringLiteral("<p>%1</p>").arg(escapeLessonText(step.text)) + formatQuestion(step),
              makeLink("prev", previous, tr("Back")) + next);
 }
