@@ -118,7 +118,7 @@ void SceneLabels::addEntry(const lab::Entry& entry, Lines& lines) const {
     if (const std::optional<double> remaining = measureTimer(entry)) {
         lines << Line{tr("timer: %1").arg(formatTimer(entry)), entry.state, Mark::Timer,
                       *remaining};
-        if (entry.confirmations > 0) {
+        if (entry.confirmations > 0 && m_scene.protocol == sim::Protocol::Lifeguard) {
             lines << Line{tr("confirmations: %1").arg(entry.confirmations), entry.state};
         }
     }
@@ -201,6 +201,10 @@ SceneLabels::Lines SceneLabels::describeNode(lab::HostId host) const {
     }
     if (node.unreadPackets > 0) {
         lines << Line{tr("unread packets: %1").arg(node.unreadPackets)};
+    }
+    const bool isUdpBlocked = !m_scene.network.canReach(host, host, sim::Transport::Datagram);
+    if (m_display.has(DisplayItem::Links) && isUdpBlocked) {
+        lines << Line{tr("UDP blocked"), swim::State::Dead};
     }
     for (const QString& text : describeLink(m_scene.network.hostLink(host))) {
         lines << Line{text, swim::State::Dead};

@@ -1,8 +1,10 @@
 // Plays lessons and their exercises in the lab's window.
 
+#include <QRegularExpression>
 #include <QTemporaryDir>
 
 #include "gui/lab/lessons/course_page.h"
+#include "gui/lab/picture/scene_labels.h"
 #include "gui/widgets/file_dialogs.h"
 #include "tests/gui/lab/lab_fixture.h"
 #include "tests/gui/support/test_program.h"
@@ -25,6 +27,31 @@ class LessonTest : public QObject {
             rects << m_lab->view().itemRect(i);
         }
         return rects;
+    }
+
+    /// Returns the nodes' labels at the result of an exercise. It omits the labels that only repeat
+    /// the action, and numbers that differ between any two runs.
+    static QStringList describeResult(const lab::Lesson& lesson, std::vector<lab::Action> actions,
+                                      base::Duration delay) {
+        for (lab::Action& action : actions) {
+            action.at += delay;
+        }
+        const base::Instant end = actions.back().at + 120s;
+        lab::Run run(lesson, lesson.script.cluster.protocol, std::move(actions));
+        while (!run.exerciseResult() && run.now() < end) {
+            run.advance(std::min(end, run.nextInstant()));
+        }
+        using enum lab::Display::Item;
+        lab::Display display = lesson.exercise->display;
+        for (const lab::Display::Item item : {Links, Timer, Incarnation, Queue}) {
+            display.items.erase(item);
+        }
+        const lab::Scene scene = run.recorder().captureScene();
+        QStringList labels;
+        for (lab::HostId host = 1; host <= scene.nodes.size(); ++host) {
+            labels << SceneLabels(scene, display).summarizeNode(host);
+        }
+        return labels;
     }
 
 private Q_SLOTS:
@@ -51,7 +78,7 @@ private Q_SLOTS:
     }
 
     void extraKeyPressDoesNotChangeTheExercise() {
-        QCOMPARE(m_lab->window.openLesson(2), QString());
+        QCOMPARE(m_lab->window.openLesson(3), QString());
         m_lab->window.activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(&m_lab->window, swimscope::gui::test::kTimeoutMs));
         for (int presses = 0; presses < 30; ++presses) {
@@ -62,7 +89,7 @@ private Q_SLOTS:
     }
 
     void answerKeepsTheQuestion() {
-        QCOMPARE(m_lab->window.openLesson(0), QString());
+        QCOMPARE(m_lab->window.openLesson(1), QString());
         const auto question = std::ranges::find_if(
             lesson().steps, [](const lab::Step& step) { return !step.choices.empty(); });
         m_lab->workspace().showStep(static_cast<int>(question - lesson().steps.begin()));
@@ -111,6 +138,51 @@ private Q_SLOTS:
             QVERIFY(m_lab->runFor(120s));
             QVERIFY2(m_lab->text("exerciseFeedback").startsWith("Solved."),
                      qPrintable(m_lab->text("exerciseTask")));
+        }
+    }
+
+    void wrongAnswersEndInAnotherPictureThanTheSolution() {
+        for (const LibraryLesson& entry : m_lab->library.lessons()) {
+            const std::optional<lab::Exercise>& exercise = entry.lesson.exercise;
+            const base::Instant start(entry.lesson.script.duration);
+            for (base::Duration delay = 0s; exercise && delay < 40s; delay += 3370ms) {
+                const QStringList solved = describeResult(entry.lesson, exercise->solution, delay);
+                for (const lab::Exercise::Offer& offer : exercise->offers) {
+                    QVERIFY2(
+                        !offer.rejectAfter ||
+                            describeResult(entry.lesson, {{start, offer.fault}}, delay) != solved,
+                        qPrintable(entry.id + ": " + solved.join("; ")));
+                }
+            }
+        }
+    }
+
+    void captionsNameTheApiWithANodeInBothLanguages() {
+        for (const char* language : {"", "zh_CN"}) {
+            QStringList captions;
+            for (const LibraryLesson& entry : m_lab->library.lessons()) {
+                for (const lab::Step& step : entry.lesson.steps) {
+                    if (entry.lesson.part.at("") == "memberlist") {
+                        captions << QString::fromStdString(step.text.at(language));
+                    }
+                }
+            }
+            for (const QString name :
+                 {"Create", "Join", "Leave", "UpdateNode", "SendBestEffort", "SendReliable",
+                  "NodeMeta", "NotifyMsg", "GetBroadcasts", "TransmitLimitedQueue", "LocalState",
+                  "MergeRemoteState", "NotifyJoin", "NotifyLeave", "NotifyUpdate", "AckPayload",
+                  "NotifyPingComplete"}) {
+                const QStringList uses = captions.filter(QRegularExpression("\\b" + name + "\\b"));
+                QVERIFY2(!uses.isEmpty(), qPrintable(name + " " + language));
+                QCOMPARE(uses.filter(QRegularExpression("\\bn\\d\\b")), uses);
+            }
+        }
+    }
+
+    void onlyLifeguardShowsConfirmations() {
+        QCOMPARE(m_lab->window.openLesson(0), QString());
+        for (const lab::Step& step : lesson().steps) {
+            QVERIFY(!SceneLabels(step.scene, step.display).summarizePicture().contains("confirm"));
         }
     }
 

@@ -160,7 +160,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.window->startSession(settings), QString());
         fixture.advance();
         QCOMPARE(fixture.bridge->nodes().nodeNames(), NodeNames{"scope"});
-        fixture.action("actionLesson3").trigger();
+        fixture.action("actionLesson4").trigger();
         LabWindow& lab = *fixture.window->lab().window();
         QVERIFY(lab.isVisible());
         QVERIFY(lab.windowTitle().startsWith("The indirect probe"));
