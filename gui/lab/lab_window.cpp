@@ -9,6 +9,7 @@
 #include <QScreen>
 #include <QShortcut>
 #include <QSpinBox>
+#include <QStackedWidget>
 #include <QUrl>
 
 #include "engine/base/text_file.h"
@@ -16,6 +17,7 @@
 #include "engine/lab/lesson/lesson_stage.h"
 #include "engine/lab/limits.h"
 #include "gui/lab/lab_workspace.h"
+#include "gui/lab/lessons/contents_page.h"
 #include "gui/lab/lessons/lesson_library.h"
 #include "gui/lab/lessons/lesson_text.h"
 #include "gui/lab/picture/scene_view.h"
@@ -41,16 +43,28 @@ std::string makeFreeLabScript(const QString& timing) {
 }  // namespace
 
 LabWindow::LabWindow(LessonLibrary& library)
-    : m_library(library), m_workspace(new LabWorkspace(library, this)) {
+    : m_library(library),
+      m_pages(new QStackedWidget(this)),
+      m_contents(new ContentsPage(library, this)),
+      m_workspace(new LabWorkspace(library, this)) {
     setObjectName(QStringLiteral("labWindow"));
     setAccessibleName(tr("Lab"));
     setWindowIcon(applicationIcon());
-    setCentralWidget(m_workspace);
+    m_pages->addWidget(m_workspace);
+    m_pages->addWidget(m_contents);
+    setCentralWidget(m_pages);
     // The size of the window frame is unknown until the window is shown.
     constexpr QSize kFrameAllowance(16, 48);
     resize(QSize(1280, 760).boundedTo(screen()->availableSize() - kFrameAllowance));
     addMenus();
-    connect(m_workspace, &LabWorkspace::modeChanged, this, &LabWindow::refresh);
+    connect(m_workspace, &LabWorkspace::modeChanged, this, [this] { showPage(*m_workspace); });
+    connect(m_workspace, &LabWorkspace::contentsRequested, this, &LabWindow::openContents);
+    connect(m_workspace, &LabWorkspace::lessonCompleted, this,
+            [this](int index) { m_library.markDone(static_cast<std::size_t>(index)); });
+    connect(m_contents, &ContentsPage::lessonRequested, this,
+            [this](int index) { showOpenError(openLesson(index)); });
+    connect(m_contents, &ContentsPage::freeLabRequested, this,
+            [this] { showOpenError(openFreeLab()); });
     connect(m_workspace, &LabWorkspace::lessonRequested, this,
             [this](int index) { showOpenError(index < 0 ? openFreeLab() : openLesson(index)); });
     connect(new QShortcut(Qt::Key_Escape, this), &QShortcut::activated, this,
@@ -80,8 +94,8 @@ void LabWindow::addMenus() {
     m_saveRun =
         addMenuAction(file, "actionSaveRun", tr("&Save run…"), "Ctrl+S", [this] { saveRun(); });
     file.addSeparator();
-    addMenuAction(file, "actionExportLabImage", tr("&Export as image…"), "Ctrl+Shift+E",
-                  [this] { exportImage(); });
+    m_exportImage = addMenuAction(file, "actionExportLabImage", tr("&Export as image…"),
+                                  "Ctrl+Shift+E", [this] { exportImage(); });
     addMenuAction(file, "actionExportCourse", tr("Export co&urse…"), "",
                   [this] { Q_EMIT exportCourseRequested(); });
     file.addSeparator();
@@ -101,17 +115,34 @@ void LabWindow::addMenus() {
                   [this] { Q_EMIT helpRequested(); });
 }
 
-void LabWindow::refresh() {
-    const LabWorkspace::Mode mode = m_workspace->mode();
-    const QString title = mode == LabWorkspace::Mode::FreeLab
-                              ? tr("Free lab")
-                              : LessonText::localize(m_workspace->lesson().title);
+QString LabWindow::formatTitle() const {
+    if (m_pages->currentWidget() == m_contents) {
+        return tr("Contents");
+    }
+    if (m_workspace->mode() == LabWorkspace::Mode::FreeLab) {
+        return tr("Free lab");
+    }
+    return LessonText::localize(m_workspace->lesson().title);
+}
+
+void LabWindow::showPage(QWidget& page) {
+    m_pages->setCurrentWidget(&page);
+    const QString title = formatTitle();
     setWindowTitle(title.isEmpty() ? QStringLiteral("Swimscope")
                                    : title + QStringLiteral(" – Swimscope"));
-    setDisabledReason(*m_saveRun, reasonIf(mode == LabWorkspace::Mode::Steps,
-                                           tr("Available in an exercise and in the free lab")));
-    setDisabledReason(*m_copyLesson,
-                      reasonIf(m_workspace->lesson().steps.empty(), tr("No lesson is open")));
+    const bool isContents = &page == m_contents;
+    const bool hasRun = !isContents && m_workspace->mode() != LabWorkspace::Mode::Steps;
+    const bool hasLesson = !isContents && !m_workspace->lesson().steps.empty();
+    setDisabledReason(*m_saveRun,
+                      reasonIf(!hasRun, tr("Available in an exercise and in the free lab")));
+    setDisabledReason(*m_exportImage, reasonIf(isContents, tr("No lesson is open")));
+    setDisabledReason(*m_copyLesson, reasonIf(!hasLesson, tr("No lesson is open")));
+}
+
+void LabWindow::openContents() {
+    m_workspace->playback().setPlaying(false);
+    showPage(*m_contents);
+    m_contents->setFocus();
 }
 
 QString LabWindow::openScript(const std::string& text, const sim::ScriptOverrides& overrides) {

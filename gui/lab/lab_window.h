@@ -8,9 +8,11 @@
 #include "engine/sim/script/script.h"
 
 class QMenu;
+class QStackedWidget;
 
 namespace swimscope::gui {
 
+class ContentsPage;
 class LabWorkspace;
 class LessonLibrary;
 
@@ -25,6 +27,7 @@ public:
     /// `library` must outlive the window. Call one of the open functions before showing it.
     explicit LabWindow(LessonLibrary& library);
 
+    void openContents();
     /// The overrides replace the five nodes and the seed 1.
     QString openFreeLab(const sim::ScriptOverrides& overrides = {});
     /// `index` is a position in the library.
@@ -55,11 +58,15 @@ private:
     void exportImage();
     void openUserLessonsFolder();
     void saveFile(const QString& path, const std::string& text);
-    void refresh();
+    QString formatTitle() const;
+    void showPage(QWidget& page);
 
     LessonLibrary& m_library;
+    QStackedWidget* m_pages;
+    ContentsPage* m_contents;
     LabWorkspace* m_workspace;
     QAction* m_saveRun = nullptr;
+    QAction* m_exportImage = nullptr;
     QAction* m_copyLesson = nullptr;
     QAction* m_projector = nullptr;
     bool m_isProjectorMode = false;

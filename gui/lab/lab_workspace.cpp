@@ -21,6 +21,14 @@
 
 namespace swimscope::gui {
 
+namespace {
+
+/// The rows of the lesson list that precede the lessons.
+constexpr int kContentsRow = 0;
+constexpr int kFreeLabRow = 1;
+
+}  // namespace
+
 LabWorkspace::LabWorkspace(const LessonLibrary& library, QWidget* parent)
     : QWidget(parent), m_library(library) {
     setObjectName(QStringLiteral("labWorkspace"));
@@ -99,7 +107,9 @@ QWidget* LabWorkspace::createHeader() {
 
     connect(m_lessonList, &QComboBox::activated, this, [this] {
         const QVariant index = m_lessonList->currentData();
-        if (index.isValid()) {
+        if (m_lessonList->currentIndex() == kContentsRow) {
+            Q_EMIT contentsRequested();
+        } else if (index.isValid()) {
             Q_EMIT lessonRequested(index.toInt());
         }
         fillLessonList();
@@ -123,8 +133,18 @@ void LabWorkspace::connectBars() {
     connect(m_exerciseBar, &ExerciseBar::backRequested, this,
             [this] { showStep(static_cast<int>(m_lesson->steps.size()) - 1); });
     connect(m_exerciseBar, &ExerciseBar::freeLabRequested, this, &LabWorkspace::showFreeLab);
-    connect(m_exerciseBar, &ExerciseBar::nextLessonRequested, this,
-            [this] { Q_EMIT lessonRequested(findLessonIndex() + 1); });
+    connect(m_exerciseBar, &ExerciseBar::nextLessonRequested, this, [this] {
+        if (hasNextLesson()) {
+            Q_EMIT lessonRequested(findLessonIndex() + 1);
+        } else {
+            Q_EMIT contentsRequested();
+        }
+    });
+    connect(m_exerciseBar, &ExerciseBar::completed, this, [this] {
+        if (const int index = findLessonIndex(); index >= 0) {
+            Q_EMIT lessonCompleted(index);
+        }
+    });
 }
 
 int LabWorkspace::findLessonIndex() const {
@@ -137,8 +157,14 @@ int LabWorkspace::findLessonIndex() const {
     return -1;
 }
 
+bool LabWorkspace::hasNextLesson() const {
+    const int index = findLessonIndex();
+    return index >= 0 && index + 1 < std::ssize(m_library.lessons());
+}
+
 void LabWorkspace::fillLessonList() {
     m_lessonList->clear();
+    m_lessonList->addItem(tr("Contents"));
     m_lessonList->addItem(tr("Free lab"), -1);
     for (std::size_t i = 0; i < m_library.lessons().size(); ++i) {
         if (i == 0 || m_library.formatPart(i) != m_library.formatPart(i - 1)) {
@@ -147,7 +173,7 @@ void LabWorkspace::fillLessonList() {
         m_lessonList->addItem(m_library.formatEntry(i), static_cast<int>(i));
     }
     if (m_mode == Mode::FreeLab) {
-        m_lessonList->setCurrentIndex(0);
+        m_lessonList->setCurrentIndex(kFreeLabRow);
     } else if (const int index = findLessonIndex(); index >= 0) {
         m_lessonList->setCurrentIndex(m_lessonList->findData(index));
     } else {
@@ -174,8 +200,7 @@ void LabWorkspace::openLesson(lab::Lesson lesson) {
         m_view->setFocus();
         return;
     }
-    const int index = findLessonIndex();
-    m_exerciseBar->setLesson(m_lesson, index >= 0 && index + 1 < std::ssize(m_library.lessons()));
+    m_exerciseBar->setLesson(m_lesson, hasNextLesson());
     showStep(0);
 }
 

@@ -51,6 +51,9 @@ public:
 Q_SIGNALS:
     /// The argument is an index into the library, or -1 for a new free lab.
     void lessonRequested(int index);
+    void contentsRequested();
+    /// The argument is an index into the library.
+    void lessonCompleted(int index);
     void modeChanged();
 
 private:
@@ -60,6 +63,7 @@ private:
     void setMode(Mode mode);
     /// Returns the index of the open lesson in the library, or -1.
     int findLessonIndex() const;
+    bool hasNextLesson() const;
     void fillLessonList();
     void showProtocol(sim::Protocol protocol);
     lab::Display chooseDisplay() const;

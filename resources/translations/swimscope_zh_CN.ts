@@ -13848,6 +13848,10 @@ Samples: %4 (latest %5 ago)</source>
             <source>No result yet. Watch how the cluster reacts.</source>
             <translation>尚无结果。请观察集群的反应。</translation>
         </message>
+        <message>
+            <source>Show contents</source>
+            <translation>显示目录</translation>
+        </message>
     </context>
     <context>
         <name>FileDialogs</name>
@@ -14084,6 +14088,10 @@ Samples: %4 (latest %5 ago)</source>
             <source>Custom lessons folder: %1</source>
             <translation>自定义课程文件夹：%1</translation>
         </message>
+        <message>
+            <source>Contents</source>
+            <translation>目录</translation>
+        </message>
     </context>
     <context>
         <name>LabWorkspace</name>
@@ -14114,6 +14122,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>The replay differs from the saved run.</source>
             <translation>回放与保存的运行记录不一致。</translation>
+        </message>
+        <message>
+            <source>Contents</source>
+            <translation>目录</translation>
         </message>
     </context>
     <context>
@@ -14428,6 +14440,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>%1: %2 in %3 of %4</source>
             <translation>%1：%2（%3/%4 份）</translation>
+        </message>
+        <message>
+            <source>UDP blocked</source>
+            <translation>UDP 被阻断</translation>
         </message>
     </context>
     <context>
@@ -15043,6 +15059,37 @@ links down</source>
         <message>
             <source>Cluster map</source>
             <translation>集群拓扑图</translation>
+        </message>
+    </context>
+    <context>
+        <name>ContentsPage</name>
+        <message>
+            <source>SWIM and memberlist, step by step</source>
+            <translation>一步步学习 SWIM 与 memberlist</translation>
+        </message>
+        <message>
+            <source>Open free lab</source>
+            <translation>打开自由实验</translation>
+        </message>
+        <message>
+            <source>Done</source>
+            <translation>已完成</translation>
+        </message>
+        <message>
+            <source>%1 of %2 lessons done</source>
+            <translation>已完成 %1 课，共 %2 课</translation>
+        </message>
+        <message>
+            <source>Start lesson %1</source>
+            <translation>开始第 %1 课</translation>
+        </message>
+        <message>
+            <source>Start again</source>
+            <translation>从头开始</translation>
+        </message>
+        <message>
+            <source>The first lesson is an overview. A lesson with an exercise is done when the exercise is solved.</source>
+            <translation>第一课是概览。带练习的课在解出练习后才算完成。</translation>
         </message>
     </context>
 </TS>

@@ -28,7 +28,12 @@ LabController::LabController(WindowMenus& menus, WelcomePage& welcome, Translato
                                  [this] { showError(open({})); });
     m_lessonsMenu = &menus.addSubmenu(section, {"lessonsMenu", tr("L&essons")});
     connect(&welcome, &WelcomePage::simulationRequested, freeLab, &QAction::trigger);
-    connect(&welcome, &WelcomePage::lessonsRequested, this, [this] { openLesson(0); });
+    connect(&welcome, &WelcomePage::lessonsRequested, this, [this] {
+        showWindow([](LabWindow& window) {
+            window.openContents();
+            return QString();
+        });
+    });
     connect(&m_library, &LessonLibrary::changed, this, &LabController::listLessons);
     listLessons();
 }

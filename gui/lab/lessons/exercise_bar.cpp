@@ -55,7 +55,7 @@ ExerciseBar::ExerciseBar(Playback& playback, QWidget* parent)
 void ExerciseBar::setLesson(std::shared_ptr<const lab::Lesson> lesson, bool hasNextLesson) {
     m_lesson = std::move(lesson);
     const std::optional<lab::Exercise>& exercise = m_lesson->exercise;
-    m_next->setVisible(hasNextLesson);
+    m_next->setText(hasNextLesson ? tr("Next lesson") : tr("Show contents"));
     m_hint->setChecked(false);
     m_hint->setVisible(exercise && !exercise->hint.empty());
     m_solve->setVisible(exercise && !exercise->solution.empty());
@@ -81,6 +81,13 @@ void ExerciseBar::setLesson(std::shared_ptr<const lab::Lesson> lesson, bool hasN
         m_offers << button;
     }
     setTabOrderFromLayout(*this);
+}
+
+void ExerciseBar::start() {
+    play({});
+    if (!m_lesson->exercise) {
+        Q_EMIT completed();
+    }
 }
 
 void ExerciseBar::play(std::vector<lab::Action> actions) {
@@ -122,7 +129,10 @@ void ExerciseBar::refresh() {
     m_hasResult = result.has_value();
     if (isNewResult) {
         m_playback.setPlaying(false);
-        (result->isSolved && m_next->isVisible() ? m_next : m_retry)->setFocus();
+        (result->isSolved ? m_next : m_retry)->setFocus();
+        if (result->isSolved) {
+            Q_EMIT completed();
+        }
     }
 }
 

@@ -25,12 +25,14 @@ public:
     /// Shows the texts of a staged lesson, without starting its exercise.
     void setLesson(std::shared_ptr<const lab::Lesson> lesson, bool hasNextLesson);
     /// Plays the lesson's cluster from the end of its script.
-    void start() { play({}); }
+    void start();
 
 Q_SIGNALS:
     void backRequested();
     void freeLabRequested();
     void nextLessonRequested();
+    /// Emitted when the exercise is solved, or by start() if the lesson has no exercise.
+    void completed();
 
 private:
     void play(std::vector<lab::Action> actions);

@@ -3,6 +3,7 @@
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
+#include <QSettings>
 #include <QStandardPaths>
 #include <utility>
 
@@ -15,6 +16,7 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kMaxUserLessons = 200;
+constexpr QLatin1String kDoneLessonsKey("lab/doneLessons");
 
 QFileInfoList listScripts(const QString& folder) {
     if (folder.isEmpty()) {
@@ -45,6 +47,9 @@ LibraryLesson readLessonFile(const QFileInfo& info) {
 
 LessonLibrary::LessonLibrary(const QString& userFolder, QObject* parent)
     : QObject(parent), m_userFolder(userFolder) {
+    if (!m_userFolder.isEmpty()) {
+        m_doneIds = QSettings().value(kDoneLessonsKey).toStringList();
+    }
     const auto onChanged = [this] {
         reload();
         watchFiles();
@@ -66,6 +71,21 @@ QString LessonLibrary::formatPart(std::size_t index) const {
     return entry.isUserLesson ? tr("Custom") : LessonText::localize(entry.lesson.part);
 }
 
+void LessonLibrary::markDone(std::size_t index) {
+    if (isDone(index)) {
+        return;
+    }
+    m_doneIds << m_lessons[index].id;
+    if (!m_userFolder.isEmpty()) {
+        // Keep the progress that another instance has saved in the meantime.
+        QSettings settings;
+        m_doneIds << settings.value(kDoneLessonsKey).toStringList();
+        m_doneIds.removeDuplicates();
+        settings.setValue(kDoneLessonsKey, m_doneIds);
+    }
+    Q_EMIT progressChanged();
+}
+
 QString LessonLibrary::defaultFolder() {
     return QStandardPaths::writableLocation(QStandardPaths::AppConfigLocation) +
            QStringLiteral("/lessons");
@@ -81,10 +101,13 @@ void LessonLibrary::reload() {
     m_lessons.clear();
     for (const QFileInfo& file : listScripts(QStringLiteral(":/swimscope/demos"))) {
         m_lessons.push_back(readLessonFile(file));
+        // "03-probe.demo" has the ID "probe".
+        m_lessons.back().id = file.completeBaseName().section(QLatin1Char('-'), 1);
     }
     for (const QFileInfo& file : listScripts(m_userFolder).mid(0, kMaxUserLessons)) {
         m_lessons.push_back(readLessonFile(file));
         m_lessons.back().isUserLesson = true;
+        m_lessons.back().id = QLatin1String("custom/") + file.completeBaseName();
     }
 }
 

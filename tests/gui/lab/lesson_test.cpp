@@ -1,6 +1,7 @@
 // Plays lessons and their exercises in the lab's window.
 
 #include <QRegularExpression>
+#include <QSettings>
 #include <QTemporaryDir>
 
 #include "gui/lab/lessons/course_page.h"
@@ -52,6 +53,10 @@ class LessonTest : public QObject {
             labels << SceneLabels(scene, display).summarizeNode(host);
         }
         return labels;
+    }
+    bool isShownAsDone(int number) const {
+        return m_lab->find<QPushButton>(QStringLiteral("contentsLesson%1").arg(number))
+                   .accessibleDescription() == "Done";
     }
 
 private Q_SLOTS:
@@ -183,6 +188,60 @@ private Q_SLOTS:
         QCOMPARE(m_lab->window.openLesson(0), QString());
         for (const lab::Step& step : lesson().steps) {
             QVERIFY(!SceneLabels(step.scene, step.display).summarizePicture().contains("confirm"));
+        }
+    }
+
+    void contentsShowWhichLessonsAreDone() {
+        m_lab->choose("labLessonList",
+                      m_lab->find<QComboBox>("labLessonList").findText("Contents"));
+        QVERIFY(!m_lab->playback().isPlaying());
+        QVERIFY(!m_lab->find<QAction>("actionSaveRun").isEnabled());
+        QVERIFY(m_lab->text("contentsSummary").startsWith("0 of "));
+        QCOMPARE(m_lab->find<QPushButton>("contentsLesson1").text(), "1  A node dies (2 min)");
+        m_lab->click("contentsStart");
+        for (const lab::Step& step : lesson().steps) {
+            QCOMPARE(m_lab->text("lessonCaption").toStdString(), step.text.at(""));
+            QVERIFY(!isShownAsDone(1));
+            m_lab->click("lessonContinue");
+        }
+        QVERIFY(isShownAsDone(1));
+
+        m_lab->window.openContents();
+        m_lab->click("contentsLesson3");
+        m_lab->workspace().showExercise();
+        for (const bool isCorrect : {false, true}) {
+            QVERIFY(m_lab->waitForSeek());
+            m_lab->click(isCorrect ? "exerciseAction2" : "exerciseAction0");
+            QVERIFY(m_lab->runFor(30s));
+            QCOMPARE(isShownAsDone(3), isCorrect);
+            m_lab->click("exerciseRetry");
+        }
+
+        QCOMPARE(m_lab->window.openLesson(m_lab->lessonCount() - 1), QString());
+        m_lab->workspace().showExercise();
+        m_lab->click("lessonNext");
+        QVERIFY(m_lab->text("contentsSummary").startsWith("3 of "));
+        QCOMPARE(m_lab->find<QPushButton>("contentsStart").text(), "Start lesson 2");
+    }
+
+    void savedProgressSurvivesRenumbering() {
+        const QTemporaryDir folder;
+        QCoreApplication::setOrganizationName("swimscope");
+        QSettings::setDefaultFormat(QSettings::IniFormat);
+        QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, folder.path());
+        QCOMPARE(writeFile(folder.filePath("leave.demo"), "nodes 3"), QString());
+        const std::size_t firstCustom = m_lab->library.lessons().size();
+        LessonLibrary first(folder.path());
+        LessonLibrary second(folder.path());
+        first.markDone(2);
+        second.markDone(firstCustom);
+        QCOMPARE(QSettings().value("lab/doneLessons").toStringList(),
+                 QStringList({"custom/leave", "probe"}));
+
+        QCOMPARE(writeFile(folder.filePath("a.demo"), "nodes 4"), QString());
+        const LessonLibrary later(folder.path());
+        for (std::size_t i = 0; i < later.lessons().size(); ++i) {
+            QCOMPARE(later.isDone(i), i == 2 || i == firstCustom + 1);
         }
     }
 
