@@ -265,6 +265,7 @@ private:
         if (!isLost(packet)) {
             visible.lostAt.reset();
         }
+        const bool isMain = packet.id == m_scene.focus.front();
         const Lines lines = m_labels.describePacket(visible);
         const QLineF path = m_layout.findPath(packet.from, packet.to);
         // The label covers a shorter distance than the packet, so that it stays clear of the nodes.
@@ -284,7 +285,10 @@ private:
         const QPointF middle = path.pointAt(progress);
         const QPointF inward = m_layout.center() - middle;
         if (!inward.isNull()) {
-            for (const double gap : {16, 48, 80}) {
+            // A distant label can be mistaken for that of another arrow, so only the main packet
+            // gets one.
+            const QList<double> gaps = isMain ? QList<double>{16, 48, 80} : QList<double>{16};
+            for (const double gap : gaps) {
                 centers << middle + inward * (box.width() / 2 + gap) / QLineF({}, inward).length();
             }
         }
@@ -295,7 +299,7 @@ private:
             return coversNothing && m_layout.clusterArea().contains(box);
         };
         if (std::ranges::none_of(centers, fits)) {
-            if (packet.id != m_scene.focus.front()) {
+            if (!isMain) {
                 return;
             }
             // The main packet must have a label, so it may cover other text, but no node.
