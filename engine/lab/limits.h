@@ -25,5 +25,7 @@ inline constexpr std::uint64_t kMaxLessonEvents = 100'000;
 /// Maximum number of decisions per node, and of the successful probes and push/pulls among them.
 inline constexpr std::size_t kMaxDecisions = 100;
 inline constexpr std::size_t kMaxRoutineDecisions = 3;
+/// Number of moments after which the narration of one action ends.
+inline constexpr std::size_t kMaxStoryMoments = 40;
 
 }  // namespace swimscope::lab

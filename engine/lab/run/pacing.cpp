@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/lab/limits.h"
+#include "engine/lab/scene/packet_decoder.h"
 
 namespace swimscope::lab {
 
@@ -11,7 +12,7 @@ namespace {
 /// The real duration of a packet's flight, which is long enough to read a short label.
 constexpr double kFlightSeconds = 0.5;
 /// Virtual seconds per real second while no followed packet is in flight.
-constexpr double kIdleSpeed = 3;
+constexpr double kIdleSpeed = 1;
 constexpr int kMaxInstants = 5'000;
 constexpr base::Instant kLastInstant(kMaxRunTime);
 
@@ -35,16 +36,12 @@ bool hasJustDecided(const Run& run) {
     return false;
 }
 
-}  // namespace
-
-bool concernsNode(const Packet& packet, HostId host) {
-    if (host == kNoHost) {
-        return true;
-    }
-    const bool isParticipant = packet.from == host || packet.to == host || packet.target == host;
-    return isParticipant || !packet.data.empty() ||
-           std::ranges::count(packet.updates, host, &Entry::subject) > 0;
+bool isAtMoment(const Run& run) {
+    const std::vector<Moment>& moments = run.narrator().moments();
+    return !moments.empty() && moments.back().at == run.now();
 }
+
+}  // namespace
 
 void advanceInSlowMotion(Run& run, HostId host, base::Duration elapsed) {
     double remaining = base::toSeconds(elapsed);
@@ -54,6 +51,9 @@ void advanceInSlowMotion(Run& run, HostId host, base::Duration elapsed) {
         const base::Instant goal = start + std::chrono::ceil<base::Duration>(
                                                std::chrono::duration<double>(remaining * speed));
         run.advance(std::min({goal, run.nextInstant(), kLastInstant}));
+        if (isAtMoment(run)) {
+            return;
+        }
         remaining -= base::toSeconds(run.now() - start) / speed;
     }
 }
@@ -67,7 +67,16 @@ void advanceOneStep(Run& run, HostId host) {
             }
         }
         run.advance(std::min(goal, run.nextInstant()));
-        if (run.now() == goal || hasJustDecided(run)) {
+        if (run.now() == goal || hasJustDecided(run) || isAtMoment(run)) {
+            return;
+        }
+    }
+}
+
+void advanceToNextMoment(Run& run) {
+    while (run.narrator().isOpen() && run.now() < kLastInstant) {
+        run.advance(std::min(run.nextInstant(), kLastInstant));
+        if (isAtMoment(run)) {
             return;
         }
     }

@@ -30,7 +30,8 @@ Run::Run(const Lesson& lesson, sim::Protocol protocol, std::vector<Action> actio
       m_actions(std::move(actions)),
       m_cluster(withProtocol(lesson.script.cluster, protocol)),
       m_player(m_cluster, lesson.script),
-      m_recorder(m_cluster) {
+      m_recorder(m_cluster),
+      m_narrator(m_cluster, m_recorder) {
     if (lesson.exercise) {
         m_judge.emplace(m_cluster, *lesson.exercise, base::Instant(lesson.script.duration));
     }
@@ -44,7 +45,7 @@ base::Instant Run::nextInstant() const {
     if (!m_hasScriptEnded) {
         next = std::min(next, base::Instant(m_lesson.script.duration));
     }
-    return next;
+    return std::min(next, m_narrator.nextInstant());
 }
 
 bool Run::advance(base::Instant until, std::uint64_t budget) {
@@ -71,6 +72,7 @@ bool Run::advance(base::Instant until, std::uint64_t budget) {
 void Run::finishInstant(base::Instant instant) {
     m_cluster.runUntil(instant);
     m_recorder.update();
+    m_narrator.update();
     if (!m_hasScriptEnded && instant >= base::Instant(m_lesson.script.duration)) {
         m_hasScriptEnded = true;
         m_player.finish();
@@ -84,9 +86,11 @@ base::Status Run::applyFault(const sim::Fault& fault) {
     if (std::holds_alternative<sim::AddHost>(fault) && m_cluster.size() >= kMaxNodes) {
         return base::Error{base::phrase("the lab supports at most {0} nodes", kMaxNodes)};
     }
+    const HostId subject = m_narrator.findSubject(fault);
     if (auto status = m_cluster.apply(fault); !status) {
         return status;
     }
+    m_narrator.follow(fault, subject);
     if (m_judge) {
         m_judge->handleAction(fault);
     }

@@ -8,6 +8,7 @@
 #include "engine/base/result.h"
 #include "engine/lab/lesson/lesson.h"
 #include "engine/lab/run/exercise_judge.h"
+#include "engine/lab/scene/narrator.h"
 #include "engine/lab/scene/recorder.h"
 #include "engine/sim/cluster/cluster.h"
 #include "engine/sim/script/script_player.h"
@@ -33,8 +34,9 @@ public:
     sim::Protocol protocol() const { return m_cluster.options().protocol; }
     const sim::Cluster& cluster() const { return m_cluster; }
     const Recorder& recorder() const { return m_recorder; }
+    const Narrator& narrator() const { return m_narrator; }
     base::Instant now() const { return m_cluster.now(); }
-    /// Returns the time of the next event or action, or Instant::max() if there is none.
+    /// Returns the time of the next event, action or possible moment, or else Instant::max().
     base::Instant nextInstant() const;
 
     /// Runs until the time `until`, but stops early after about `budget` events. Returns true if
@@ -66,6 +68,7 @@ private:
     sim::Cluster m_cluster;
     sim::ScriptPlayer m_player;
     Recorder m_recorder;
+    Narrator m_narrator;
     std::optional<ExerciseJudge> m_judge;
 };
 

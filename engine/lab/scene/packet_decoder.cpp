@@ -1,5 +1,7 @@
 #include "engine/lab/scene/packet_decoder.h"
 
+#include <algorithm>
+
 #include "engine/wire/message_codec.h"
 #include "engine/wire/packet_codec.h"
 #include "engine/wire/stream_codec.h"
@@ -127,6 +129,15 @@ Packet decodePacket(const sim::Cluster& cluster, const sim::MessageView& message
         wire::PacketDecoder().decode(message.bytes, sender.node().security(), builder);
     }
     return packet;
+}
+
+bool concernsNode(const Packet& packet, HostId host) {
+    if (host == kNoHost) {
+        return true;
+    }
+    const bool isParticipant = packet.from == host || packet.to == host || packet.target == host;
+    return isParticipant || !packet.data.empty() ||
+           std::ranges::count(packet.updates, host, &Entry::subject) > 0;
 }
 
 }  // namespace swimscope::lab

@@ -39,6 +39,8 @@ public:
     Scene captureScene() const;
     /// Returns the latest decisions of a host, oldest first.
     const std::deque<Decision>& decisions(HostId host) const { return findLog(host).decisions; }
+    const std::optional<Probe>& latestProbe(HostId host) const { return findLog(host).probe; }
+    const SpreadTracker& spreads() const { return m_spreads; }
 
 private:
     struct HostLog {

@@ -6,8 +6,6 @@
 
 namespace swimscope::lab {
 
-namespace {
-
 bool carriesUpdate(const Packet& packet, const Spread& spread) {
     if (spread.entry) {
         return std::ranges::any_of(packet.updates, [&spread](const Entry& update) {
@@ -16,6 +14,8 @@ bool carriesUpdate(const Packet& packet, const Spread& spread) {
     }
     return std::ranges::count(packet.data, spread.text, &DataRecord::pair) > 0;
 }
+
+namespace {
 
 /// Returns the sender of a packet that delivers the update to `host` at `now`, or kNoHost.
 HostId findSource(std::span<const Packet> packets, HostId host, base::Instant now,
@@ -148,12 +148,17 @@ bool SpreadTracker::hasUpdate(HostId host, const Spread& spread) const {
     return store && store->contains(spread.text);
 }
 
-std::optional<Spread> SpreadTracker::findSpread(HostId host) const {
+const Spread* SpreadTracker::findRawSpread(HostId host) const {
     const auto found = m_spreads.find(host);
-    if (found == m_spreads.end()) {
+    return found == m_spreads.end() ? nullptr : &found->second;
+}
+
+std::optional<Spread> SpreadTracker::findSpread(HostId host) const {
+    const Spread* raw = findRawSpread(host);
+    if (!raw) {
         return std::nullopt;
     }
-    Spread spread = found->second;
+    Spread spread = *raw;
     const bool includesSubject = !spread.entry || spread.entry->state == swim::State::Alive;
     for (HostId other = 1; other <= m_cluster.size(); ++other) {
         if (m_cluster.node(other) && (other != host || includesSubject)) {

@@ -11,6 +11,8 @@
 
 namespace swimscope::lab {
 
+bool carriesUpdate(const Packet& packet, const Spread& spread);
+
 /// Measures the spread of the latest update about each node, or of its latest broadcast.
 ///
 /// A membership update starts with the first event that reports a higher incarnation of the node,
@@ -29,6 +31,9 @@ public:
     void update(std::span<const Packet> packets);
 
     std::optional<Spread> findSpread(HostId host) const;
+    /// Returns the spread without a copy, or null. It has no node count, and includes the receipts
+    /// of stopped nodes.
+    const Spread* findRawSpread(HostId host) const;
 
 private:
     void handleEntry(const Entry& entry);

@@ -6,6 +6,7 @@
 #include "engine/lab/limits.h"
 #include "engine/lab/run/comparison.h"
 #include "engine/lab/run/pacing.h"
+#include "engine/lab/scene/packet_decoder.h"
 #include "gui/lab/picture/scene_layout.h"
 #include "gui/models/common/engine_text.h"
 

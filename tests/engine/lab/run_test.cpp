@@ -7,6 +7,7 @@
 #include "engine/lab/run/comparison.h"
 #include "engine/lab/run/pacing.h"
 #include "engine/lab/run/saved_run.h"
+#include "engine/lab/scene/packet_decoder.h"
 #include "tests/engine/lab/lab_support.h"
 
 namespace swimscope::lab {
