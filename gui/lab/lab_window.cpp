@@ -1,14 +1,10 @@
 #include "gui/lab/lab_window.h"
 
-#include <QComboBox>
 #include <QDesktopServices>
-#include <QDialogButtonBox>
 #include <QFileDialog>
-#include <QFormLayout>
 #include <QMenuBar>
 #include <QScreen>
 #include <QShortcut>
-#include <QSpinBox>
 #include <QStackedWidget>
 #include <QUrl>
 
@@ -21,6 +17,7 @@
 #include "gui/lab/lessons/lesson_library.h"
 #include "gui/lab/lessons/lesson_text.h"
 #include "gui/lab/picture/scene_view.h"
+#include "gui/lab/simulation/new_lab_dialog.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/widgets/confirm_dialog.h"
 #include "gui/widgets/file_dialogs.h"
@@ -29,18 +26,6 @@
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
-
-namespace {
-
-constexpr int kFreeLabNodes = 5;
-
-/// The free lab starts with the protocol and the latency of the first lessons.
-std::string makeFreeLabScript(const QString& timing) {
-    return "nodes " + std::to_string(kFreeLabNodes) + "\ntiming " + timing.toStdString() +
-           "\nprotocol swim\nshort-names\nstart converged\nlink latency 50ms\nrun 0s\n";
-}
-
-}  // namespace
 
 LabWindow::LabWindow(LessonLibrary& library)
     : m_library(library),
@@ -163,7 +148,7 @@ QString LabWindow::openScript(const std::string& text, const sim::ScriptOverride
 }
 
 QString LabWindow::openFreeLab(const sim::ScriptOverrides& overrides) {
-    return openScript(makeFreeLabScript(QStringLiteral("lan")), overrides);
+    return openScript(NewLabDialog::defaultScript(), overrides);
 }
 
 QString LabWindow::openLesson(int index) {
@@ -196,28 +181,13 @@ void LabWindow::showOpenError(const QString& error) {
 }
 
 void LabWindow::askForFreeLab() {
-    QDialog dialog(this);
-    dialog.setObjectName(QStringLiteral("newLabDialog"));
-    dialog.setWindowTitle(tr("New free lab"));
-    auto* nodes = makeWidget<QSpinBox>(&dialog, QStringLiteral("newLabNodes"));
-    nodes->setRange(2, lab::kMaxNodes);
-    nodes->setValue(kFreeLabNodes);
-    auto* seed = makeWidget<QSpinBox>(&dialog, QStringLiteral("newLabSeed"));
-    seed->setRange(1, 999'999);
-    auto* timing = makeWidget<QComboBox>(&dialog, QStringLiteral("newLabTiming"));
-    timing->addItems({QStringLiteral("lan"), QStringLiteral("wan"), QStringLiteral("local")});
-    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, &dialog);
-    buttons->addButton(tr("Start"), QDialogButtonBox::AcceptRole);
-    auto* form = new QFormLayout(&dialog);
-    form->addRow(tr("Nodes"), nodes);
-    form->addRow(tr("Random seed"), seed);
-    form->addRow(tr("Timing"), timing);
-    form->addRow(buttons);
-    connect(buttons, &QDialogButtonBox::accepted, &dialog, &QDialog::accept);
-    connect(buttons, &QDialogButtonBox::rejected, &dialog, &QDialog::reject);
-    if (dialog.exec() == QDialog::Accepted) {
-        showOpenError(
-            openScript(makeFreeLabScript(timing->currentText()), {nodes->value(), seed->value()}));
+    // The dialog keeps its values, so that an experiment can change one at a time.
+    auto* dialog = findChild<NewLabDialog*>();
+    if (!dialog) {
+        dialog = new NewLabDialog(this);
+    }
+    if (dialog->exec() == QDialog::Accepted) {
+        showOpenError(openScript(dialog->script(), {}));
     }
 }
 

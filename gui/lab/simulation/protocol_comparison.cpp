@@ -1,8 +1,8 @@
 #include "gui/lab/simulation/protocol_comparison.h"
 
-#include <QDialogButtonBox>
 #include <QHeaderView>
 #include <QLabel>
+#include <QPushButton>
 #include <QTableWidget>
 
 #include "gui/lab/picture/scene_labels.h"
@@ -41,11 +41,13 @@ ProtocolComparisonDialog::ProtocolComparisonDialog(const Playback& playback, QWi
         tr("A suspicion or death counts once for each node that lists it. A healthy node is a "
            "running node without any fault. A dropped packet applies only to the current "
            "protocol."));
-    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
-    makeColumnLayout(this, {m_summary, {m_table, 1}, note, buttons},
+    QPushButton* close = makeButton(this, QStringLiteral("compareClose"));
+    close->setText(tr("Close"));
+    close->setDefault(true);
+    makeColumnLayout(this, {m_summary, {m_table, 1}, note, {close, 0, Qt::AlignRight}},
                      {.margins = {16, 16, 16, 16}, .spacing = 12});
     fitToTable();
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    connect(close, &QPushButton::clicked, this, &QDialog::reject);
     connect(&m_timer, &QTimer::timeout, this, &ProtocolComparisonDialog::advance);
     m_timer.start(0);
 }
