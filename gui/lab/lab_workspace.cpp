@@ -10,6 +10,7 @@
 #include "gui/lab/lessons/lesson_progress.h"
 #include "gui/lab/lessons/lesson_text.h"
 #include "gui/lab/lessons/step_bar.h"
+#include "gui/lab/picture/caption_label.h"
 #include "gui/lab/picture/scene_labels.h"
 #include "gui/lab/picture/scene_view.h"
 #include "gui/lab/simulation/free_lab_bar.h"
@@ -48,12 +49,9 @@ LabWorkspace::LabWorkspace(const LessonLibrary& library, QWidget* parent)
     makeColumnLayout(
         this,
         {header, {makeRowLayout(nullptr, {{m_view, 1}, m_panel}), 1}, m_lessonBars, m_freeLabBar});
-    // Room for a question and its answer keeps the picture from changing its size between steps. It
-    // does not grow with the zoom, because a projector needs the height for the picture.
-    m_lessonBars->setMinimumHeight(136);
-    const auto applyZoom = [this] { m_panel->setFixedWidth(scaled(300)); };
-    connect(&Zoom::instance(), &Zoom::changed, this, applyZoom);
-    applyZoom();
+    connect(&Zoom::instance(), &Zoom::changed, this, &LabWorkspace::updateSizes);
+    onWidgetEvents(*this, {QEvent::Resize}, [this] { updateSizes(); });
+    updateSizes();
     setTabOrderFromLayout(*this);
 
     connectBars();
@@ -79,6 +77,16 @@ LabWorkspace::LabWorkspace(const LessonLibrary& library, QWidget* parent)
     });
     connect(&m_playback, &Playback::changed, this, &LabWorkspace::refresh);
     connect(&library, &LessonLibrary::changed, this, &LabWorkspace::fillLessonList);
+}
+
+void LabWorkspace::updateSizes() {
+    m_panel->setFixedWidth(scaled(300));
+    const int lineHeight = scaleCaptions(*this);
+    m_freeLabBar->setCaptionLineHeight(lineHeight);
+    // Room for a question and its answer keeps the picture from changing its size between steps.
+    constexpr int kLessonLines = 4;
+    constexpr int kButtonRowHeight = 56;
+    m_lessonBars->setMinimumHeight(kLessonLines * lineHeight + kButtonRowHeight);
 }
 
 QWidget* LabWorkspace::createHeader() {
@@ -210,6 +218,7 @@ void LabWorkspace::openRun(lab::SavedRun saved) {
     m_playback.open(m_lesson, saved.protocol, std::move(saved.actions), saved.end);
     m_expectedHash = {saved.end, saved.hash};
     m_playback.select({1});
+    m_playback.followNarration();
     m_view->setFocus();
 }
 
@@ -243,13 +252,14 @@ void LabWorkspace::showFreeLab() {
     if (m_playback.selection().node == lab::kNoHost) {
         m_playback.select({1});
     }
-    refresh();
+    m_playback.followNarration();
     m_view->setFocus();
 }
 
 void LabWorkspace::setMode(Mode mode) {
     m_mode = mode;
     const bool isFreeLab = mode == Mode::FreeLab;
+    m_playback.setNarrated(isFreeLab);
     m_protocolLabel->setVisible(!isFreeLab);
     m_protocolList->setVisible(isFreeLab);
     m_stepLabel->setVisible(mode == Mode::Steps);
@@ -293,7 +303,7 @@ lab::Display LabWorkspace::chooseDisplay() const {
         if (m_lesson->script.cluster.hasKeyValueStore) {
             display.items.insert(Data);
         }
-        display.prober = selected;
+        display.prober = m_playback.inspectedNode();
         display.subjects.clear();
     }
     if (exists && !display.subjects.contains(selected)) {

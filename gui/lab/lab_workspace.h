@@ -59,6 +59,7 @@ Q_SIGNALS:
 private:
     QWidget* createHeader();
     void connectBars();
+    void updateSizes();
     void setLesson(lab::Lesson lesson);
     void setMode(Mode mode);
     /// Returns the index of the open lesson in the library, or -1.

@@ -7795,6 +7795,214 @@
             <source>Cannot apply the fault: {0} already has the same or a worse fault</source>
             <translation>无法施加故障：{0} 已有相同或更严重的故障</translation>
         </message>
+        <message>
+            <source>{0} crashes without notifying any node. Only a probe can detect the crash.</source>
+            <translation>{0} 崩溃，没有通知任何节点。只有探测才能发现这次崩溃。</translation>
+        </message>
+        <message>
+            <source>{0} is suspended. Its packets wait unread, so it sends no acks.</source>
+            <translation>{0} 已挂起。发给它的数据包未被读取，因此它不会应答。</translation>
+        </message>
+        <message>
+            <source>{0} resumes and reads any waiting packets.</source>
+            <translation>{0} 恢复运行，并读取积压的数据包。</translation>
+        </message>
+        <message>
+            <source>{0} starts, and lists only itself until it has joined.</source>
+            <translation>{0} 启动。加入集群之前，它的成员表中只有自己。</translation>
+        </message>
+        <message>
+            <source>{0} opens a TCP connection to join.</source>
+            <translation>{0} 发起 TCP 连接以加入集群。</translation>
+        </message>
+        <message>
+            <source>{0} leaves gracefully. It announces the leave before it stops.</source>
+            <translation>{0} 正常离开。它会先宣告离开，然后停止。</translation>
+        </message>
+        <message>
+            <source>{0} handles packets without a delay again.</source>
+            <translation>{0} 处理数据包不再有延迟。</translation>
+        </message>
+        <message>
+            <source>{0} now handles each packet {1} late. A ping times out after {2}.</source>
+            <translation>{0} 现在会延迟 {1}处理每个数据包。ping 的超时时间为 {2}。</translation>
+        </message>
+        <message>
+            <source>The link between {0} and {1} is cut. Only a probe over this link can detect the cut.</source>
+            <translation>{0} 与 {1} 之间的链路已切断。只有经过这条链路的探测才能发现。</translation>
+        </message>
+        <message>
+            <source>The link is restored.</source>
+            <translation>链路已恢复。</translation>
+        </message>
+        <message>
+            <source>The network is partitioned. No packet passes between {0} and the other side.</source>
+            <translation>网络已分区。{0} 与另一侧之间无法传递任何数据包。</translation>
+        </message>
+        <message>
+            <source>All links work, and no node is slow or suspended.</source>
+            <translation>所有链路均正常，也没有缓慢或挂起的节点。</translation>
+        </message>
+        <message>
+            <source>The affected links of {0} now lose {1}% of their packets.</source>
+            <translation>{0} 受影响的链路现在会丢失 {1}% 的数据包。</translation>
+        </message>
+        <message>
+            <source>A round trip to {0} now takes {1}. A ping times out after {2}.</source>
+            <translation>到 {0} 的往返时间现在为 {1}。ping 的超时时间为 {2}。</translation>
+        </message>
+        <message>
+            <source>The packet is lost. UDP does not retransmit it or notify the sender.</source>
+            <translation>数据包已丢失。UDP 既不重传，也不通知发送方。</translation>
+        </message>
+        <message>
+            <source>{0} queues the broadcast “{1}”. The application on each receiver will queue it again.</source>
+            <translation>{0} 将广播“{1}”放入队列。每个接收节点上的应用会再次将其入队。</translation>
+        </message>
+        <message>
+            <source>{0} has the message “{1}” for {2} only. No node relays it.</source>
+            <translation>{0} 有一条只发给 {2} 的消息“{1}”。其他节点不会转发。</translation>
+        </message>
+        <message>
+            <source>The action is applied. The captions now follow {0}.</source>
+            <translation>操作已执行。解说现在跟随 {0}。</translation>
+        </message>
+        <message>
+            <source>{0}: alive</source>
+            <translation>{0}：存活</translation>
+        </message>
+        <message>
+            <source>{0}: suspect</source>
+            <translation>{0}：可疑</translation>
+        </message>
+        <message>
+            <source>{0}: dead</source>
+            <translation>{0}：失效</translation>
+        </message>
+        <message>
+            <source>{0}: left</source>
+            <translation>{0}：已离开</translation>
+        </message>
+        <message>
+            <source>{0} sends “{1}” to {2} in a gossip packet, without waiting for a probe.</source>
+            <translation>{0} 用 Gossip 数据包将“{1}”发给 {2}，无需等待探测。</translation>
+        </message>
+        <message>
+            <source>{0} piggybacks “{1}” on a probe packet to {2}. The update needs no packet of its own.</source>
+            <translation>{0} 在发往 {2} 的探测数据包上捎带“{1}”。这条更新不需要单独的数据包。</translation>
+        </message>
+        <message>
+            <source>The state of {0} keeps changing. The captions resume with the next action.</source>
+            <translation>{0} 的状态仍在反复变化。解说将在下一次操作后继续。</translation>
+        </message>
+        <message>
+            <source>{0} joins by exchanging member lists with {1} in a push/pull.</source>
+            <translation>{0} 通过推拉同步与 {1} 交换成员表，从而加入集群。</translation>
+        </message>
+        <message>
+            <source>{0} probes one node per protocol period, and now pings {1}.</source>
+            <translation>{0} 每个协议周期探测一个节点，现在向 {1} 发送 ping。</translation>
+        </message>
+        <message>
+            <source>{0} pings {1}, but the ping is lost.</source>
+            <translation>{0} 向 {1} 发送 ping，但 ping 丢失了。</translation>
+        </message>
+        <message>
+            <source>{0} has received no ack from {1} within {2}. The cause could be the node or only the link.</source>
+            <translation>{0} 在 {2}内未收到 {1} 的应答。原因可能在节点，也可能只在链路。</translation>
+        </message>
+        <message>
+            <source>{0} sends a ping-req to {1}. A ping-req asks a helper to ping {2} and relay the ack.</source>
+            <translation>{0} 向 {1} 发送 ping-req，请协助节点 ping {2} 并转发应答。</translation>
+        </message>
+        <message>
+            <source>{0} has received an ack from {1} only for its TCP ping. The probe still succeeds.</source>
+            <translation>{0} 只有 TCP ping 收到了 {1} 的应答。探测仍算成功。</translation>
+        </message>
+        <message>
+            <source>{0} receives the ack of {1} through {2}. The probe succeeds and raises no suspicion.</source>
+            <translation>{0} 通过 {2} 收到 {1} 的应答。探测成功，不会引发怀疑。</translation>
+        </message>
+        <message>
+            <source>{0} receives the ack of {1} late, but within the protocol period. The probe still succeeds.</source>
+            <translation>{0} 收到 {1} 的应答时已超时，但仍在协议周期内。探测仍算成功。</translation>
+        </message>
+        <message>
+            <source>{0} also suspects {1}. Each such confirmation shortens Lifeguard&apos;s timer: at most {2} remain on {3}.</source>
+            <translation>{0} 也怀疑 {1}。这样的确认会逐次缩短 Lifeguard 的计时器：{3} 上最多还剩 {2}。</translation>
+        </message>
+        <message>
+            <source>No refutation has reached {0} in time. {0} declares {1} dead, although {1} is running.</source>
+            <translation>{0} 未能及时收到反驳。尽管 {1} 仍在运行，{0} 还是判定它失效。</translation>
+        </message>
+        <message>
+            <source>The suspicion timer of {0} expires without a refutation. {0} declares {1} dead.</source>
+            <translation>{0} 的怀疑计时器到期，且未收到反驳。{0} 判定 {1} 失效。</translation>
+        </message>
+        <message>
+            <source>{0} refutes a stale entry for itself: it announces “alive” with the higher incarnation {1}.</source>
+            <translation>{0} 反驳关于自身的过期条目：它用更高的 incarnation {1} 宣告“存活”。</translation>
+        </message>
+        <message>
+            <source>{0} refutes a report of its failure: it announces “alive” with the higher incarnation {1}.</source>
+            <translation>{0} 反驳关于自身故障的报告：它用更高的 incarnation {1} 宣告“存活”。</translation>
+        </message>
+        <message>
+            <source>{0} has no ack at the end of its protocol period. {0} suspects {1}, which has {2} to refute.</source>
+            <translation>{0} 到协议周期结束时仍未收到应答。{0} 怀疑 {1}，后者须在 {2}内反驳。</translation>
+        </message>
+        <message>
+            <source>A push/pull lists {1} as suspect or dead. {0} suspects {1}, which has {2} to refute.</source>
+            <translation>一次推拉同步将 {1} 列为可疑或失效。{0} 怀疑 {1}，后者须在 {2}内反驳。</translation>
+        </message>
+        <message>
+            <source>{0} has connected to {1} and sends the message. TCP retransmits lost data.</source>
+            <translation>{0} 已连接到 {1} 并发送消息。TCP 会重传丢失的数据。</translation>
+        </message>
+        <message>
+            <source>{0} sends the message to {1} in one UDP packet, without an ack or a retry.</source>
+            <translation>{0} 用一个 UDP 数据包将消息发给 {1}，没有应答，也不重试。</translation>
+        </message>
+        <message>
+            <source>{0} receives “{1}” and passes it to the application.</source>
+            <translation>{0} 收到“{1}”并将其交给应用。</translation>
+        </message>
+        <message>
+            <source>“{0}” has reached {1} of {2} nodes in {3}. Each of them passes the update on.</source>
+            <translation>“{0}”在 {3}内到达了 {2} 个节点中的 {1} 个。这些节点都会继续传播。</translation>
+        </message>
+        <message>
+            <source>“{0}” has reached {1} of {2} nodes in {3}. The spread is complete.</source>
+            <translation>“{0}”在 {3}内到达了 {2} 个节点中的 {1} 个。传播完成。</translation>
+        </message>
+        <message>
+            <source>“{0}” has reached {1} of {2} nodes in {3}. The rest are unreachable or suspended.</source>
+            <translation>“{0}”在 {3}内到达了 {2} 个节点中的 {1} 个。其余节点不可达或已挂起。</translation>
+        </message>
+        <message>
+            <source>All nodes still list {0} as alive. No node has detected the restart.</source>
+            <translation>所有节点仍将 {0} 列为存活。没有节点发现这次重启。</translation>
+        </message>
+        <message>
+            <source>{0} has not received “{1}”.</source>
+            <translation>{0} 未收到“{1}”。</translation>
+        </message>
+        <message>
+            <source>“{0}” has reached only {1} of {2} nodes. RetransmitMult limits how often each node sends it.</source>
+            <translation>“{0}”只到达了 {2} 个节点中的 {1} 个。RetransmitMult 限制了每个节点的发送次数。</translation>
+        </message>
+        <message>
+            <source>{0} has not been able to join: no push/pull has completed.</source>
+            <translation>{0} 未能加入：没有完成任何推拉同步。</translation>
+        </message>
+        <message>
+            <source>{0} is running, but is listed as alive by {1} of {2} peers. The rest do not probe {0}. A join can repair their lists.</source>
+            <translation>{0} 仍在运行，但其他 {2} 个节点中有 {1} 个将其列为存活。其余节点不会探测 {0}。重新加入可以修复它们的成员表。</translation>
+        </message>
+        <message>
+            <source>No node suspects {0} now. It is listed as alive by {1} of {2} peers.</source>
+            <translation>目前没有节点怀疑 {0}。其他 {2} 个节点中有 {1} 个将其列为存活。</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
@@ -13890,6 +14098,14 @@ Samples: %4 (latest %5 ago)</source>
             <source>No action to undo</source>
             <translation>没有可撤销的操作</translation>
         </message>
+        <message>
+            <source>Right-click a node and choose an action, such as Kill. Then click Step to follow the consequences.</source>
+            <translation>右键单击一个节点并选择操作，例如“终止”。然后单击“单步”，逐步观察结果。</translation>
+        </message>
+        <message>
+            <source>%1 after the action</source>
+            <translation>操作后 %1</translation>
+        </message>
     </context>
     <context>
         <name>LabController</name>
@@ -14023,26 +14239,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Cannot open lab</source>
             <translation>无法打开实验室</translation>
-        </message>
-        <message>
-            <source>New free lab</source>
-            <translation>新建自由实验</translation>
-        </message>
-        <message>
-            <source>Start</source>
-            <translation>起点</translation>
-        </message>
-        <message>
-            <source>Nodes</source>
-            <translation>节点</translation>
-        </message>
-        <message>
-            <source>Random seed</source>
-            <translation>随机种子</translation>
-        </message>
-        <message>
-            <source>Timing</source>
-            <translation>时间参数</translation>
         </message>
         <message>
             <source>Cannot save file</source>
@@ -14179,10 +14375,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>单步</translation>
         </message>
         <message>
-            <source>Advance to the next packet or decision (F6)</source>
-            <translation>前进到下一个数据包或决策 (F6)</translation>
-        </message>
-        <message>
             <source>Speed</source>
             <translation>速度</translation>
         </message>
@@ -14201,6 +14393,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Play</source>
             <translation>播放</translation>
+        </message>
+        <message>
+            <source>Advance to the next caption, or else to the next packet or decision (F6)</source>
+            <translation>前进到下一条解说；没有解说时，前进到下一个数据包或决策 (F6)</translation>
         </message>
     </context>
     <context>
@@ -14635,6 +14831,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>none detected</source>
             <translation>未检测到</translation>
+        </message>
+        <message>
+            <source>Close</source>
+            <translation>关闭</translation>
         </message>
     </context>
     <context>
@@ -15090,6 +15290,57 @@ links down</source>
         <message>
             <source>The first lesson is an overview. A lesson with an exercise is done when the exercise is solved.</source>
             <translation>第一课是概览。带练习的课在解出练习后才算完成。</translation>
+        </message>
+    </context>
+    <context>
+        <name>NewLabDialog</name>
+        <message>
+            <source>New free lab</source>
+            <translation>新建自由实验</translation>
+        </message>
+        <message>
+            <source>Nodes</source>
+            <translation>节点数</translation>
+        </message>
+        <message>
+            <source>Random seed</source>
+            <translation>随机种子</translation>
+        </message>
+        <message>
+            <source>Protocol</source>
+            <translation>协议</translation>
+        </message>
+        <message>
+            <source>Timing</source>
+            <translation>时间参数</translation>
+        </message>
+        <message>
+            <source>GossipNodes (fan-out)</source>
+            <translation>GossipNodes（扇出）</translation>
+        </message>
+        <message>
+            <source>GossipInterval (ms)</source>
+            <translation>GossipInterval（毫秒）</translation>
+        </message>
+        <message>
+            <source>RetransmitMult</source>
+            <translation>RetransmitMult（重传倍数）</translation>
+        </message>
+        <message>
+            <source>Each of N nodes sends an update RetransmitMult × ⌈log₁₀(N + 1)⌉ times</source>
+            <translation>N 个节点中的每一个都会将一条更新发送 RetransmitMult × ⌈log₁₀(N + 1)⌉ 次</translation>
+        </message>
+        <message>
+            <source>Cancel</source>
+            <translation>取消</translation>
+        </message>
+        <message>
+            <source>Start</source>
+            <translation>开始</translation>
+        </message>
+        <message>
+            <source>This protocol only piggybacks updates, and sends no gossip packets</source>
+            <translation>此协议只捎带更新，不发送 Gossip 数据包</translation>
         </message>
     </context>
 </TS>

@@ -5,6 +5,7 @@
 
 #include "gui/lab/lessons/lesson_text.h"
 #include "gui/lab/lessons/step_bar.h"
+#include "gui/lab/picture/caption_label.h"
 #include "gui/lab/simulation/action_text.h"
 #include "gui/lab/simulation/playback.h"
 #include "gui/widgets/widget_kit.h"
@@ -35,7 +36,7 @@ ExerciseBar::ExerciseBar(Playback& playback, QWidget* parent)
     addClickKeys(*m_next, {Qt::Key_PageDown});
     makeColumnLayout(
         this,
-        {m_task, makeRowLayout(nullptr, {m_offerRow, Stretch{}}), m_feedback, Stretch{},
+        {m_task, makeRowLayout(nullptr, {Stretch{}, m_offerRow, Stretch{}}), m_feedback, Stretch{},
          makeRowLayout(nullptr, {m_retry, m_hint, m_solve, Stretch{}, back, explore, m_next},
                        {.spacing = 8})},
         {.margins = {16, 8, 16, 8}, .spacing = 4});

@@ -5,18 +5,10 @@
 #include <QShortcut>
 
 #include "gui/lab/lessons/lesson_text.h"
+#include "gui/lab/picture/caption_label.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
-
-QLabel* makeCaptionLabel(QWidget* parent, const QString& objectName) {
-    QLabel* label = makeParagraph(parent, objectName, FontRole::Title);
-    QFont font = label->font();
-    font.setWeight(QFont::Normal);
-    label->setFont(font);
-    label->setAlignment(Qt::AlignTop);
-    return label;
-}
 
 void addClickKeys(QPushButton& button, const QList<Qt::Key>& keys) {
     for (const Qt::Key key : keys) {
@@ -38,11 +30,12 @@ StepBar::StepBar(QWidget* parent) : QFrame(parent) {
     m_continue->setText(tr("Continue"));
     addClickKeys(*m_back, {Qt::Key_PageUp, Qt::Key_Left});
     addClickKeys(*m_continue, {Qt::Key_PageDown, Qt::Key_Right});
-    makeColumnLayout(this,
-                     {m_caption, m_explanation, Stretch{},
-                      makeRowLayout(nullptr, {m_choiceRow, m_result, Stretch{}, m_back, m_continue},
-                                    {.spacing = 8})},
-                     {.margins = {16, 8, 16, 8}, .spacing = 4});
+    makeColumnLayout(
+        this,
+        {m_caption, m_explanation, Stretch{},
+         makeRowLayout(nullptr, {Stretch{}, m_choiceRow, m_result, Stretch{}, m_back, m_continue},
+                       {.spacing = 8})},
+        {.margins = {16, 8, 16, 8}, .spacing = 4});
     setFocusProxy(m_continue);
 
     connect(m_back, &QPushButton::clicked, this, &StepBar::backRequested);

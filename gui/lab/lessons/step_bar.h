@@ -41,8 +41,6 @@ private:
     QPushButton* m_continue;
 };
 
-/// Creates a wrapping label for the text that a class reads from a distance.
-QLabel* makeCaptionLabel(QWidget* parent, const QString& objectName);
 /// Clicks a button for each key while the button is visible. A button's own shortcut would click
 /// 100 ms later, when the lesson may have changed.
 void addClickKeys(QPushButton& button, const QList<Qt::Key>& keys);

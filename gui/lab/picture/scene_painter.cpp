@@ -456,7 +456,8 @@ private:
         if (const NodeStyle body = findProcessStyle(m_scene.node(host).process); body.isDashed) {
             color = body.outline;
         }
-        if (!isNamed && (!text.isEmpty() || host == m_options.selection.node)) {
+        const bool isInspected = host == m_options.selection.node || host == m_display.prober;
+        if (!isNamed && (!text.isEmpty() || isInspected)) {
             text = (m_labels.nameOf(host) + QLatin1Char(' ') + text).trimmed();
         }
         if (text.isEmpty()) {

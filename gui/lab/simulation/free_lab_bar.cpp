@@ -1,13 +1,18 @@
 #include "gui/lab/simulation/free_lab_bar.h"
 
+#include <QLabel>
 #include <QPushButton>
 #include <QShortcut>
+#include <algorithm>
+#include <vector>
 
+#include "gui/lab/picture/caption_label.h"
 #include "gui/lab/picture/scene_labels.h"
 #include "gui/lab/simulation/action_menu.h"
 #include "gui/lab/simulation/action_text.h"
 #include "gui/lab/simulation/playback.h"
 #include "gui/lab/simulation/protocol_comparison.h"
+#include "gui/models/common/engine_text.h"
 #include "gui/widgets/charts/time_slider.h"
 #include "gui/widgets/widget_kit.h"
 
@@ -22,6 +27,48 @@ int toSliderValue(base::Instant time) {
     return std::chrono::duration_cast<SliderTime>(time.time_since_epoch()).count();
 }
 
+constexpr int kNarrationLines = 2;
+
+/// A mark on the slider, for either an action or a moment.
+struct RunMark {
+    base::Instant at;
+    Glyph glyph = Glyph::Info;
+    const sim::Fault* fault = nullptr;
+    base::Phrase text = {};
+};
+
+Glyph chooseMomentGlyph(lab::Moment::Kind kind) {
+    using enum lab::Moment::Kind;
+    switch (kind) {
+        case MissedAck:
+            return Glyph::Warning;
+        case Suspicion:
+            return Glyph::Suspect;
+        case Death:
+            return Glyph::Dead;
+        case Refutation:
+        case LateAck:
+        case Delivery:
+            return Glyph::Ok;
+        default:
+            return Glyph::Notice;
+    }
+}
+
+std::vector<RunMark> listRunMarks(const Playback& playback) {
+    std::vector<RunMark> marks;
+    for (const lab::Action& action : playback.run().actions()) {
+        marks.push_back({action.at, Glyph::Info, &action.fault});
+    }
+    for (const lab::Moment& moment : playback.moments()) {
+        if (moment.kind != lab::Moment::Kind::Action) {
+            marks.push_back({moment.at, chooseMomentGlyph(moment.kind), nullptr, moment.text});
+        }
+    }
+    std::ranges::stable_sort(marks, {}, &RunMark::at);
+    return marks;
+}
+
 }  // namespace
 
 FreeLabBar::FreeLabBar(Playback& playback, QWidget* parent) : QFrame(parent), m_playback(playback) {
@@ -33,6 +80,11 @@ FreeLabBar::FreeLabBar(Playback& playback, QWidget* parent) : QFrame(parent), m_
         button->setText(text);
         return button;
     };
+    m_caption = makeCaptionLabel(this, QStringLiteral("labCaption"));
+    m_caption->setAlignment(Qt::AlignCenter);
+    m_captionTime = makeLabel(this, QStringLiteral("labCaptionTime"), FontRole::Body, "secondary");
+    m_captionTime->setAlignment(Qt::AlignCenter);
+    m_captionTime->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     m_menu = new ActionMenu(playback, this);
     m_actions = addButton("labActions", tr("Actions"));
     m_actions->setMenu(m_menu);
@@ -50,7 +102,9 @@ FreeLabBar::FreeLabBar(Playback& playback, QWidget* parent) : QFrame(parent), m_
     });
     makeColumnLayout(
         this,
-        {makeRowLayout(nullptr, {m_actions, add, heal, m_undo, Stretch{}, compare}, {.spacing = 8}),
+        {m_caption,
+         makeRowLayout(nullptr, {m_actions, add, heal, m_undo, {m_captionTime, 1}, compare},
+                       {.spacing = 8}),
          m_slider},
         {.margins = {16, 8, 16, 4}, .spacing = 4});
 
@@ -77,8 +131,10 @@ void FreeLabBar::connectSlider() {
     connect(m_slider, &TimeSlider::endRequested, this, [this, seek] { seek(m_playback.end()); });
     connect(m_slider, &TimeSlider::playRequested, this,
             [this] { m_playback.setPlaying(!m_playback.isPlaying()); });
-    connect(m_slider, &TimeSlider::markClicked, this,
-            [this, seek](std::size_t index) { seek(m_playback.run().actions().at(index).at); });
+    connect(m_slider, &TimeSlider::markClicked, this, [this, seek](std::size_t index) {
+        seek(listRunMarks(m_playback).at(index).at);
+        m_playback.followNarration();
+    });
     connect(m_slider, &TimeSlider::stepRequested, this,
             [this, seek](TimeSlider::Step step, bool forward) {
                 constexpr SliderTime kSteps[] = {SliderTime(25), SliderTime(1000),
@@ -91,10 +147,39 @@ void FreeLabBar::showMenu(const QPoint& position) {
     m_menu->popup(position);
 }
 
+void FreeLabBar::setCaptionLineHeight(int pixels) {
+    m_caption->setMinimumHeight(kNarrationLines * pixels);
+}
+
+void FreeLabBar::showCaption() {
+    const std::vector<lab::Moment>& moments = m_playback.run().narrator().moments();
+    if (moments.empty()) {
+        m_caption->setText(
+            tr("Right-click a node and choose an action, such as Kill. Then click Step to follow "
+               "the consequences."));
+        m_captionTime->clear();
+        return;
+    }
+    const base::Instant at = moments.back().at;
+    const auto action = std::ranges::find(moments.rbegin(), moments.rend(),
+                                          lab::Moment::Kind::Action, &lab::Moment::kind);
+    // Moments can coincide, such as a join and the refutation that it causes.
+    QStringList lines;
+    for (auto moment = moments.rbegin(); moment <= action && moment->at == at; ++moment) {
+        lines.prepend(translatePhrase(moment->text));
+    }
+    m_caption->setText(lines.mid(0, kNarrationLines).join(QLatin1Char('\n')));
+    m_captionTime->setText(
+        at == action->at
+            ? QString()
+            : tr("%1 after the action").arg(SceneLabels::formatSeconds(at - action->at)));
+}
+
 void FreeLabBar::refresh() {
     if (!isVisible()) {
         return;
     }
+    showCaption();
     const lab::Run& run = m_playback.run();
     const SceneSelection& selection = m_playback.selection();
     const QString node = SceneLabels(m_playback.scene(), {}).nameOf(selection.node);
@@ -108,11 +193,13 @@ void FreeLabBar::refresh() {
     m_slider->showValue(toSliderValue(run.now()), (end / kRangeStep + 1) * kRangeStep);
     m_slider->setSpans({{0, end}});
     std::vector<TimeSlider::Mark> marks;
-    for (const lab::Action& action : run.actions()) {
-        marks.push_back({toSliderValue(action.at)});
+    for (const RunMark& mark : listRunMarks(m_playback)) {
+        marks.push_back({toSliderValue(mark.at), mark.glyph});
     }
     m_slider->setMarks(std::move(marks), [this](std::size_t index) {
-        return ActionText::describe(m_playback.run().actions().at(index).fault, m_playback.scene());
+        const RunMark mark = listRunMarks(m_playback).at(index);
+        return mark.fault ? ActionText::describe(*mark.fault, m_playback.scene())
+                          : translatePhrase(mark.text);
     });
 }
 

@@ -2,6 +2,7 @@
 
 #include <QFrame>
 
+class QLabel;
 class QPushButton;
 
 namespace swimscope::gui {
@@ -10,7 +11,7 @@ class ActionMenu;
 class Playback;
 class TimeSlider;
 
-/// The actions of the free lab, and the slider that rewinds its run.
+/// The caption and the actions of the free lab, and the slider that rewinds its run.
 class FreeLabBar final : public QFrame {
     Q_OBJECT
 
@@ -19,6 +20,8 @@ public:
 
     /// Opens the actions on the selection at a screen position.
     void showMenu(const QPoint& position);
+    /// Reserves room for the caption, so that the picture keeps its size.
+    void setCaptionLineHeight(int pixels);
 
 protected:
     void showEvent(QShowEvent*) override { refresh(); }
@@ -26,8 +29,11 @@ protected:
 private:
     void connectSlider();
     void refresh();
+    void showCaption();
 
     Playback& m_playback;
+    QLabel* m_caption;
+    QLabel* m_captionTime;
     ActionMenu* m_menu;
     QPushButton* m_actions;
     QPushButton* m_undo;

@@ -20,6 +20,7 @@ constexpr std::chrono::milliseconds kSliceTime(25);
 constexpr std::uint64_t kEventsPerCheck = 500;
 /// On a loaded host, the run slows down instead of skipping packets.
 constexpr base::Duration kMaxFrameTime = std::chrono::milliseconds(100);
+constexpr base::Duration kCaptionReadingTime = std::chrono::seconds(4);
 /// Maximum number of packets with an arrow and a label.
 constexpr std::size_t kMaxFocusPackets = 8;
 constexpr base::Instant kLastRunInstant(lab::kMaxRunTime);
@@ -41,6 +42,7 @@ void Playback::open(std::shared_ptr<const lab::Lesson> lesson, sim::Protocol pro
     m_lesson = std::move(lesson);
     m_isPlaying = false;
     m_end = {};
+    m_moments.clear();
     restart(protocol, std::move(actions), at);
 }
 
@@ -65,12 +67,39 @@ void Playback::select(const SceneSelection& selection) {
     m_selection = selection;
     if (selection.packet != 0) {
         m_isPlaying = false;
+    } else {
+        m_isFollowing = false;
     }
     publish();
 }
 
+lab::HostId Playback::inspectedNode() const {
+    const lab::Moment* moment = findFollowedMoment();
+    return moment ? moment->actor : m_selection.node;
+}
+
+void Playback::setNarrated(bool isNarrated) {
+    m_isNarrated = isNarrated;
+}
+
+void Playback::followNarration() {
+    m_isFollowing = true;
+    publish();
+}
+
+const lab::Moment* Playback::findFollowedMoment() const {
+    const std::vector<lab::Moment>& moments = m_run->narrator().moments();
+    return m_isNarrated && m_isFollowing && !moments.empty() ? &moments.back() : nullptr;
+}
+
+bool Playback::isShowingMoment() const {
+    const std::vector<lab::Moment>& moments = m_run->narrator().moments();
+    return m_isNarrated && !moments.empty() && moments.back().at == m_run->now();
+}
+
 void Playback::setPlaying(bool isPlaying) {
     m_isPlaying = isPlaying;
+    m_readingTime = {};
     m_sinceTick.start();
     publish();
 }
@@ -82,7 +111,13 @@ void Playback::setSpeed(std::uint32_t speed) {
 
 void Playback::step() {
     m_isPlaying = false;
-    if (!isSeeking()) {
+    if (isSeeking()) {
+        return;
+    }
+    if (m_isNarrated && m_run->narrator().isOpen()) {
+        m_isFollowing = true;
+        lab::advanceToNextMoment(*m_run);
+    } else {
         lab::advanceOneStep(*m_run, m_selection.node);
     }
     publish();
@@ -98,7 +133,9 @@ void Playback::apply(const sim::Fault& fault) {
         return;
     }
     m_end = m_run->now();
-    publish();
+    m_moments.clear();
+    m_readingTime = kCaptionReadingTime;
+    followNarration();
 }
 
 void Playback::undo() {
@@ -108,10 +145,12 @@ void Playback::undo() {
     }
     m_isPlaying = false;
     m_end = applied.back().at;
+    m_moments.clear();
     restart(m_run->protocol(), {applied.begin(), applied.end() - 1}, m_end);
 }
 
 void Playback::setProtocol(sim::Protocol protocol) {
+    m_moments.clear();
     restart(protocol, lab::selectActionsFor(*m_run, protocol), targetTime());
 }
 
@@ -132,6 +171,15 @@ void Playback::continueSeek() {
     m_sinceTick.start();
 }
 
+void Playback::playInSlowMotion(base::Duration elapsed) {
+    if (isShowingMoment() && m_readingTime > elapsed) {
+        m_readingTime -= elapsed;
+        return;
+    }
+    lab::advanceInSlowMotion(*m_run, m_selection.node, elapsed);
+    m_readingTime = kCaptionReadingTime;
+}
+
 void Playback::tick() {
     const base::Duration elapsed =
         std::min(base::Duration(m_sinceTick.nsecsElapsed()), kMaxFrameTime);
@@ -139,7 +187,7 @@ void Playback::tick() {
     if (isSeeking()) {
         continueSeek();
     } else if (m_speed == kSlowMotion) {
-        lab::advanceInSlowMotion(*m_run, m_selection.node, elapsed);
+        playInSlowMotion(elapsed);
     } else {
         advanceSlice(std::min(m_run->now() + elapsed * m_speed, kLastRunInstant));
     }
@@ -149,6 +197,12 @@ void Playback::tick() {
 void Playback::publish() {
     m_scene = m_run->recorder().captureScene();
     m_end = std::max(m_end, targetTime());
+    if (m_run->narrator().moments().size() > m_moments.size()) {
+        m_moments = m_run->narrator().moments();
+    }
+    if (const lab::Moment* moment = findFollowedMoment()) {
+        m_selection.node = moment->subject;
+    }
     if (m_run->now() >= kLastRunInstant) {
         m_isPlaying = false;
     }
@@ -181,6 +235,14 @@ void Playback::chooseFocus() {
         }
     };
     addPackets([this](const lab::Packet& packet) { return packet.id == m_selection.packet; });
+    const lab::Moment* moment = findFollowedMoment();
+    if (moment && isShowingMoment() && moment->kind != lab::Moment::Kind::Action) {
+        // Other labels would distract from the caption.
+        addPackets([moment](const lab::Packet& packet) {
+            return std::ranges::count(moment->packets, packet.id) > 0;
+        });
+        return;
+    }
     addPackets(
         [this](const lab::Packet& packet) { return lab::concernsNode(packet, m_selection.node); });
     if (!m_isPlaying && m_scene.nodes.size() <= SceneLayout::kMaxNodesWithValues) {

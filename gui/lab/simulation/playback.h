@@ -37,15 +37,25 @@ public:
     bool isSeeking() const { return m_seekTarget.has_value(); }
 
     const SceneSelection& selection() const { return m_selection; }
-    /// Selecting a packet pauses the run.
+    /// Selecting a packet pauses the run. Any other selection stops following the narration.
     void select(const SceneSelection& selection);
+    /// Returns the node whose member list, decisions and probe are shown. While the narration is
+    /// followed, its subject is selected, and this is the node at which the latest moment occurred.
+    lab::HostId inspectedNode() const;
+
+    /// Sets whether steps, slow motion and the selection follow the narration.
+    void setNarrated(bool isNarrated);
+    /// Follows the narration again after select(). An action or a step to a moment does the same.
+    void followNarration();
+    /// Returns the moments of the run, including the later ones after a rewind.
+    const std::vector<lab::Moment>& moments() const { return m_moments; }
 
     bool isPlaying() const { return m_isPlaying; }
     void setPlaying(bool isPlaying);
     /// In virtual seconds per real second.
     std::uint32_t speed() const { return m_speed; }
     void setSpeed(std::uint32_t speed);
-    /// Pauses and advances to the next packet or decision.
+    /// Pauses and advances to the next moment, or without one to the next packet or decision.
     void step();
     void seek(base::Instant time);
 
@@ -62,6 +72,10 @@ Q_SIGNALS:
     void failed(const QString& reason);
 
 private:
+    /// Returns the latest moment if the narration is followed, or else null.
+    const lab::Moment* findFollowedMoment() const;
+    bool isShowingMoment() const;
+    void playInSlowMotion(base::Duration elapsed);
     void restart(sim::Protocol protocol, std::vector<lab::Action> actions, base::Instant at);
     base::Instant targetTime() const { return m_seekTarget.value_or(m_run->now()); }
     void tick();
@@ -75,6 +89,11 @@ private:
     std::unique_ptr<lab::Run> m_run;
     lab::Scene m_scene;
     SceneSelection m_selection;
+    bool m_isNarrated = false;
+    bool m_isFollowing = false;
+    std::vector<lab::Moment> m_moments;
+    /// The real time that slow motion still waits, so that a new caption can be read.
+    base::Duration m_readingTime{};
     base::Instant m_end{};
     std::optional<base::Instant> m_seekTarget;
     bool m_isPlaying = false;

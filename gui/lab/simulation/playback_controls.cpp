@@ -18,7 +18,8 @@ PlaybackControls::PlaybackControls(Playback& playback, QWidget* parent)
     QPushButton* step =
         makeButton(this, QStringLiteral("labStep"), nullptr, QStringLiteral("step"));
     step->setText(tr("Step"));
-    step->setToolTip(tr("Advance to the next packet or decision (F6)"));
+    step->setToolTip(
+        tr("Advance to the next caption, or else to the next packet or decision (F6)"));
     m_speed = makeWidget<QComboBox>(this, QStringLiteral("labSpeed"));
     m_speed->setAccessibleName(tr("Speed"));
     m_speed->setToolTip(tr("Slow motion follows the packets of the selected node"));

@@ -74,7 +74,7 @@ void SidePanel::refresh() {
         return;
     }
     const lab::Scene& scene = m_playback.scene();
-    const lab::HostId host = m_playback.selection().node;
+    const lab::HostId host = m_playback.inspectedNode();
     const lab::Packet* packet = scene.findPacket(m_playback.selection().packet);
     const lab::Node* node =
         !packet && host != lab::kNoHost && host <= scene.nodes.size() ? &scene.node(host) : nullptr;
@@ -92,14 +92,21 @@ void SidePanel::refresh() {
     m_drop->setVisible(packet && packet->serial != 0);
     m_decisionsTitle->setVisible(node);
     m_decisions->setVisible(node);
-    m_spreadText->setVisible(node && node->spread);
-    m_spread->setVisible(node && node->spread);
+    const lab::Node* subject = node ? &scene.node(m_playback.selection().node) : nullptr;
+    const bool hasSpread = subject && subject->spread;
+    if (hasSpread) {
+        showSpread(*subject->spread);
+    }
+    m_spreadText->setVisible(hasSpread);
+    m_spread->setVisible(hasSpread);
 }
 
 void SidePanel::showNode(lab::HostId host) {
     const lab::Scene& scene = m_playback.scene();
     const lab::Node& node = scene.node(host);
-    m_title->setText(tr("Member list of %1").arg(QString::fromStdString(node.name)));
+    const QString title = tr("Member list of %1").arg(QString::fromStdString(node.name));
+    const bool isNewNode = title != m_title->text();
+    m_title->setText(title);
     m_entries->setAccessibleName(m_title->text());
     QString summary;
     if (!node.hasProcess()) {
@@ -113,10 +120,14 @@ void SidePanel::showNode(lab::HostId host) {
         entries.push_back(entry);
     }
     showEntries(entries);
-    showDecisions(host);
-    if (node.spread) {
-        showSpread(*node.spread);
+    if (isNewNode) {
+        const auto subject =
+            std::ranges::find(entries, m_playback.selection().node, &lab::Entry::subject);
+        m_entries->scrollToItem(
+            m_entries->topLevelItem(static_cast<int>(subject - entries.begin())),
+            QAbstractItemView::PositionAtCenter);
     }
+    showDecisions(host);
 }
 
 void SidePanel::showPacket(const lab::Packet& packet) {

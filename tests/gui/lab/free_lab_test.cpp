@@ -2,11 +2,13 @@
 
 #include <QAccessible>
 #include <QListWidget>
+#include <QSpinBox>
 #include <QTableWidget>
 #include <QTemporaryDir>
 #include <QTreeWidget>
 
 #include "gui/lab/picture/scene_labels.h"
+#include "gui/lab/simulation/new_lab_dialog.h"
 #include "gui/lab/simulation/protocol_comparison.h"
 #include "gui/models/common/text_format.h"
 #include "gui/widgets/charts/time_series_chart.h"
@@ -114,6 +116,14 @@ class FreeLabTest : public QObject {
         return *scene.findPacket(scene.focus.at(0));
     }
 
+    /// Clicks Step until the caption contains `text`.
+    bool stepTo(const QString& text) {
+        for (int i = 0; i < 10 && !m_lab->text("labCaption").contains(text); ++i) {
+            m_lab->click("labStep");
+        }
+        return m_lab->text("labCaption").contains(text);
+    }
+
 private Q_SLOTS:
     void init() {
         m_lab = std::make_unique<test::LabFixture>();
@@ -173,6 +183,62 @@ private Q_SLOTS:
         QVERIFY(m_lab->act("Restart n3"));
         QVERIFY(m_lab->runFor(15s));
         QCOMPARE(m_lab->labels().count("n3: alive"), 5);
+    }
+
+    void captionAndPanelFollowAKill() {
+        m_lab->clickItem(2);
+        QVERIFY(m_lab->act("Kill n3"));
+        for (const char* text :
+             {"n3 crashes", "no ack from n3", "ping-req", "suspects n3", "declares n3 dead"}) {
+            QVERIFY2(stepTo(text), text);
+            QVERIFY(m_lab->text("labPanelTitle") != "Member list of n3");
+        }
+        const auto& log = m_lab->find<QListWidget>("labDecisions");
+        QCOMPARE(log.findItems("declared n3 dead", Qt::MatchContains).size(), 1);
+        m_lab->clickItem(2);
+        QCOMPARE(m_lab->text("labPanelTitle"), "Member list of n3");
+        QVERIFY(stepTo("“n3: dead” has reached 4 of 4"));
+        const base::Instant end = cluster().now();
+        m_lab->click("labStep");
+        QVERIFY(cluster().now() > end);
+    }
+
+    void marksSurviveARewindButNotANewAction() {
+        QVERIFY(m_lab->act("Kill n1"));
+        QVERIFY(m_lab->runFor(20s));
+        const std::vector<lab::Moment> moments = m_lab->playback().moments();
+        for (const std::size_t index : {2u, 4u, 1u}) {
+            Q_EMIT m_lab->find<TimeSlider>("labTime").markClicked(index);
+            QVERIFY(m_lab->waitForSeek());
+            QCOMPARE(m_lab->text("labCaption").toStdString(), moments.at(index).text.english());
+            QVERIFY(m_lab->playback().moments() == moments);
+        }
+        QVERIFY(m_lab->act("Restart n1"));
+        QCOMPARE(m_lab->playback().moments().size(), 3u);
+        m_lab->click("labUndo");
+        QVERIFY(m_lab->waitForSeek());
+        QCOMPARE(m_lab->playback().moments().size(), 2u);
+    }
+
+    void newLabSetsTheOptionsOfItsProtocol() {
+        // The window reuses its dialog.
+        auto* dialog = new NewLabDialog(&m_lab->window);
+        auto& fanOut = m_lab->find<QSpinBox>("newLabGossipNodes");
+        auto& interval = m_lab->find<QSpinBox>("newLabGossipInterval");
+        QVERIFY(!fanOut.isEnabled() && !interval.isEnabled());
+        m_lab->choose("newLabProtocol", 1);
+        QVERIFY(fanOut.isEnabled() && interval.isEnabled());
+        m_lab->choose("newLabTiming", 1);
+        QCOMPARE(interval.value(), 500);
+        fanOut.setValue(1);
+        interval.setValue(750);
+        m_lab->find<QSpinBox>("newLabRetransmitMult").setValue(2);
+        QTimer::singleShot(0, dialog, &QDialog::accept);
+        m_lab->find<QAction>("actionNewLab").trigger();
+        const swim::Options& options = cluster().node(1)->options();
+        QCOMPARE(options.gossipNodes, 1u);
+        QVERIFY(options.gossipInterval == 750ms);
+        QCOMPARE(options.retransmitMult, 2u);
     }
 
     void actionsAppearInThePicture_data() {
@@ -240,6 +306,7 @@ private Q_SLOTS:
         for (int i = 0; i < added; ++i) {
             m_lab->click("labAdd");
         }
+        m_lab->clickItem(0);
         QVERIFY(m_lab->act("Set packet loss of n1 to 30%"));
         const int nodes = static_cast<int>(cluster().size());
         for (int step = 0; step < 100; ++step) {
@@ -275,11 +342,10 @@ private Q_SLOTS:
 
     void cutLinkShowsSeveralPingReqsAtOnce() {
         QVERIFY(m_lab->act("Cut link n1–n2"));
-        for (int i = 0; i < 200 && !m_lab->labels().contains("ping-req for n2"); ++i) {
-            m_lab->click("labStep");
-        }
-        QCOMPARE(m_lab->labels().count("ping-req for n2"), 3);
-        QVERIFY(m_lab->labels().contains("n1 probes n2: timeout, ping-req sent"));
+        QVERIFY(stepTo("sends a ping-req"));
+        QCOMPARE(m_lab->labels().filter("ping-req for n").size(), 3);
+        QCOMPARE(m_lab->labels().filter("timeout, ping-req sent").size(), 1);
+        m_lab->clickItem(0);
         QVERIFY(m_lab->act("Restore link n1–n2"));
     }
 
@@ -322,6 +388,7 @@ private Q_SLOTS:
         m_lab->choose("labProtocol", 2);
         QVERIFY(m_lab->waitForSeek());
         QCOMPARE(cluster().now(), now);
+        m_lab->clickItem(0);
         QVERIFY(cluster().node(1)->timerSnapshot().health > 0);
         QCOMPARE(m_lab->text("labPanelSummary"),
                  QStringLiteral("Health score: %1").arg(cluster().node(1)->timerSnapshot().health));
@@ -340,6 +407,7 @@ private Q_SLOTS:
         m_lab->choose("labProtocol", 1);
         QVERIFY(m_lab->runFor(12s));
         const QStringList labels = m_lab->labels();
+        const QString caption = m_lab->text("labCaption");
         const QTemporaryDir folder;
         const QString path = folder.filePath("a.run");
         QByteArray text = QByteArray::fromStdString(lab::writeRun(m_lab->playback().run()));
@@ -348,6 +416,7 @@ private Q_SLOTS:
         QCOMPARE(m_lab->window.openFile(path), QString());
         QVERIFY(m_lab->waitForSeek());
         QCOMPARE(m_lab->labels(), labels);
+        QCOMPARE(m_lab->text("labCaption"), caption);
         QCOMPARE(m_lab->text("labError"), QString());
 
         QCOMPARE(writeFile(path, text.replace("kill n-0001", "kill n-0002")), QString());

@@ -1,0 +1,16 @@
+#pragma once
+
+#include <QString>
+
+class QLabel;
+class QWidget;
+
+namespace swimscope::gui {
+
+/// Creates a centered paragraph for the text below the picture.
+QLabel* makeCaptionLabel(QWidget* parent, const QString& objectName);
+/// Scales the captions in `workspace` with its size, as the picture scales its labels. Returns the
+/// height of one line in pixels.
+int scaleCaptions(QWidget& workspace);
+
+}  // namespace swimscope::gui
