@@ -110,6 +110,11 @@ void ConnectivityModel::addMeasurement(const events::EventRecord& report,
     if (link.verdict == Verdict::HelperUnresponsive) {
         ++m_untestedPairCount;
     }
+    // Only some failed probes are followed by a one-way test. As in the diagnosis, its result
+    // applies until a probe succeeds.
+    if (!link.delivers.has_value() && !isReachable(link)) {
+        link.delivers = slot->second.delivers;
+    }
     slot->second = link;
     updateAnomaly(from, to);
     updateAnomaly(to, from);

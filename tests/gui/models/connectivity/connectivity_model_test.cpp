@@ -53,6 +53,20 @@ private Q_SLOTS:
         QCOMPARE(model.nodeCount(), 0);
     }
 
+    void keepsTheDirectionUntilAProbeSucceeds() {
+        ConnectivityModel model;
+        EventBuilder events;
+        addProbeResult(events, "a", "b", Verdict::Unreachable, -1, true);
+        addProbeResult(events, "b", "a", Verdict::Unreachable, -1, false);
+        model.apply(addProbeResult(events, "b", "a", Verdict::Unreachable).take());
+        QCOMPARE(model.anomalies().at(0).kind, LinkAnomaly::OneWay);
+        QCOMPARE(model.anomalies().at(0).from, NodeName("b"));
+
+        addProbeResult(events, "b", "a", Verdict::Reachable, 1);
+        model.apply(addProbeResult(events, "b", "a", Verdict::Unreachable).take());
+        QCOMPARE(model.anomalies().at(0).kind, LinkAnomaly::Unreachable);
+    }
+
     void listsOneWayLinksFirst() {
         ConnectivityModel model;
         EventBuilder events;
