@@ -10621,10 +10621,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>显示节点</translation>
         </message>
         <message>
-            <source>Show the node on the Cluster page</source>
-            <translation>在“集群”页面中显示该节点</translation>
-        </message>
-        <message>
             <source>Check again</source>
             <translation>重新检查</translation>
         </message>
@@ -10658,6 +10654,14 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>%1 (%2)</source>
             <comment>period and duration</comment>
             <translation>%1（%2）</translation>
+        </message>
+        <message>
+            <source>Show nodes</source>
+            <translation>显示节点</translation>
+        </message>
+        <message>
+            <source>Select the affected nodes on the Cluster page</source>
+            <translation>在集群页面中选中受影响的节点</translation>
         </message>
     </context>
     <context>

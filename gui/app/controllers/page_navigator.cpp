@@ -1,5 +1,8 @@
 #include "gui/app/controllers/page_navigator.h"
 
+#include <QItemSelection>
+#include <utility>
+
 #include "gui/app/window/main_tool_bar.h"
 #include "gui/app/window/window_layout.h"
 #include "gui/app/window/window_menus.h"
@@ -91,7 +94,8 @@ void PageNavigator::connectPages() {
                 m_widgets.pages->packets().showPacketsOf(message);
             });
     connect(&pages.memberViews(), &MemberViewsPage::nodeRequested, this, &PageNavigator::showNode);
-    connect(&pages.findings(), &FindingsPage::nodeRequested, this, &PageNavigator::showNode);
+    connect(&pages.findings(), &FindingsPage::nodesRequested, this,
+            &PageNavigator::showAffectedNodes);
     connect(&pages.findings(), &FindingsPage::acknowledgeRequested, &m_bridge,
             &SessionBridge::setFindingAcknowledged);
     connect(m_widgets.headline, &HeadlineBar::acknowledgeRequested, &m_bridge,
@@ -201,11 +205,29 @@ void PageNavigator::showHeadlinePage() {
         case TargetPage::Nodes:
             break;
     }
+    showAffectedNodes(nodes);
+}
+
+void PageNavigator::showAffectedNodes(const NodeNames& names) {
     showPage(SideBar::Cluster);
     m_widgets.pages->cluster().showNodes();
-    if (first) {
-        selectNode(first);
+    if (names.isEmpty()) {
+        return;
     }
+    NodesPane& pane = m_widgets.pages->nodes();
+    for (const NodeName& name : names) {
+        pane.revealNode(name);
+    }
+    const NodeTableModel& model = m_bridge.nodes();
+    NodeNames listed = names;
+    listed.removeIf([&model](const NodeName& name) { return model.findRow(name) < 0; });
+    QItemSelection rows;
+    for (const NodeName& name : std::as_const(listed)) {
+        rows << QItemSelectionRange(model.index(model.findRow(name), 0));
+    }
+    selectNode(listed.value(0, names.first()));
+    pane.table().selectionModel()->select(
+        rows, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
 }
 
 void PageNavigator::showFinding(const QString& id) {

@@ -52,6 +52,8 @@ private:
     void connectPages();
     void connectTimeline();
     void connectSession();
+    /// Selects those of `names` that the cluster still has, on the map and in the table.
+    void showAffectedNodes(const NodeNames& names);
     void moveSelection(int rows);
 
     SessionBridge& m_bridge;

@@ -101,7 +101,7 @@ QWidget* FindingCard::makeFooter() {
     auto* footer = makePanel(this, QStringLiteral("findingFooter"), "foot");
     m_show = makeButton(footer, QStringLiteral("findingShow"), "primary");
     m_show->setText(tr("Show node"));
-    m_show->setAccessibleName(tr("Show the node on the Cluster page"));
+    m_show->setAccessibleName(tr("Select the affected nodes on the Cluster page"));
     m_recheckButton =
         makeButton(footer, QStringLiteral("findingCheck"), nullptr, QStringLiteral("observe"));
     m_recheckButton->setText(tr("Check again"));
@@ -115,7 +115,7 @@ QWidget* FindingCard::makeFooter() {
         if (!m_nodes.isEmpty()) {
             // Pass a copy to the signal, because a connected slot may replace m_nodes and
             // invalidate a reference.
-            Q_EMIT nodeRequested(NodeName(m_nodes.first()));
+            Q_EMIT nodesRequested(NodeNames(m_nodes));
         }
     });
     connect(m_recheckButton, &QPushButton::clicked, this,
@@ -148,6 +148,7 @@ void FindingCard::showFinding(const QModelIndex& finding, base::WallTime now) {
     m_nodes = finding.data(FindingsModel::NodesRole).value<NodeNames>();
     // Some findings do not refer to a specific node.
     m_show->setVisible(!m_nodes.isEmpty());
+    m_show->setText(m_nodes.size() > 1 ? tr("Show nodes") : tr("Show node"));
     m_acknowledgment = finding.data(FindingsModel::AcknowledgmentRole).value<Acknowledgment>();
     RowMenu::updateAcknowledgeButton(*m_acknowledge, m_acknowledgment);
     m_isLinkFinding = finding.data(FindingsModel::IsConnectivityRole).toBool();

@@ -29,7 +29,7 @@ public:
     void setAcknowledgeDisabledReason(const QString& reason);
 
 Q_SIGNALS:
-    void nodeRequested(const NodeName& name);
+    void nodesRequested(const NodeNames& names);
     void startRequested();
     void pollRequested();
     /// Emitted to request a new connectivity measurement. A finding about links emits this instead

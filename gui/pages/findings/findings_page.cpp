@@ -147,7 +147,7 @@ FindingsPage::FindingsPage(FindingsModel& model, QWidget* parent)
     };
     onRowActivated(*m_list, requestStart);
     connect(m_card, &FindingCard::startRequested, this, requestStart);
-    connect(m_card, &FindingCard::nodeRequested, this, &FindingsPage::nodeRequested);
+    connect(m_card, &FindingCard::nodesRequested, this, &FindingsPage::nodesRequested);
     connect(m_card, &FindingCard::pollRequested, this, &FindingsPage::pollRequested);
     connect(m_card, &FindingCard::measureRequested, this, &FindingsPage::measureRequested);
     connect(m_card, &FindingCard::acknowledgeRequested, this, &FindingsPage::acknowledgeRequested);

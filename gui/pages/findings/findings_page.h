@@ -36,7 +36,7 @@ public:
     void setAcknowledgeDisabledReason(const QString& reason);
 
 Q_SIGNALS:
-    void nodeRequested(const NodeName& name);
+    void nodesRequested(const NodeNames& names);
     /// Emitted to go to the start of a finding.
     void startRequested(const QString& id);
     void pollRequested();

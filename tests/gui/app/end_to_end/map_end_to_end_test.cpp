@@ -1,6 +1,7 @@
 #include <QDir>
 #include <QLabel>
 
+#include "gui/pages/findings/findings_page.h"
 #include "gui/pages/map/cluster_map.h"
 #include "gui/pages/messages/messages_pane.h"
 #include "gui/pages/nodes/node_table_view.h"
@@ -116,6 +117,16 @@ private Q_SLOTS:
         }
         QCOMPARE(visited.size(), m_fixture->bridge->nodes().rowCount());
         QCOMPARE(map().findNodeRect("db-1"), place);
+    }
+
+    void marksAllNodesOfAFinding() {
+        join();
+        pane().setFilter("name~web");
+        m_fixture->window->showView(SideBar::Findings);
+        Q_EMIT m_fixture->window->findChild<FindingsPage*>()->nodesRequested(
+            {"reaped", "web-1", "db-1"});
+        m_fixture->advance();
+        QCOMPARE(map().scene().selection, (QSet<NodeName>{"web-1", "db-1"}));
     }
 
     void countsASuspicionDown() {

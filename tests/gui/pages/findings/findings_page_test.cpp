@@ -50,9 +50,9 @@ private Q_SLOTS:
         QCOMPARE(find<QLabel>(view, "findingAdvice").text(), QStringLiteral("Restart g."));
         QCOMPARE(find<QLabel>(view, "findingCount1").text(), QStringLiteral("2"));
         view.select(1);
-        QSignalSpy requested(&view, &FindingsPage::nodeRequested);
+        QSignalSpy requested(&view, &FindingsPage::nodesRequested);
         find<QPushButton>(view, "findingShow").click();
-        QCOMPARE(requested.at(0).at(0).value<NodeName>(), NodeName("h"));
+        QCOMPARE(requested.at(0).at(0).value<NodeNames>(), NodeNames{"h"});
         QCOMPARE(view.rowContext().members.value(0), NodeName("h"));
         QVERIFY(toJson(view.exportRows(TablePage::RowScope::Selected)).contains("\"warning\""));
         QCOMPARE(view.exportRows(TablePage::RowScope::Visible).count, 2);
@@ -146,9 +146,9 @@ private Q_SLOTS:
         EventBuilder builder;
         model.apply(builder.add(events::StatusUpdated{StatusBuilder().dead("g").dead("h")}).take());
         NodeName requestedName;
-        connect(&view, &FindingsPage::nodeRequested, this, [&](const NodeName& name) {
+        connect(&view, &FindingsPage::nodesRequested, this, [&](const NodeNames& names) {
             view.select(1);
-            requestedName = name;
+            requestedName = names.first();
         });
         find<QPushButton>(view, "findingShow").click();
         QCOMPARE(requestedName, NodeName("g"));
