@@ -86,7 +86,7 @@ private:
             if (canHaveLabels()) {
                 addLabelFields(node, record, now);
             }
-            if (record.isLocal && node.state != MemberState::Left && !m_map.localNode) {
+            if (record.isLocal && !m_map.localNode) {
                 m_map.localNode = i;
             } else {
                 m_peers << i;

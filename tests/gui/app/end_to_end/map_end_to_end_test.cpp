@@ -129,6 +129,15 @@ private Q_SLOTS:
         QCOMPARE(map().scene().selection, (QSet<NodeName>{"web-1", "db-1"}));
     }
 
+    void keepsTheLocalNodeInTheCenterAfterDisconnecting() {
+        join();
+        const QList<MapGroup> groups = snapshot().groups;
+        m_fixture->bridge->stop();
+        m_fixture->advance();
+        QCOMPARE(node("scope").state, MemberState::Left);
+        QVERIFY(snapshot().groups == groups);
+    }
+
     void countsASuspicionDown() {
         join();
         m_fixture->cluster.kill("db-1");
