@@ -3,6 +3,8 @@
 #include <QSet>
 #include <algorithm>
 
+#include "engine/app_protocols/message_kind.h"
+#include "engine/app_protocols/serf/serf_message.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/logs/packet_log_model.h"
 #include "gui/models/map/map_snapshot.h"
@@ -10,8 +12,24 @@
 namespace swimscope::gui {
 namespace {
 
+/// Serf's intents are user messages to memberlist, but the Messages pane does not list them.
+QString nameUserPacket(const capture::Packet& packet) {
+    const auto isIntent = [](base::BytesView payload) {
+        const bool hasIntentType =
+            app_protocols::hasSerfType(payload, app_protocols::SerfType::Join) ||
+            app_protocols::hasSerfType(payload, app_protocols::SerfType::Leave);
+        return hasIntentType && app_protocols::looksLikeSerfMessage(payload);
+    };
+    const std::vector<base::BytesView> payloads = capture::listUserPayloads(packet);
+    if (payloads.empty() || !std::ranges::all_of(payloads, isIntent)) {
+        return MapText::tr("message");
+    }
+    return QString::fromLatin1(app_protocols::serfTypeName(payloads.front().front()));
+}
+
 /// Names the most significant message with memberlist's term.
-QString nameMapPacket(const capture::PacketSummary& summary) {
+QString nameMapPacket(const LoggedPacket& logged) {
+    const capture::PacketSummary& summary = logged.summary;
     switch (summary.kind) {
         case capture::PacketKind::Alive:
             return QStringLiteral("alive");
@@ -22,7 +40,7 @@ QString nameMapPacket(const capture::PacketSummary& summary) {
         case capture::PacketKind::Dead:
             return QStringLiteral("dead");
         case capture::PacketKind::User:
-            return MapText::tr("message");
+            return nameUserPacket(logged.packet);
         case capture::PacketKind::Error:
             return MapText::tr("error");
         default:
@@ -37,7 +55,7 @@ std::optional<MapPacket> MapPacket::fromCapture(const LoggedPacket& logged) {
         return std::nullopt;
     }
     MapPacket packet{.peer = *logged.peerName,
-                     .label = nameMapPacket(logged.summary),
+                     .label = nameMapPacket(logged),
                      .kind = logged.summary.kind,
                      .isOutgoing = logged.packet.isOutgoing,
                      .isMeasurement = logged.packet.isMeasurement};

@@ -1,5 +1,6 @@
 #include "gui/models/map/packet_schedule.h"
 
+#include "engine/app_protocols/serf/serf_codec.h"
 #include "gui/models/logs/packet_log_model.h"
 #include "tests/gui/support/test_program.h"
 
@@ -48,6 +49,22 @@ private Q_SLOTS:
         schedule.add(ack(1, 1), {});
         QCOMPARE(schedule.flights().size(), 1u);
         QCOMPARE(schedule.flights()[0].packet.kind, Kind::Suspect);
+    }
+
+    void distinguishesSerfIntentsFromMessages() {
+        using namespace swimscope;
+        LoggedPacket logged;
+        logged.peerName = NodeName("a");
+        const auto labelAfterAdding = [&logged](base::Bytes bytes) {
+            bytes.insert(bytes.begin(), static_cast<std::uint8_t>(wire::MessageType::User));
+            logged.packet.parts.push_back(
+                {.kind = capture::Part::Kind::Message, .size = bytes.size(), .bytes = bytes});
+            logged.summary = capture::summarize(logged.packet);
+            return MapPacket::fromCapture(logged).value().label;
+        };
+        QCOMPARE(labelAfterAdding(app_protocols::encode(app_protocols::SerfJoin{1, "a"})),
+                 "join intent");
+        QCOMPARE(labelAfterAdding({1, 2, 3}), "message");
     }
 
     void doesNotLagInAFlood() {
