@@ -45,6 +45,20 @@ void addLabelFields(MapNode& node, const NodeRecord& record, base::WallTime now)
     node.timer = readSuspicionTimer(record, now);
 }
 
+bool hasLongNodeName(const QStringList& names) {
+    static constexpr int kMaxLabelLetters = 16;
+    return std::ranges::any_of(names,
+                               [](const QString& name) { return name.size() > kMaxLabelLetters; });
+}
+
+/// Returns true if all `names` have the same nonempty QString::section().
+bool hasSharedSection(const QStringList& names, QChar separator, int first, int last) {
+    const QString shared = names.first().section(separator, first, last);
+    return !shared.isEmpty() && std::ranges::all_of(names, [&](const QString& name) {
+        return name.section(separator, first, last) == shared;
+    });
+}
+
 class MapSnapshotBuilder {
 public:
     MapSnapshotBuilder(const NodeTableModel& model, const std::string& groupTag)
@@ -68,6 +82,7 @@ public:
             groupByTag();
         }
         if (canHaveLabels()) {
+            addShortNames();
             addBrokenLinks(connectivity);
         }
         return m_map;
@@ -92,6 +107,20 @@ private:
                 m_peers << i;
             }
             m_map.nodes << std::move(node);
+        }
+    }
+
+    void addShortNames() {
+        // Swimscope's nodes do not follow the cluster's naming scheme.
+        QList<int> nodes = m_peers;
+        nodes.removeIf([this](int node) { return m_records[node]->status.isSwimscopeNode(); });
+        QStringList names;
+        for (const int node : nodes) {
+            names << m_map.nodes[node].name.escaped();
+        }
+        names = shortenNodeNames(names);
+        for (int i = 0; i < nodes.size(); ++i) {
+            m_map.nodes[nodes[i]].shortName = names[i];
         }
     }
 
@@ -213,6 +242,29 @@ MapSnapshot takeMapSnapshot(const NodeTableModel& nodes, const ConnectivityModel
                             const diagnosis::ClusterStatusRef& status, const std::string& groupTag,
                             base::WallTime now) {
     return MapSnapshotBuilder(nodes, groupTag).build(connectivity, status, now);
+}
+
+QStringList shortenNodeNames(QStringList names) {
+    constexpr int kMaxSharedWords = 8;
+    if (names.size() < 2 || !hasLongNodeName(names)) {
+        return names;
+    }
+    if (hasSharedSection(names, u'.', 1, -1)) {
+        for (QString& name : names) {
+            name = name.section(u'.', 0, 0);
+        }
+    }
+    int sharedWords = 0;
+    while (sharedWords < kMaxSharedWords &&
+           hasSharedSection(names, u'-', sharedWords, sharedWords)) {
+        ++sharedWords;
+    }
+    if (sharedWords > 1 && hasLongNodeName(names)) {
+        for (QString& name : names) {
+            name = QChar(u'…') + name.section(u'-', sharedWords - 1);
+        }
+    }
+    return names;
 }
 
 std::vector<std::string> listGroupTags(const NodeStore& store) {

@@ -3,6 +3,7 @@
 #include <QCoreApplication>
 #include <QList>
 #include <QString>
+#include <QStringList>
 #include <chrono>
 #include <optional>
 #include <string>
@@ -50,7 +51,10 @@ struct MapNode {
     /// True if the latest pings to a node that is not dead or left have all timed out.
     bool losesPings = false;
     std::optional<MapTimer> timer{};
+    /// See shortenNodeNames().
+    QString shortName{};
 
+    QString label() const { return shortName.isEmpty() ? name.escaped() : shortName; }
     bool hasEnded() const { return state == MemberState::Dead || state == MemberState::Left; }
     bool hasFinding() const { return findingSeverity != diagnosis::Severity::Info; }
     bool isUnhealthy() const {
@@ -108,6 +112,10 @@ struct MapSnapshot {
 MapSnapshot takeMapSnapshot(const NodeTableModel& nodes, const ConnectivityModel& connectivity,
                             const diagnosis::ClusterStatusRef& status, const std::string& groupTag,
                             base::WallTime now);
+
+/// Removes the domain and then the leading words that all `names` share, if a name is too long for
+/// a label. The last shared word remains, as in "…worker-1". Distinct names stay distinct.
+QStringList shortenNodeNames(QStringList names);
 
 /// Returns a bounded, sorted list of the tag keys of the peers.
 std::vector<std::string> listGroupTags(const NodeStore& store);

@@ -350,7 +350,7 @@ std::optional<MapLayout> layOutRing(const MapSnapshot& map, const MapMetrics& me
     double widest = std::min(kFullDetailWidth, metrics.size.width() / 6);
     for (const MapGroup& group : map.groups) {
         for (const int node : group.nodes) {
-            widest = std::max(widest, metrics.measureName(map.nodes[node].name.escaped()));
+            widest = std::max(widest, metrics.measureName(map.nodes[node].label()));
         }
     }
     widest = std::max(std::min(widest, metrics.size.width() * kMaxLabelShare), kMinLabelWidth);

@@ -253,7 +253,7 @@ private:
     }
 
     void paintLabel(const PlacedNode& placed, const MapNode& node) {
-        paintText(findLine(placed.label, 0), node.name.escaped(), m_nameFont,
+        paintText(findLine(placed.label, 0), node.label(), m_nameFont,
                   node.hasEnded() ? m_colors.text2 : m_colors.text, placed.alignment);
         paintText(findLine(placed.label, 1), describeNode(node, placed.label.width()), m_detailFont,
                   findColors(node.state).text, placed.alignment);

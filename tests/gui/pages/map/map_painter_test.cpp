@@ -95,6 +95,20 @@ class MapPainterTest : public QObject {
     }
 
 private Q_SLOTS:
+    void omitsWhatLongNamesShare() {
+        const auto shorten = [](const QString& names) {
+            return shortenNodeNames(names.split(' ')).join(' ');
+        };
+        QCOMPARE(shorten("prod-payments-worker-1.eu.lan prod-payments-worker-12.eu.lan"),
+                 "…worker-1 …worker-12");
+        QCOMPARE(shorten("ip-10-0-1-5.ec2.internal ip-10-0-1-6.ec2.internal"),
+                 "ip-10-0-1-5 ip-10-0-1-6");
+        for (const char* names : {"eu-web-1 eu-web-2", "server.datacenter1 server.datacenter2",
+                                  "the-only-node-of-the-cluster"}) {
+            QCOMPARE(shorten(names), names);
+        }
+    }
+
     void hasNoOverlappingLabels_data() {
         QTest::addColumn<int>("count");
         QTest::addColumn<QString>("variant");
