@@ -246,6 +246,12 @@ TagChip toTagChip(const app_protocols::Tags::value_type& tag) {
             TextFormat::escapeForDisplay(tag.second)};
 }
 
+/// Returns true for a value such as a UUID, which would displace all other tags.
+bool isLongTagValue(const std::string& value) {
+    constexpr std::size_t kMinLength = 28;
+    return value.size() >= kMinLength;
+}
+
 std::size_t totalTagLength(const app_protocols::Tags& tags) {
     std::size_t length = 0;
     for (const auto& [key, value] : tags) {
@@ -254,11 +260,11 @@ std::size_t totalTagLength(const app_protocols::Tags& tags) {
     return length;
 }
 
-/// Returns the width that the tags other than `common` need with their keys.
+/// Returns the width that the tags need with their keys, except for long and `common` ones.
 int distinguishingTagsWidth(const app_protocols::Tags& tags, const app_protocols::Tags& common) {
     int width = common.empty() ? 0 : tagOverflowWidth();
     for (const auto& tag : tags) {
-        if (!containsTag(common, tag)) {
+        if (!containsTag(common, tag) && !isLongTagValue(tag.second)) {
             const TagChip chip = toTagChip(tag);
             width += chipWidth(chip.key, chip.value) + kChipGap;
         }
@@ -266,23 +272,27 @@ int distinguishingTagsWidth(const app_protocols::Tags& tags, const app_protocols
     return width;
 }
 
-/// Returns the chips of a node, with the `common` tags last.
+/// Returns the chips of a node, with the `common` and then the long tags last.
 std::vector<TagChip> makeTagChips(Record record, const app_protocols::Tags& common,
                                   bool showsKeys) {
     std::vector<TagChip> chips;
     std::vector<TagChip> commonChips;
+    std::vector<TagChip> longChips;
     for (const auto& tag : record.tags) {
         TagChip chip = toTagChip(tag);
         if (!showsKeys) {
             chip.key.clear();
         }
-        if (containsTag(common, tag)) {
+        if (isLongTagValue(tag.second)) {
+            longChips.push_back(chip);
+        } else if (containsTag(common, tag)) {
             commonChips.push_back(chip);
         } else {
             chips.push_back(chip);
         }
     }
     chips.insert(chips.end(), commonChips.begin(), commonChips.end());
+    chips.insert(chips.end(), longChips.begin(), longChips.end());
     return chips;
 }
 
@@ -302,7 +312,8 @@ void paintTags(QPainter& painter, const QRect& content, Record record,
             chip.key.clear();
         }
         if (!fits()) {
-            continue;
+            // A later tag would appear below another tag of the other rows.
+            break;
         }
         const int width = chipWidth(chip.key, chip.value);
         paintChip(painter,

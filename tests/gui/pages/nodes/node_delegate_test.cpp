@@ -116,6 +116,15 @@ private Q_SLOTS:
                 cell(m_model->findRow("y"), NodeTableModel::Tags, 110));
     }
 
+    void showsTheZoneInsteadOfAnId() {
+        m_model->apply(EventBuilder()
+                           .joined("x", 1, "zone=eu-west-1a id=" + std::string(32, '1'))
+                           .joined("y", 1, "zone=eu-west-1a id=" + std::string(32, '2'))
+                           .take());
+        QCOMPARE(cell(m_model->findRow("x"), NodeTableModel::Tags, 280),
+                 cell(m_model->findRow("y"), NodeTableModel::Tags, 280));
+    }
+
     void shortHistoryFillsTheSparkline() {
         const QImage start = cell(m_model->findRow("web-1"), NodeTableModel::Rtt, 130)
                                  .copy(0, 0, 25, kRowHeight - 2);
