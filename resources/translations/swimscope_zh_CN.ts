@@ -15099,6 +15099,10 @@ Samples: %4 (latest %5 ago)</source>
             <source>Messages (%1 unread)</source>
             <translation>消息（%1 条未读）</translation>
         </message>
+        <message>
+            <source>Nodes (filter: %1 of %2)</source>
+            <translation>节点（过滤：%1 / %2）</translation>
+        </message>
     </context>
     <context>
         <name>ClusterSummaryLine</name>

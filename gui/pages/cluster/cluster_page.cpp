@@ -9,6 +9,7 @@
 #include <algorithm>
 
 #include "gui/models/logs/message_log_model.h"
+#include "gui/models/nodes/node_table_model.h"
 #include "gui/pages/messages/messages_pane.h"
 #include "gui/pages/nodes/nodes_pane.h"
 #include "gui/pages/nodes/selection_summary.h"
@@ -90,6 +91,9 @@ ClusterPage::ClusterPage(NodeTableModel& nodeModel, MessageLogModel& messageMode
     connect(qApp, &QApplication::focusChanged, this,
             [this](const QWidget*, const QWidget* focused) { trackFocus(focused); });
     connect(&messageModel, &MessageLogModel::unreadChanged, this, &ClusterPage::updateUnreadCount);
+    const auto updateCount = [this, &nodeModel] { updateFilteredCount(nodeModel); };
+    connect(&nodeModel, &NodeTableModel::countsChanged, this, updateCount);
+    connect(&nodeModel, &NodeTableModel::layoutChanged, this, updateCount);
     connect(&Zoom::instance(), &Zoom::changed, this, [this] {
         updateTabbed();
         applyLayout();
@@ -292,8 +296,21 @@ void ClusterPage::updateUnreadCount() {
     const PaneWidgets& pane = m_panes.at(ClusterPane::Messages);
     const int unread = m_messageModel.unreadCount();
     const QString text = unread > 0 ? tr("Messages (%1 unread)").arg(unread) : pane.title->text();
-    pane.expand->setText(text);
-    m_tabs->setTabText(static_cast<int>(ClusterPane::Messages), text);
+    setPaneCaption(ClusterPane::Messages, text);
+}
+
+/// The filter also dims the map while the table and its filter field are hidden.
+void ClusterPage::updateFilteredCount(const NodeTableModel& nodes) {
+    QString text = m_panes.at(ClusterPane::Nodes).title->text();
+    if (nodes.rowCount() < nodes.totalCount()) {
+        text = tr("Nodes (filter: %1 of %2)").arg(nodes.rowCount()).arg(nodes.totalCount());
+    }
+    setPaneCaption(ClusterPane::Nodes, text);
+}
+
+void ClusterPage::setPaneCaption(ClusterPane pane, const QString& text) {
+    m_panes.at(pane).expand->setText(text);
+    m_tabs->setTabText(static_cast<int>(pane), text);
 }
 
 }  // namespace swimscope::gui

@@ -74,6 +74,9 @@ private:
     void placeStatistics();
     void applyLayout();
     void updateUnreadCount();
+    void updateFilteredCount(const NodeTableModel& nodes);
+    /// Sets the text of the tab and of the button that represent a hidden pane.
+    void setPaneCaption(ClusterPane pane, const QString& text);
 
     const MessageLogModel& m_messageModel;
     PaneLayout m_layout;

@@ -1,5 +1,6 @@
 #include <QDir>
 #include <QLabel>
+#include <QPushButton>
 
 #include "gui/pages/findings/findings_page.h"
 #include "gui/pages/map/cluster_map.h"
@@ -136,6 +137,15 @@ private Q_SLOTS:
         m_fixture->advance();
         QCOMPARE(node("scope").state, MemberState::Left);
         QVERIFY(snapshot().groups == groups);
+    }
+
+    void mentionsTheFilterOfAHiddenTable() {
+        join();
+        const auto& expand = m_fixture->find<QPushButton>("nodesViewExpand");
+        pane().setFilter("name~web");
+        QCOMPARE(expand.text(), QString("Nodes (filter: 2 of %1)").arg(kDemoMembers));
+        pane().setFilter({});
+        QCOMPARE(expand.text(), "Nodes");
     }
 
     void countsASuspicionDown() {
