@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "gui/models/common/text_format.h"
+#include "gui/models/map/map_snapshot.h"
 #include "gui/models/nodes/node_table_model.h"
 #include "gui/models/status/findings_model.h"
 #include "gui/widgets/style/zoom.h"
@@ -27,6 +28,12 @@ ClusterSummaryLine::ClusterSummaryLine(const NodeTableModel& nodes, const Findin
     setProperty("tone", "secondary");
     m_timer.setSingleShot(true);
     connect(&m_timer, &QTimer::timeout, this, &ClusterSummaryLine::refresh);
+    // The maximum repeats a label of the map, so both change at the same time.
+    connect(&nodes, &QAbstractItemModel::dataChanged, this, [this] {
+        if (isVisible() && m_nodes.totalCount() <= kMaxLabeledMapNodes) {
+            m_timer.start(0);
+        }
+    });
     // A jump in the history resets the model and then fills it.
     connect(&nodes, &QAbstractItemModel::modelReset, this, &ClusterSummaryLine::refresh,
             Qt::QueuedConnection);
