@@ -44,6 +44,16 @@ struct FindingStage {
     bool operator==(const FindingStage&) const = default;
 };
 
+/// One period in which the fault of a finding was present.
+struct FindingEpisode {
+    /// Time since the start of the finding. Never negative.
+    base::Duration offset{};
+    /// Time until the recovery began. Never negative, and not set while the episode lasts.
+    std::optional<base::Duration> duration = {};
+
+    bool operator==(const FindingEpisode&) const = default;
+};
+
 /// The margin of a start that no observation precedes.
 inline constexpr base::Duration kUnboundedMargin = base::Duration::max();
 
@@ -67,9 +77,10 @@ struct Finding {
     std::vector<base::Phrase> evidence;
     /// The possible causes, the most likely first. Empty unless isSymptom(cause) is true.
     std::vector<Candidate> candidates;
-    /// 1 plus the number of times that a relapse has reopened the finding.
+    /// The number of episodes, including those that `episodes` omits.
     std::size_t occurrences = 1;
-    /// The recommended action, starting with an imperative. Empty unless the finding is active.
+    /// The recommended action, starting with an imperative. Empty while the finding is recovering.
+    /// A resolved finding has the advice that applied to its title.
     base::Phrase advice;
     /// True if the advice is to remove a node from the cluster. That requires proof that the node
     /// is gone.
@@ -92,6 +103,9 @@ struct Finding {
     bool isAcknowledged = false;
     /// Oldest first, at most kMaxFindingStages.
     std::vector<FindingStage> stages;
+    /// The latest episodes, oldest first, at most kMaxFindingEpisodes. Empty in a recording of
+    /// version 0.3.0.
+    std::vector<FindingEpisode> episodes = {};
     /// The recorded name of the code if `cause` is CauseCode::Unknown. Otherwise empty.
     std::string unknownCode = {};
 

@@ -38,6 +38,8 @@ inline constexpr std::size_t kRttHistory = 16;
 inline constexpr std::size_t kMaxObservers = 65000;
 /// Maximum number of stages per finding. The first and the most recent ones are kept.
 inline constexpr std::size_t kMaxFindingStages = 24;
+/// Maximum number of episodes listed per finding. The most recent ones are kept.
+inline constexpr std::size_t kMaxFindingEpisodes = 32;
 /// Maximum numbers of downtime periods and of refutations recorded per node.
 inline constexpr std::size_t kMaxAbsences = 8;
 inline constexpr std::size_t kMaxRefutations = 16;

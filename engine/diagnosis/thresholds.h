@@ -316,9 +316,11 @@ inline constexpr base::Duration kSettleTime = std::chrono::seconds(5);
 /// A symptom that lasts this long does not pass by itself: four push/pull intervals of memberlist's
 /// LAN profile.
 inline constexpr base::Duration kMaxConvergenceTime = std::chrono::minutes(2);
-/// A fault that returns within this time reopens its finding. It covers the first four steps of the
-/// restart backoff of Kubernetes.
-inline constexpr base::Duration kRelapseWindow = std::chrono::minutes(2);
+/// A fault that returns within this time reopens its finding. It is the longest restart backoff of
+/// Kubernetes.
+inline constexpr base::Duration kRelapseWindow = std::chrono::minutes(5);
+/// A stage of a finding that is shorter than two poll intervals may be a transition between others.
+inline constexpr base::Duration kMinStageTime = std::chrono::seconds(10);
 /// A severity is lowered only after this time, which is the delay of the shipped alert rules.
 inline constexpr base::Duration kMinCriticalTime = std::chrono::minutes(1);
 /// Time for which lost or late pings alone are pending: three ping series, which can locate them.

@@ -205,16 +205,6 @@
         </message>
     </context>
     <context>
-        <name>FindingCard</name>
-        <message numerus="yes">
-            <source>%1 · %n occurrence(s)</source>
-            <translation>
-                <numerusform>%1 · %n occurrence</numerusform>
-                <numerusform>%1 · %n occurrences</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
         <name>HistorySettingsDialog</name>
         <message numerus="yes">
             <source>The history of %n cluster(s) takes %1.</source>

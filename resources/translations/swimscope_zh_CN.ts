@@ -8003,6 +8003,18 @@
             <source>No node suspects {0} now. It is listed as alive by {1} of {2} peers.</source>
             <translation>目前没有节点怀疑 {0}。其他 {2} 个节点中有 {1} 个将其列为存活。</translation>
         </message>
+        <message>
+            <source>{0} times</source>
+            <translation>{0} 次</translation>
+        </message>
+        <message>
+            <source>{0} times, {1} to {2} each</source>
+            <translation>{0} 次，每次 {1}至 {2}</translation>
+        </message>
+        <message>
+            <source>{0} times, about {1} each</source>
+            <translation>{0} 次，每次约 {1}</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
@@ -10635,12 +10647,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Possible causes</source>
             <translation>可能的原因</translation>
-        </message>
-        <message numerus="yes">
-            <source>%1 · %n occurrence(s)</source>
-            <translation>
-                <numerusform>%1 · 出现 %n 次</numerusform>
-            </translation>
         </message>
         <message>
             <source>Show the cluster at that time</source>

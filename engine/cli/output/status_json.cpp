@@ -78,6 +78,20 @@ std::vector<JsonLine> candidatesJson(const std::vector<diagnosis::Candidate>& ca
     return objects;
 }
 
+static std::vector<JsonLine> episodesJson(const diagnosis::Finding& finding,
+                                          const WallAnchor& now) {
+    std::vector<JsonLine> episodes;
+    for (const diagnosis::FindingEpisode& episode : finding.episodes) {
+        const base::WallTime since = now.toWallTime(finding.since + episode.offset);
+        JsonLine& json = episodes.emplace_back();
+        json.add("since", base::formatTime(since, base::TimeStyle::Iso));
+        if (episode.duration) {
+            json.add("durationMs", base::toMilliseconds(*episode.duration));
+        }
+    }
+    return episodes;
+}
+
 std::string findingJson(const diagnosis::Finding& finding, const WallAnchor& now) {
     const char* const cause = finding.code();
     std::vector<std::string> related;
@@ -103,6 +117,7 @@ std::string findingJson(const diagnosis::Finding& finding, const WallAnchor& now
         .addObjects("candidates", candidatesJson(finding.candidates))
         .addObjects("stages", stages)
         .add("occurrences", std::uint64_t{finding.occurrences})
+        .addObjects("episodes", episodesJson(finding, now))
         .add("advice", finding.advice.english())
         .add("nodes", finding.nodes)
         .add("since", base::formatTime(now.toWallTime(finding.since), base::TimeStyle::Iso))

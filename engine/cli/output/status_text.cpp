@@ -225,7 +225,7 @@ std::string findingTitleText(const diagnosis::Finding& finding, const WallAnchor
                     .english();
     }
     if (finding.occurrences > 1) {
-        text += " (" + std::to_string(finding.occurrences) + " occurrences)";
+        text += " (" + diagnosis::formatEpisodes(finding).english() + ")";
     }
     return text + ": " + printable(finding.text.english()) + "\n";
 }

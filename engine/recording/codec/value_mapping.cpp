@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "engine/diagnosis/thresholds.h"
 #include "engine/products/products.h"
 #include "engine/recording/codec/mapping.h"
 
@@ -244,6 +245,15 @@ static void map(Mapper& mapper, pb::FindingStage& pb, diagnosis::FindingStage& v
     PB_FIELD(text, text);
 }
 
+static void map(Mapper& mapper, pb::FindingEpisode& pb, diagnosis::FindingEpisode& value) {
+    const auto isValid = [](base::Duration time) {
+        return time >= base::Duration::zero() && time <= diagnosis::kMaxHistoryAge;
+    };
+    PB_FIELD(offset, offset);
+    PB_OPTIONAL(duration, duration);
+    mapper.require(isValid(value.offset) && isValid(value.duration.value_or(base::Duration())));
+}
+
 /// A code is printed without escaping, so it may contain only the characters of the known codes.
 static bool isValidCode(std::string_view code) {
     constexpr std::size_t kMaxCodeBytes = 64;
@@ -278,6 +288,7 @@ void map(Mapper& mapper, pb::Finding& pb, diagnosis::Finding& value) {
     PB_FIELD(end_margin, endMargin);
     PB_FIELD(is_acknowledged, isAcknowledged);
     PB_REPEATED_MESSAGE(stages, stages);
+    PB_REPEATED_MESSAGE(episodes, episodes);
     mapper.require(value.occurrences > 0 && value.endMargin >= base::Duration());
 }
 

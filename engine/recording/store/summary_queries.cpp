@@ -224,6 +224,15 @@ void removeLaterStages(FindingSpan& span) {
     std::erase_if(span.finding.stages, [&](const diagnosis::FindingStage& stage) {
         return span.timeOf(stage) > span.time.until + std::chrono::seconds(1);
     });
+    const base::Duration length = span.time.until - span.time.from;
+    std::vector<diagnosis::FindingEpisode>& episodes = span.finding.episodes;
+    while (!episodes.empty() && episodes.back().offset > length && span.finding.occurrences > 1) {
+        episodes.pop_back();
+        --span.finding.occurrences;
+    }
+    if (!episodes.empty() && episodes.back().duration > length - episodes.back().offset) {
+        episodes.back().duration.reset();
+    }
     if (span.finding.state == diagnosis::FindingState::Resolved) {
         span.finding.state = diagnosis::FindingState::Active;
     }

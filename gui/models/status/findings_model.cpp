@@ -52,7 +52,10 @@ int FindingsModel::activeCount() const {
 
 QString FindingsModel::summarize(const Row& row) {
     const diagnosis::Finding& finding = *row.finding;
-    const QString severity = severityLabel(finding.severity);
+    QString severity = severityLabel(finding.severity);
+    if (finding.occurrences > 1) {
+        severity += QStringLiteral(" · ") + translatePhrase(diagnosis::formatEpisodes(finding));
+    }
     const QString since = TextFormat::findingStart(row.since, finding.startMargin);
     if (row.until) {
         return tr("%1 · Resolved · Began %2 · Ended %3")
@@ -109,8 +112,6 @@ QVariant FindingsModel::data(const QModelIndex& index, int role) const {
             return QVariant::fromValue(toNodeNames(finding.nodes));
         case CandidatesRole:
             return translatePhrase(diagnosis::formatCandidates(finding.candidates));
-        case OccurrencesRole:
-            return static_cast<int>(finding.occurrences);
         case AcknowledgmentRole:
             return QVariant::fromValue(row.until ? Acknowledgment()
                                                  : Acknowledgment(finding, *m_status));
@@ -275,7 +276,7 @@ QString FindingsModel::toPlainText(int row) const {
                     .arg(TextFormat::isoTime(entry.timeOf(stage)), englishText(stage.text));
     }
     if (item.occurrences > 1) {
-        text += QStringLiteral("%1 occurrences\n").arg(item.occurrences);
+        text += englishText(diagnosis::formatEpisodes(item)) + QLatin1Char('\n');
     }
     for (const QString& line : englishText(item.evidence)) {
         text += QStringLiteral("- ") + line + QLatin1Char('\n');

@@ -38,8 +38,6 @@ public:
         NodesRole,
         /// QStringList: each possible cause of a symptom, with the check that would decide.
         CandidatesRole,
-        /// int: see Finding::occurrences.
-        OccurrencesRole,
         /// Acknowledgment: the dead nodes that an active finding names.
         AcknowledgmentRole,
         /// bool: the finding is about links between nodes, which only a connectivity measurement

@@ -136,9 +136,6 @@ void FindingCard::showFinding(const QModelIndex& finding, base::WallTime now) {
         timeBetween(since, until), finding.data(FindingsModel::DurationEstimatedRole).toBool());
     m_since->setText(tr("%1 (%2)", "period and duration")
                          .arg(finding.data(FindingsModel::SummaryRole).toString(), length));
-    if (const int count = finding.data(FindingsModel::OccurrencesRole).toInt(); count > 1) {
-        m_since->setText(tr("%1 · %n occurrence(s)", nullptr, count).arg(m_since->text()));
-    }
     setSectionText(*m_advice, finding.data(FindingsModel::AdviceRole).toString());
     setSectionText(*m_stages, formatStages(finding));
     setSectionText(*m_evidence,

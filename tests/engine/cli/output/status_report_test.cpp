@@ -71,7 +71,7 @@ TEST_F(StatusReport, TextHasPoolsChecksAndCandidates) {
     for (const char* part :
          {"Consul LAN pool, datacenter dc1: 2 nodes, 1 of 3 servers alive",
           "last announced leader a, 2 elections\n", "pending      UDP\nnot-checked  Raft\n",
-          "1 alive, 1 dead\n", "(3 occurrences)", "Possible causes: "}) {
+          "1 alive, 1 dead\n", "(3 times)", "Possible causes: "}) {
         EXPECT_NE(text.find(part), std::string::npos) << part << " is missing in\n" << text;
     }
 }

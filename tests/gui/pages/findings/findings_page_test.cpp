@@ -80,11 +80,11 @@ private Q_SLOTS:
         QVERIFY(candidates.text().contains("pings"));
         QVERIFY(find<QLabel>(view, "findingStages").text().contains("&lt;b&gt;"));
         QVERIFY(view.selectedText().contains(QRegularExpression("03:04:09\\.\\d{3}Z  <b>")));
-        QVERIFY(find<QLabel>(view, "findingSince").text().contains("3 occurrence"));
+        QVERIFY(find<QLabel>(view, "findingSince").text().contains("3 times"));
         QVERIFY(view.selectedText().contains("Possible cause: "));
         view.select(1);
         QVERIFY(!candidates.isVisible());
-        QVERIFY(!find<QLabel>(view, "findingSince").text().contains("occurrence"));
+        QVERIFY(!find<QLabel>(view, "findingSince").text().contains("times"));
     }
 
     void listsChecksWithoutFindingsAndOnRequest() {
