@@ -90,3 +90,6 @@ SWIMSCOPE_RULE(Flapping)
 SWIMSCOPE_RULE(Unresponsive)
 SWIMSCOPE_RULE(Unreachable)
 SWIMSCOPE_RULE(Suspected)
+
+// The remaining observations of a single run
+SWIMSCOPE_RULE(Unexplained)

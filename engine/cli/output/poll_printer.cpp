@@ -58,7 +58,30 @@ std::string PollPrinter::handle(const events::EventRecord& record) {
     std::string lines =
         m_options.json ? formatEventJson(record.event) : formatEventText(record.event);
     m_results.add(record);
+    if (isSingleStatusRun()) {
+        addToRunLog(record.event);
+    }
     return lines;
+}
+
+void PollPrinter::addToRunLog(const events::SessionEvent& event) {
+    if (const auto* update = std::get_if<events::StatusUpdated>(&event)) {
+        m_runLog.add(*update->status);
+    } else if (const auto* change = std::get_if<diagnosis::Change>(&event)) {
+        m_runLog.add(*change);
+    } else if (const auto* revision = std::get_if<diagnosis::FindingEvent>(&event)) {
+        m_runLog.add(*revision);
+    }
+}
+
+std::vector<diagnosis::Finding> PollPrinter::listFindings() const {
+    std::vector<diagnosis::Finding> findings = m_results.status->findings;
+    if (isSingleStatusRun()) {
+        if (auto unexplained = m_runLog.findUnexplained(*m_results.status)) {
+            findings.push_back(*std::move(unexplained));
+        }
+    }
+    return findings;
 }
 
 /// Formats an event that is not part of the results yet. Changes are printed only with --watch.
@@ -203,7 +226,7 @@ std::string PollPrinter::reportJson() const {
         text += stateReportJson(describeFetchedState(m_results, m_now.wall), m_now.wall);
     }
     if (!m_options.interval) {
-        for (const diagnosis::Finding& finding : m_results.status->findings) {
+        for (const diagnosis::Finding& finding : listFindings()) {
             text += findingJson(finding, m_now);
         }
     }
@@ -227,7 +250,7 @@ std::string PollPrinter::reportText() const {
             limitLines(poolsText(status.pools), isAbridged() ? kMaxReportItems : kNoLineLimit);
         summary += checksText(status.checks, m_style);
     }
-    std::vector<diagnosis::Finding> findings = status.findings;
+    std::vector<diagnosis::Finding> findings = listFindings();
     if (status.members.empty()) {
         // The diagnosis of the seed addresses has already explained these failures.
         std::erase_if(findings, [this](const diagnosis::Finding& finding) {
@@ -244,7 +267,7 @@ std::string PollPrinter::reportText() const {
             base::appendItem(text, "\n", part);
         }
     }
-    if (isStatus && !m_options.interval && status.hasPendingCheck()) {
+    if (isSingleStatusRun() && status.hasPendingCheck()) {
         text +=
             "\nThe run ended with pending checks, so the result is incomplete. Use --watch to "
             "complete them.\n";

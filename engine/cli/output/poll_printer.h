@@ -3,11 +3,13 @@
 #include <set>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "engine/cli/commands/poll_options.h"
 #include "engine/cli/output/poll_results.h"
 #include "engine/cli/output/text_style.h"
 #include "engine/cli/output/wall_time.h"
+#include "engine/diagnosis/run_log.h"
 
 namespace swimscope::cli {
 
@@ -43,6 +45,8 @@ private:
     std::string formatStatusChange(const diagnosis::ClusterStatus& status) const;
     std::string pollerJson(const poller::PollerEvent& event) const;
     bool isRepeatedResult(const poller::PollerEvent& event) const;
+    void addToRunLog(const events::SessionEvent& event);
+    std::vector<diagnosis::Finding> listFindings() const;
     std::string reportJson() const;
     std::string reportText() const;
     std::string tableText() const;
@@ -51,11 +55,15 @@ private:
     bool isAbridged() const {
         return m_options.subcommand == PollSubcommand::Status && !m_options.showAll;
     }
+    bool isSingleStatusRun() const {
+        return m_options.subcommand == PollSubcommand::Status && !m_options.interval;
+    }
     bool isResultComplete() const;
 
     const PollProgramOptions m_options;
     const TextStyle m_style;
     PollResults m_results;
+    diagnosis::RunLog m_runLog;
     WallClockMapper m_wall;
     /// Time of the last event.
     WallAnchor m_now;
