@@ -39,6 +39,9 @@ struct StateValueFormatter {
     }
     /// Heartbeats have a resolution of one second.
     base::Phrase operator()(base::Duration age) const {
+        if (age <= -std::chrono::seconds(1)) {
+            return base::phrase("{0} ahead", base::formatDuration(-age));
+        }
         return age < std::chrono::minutes(1)
                    ? base::formatDuration(std::chrono::floor<std::chrono::seconds>(age),
                                           base::DurationStyle::Seconds, 0)

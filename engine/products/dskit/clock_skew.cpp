@@ -1,41 +1,75 @@
 #include <set>
 
+#include "engine/base/format.h"
 #include "engine/products/dskit/ring_rules.h"
 
 namespace swimscope::products {
 
 namespace {
 
+void reportSkewedClock(const std::string& key, const RingTracker::Instance& instance,
+                       Reporter& out) {
+    // Rounding keeps the text stable, because each estimate differs by a few seconds.
+    const Phrase offset =
+        formatDuration(std::chrono::round<std::chrono::duration<std::int64_t, std::ratio<30>>>(
+            std::chrono::abs(instance.skew)));
+    const bool isAhead = instance.skew > base::Duration{};
+    FindingBuilder& finding = out.add(instance.node);
+    finding.culprit(instance.node)
+        .text(isAhead ? phrase("Clock skew: {0} is ahead of its peers", instance.node)
+                      : phrase("Clock skew: {0} is behind its peers", instance.node))
+        .evidence(phrase("The heartbeats in {0} advance, but differ by about {1} from those "
+                         "of the other instances",
+                         key, offset))
+        .advice(phrase("Check time synchronization (NTP) on the host of {0}. An offset beyond "
+                       "the heartbeat timeout makes running instances appear unhealthy.",
+                       instance.node));
+    if (instance.skew <= -kRingHeartbeatTimeout) {
+        finding.evidence(
+            phrase("With the default heartbeat timeout, peers treat {0} as unhealthy "
+                   "although it is running",
+                   instance.node));
+    }
+}
+
+void reportFutureHeartbeat(const std::string& key, const RingTracker::Instance& instance,
+                           Reporter& out) {
+    const std::string& id = instance.entry.id;
+    const base::WallTime date{std::chrono::seconds(instance.entry.heartbeat)};
+    out.add(instance.node)
+        .culprit(instance.node)
+        .text(phrase("Heartbeat in the future: {0}", id))
+        .evidence(phrase("The entry in {0} is dated {1}", key,
+                         base::formatTime(date, base::TimeStyle::Utc)))
+        .evidence(
+            phrase("The newest timestamp wins, so neither a restart nor Forget replaces the entry. "
+                   "Until that date, it stays {0} at {1}, whether or not the process runs.",
+                   instance.entry.state, instance.entry.address))
+        .advice(phrase("Check the clocks of {0} and of this host. If they are right, wait until "
+                       "that date, move the ring to a new key prefix, or stop all gossip members "
+                       "at the same time. A rolling restart keeps the entry.",
+                       id));
+}
+
 void reportSkewedClocks(const RuleContext& context, Reporter& out) {
+    using enum RingTracker::Heartbeat;
     std::set<std::string_view> reported;
     for (const auto& [key, ring] : findDskit(context).tracker().rings()) {
         for (const auto& [id, instance] : ring.instances) {
-            if (instance.heartbeat != RingTracker::Heartbeat::Skewed ||
-                !reported.insert(instance.node).second) {
+            const bool isMisdated = instance.heartbeat == Skewed || instance.heartbeat == Future;
+            if (!isMisdated || reported.contains(instance.node)) {
                 continue;
             }
-            // Rounding keeps the text stable, because each estimate differs by a few seconds.
-            const Phrase offset = formatDuration(
-                std::chrono::round<std::chrono::duration<std::int64_t, std::ratio<30>>>(
-                    std::chrono::abs(instance.skew)));
-            const bool isAhead = instance.skew > base::Duration{};
-            FindingBuilder& finding = out.add(instance.node);
-            finding.culprit(instance.node)
-                .text(isAhead ? phrase("Clock skew: {0} is ahead of its peers", instance.node)
-                              : phrase("Clock skew: {0} is behind its peers", instance.node))
-                .evidence(
-                    phrase("The heartbeats in {0} advance, but differ by about {1} from those "
-                           "of the other instances",
-                           key, offset))
-                .advice(
-                    phrase("Check time synchronization (NTP) on the host of {0}. An offset beyond "
-                           "the heartbeat timeout makes running instances appear unhealthy.",
-                           instance.node));
-            if (instance.skew <= -kRingHeartbeatTimeout) {
-                finding.evidence(
-                    phrase("With the default heartbeat timeout, peers treat {0} as unhealthy "
-                           "although it is running",
-                           instance.node));
+            reported.insert(instance.node);
+            if (instance.heartbeat == Skewed) {
+                reportSkewedClock(key, instance, out);
+                continue;
+            }
+            reportFutureHeartbeat(key, instance, out);
+            // The next heartbeat would show that the clock is still wrong.
+            const base::Instant due = instance.heartbeatSince + kHeartbeatWatchTime;
+            if (instance.liveAddress && context.snapshot.now() < due) {
+                out.rechecks().add(due);
             }
         }
     }

@@ -38,8 +38,8 @@ void reportRingAddresses(const RuleContext& context, const std::string& key,
     std::set<base::IpAddress> hosts;
     for (const auto& [id, instance] : ring.instances) {
         // An entry keeps the address of a dead process until its successor sends a heartbeat.
-        const bool mayBeOutdated = instance.heartbeat == RingTracker::Heartbeat::Stopped ||
-                                   instance.heartbeatSince <= instance.nodeSince;
+        const bool mayBeOutdated =
+            instance.isStale() || instance.heartbeatSince <= instance.nodeSince;
         const bool isDeparting = instance.hasLeft() || instance.entry.state == "LEAVING";
         if (!instance.liveAddress || isDeparting || mayBeOutdated) {
             continue;

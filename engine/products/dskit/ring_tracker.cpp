@@ -16,12 +16,21 @@ constexpr std::size_t kMaxRingCopies = 16;
 constexpr base::Duration kTombstoneRetention = std::chrono::hours(1);
 /// Longest plausible heartbeat period: the timeout that Mimir's Helm chart sets for ingesters.
 constexpr base::Duration kMaxHeartbeatPeriod = std::chrono::minutes(10);
+/// Largest plausible error of this host's clock. It covers a wrong time zone.
+constexpr base::Duration kMaxHostClockError = std::chrono::hours(24);
 
 /// Returns the instance's clock minus the monotonic clock of this host. The result is too low by
 /// the age that the heartbeat had when it was first seen.
 base::Duration measureClockOffset(const RingTracker::Instance& instance) {
     return std::chrono::seconds(instance.entry.heartbeat) -
            (instance.heartbeatSince - base::Instant{});
+}
+
+/// Returns by how much the heartbeat is ahead of this host's clock, or zero without that clock.
+base::Duration measureLeadOverHost(const RingTracker::Instance& instance,
+                                   std::optional<base::WallTime> wallTime) {
+    const base::WallTime heartbeat{std::chrono::seconds(instance.entry.heartbeat)};
+    return heartbeat - wallTime.value_or(heartbeat);
 }
 
 /// Returns the time without a heartbeat that the ring's period does not explain.
@@ -178,7 +187,10 @@ void RingTracker::evaluate(const RingNodes& nodes, std::optional<base::WallTime>
             if (!instance.step || instance.skew > -kMinClockSkew) {
                 instance.age -= std::min(instance.skew, base::Duration{});
             }
-            instance.heartbeat = classify(ring, instance);
+            instance.heartbeat = classify(ring, instance, wallTime);
+            if (instance.heartbeat == Heartbeat::Future) {
+                instance.age = -measureLeadOverHost(instance, wallTime);
+            }
             if (instance.hasLeft()) {
                 continue;
             }
@@ -321,7 +333,34 @@ std::optional<base::Duration> RingTracker::estimateClockOffset(
     return local && *local >= median && *local - median <= tolerance ? *local : median;
 }
 
-RingTracker::Heartbeat RingTracker::classify(const Ring& ring, const Instance& instance) const {
+bool RingTracker::isInFuture(const Ring& ring, const Instance& instance,
+                             std::optional<base::WallTime> wallTime) const {
+    const base::Duration overdue = findOverdueAge(ring);
+    const base::Duration unchanged = m_updatedAt - instance.heartbeatSince;
+    const bool isAdvancing = instance.step && unchanged <= overdue;
+    // A tombstone matters only to a process that needs to register again.
+    const bool isUnused = instance.hasLeft() && !instance.liveAddress;
+    if (isAdvancing || isUnused) {
+        return false;
+    }
+    const base::Duration hostLead = measureLeadOverHost(instance, wallTime);
+    const base::Duration lead = std::min(hostLead, instance.skew - unchanged);
+    if (!ring.period) {
+        // If most entries are in the future, only this host's clock shows it.
+        const bool isRingFrozen = hostLead > kMaxHostClockError && unchanged >= kHeartbeatWatchTime;
+        return lead > kMaxHeartbeatPeriod || isRingFrozen;
+    }
+    // The entry stays frozen until the first heartbeat after its date.
+    const bool wasFrozen =
+        instance.heartbeat == Heartbeat::Future && unchanged > kHeartbeatWatchTime;
+    return lead > (wasFrozen ? -overdue : std::max(kMinClockSkew, overdue));
+}
+
+RingTracker::Heartbeat RingTracker::classify(const Ring& ring, const Instance& instance,
+                                             std::optional<base::WallTime> wallTime) const {
+    if (isInFuture(ring, instance, wallTime)) {
+        return Heartbeat::Future;
+    }
     if (instance.hasLeft()) {
         return Heartbeat::Current;
     }
@@ -340,7 +379,10 @@ RingTracker::Heartbeat RingTracker::classify(const Ring& ring, const Instance& i
         instance.age > std::max(kRingHeartbeatTimeout, overdue)) {
         return Heartbeat::Stopped;
     }
-    return isOffset && unchanged < kHeartbeatWatchTime ? Heartbeat::Undecided : Heartbeat::Current;
+    const bool mayBeFrozen =
+        !ring.period && measureLeadOverHost(instance, wallTime) > kMaxHostClockError;
+    const bool isUnusual = isOffset || mayBeFrozen;
+    return isUnusual && unchanged < kHeartbeatWatchTime ? Heartbeat::Undecided : Heartbeat::Current;
 }
 
 std::vector<std::string> RingTracker::listOutdatedCopies(const Ring& ring,

@@ -33,6 +33,8 @@ namespace swimscope::products {
 ///     addresses are reused.
 ///  5. The owners of a partition ring are instances of the hash ring that has most of them. A node
 ///     stays registered while it owns a partition, even after that ring has forgotten it.
+///  6. A heartbeat is in the future if it is ahead of both the cluster's clock and this host's.
+///     Until a heartbeat advances, the cluster's clock is uncertain, so the lead must be larger.
 ///
 /// Every result is as of the latest response. Not thread-safe.
 class RingTracker {
@@ -42,6 +44,8 @@ public:
         Undecided,  ///< Old or offset. Further polls show whether it advances.
         Stopped,
         Skewed,  ///< Advancing, but offset from the heartbeats of the other instances.
+        Future,  ///< Not known to advance, and dated in the future. By rule 1, no write replaces
+                 ///< it.
     };
     struct Instance {
         RingInstance entry;
@@ -50,7 +54,8 @@ public:
         /// The node's gossip address. Empty unless the node is running.
         std::optional<base::Endpoint> liveAddress;
         Heartbeat heartbeat = Heartbeat::Current;
-        /// Age of the last heartbeat, and the offset of the instance's clock from the median.
+        /// Age of the last heartbeat, and the offset of the instance's clock from the median. The
+        /// age is negative for Heartbeat::Future.
         base::Duration age{};
         base::Duration skew{};
         /// When the instance, its state, its heartbeat and its node were first seen, and when a
@@ -68,8 +73,12 @@ public:
         std::map<std::string, std::uint32_t> copies;
 
         bool hasLeft() const { return entry.state == "LEFT"; }
-        /// Returns true if the heartbeat is overdue and gossip has no running node for it.
-        bool isOrphan() const { return heartbeat == Heartbeat::Stopped && !liveAddress; }
+        /// Returns true if no process updates the entry.
+        bool isStale() const {
+            return heartbeat == Heartbeat::Stopped || heartbeat == Heartbeat::Future;
+        }
+        /// Returns true if the entry is stale and gossip has no running node for it.
+        bool isOrphan() const { return isStale() && !liveAddress; }
     };
     struct Ring {
         /// By ID, including the tombstones.
@@ -118,7 +127,10 @@ private:
     void evaluatePartitions(const RingNodes& nodes);
     std::string findOwnerRing(const PartitionRing& partitions) const;
     std::optional<base::Duration> estimateClockOffset(std::optional<base::WallTime> wallTime) const;
-    Heartbeat classify(const Ring& ring, const Instance& instance) const;
+    bool isInFuture(const Ring& ring, const Instance& instance,
+                    std::optional<base::WallTime> wallTime) const;
+    Heartbeat classify(const Ring& ring, const Instance& instance,
+                       std::optional<base::WallTime> wallTime) const;
     std::vector<std::string> listOutdatedCopies(const Ring& ring, const Instance& instance) const;
 
     std::map<std::string, Ring> m_rings;

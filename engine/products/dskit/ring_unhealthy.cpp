@@ -110,7 +110,7 @@ RingFault findRingFault(const RuleContext& context, bool isEssential,
         }
     } else if (hasOutlivedFailure(context, instance)) {
         return RingFault::GossipBlocked;
-    } else if (hasStopped || isEssential || facts.has(FailureConfirmed)) {
+    } else if (instance.isStale() || isEssential || facts.has(FailureConfirmed)) {
         // A single run waits for the next heartbeat, which would show that the process runs.
         const base::Instant heartbeatDue = instance.knownSince + kPollRoundTime + kHeartbeatSlack;
         if (!hasStopped && context.snapshot.now() < heartbeatDue) {
@@ -136,6 +136,13 @@ void describeDownInstance(const RuleContext& context, const RingEntry& entry,
     finding.text(phrase("Instance down: {0} ({1})", id, entry.ring.summary()));
     if (entry.row.entry.state == "LEAVING") {
         finding.evidence(phrase("The instance was stopped but did not unregister"));
+    }
+    if (entry.instance.heartbeat == RingTracker::Heartbeat::Future) {
+        finding.advice(
+            phrase("Check the process and the host of {0}. Neither a restart nor Forget replaces "
+                   "its ring entry; see the finding clock-skew.",
+                   id));
+        return;
     }
     if (facts.has(Fact::Forwarded)) {
         finding.text(phrase("Instance lost: {0} ({1})", id, entry.ring.summary()))

@@ -459,5 +459,32 @@ TEST(RingRules, HeadlineNamesARingThatIsNotDecoded) {
               "decoded)");
 }
 
+TEST(RingRules, HeartbeatInTheFutureIsReportedAtOnceAndDoesNotExpire) {
+    for (const std::uint8_t state : {kRingActive, kRingLeft}) {
+        test::AnalyzerFixture scenario;
+        for (const int rounds : {1, 5, 200}) {
+            pollRing(scenario, rounds, [state](auto& ring, auto) {
+                ring.instance("c", "10.0.0.3:9095", state, "", kRingStart + 250'000'000);
+            });
+            EXPECT_EQ(scenario.text(test::findCause("clock-skew")), "Heartbeat in the future: c");
+            EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+        }
+    }
+}
+
+TEST(RingRules, SlowClockOfThisHostPutsNoHeartbeatInTheFuture) {
+    test::AnalyzerFixture scenario;
+    scenario.feed(WallClockSynced{base::WallTime(std::chrono::seconds(kRingStart) - 1000h)});
+    for (std::uint64_t now = kRingStart; now < kRingStart + 120; now += 5) {
+        const base::Bytes state =
+            test::RingBuilder("collectors/ring")
+                .instance("a", "10.0.0.1:9095", kRingActive, "", now - now % 15)
+                .instance("b", "10.0.0.2:9095", kRingActive, "", now - now % 15)
+                .build();
+        scenario.wait(5s).pollRound({"a", "b"}, [&](auto& view) { view.state(state); });
+        ASSERT_TRUE(scenario.findings().empty()) << scenario.dump();
+    }
+}
+
 }  // namespace
 }  // namespace swimscope::products
