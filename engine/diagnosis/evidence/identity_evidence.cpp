@@ -187,6 +187,22 @@ void addReachabilityFacts(const ClusterSnapshot& snapshot,
     }
 }
 
+/// Polls the advertised address of a node that responds at another one. This is needed only without
+/// UDP, where the peers probe so rarely that they list an unreachable node as alive for minutes.
+void testAdvertisedAddress(const Observations& observed, NodeEvidence& node, Evidence& evidence) {
+    if (!node.facts.has(Fact::RespondsElsewhere) || !observed.product().traits().isTcpOnly) {
+        return;
+    }
+    // A port forward suggests that this host has no route to the node.
+    if (node.reach->unadvertisedAddress()->ip.isLoopback()) {
+        return;
+    }
+    node.facts.add(Fact::AdvertisedUnreachable,
+                   node.reach->advertisedFailures() >= kMinFetchFailures);
+    evidence.probeRequests.push_back(
+        {Probe::Poll, std::string(node.name()), ownAddress(observed.snapshot, node.member)});
+}
+
 /// Returns true if the node's peers have recently failed to reach it.
 bool wasRecentlyDisputed(const NodeEvidence& node, base::Instant now) {
     return isDisputedByPeers(node) || !listRecoveries(node.status, now, now - kFlapExpiry).empty();
@@ -370,6 +386,7 @@ void collectIdentityEvidence(const Observations& observed, Evidence& evidence) {
             addResponderFacts(observed, node, evidence);
             addAddressMismatch(observed.snapshot, node, evidence);
             addReachabilityFacts(observed.snapshot, verified, node);
+            testAdvertisedAddress(observed, node, evidence);
         }
     }
     if (verified.empty()) {

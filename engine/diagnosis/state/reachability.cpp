@@ -77,6 +77,10 @@ void Reachability::updateAddresses(const poller::MemberView& view) {
         known.stableSeenAt = view.receivedAt;
     }
     const poller::ViewRow* selfRow = view.find(view.observer);
+    if (selfRow && selfRow->identity->address() != known.selfReported) {
+        known.selfReported = selfRow->identity->address();
+        known.advertisedFailures = 0;
+    }
     if (selfRow && selfRow->identity->address().isSameAddress(view.address)) {
         known.respondsAsAdvertised = true;
         known.advertised = view.address;
@@ -117,6 +121,12 @@ void Reachability::handlePollFailure(base::Instant now, const poller::FetchFaile
     }
     if (isHostReachable()) {
         m_failure->contactAt = now;
+    }
+}
+
+void Reachability::handleFailureElsewhere(const base::Endpoint& address) {
+    if (address.isSameAddress(m_addresses.selfReported)) {
+        ++m_addresses.advertisedFailures;
     }
 }
 

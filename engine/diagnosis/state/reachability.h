@@ -58,6 +58,8 @@ public:
     void handleView(const poller::MemberView& view);
     void handlePollFailure(base::Instant now, const poller::FetchFailed& failure,
                            bool isRefusedByThisHost);
+    /// Records a failed poll at an address for which respondsElsewhere() is true.
+    void handleFailureElsewhere(const base::Endpoint& address);
     void handlePing(base::Instant now, const poller::PingCompleted& ping);
     /// Counts the timeouts as losses whose acks can no longer arrive.
     void settlePings(base::Instant now);
@@ -88,6 +90,9 @@ public:
         return m_addresses.unadvertised;
     }
     bool respondsAsAdvertised() const { return m_addresses.respondsAsAdvertised; }
+    /// Returns the number of polls of the advertised address that failed while the node responded
+    /// at another address.
+    std::uint32_t advertisedFailures() const { return m_addresses.advertisedFailures; }
     /// Returns true if pings to the node's address may reach a different node.
     bool hasAmbiguousAddress() const { return m_addresses.unadvertised || m_addresses.isShared; }
     /// Returns true if the node has recently responded at an address other than `address`.
@@ -163,6 +168,9 @@ private:
         /// The last address at which the node responded and which it advertised.
         base::Endpoint advertised;
         bool respondsAsAdvertised = false;
+        /// The address in the node's own entry, whether or not it responds there.
+        base::Endpoint selfReported;
+        std::uint32_t advertisedFailures = 0;
         /// When another node responded at the stable address.
         std::optional<base::Instant> takenAt;
         /// True if this node responded again after that, so two nodes run at one address.

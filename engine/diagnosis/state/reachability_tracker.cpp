@@ -162,6 +162,7 @@ void ReachabilityTracker::handleFetchFailure(base::Instant now,
     // are an outdated seed, and the advertised address of a node that is reachable only through a
     // port forward.
     if (reach->respondsElsewhere(now, failure.address)) {
+        reach->handleFailureElsewhere(failure.address);
         return;
     }
     // Many hosts have the same local addresses, such as 172.17.0.1 (Docker's bridge). A connection

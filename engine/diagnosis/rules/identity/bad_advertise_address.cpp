@@ -46,12 +46,12 @@ void reportBadAdvertiseAddresses(const RuleContext& context, Reporter& out) {
         return;
     }
     reportProductFindings(context, out);
-    // An address that looks valid is wrong only if the peers fail to reach the node there.
+    // An address that looks valid is wrong only if traffic to it fails.
     const Facts peerSymptoms{ReportedDead, ReportedSuspect, Missing,
                              Reaped,       RepeatedRefutes, LinkDown};
     for (const NodeEvidence* node : context.evidence.nodesWith({}, {Swapped, SharedAddress})) {
         const Facts& facts = node->facts;
-        if (!facts.has(AddressInvalid) &&
+        if (!facts.hasAny({AddressInvalid, AdvertisedUnreachable}) &&
             !(facts.hasAny({AddressHostLocal, RespondsElsewhere}) && facts.hasAny(peerSymptoms))) {
             continue;
         }

@@ -486,5 +486,25 @@ TEST(RingRules, SlowClockOfThisHostPutsNoHeartbeatInTheFuture) {
     }
 }
 
+TEST(RingRules, UnreachableAdvertiseAddressNeedsNoSuspicion) {
+    for (const bool isReachable : {true, false}) {
+        test::AnalyzerFixture scenario;
+        pollRing(scenario, 1, [](auto&, auto) {});
+        for (int round = 0; round < 3; ++round) {
+            scenario.wait(2s).pollRound({"a", "b", "c"}, [](auto& view) { view.alive("x"); });
+            test::ViewBuilder view("x");
+            view.alive("a").alive("b").alive("c").alive("x");
+            if (isReachable) {
+                scenario.feedView(view);
+            } else {
+                scenario.feedNoResponse("x", poller::FetchError::TimedOut);
+            }
+            scenario.feedView(view.polledAddress("10.9.9.9:7946")).status();
+        }
+        EXPECT_EQ(scenario.count(CauseCode::BadAdvertiseAddress), isReachable ? 0u : 1u)
+            << scenario.dump();
+    }
+}
+
 }  // namespace
 }  // namespace swimscope::products
