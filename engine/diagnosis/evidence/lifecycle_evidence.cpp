@@ -190,21 +190,52 @@ void addKnownSuccessors(const Observations& observed, Evidence& evidence) {
     }
 }
 
+/// Returns when the oldest running node joined, or nullopt if it predates monitoring.
+std::optional<base::Instant> findOldestJoin(const ClusterSnapshot& snapshot) {
+    std::optional<base::Instant> oldest;
+    for (std::size_t member = 0; member < snapshot.memberCount(); ++member) {
+        const MemberStatus& status = snapshot.status(member);
+        if (!isRunningPeer(snapshot, status.name())) {
+            continue;
+        }
+        if (!status.joinedAt()) {
+            return std::nullopt;
+        }
+        oldest = std::min(oldest.value_or(base::Instant::max()), *status.joinedAt());
+    }
+    return oldest;
+}
+
+/// Returns the time around which a successor of the node would have joined, if there is one.
+std::optional<base::Instant> findHandoverTime(const NodeEvidence& node,
+                                              std::optional<base::Instant> oldestJoin) {
+    const auto& absence = node.status.history()->currentAbsence;
+    if (!absence || node.facts.hasAny({Fact::Answers, Fact::IsSwimscope})) {
+        return std::nullopt;
+    }
+    // A whole cluster can start again under new names, after a pause of any length.
+    const bool predatesAllNodes =
+        node.reach && node.reach->fetchedAt() && node.reach->fetchedAt() < oldestJoin;
+    if (predatesAllNodes && node.status.serfStatus() != SerfStatus::Failed) {
+        return oldestJoin;
+    }
+    const bool wasAlreadyDead =
+        node.facts.has(Fact::VerdictDead) && node.status.isStartTimeEstimated();
+    return wasAlreadyDead ? std::nullopt : std::optional(absence->from);
+}
+
 /// Pairs nodes that went down with nodes of the same role that joined at other addresses at about
 /// the same time.
 void addSuccessorFacts(const Observations& observed, Evidence& evidence) {
     const ClusterSnapshot& snapshot = observed.snapshot;
     std::multimap<base::Instant, NodeEvidence*> departed;
     std::set<std::string_view> successors;
+    const std::optional<base::Instant> oldestJoin = findOldestJoin(snapshot);
     for (auto& [member, node] : evidence.nodes) {
-        const auto& absence = node.status.history()->currentAbsence;
-        const bool wasAlreadyDead =
-            node.facts.has(Fact::VerdictDead) && node.status.isStartTimeEstimated();
         if (node.facts.has(Fact::HasSuccessor)) {
             successors.insert(node.successor);
-        } else if (absence && !node.facts.hasAny({Fact::Answers, Fact::IsSwimscope}) &&
-                   !wasAlreadyDead) {
-            departed.emplace(absence->from, &node);
+        } else if (const auto handover = findHandoverTime(node, oldestJoin)) {
+            departed.emplace(*handover, &node);
         }
     }
     if (departed.empty() || !snapshot.memberIndex().hasNewMembers) {

@@ -413,5 +413,42 @@ TEST(IdentityRules, RollingRestartWithNewNamesIsNeitherMergeNorStaleEntry) {
     }
 }
 
+/// Stops a, b and c, and starts `names` after a pause. The first of them has the address of a.
+void rerunWithNames(AnalyzerFixture& scenario, int pausedRounds,
+                    const std::vector<std::string>& names) {
+    const std::string seed = test::addressForName("a").toString();
+    scenario.pollRound({"a", "b", "c"}).status();
+    for (int round = 0; round < pausedRounds + 12; ++round) {
+        scenario.wait(5s).feedNoResponse("b", poller::FetchError::Refused);
+        scenario.feedNoResponse("c", poller::FetchError::Refused);
+        if (round < pausedRounds) {
+            scenario.feedNoResponse("a", poller::FetchError::Refused).pollRound({}).status();
+            continue;
+        }
+        scenario.pollRound(names, [&](ViewBuilder& view) {
+            view.alive(names.front()).address(seed);
+            if (view.build()->observer == names.front()) {
+                view.polledAddress(seed);
+            }
+        });
+        scenario.status();
+    }
+}
+
+TEST(IdentityRules, SecondRunWithNewNamesReplacesTheFirst) {
+    for (const int pausedRounds : {0, 1, 100}) {
+        AnalyzerFixture scenario;
+        rerunWithNames(scenario, pausedRounds, {"x", "y", "z"});
+        EXPECT_TRUE(scenario.findings().empty()) << pausedRounds << scenario.dump();
+    }
+}
+
+TEST(IdentityRules, IncompleteSecondRunLeavesADeadNode) {
+    AnalyzerFixture scenario;
+    rerunWithNames(scenario, 1, {"x", "y"});
+    EXPECT_EQ(scenario.count(CauseCode::Dead), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.count(CauseCode::Merged), 0u) << scenario.dump();
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis

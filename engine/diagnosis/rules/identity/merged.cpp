@@ -46,6 +46,20 @@ bool hadPeersBeforeJoin(const AddressHistory& history, const MemberStatus& statu
                    kMaxPingsPerSecond * base::toSeconds(pings->second.firstAt - *status.joinedAt());
 }
 
+/// Returns true if a running node was a member before all of `joined`. Otherwise those nodes have
+/// replaced the cluster.
+bool hasEarlierMember(const ClusterSnapshot& snapshot,
+                      const std::vector<const MemberStatus*>& joined) {
+    const auto first = std::ranges::min(joined, {}, &MemberStatus::joinedAt)->joinedAt();
+    for (std::size_t member = 0; member < snapshot.memberCount(); ++member) {
+        const MemberStatus& status = snapshot.status(member);
+        if (status.joinedAt() < first && isRunningPeer(snapshot, status.name())) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /// Reports nodes that joined together if they had peers before. A reused address is weaker
 /// evidence: peers that retry the address can reach a node of another cluster, but a scale-up looks
 /// the same.
@@ -129,7 +143,9 @@ void reportMerges(const RuleContext& context, Reporter& out) {
         }
     }
     for (const auto& [at, joined] : batches) {
-        reportJointJoin(context, joined, registeredElsewhere, out);
+        if (hasEarlierMember(snapshot, joined)) {
+            reportJointJoin(context, joined, registeredElsewhere, out);
+        }
     }
 }
 
