@@ -14,9 +14,9 @@ namespace {
 
 /// Faults that make a node's links fail although the links are not cut.
 constexpr Facts kFaultsThatFailLinks{
-    Fact::PathLossy,        Fact::PathSlow,     Fact::AcksInBursts, Fact::LargePingsLost,
-    Fact::PingLoss,         Fact::NoAck,        Fact::Unresponsive, Fact::MinorityKey,
-    Fact::AddressContested, Fact::AllPathsLossy};
+    Fact::PathLossy,        Fact::PathSlow,      Fact::AcksInBursts, Fact::LargePingsLost,
+    Fact::PingLoss,         Fact::NoAck,         Fact::Unresponsive, Fact::MinorityKey,
+    Fact::AddressContested, Fact::AllPathsLossy, Fact::Overloaded};
 
 class ConnectivityCollector {
 public:
@@ -473,9 +473,19 @@ private:
         return std::nullopt;
     }
 
+    /// Overloaded nodes mark each other as dead at random. A partition differs from that in that
+    /// two groups of several nodes contain most of the cluster.
+    bool mayResultFromOverload(const NodeGroups& groups) const {
+        const VerdictCounts& counts = m_snapshot.memberIndex().counts;
+        const bool hasMostNodes =
+            3 * (groups[0].size() + groups[1].size()) > 2 * (counts.total() - counts.left);
+        const bool isClearSplit = groups[1].size() > 1 && hasMostNodes;
+        return hasClusterFact(Fact::Overloaded) && !isClearSplit;
+    }
+
     void addViewFacts() {
         NodeGroups groups = findViewGroups();
-        if (groups.size() < 2) {
+        if (groups.size() < 2 || mayResultFromOverload(groups)) {
             return;
         }
         const bool hasOnlyLoneOutsiders =

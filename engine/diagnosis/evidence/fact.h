@@ -109,6 +109,9 @@ enum class Fact : std::uint8_t {
     PeerPathsClean,      ///< Cluster: with AllPathsLossy, pings between nodes have much less loss.
     AllPathsLimited,     ///< Cluster: padded pings to all reference nodes are lost.
     SomePathsUnlimited,  ///< Cluster: padded pings are lost to some nodes and acked by others.
+    /// The node has stalled repeatedly, so its timeouts prove no other fault. Also a fact about the
+    /// cluster, if many of the measured nodes have it.
+    Overloaded,
 
     // Connectivity between nodes (evidence/connectivity_evidence.cpp).
     PeerLinksWork,  ///< Indirect probes to and from the node succeed.

@@ -28,6 +28,7 @@ public:
             selectReferences();
             addClusterLoss();
             addSizeLimits();
+            addOverloadFacts();
         }
         for (auto& [member, node] : m_evidence.nodes) {
             if (node.reach && node.status.verdict() != Verdict::Left &&
@@ -302,6 +303,25 @@ private:
                 [this](const Stall& stall) { return m_now < stall.endedAt + kStallWindow; });
         }
         return recent;
+    }
+
+    /// Unlike AcksInBursts, the fact needs no comparison and outlasts a series without any ack.
+    void addOverloadFacts() {
+        std::size_t measured = 0;
+        std::size_t stalling = 0;
+        for (auto& [member, node] : m_evidence.nodes) {
+            const PathRecord* record = m_store.paths.find(node.name());
+            if (findRecentStalls(record).size() >= kMinStalls) {
+                node.facts.add(Fact::Overloaded);
+                ++stalling;
+                ++measured;
+            } else if (!findCurrentSeries(node.name()).empty()) {
+                ++measured;
+            }
+        }
+        const bool isMajority = 2 * stalling > m_snapshot.memberCount();
+        const bool isWidespread = stalling > kMaxSeparateSymptoms && 3 * stalling >= measured;
+        m_evidence.cluster.add(Fact::Overloaded, isMajority || isWidespread);
     }
 
     /// Returns an upper estimate of the loss on the paths to nodes other than `name`.

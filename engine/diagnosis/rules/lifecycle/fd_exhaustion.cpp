@@ -34,7 +34,7 @@ Rule makeFdExhaustionRule() {
         .node = {.requiresAll = {PollsKeepFailing, Unresponsive, UdpAck, PathClean,
                                  LargePingsAcked},
                  .excludedBy = {TcpAck, RespondsOtherwise, PathSilent, PathLossy, AcksInBursts,
-                                LargePingsLost, AllPathsLossy},
+                                LargePingsLost, AllPathsLossy, Overloaded},
                  .report = reportFdExhaustion},
         .endpoint = {.requiresAll = {Unresponsive, UdpAck, PathClean, LargePingsAcked},
                      .excludedBy = {TcpAck},

@@ -39,7 +39,7 @@ Rule makeTcpBlockedRule() {
         // If no node can be polled, this host's own firewall or route is not excluded.
         .node = {.requiresAll = {PollsKeepFailing, UdpAck, PathClean, PeersReadable},
                  .requiresAny = {NoRoute, Refused},
-                 .excludedBy = {TcpPingsAcked, PathLossy, PathSilent, AllPathsLossy},
+                 .excludedBy = {TcpPingsAcked, PathLossy, PathSilent, AllPathsLossy, Overloaded},
                  .report = reportTcpBlocked},
         .endpoint = {.requiresAll = {UdpAck},
                      .requiresAny = {Refused, NoRoute, NoNetwork, Closed},
