@@ -169,6 +169,8 @@ void Analyzer::Impl::updateConclusions(base::Instant now, const Partitions& part
     conclusions.separation.record(now, partitions.isPartitioned(),
                                   evidence.connectivity.isSeparated,
                                   evidence.cluster.has(Fact::GroupsCutOff));
+    const auto unreached = listNames(evidence.nodesWith({Fact::BehindHostLink}));
+    conclusions.nodesBehindHostLinks = {unreached.begin(), unreached.end()};
     decltype(conclusions.successors) successors;
     for (const NodeEvidence* node : evidence.nodesWith({Fact::HasSuccessor})) {
         successors.emplace(node->name(), node->successor);

@@ -2,6 +2,7 @@
 
 #include <functional>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -36,6 +37,8 @@ struct SeparationHistory {
 /// expire. Only the Analyzer changes them. They follow from evidence and never from a rule.
 struct Conclusions {
     SeparationHistory separation;
+    /// The nodes with Fact::BehindHostLink.
+    std::set<std::string, std::less<>> nodesBehindHostLinks;
     /// See ClusterStatus::successors.
     std::map<std::string, std::string, std::less<>> successors;
     /// When the earlier processes of a registered instance crashed within kRestartWindow, by the

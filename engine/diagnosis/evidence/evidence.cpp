@@ -57,6 +57,7 @@ Evidence collectEvidence(const Observations& observed) {
     collectAccessEvidence(observed, evidence);
     collectPathEvidence(observed, evidence);
     collectConnectivityEvidence(observed, evidence);
+    collectHostLinkEvidence(observed, evidence);
     collectLifecycleEvidence(observed, evidence);
     for (const ProductTracker* tracker : observed.store.appStates.trackers()) {
         tracker->collectEvidence(observed, evidence);

@@ -128,6 +128,7 @@ void collectIdentityEvidence(const Observations& observed, Evidence& evidence);
 void collectAccessEvidence(const Observations& observed, Evidence& evidence);
 void collectPathEvidence(const Observations& observed, Evidence& evidence);
 void collectConnectivityEvidence(const Observations& observed, Evidence& evidence);
+void collectHostLinkEvidence(const Observations& observed, Evidence& evidence);
 void collectLifecycleEvidence(const Observations& observed, Evidence& evidence);
 void collectApplicationEvidence(const Observations& observed, Evidence& evidence);
 

@@ -144,6 +144,10 @@ enum class Fact : std::uint8_t {
     /// same time. An outage and a partition both have this effect.
     FailedTogether,
 
+    // The links of a node that runs on this host (evidence/host_link_evidence.cpp).
+    BehindHostLink,  ///< Peers reach the node, but neither this host nor the node on it does.
+    HostLinksFail,   ///< Cluster: some node has BehindHostLink.
+
     // Life cycle (evidence/lifecycle_evidence.cpp).
     VerdictDead,       ///< The node's verdict is Dead.
     IsSwimscope,       ///< The node is run by a Swimscope instance.

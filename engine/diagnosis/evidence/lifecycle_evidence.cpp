@@ -44,7 +44,8 @@ void addContactFacts(const ClusterSnapshot& snapshot, const Facts& cluster, Node
         snapshot.reachability().wasLocalOutage(*reach->failedSince(), reach->failure()->lastAt);
     const bool isUnreachable = !answers && node.facts.has(Fact::NoRoute);
     const bool mayBeNetworkFault =
-        isDegraded || isLocalOutage || node.facts.has(Fact::FailedTogether);
+        isDegraded || isLocalOutage ||
+        (node.facts | cluster).hasAny({Fact::FailedTogether, Fact::HostLinksFail});
     node.facts.add(Fact::HostSilent, isUnreachable && isConfirmed && !mayBeNetworkFault);
 }
 

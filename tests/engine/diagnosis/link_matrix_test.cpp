@@ -412,5 +412,29 @@ TEST(LinkMatrix, OneOutageBetweenGroupsIsNotPacketLoss) {
     EXPECT_EQ(scenario.count(CauseCode::PacketLoss), 0u) << scenario.dump();
 }
 
+TEST(HostLinks, FailedPollsAreBrokenLinksOfTheNodeOnThisHost) {
+    using enum wire::NodeState;
+    test::AnalyzerFixture scenario;
+    scenario.feed(LocalAddressesFound{{test::addressForName("b").ip}});
+    const auto poll = [&scenario](wire::NodeState state, std::uint32_t incarnation) {
+        scenario.wait(std::chrono::seconds(6)).feedNoResponse("x", poller::FetchError::TimedOut);
+        scenario.pollRound({"a", "b"}, [&](auto& view) { view.row("x", state, incarnation); });
+        scenario.status();
+    };
+    for (std::uint32_t incarnation = 1; incarnation < 6; ++incarnation) {
+        poll(Alive, incarnation);
+        scenario.feed(test::makeLinkResult("a", "x", /*reaches=*/true));
+        poll(Suspect, incarnation);
+        poll(Dead, incarnation);
+        EXPECT_EQ(scenario.text(CauseCode::LinkBroken),
+                  "Links down: b cannot reach some of its peers");
+        EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    }
+    for (int round = 0; round < 15; ++round) {
+        poll(Dead, 5);
+    }
+    EXPECT_TRUE(scenario.find(CauseCode::Dead)) << scenario.dump();
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis

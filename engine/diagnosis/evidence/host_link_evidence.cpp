@@ -1,0 +1,105 @@
+#include <algorithm>
+#include <map>
+
+#include "engine/diagnosis/evidence/evidence.h"
+#include "engine/diagnosis/formatting.h"
+#include "engine/diagnosis/thresholds.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+/// An indirect probe shows for this long that its target runs: twice the interval of link scans.
+constexpr base::Duration kIndirectAckLifetime = std::chrono::seconds(60);
+
+/// The time of the last successful indirect probe of one node, by the name of the peer.
+using IndirectAcks = std::map<std::string_view, base::Instant>;
+
+/// Returns a node of the cluster that runs on this host, or null.
+const NodeEvidence* findNodeOnThisHost(const ClusterSnapshot& snapshot, const Evidence& evidence) {
+    for (const NodeEvidence* node : evidence.nodesWith({Fact::MemberList})) {
+        const base::Endpoint address = node->status.address();
+        const bool isLocal =
+            !address.ip.isLoopback() && snapshot.reachability().isOnThisHost(address);
+        if (isLocal && node->reach->respondsAsAdvertised() && !node->status.isSwimscopeNode()) {
+            return node;
+        }
+    }
+    return nullptr;
+}
+
+std::map<std::string_view, IndirectAcks> listIndirectAcks(const Observations& observed) {
+    std::map<std::string_view, IndirectAcks> byNode;
+    for (const auto& [names, link] : observed.store.links.all()) {
+        if (link.failures() == 0 &&
+            link.lastSuccess() > observed.snapshot.now() - kIndirectAckLifetime) {
+            byNode[names.first][names.second] = link.lastSuccess();
+            byNode[names.second][names.first] = link.lastSuccess();
+        }
+    }
+    return byNode;
+}
+
+/// Returns the peers that reached `node` while this host did not. Returns none if `local`, the node
+/// on this host, reached it too.
+std::vector<std::string> listReachingPeers(const Observations& observed, const NodeEvidence& node,
+                                           const IndirectAcks& acks, std::string_view local) {
+    const Reachability& reach = *node.reach;
+    const base::Instant from =
+        node.facts.has(Fact::NeverResponded) ? base::Instant::min() : *reach.failedSince();
+    const bool isKnown = observed.previous.nodesBehindHostLinks.contains(node.name());
+    const base::Instant lastAttempt = std::max(reach.lastLossAt() - kLostPingDelay,
+                                               reach.failure()->lastAt - kMinFetchFailureTime);
+    std::vector<std::string> peers;
+    for (const auto& [peer, at] : acks) {
+        if (at <= from) {
+            continue;
+        }
+        if (peer == local) {
+            return {};
+        }
+        // A node that returns from an outage may respond to a peer first.
+        if (isKnown || at < lastAttempt) {
+            peers.emplace_back(peer);
+        }
+    }
+    return peers;
+}
+
+}  // namespace
+
+/// If a node of the cluster runs on this host, each poll also tests one of that node's links. The
+/// link matrix omits those failures, because it needs a target that responds to this host.
+void collectHostLinkEvidence(const Observations& observed, Evidence& evidence) {
+    using enum Fact;
+    const ClusterSnapshot& snapshot = observed.snapshot;
+    const auto silent = evidence.nodesWith({NoRoute, PollsKeepFailing}, {UdpAck, TcpAck});
+    const NodeEvidence* local = silent.empty() ? nullptr : findNodeOnThisHost(snapshot, evidence);
+    if (!local) {
+        return;
+    }
+    const std::string localName(local->name());
+    auto acks = listIndirectAcks(observed);
+    for (const NodeEvidence* node : silent) {
+        const std::string name(node->name());
+        const auto peers = listReachingPeers(observed, *node, acks[node->name()], localName);
+        if (peers.empty()) {
+            continue;
+        }
+        evidence.node(snapshot, node->member).facts.add(BehindHostLink);
+        evidence.cluster.add(HostLinksFail);
+        evidence.connectivity.links.peersOfFaultyNodes[localName].push_back(name);
+        evidence.probeRequests.push_back({Probe::IndirectProbes, name, node->status.address()});
+        evidence.symptoms.push_back(
+            {LinkDown, name, localName,
+             phrase("{0} responds to {1}, but not to this host, which runs {2}", name,
+                    formatList(peers), localName),
+             *node->reach->failedSince()});
+    }
+    std::erase_if(evidence.symptoms, [&](const Symptom& symptom) {
+        return Facts{FetchFailed, Reaped}.has(symptom.kind) &&
+               evidence.factsOf(snapshot, symptom.node).has(BehindHostLink);
+    });
+}
+
+}  // namespace swimscope::diagnosis
