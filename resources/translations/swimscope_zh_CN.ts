@@ -8015,6 +8015,78 @@
             <source>{0} times, about {1} each</source>
             <translation>{0} 次，每次约 {1}</translation>
         </message>
+        <message>
+            <source>{0} responds to {1}, but not to this host, which runs {2}</source>
+            <translation>{0} 响应 {1}，但不响应运行 {2} 的本机</translation>
+        </message>
+        <message>
+            <source>{0} ahead</source>
+            <translation>超前 {0}</translation>
+        </message>
+        <message>
+            <source>{0} was listed as dead or failed</source>
+            <translation>{0} 曾被列为失效或故障</translation>
+        </message>
+        <message>
+            <source>{0} was suspected</source>
+            <translation>{0} 曾被怀疑</translation>
+        </message>
+        <message>
+            <source>{0} was unavailable and has returned</source>
+            <translation>{0} 曾不可用，现已恢复</translation>
+        </message>
+        <message>
+            <source>{0} increased its incarnation, probably to refute a suspicion</source>
+            <translation>{0} 增加了 incarnation，可能是为了反驳怀疑</translation>
+        </message>
+        <message>
+            <source>No node responded during a part of the run</source>
+            <translation>本次运行期间曾有一段时间没有节点响应</translation>
+        </message>
+        <message>
+            <source>Resolved during the run: {0}</source>
+            <translation>已在本次运行期间解决：{0}</translation>
+        </message>
+        <message>
+            <source>{0} has incarnation {1}, and the median is {2}. Refuted suspicions, restarts and metadata updates increase it.</source>
+            <translation>{0} 的 incarnation 为 {1}，而中位数为 {2}。反驳怀疑、重启和更新元数据都会使其增加。</translation>
+        </message>
+        <message>
+            <source>Run the same command with &quot;--watch 5s --for 10m&quot;. A fault that recurs then becomes a warning.</source>
+            <translation>请加上“--watch 5s --for 10m”再次运行同一命令。反复出现的故障届时会成为警告。</translation>
+        </message>
+        <message>
+            <source>Unexplained observations</source>
+            <translation>原因不明的现象</translation>
+        </message>
+        <message>
+            <source>Unexplained observations: {0}</source>
+            <translation>原因不明的现象：{0}</translation>
+        </message>
+        <message>
+            <source>{0} more observations</source>
+            <translation>另有 {0} 个现象</translation>
+        </message>
+        <message>
+            <source>Heartbeat in the future: {0}</source>
+            <translation>心跳时间在未来：{0}</translation>
+        </message>
+        <message>
+            <source>The entry in {0} is dated {1}</source>
+            <translation>{0} 中该条目的时间为 {1}</translation>
+        </message>
+        <message>
+            <source>The newest timestamp wins, so neither a restart nor Forget replaces the entry. Until that date, it stays {0} at {1}, whether or not the process runs.</source>
+            <translation>合并时以最新的时间戳为准，因此重启和 Forget 都无法替换该条目。在该时间之前，无论进程是否运行，其状态都保持为 {0}，地址保持为 {1}。</translation>
+        </message>
+        <message>
+            <source>Check the clocks of {0} and of this host. If they are right, wait until that date, move the ring to a new key prefix, or stop all gossip members at the same time. A rolling restart keeps the entry.</source>
+            <translation>请检查 {0} 和本机的时钟。如果时钟正确，请等到该时间、将哈希环迁移到新的键前缀，或同时停止所有 gossip 成员。滚动重启会保留该条目。</translation>
+        </message>
+        <message>
+            <source>Check the process and the host of {0}. Neither a restart nor Forget replaces its ring entry; see the finding clock-skew.</source>
+            <translation>请检查 {0} 的进程和主机。重启和 Forget 都无法替换其哈希环条目；请参见 clock-skew。</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>

@@ -44,8 +44,7 @@ public:
         Undecided,  ///< Old or offset. Further polls show whether it advances.
         Stopped,
         Skewed,  ///< Advancing, but offset from the heartbeats of the other instances.
-        Future,  ///< Not known to advance, and dated in the future. By rule 1, no write replaces
-                 ///< it.
+        Future,  ///< Not known to advance, and dated so late that no write replaces it.
     };
     struct Instance {
         RingInstance entry;
