@@ -161,7 +161,7 @@ enum class Fact : std::uint8_t {
 
     // Names and addresses (evidence/identity_evidence.cpp).
     AddressContested,  ///< Another name responds at the node's advertised address.
-    /// The node advertises an unspecified address, or a loopback address among routable ones.
+    /// The node advertises no unicast address, or a loopback address among routable ones.
     AddressInvalid,
     /// The node advertises an address that many hosts have, and has never responded there.
     AddressHostLocal,

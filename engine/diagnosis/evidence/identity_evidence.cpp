@@ -69,7 +69,7 @@ void addInvalidAddressFacts(const ClusterSnapshot& snapshot, Evidence& evidence)
             if (ip.isLoopback()) {
                 return hasRoutable || isRemote;
             }
-            return ip.empty() || ip.isUnspecified();
+            return !isUnicastAddress(ip);
         };
         node.facts.add(Fact::AddressInvalid,
                        isComparable(node.status) && (isInvalid(node.status.address().ip) ||

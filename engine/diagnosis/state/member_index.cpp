@@ -6,6 +6,7 @@
 #include <numeric>
 
 #include "engine/base/endpoint_hash.h"
+#include "engine/io/contact_policy.h"
 
 namespace swimscope::diagnosis {
 
@@ -70,9 +71,14 @@ bool isLivePeer(const MemberStatus& member) {
     return member.wasEverListed() && !member.isSwimscopeNode() && !isDown;
 }
 
+bool isUnicastAddress(const base::IpAddress& ip) {
+    using enum io::AddressScope;
+    const io::AddressScope scope = io::findScope(ip);
+    return scope != Invalid && scope != Wildcard && scope != Multicast;
+}
+
 bool isDialablePeer(const MemberStatus& member) {
-    const base::IpAddress ip = member.address().ip;
-    return isLivePeer(member) && !ip.empty() && !ip.isUnspecified();
+    return isLivePeer(member) && isUnicastAddress(member.address().ip);
 }
 
 bool isNormalizedName(std::string_view name) {

@@ -14,6 +14,8 @@ namespace swimscope::diagnosis {
 bool isLivePeer(const MemberStatus& member);
 /// Returns true for a live peer whose address is neither empty nor unspecified.
 bool isDialablePeer(const MemberStatus& member);
+/// Returns false for an empty, unspecified, multicast or broadcast address.
+bool isUnicastAddress(const base::IpAddress& ip);
 /// Returns true if `name` has no characters that DNS or Consul would fold or ignore.
 bool isNormalizedName(std::string_view name);
 

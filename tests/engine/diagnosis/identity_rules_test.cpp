@@ -450,5 +450,14 @@ TEST(IdentityRules, IncompleteSecondRunLeavesADeadNode) {
     EXPECT_EQ(scenario.count(CauseCode::Merged), 0u) << scenario.dump();
 }
 
+TEST(IdentityRules, ReportsMulticastAndBroadcastAddressesFromOneMemberList) {
+    for (const std::string address : {"224.0.0.1:7946", "255.255.255.255:7946"}) {
+        AnalyzerFixture scenario;
+        scenario.pollAll({"a"}, [&](ViewBuilder& view) { view.alive("x").address(address); });
+        EXPECT_EQ(scenario.text(CauseCode::BadAdvertiseAddress),
+                  "Invalid advertise address: x (" + address + ")");
+    }
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis
