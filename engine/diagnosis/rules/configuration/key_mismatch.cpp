@@ -47,7 +47,7 @@ void reportPrimaryKeys(const RuleContext& context, Reporter& out) {
             .advice(phrase("Complete the key rotation if one is in progress. Do not remove a key "
                            "while a node uses it."));
     } else {
-        finding.severity(Severity::Critical)
+        finding.severity(findCutOffSeverity(snapshot, cutOff.size()))
             .text(plural(cutOff.size(), "Key mismatch: {0} cannot decrypt messages from its peers",
                          "Key mismatch: {0} cannot decrypt messages from their peers",
                          formatList(cutOff)))

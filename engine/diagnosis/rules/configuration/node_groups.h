@@ -5,6 +5,7 @@
 #include <optional>
 #include <vector>
 
+#include "engine/diagnosis/finding.h"
 #include "engine/diagnosis/state/cluster_snapshot.h"
 #include "engine/diagnosis/thresholds.h"
 
@@ -44,6 +45,13 @@ const typename Groups::value_type* findMajorityGroup(const Groups& groups) {
                    double(largest->second.size()) / double(total) >= kSettingMajority
                ? &*largest
                : nullptr;
+}
+
+/// Returns the severity of a setting that cuts off `count` nodes, which is that of as many dead
+/// nodes.
+inline Severity findCutOffSeverity(const ClusterSnapshot& snapshot, std::size_t count) {
+    const std::size_t nodeCount = snapshot.memberCount() - snapshot.memberIndex().counts.left;
+    return 3 * count > nodeCount ? Severity::Critical : Severity::Warning;
 }
 
 }  // namespace swimscope::diagnosis

@@ -62,7 +62,7 @@ void reportMixedEncryption(const RuleContext& context, Reporter& out) {
     for (const std::string& name : minority) {
         finding.culprit(name);
         if (context.factsOf(name).has(Fact::ReportedDead)) {
-            finding.severity(Severity::Critical);
+            finding.severity(findCutOffSeverity(context.snapshot, minority.size()));
         }
     }
     finding.affected(unreadable).affected(ignored);
