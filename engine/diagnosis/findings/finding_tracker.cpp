@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdio>
 #include <set>
+#include <span>
 #include <tuple>
 
 #include "engine/diagnosis/findings/match_summary.h"
@@ -92,13 +93,71 @@ bool isUnlocatedLoss(const Match& match) {
     return isUnexplained(match.finding) && match.symptoms == Facts{Fact::PingLoss};
 }
 
-/// Returns true if `finding` describes the fault at least as well as the earlier `peak`.
-bool isNewPeak(const Finding& finding, const Finding& peak) {
-    const bool isSameCause = finding.cause == peak.cause;
-    const auto rank = [isSameCause](const Finding& each) {
-        return std::tuple(!isUnexplained(each), each.severity, isSameCause ? each.nodes.size() : 0);
-    };
-    return peak.text.empty() || rank(finding) >= rank(peak);
+/// Returns the earliest time after `end` at which a culprit of the match stopped responding.
+std::optional<base::Instant> findFailureAfter(base::Instant end, const Match& match,
+                                              const NodeConditions& conditions) {
+    std::optional<base::Instant> first;
+    for (const std::string& node : match.finding.nodes) {
+        if (const auto failedAt = conditions.findFailureTime(node); failedAt > end) {
+            first = std::min(first.value_or(*failedAt), *failedAt);
+        }
+    }
+    return first;
+}
+
+/// Returns the start of the episode that `lead` begins, or nullopt if it continues the last one.
+std::optional<base::Instant> findRelapseTime(const FindingTracker::Context& context,
+                                             const TrackedFinding& tracked, const Match& lead) {
+    const base::Instant end = tracked.presentAt;
+    if (!tracked.finding.episodes.back().duration ||
+        lead.lastEventAt.value_or(context.now) <= end) {
+        return std::nullopt;
+    }
+    if (const auto failedAt = findFailureAfter(end, lead, context.conditions)) {
+        return failedAt;
+    }
+    // Effects that have persisted are a further stage of the same episode.
+    if (!tracked.finding.until && !tracked.causes.contains(lead.finding.cause)) {
+        return std::nullopt;
+    }
+    const base::Instant start =
+        lead.finding.since > end ? std::min(lead.finding.since, context.now) : context.now;
+    // Evidence can lapse for one poll while the fault continues.
+    if (!tracked.finding.until && start < end + kSettleTime) {
+        return std::nullopt;
+    }
+    return start;
+}
+
+bool hasValidEpisodes(const Finding& finding) {
+    const std::vector<FindingEpisode>& episodes = finding.episodes;
+    if (episodes.empty() || episodes.size() > std::min(finding.occurrences, kMaxFindingEpisodes)) {
+        return false;
+    }
+    base::Duration end{};
+    for (const FindingEpisode& episode : episodes) {
+        const bool isOpen = &episode == &episodes.back() && finding.state == FindingState::Active;
+        const base::Duration duration = episode.duration.value_or(base::Duration());
+        const bool isInRange = episode.offset >= end && duration >= base::Duration() &&
+                               duration <= base::Duration::max() - episode.offset;
+        if (!isInRange || episode.duration.has_value() == isOpen) {
+            return false;
+        }
+        end = episode.offset + duration;
+    }
+    return !finding.until || end <= *finding.until - finding.since;
+}
+
+/// Replaces the episodes of a restored finding with a single one if they are missing or invalid.
+void repairEpisodes(Finding& finding, base::Duration observedTime) {
+    if (!hasValidEpisodes(finding) || finding.episodes.back().offset > observedTime) {
+        finding.episodes = {FindingEpisode{}};
+        finding.occurrences = std::max<std::size_t>(finding.occurrences, 1);
+    }
+    if (finding.state != FindingState::Active) {
+        FindingEpisode& last = finding.episodes.back();
+        last.duration = std::min(last.duration.value_or(observedTime), observedTime - last.offset);
+    }
 }
 
 Phrase describeRecovery(const TrackedFinding& tracked, NodeCondition worst) {
@@ -142,6 +201,7 @@ void FindingTracker::update(const Context& context, std::vector<Match> matches) 
     if (m_widespreadAt && now < *m_widespreadAt + kMaxConvergenceTime) {
         combineWidespreadMatches(matches, context.conditions);
     }
+    deferRecoveryEffects(context, matches);
 
     const Assignment assignment = assignMatches(context, matches);
     std::vector<Finding> before;
@@ -151,6 +211,9 @@ void FindingTracker::update(const Context& context, std::vector<Match> matches) 
         before.push_back(tracked.finding);
         const Match* lead = findLeadingMatch(assignment[i]);
         if (lead && canLead(context, tracked, *lead, assignment[i])) {
+            if (const auto relapsedAt = findRelapseTime(context, tracked, *lead)) {
+                tracked.beginEpisode(*relapsedAt);
+            }
             tracked.revise(now, summarizeMatches(*lead, assignment[i], context.conditions));
             continue;
         }
@@ -167,10 +230,11 @@ void FindingTracker::update(const Context& context, std::vector<Match> matches) 
     for (std::size_t i = 0; i < m_findings.size(); ++i) {
         TrackedFinding& tracked = m_findings[i];
         if (tracked.finding.state == FindingState::Active) {
+            if (tracked.matchedAt == now) {
+                tracked.updatePeak(now);
+                tracked.holdSeverity(now);
+            }
             tracked.updateAcknowledgment(context.conditions.isAcknowledged(tracked.finding));
-        }
-        if (tracked.matchedAt == now && isNewPeak(tracked.finding, tracked.peak)) {
-            tracked.peak = tracked.finding;
         }
         const Finding& after = tracked.finding;
         const bool isStillAlarm = before[i].isAlarm() && after.isAlarm();
@@ -204,6 +268,28 @@ bool FindingTracker::updateVisibility(const Context& context) {
         interrupt();
     }
     return !m_outage;
+}
+
+void FindingTracker::deferRecoveryEffects(const Context& context, std::vector<Match>& matches) {
+    const auto isIndependent = [&](const Match& match) {
+        const auto causesMatch = [&](const TrackedFinding& tracked) {
+            return isEffectOfRecovery(match, tracked, context.conditions);
+        };
+        const auto reportsMatch = [&](const TrackedFinding& tracked) {
+            return tracked.finding.state == FindingState::Active &&
+                   relate(match, tracked, {}, context.conditions) >= Relation::SameNodes &&
+                   !causesMatch(tracked);
+        };
+        return std::ranges::none_of(m_findings, causesMatch) ||
+               std::ranges::any_of(m_findings, reportsMatch);
+    };
+    const auto effects = std::stable_partition(matches.begin(), matches.end(), isIndependent);
+    for (const Match& effect : std::span(effects, matches.end())) {
+        if (!effect.lastEventAt && effect.finding.severity != Severity::Info) {
+            markPending(context.now, effect.finding);
+        }
+    }
+    matches.erase(effects, matches.end());
 }
 
 FindingTracker::Assignment FindingTracker::assignMatches(const Context& context,
@@ -289,19 +375,49 @@ FindingTracker::PendingSymptom FindingTracker::addPending(base::Instant now, con
             first = known->second;
         }
     }
-    for (const std::string& node : finding.nodes) {
-        if (m_pending.size() < kMaxTracked) {
-            m_pending.try_emplace(node, current).first->second.matchedAt = now;
-        }
-    }
+    markPending(now, finding);
     first.since = std::min(first.since, current.since);
     return first;
 }
 
+void FindingTracker::markPending(base::Instant now, const Finding& finding) {
+    const PendingSymptom symptom{std::min(finding.since, now), now, now, finding.text};
+    for (const std::string& node : finding.nodes) {
+        if (canTrack(m_pending, node)) {
+            m_pending.try_emplace(node, symptom).first->second.matchedAt = now;
+        }
+    }
+}
+
+base::Instant FindingTracker::findStart(const Context& context, const Match& match,
+                                        base::Instant since) const {
+    if (isAccessFault(match.finding)) {
+        return since;
+    }
+    const Rule& rule = findRule(match.finding.cause);
+    base::Instant recoveredAt = base::Instant::min();
+    for (const std::string& node : match.finding.nodes) {
+        for (const TrackedFinding& other : m_findings) {
+            if (other.finding.until && other.culprits.contains(node) &&
+                rule.explains.hasAny(findRule(other.finding.cause).explains)) {
+                recoveredAt = std::max(recoveredAt, *other.finding.until);
+            }
+        }
+        // The finding about an older failure is no longer tracked.
+        const auto returnedAt = context.conditions.findReturnTime(node);
+        if (returnedAt && context.now > *returnedAt + kRelapseWindow) {
+            recoveredAt = std::max(recoveredAt, *returnedAt);
+        }
+    }
+    if (since < recoveredAt) {
+        since = findFailureAfter(recoveredAt, match, context.conditions).value_or(context.now);
+    }
+    return context.periods.findLatestStart(since);
+}
+
 void FindingTracker::addFinding(const Context& context, const Match& match,
                                 const PendingSymptom& first) {
-    const base::Instant since =
-        isAccessFault(match.finding) ? first.since : context.periods.findLatestStart(first.since);
+    const base::Instant since = findStart(context, match, first.since);
     const auto start = std::chrono::floor<std::chrono::seconds>(
         context.wallTime.time_since_epoch() - (context.now - since));
     const std::vector<std::string>& nodes = match.involved;
@@ -313,6 +429,7 @@ void FindingTracker::addFinding(const Context& context, const Match& match,
     TrackedFinding& tracked = m_findings.emplace_back();
     tracked.finding.id = std::move(id);
     tracked.finding.since = since;
+    tracked.beginEpisode(since);
     tracked.promptStartMargin = findStartMargin(context, match, since, Detection::Prompt);
     tracked.sampledStartMargin = findStartMargin(context, match, since, Detection::Sampled);
     if (first.text != match.finding.text) {
@@ -333,15 +450,14 @@ bool FindingTracker::canLead(const Context& context, const TrackedFinding& track
         return match->finding.cause == current.cause &&
                isClusterWide(match->finding) == isClusterWide(current);
     };
-    if (current.until) {
+    const bool hasFailedAgain = current.state == FindingState::Recovering &&
+                                findFailureAfter(tracked.presentAt, lead, context.conditions);
+    if (current.until || hasFailedAgain) {
         return true;
     }
     const base::Duration absence = observedTimeSince(tracked.matchedAt, context.now);
-    for (const Transition& transition : kTransitions) {
-        const bool matchesCauses = current.cause == transition.from && next.cause == transition.to;
-        if (matchesCauses && (!transition.needsSingleCulprit || current.nodes.size() == 1)) {
-            return absence >= transition.delay;
-        }
+    if (const Transition* transition = findTransition(current, next)) {
+        return absence >= transition->delay;
     }
     if (isUnexplained(current) || isClusterWide(next) ||
         std::ranges::any_of(matches, hasCurrentCause)) {
@@ -386,8 +502,15 @@ void FindingTracker::recover(const Context& context, TrackedFinding& tracked,
         tracked.troubleAt = now;
     }
     if (finding.state == FindingState::Active) {
-        const base::Duration recoveryTime = findRecoveryTime(tracked);
-        if (absence < recoveryTime || worst >= NodeCondition::Silent) {
+        if (worst >= NodeCondition::Silent || awaitsCulprit(context, tracked)) {
+            if (!tracked.isUnconfirmed) {
+                tracked.presentAt = now;
+                tracked.troubleAt = now;
+                tracked.peak.extend(now);
+            }
+            return;
+        }
+        if (absence < findRecoveryTime(tracked)) {
             return;
         }
         const bool isGone = worst == NodeCondition::Gone && !hasSymptoms &&
@@ -401,8 +524,7 @@ void FindingTracker::recover(const Context& context, TrackedFinding& tracked,
             }
             return;
         }
-        tracked.beginRecovery(tracked.isUnconfirmed ? tracked.matchedAt : now - recoveryTime,
-                              describeRecovery(tracked, worst));
+        tracked.beginRecovery(describeRecovery(tracked, worst));
     }
     // A fault that has returned before, or whose cause is unknown, may be intermittent.
     base::Duration settleTime = isUnexplained(finding) ? kRevisionTime : kSettleTime;
@@ -424,23 +546,48 @@ NodeCondition FindingTracker::findWorstCondition(const Context& context,
     NodeCondition worst = NodeCondition::Gone;
     for (const std::string& node : tracked.involved) {
         const NodeCondition condition = context.conditions.of(node);
-        const auto accountsForNode = [&](const TrackedFinding& other) {
-            if (other.matchedAt != context.now || &other == &tracked || isOutage(other.finding)) {
-                return false;
-            }
-            if (condition == NodeCondition::Disputed) {
-                return other.involved.contains(node) && other.symptoms.hasAny(kNoContactSymptoms);
-            }
-            // A silent node without a cause may be the beginning of an outage of this host.
-            return other.culprits.contains(node) &&
-                   (condition == NodeCondition::Down || !isUnexplained(other.finding));
-        };
         if (condition > worst) {
-            const bool isOwn = std::ranges::none_of(m_findings, accountsForNode);
+            const bool isOwn = findOtherAccount(context, tracked, node) == nullptr;
             worst = std::max(worst, isOwn ? condition : NodeCondition::Settled);
         }
     }
     return worst;
+}
+
+bool FindingTracker::awaitsCulprit(const Context& context, const TrackedFinding& tracked) const {
+    const Finding& finding = tracked.finding;
+    // A service can recover without its failed nodes.
+    if (!finding.isAlarm() || isOutage(finding) || isAccessFault(finding)) {
+        return false;
+    }
+    const bool hasOutage = std::ranges::any_of(m_findings, [](const TrackedFinding& other) {
+        return isOutage(other.finding) && other.finding.isAlarm();
+    });
+    return std::ranges::any_of(tracked.culprits, [&](const std::string& node) {
+        // During an outage, no rule reports a single server that was removed.
+        const bool isLost = hasOutage && context.conditions.of(node) == NodeCondition::Down;
+        return (isLost || context.conditions.isUnobservable(node, finding.since)) &&
+               !findOtherAccount(context, tracked, node);
+    });
+}
+
+const TrackedFinding* FindingTracker::findOtherAccount(const Context& context,
+                                                       const TrackedFinding& tracked,
+                                                       const std::string& node) const {
+    const NodeCondition condition = context.conditions.of(node);
+    const auto accountsForNode = [&](const TrackedFinding& other) {
+        if (other.matchedAt != context.now || &other == &tracked || isOutage(other.finding)) {
+            return false;
+        }
+        if (condition == NodeCondition::Disputed) {
+            return other.involved.contains(node) && other.symptoms.hasAny(kNoContactSymptoms);
+        }
+        // A silent node without a cause may be the beginning of an outage of this host.
+        return other.culprits.contains(node) &&
+               (condition == NodeCondition::Down || !isUnexplained(other.finding));
+    };
+    const auto found = std::ranges::find_if(m_findings, accountsForNode);
+    return found == m_findings.end() ? nullptr : &*found;
 }
 
 const TrackedFinding* FindingTracker::findSuccessor(const Context& context,
@@ -448,10 +595,11 @@ const TrackedFinding* FindingTracker::findSuccessor(const Context& context,
     if (!tracked.finding.isAlarm() || isAccessFault(tracked.finding)) {
         return nullptr;
     }
-    const auto takesOver = [&tracked](const TrackedFinding& other) {
+    const auto takesOver = [&](const TrackedFinding& other) {
         if (tracked.symptoms.isEmpty()) {
             return isOutage(other.finding) &&
-                   findRule(tracked.finding.cause).kind == RuleKind::Impact;
+                   findRule(tracked.finding.cause).kind == RuleKind::Impact &&
+                   !awaitsCulprit(context, tracked);
         }
         if (!isUnexplained(tracked.finding) || isUnexplained(other.finding)) {
             return isClusterWide(other.finding);
@@ -469,7 +617,16 @@ const TrackedFinding* FindingTracker::findSuccessor(const Context& context,
             return &other;
         }
     }
-    return nullptr;
+    // The failure of all culprits hides their earlier fault, and is no recovery from it.
+    const auto isDown = [&](const std::string& node) {
+        return context.conditions.of(node) == NodeCondition::Down &&
+               findOtherAccount(context, tracked, node);
+    };
+    if (tracked.culprits.empty() || isOutage(tracked.finding) ||
+        !std::ranges::all_of(tracked.culprits, isDown)) {
+        return nullptr;
+    }
+    return findOtherAccount(context, tracked, *tracked.culprits.begin());
 }
 
 base::Duration FindingTracker::observedTimeSince(base::Instant time, base::Instant now) const {
@@ -505,11 +662,6 @@ void FindingTracker::applyImpact(const Context& context) {
                                     phrase("More than a third of the nodes are down: {0} of {1}",
                                            conditions.downCount(), conditions.nodeCount()));
             tracked->limitEvidence();
-        }
-        if (reportsOutage || finding.severity == Severity::Critical) {
-            tracked->criticalAt = context.now;
-        }
-        if (tracked->criticalAt > context.now - kMinCriticalTime) {
             finding.severity = Severity::Critical;
         }
     }
@@ -573,7 +725,13 @@ void FindingTracker::restore(Finding finding, base::Instant observedUntil,
     if (stages.empty()) {
         tracked.addStage(finding.since, finding.text);
     }
-    tracked.peak = tracked.finding;
+    repairEpisodes(tracked.finding, tracked.matchedAt - finding.since);
+    tracked.presentAt =
+        finding.state == FindingState::Active ? tracked.matchedAt : *tracked.findLastEpisodeEnd();
+    tracked.causes = {finding.cause};
+    tracked.updatePeak(finding.since + tracked.finding.episodes.back().offset);
+    tracked.peak.extend(tracked.presentAt);
+    tracked.peak.endStage();
     if (finding.isAcknowledged) {
         tracked.acknowledged = finding;
     }
@@ -631,7 +789,7 @@ bool FindingTracker::checkInvariants() const {
     const auto isValid = [&ids](const TrackedFinding& tracked) {
         const Finding& finding = tracked.finding;
         const bool isIdUnique = ids.insert(finding.id).second;
-        if (finding.id.empty() || !isIdUnique) {
+        if (finding.id.empty() || !isIdUnique || !hasValidEpisodes(finding)) {
             return false;
         }
         const bool hasValidEnd =

@@ -21,7 +21,8 @@ namespace swimscope::diagnosis {
 ///
 /// Terms. A *match* is the result of one rule in one evaluation. It states a *cause* or only a
 /// *symptom*. The *culprits* of a match or finding are the nodes at fault. The *lead* of a finding
-/// is the best of its current matches, and provides its title and advice.
+/// is the best of its current matches, and provides its title and advice. An *episode* is a period
+/// in which the fault is present.
 ///
 /// States.
 ///
@@ -34,11 +35,12 @@ namespace swimscope::diagnosis {
 ///    kMaxConvergenceTime. The finding then starts at the first symptom.
 ///  - Active: the lead's rule matches, or its absence proves nothing yet. That is the case for
 ///    Rule::recoveryTime, and while an involved node does not respond.
-///  - Recovering: the lead is gone. Remaining symptoms are effects of the fault and do not change
-///    the title, unless they last for kMaxConvergenceTime.
-///  - Resolved: the affected nodes have responded and the member lists have agreed for kSettleTime.
-///    The end is the start of that period. The same cause reopens the finding within
-///    kRelapseWindow.
+///  - Recovering: the lead is gone, which ends the episode. PeakStage provides the description.
+///    Remaining symptoms do not change it, unless they last for kMaxConvergenceTime.
+///  - Resolved: the affected nodes have responded and the member lists have agreed for kSettleTime,
+///    or the culprits are no longer members, or another finding reports their failure. The end is
+///    the last symptom, also if a rule matched for longer (Match::lastEventAt). The same fault
+///    reopens the finding within kRelapseWindow.
 ///
 /// Rules.
 ///  1. Each match belongs to at most one finding: the one with the strongest Relation to it, and
@@ -52,20 +54,26 @@ namespace swimscope::diagnosis {
 ///     Swimscope is suspended or not running, no finding recovers or ends. A finding that does not
 ///     match again afterward ended at some time in the gap. During an outage of this host, and
 ///     until the polls that failed in it have been repeated, only the matches about this host
-///     count.
+///     count. A culprit that does not respond keeps its finding active without a time limit.
 ///  4. Severity follows impact. If more than a third of the nodes are down, the newest finding
 ///     about such nodes is critical, unless an outage already is. Only the newest is raised, so
 ///     that there is one new alert.
-///     A finding stays critical for kMinCriticalTime, because each change restarts an alert.
+///     A finding stays critical for kMinCriticalTime, because each change restarts an alert. A
+///     warning, and the estimated severity of a symptom, stay for kSettleTime.
 ///  5. While trouble is widespread, the matches about single nodes count as one match.
 ///  6. A start is exact only if the cluster had been observed for long enough to show the fault
 ///     (Rule::detection), or its culprits were seen to fail. Otherwise it lies in the last gap, or
-///     before monitoring began.
+///     before monitoring began. It never precedes the end of a similar finding about the same node.
+///  7. A relapse begins another episode, whether the finding was recovering or resolved.
+///  8. A match that appears during a recovery is an effect of that fault, and stays pending until
+///     it persists; see isEffectOfRecovery().
 ///
 /// Invariants, which checkInvariants() tests:
 ///  - There are at most kMaxFindings findings, and their IDs are distinct and not empty.
 ///  - A finding has an end if and only if it is resolved, and does not end before it starts.
 ///  - A finding has 1 to kMaxFindingStages stages, in order of time.
+///  - A finding has 1 to kMaxFindingEpisodes episodes, which lie between its start and end and do
+///    not overlap. Only the last episode of an active finding has no end.
 ///
 /// The results depend only on the arguments of the calls. Not thread-safe.
 class FindingTracker {
@@ -126,11 +134,16 @@ private:
     /// Returns false if the evidence about the nodes is distorted by an outage of this host.
     bool updateVisibility(const Context& context);
     Assignment assignMatches(const Context& context, std::vector<Match>& matches);
+    /// Removes the matches that are effects of a recovery, and records them as pending.
+    void deferRecoveryEffects(const Context& context, std::vector<Match>& matches);
     /// Returns the index of the finding to which `match` has at least the relation `weakest`.
     std::optional<std::size_t> findOwner(const Context& context, const Match& match,
                                          const Assignment& assignment, Relation weakest) const;
     /// Records the match as pending, and returns the earliest such record of its culprits.
     PendingSymptom addPending(base::Instant now, const Match& match);
+    void markPending(base::Instant now, const Finding& finding);
+    /// Returns the start of a new finding whose first symptom was at `since`.
+    base::Instant findStart(const Context& context, const Match& match, base::Instant since) const;
     void addFinding(const Context& context, const Match& match, const PendingSymptom& first);
     bool canLead(const Context& context, const TrackedFinding& tracked, const Match& lead,
                  const std::vector<const Match*>& matches) const;
@@ -138,6 +151,11 @@ private:
     void recover(const Context& context, TrackedFinding& tracked, bool hasSymptoms) const;
     /// Returns the worst condition among the finding's nodes that no other cause accounts for.
     NodeCondition findWorstCondition(const Context& context, const TrackedFinding& tracked) const;
+    /// Returns true if a culprit does not respond, and no other finding reports its failure.
+    bool awaitsCulprit(const Context& context, const TrackedFinding& tracked) const;
+    /// Returns another current finding that accounts for the condition of `node`, or null.
+    const TrackedFinding* findOtherAccount(const Context& context, const TrackedFinding& tracked,
+                                           const std::string& node) const;
     /// Returns the finding that has taken over the symptoms of all culprits of `tracked`, or null.
     const TrackedFinding* findSuccessor(const Context& context,
                                         const TrackedFinding& tracked) const;

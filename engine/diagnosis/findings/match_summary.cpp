@@ -164,6 +164,9 @@ Match summarizeMatches(const Match& lead, const std::vector<const Match*>& match
     std::set<CauseCode> related;
     for (const Match* other : others) {
         related.insert(other->finding.cause);
+        if (frame.lastEventAt) {
+            frame.lastEventAt = std::max(frame.lastEventAt, other->lastEventAt);
+        }
     }
     related.erase(lead.finding.cause);
     frame.finding.relatedCauses.assign(related.begin(), related.end());

@@ -110,6 +110,33 @@ bool NodeConditions::wasSeenToFail(std::string_view node, base::Instant since) c
            (!status.isStartTimeEstimated() && status.verdictSince() <= since);
 }
 
+std::optional<base::Instant> NodeConditions::findFailureTime(std::string_view node) const {
+    const MemberStatus* status = findStatus(m_snapshot, node);
+    if (!status || !status->history()->currentAbsence) {
+        return std::nullopt;
+    }
+    return status->history()->currentAbsence->from;
+}
+
+std::optional<base::Instant> NodeConditions::findReturnTime(std::string_view node) const {
+    const MemberStatus* status = findStatus(m_snapshot, node);
+    if (!status || status->history()->absences.empty()) {
+        return std::nullopt;
+    }
+    return status->history()->absences.back().until;
+}
+
+bool NodeConditions::isUnobservable(std::string_view node, base::Instant since) const {
+    if (of(node) < NodeCondition::Silent) {
+        return false;
+    }
+    const MemberStatus& status = *findStatus(m_snapshot, node);
+    if (status.verdict() == Verdict::Alive) {
+        return status.lastResponseTime() > since;
+    }
+    return status.verdict() != Verdict::Left;
+}
+
 bool NodeConditions::isHung(std::string_view node) const {
     return m_evidence.factsOf(m_snapshot, node).has(Fact::ProcessSilent);
 }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -35,6 +36,13 @@ public:
     bool isUnverified(std::string_view node) const;
     /// Returns true if the node does not respond, but was running until `since`.
     bool wasSeenToFail(std::string_view node, base::Instant since) const;
+    /// Returns when the node stopped responding, or nullopt if it responds.
+    std::optional<base::Instant> findFailureTime(std::string_view node) const;
+    /// Returns when the node last responded again after a failure, or nullopt if it never has.
+    std::optional<base::Instant> findReturnTime(std::string_view node) const;
+    /// Returns true if the node is a member that cannot show a recovery, because it does not
+    /// respond. The member lists decide for a node that this host has not reached after `since`.
+    bool isUnobservable(std::string_view node, base::Instant since) const;
     /// Returns true if the node accepts connections but responds to nothing.
     bool isHung(std::string_view node) const;
     const Observations& observations() const { return m_observed; }

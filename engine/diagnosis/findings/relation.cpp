@@ -1,10 +1,12 @@
 #include "engine/diagnosis/findings/relation.h"
 
 #include <algorithm>
+#include <optional>
 #include <span>
 
 #include "engine/diagnosis/findings/match_summary.h"
 #include "engine/diagnosis/rules/registry.h"
+#include "engine/diagnosis/rules/transitions.h"
 #include "engine/diagnosis/thresholds.h"
 
 namespace swimscope::diagnosis {
@@ -67,7 +69,68 @@ public:
         return relation == Relation::None && isSimultaneous() ? Relation::Simultaneous : relation;
     }
 
+    bool isEffectOfRecovery() const {
+        const std::optional<base::Instant> recoveredAt = findRecoveryStart();
+        if (!recoveredAt || !canBeEffect() || continuesFault()) {
+            return false;
+        }
+        const base::Instant lastSymptomAt =
+            m_match.lastEventAt.value_or(m_conditions.observations().snapshot.now());
+        const bool isWorse =
+            m_new.severity > m_old.severity && !areAllIn(m_culprits, m_tracked.culprits);
+        if (isWorse && lastSymptomAt >= m_new.since + kRevisionTime) {
+            return false;
+        }
+        return lastSymptomAt >= m_old.since && lastSymptomAt < *recoveredAt + kSeparationEcho;
+    }
+
 private:
+    std::optional<base::Instant> findRecoveryStart() const {
+        if (m_old.severity == Severity::Info || m_oldRule.effect == NodeEffect::None) {
+            return std::nullopt;
+        }
+        std::optional<base::Instant> start = m_tracked.findLastEpisodeEnd();
+        if (m_old.state == FindingState::Active) {
+            for (const std::string& node : m_tracked.culprits) {
+                start = std::max(start, m_conditions.findReturnTime(node));
+            }
+        }
+        return start >= m_old.since ? start : std::nullopt;
+    }
+
+    bool canBeEffect() const {
+        const bool isAboutService = m_newRule.kind == RuleKind::Impact || isOutage(m_new);
+        if (isAboutService || isEitherAccessRule() || !isOnlyGossip()) {
+            return false;
+        }
+        if (m_match.symptoms.isEmpty() && !m_match.lastEventAt) {
+            return countIn(m_match.involved, m_tracked.culprits) > 0;
+        }
+        return true;
+    }
+
+    /// Returns true if the match is a relapse or a better description of the finding's fault.
+    bool continuesFault() const {
+        const bool hasOnlyKnownCulprits = areAllIn(m_culprits, m_tracked.culprits);
+        if (isUnexplained(m_old) && kGossipSymptoms.hasAll(m_tracked.symptoms) &&
+            !hasCulpritReturned()) {
+            return true;
+        }
+        if (isUnexplained(m_new)) {
+            return hasOnlyKnownCulprits && findTransition(m_old, m_new) != nullptr;
+        }
+        const bool isBetterCause =
+            m_new.cause < m_old.cause &&
+            (!hasCulpritReturned() || m_newRule.effect == NodeEffect::Silence);
+        return isBetterCause || m_new.cause == m_old.cause;
+    }
+
+    bool hasCulpritReturned() const {
+        return std::ranges::any_of(m_tracked.culprits, [this](const std::string& node) {
+            return m_conditions.findReturnTime(node) > m_old.since;
+        });
+    }
+
     bool sharesCulprit() const { return countIn(m_culprits, m_tracked.culprits) > 0; }
     /// Returns true if the finding involves a culprit of the match.
     bool isAnyCulpritInvolved() const { return countIn(m_culprits, m_tracked.involved) > 0; }
@@ -120,12 +183,19 @@ private:
         if (m_new.severity == Severity::Info || !areAkin() || isEitherAccessRule()) {
             return Relation::None;
         }
-        if (isUnexplained(m_new) && !(m_new.since <= m_old.until && sharesCulprit())) {
+        if (isUnexplained(m_new)) {
+            const bool fitsCause =
+                isUnexplained(m_old) ||
+                std::ranges::count(m_new.candidates, m_old.cause, &Candidate::cause) > 0;
+            if (fitsCause && sharesCulprit()) {
+                return Relation::Relapse;
+            }
             return areAllIn(m_culprits, m_tracked.involved) ? Relation::PossibleRelapse
                                                             : Relation::None;
         }
         // A crash loop, for example, includes the earlier crashes.
-        const bool includesOld = isUnexplained(m_old) || m_new.since <= m_old.until;
+        const bool includesOld = isUnexplained(m_old) || m_new.since <= m_old.until ||
+                                 m_tracked.causes.contains(m_new.cause);
         return includesOld && sharesCulprit() ? Relation::Relapse : Relation::None;
     }
 
@@ -322,6 +392,11 @@ private:
 Relation relate(const Match& match, const TrackedFinding& tracked,
                 const std::vector<const Match*>& assigned, const NodeConditions& conditions) {
     return RelationTest(match, tracked, assigned, conditions).run();
+}
+
+bool isEffectOfRecovery(const Match& match, const TrackedFinding& tracked,
+                        const NodeConditions& conditions) {
+    return RelationTest(match, tracked, {}, conditions).isEffectOfRecovery();
 }
 
 }  // namespace swimscope::diagnosis

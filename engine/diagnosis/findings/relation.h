@@ -40,8 +40,9 @@ enum class Relation : std::uint8_t {
 /// | Match, finding             | Relation, and its condition                                    |
 /// |----------------------------|----------------------------------------------------------------|
 /// | The finding is resolved    | Relapse: the same rule and nodes, or an akin cause of its      |
-/// | and unled                  | culprits that dates from before its end. PossibleRelapse: a    |
-/// |                            | new symptom of its nodes.                                      |
+/// | and unled                  | culprits that it has stated or that dates from before its end, |
+/// |                            | or a symptom of its culprits that fits its cause.              |
+/// |                            | PossibleRelapse: another symptom of its nodes.                 |
 /// | The same rule and subject  | SameRule                                                       |
 /// | Either is an outage, or    | None                                                           |
 /// | only one is info           |                                                                |
@@ -65,5 +66,16 @@ enum class Relation : std::uint8_t {
 /// candidate. The order in which nodes are verified therefore has no effect.
 Relation relate(const Match& match, const TrackedFinding& tracked,
                 const std::vector<const Match*>& assigned, const NodeConditions& conditions);
+
+/// Returns true if the match can be an effect of the finding's recovery, and has not persisted.
+///
+/// A node that returns spreads the suspicions that it formed alone, and has a stale member list
+/// until its next push/pull. An effect therefore concerns only nodes that respond. It rests on
+/// gossip, or has no symptom and involves a culprit. A recovery begins when a culprit returns or an
+/// episode ends. A match persists if it has a symptom kSeparationEcho later. A more severe match
+/// about other nodes persists after kRevisionTime. An outage, an impact and a relapse are never
+/// effects.
+bool isEffectOfRecovery(const Match& match, const TrackedFinding& tracked,
+                        const NodeConditions& conditions);
 
 }  // namespace swimscope::diagnosis

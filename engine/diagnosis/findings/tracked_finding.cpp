@@ -1,7 +1,7 @@
 #include "engine/diagnosis/findings/tracked_finding.h"
 
 #include <algorithm>
-#include <tuple>
+#include <utility>
 
 #include "engine/diagnosis/findings/match_summary.h"
 #include "engine/diagnosis/limits.h"
@@ -23,12 +23,6 @@ void copyDescription(Finding from, Finding& to) {
     to.advisesRemoval = from.advisesRemoval;
     to.nodes = std::move(from.nodes);
     to.nodes.resize(std::min(to.nodes.size(), kMaxFindingNodes));
-}
-
-void clearAdvice(Finding& finding) {
-    finding.advice = {};
-    finding.advisesRemoval = false;
-    finding.candidates.clear();
 }
 
 }  // namespace
@@ -83,32 +77,79 @@ void TrackedFinding::revise(base::Instant now, Match summary) {
             addStage(now, next.text);
         }
     }
-    // The impact of a symptom is an estimate, which its cause corrects without delay.
+    // The impact of a symptom is an estimate, which its cause corrects sooner.
     if (isUnexplained(finding) && !isUnexplained(next)) {
-        criticalAt.reset();
+        holdTime = kSettleTime;
     }
-    if (finding.state == FindingState::Resolved) {
-        ++finding.occurrences;
-    }
+    causes.insert(next.cause);
+    finding.episodes.back().duration.reset();
     finding.state = FindingState::Active;
     finding.until.reset();
     finding.endMargin = {};
     matchedAt = now;
-    troubleAt = now;
+    presentAt = std::max(presentAt, summary.lastEventAt.value_or(now));
+    troubleAt = std::max(troubleAt, presentAt);
     isUnconfirmed = false;
     describe(std::move(summary));
 }
 
-void TrackedFinding::beginRecovery(base::Instant at, base::Phrase stage) {
+void TrackedFinding::updatePeak(base::Instant now) {
+    Match description{finding, {involved.begin(), involved.end()}, symptoms};
+    peak.update(now, std::move(description));
+}
+
+void TrackedFinding::holdSeverity(base::Instant now) {
+    if (finding.severity < heldSeverity && now < heldSince + holdTime) {
+        finding.severity = heldSeverity;
+        return;
+    }
+    heldSeverity = finding.severity;
+    heldSince = now;
+    holdTime = heldSeverity == Severity::Critical ? kMinCriticalTime : kSettleTime;
+}
+
+void TrackedFinding::beginEpisode(base::Instant at) {
+    std::vector<FindingEpisode>& episodes = finding.episodes;
+    if (!episodes.empty()) {
+        ++finding.occurrences;
+    }
+    if (episodes.size() >= kMaxFindingEpisodes) {
+        episodes.erase(episodes.begin());
+    }
+    episodes.push_back({at - finding.since});
+    presentAt = at;
+}
+
+std::optional<base::Instant> TrackedFinding::findLastEpisodeEnd() const {
+    std::optional<base::Instant> end;
+    for (const FindingEpisode& episode : finding.episodes) {
+        if (episode.duration) {
+            end = finding.since + episode.offset + *episode.duration;
+        }
+    }
+    return end;
+}
+
+void TrackedFinding::endEpisode() {
+    FindingEpisode& episode = finding.episodes.back();
+    episode.duration = presentAt - finding.since - episode.offset;
+    peak.endStage();
+    Match description = peak.description();
+    description.involved.insert(description.involved.end(), involved.begin(), involved.end());
+    describe(std::move(description));
+    finding.advisesRemoval = false;
+    finding.candidates.clear();
+}
+
+void TrackedFinding::beginRecovery(base::Phrase stage) {
+    endEpisode();
     finding.state = FindingState::Recovering;
-    clearAdvice(finding);
-    addStage(at, std::move(stage));
+    finding.advice = {};
+    addStage(presentAt, std::move(stage));
 }
 
 void TrackedFinding::resolve(base::Phrase stage, base::Instant observedSince) {
-    copyDescription(peak, finding);
-    finding.startMargin = peak.startMargin;
-    clearAdvice(finding);
+    endEpisode();
     addStage(troubleAt, std::move(stage));
     finding.state = FindingState::Resolved;
     finding.until = std::max(troubleAt, finding.since + finding.stages.back().offset);

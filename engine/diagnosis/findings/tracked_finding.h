@@ -1,10 +1,11 @@
 #pragma once
 
-#include <cstdint>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
+#include "engine/diagnosis/findings/peak_stage.h"
 #include "engine/diagnosis/rules/match.h"
 
 namespace swimscope::diagnosis {
@@ -12,8 +13,9 @@ namespace swimscope::diagnosis {
 /// A finding and the history that FindingTracker needs to continue it.
 struct TrackedFinding {
     Finding finding;
-    /// The description of the fault at its worst, which the resolved finding keeps.
-    Finding peak = {};
+    PeakStage peak = {};
+    /// The causes of all leads so far.
+    std::set<CauseCode> causes = {};
     /// The culprits of the last description without the limit of Finding::nodes, and its
     /// Match::involved.
     std::set<std::string> culprits = {};
@@ -23,11 +25,16 @@ struct TrackedFinding {
     base::Duration sampledStartMargin{};
     /// The symptoms of the last lead.
     Facts symptoms = {};
-    /// The last update with a lead, and the last one with a lead or with an unsettled node.
+    /// The last update with a lead.
     base::Instant matchedAt{};
+    /// The last time at which the fault was present, and the last one with any of its effects.
+    base::Instant presentAt{};
     base::Instant troubleAt{};
-    /// The last update in which the impact was critical.
-    std::optional<base::Instant> criticalAt = {};
+    /// The severity below which the finding does not fall yet, and the last update that justified
+    /// it.
+    Severity heldSeverity = Severity::Info;
+    base::Instant heldSince{};
+    base::Duration holdTime{};
     /// True if the finding has had no lead since observation was interrupted.
     bool isUnconfirmed = false;
     /// The finding as the user has acknowledged it.
@@ -42,7 +49,17 @@ struct TrackedFinding {
     void limitEvidence();
     /// Makes the finding active with the description in `summary`.
     void revise(base::Instant now, Match summary);
-    void beginRecovery(base::Instant at, base::Phrase stage);
+    /// Passes the current description to `peak`.
+    void updatePeak(base::Instant now);
+    /// Raises the severity to a higher one that the finding had recently.
+    void holdSeverity(base::Instant now);
+    /// Begins another episode. Without this call, revise() continues the last one.
+    void beginEpisode(base::Instant at);
+    /// Returns the end of the latest episode that has one.
+    std::optional<base::Instant> findLastEpisodeEnd() const;
+    /// Ends the episode at `presentAt`, and takes the description from `peak`.
+    void endEpisode();
+    void beginRecovery(base::Phrase stage);
     /// Ends the finding at `troubleAt`. `observedSince` is the start of the current period of
     /// observation, which is the latest possible end of an unconfirmed finding.
     void resolve(base::Phrase stage, base::Instant observedSince);

@@ -92,6 +92,11 @@ FindingBuilder& FindingBuilder::markStartUnobserved() {
     return *this;
 }
 
+FindingBuilder& FindingBuilder::eventAt(base::Instant time) {
+    m_match.lastEventAt = std::max(m_match.lastEventAt.value_or(time), time);
+    return *this;
+}
+
 FindingBuilder& FindingBuilder::routineFor(base::Duration time) {
     m_match.routineTime = time;
     return *this;

@@ -37,6 +37,8 @@ public:
     FindingBuilder& sinceVerdict(const MemberStatus& node);
     /// States that the condition may be older than its evidence, however long monitoring has run.
     FindingBuilder& markStartUnobserved();
+    /// Sets Match::lastEventAt unless a later time is already set.
+    FindingBuilder& eventAt(base::Instant time);
     /// See Match::routineTime.
     FindingBuilder& routineFor(base::Duration time);
     /// Sets the start time unless an earlier one is already set.

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -22,6 +23,9 @@ struct Match {
     /// Time for which the condition is part of routine operation, such as a graceful shutdown.
     /// Until then, the match is tentative, or only info if its start was not observed.
     base::Duration routineTime = {};
+    /// The time of the latest event, if the rule counts past events such as restarts. Such a rule
+    /// keeps matching for a while after the fault. Not set if the condition is present now.
+    std::optional<base::Instant> lastEventAt = {};
 };
 
 /// Returns true if the finding consists of a separate match for each of its culprits.

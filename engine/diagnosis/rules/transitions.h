@@ -2,6 +2,7 @@
 
 #include "engine/base/time.h"
 #include "engine/diagnosis/cause_code.h"
+#include "engine/diagnosis/finding.h"
 #include "engine/diagnosis/thresholds.h"
 
 /// The changes of a finding's cause that do not follow the general rules of FindingTracker.
@@ -22,10 +23,18 @@ inline constexpr Transition kTransitions[] = {
     // other.
     {CauseCode::Flapping, CauseCode::Isolated, kRevisionTime, /*needsSingleCulprit=*/true},
     {CauseCode::Isolated, CauseCode::Flapping, kPollRoundTime},
-    // A node that returns is cut off until its peers reconnect, which Serf tries every 30 seconds.
-    {CauseCode::Dead, CauseCode::Isolated, kSeparationEcho},
-    {CauseCode::Hung, CauseCode::Isolated, kSeparationEcho},
 };
+
+/// Returns the entry of kTransitions for a change from `current` to `next`, or null.
+inline const Transition* findTransition(const Finding& current, const Finding& next) {
+    for (const Transition& transition : kTransitions) {
+        const bool matchesCauses = current.cause == transition.from && next.cause == transition.to;
+        if (matchesCauses && (!transition.needsSingleCulprit || current.nodes.size() == 1)) {
+            return &transition;
+        }
+    }
+    return nullptr;
+}
 
 /// The cause into which every OverloadSign changes at once while trouble is widespread.
 inline constexpr CauseCode kWidespreadCause = CauseCode::Unresponsive;

@@ -36,7 +36,7 @@ std::int64_t countRecoveries(const MemberStatus& status, base::Instant now, base
     return std::ssize(listRecoveries(status, now, from));
 }
 
-bool isFlapping(const MemberStatus& status, base::Instant now) {
+base::Instant findLastRecovery(const MemberStatus& status) {
     base::Instant last{};
     if (!status.history()->refutations.empty()) {
         last = status.history()->refutations.back();
@@ -44,12 +44,17 @@ bool isFlapping(const MemberStatus& status, base::Instant now) {
     if (!status.history()->disputes.empty()) {
         last = std::max(last, status.history()->disputes.back().until);
     }
+    return last;
+}
+
+bool isFlapping(const MemberStatus& status, base::Instant now) {
     // A node that is down or in an unknown state is not reported as flapping.
     if (status.isSwimscopeNode() || status.history()->currentAbsence ||
         status.verdict() == Verdict::Unknown) {
         return false;
     }
-    return now < last + kFlapExpiry && countRecoveries(status, now) >= kFlapThreshold;
+    return now < findLastRecovery(status) + kFlapExpiry &&
+           countRecoveries(status, now) >= kFlapThreshold;
 }
 
 }  // namespace swimscope::diagnosis

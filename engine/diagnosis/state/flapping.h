@@ -14,5 +14,7 @@ std::int64_t countRecoveries(const MemberStatus& status, base::Instant now,
                              base::Instant from = base::Instant::min());
 /// Returns true if the member has recently recovered too often for chance.
 bool isFlapping(const MemberStatus& status, base::Instant now);
+/// Returns the time of the member's latest recovery, or the zero instant if there was none.
+base::Instant findLastRecovery(const MemberStatus& status);
 
 }  // namespace swimscope::diagnosis

@@ -51,7 +51,9 @@ void reportReplacedNodes(const RuleContext& context, Reporter& out) {
     FindingBuilder& finding =
         out.add("replacements").culprits(missing).culprits(replaced).affected(exiting);
     if (missing.empty()) {
-        finding.severity(Severity::Info).text(phrase("Nodes keep crashing and are replaced"));
+        finding.severity(Severity::Info)
+            .eventAt(last)
+            .text(phrase("Nodes keep crashing and are replaced"));
     } else {
         finding.text(phrase("Nodes keep crashing, and the node count has dropped"))
             .evidence(formatLabeledNames(phrase("Down and not replaced yet"), missing));
@@ -62,6 +64,16 @@ void reportReplacedNodes(const RuleContext& context, Reporter& out) {
             replaced.size(), formatDuration(kRestartWindow)))
         .advice(phrase("Check the logs of the crashed nodes. If they are stopped on purpose, make "
                        "them leave gracefully."));
+}
+
+/// Returns when the node's process started, or `now` if the process is down or that is unknown.
+base::Instant findLastStart(const MemberStatus& status, base::Instant now) {
+    const MemberHistory& history = *status.history();
+    if (history.currentAbsence) {
+        return now;
+    }
+    return history.absences.empty() ? status.joinedAt().value_or(now)
+                                    : history.absences.back().until;
 }
 
 void reportCrashLoops(const RuleContext& context, Reporter& out) {
@@ -78,6 +90,7 @@ void reportCrashLoops(const RuleContext& context, Reporter& out) {
                                                  : first.name();
             out.add(process)
                 .culprit(first.name())
+                .eventAt(findLastStart(first.status, context.snapshot.now()))
                 .text(phrase("Crash loop: {0}", process))
                 .advice(
                     phrase("Check the logs of {0} for errors that preceded each exit.", process));
@@ -88,8 +101,13 @@ void reportCrashLoops(const RuleContext& context, Reporter& out) {
         std::vector<const NodeEvidence*> users = context.evidence.nodesWith({});
         const base::Endpoint shared = endpoint;
         std::erase_if(users, [&](const auto* node) { return node->status.address() != shared; });
-        out.add(address)
-            .culprit(first.successor)
+        FindingBuilder& finding = out.add(address);
+        for (const NodeEvidence* user : users) {
+            if (!user->facts.has(Fact::HasSuccessor)) {
+                finding.eventAt(findLastStart(user->status, context.snapshot.now()));
+            }
+        }
+        finding.culprit(first.successor)
             .affected(listNames(users))
             .text(phrase("Crash loop: process at {0} (new name on each restart)", address))
             .advice(phrase("Check the logs of the process at {0}, and set a stable node name.",

@@ -2,6 +2,7 @@
 #include <iterator>
 
 #include "engine/diagnosis/rules/rule.h"
+#include "engine/diagnosis/state/flapping.h"
 
 namespace swimscope::diagnosis {
 
@@ -32,8 +33,8 @@ void reportFalseSuspicions(const RuleContext& context, Reporter& out) {
             context.factsOf(name).hasAny(kFaultsThatCauseSuspicions)) {
             continue;
         }
-        out.add(name)
-            .text(phrase("False suspicions: {0} suspects healthy peers", name))
+        FindingBuilder& finding = out.add(name);
+        finding.text(phrase("False suspicions: {0} suspects healthy peers", name))
             .evidence(phrase("Suspected nodes: {0}", formatList(targets, 12)))
             .evidence(phrase("This node raised most of the false suspicions in the cluster"))
             .advice(phrase("Check {0} for CPU overload, a full receive buffer, packet loss or a "
@@ -41,6 +42,11 @@ void reportFalseSuspicions(const RuleContext& context, Reporter& out) {
                            name))
             .culprit(name)
             .affected(targets);
+        for (const std::string& target : targets) {
+            const MemberStatus& status = *findStatus(context.snapshot, target);
+            finding.eventAt(status.suspectedBy().empty() ? findLastRecovery(status)
+                                                         : context.snapshot.now());
+        }
     }
 }
 

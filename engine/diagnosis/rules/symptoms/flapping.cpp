@@ -54,7 +54,8 @@ void reportFlappingNodes(const RuleContext& context, Reporter& out) {
         if (standsOut && symptom->node != worst) {
             finding.affected(symptom->node);
         } else {
-            finding.culprit(symptom->node);
+            finding.culprit(symptom->node)
+                .eventAt(findLastRecovery(*findStatus(context.snapshot, symptom->node)));
         }
     }
 }
