@@ -3,7 +3,7 @@
 find_package(CLI11 REQUIRED CONFIG)
 
 add_library(swimscope_studies STATIC chaos_runner.cpp diagnosis_study.cpp incident.cpp
-  incident_environment.cpp incident_oracle.cpp scenario.cpp state_tally.cpp
+  episode_study.cpp incident_environment.cpp incident_oracle.cpp scenario.cpp state_tally.cpp
   checks/invariant_checker.cpp checks/invariant_listener.cpp checks/row_invariants.cpp
   checks/row_tracker.cpp checks/run_invariants.cpp papers/study.cpp papers/dissemination_model.cpp
   papers/study_dissemination.cpp papers/study_lifeguard.cpp
@@ -42,8 +42,9 @@ foreach(seeds fixed random)
     ${CMAKE_CURRENT_SOURCE_DIR}/diagnosis_seeds.py ${program} ${PROJECT_SOURCE_DIR} --${seeds})
 endforeach()
 add_test(NAME studies.ablation COMMAND swimscope-study ablation --per-cause 5)
+add_test(NAME studies.episodes COMMAND swimscope-study episodes --per-cause 3)
 set_tests_properties(studies.program studies.chaos_fixed_seeds PROPERTIES LABELS unit TIMEOUT 1200)
 set_tests_properties(studies.chaos_random_seeds PROPERTIES LABELS "unit;full" TIMEOUT 1200)
 # These are not labeled "unit", because they would take an hour in a sanitizer build.
 set_tests_properties(studies.diagnosis_fixed_seeds studies.diagnosis_random_seeds studies.ablation
-  PROPERTIES LABELS "study;full" TIMEOUT 1200 COST 100)
+  studies.episodes PROPERTIES LABELS "study;full" TIMEOUT 1200 COST 100)

@@ -46,14 +46,6 @@ base::Duration expectedDetectionTime(const swim::Options& node, std::size_t memb
            2 * swim::suspicionTimeout(node.suspicionMult, members, node.probeInterval);
 }
 
-std::uint64_t deriveSeed(const Incident& incident) {
-    std::uint64_t seed = incident.seed * 0x9e3779b97f4a7c15u;
-    for (const char letter : incident.scenario) {
-        seed = seed * 31 + static_cast<std::uint8_t>(letter);
-    }
-    return seed;
-}
-
 /// Draws a cluster size, favoring small clusters because they are the most common.
 std::size_t drawClusterSize(const Scenario& scenario, std::size_t limit, base::Random& random) {
     const std::uint64_t kind = random.nextBelow(10);
@@ -70,32 +62,6 @@ void drawApplication(ClusterOptions& options, base::Random& random) {
     if (options.simulateSerf) {
         options.meta = [](HostId) { return app_protocols::encodeTagMap({{"role", "web"}}); };
     }
-}
-
-ClusterOptions drawCluster(const Incident& incident, const Scenario* scenario,
-                           base::Random& random) {
-    ClusterOptions options;
-    options.nodes =
-        drawClusterSize(scenario == nullptr ? Scenario() : *scenario, incident.maxNodes, random);
-    options.seed = random.next();
-    options.converged = true;
-    // The local node needs encoded member lists.
-    options.inMemoryPushPull = incident.mode != AccessMode::Join;
-    drawApplication(options, random);
-    const std::uint64_t profile = random.nextBelow(10);
-    options.node = ClusterOptions::defaultNodeOptions(profile < 6   ? swim::Timing::Lan
-                                                      : profile < 8 ? swim::Timing::Local
-                                                                    : swim::Timing::Wan);
-    if (profile >= 8) {
-        options.link.latency = Latency::uniform(20ms, 80ms);
-    }
-    if (random.nextBelow(2) == 0) {
-        options.link.loss = random.nextDouble() * 0.02;
-    }
-    if (scenario != nullptr && scenario->configure != nullptr) {
-        scenario->configure(options, random);
-    }
-    return options;
 }
 
 std::string formatTimestamp(base::Instant now) {
@@ -230,12 +196,8 @@ void IncidentRunner::scheduleFault() {
         m_scoringStart = m_endAt;
         return;
     }
-    const base::Duration rotationTime =
-        session::LiveSettings().pollInterval * static_cast<int>(m_options.nodes);
-    const base::Duration extraDelay = m_scenario->extraDelay * (m_options.node.probeInterval / 1s) +
-                                      (m_scenario->needsPoll ? rotationTime : base::Duration());
     m_scoringStart =
-        std::max(m_injectAt + m_detection, m_pollStart) + extraDelay + 2 * kPollRoundTime;
+        std::max(m_injectAt, m_pollStart - m_detection) + findDiagnosisTime(*m_scenario, m_options);
     m_endAt = m_scoringStart + kScoringTime;
     m_env.duration = m_endAt - m_injectAt;
     m_env.schedule(m_scenario->presentFromStart ? base::Duration() : m_injectAt - now(),
@@ -624,6 +586,48 @@ IncidentResult IncidentRunner::run() {
 }
 
 }  // namespace
+
+std::uint64_t deriveSeed(const Incident& incident) {
+    std::uint64_t seed = incident.seed * 0x9e3779b97f4a7c15u;
+    for (const char letter : incident.scenario) {
+        seed = seed * 31 + static_cast<std::uint8_t>(letter);
+    }
+    return seed;
+}
+
+ClusterOptions drawCluster(const Incident& incident, const Scenario* scenario,
+                           base::Random& random) {
+    ClusterOptions options;
+    options.nodes =
+        drawClusterSize(scenario == nullptr ? Scenario() : *scenario, incident.maxNodes, random);
+    options.seed = random.next();
+    options.converged = true;
+    // The local node needs encoded member lists.
+    options.inMemoryPushPull = incident.mode != AccessMode::Join;
+    drawApplication(options, random);
+    const std::uint64_t profile = random.nextBelow(10);
+    options.node = ClusterOptions::defaultNodeOptions(profile < 6   ? swim::Timing::Lan
+                                                      : profile < 8 ? swim::Timing::Local
+                                                                    : swim::Timing::Wan);
+    if (profile >= 8) {
+        options.link.latency = Latency::uniform(20ms, 80ms);
+    }
+    if (random.nextBelow(2) == 0) {
+        options.link.loss = random.nextDouble() * 0.02;
+    }
+    if (scenario != nullptr && scenario->configure != nullptr) {
+        scenario->configure(options, random);
+    }
+    return options;
+}
+
+base::Duration findDiagnosisTime(const Scenario& scenario, const ClusterOptions& options) {
+    const base::Duration rotationTime =
+        session::LiveSettings().pollInterval * static_cast<int>(options.nodes);
+    const base::Duration extraDelay = scenario.extraDelay * (options.node.probeInterval / 1s) +
+                                      (scenario.needsPoll ? rotationTime : base::Duration());
+    return expectedDetectionTime(options.node, options.nodes) + extraDelay + 2 * kPollRoundTime;
+}
 
 std::string Incident::reproCommand() const {
     return std::string("swimscope-study ") + (isAblation ? "ablation" : "diagnosis") +

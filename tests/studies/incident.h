@@ -6,9 +6,11 @@
 #include <string>
 #include <vector>
 
+#include "engine/base/random.h"
 #include "engine/base/time.h"
 #include "engine/events/connection_state.h"
 #include "engine/recording/entry_sink.h"
+#include "engine/sim/cluster/cluster.h"
 
 namespace swimscope::sim {
 
@@ -89,6 +91,16 @@ struct IncidentResult {
                hasCorrectAccount == false || (incident.scenario != kHealthy && !rankedFirst);
     }
 };
+
+struct Scenario;
+
+/// Returns the random seed of the simulation, which differs between scenarios.
+std::uint64_t deriveSeed(const Incident& incident);
+/// Draws the size, timing profile and network of a cluster. `scenario` is null for a healthy one.
+ClusterOptions drawCluster(const Incident& incident, const Scenario* scenario,
+                           base::Random& random);
+/// Returns the time after a fault from which a running session must report its cause.
+base::Duration findDiagnosisTime(const Scenario& scenario, const ClusterOptions& options);
 
 /// Runs an incident in virtual time and scores a live session with default settings. If `log` is
 /// given, it receives a line for every action, finding and error.

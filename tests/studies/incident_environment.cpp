@@ -56,7 +56,25 @@ std::vector<HostId> IncidentEnvironment::seedHosts() const {
 }
 
 void IncidentEnvironment::schedule(base::Duration delay, std::function<void()> callback) {
-    m_cluster.scheduleAt(m_cluster.now() + delay, std::move(callback));
+    m_cluster.scheduleAt(m_cluster.now() + delay,
+                         [this, repairCount = m_repairCount, callback = std::move(callback)] {
+                             if (repairCount == m_repairCount) {
+                                 callback();
+                             }
+                         });
+}
+
+void IncidentEnvironment::repair() {
+    ++m_repairCount;
+    m_reserved.clear();
+    connectionLost = false;
+    logFault(Heal{});
+    m_observer.healAll();
+    for (const HostId host : m_affected) {
+        if (!m_cluster.truth().host(host).running) {
+            applyFault(Restart{host});
+        }
+    }
 }
 
 std::vector<HostId> IncidentEnvironment::availableHosts() const {

@@ -63,6 +63,8 @@ public:
     void separate(const std::vector<HostId>& hosts);
     /// Returns the hosts at the seed addresses.
     std::vector<HostId> seedHosts() const;
+    /// Ends all network and process faults, cancels the scheduled callbacks and releases all hosts.
+    void repair();
     /// Runs `callback` after `delay`.
     void schedule(base::Duration delay, std::function<void()> callback);
     /// Returns the running hosts that can still be chosen as the target of a fault, that is, those
@@ -110,6 +112,7 @@ private:
     std::vector<HostId> m_reserved;
     std::vector<HostId> m_affected;
     std::vector<InjectedCondition> m_conditions;
+    std::size_t m_repairCount = 0;
 };
 
 }  // namespace swimscope::sim

@@ -14,6 +14,7 @@
 #include "tests/studies/chaos_runner.h"
 #include "tests/studies/checks/invariant_listener.h"
 #include "tests/studies/diagnosis_report.h"
+#include "tests/studies/episode_study.h"
 #include "tests/studies/papers/study_report.h"
 #include "tests/studies/scenario.h"
 
@@ -188,6 +189,28 @@ void addDiagnosisOptions(CLI::App* command, DiagnosisOptions& options) {
     });
 }
 
+CLI::App* addEpisodesCommand(CLI::App& app, sim::EpisodeStudyOptions& options) {
+    CLI::App* command = app.add_subcommand(
+        "episodes", "Score the record of faults that occur three times and then end");
+    std::vector<std::string> names;
+    for (const sim::Scenario& scenario : sim::repeatableScenarios()) {
+        names.push_back(scenario.name);
+    }
+    command->add_option("--seed", options.first.seed, "Set the first seed (default: 1)");
+    command->add_option("--max-nodes", options.first.maxNodes,
+                        "Limit the cluster size, unless a scenario needs more nodes (default: 60)");
+    command->add_option("--per-cause", options.incidentsPerCause,
+                        "Run this many incidents per cause (default: 5)");
+    command->add_option("--cause", options.first.scenario, "Simulate only this scenario")
+        ->check(CLI::IsMember(names));
+    command->add_option_function<std::string>(
+        "--mode", [&options](const std::string& name) { selectMode(name, options.first); },
+        "Select observe-tcp, observe or join (default: observe)");
+    command->add_flag("--explain", options.explain,
+                      "Print a timeline of the faults and findings of each incident");
+    return command;
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
@@ -208,6 +231,8 @@ int main(int argc, char** argv) {
     CLI::App* ablation = app.add_subcommand(
         "ablation", "Score the diagnosis with the rule for the injected cause disabled");
     addDiagnosisOptions(ablation, ablationOptions);
+    sim::EpisodeStudyOptions episodeOptions;
+    const CLI::App* episodes = addEpisodesCommand(app, episodeOptions);
     addPaperCommand(app, "swim", "Measure the detection time and load, as in the SWIM paper",
                     sim::runSwimStudy);
     addPaperCommand(app, "dissemination", "Compare the spread of an update with the model",
@@ -228,6 +253,8 @@ int main(int argc, char** argv) {
         status = runDiagnosis(diagnosisOptions);
     } else if (ablation->parsed()) {
         status = runDiagnosis(ablationOptions);
+    } else if (episodes->parsed()) {
+        status = sim::runEpisodeStudy(episodeOptions, std::cout) ? 0 : kExitFailed;
     }
     if (!std::cout.flush()) {
         std::cerr << "swimscope-study: Cannot write output\n";

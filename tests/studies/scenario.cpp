@@ -263,12 +263,13 @@ void stallGossip(IncidentEnvironment& env) {
 }
 
 /// Restarts the process every few seconds, each time under a new name.
-void crashRepeatedly(IncidentEnvironment& env, HostId target, int time) {
+void crashRepeatedly(IncidentEnvironment& env, HostId target) {
     Restart restart{target};
-    restart.nodeName = env.name(target) + "-" + std::to_string(time);
+    restart.nodeName =
+        env.name(target) + "-" + std::to_string(env.cluster().truth().host(target).generation);
     env.applyFault(restart);
     env.schedule(Latency::uniform(8s, 15s).draw(env.random()),
-                 [=, &env] { crashRepeatedly(env, target, time + 1); });
+                 [=, &env] { crashRepeatedly(env, target); });
 }
 void startCrashLoop(IncidentEnvironment& env) {
     const HostId target = env.pickHost();
@@ -276,7 +277,7 @@ void startCrashLoop(IncidentEnvironment& env) {
     // Accept a crash loop finding about any node name (empty list), because the node gets a new
     // name with every restart.
     env.beginCondition(CauseCode::CrashLoop, {});
-    crashRepeatedly(env, target, 1);
+    crashRepeatedly(env, target);
 }
 
 void restartWithAdvertiseAddress(IncidentEnvironment& env, HostId host,
@@ -552,6 +553,14 @@ void killRack(IncidentEnvironment& env) {
         env.applyFault(Kill{host});
     }
     env.beginCondition(CauseCode::Dead, rack);
+}
+
+/// Drops all traffic of one node, including that of the session.
+void disconnectNode(IncidentEnvironment& env) {
+    const HostId target = env.pickHost();
+    env.markAffected(target);
+    env.applyFault(Block{{target, kNoHost}, Transport::Datagram});
+    env.applyFault(Block{{target, kNoHost}, Transport::Stream});
 }
 
 /// No member list can lead to a node whose advertise address is wrong.
@@ -917,6 +926,42 @@ const std::vector<Scenario>& scenarios() {
          .extraDelay = 40s},
     };
     return kScenarios;
+}
+
+const std::vector<Scenario>& repeatableScenarios() {
+    static const std::vector<Scenario> kRepeatable = [] {
+        std::vector<Scenario> all{{.name = "link-down", .inject = disconnectNode, .minNodes = 4}};
+        for (const char* name : {"dead",
+                                 "hung",
+                                 "fd-exhaustion",
+                                 "gossip-stalled",
+                                 "crash-loop",
+                                 "stalls",
+                                 "rack-down",
+                                 "partition",
+                                 "partial-partition",
+                                 "isolated",
+                                 "flapping",
+                                 "false-suspicions",
+                                 "link-broken",
+                                 "link-one-way",
+                                 "udp-blocked",
+                                 "all-udp-blocked",
+                                 "tcp-blocked",
+                                 "mtu",
+                                 "slow-node",
+                                 "rate-limit",
+                                 "packet-loss",
+                                 "heavy-loss",
+                                 "network-packet-loss",
+                                 "local-packet-loss",
+                                 "connection-lost",
+                                 "local-firewall"}) {
+            all.push_back(*findScenario(name));
+        }
+        return all;
+    }();
+    return kRepeatable;
 }
 
 const Scenario* findScenario(const std::string& name) {

@@ -51,6 +51,8 @@ struct Scenario {
 };
 
 const std::vector<Scenario>& scenarios();
+/// Returns the network and process faults, which IncidentEnvironment::repair() ends.
+const std::vector<Scenario>& repeatableScenarios();
 /// Restarts the available hosts one at a time. This is routine activity, like replaceNodes().
 void startRollingRestart(IncidentEnvironment& env);
 /// Kills one node after another, as an autoscaler does. A node with a new name takes each address.

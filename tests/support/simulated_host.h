@@ -88,6 +88,13 @@ public:
         });
         updateFirewall();
     }
+    /// Applies sim::Heal to the cluster, and removes the link faults of this host.
+    void healAll() {
+        m_linkFaults.clear();
+        m_separatedHosts.clear();
+        applyFault(sim::Heal{});
+        updateFirewall();
+    }
     /// Blocks all traffic between the local node and `hosts`, replacing the previous set. The
     /// poller still reaches them. A sim::Partition does not apply to this host.
     void separateLocalNode(std::vector<sim::HostId> hosts) {
