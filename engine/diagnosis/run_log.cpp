@@ -88,8 +88,9 @@ void RunLog::add(const Change& change) {
             break;
         case Joined:
             record(Kind::Join, change.node,
-                   change.newcomers.empty() ? change.text
-                                            : phrase("{0} nodes joined", change.newcomers.size()));
+                   change.newcomers.empty()
+                       ? change.text
+                       : counted(change.newcomers.size(), "{0} node joined", "{0} nodes joined"));
             break;
         default:
             // The statuses show the other changes of state.
@@ -156,9 +157,9 @@ std::optional<Finding> RunLog::findUnexplained(const ClusterStatus& last) const 
             builder.culprit(key.second);
         }
     }
-    builder.since(last.at).markStartUnobserved().advice(
-        phrase("Run the same command with \"--watch 5s --for 10m\". A fault that recurs then "
-               "becomes a warning."));
+    builder.since(last.at).markStartUnobserved().advice(phrase(
+        "Run the same command for longer (CLI: --watch 5s --for 10m). A fault that recurs then "
+        "becomes a warning."));
     Finding finding = builder.build().finding;
     finding.id = kUnexplainedFindingId;
     finding.text = finding.nodes.empty()

@@ -8052,10 +8052,6 @@
             <translation>{0} 的 incarnation 为 {1}，而中位数为 {2}。反驳怀疑、重启和更新元数据都会使其增加。</translation>
         </message>
         <message>
-            <source>Run the same command with &quot;--watch 5s --for 10m&quot;. A fault that recurs then becomes a warning.</source>
-            <translation>请加上“--watch 5s --for 10m”再次运行同一命令。反复出现的故障届时会成为警告。</translation>
-        </message>
-        <message>
             <source>Unexplained observations</source>
             <translation>原因不明的现象</translation>
         </message>
@@ -8085,7 +8081,11 @@
         </message>
         <message>
             <source>Check the process and the host of {0}. Neither a restart nor Forget replaces its ring entry; see the finding clock-skew.</source>
-            <translation>请检查 {0} 的进程和主机。重启和 Forget 都无法替换其哈希环条目；请参见 clock-skew。</translation>
+            <translation>请检查 {0} 的进程和主机。重启和 Forget 都无法替换其哈希环条目；请参见诊断 clock-skew。</translation>
+        </message>
+        <message>
+            <source>Run the same command for longer (CLI: --watch 5s --for 10m). A fault that recurs then becomes a warning.</source>
+            <translation>请延长同一命令的运行时间（CLI：--watch 5s --for 10m）。反复出现的故障届时会成为警告。</translation>
         </message>
     </context>
     <context>
