@@ -163,6 +163,11 @@ public:
     const std::optional<double>& lossRate() const { return m_evaluation->lossRate; }
     std::uint32_t flapCount() const { return m_evaluation->flapCount; }
 
+    /// Returns true if the member failed and was then forced to leave, by force-leave or autopilot.
+    /// Gossip shows only the leave, so this is false unless the failure was observed.
+    bool wasRemoved() const {
+        return verdict() == Verdict::Left && history()->failedAt && serfStatus();
+    }
     /// Returns true if the member is dead and its address is unknown. This happens when memberlist
     /// has reaped the node and only the application, such as Serf, still lists its name.
     bool isDeadWithoutAddress() const {

@@ -33,6 +33,9 @@ std::string verdictJson(const diagnosis::ClusterStatus& status,
     if (member.lossRate()) {
         json.add("lossRate", *member.lossRate());
     }
+    if (member.wasRemoved()) {
+        json.add("removed", true);
+    }
     if (member.isOnlyInHistory()) {
         json.add("onlyInHistory", true);
     }

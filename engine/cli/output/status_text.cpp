@@ -76,7 +76,11 @@ Color verdictColor(const diagnosis::NodeVerdict& verdict) {
     }
 }
 
-TableCell verdictCell(const diagnosis::NodeVerdict& verdict) {
+TableCell verdictCell(const diagnosis::MemberStatus& member) {
+    if (member.wasRemoved()) {
+        return {"removed", Color::Red};
+    }
+    const diagnosis::NodeVerdict& verdict = member.nodeVerdict();
     return {std::string(diagnosis::verdictName(verdict.verdict)) +
                 (verdict.disputed ? ", disputed" : "") + (verdict.indirect ? ", unverified" : ""),
             verdictColor(verdict)};
@@ -132,7 +136,7 @@ TableRow makeRow(const diagnosis::ClusterStatus& status, const diagnosis::Member
                 ? ""
                 : printableName(pod->second),
             member.address().ip.empty() ? "?" : member.address().toString(),
-            verdictCell(member.nodeVerdict()),
+            verdictCell(member),
             printable(role.role),
             printable(role.version),
             printable(role.datacenter),

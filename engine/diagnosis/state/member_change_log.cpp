@@ -84,7 +84,12 @@ void MemberChangeLog::addChanges(base::Instant at, const MemberStatus& before,
                                  const base::Ref<NodeEvaluation>& lastKnown,
                                  const MemberStatus& now) {
     if (lastKnown && lastKnown->verdict() != now.verdict()) {
-        addVerdictChange(lastKnown->verdict(), now);
+        if (before.wasRemoved() && now.verdict() == Verdict::Alive) {
+            add(Change::Kind::Returned, Severity::Info, now.verdictSince(), now.name(),
+                phrase("{0} rejoined after its removal", now.name()));
+        } else {
+            addVerdictChange(lastKnown->verdict(), now);
+        }
     }
     const bool hasDisputeBegun = now.nodeVerdict().disputed && !before.nodeVerdict().disputed;
     const bool hasDisputeEnded = before.nodeVerdict().disputed && !now.nodeVerdict().disputed;
@@ -153,7 +158,8 @@ void MemberChangeLog::addVerdictChange(Verdict before, const MemberStatus& now) 
             break;
         case Verdict::Left:
             add(Change::Kind::Left, Severity::Info, now.verdictSince(), now.name(),
-                phrase("{0} left", now.name()));
+                now.wasRemoved() ? phrase("{0} was removed after it failed", now.name())
+                                 : phrase("{0} left", now.name()));
             break;
     }
     if (now.isStartTimeEstimated()) {

@@ -248,12 +248,26 @@ void countAgreeingObservers(const EvaluationInputs& inputs, const VerdictInputs&
     }
 }
 
-void updateAbsence(const EvaluationInputs& inputs, const RowUpdate& update,
-                   MemberHistory& history) {
+/// Returns the absence of a member that is back after a leave. A member that was removed may only
+/// have been cut off.
+Absence makeAbsenceOfLeave(base::Instant now, const RowUpdate& update) {
+    const MemberStatus& before = *update.before;
+    if (before.wasRemoved()) {
+        return {*before.history()->failedAt, now, update.tracking.hasExitedBeforeLeave};
+    }
+    const bool mayHaveBeenRemoved =
+        before.isStartTimeEstimated() && update.evaluation.role->isServer();
+    return {before.verdictSince(), now, /*refused=*/!mayHaveBeenRemoved, /*graceful=*/true};
+}
+
+void updateAbsence(const EvaluationInputs& inputs, RowUpdate& update, MemberHistory& history) {
     const Reachability* reach = update.reach;
     const MemberStatus* before = update.before;
     const NodeEvaluation& now = update.evaluation;
     if (now.verdict() == Verdict::Left) {
+        if (history.currentAbsence) {
+            update.tracking.hasExitedBeforeLeave = history.currentAbsence->refused;
+        }
         history.currentAbsence.reset();
         return;
     }
@@ -263,10 +277,8 @@ void updateAbsence(const EvaluationInputs& inputs, const RowUpdate& update,
         before && before->verdict() == Verdict::Left && now.verdict() == Verdict::Alive;
     if (isBackAfterLeave &&
         (now.incarnation > before->incarnation() || !before->isStartTimeEstimated())) {
-        appendBounded(
-            history.absences,
-            Absence{before->verdictSince(), inputs.now, /*refused=*/true, /*graceful=*/true},
-            kMaxAbsences);
+        appendBounded(history.absences, makeAbsenceOfLeave(inputs.now, update), kMaxAbsences);
+        update.tracking.hasExitedBeforeLeave = false;
         return;
     }
     // Failed polls count as downtime only for a member that has responded before. Exclude a member

@@ -26,6 +26,9 @@ QString stateText(const NodeRecord& record) {
     if (record.state() == MemberState::Alive && record.isLeaving()) {
         return NodeRow::tr("leaving");
     }
+    if (record.state() == MemberState::Left && record.status.wasRemoved()) {
+        return NodeRow::tr("removed");
+    }
     return TextFormat::stateLabel(record.state());
 }
 

@@ -81,6 +81,18 @@ QString describeDeadNode(const NodeRecord& record) {
     return since + NodeStatusText::tr("Declared dead by %1.").arg(names).toHtmlEscaped();
 }
 
+QString describeLeftNode(const NodeRecord& record, base::WallTime now) {
+    const QString age =
+        TextFormat::age(timeBetween(record.since, now), record.status.isStartTimeEstimated());
+    if (record.status.wasRemoved()) {
+        return bold(NodeStatusText::tr("Removed %1 ago.").arg(age)) +
+               NodeStatusText::tr(
+                   "The node failed, and force-leave or autopilot then marked it as left.");
+    }
+    return bold(NodeStatusText::tr("Left %1 ago.").arg(age)) +
+           NodeStatusText::tr("The node left gracefully and is no longer probed.");
+}
+
 QString describeState(const NodeRecord& record, base::WallTime now) {
     switch (record.state()) {
         case MemberState::Suspect:
@@ -88,10 +100,7 @@ QString describeState(const NodeRecord& record, base::WallTime now) {
         case MemberState::Dead:
             return describeDeadNode(record);
         case MemberState::Left:
-            return bold(NodeStatusText::tr("Left %1 ago.")
-                            .arg(TextFormat::age(timeBetween(record.since, now),
-                                                 record.status.isStartTimeEstimated()))) +
-                   NodeStatusText::tr("The node left gracefully and is no longer probed.");
+            return describeLeftNode(record, now);
         case MemberState::Disputed:
             return describeDisputedNode(record, now);
         case MemberState::Unknown:
