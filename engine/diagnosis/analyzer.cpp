@@ -80,6 +80,7 @@ struct Analyzer::Impl {
     void recordReplacement(base::Instant now, const NodeEvidence& node);
     void recordCrash(base::Instant now, const MemberStatus& former, const std::string& successor);
     void pruneCrashes(base::Instant now);
+    void recordLeadership(base::Instant now, const ServerSet& set);
     void updateFindings(const Observations& observed, const Evidence& evidence, bool isConnected,
                         ClusterStatus& next);
     void summarizeEvidence(const Evidence& evidence, ClusterStatus& next);
@@ -179,6 +180,21 @@ void Analyzer::Impl::updateConclusions(base::Instant now, const Partitions& part
         }
     }
     conclusions.successors = std::move(successors);
+    for (const Pool& pool : evidence.pools) {
+        for (const ServerSet& set : pool.serverSets) {
+            recordLeadership(now, set);
+        }
+    }
+}
+
+void Analyzer::Impl::recordLeadership(base::Instant now, const ServerSet& set) {
+    if (conclusions.sites.size() < kMaxRaftSites || conclusions.sites.contains(set.historyKey)) {
+        conclusions.sites[set.historyKey] = set.history;
+    }
+    if (!set.newLeader.empty()) {
+        changes.push_back({Change::Kind::LeaderChanged, now, set.newLeader, Severity::Info,
+                           base::phrase("{0} became the leader of {1}", set.newLeader, set.site)});
+    }
 }
 
 void Analyzer::Impl::recordReplacement(base::Instant now, const NodeEvidence& node) {

@@ -33,6 +33,8 @@ const char* changeName(Change::Kind kind) {
             return "moved";
         case Change::Kind::Restarted:
             return "restarted";
+        case Change::Kind::LeaderChanged:
+            return "leader-changed";
         case Change::Kind::ConnectionLost:
             return "connection-lost";
         case Change::Kind::ConnectionRestored:

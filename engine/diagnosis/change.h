@@ -26,6 +26,7 @@ struct Change {
         Restarted,
         ConnectionLost,  ///< No node responds any longer.
         ConnectionRestored,
+        LeaderChanged,  ///< The node has become the Raft leader of its datacenter or region.
     };
     Kind kind = Kind::Joined;
     base::Instant at{};

@@ -33,6 +33,20 @@ std::vector<poller::MemberViewRef> ClusterStatus::applicationViews() const {
     return views;
 }
 
+RaftRole ClusterStatus::findRaftRole(std::string_view name) const {
+    for (const PoolSummary& pool : pools) {
+        for (const RaftSummary& raft : pool.raft) {
+            if (!name.empty() && raft.leader == name) {
+                return RaftRole::Leader;
+            }
+            if (std::ranges::count(raft.peers, name) > 0) {
+                return RaftRole::Peer;
+            }
+        }
+    }
+    return RaftRole::None;
+}
+
 bool ClusterStatus::hasPendingCheck() const {
     return std::ranges::find(checks, Check::State::Pending, &Check::state) != checks.end();
 }

@@ -81,6 +81,8 @@ struct ClusterStatus {
     /// Returns the views of the responding nodes, except for Swimscope nodes, which replicate no
     /// application state.
     std::vector<poller::MemberViewRef> applicationViews() const;
+    /// Returns None if no entry of PoolSummary::raft lists the node.
+    RaftRole findRaftRole(std::string_view name) const;
     bool hasPendingCheck() const;
     /// Returns true if a finding reports a symptom and lists candidates for its cause.
     bool hasUndecidedCause() const;

@@ -254,9 +254,73 @@ private:
                 m_store.cadence.hasCompletedRound() || m_store.cadence.isOneShot();
             add(Kind::Servers, isCounted ? State::Checked : State::Pending,
                 phrase("Servers: {0} alive, {1} expected", alive, expected));
-            add(Kind::Raft, State::NotChecked,
-                phrase("Raft not checked: gossip does not show the state of Raft"));
+            addRaft(isCounted);
         }
+    }
+
+    /// Returns the sites whose RaftSummary satisfies `predicate`.
+    template <typename Predicate>
+    std::vector<std::string> listRaftSites(Predicate predicate) const {
+        std::vector<std::string> sites;
+        for (const PoolSummary& pool : m_status.pools) {
+            for (const RaftSummary& raft : pool.raft) {
+                if (predicate(raft)) {
+                    sites.push_back(raft.site);
+                }
+            }
+        }
+        return sites;
+    }
+
+    std::vector<std::string> listOtherSites(const std::vector<std::string>& excluded) const {
+        std::set<std::string> sites;
+        for (const PoolSummary& pool : m_status.pools) {
+            sites.insert(pool.datacenters.begin(), pool.datacenters.end());
+        }
+        for (const std::string& site : excluded) {
+            sites.erase(site);
+        }
+        return {sites.begin(), sites.end()};
+    }
+
+    void addRaft(bool areServersCounted) {
+        const auto pending = listRaftSites([](const auto& raft) { return raft.isPending; });
+        const auto leaderless = listRaftSites([](const auto& raft) { return raft.leader.empty(); });
+        const auto led = listRaftSites([](const auto& raft) { return !raft.leader.empty(); });
+        const std::vector<std::string> unanswered = listOtherSites(led);
+        const RaftQueryingChanged& querying = m_store.raft.querying;
+        if (!pending.empty()) {
+            add(Kind::Raft, State::Pending,
+                phrase("Raft: waiting for the HTTP API to report a leader in {0}",
+                       formatList(pending)));
+        } else if (!leaderless.empty()) {
+            add(Kind::Raft, State::Failed,
+                phrase("Raft: the HTTP API reports no leader in {0}", formatList(leaderless)));
+        } else if (!led.empty() && unanswered.empty()) {
+            add(Kind::Raft, State::Checked,
+                phrase("Raft: the HTTP API reports a leader in {0}", formatList(led)));
+        } else if (querying.isEnabled && (querying.isStarting || !areServersCounted)) {
+            add(Kind::Raft, State::Pending, phrase("Raft: querying the HTTP API"));
+        } else if (!led.empty()) {
+            add(Kind::Raft, State::Partial,
+                phrase("Raft: the HTTP API reports a leader in {0}; no answer for {1}",
+                       formatList(led), formatList(unanswered)));
+        } else {
+            add(Kind::Raft, State::NotChecked, explainUncheckedRaft());
+        }
+    }
+
+    Phrase explainUncheckedRaft() const {
+        if (!m_store.raft.querying.isEnabled) {
+            return phrase("Raft not checked: the query of the HTTP API is turned off");
+        }
+        if (m_store.raft.urlError) {
+            return phrase("Raft not checked: cannot query the URL of the Raft API: {0}",
+                          *m_store.raft.urlError);
+        }
+        return phrase(
+            "Raft not checked: no HTTP API answered for this cluster. To check the leader, connect "
+            "through an agent's host or set the Raft API (CLI: --via or --raft-api URL).");
     }
 
     /// Compares the state of an unknown application. A difference is not a finding, because nodes

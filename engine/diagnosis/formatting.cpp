@@ -64,12 +64,31 @@ Phrase formatPool(const PoolSummary& pool) {
         text = plural(total, "{0}, {1} of {2} server alive", "{0}, {1} of {2} servers alive", text,
                       pool.aliveServers, total);
     }
-    if (!pool.announcedLeader.empty()) {
+    if (!pool.announcedLeader.empty() && pool.raft.empty()) {
         text = plural(pool.elections, "{0}, last announced leader {1}, {2} election",
                       "{0}, last announced leader {1}, {2} elections", text, pool.announcedLeader,
                       pool.elections);
     }
     return text;
+}
+
+Phrase formatRaft(const RaftSummary& raft) {
+    constexpr std::size_t kMaxListedPeers = 9;
+    if (raft.leader.empty() && raft.peers.empty()) {
+        return phrase("Raft in {0}: not bootstrapped", raft.site);
+    }
+    const Phrase peers = formatList(raft.peers, kMaxListedPeers);
+    if (raft.leader.empty()) {
+        return phrase("Raft in {0}: no known leader, peers {1}", raft.site, peers);
+    }
+    return phrase("Raft in {0}: leader {1}, peers {2}", raft.site, raft.leader, peers);
+}
+
+Phrase formatRaftRole(RaftRole role) {
+    if (role == RaftRole::None) {
+        return {};
+    }
+    return role == RaftRole::Leader ? phrase("leader") : phrase("peer");
 }
 
 Phrase formatHealth(Health health) {

@@ -37,6 +37,10 @@ Phrase formatLabeledNames(const Phrase& description, const std::vector<std::stri
 Phrase formatPoolName(const PoolSummary& pool);
 /// Formats the pool's name, size, servers, last announced leader and elections, as far as known.
 Phrase formatPool(const PoolSummary& pool);
+/// Returns text such as "Raft in dc1: leader a, peers a, b and c".
+Phrase formatRaft(const RaftSummary& raft);
+/// Returns "leader", "peer" or an empty phrase.
+Phrase formatRaftRole(RaftRole role);
 /// Returns the translatable name of a status, such as "Converging".
 Phrase formatHealth(Health health);
 /// Formats each candidate of a finding in words, with the check that would decide.

@@ -130,6 +130,8 @@ Phrase formatCheckLabel(const Check& check) {
             return base::verbatim("UDP");
         case Check::Kind::Links:
             return phrase("links");
+        case Check::Kind::Raft:
+            return base::verbatim("Raft");
         case Check::Kind::Servers:
             return phrase("servers");
         default:
@@ -187,6 +189,11 @@ std::optional<Headline> describeMissingCoverage(const ClusterStatus& status,
         return std::nullopt;
     }
     return describeStatus(Health::Incomplete, detail, Headline::Page::Checks);
+}
+
+bool isRaftChecked(const ClusterStatus& status) {
+    const auto raft = std::ranges::find(status.checks, Check::Kind::Raft, &Check::kind);
+    return raft != status.checks.end() && raft->state == Check::State::Checked;
 }
 
 /// Returns true if an active finding doubts the quorum without raising an alarm.
@@ -250,7 +257,9 @@ Headline describeNormalOperation(const ClusterStatus& status, const ProductTrait
     }
     Headline headline = describeStatus(Health::Healthy, detail, Headline::Page::Checks);
     // The service depends on Raft, which gossip does not show.
-    if (traits.servers) {
+    if (traits.servers && isRaftChecked(status)) {
+        headline.text = phrase("{0}, leader elected", headline.text);
+    } else if (traits.servers) {
         headline.text = phrase("Gossip healthy: {0}", detail);
     }
     return headline;

@@ -127,6 +127,27 @@ struct Acknowledged {
     bool acknowledged = true;
 };
 
+/// Whether the session queries the HTTP API of Consul and Nomad. Until this input is applied, it
+/// does not.
+struct RaftQueryingChanged {
+    bool isEnabled = false;
+    /// True until the first queries have ended.
+    bool isStarting = false;
+};
+/// The result of a query to the HTTP API of Consul or Nomad.
+struct RaftQueried {
+    /// The agent's advertised IP address and the port of its API. Empty for the user's URL.
+    base::Endpoint agent = {};
+    /// If set, there is no answer, and the remaining fields are empty.
+    std::optional<base::Phrase> error = {};
+    bool isFromLoopback = false;
+    /// Raft addresses, as "HOST:PORT". `leader` is empty if the server has no leader.
+    std::string leader = {};
+    std::vector<std::string> peers = {};
+
+    bool isFromUrl() const { return agent.ip.empty(); }
+};
+
 /// Turns off a rule. The ablation study uses this input to measure how the diagnosis handles a
 /// fault for which it has no rule.
 struct RuleDisabled {
@@ -146,7 +167,8 @@ using Input = std::variant<
     // Facts from the session.
     app_protocols::SerfMemberAddress, WallClockSynced, SystemResumed, PollingPaused,
     LocalAddressesFound, HistoryRestored, LocalNodeStarted, LocalNodeStopped, InboundUdpChecked,
-    UdpProbingChanged, Acknowledged, RuleDisabled, NodeCountExpected, PodsListed>;
+    UdpProbingChanged, Acknowledged, RuleDisabled, NodeCountExpected, PodsListed,
+    RaftQueryingChanged, RaftQueried>;
 
 /// Returns the event as an input, or nullopt if the analyzer does not use events of its type.
 std::optional<Input> toInput(const poller::PollerEvent& event);

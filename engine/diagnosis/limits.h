@@ -54,6 +54,13 @@ inline constexpr std::size_t kMaxSuspectedNodes = 4096;
 inline constexpr std::size_t kMaxSuspicionsPerNode = 64;
 /// Maximum number of node pairs with link measurements.
 inline constexpr std::size_t kMaxLinks = 65536;
+/// Maximum numbers of HTTP APIs that are queried, of datacenters or regions whose leader is
+/// tracked, and of Raft peers in each.
+inline constexpr std::size_t kMaxRaftTargets = 64;
+inline constexpr std::size_t kMaxRaftSites = 256;
+inline constexpr std::size_t kMaxRaftPeers = 64;
+/// Maximum length of a Raft address: a host name and a port.
+inline constexpr std::size_t kMaxRaftAddressBytes = 260;
 /// Maximum number of application state records of each kind that are compared between replicas.
 inline constexpr std::size_t kMaxStateRecords = 16384;
 /// Maximum number of rows in one table of the State page.

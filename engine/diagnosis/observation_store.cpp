@@ -156,6 +156,7 @@ struct InputVisitor {
         return true;
     }
     bool operator()(const SystemResumed&) {
+        store.raft.byAgent.clear();
         store.cadence.handleSystemResume(now);
         return true;
     }
@@ -187,6 +188,15 @@ struct InputVisitor {
     }
     bool operator()(const PodsListed& input) {
         return std::exchange(store.pods.list, input) != input;
+    }
+    bool operator()(const RaftQueryingChanged& input) {
+        store.raft.querying = input;
+        // The first member list causes an evaluation anyway.
+        return store.firstResponseAt.has_value();
+    }
+    bool operator()(const RaftQueried& input) {
+        store.raft.add(now, input);
+        return true;
     }
     bool operator()(const RuleDisabled& input) {
         return store.disabledRules.insert(input.code).second;

@@ -19,6 +19,7 @@
 #include "engine/diagnosis/state/poll_cadence.h"
 #include "engine/diagnosis/state/probe_timing_tracker.h"
 #include "engine/diagnosis/state/protocol_check_tracker.h"
+#include "engine/diagnosis/state/raft_answers.h"
 
 namespace swimscope::diagnosis {
 
@@ -112,6 +113,7 @@ struct ObservationStore {
     /// Addresses at which nodes have responded or were listed earlier. At most kMaxTracked.
     std::set<base::Endpoint> formerAddresses;
     PodTracker pods;
+    RaftAnswers raft;
 };
 
 }  // namespace swimscope::diagnosis

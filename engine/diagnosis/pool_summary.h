@@ -1,10 +1,27 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <string>
 #include <vector>
 
 namespace swimscope::diagnosis {
+
+/// What the HTTP API reports about one Consul datacenter or Nomad region. A server appears with its
+/// node name, or with its Raft address if gossip does not know that address. Both are untrusted.
+struct RaftSummary {
+    std::string site;
+    /// Empty if no answer names a leader.
+    std::string leader = {};
+    /// Sorted, and including the non-voters. Without a leader, the peers of all answers.
+    std::vector<std::string> peers = {};
+    /// True if `leader` is empty, but the next answers may show that this was only an election.
+    bool isPending = false;
+
+    bool operator==(const RaftSummary&) const = default;
+};
+
+enum class RaftRole : std::uint8_t { None, Peer, Leader };
 
 /// One gossip pool and the application that runs on it.
 struct PoolSummary {
@@ -27,6 +44,9 @@ struct PoolSummary {
     bool hasServers = false;
     /// True if the product calls the `datacenters` regions.
     bool hasRegions = false;
+    /// The sites for which the HTTP API has answered. A site in two pools is listed in its LAN
+    /// pool.
+    std::vector<RaftSummary> raft = {};
 
     bool operator==(const PoolSummary&) const = default;
 };

@@ -395,6 +395,8 @@ EventDescription describeChangeKind(diagnosis::Change::Kind kind) {
             return member(phrase("update"));
         case Kind::Moved:
             return member(phrase("moved"));
+        case Kind::LeaderChanged:
+            return member(phrase("leader"));
         case Kind::Restarted:
             return member(phrase("restart"));
         case Kind::ConnectionLost:

@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "engine/diagnosis/evidence/evidence.h"
+#include "engine/diagnosis/evidence/leadership.h"
 #include "engine/diagnosis/thresholds.h"
 
 namespace swimscope::diagnosis {
@@ -29,13 +30,12 @@ void collectApplicationEvidence(const Observations& observed, Evidence& evidence
     const ClusterSnapshot& snapshot = observed.snapshot;
     evidence.pools = findPools(observed, listStoppedNodes(evidence), evidence.rechecks);
     evidence.foreignAgents = extractForeignAgents(observed, evidence.pools);
+    assessLeadership(observed, evidence.pools);
     evidence.cluster.add(Fact::PoolPartitioned,
                          observed.partitions.groups().size() > evidence.pools.size());
     for (const Pool& pool : evidence.pools) {
         for (const ServerSet& set : pool.serverSets) {
-            evidence.cluster.add(Fact::QuorumLost,
-                                 set.quorum == ServerSet::Quorum::Lost ||
-                                     set.quorum == ServerSet::Quorum::NeverElected);
+            evidence.cluster.add(Fact::QuorumLost, set.lacksQuorum());
             for (std::size_t i = 0; i < std::min(set.untagged.size(), kStatusLookupCount); ++i) {
                 evidence.probeRequests.push_back({Probe::StatusLookup, set.untagged[i], {}});
             }

@@ -67,8 +67,10 @@ std::vector<Pool> groupResponders(const Observations& observed) {
         const std::optional<ServerTraits>& servers = product.traits().servers;
         const bool hasOnlyServers = product.isInServerPool(sample->name(), *sample->role());
         const bool isWan = hasOnlyServers && servers && !servers->sitePoolName.empty();
-        Pool& pool = byKey[{isWan, areSeparate ? observed.partitions.groupIndex(responder) : 0}];
+        const std::size_t cluster = areSeparate ? observed.partitions.groupIndex(responder) : 0;
+        Pool& pool = byKey[{isWan, cluster}];
         if (pool.responders.empty()) {
+            pool.clusterIndex = cluster;
             pool.product = &product;
             pool.hasOnlyServers = hasOnlyServers;
             pool.isWan = isWan;
@@ -127,6 +129,7 @@ std::set<std::string_view> readElections(const Observations& observed, Pool& poo
     std::set<std::string_view> leaders;
     for (const auto& [ltime, leader] : elections) {
         leaders.insert(leader);
+        pool.lastElection = ltime;
         pool.summary.announcedLeader = leader;
     }
     pool.summary.elections = elections.size();
@@ -185,6 +188,27 @@ bool hasFailedMajority(const MemberList& failed, const MemberList& servers, std:
     return expect > 1 && 2 * static_cast<std::size_t>(count) >= expect && !hasSurvivingMajority;
 }
 
+bool hasJoinedWithoutQuorum(const MemberStatus& server, const ServerSet& set) {
+    return set.history.quorumLostAt && server.joinedAt() > set.history.quorumLostAt;
+}
+
+/// Returns the live servers that only a leader can turn into voters.
+std::vector<std::string> listServersAwaitingVote(const MemberList& servers, const ServerSet& set) {
+    std::vector<std::string> names;
+    // If no server is missing, all voters are alive, whichever servers they are.
+    if (set.lost.empty() && set.untagged.empty()) {
+        return names;
+    }
+    for (const MemberStatus* server : servers) {
+        const std::string name(server->name());
+        const bool isNew = hasJoinedWithoutQuorum(*server, set);
+        if ((isNew || set.history.removedServers.contains(name)) && set.isAlive(name)) {
+            names.push_back(name);
+        }
+    }
+    return names;
+}
+
 /// Sorts the servers into `alive` and `lost`, and counts the voters. `untagged` contains the failed
 /// and left nodes whose role is unknown.
 void countServers(const MemberList& servers, const MemberList& untagged,
@@ -198,7 +222,9 @@ void countServers(const MemberList& servers, const MemberList& untagged,
         if (isRunning(*server)) {
             set.alive.emplace_back(server->name());
             runningIds.insert(server->role()->nodeId);
-            joinTimes.insert(server->joinedAt().value_or(base::Instant::min()));
+            if (!hasJoinedWithoutQuorum(*server, set)) {
+                joinTimes.insert(server->joinedAt().value_or(base::Instant::min()));
+            }
         }
     }
     readBootstrapTags(servers, set);
@@ -261,8 +287,9 @@ void countServers(const MemberList& servers, const MemberList& untagged,
         }
     }
     const std::size_t absentCount = missing - std::min(missing, failedCount + leftCount);
-    set.voterCount =
-        set.alive.size() + countUnremovedVoters(failed, set.alive.size()) + absentCount;
+    set.awaitingVote = listServersAwaitingVote(servers, set);
+    const std::size_t aliveVoters = set.alive.size() - set.awaitingVote.size();
+    set.voterCount = aliveVoters + countUnremovedVoters(failed, aliveVoters) + absentCount;
 }
 
 ServerSet::Quorum inferQuorum(const ClusterSnapshot& snapshot, const Pool& pool,
@@ -301,7 +328,7 @@ ServerSet::Quorum inferQuorum(const ClusterSnapshot& snapshot, const Pool& pool,
     // A successor would have announced itself long before memberlist reaps the old leader.
     const MemberStatus* leader = findStatus(snapshot, pool.summary.announcedLeader);
     const bool isLeaderGone = leader && !isRunningServer(*leader) && leader->reapedSince();
-    if (set.alive.size() < set.majority() || isLeaderGone) {
+    if (set.alive.size() - set.awaitingVote.size() < set.majority() || isLeaderGone) {
         return Lost;
     }
     const auto hasLeftUnobserved = [&snapshot](const std::string& name) {
@@ -368,6 +395,11 @@ void addServerSets(const Observations& observed, Pool& pool, bool isOnlyPool,
     for (const auto& [site, servers] : collectServers(observed, pool, isOnlyPool, untagged)) {
         ServerSet set;
         set.site = set.key = site;
+        set.historyKey = pool.summary.pool + std::to_string(pool.clusterIndex) + ' ' + site;
+        if (const auto known = observed.previous.sites.find(set.historyKey);
+            known != observed.previous.sites.end()) {
+            set.history = known->second;
+        }
         countServers(servers, untagged, stoppedNodes, set);
         if (pool.hasOnlyServers && set.alive.empty() && set.voterCount == 0) {
             continue;  // The site was decommissioned.
@@ -468,6 +500,14 @@ void countPoolNodes(const Observations& observed, Pool& pool, bool isOnlyPool) {
 
 }  // namespace
 
+bool ServerSet::isAlive(std::string_view server) const {
+    return std::ranges::find(alive, server) != alive.end();
+}
+
+bool ServerSet::lacksQuorum() const {
+    return quorum == Quorum::Lost || quorum == Quorum::NeverElected || quorum == Quorum::Leaderless;
+}
+
 std::vector<Pool> findPools(const Observations& observed,
                             const std::vector<std::string>& stoppedNodes,
                             RecheckRequests& rechecks) {
@@ -518,7 +558,14 @@ std::vector<Phrase> describeServers(const Pool& pool, const ServerSet& set) {
     if (!set.untagged.empty()) {
         lines.push_back(formatLabeledNames(phrase("Failed or left, role unknown"), set.untagged));
     }
-    if (!pool.summary.announcedLeader.empty()) {
+    if (!set.awaitingVote.empty()) {
+        lines.push_back(
+            formatLabeledNames(phrase("Alive, but without a vote until a leader adds them to Raft"),
+                               set.awaitingVote));
+    }
+    if (set.api && !set.api->leader.empty()) {
+        lines.push_back(phrase("Leader according to the HTTP API: {0}", set.api->leader));
+    } else if (!pool.summary.announcedLeader.empty()) {
         lines.push_back(phrase("Last announced leader: {0}", pool.summary.announcedLeader));
     }
     return lines;

@@ -1,10 +1,14 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "engine/base/phrase.h"
+#include "engine/diagnosis/conclusions.h"
 #include "engine/diagnosis/evidence/recheck.h"
 #include "engine/diagnosis/pool_summary.h"
 
@@ -12,6 +16,18 @@ namespace swimscope::diagnosis {
 
 class Product;
 struct Observations;
+
+/// The current answers of the HTTP API about one site. Servers are named as in RaftSummary.
+struct RaftEvidence {
+    std::string leader = {};
+    std::vector<std::string> peers = {};
+
+    // The remaining fields are set only if there is no leader.
+    std::vector<std::string> leaderlessServers = {};
+    /// The peers that gossip does not list as alive.
+    std::vector<std::string> missingPeers = {};
+    bool hasDifferingPeers = false;
+};
 
 /// The voting servers of one Consul datacenter or Nomad region, which form one Raft cluster. Gossip
 /// does not carry the Raft configuration, so the voters are inferred from tags and Serf statuses.
@@ -23,6 +39,8 @@ struct ServerSet {
         Lost,
         /// Consul has never announced a leader, and the servers have had time to elect one.
         NeverElected,
+        /// Enough servers may be alive, but the HTTP API reports no leader.
+        Leaderless,
         /// The pool has only clients, and their views are no evidence about the servers.
         Unknown,
     };
@@ -33,6 +51,8 @@ struct ServerSet {
     std::string key;
     /// Names of the servers that are alive or suspect.
     std::vector<std::string> alive;
+    /// The entries of `alive` that have no vote until a leader adds them to Raft.
+    std::vector<std::string> awaitingVote;
     /// Names of the servers that failed and were not replaced, and of those that left gracefully
     /// while they are still needed to meet `expect`.
     std::vector<std::string> lost;
@@ -58,14 +78,26 @@ struct ServerSet {
     /// True if half of the original servers have failed, so that newer ones may not be voters.
     bool hasFailedMajority = false;
     Quorum quorum = Quorum::Present;
+    /// Unset if there is no current answer.
+    std::optional<RaftEvidence> api;
+    /// The server that has become the leader in this evaluation, or empty.
+    std::string newLeader;
+    /// A copy of the entry in Conclusions::sites, which assessLeadership() advances.
+    std::string historyKey;
+    SiteHistory history;
 
     std::size_t majority() const { return voterCount / 2 + 1; }
+    bool isAlive(std::string_view server) const;
+    /// Returns true if the quorum is Lost, NeverElected or Leaderless.
+    bool lacksQuorum() const;
 };
 
 /// The nodes that gossip with each other, or would without a partition. Consul's LAN and WAN pools
 /// and unrelated clusters are separate pools.
 struct Pool {
     PoolSummary summary;
+    /// Distinguishes the pool from unrelated clusters, which can have sites of the same name.
+    std::size_t clusterIndex = 0;
     /// Never null.
     const Product* product = nullptr;
     /// Indexes of the responders in the ClusterSnapshot.
@@ -78,6 +110,8 @@ struct Pool {
     bool isWan = false;
     /// True if the event clocks show that no Consul leader has ever announced itself.
     bool hasNeverElected = false;
+    /// The Lamport time of the last leader announcement, or 0.
+    std::uint64_t lastElection = 0;
     /// A set that is visible in both a LAN and a WAN pool belongs to the LAN pool. Empty until all
     /// nodes have been polled.
     std::vector<ServerSet> serverSets;

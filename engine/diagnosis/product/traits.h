@@ -69,6 +69,12 @@ struct ServerTraits {
     base::Phrase serverPoolRestriction;
     /// The shell command that lists the Raft peers without needing a leader.
     std::string_view raftPeersCommand;
+    /// The default port of the HTTP API, which serves /v1/status/leader and /v1/status/peers.
+    std::uint16_t httpPort = 0;
+    /// The tags with a server's Raft port, and with its IP address if that can differ from
+    /// gossip's.
+    std::string_view rpcPortTag = "port";
+    std::string_view rpcAddressTag = {};
 };
 
 /// The constant properties of a product. The defaults describe plain memberlist.

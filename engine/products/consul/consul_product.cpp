@@ -141,9 +141,10 @@ const Product& getConsulProduct() {
                          .serverPoolName = "WAN",
                          .serverPoolRestriction = phrase(
                              "This is a Consul WAN pool, which only Consul servers can join."),
-                         .raftPeersCommand = "consul operator raft list-peers -stale"},
+                         .raftPeersCommand = "consul operator raft list-peers -stale",
+                         .httpPort = 8500},
         // The other tags are internal settings.
-        .requiredChecks = {"member-views", "udp", "links", "servers"},
+        .requiredChecks = {"member-views", "udp", "links", "servers", "raft"},
         .groupTags = {"dc", "segment"},
     });
     return kProduct;

@@ -56,8 +56,10 @@ const Product& getNomadProduct() {
                          .hasRegions = true,
                          .serverPoolRestriction = phrase(
                              "This is a Nomad server cluster, which only Nomad servers can join."),
-                         .raftPeersCommand = "nomad operator raft list-peers -stale"},
-        .requiredChecks = {"member-views", "udp", "links", "servers"},
+                         .raftPeersCommand = "nomad operator raft list-peers -stale",
+                         .httpPort = 4646,
+                         .rpcAddressTag = "rpc_addr"},
+        .requiredChecks = {"member-views", "udp", "links", "servers", "raft"},
         .groupTags = {"dc", "region"},
     });
     return kProduct;

@@ -394,6 +394,8 @@ std::optional<pb::ChangeKind> toWire(diagnosis::Change::Kind value) {
             return pb::CHANGE_KIND_CONNECTION_LOST;
         case diagnosis::Change::Kind::ConnectionRestored:
             return pb::CHANGE_KIND_CONNECTION_RESTORED;
+        case diagnosis::Change::Kind::LeaderChanged:
+            return pb::CHANGE_KIND_LEADER_CHANGED;
     }
     return std::nullopt;
 }

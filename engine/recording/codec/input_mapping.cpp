@@ -313,6 +313,19 @@ void map(Mapper& mapper, pb::NodeCountExpected& pb, diagnosis::NodeCountExpected
     PB_FIELD(count, count);
 }
 
+void map(Mapper& mapper, pb::RaftQueryingChanged& pb, diagnosis::RaftQueryingChanged& value) {
+    PB_FIELD(is_enabled, isEnabled);
+    PB_FIELD(is_starting, isStarting);
+}
+
+void map(Mapper& mapper, pb::RaftQueried& pb, diagnosis::RaftQueried& value) {
+    PB_FIELD(agent, agent);
+    PB_OPTIONAL(error, error);
+    PB_FIELD(is_from_loopback, isFromLoopback);
+    PB_FIELD(leader, leader);
+    PB_REPEATED(peers, peers);
+}
+
 void map(Mapper& mapper, pb::Pod& pb, diagnosis::Pod& value) {
     PB_FIELD(name, name);
     PB_FIELD(address, address);
@@ -403,7 +416,7 @@ void map(Mapper& mapper, pb::MemberRole& pb, app_protocols::MemberRole& value) {
 }
 
 bool map(Mapper& mapper, pb::Input& pb, diagnosis::Input& value) {
-    static_assert(std::variant_size_v<diagnosis::Input> == 33,
+    static_assert(std::variant_size_v<diagnosis::Input> == 35,
                   "Add the new input to recording.proto and to this function");
     PB_ALTERNATIVE(fetch_succeeded, poller::FetchSucceeded);
     PB_ALTERNATIVE(fetch_failed, poller::FetchFailed);
@@ -432,6 +445,8 @@ bool map(Mapper& mapper, pb::Input& pb, diagnosis::Input& value) {
     PB_ALTERNATIVE(history_restored, diagnosis::HistoryRestored);
     PB_ALTERNATIVE(node_count_expected, diagnosis::NodeCountExpected);
     PB_ALTERNATIVE(pods_listed, diagnosis::PodsListed);
+    PB_ALTERNATIVE(raft_querying_changed, diagnosis::RaftQueryingChanged);
+    PB_ALTERNATIVE(raft_queried, diagnosis::RaftQueried);
     PB_ALTERNATIVE(local_node_started, diagnosis::LocalNodeStarted);
     PB_ALTERNATIVE(local_node_stopped, diagnosis::LocalNodeStopped);
     PB_ALTERNATIVE(inbound_udp_checked, diagnosis::InboundUdpChecked);

@@ -9,7 +9,9 @@
 /// Limits of the segment format. recording.md lists them.
 namespace swimscope::recording::codec {
 
-inline constexpr std::uint32_t kFormatVersion = 3;
+inline constexpr std::uint32_t kFormatVersion = 4;
+/// The version of release 0.3.0. Later versions only add to it.
+inline constexpr std::uint32_t kOldestFormatVersion = 3;
 
 /// Maximum size of one protobuf message. Text and bytes are definitions and do not count.
 inline constexpr std::size_t kMaxMessageBytes = std::size_t{4} << 20;

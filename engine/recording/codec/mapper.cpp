@@ -122,7 +122,9 @@ std::optional<Record> Mapper::read(base::BytesView& bytes) {
             if (parse(header, record->content) && header.version() > 0) {
                 m_version = header.version();
             }
-            m_hasHeader = require(header.version() == kFormatVersion) && charge(kHeaderCost);
+            const bool isReadable =
+                header.version() >= kOldestFormatVersion && header.version() <= kFormatVersion;
+            m_hasHeader = require(isReadable) && charge(kHeaderCost);
         } else if (record->number == pb::Segment::kDefinitionFieldNumber) {
             addDefinition(record->content);
         } else {
@@ -142,7 +144,7 @@ base::Error Mapper::error() const {
         return {
             base::phrase("Cannot read the recording: it requires a newer version of Swimscope")};
     }
-    if (m_version < kFormatVersion) {
+    if (m_version < kOldestFormatVersion) {
         return {base::phrase("Cannot read the recording: an older version of Swimscope made it")};
     }
     return {base::phrase("Cannot read the recording: the data is damaged")};

@@ -10,6 +10,13 @@ namespace {
 
 using diagnosis::ClusterStatus;
 
+void map(Mapper& mapper, pb::RaftSummary& pb, diagnosis::RaftSummary& value) {
+    PB_FIELD(site, site);
+    PB_FIELD(leader, leader);
+    PB_REPEATED(peers, peers);
+    PB_FIELD(is_pending, isPending);
+}
+
 void map(Mapper& mapper, pb::PoolSummary& pb, diagnosis::PoolSummary& value) {
     PB_FIELD(application, application);
     PB_FIELD(pool, pool);
@@ -21,6 +28,7 @@ void map(Mapper& mapper, pb::PoolSummary& pb, diagnosis::PoolSummary& value) {
     PB_FIELD(elections, elections);
     PB_FIELD(has_servers, hasServers);
     PB_FIELD(has_regions, hasRegions);
+    PB_REPEATED_MESSAGE(raft, raft);
 }
 
 /// The fields of a status that are stored together as a pb::StatusSummary.

@@ -325,12 +325,12 @@ std::vector<SummaryEvent> queryEvents(Database& database, TimeRange range, std::
         "SELECT at_ms, kind, severity, node, data FROM events WHERE at_ms BETWEEN ? AND ? "
         "ORDER BY at_ms DESC, rowid DESC LIMIT ?",
         {range.from, range.until, limit}, [&](const Row& row) {
-            found.push_back({row.time(0),
-                             parseColumn(database, row.text(1), Kind::ConnectionRestored,
-                                         diagnosis::changeName),
-                             parseColumn(database, row.text(2), diagnosis::Severity::Critical,
-                                         diagnosis::severityName),
-                             row.text(3), takeDecoded(database, decodePhrase(row.blob(4)))});
+            found.push_back(
+                {row.time(0),
+                 parseColumn(database, row.text(1), Kind::LeaderChanged, diagnosis::changeName),
+                 parseColumn(database, row.text(2), diagnosis::Severity::Critical,
+                             diagnosis::severityName),
+                 row.text(3), takeDecoded(database, decodePhrase(row.blob(4)))});
         });
     std::ranges::reverse(found);
     return found;

@@ -82,7 +82,8 @@ TEST(ServerRules, ReplacementsDoNotRestoreALostQuorum) {
         pool.running[name] = makeConsulServers(5).running[name];
     }
     pollConsul(scenario, {pool});
-    EXPECT_EQ(scenario.text(CauseCode::ServerLost), "Quorum may be lost in dc1: s2 and s3 failed")
+    EXPECT_EQ(scenario.text(CauseCode::NoQuorum),
+              "No quorum in dc1: too few Consul servers have a vote")
         << scenario.dump();
 }
 

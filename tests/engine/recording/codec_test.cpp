@@ -462,7 +462,7 @@ TEST(SegmentCodec, StreamHasAllCountersOfTheLocalNode) {
 }
 
 TEST(SegmentCodec, ReportsANewerVersion) {
-    const base::Bytes header{0x0a, 2, 8, 4};
+    const base::Bytes header{0x0a, 2, 8, 5};
     base::BytesView bytes = header;
     const auto result = SegmentDecoder().decode(bytes);
     ASSERT_FALSE(result);

@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <map>
 
+#include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/rules/application/outage.h"
 #include "engine/diagnosis/rules/application/server_split.h"
 #include "engine/diagnosis/rules/rule.h"
@@ -8,6 +9,56 @@
 namespace swimscope::diagnosis {
 
 namespace {
+
+/// Returns true if the site lacks servers although none is known to have failed.
+bool isIncompleteSite(const ServerSet& set) {
+    return set.lost.empty() && set.untagged.empty() && set.alive.size() < set.expect;
+}
+
+Phrase adviseOnBootstrap() {
+    return phrase(
+        "Check that all expected servers have joined, have the same bootstrap_expect "
+        "and can reach each other's RPC port.");
+}
+
+Phrase adviseOnMissingServers(const Pool& pool, const ServerSet& set) {
+    Phrase restore = phrase(
+        "Check that the missing servers are running, have their data directories and can reach "
+        "their peers.");
+    if (set.api && !set.api->missingPeers.empty()) {
+        restore =
+            phrase("Restart every missing Raft peer with its address and data directory: {0}.",
+                   formatList(set.api->missingPeers, kMaxRaftPeers));
+    }
+    return phrase(
+        "{0} Do not run force-leave, because only a leader can remove a server from Raft. If the "
+        "servers or their addresses are lost for good, follow {1}'s outage recovery with "
+        "peers.json.",
+        restore, pool.summary.application);
+}
+
+Phrase adviseOnQuorumLoss(const Pool& pool, const ServerSet& set) {
+    if (set.api && !set.api->missingPeers.empty()) {
+        return adviseOnMissingServers(pool, set);
+    }
+    if (pool.summary.hasRegions && isIncompleteSite(set) &&
+        std::ranges::count_if(pool.serverSets, isIncompleteSite) > 1) {
+        return phrase(
+            "Check the region setting of the servers, which are spread over {0}. Each region "
+            "elects its own leader and needs {1} servers. For one cluster, set the same region on "
+            "all servers.",
+            formatList(pool.summary.datacenters), set.expect);
+    }
+    if (set.api && set.api->peers.empty()) {
+        return adviseOnBootstrap();
+    }
+    if (set.quorum == ServerSet::Quorum::Leaderless && set.lost.empty()) {
+        return phrase(
+            "Check that the servers can reach each other's RPC port, and check their logs for "
+            "Raft, TLS and disk errors.");
+    }
+    return adviseOnMissingServers(pool, set);
+}
 
 void reportMissingQuorum(const ClusterSnapshot& snapshot, const Pool& pool, const ServerSet& set,
                          FindingBuilder& finding) {
@@ -24,38 +75,44 @@ void reportMissingQuorum(const ClusterSnapshot& snapshot, const Pool& pool, cons
             finding.evidence(formatLabeledNames(
                 phrase("Servers that are running but have not joined"), set.unjoined));
         }
-        addQuorumAdvice(
-            pool,
-            phrase("Check that all expected servers have joined, have the same bootstrap_expect "
-                   "and can reach each other's RPC port."),
-            finding);
+        addQuorumAdvice(pool, set, adviseOnBootstrap(), finding);
         return;
     }
-    if (set.alive.empty()) {
+    dateOutage(snapshot, missing, finding);
+    if (set.quorum == ServerSet::Quorum::Leaderless) {
+        finding.text(phrase("No quorum in {0}: {1} reports no leader", set.site, application))
+            .since(*set.history.leaderlessSince);
+    } else if (!set.awaitingVote.empty()) {
+        finding.text(
+            phrase("No quorum in {0}: too few {1} servers have a vote", set.site, application));
+    } else if (set.alive.empty()) {
         finding.text(phrase("No quorum in {0}: no {1} server is alive", set.site, application));
     } else {
         finding.text(
             phrase("No quorum in {0}: too few {1} servers are alive", set.site, application));
     }
-    dateOutage(snapshot, missing, finding);
+
     for (Phrase& line : describeServers(pool, set)) {
         finding.evidence(std::move(line));
     }
-    addQuorumAdvice(
-        pool,
-        phrase("Check that the missing servers are running, have their data directories and can "
-               "reach their peers. Do not run force-leave, because only a leader can remove a "
-               "server from Raft."),
-        finding);
+    addQuorumAdvice(pool, set, adviseOnQuorumLoss(pool, set), finding);
 }
 
-void reportSplitServers(const RuleContext& context, const Pool& pool, const ServerSet& set,
+/// Returns true if a partition explains the loss of the quorum.
+bool reportSplitServers(const RuleContext& context, const Pool& pool, const ServerSet& set,
                         Reporter& out) {
+    if (!context.evidence.cluster.has(Fact::PoolPartitioned)) {
+        return false;
+    }
     const ServerSplit split(context, pool, set);
-    if (split.isSplit() && split.majority().empty()) {
+    // Raft has its own port, so it can work across a partition of gossip.
+    const bool hasLeader = set.api && !set.api->leader.empty();
+    if (split.isSplit() && split.majority().empty() && !hasLeader) {
         split.describe(out.add(set.key).text(
             phrase("No quorum in {0}: no group has a majority of the servers", set.site)));
+        return true;
     }
+    return false;
 }
 
 void reportQuorumLoss(const RuleContext& context, Reporter& out) {
@@ -64,8 +121,11 @@ void reportQuorumLoss(const RuleContext& context, Reporter& out) {
             if (set.quorum == ServerSet::Quorum::Lost ||
                 (set.quorum == ServerSet::Quorum::NeverElected && !set.hasBootstrapConflict)) {
                 reportMissingQuorum(context.snapshot, pool, set, out.add(set.key));
-            } else if (context.evidence.cluster.has(Fact::PoolPartitioned)) {
-                reportSplitServers(context, pool, set, out);
+                continue;
+            }
+            const bool isSplit = reportSplitServers(context, pool, set, out);
+            if (!isSplit && set.quorum == ServerSet::Quorum::Leaderless) {
+                reportMissingQuorum(context.snapshot, pool, set, out.add(set.key));
             }
         }
     }

@@ -51,14 +51,44 @@ void ServerSplit::describe(FindingBuilder& finding) const {
                        m_set.voterCount));
         }
     }
-    addQuorumAdvice(m_pool,
+    addQuorumAdvice(m_pool, m_set,
                     phrase("Check the network between the groups. Do not run force-leave, because "
                            "the servers are running."),
                     finding.affected(m_set.alive));
 }
 
-void addQuorumAdvice(const Pool& pool, const Phrase& advice, FindingBuilder& finding) {
-    finding.evidence(phrase("The quorum is inferred from gossip; Raft was not checked"))
+static std::vector<Phrase> describeRaftAnswers(const ServerSet& set) {
+    if (!set.api) {
+        return {set.history.isLeaderless
+                    ? phrase("The HTTP API reported no leader and then stopped answering")
+                    : phrase("The quorum is inferred from gossip; Raft was not checked")};
+    }
+    const RaftEvidence& api = *set.api;
+    if (!api.leader.empty()) {
+        return {phrase("Leader according to the HTTP API: {0}", api.leader)};
+    }
+    std::vector<Phrase> lines;
+    lines.push_back(api.leaderlessServers.empty() ? phrase("The HTTP API reports no leader")
+                                                  : phrase("The HTTP API reports no leader on {0}",
+                                                           formatList(api.leaderlessServers)));
+    lines.push_back(
+        api.peers.empty()
+            ? phrase("Raft has no peers, so it has not been bootstrapped")
+            : formatLabeledNames(phrase("Raft peers, including any non-voters"), api.peers));
+    if (api.hasDifferingPeers) {
+        lines.push_back(phrase(
+            "The servers list different Raft peers, so any of them may be needed for a quorum"));
+    }
+    if (!api.missingPeers.empty()) {
+        lines.push_back(formatLabeledNames(phrase("Raft peers that gossip does not list as alive"),
+                                           api.missingPeers));
+    }
+    return lines;
+}
+
+void addQuorumAdvice(const Pool& pool, const ServerSet& set, const Phrase& advice,
+                     FindingBuilder& finding) {
+    finding.evidence(describeRaftAnswers(set))
         .advice(phrase("{0} To confirm, run: {1}", advice,
                        pool.product->traits().servers->raftPeersCommand));
 }

@@ -28,7 +28,9 @@ private:
     std::map<std::size_t, std::vector<std::string>> m_groups;
 };
 
-/// Sets `advice`, followed by the command that confirms the state of Raft.
-void addQuorumAdvice(const Pool& pool, const Phrase& advice, FindingBuilder& finding);
+/// Adds what the HTTP API has answered. Sets `advice`, followed by the command that confirms the
+/// state of Raft.
+void addQuorumAdvice(const Pool& pool, const ServerSet& set, const Phrase& advice,
+                     FindingBuilder& finding);
 
 }  // namespace swimscope::diagnosis

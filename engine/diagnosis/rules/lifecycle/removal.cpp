@@ -17,9 +17,11 @@ bool canAdviseRemoval(const RuleContext& context, std::string_view name) {
             return false;
         }
         for (const ServerSet& set : pool.serverSets) {
-            if (std::ranges::count(set.lost, name) + std::ranges::count(set.untagged, name) > 0 &&
-                (set.quorum != ServerSet::Quorum::Present ||
-                 std::ranges::any_of(set.alive, isFailing))) {
+            const bool mayBeServer =
+                std::ranges::count(set.lost, name) + std::ranges::count(set.untagged, name) > 0;
+            const bool hasLeader = set.quorum == ServerSet::Quorum::Present &&
+                                   set.possibleVoters.empty() && !set.history.leaderlessSince;
+            if (mayBeServer && (!hasLeader || std::ranges::any_of(set.alive, isFailing))) {
                 return false;
             }
         }
