@@ -137,6 +137,10 @@ base::Result<std::unique_ptr<Sockets>> Sockets::bind(Loop& loop,
     return sockets;
 }
 
+std::unique_ptr<Sockets> Sockets::makeEmpty() {
+    return std::unique_ptr<Sockets>(new Sockets());
+}
+
 base::Endpoint Sockets::localEndpoint() const {
     return m_boundSockets.front().local;
 }

@@ -24,6 +24,8 @@ public:
     /// with port 0 uses the port of the first.
     static base::Result<std::unique_ptr<Sockets>> bind(Loop& loop,
                                                        std::span<const base::Endpoint> at);
+    /// Returns no sockets, for a Driver whose state machine only opens TCP connections.
+    static std::unique_ptr<Sockets> makeEmpty();
     ~Sockets();
 
     /// Returns the first bound address.

@@ -11,6 +11,20 @@ swimscope_add_layer(session LINKS swimscope_net swimscope_events swimscope_app_p
 target_link_libraries(swimscope_session PRIVATE swimscope_session_protobuf)
 target_compile_definitions(swimscope_session PRIVATE SWIMSCOPE_VERSION="${PROJECT_VERSION}")
 
+# Boost.Beast is used header-only. It includes Boost's copy of Asio, so it needs a unit of its own.
+find_path(SWIMSCOPE_BEAST_INCLUDE_DIR boost/beast/http/parser.hpp)
+if(NOT SWIMSCOPE_BEAST_INCLUDE_DIR)
+  message(FATAL_ERROR "Cannot find the headers of Boost.Beast (libboost-dev in Debian). Install "
+    "them, or set SWIMSCOPE_BEAST_INCLUDE_DIR.")
+endif()
+add_library(swimscope_beast INTERFACE)
+target_include_directories(swimscope_beast SYSTEM INTERFACE ${SWIMSCOPE_BEAST_INCLUDE_DIR})
+# Boost 1.74 otherwise uses std::result_of, which libc++ has removed.
+target_compile_definitions(swimscope_beast INTERFACE BOOST_ASIO_HAS_STD_INVOKE_RESULT)
+target_link_libraries(swimscope_session PRIVATE swimscope_beast)
+set_source_files_properties(live/raft/http_response_parser.cpp PROPERTIES
+  SKIP_UNITY_BUILD_INCLUSION ON)
+
 # Embed the example programs that can join the demo cluster.
 foreach(language py go)
   set(source ${PROJECT_SOURCE_DIR}/engine/library/examples/external_node/external_node.${language})

@@ -18,6 +18,10 @@ using events::AccessMode;
 inline constexpr std::uint64_t kMinRateLimit = 1'000;
 inline constexpr std::uint64_t kMaxRateLimit = 100'000'000'000;
 
+/// The values of LiveSettings::raftApi other than a URL.
+inline constexpr const char* kRaftApiAuto = "auto";
+inline constexpr const char* kRaftApiOff = "off";
+
 /// Selects the joins that wait for the user's consent.
 enum class JoinConfirmation : std::uint8_t {
     /// A join with a specific risk. A command line is explicit enough for any other join.
@@ -68,6 +72,8 @@ struct LiveSettings {
     std::string dnsConfig;
     /// A finding is raised if fewer nodes are alive. Zero turns the check off.
     std::uint32_t expectedNodes = 0;
+    /// The HTTP API from which the leader of Consul or Nomad is read; see RaftMonitor.
+    std::string raftApi = kRaftApiAuto;
     /// If set, the session is recorded on this host, and restores the nodes and findings of the
     /// file that it continues. After a storage error, the session emits a warning and records in
     /// memory.
@@ -139,6 +145,7 @@ struct LiveSettings {
     bool isRemote() const { return kube() || !via().empty(); }
     /// Returns true if the engine runs in another process.
     bool hasExternalEngine() const { return isRemote() || attach(); }
+    bool hasRaftUrl() const { return raftApi != kRaftApiAuto && raftApi != kRaftApiOff; }
     /// Returns a text that distinguishes the histories of clusters with the same addresses.
     std::string routeIdentity() const;
 

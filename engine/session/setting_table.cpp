@@ -12,6 +12,7 @@
 #include "engine/products/products.h"
 #include "engine/session/key_sources.h"
 #include "engine/session/limits.h"
+#include "engine/session/live/raft/raft_target.h"
 #include "engine/session/remote/kube/kube_target.h"
 #include "engine/session/settings.h"
 
@@ -95,6 +96,18 @@ struct BytesFormat : TextFormat {
         return true;
     }
     std::string format(const base::Bytes& value) const { return std::string(base::asText(value)); }
+};
+
+struct RaftApiFormat : TextFormat {
+    bool parse(const std::string& text, std::string& value) const {
+        value = text;
+        return text == kRaftApiAuto || text == kRaftApiOff || parseRaftUrl(text);
+    }
+    base::Phrase describeError(Name name) const {
+        return base::phrase(
+            "Invalid {0}: expected auto, off or http://HOST:PORT. For HTTPS, use a local proxy.",
+            name);
+    }
 };
 
 struct FlagFormat {
@@ -537,6 +550,10 @@ std::vector<Setting> makeRows() {
         {"expect", bindField(&S::expectedNodes, IntegerFormat{0, diagnosis::kMaxTracked}),
          kEveryRoute & ~kSend, kEngines, "N",
          "Report a finding if fewer nodes are alive (default: 0, no minimum)"},
+        {"raft_api", bindField(&S::raftApi, RaftApiFormat{}), kEveryRoute & ~(kPoll | kSend),
+         kEngines, "URL",
+         "Read the leader of Consul or Nomad from this HTTP API, or 'off' (default: auto, the "
+         "servers and an agent on this host)"},
         {"any_subnet", bindField(&S::allowAnySubnet, flag), kPoll | kStatus | kService | kRemote,
          kEngines, "",
          "Poll hosts outside the subnets of the given addresses, even if there are more than 256"},

@@ -69,7 +69,8 @@ GUI_LAYERS = {
 # The layers that may include each third-party library. The GUI may also include GUI_LIBRARIES.
 LIBRARIES = {
     r"asio(\.hpp|/)": {"net", "session", "service", "cli"},
-    r"boost/beast/|toml\+\+/": {"service"},
+    r"boost/beast/": {"session", "service"},
+    r"toml\+\+/": {"service"},
     r"ares\.h": {"net"},
     r"snappy\.h": {"wire"},
     r"openssl/": {"base", "wire", "session"},

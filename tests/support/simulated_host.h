@@ -167,6 +167,12 @@ public:
         }
         return std::unique_ptr<Transport>(std::make_unique<Socket>(*this, at));
     }
+    std::unique_ptr<Transport> openClientTransport(io::StateMachine& machine) override {
+        auto socket = std::make_unique<Socket>(*this, base::Endpoint{{}, m_nextPort++});
+        socket->attach(machine, /*security=*/{}, /*involvesPoller=*/{});
+        socket->start();
+        return socket;
+    }
     std::vector<base::IpAddress> interfaces() const override {
         const auto loopback = base::IpAddress::v4(127, 0, 0, 1);
         return m_ip ? std::vector{*m_ip, loopback} : std::vector{loopback};
@@ -324,7 +330,7 @@ private:
                     PeerPredicate involvesPoller) override {
             m_isNode = dynamic_cast<app_protocols::AppNode*>(&machine) != nullptr;
             m_machine = &machine;
-            if (m_host.packets) {
+            if (m_host.packets && security) {
                 m_machine = &m_tap.emplace(
                     machine, *m_host.packets,
                     capture::Tap::Sources{

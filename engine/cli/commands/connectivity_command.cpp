@@ -90,6 +90,9 @@ private:
 const PollCommandDefinition kConnectivityCommand{
     "Discover the cluster through these nodes",
     "Prints which nodes can reach each other, with round-trip times.\n", addConnectivityOptions,
-    [](const CLI::App&, PollProgramOptions&) {}, runPollCommand<ConnectivityCommand>};
+    [](const CLI::App&, PollProgramOptions& options) {
+        options.settings.raftApi = session::kRaftApiOff;
+    },
+    runPollCommand<ConnectivityCommand>};
 
 }  // namespace swimscope::cli

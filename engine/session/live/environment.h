@@ -63,6 +63,9 @@ public:
     /// Binds TCP and UDP on all addresses; see net::Sockets::bind().
     virtual base::Result<std::unique_ptr<Transport>> openTransport(
         std::span<const base::Endpoint> listen) = 0;
+    /// Returns a started transport on which `machine` can only open TCP connections and resolve
+    /// names. Its traffic is not captured.
+    virtual std::unique_ptr<Transport> openClientTransport(io::StateMachine& machine) = 0;
     /// Returns the addresses of all interfaces that are up.
     virtual std::vector<base::IpAddress> interfaces() const = 0;
     /// Returns the source address of the route to `peer`, or nullopt if there is no route.

@@ -22,12 +22,16 @@ public:
                     std::shared_ptr<capture::PacketQueue> packets,
                     std::function<void(base::Instant)> onDrained)
         : m_loop(loop),
-          m_endpoint(sockets->localEndpoint()),
-          m_udpSocket(sockets->boundSockets().front().udp.native_handle()),
+
           m_sockets(std::move(sockets)),
           m_resolvConf(std::move(resolvConf)),
           m_packets(std::move(packets)),
-          m_onDrained(std::move(onDrained)) {}
+          m_onDrained(std::move(onDrained)) {
+        if (!m_sockets->boundSockets().empty()) {
+            m_endpoint = m_sockets->localEndpoint();
+            m_udpSocket = m_sockets->boundSockets().front().udp.native_handle();
+        }
+    }
 
     base::Endpoint localEndpoint() const override { return m_endpoint; }
     void attach(io::StateMachine& machine, std::function<const wire::Security&()> security,
@@ -60,8 +64,8 @@ public:
 
 private:
     net::Loop& m_loop;
-    const base::Endpoint m_endpoint;
-    const int m_udpSocket;
+    base::Endpoint m_endpoint;
+    int m_udpSocket = -1;
     std::unique_ptr<net::Sockets> m_sockets;
     const std::string m_resolvConf;
     const std::shared_ptr<capture::PacketQueue> m_packets;
@@ -183,6 +187,15 @@ base::Result<std::unique_ptr<Transport>> LiveDriver::openTransport(
     return std::unique_ptr<Transport>(std::make_unique<SocketTransport>(
         m_loop, *std::move(sockets), m_resolvConf, m_packets,
         [this](base::Instant) { run([this](base::Instant now) { m_engine.drain(now); }); }));
+}
+
+std::unique_ptr<Transport> LiveDriver::openClientTransport(io::StateMachine& machine) {
+    auto transport = std::make_unique<SocketTransport>(
+        m_loop, net::Sockets::makeEmpty(), m_resolvConf, /*packets=*/nullptr,
+        [this](base::Instant) { run([this](base::Instant now) { m_engine.drain(now); }); });
+    transport->attach(machine, /*security=*/{}, /*involvesPoller=*/{});
+    transport->start();
+    return transport;
 }
 
 std::vector<base::IpAddress> LiveDriver::interfaces() const {

@@ -187,6 +187,18 @@ QString approvalKey(const QString& id) {
     return profileKey("approvedCommands", id);
 }
 
+QString raftUrlKey(const QString& id) {
+    return profileKey("approvedRaftUrls", id);
+}
+
+/// Resets a URL that the user has not entered, because a file could direct the requests to any
+/// service that trusts this host.
+void dropUnapprovedRaftUrl(ConnectionSettings& settings, const QString& approvedUrl) {
+    if (settings.hasRaftUrl() && settings.raftApi != approvedUrl.toStdString()) {
+        settings.raftApi = session::kRaftApiAuto;
+    }
+}
+
 QString joinConsentKey(const QString& id) {
     return profileKey("joinConsents", id);
 }
@@ -382,6 +394,8 @@ void ProfileStore::reload() {
         profile.id = file.completeBaseName();
         profile.settings.approvedCommand =
             QSettings().value(approvalKey(profile.id)).toString().toStdString();
+        dropUnapprovedRaftUrl(profile.settings,
+                              QSettings().value(raftUrlKey(profile.id)).toString());
         m_profiles << profile;
     }
     std::sort(m_profiles.begin(), m_profiles.end(),
@@ -425,6 +439,12 @@ QString ProfileStore::save(ClusterProfile& profile) {
             profile.id.clear();
         }
         return error;
+    }
+    if (profile.settings.hasRaftUrl()) {
+        QSettings().setValue(raftUrlKey(profile.id),
+                             QString::fromStdString(profile.settings.raftApi));
+    } else {
+        QSettings().remove(raftUrlKey(profile.id));
     }
     if (profile.settings.remoteCommand().empty() || profile.settings.needsApproval()) {
         QSettings().remove(approvalKey(profile.id));
@@ -500,6 +520,7 @@ QString ProfileStore::remove(const QString& id) {
         return tr("Cannot delete %1: %2").arg(file.fileName(), file.errorString());
     }
     QSettings().remove(approvalKey(id));
+    QSettings().remove(raftUrlKey(id));
     removeJoinConsent(id);
     reload();
     return {};
@@ -512,6 +533,7 @@ QString ProfileStore::importFile(const QString& path, QString& newId) {
     if (!error.isEmpty()) {
         return tr("Cannot import %1: %2").arg(QFileInfo(path).fileName(), error);
     }
+    dropUnapprovedRaftUrl(profile.settings, /*approvedUrl=*/{});
     profile.name = makeUniqueName(profile.name);
     error = save(profile);
     newId = profile.id;

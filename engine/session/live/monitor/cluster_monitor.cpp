@@ -42,7 +42,8 @@ ClusterMonitor::ClusterMonitor(base::Instant now, SessionConfig config, Environm
       m_history(m_config, m_poller, m_polls, m_analyzer),
       m_probes(m_config.settings, m_poller, m_analyzer, outbox),
       m_dispatcher(m_poller, environment.drawSeed()),
-      m_seedChecker(m_config, m_poller) {}
+      m_seedChecker(m_config, m_poller),
+      m_raft(m_config.settings, environment, *m_poller.contacts(), m_analyzer) {}
 
 void ClusterMonitor::start(base::Instant now) {
     m_analyzer.start(now, m_history.start(m_config.context.history));
@@ -52,6 +53,7 @@ void ClusterMonitor::start(base::Instant now) {
     updateAddresses(now);
     m_poller.transport().start();
     m_polls.start();
+    m_raft.start(now);
     configurePolling(now, {});
 }
 
@@ -87,6 +89,7 @@ void ClusterMonitor::tick(base::Instant now) {
     updateUdpProbing(now);
     updateAddresses(now);
     m_probes.tick(now);
+    m_raft.tick(now);
     m_dispatcher.tick(now, status(), m_probes.canSendUdpProbes());
 }
 
@@ -222,6 +225,7 @@ ClusterMonitor::Output ClusterMonitor::drain(base::Instant now) {
         handleEvent(now, std::move(event), output);
     }
     m_poller.poller().takeGossip(output.gossip);
+    m_raft.drain(now);
     return output;
 }
 
@@ -348,6 +352,7 @@ void ClusterMonitor::handleObservation(base::Instant now, poller::PollerEvent ev
         if (progress->done) {
             m_analyzer.endRound(now, m_polls.isPaused());
             m_analyzer.evaluateIfChanged(now);
+            m_raft.tick(now);
         }
         m_polls.handleProgress(*progress);
     } else if (failed) {

@@ -10,6 +10,7 @@
 #include "engine/session/live/monitor/probe_dispatcher.h"
 #include "engine/session/live/monitor/probe_schedule.h"
 #include "engine/session/live/monitor/seed_checker.h"
+#include "engine/session/live/raft/raft_monitor.h"
 
 namespace swimscope::session {
 
@@ -113,6 +114,7 @@ private:
     ProbeSchedule m_probes;
     ProbeDispatcher m_dispatcher;
     SeedChecker m_seedChecker;
+    RaftMonitor m_raft;
     /// The progress of the polls while HistoryRestorer::isAwaitingClient() is true.
     std::vector<poller::PollProgress> m_heldProgress;
     /// The last diagnosis. The poller emits a check's result right after the check.

@@ -139,6 +139,19 @@ private Q_SLOTS:
         QVERIFY(!store.exportFile(id, path("no/such/place.json")).isEmpty());
     }
 
+    void takesARaftUrlOnlyFromTheUser() {
+        ProfileStore store(path("profiles"));
+        ClusterProfile profile = makeFullProfile();
+        profile.settings.raftApi = "http://127.0.0.1:8500";
+        QCOMPARE(store.save(profile), QString());
+        QCOMPARE(store.exportFile(profile.id, path("profiles/copied.json")), QString());
+        QString imported;
+        QCOMPARE(store.importFile(path("profiles/copied.json"), imported), QString());
+        QVERIFY(store.find(profile.id)->settings.hasRaftUrl());
+        QVERIFY(!store.find(imported)->settings.hasRaftUrl());
+        QVERIFY(!store.find("copied")->settings.hasRaftUrl());
+    }
+
     void doesNotSaveWhatItCannotLoad() {
         ProfileStore store(m_directory->path());
         ClusterProfile profile = makeFullProfile();

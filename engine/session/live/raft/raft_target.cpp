@@ -1,0 +1,93 @@
+#include "engine/session/live/raft/raft_target.h"
+
+#include <algorithm>
+
+#include "engine/base/seed.h"
+#include "engine/diagnosis/cluster_status.h"
+#include "engine/diagnosis/limits.h"
+#include "engine/diagnosis/state/member_index.h"
+#include "engine/products/products.h"
+
+namespace swimscope::session {
+
+namespace {
+
+bool isPlainUrlCharacter(char character) {
+    const bool isVisible = character > ' ' && character <= '~';
+    return isVisible && std::string_view("@?#").find(character) == std::string_view::npos;
+}
+
+std::optional<RaftTarget> makeAgentTarget(const diagnosis::MemberStatus& member,
+                                          std::span<const base::IpAddress> localAddresses) {
+    const base::IpAddress ip = member.address().ip.unmapped();
+    const bool isServer = member.role()->isServer();
+    const bool isLocal = ip.isLoopback() || std::ranges::count(localAddresses, ip) > 0;
+    if (!isServer && !isLocal) {
+        return std::nullopt;
+    }
+    const auto& traits = products::all().find(member.role()->productId).traits().servers;
+    if (!traits) {
+        return std::nullopt;
+    }
+    RaftTarget target{.agent = {ip, traits->httpPort}};
+    if (isServer || ip.isLoopback()) {
+        target.addresses.push_back(target.agent);
+    }
+    if (isLocal && !ip.isLoopback()) {
+        target.addresses.push_back({base::IpAddress::v4(127, 0, 0, 1), traits->httpPort});
+    }
+    return target;
+}
+
+}  // namespace
+
+std::optional<RaftTarget> parseRaftUrl(std::string_view url) {
+    constexpr std::string_view kScheme = "http://";
+    constexpr std::uint16_t kHttpPort = 80;
+    if (!url.starts_with(kScheme) || !std::ranges::all_of(url, isPlainUrlCharacter)) {
+        return std::nullopt;
+    }
+    url.remove_prefix(kScheme.size());
+    if (url.ends_with('/')) {
+        url.remove_suffix(1);
+    }
+    const std::string_view authority = url.substr(0, url.find('/'));
+    const auto host = base::parseSeed(authority, kHttpPort);
+    if (!host) {
+        return std::nullopt;
+    }
+    RaftTarget target{.pathPrefix = std::string(url.substr(authority.size()))};
+    if (host->ip) {
+        target.addresses.push_back({*host->ip, host->port});
+    } else {
+        target.hostName = host->host;
+        target.port = host->port;
+    }
+    return target;
+}
+
+std::vector<RaftTarget> listRaftTargets(const diagnosis::ClusterStatus& status,
+                                        const io::ContactPolicy& contacts,
+                                        std::span<const base::IpAddress> localAddresses) {
+    std::vector<RaftTarget> targets;
+    for (const diagnosis::MemberStatus& member : status.members) {
+        const bool mayBeOutsideSubnets = status.skippedNodeCount > 0 && !member.lastResponseTime();
+        if (!member.role()->isAgent || !diagnosis::isLivePeer(member) || mayBeOutsideSubnets) {
+            continue;
+        }
+        const std::optional<RaftTarget> target = makeAgentTarget(member, localAddresses);
+        if (!target || !contacts.canContact(target->agent)) {
+            continue;
+        }
+        // A Consul server is a member of two pools.
+        if (std::ranges::count(targets, target->agent, &RaftTarget::agent) == 0) {
+            targets.push_back(*target);
+        }
+        if (targets.size() == diagnosis::kMaxRaftTargets) {
+            break;
+        }
+    }
+    return targets;
+}
+
+}  // namespace swimscope::session
