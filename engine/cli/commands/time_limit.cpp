@@ -27,6 +27,13 @@ base::Duration oneShotTimeLimit(const diagnosis::ClusterStatus& status) {
     if (mayConverge(status) || hasUnexplainedFailure || isUndecided) {
         return kDiagnosisTimeLimit;
     }
+    // A missing leader counts as an outage only after the time that an election can take.
+    const auto awaitsLeader = [](const diagnosis::PoolSummary& pool) {
+        return std::ranges::any_of(pool.raft, &diagnosis::RaftSummary::isPending);
+    };
+    if (std::ranges::any_of(status.pools, awaitsLeader)) {
+        return kDiagnosisTimeLimit;
+    }
     // Failed polls and probe requests precede the finding that reports them.
     const bool isFindingDue =
         !status.headline.isAlarm() && (status.failedPollCount > 0 || !status.probeRequests.empty());

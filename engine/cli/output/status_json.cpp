@@ -164,6 +164,13 @@ std::string statusJson(const diagnosis::ClusterStatus& status, const WallAnchor&
     }
     std::vector<JsonLine> pools;
     for (const diagnosis::PoolSummary& pool : status.pools) {
+        std::vector<JsonLine> sites;
+        for (const diagnosis::RaftSummary& raft : pool.raft) {
+            sites.emplace_back()
+                .add("datacenter", raft.site)
+                .add("leader", raft.leader)
+                .add("peers", raft.peers);
+        }
         pools.emplace_back()
             .add("application", pool.application)
             .add("pool", pool.pool)
@@ -172,7 +179,8 @@ std::string statusJson(const diagnosis::ClusterStatus& status, const WallAnchor&
             .add("aliveServers", std::uint64_t{pool.aliveServers})
             .add("expectedServers", std::uint64_t{pool.expectedServers})
             .add("announcedLeader", pool.announcedLeader)
-            .add("elections", std::uint64_t{pool.elections});
+            .add("elections", std::uint64_t{pool.elections})
+            .addObjects("raft", sites);
     }
     return beginLine("status", now.wall)
         .add("status", diagnosis::healthName(status.headline.health))

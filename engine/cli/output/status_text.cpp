@@ -138,6 +138,7 @@ TableRow makeRow(const diagnosis::ClusterStatus& status, const diagnosis::Member
             member.address().ip.empty() ? "?" : member.address().toString(),
             verdictCell(member),
             printable(role.role),
+            diagnosis::formatRaftRole(status.findRaftRole(member.name())).english(),
             printable(role.version),
             printable(role.datacenter),
             agreementCell(member),
@@ -285,8 +286,8 @@ std::string membersText(const diagnosis::ClusterStatus& status, const WallAnchor
     const bool anyOnsetKnown = std::any_of(members.begin(), members.end(), [](const auto* member) {
         return !member->isStartTimeEstimated();
     });
-    std::vector<TableRow> rows{{"NODE", "POD", "ADDRESS", "VERDICT", "TYPE", "VERSION", "DC",
-                                "AGREE", "RTT", "SINCE", "TAGS"}};
+    std::vector<TableRow> rows{{"NODE", "POD", "ADDRESS", "VERDICT", "TYPE", "RAFT", "VERSION",
+                                "DC", "AGREE", "RTT", "SINCE", "TAGS"}};
     std::vector<NodeMetadata> metadata;
     for (const diagnosis::MemberStatus* member : members) {
         metadata.push_back(
@@ -299,8 +300,8 @@ std::string membersText(const diagnosis::ClusterStatus& status, const WallAnchor
     }
     std::string text = countsText(status.counts);
     if (!members.empty()) {
-        text += formatTable(rows, style,
-                            {"TAGS", "SINCE", "VERSION", "DC", "POD", "RTT", "TYPE", "AGREE"});
+        text += formatTable(
+            rows, style, {"TAGS", "SINCE", "VERSION", "DC", "POD", "RTT", "TYPE", "RAFT", "AGREE"});
     }
     if (const std::size_t omitted = status.members.size() - members.size(); omitted > 0) {
         text += omissionText(omitted, isTruncated ? "more node" : "unaffected node");
@@ -329,6 +330,9 @@ std::string poolsText(std::span<const diagnosis::PoolSummary> pools) {
     std::string text;
     for (const diagnosis::PoolSummary& pool : pools) {
         text += printable(diagnosis::formatPool(pool).english()) + "\n";
+        for (const diagnosis::RaftSummary& raft : pool.raft) {
+            text += printable(diagnosis::formatRaft(raft).english()) + "\n";
+        }
     }
     return text;
 }

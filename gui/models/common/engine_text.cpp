@@ -113,6 +113,9 @@ QString describePools(const std::vector<diagnosis::PoolSummary>& pools) {
     QStringList lines;
     for (const diagnosis::PoolSummary& pool : pools) {
         lines << translatePhrase(diagnosis::formatPool(pool));
+        for (const diagnosis::RaftSummary& raft : pool.raft) {
+            lines << translatePhrase(diagnosis::formatRaft(raft));
+        }
     }
     return lines.join(QLatin1Char('\n'));
 }

@@ -5,6 +5,8 @@
 #include <array>
 #include <cstdlib>
 
+#include "engine/diagnosis/formatting.h"
+#include "gui/models/common/engine_text.h"
 #include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/filter/filter_tokens.h"
@@ -364,6 +366,19 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
              return tagsText(node).replace(QLatin1Char(' '), QLatin1Char('\n'));
          },
      .field = "tags"},
+    {.title = [] { return QStringLiteral("Raft"); },
+     .headerToolTip =
+         [] {
+             return NodeColumns::tr(
+                 "Raft role according to the HTTP API. Peers include non-voters.");
+         },
+     .hasData = [](const Node& node) { return node.raftRole != diagnosis::RaftRole::None; },
+     .text =
+         [](const Node& node, base::WallTime) {
+             return translatePhrase(diagnosis::formatRaftRole(node.raftRole));
+         },
+     .sortKey = [](const Node& node) -> double { return -static_cast<int>(node.raftRole); },
+     .field = "raft"},
     // Add new columns here. See "Adding a node table column" in docs/CONTRIBUTING.md.
 }));
 

@@ -7,6 +7,7 @@
 #include "engine/app_protocols/event.h"
 #include "engine/diagnosis/finding.h"
 #include "engine/diagnosis/member_status.h"
+#include "engine/diagnosis/pool_summary.h"
 #include "engine/swim/member.h"
 #include "gui/models/common/member_state.h"
 #include "gui/models/common/node_name.h"
@@ -95,6 +96,7 @@ struct NodeRecord {
     diagnosis::Severity findingSeverity = diagnosis::Severity::Info;
     /// Name of the node's Kubernetes pod, or an empty string.
     QString pod;
+    diagnosis::RaftRole raftRole = diagnosis::RaftRole::None;
     /// True if the record comes from a session in Observe mode.
     bool isPolled = false;
     /// Time since which no member list contains the node.

@@ -239,6 +239,11 @@ void NodeStore::applyNodeEvent(const events::EventRecord& report) {
     }
 }
 
+static bool hasRaftAnswers(const diagnosis::ClusterStatus* status) {
+    return status &&
+           std::ranges::any_of(status->pools, [](const auto& pool) { return !pool.raft.empty(); });
+}
+
 void NodeStore::applyStatus(const events::StatusUpdated& event) {
     const diagnosis::ClusterStatusRef before = std::exchange(m_status, event.status);
     updateRecords(before.get());
@@ -247,6 +252,9 @@ void NodeStore::applyStatus(const events::StatusUpdated& event) {
     const bool hadPods = before && !before->podNames.empty();
     if (hadPods || !m_status->podNames.empty()) {
         updatePodNames();
+    }
+    if (hasRaftAnswers(before.get()) || hasRaftAnswers(m_status.get())) {
+        updateRaftRoles();
     }
     updateConnectionLoss();
 }
@@ -374,6 +382,18 @@ void NodeStore::updatePodNames() {
             found == m_status->podNames.end() ? QString() : TextFormat::escapeName(found->second);
         if (record.pod != pod) {
             record.pod = pod;
+            markTouched(i);
+            m_changes.statesChanged = true;
+        }
+    }
+}
+
+void NodeStore::updateRaftRoles() {
+    for (int i = 0; i < size(); ++i) {
+        NodeRecord& record = mutableAt(i);
+        const diagnosis::RaftRole role = m_status->findRaftRole(record.name().wireBytes());
+        if (record.raftRole != role) {
+            record.raftRole = role;
             markTouched(i);
             m_changes.statesChanged = true;
         }

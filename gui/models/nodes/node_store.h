@@ -82,6 +82,7 @@ private:
     void updateSuccessors(const diagnosis::ClusterStatus* before);
     void updateFindingMarks(const diagnosis::ClusterStatus* before);
     void updatePodNames();
+    void updateRaftRoles();
     void updateConnectionLoss();
     /// Creates or updates the member's record, and returns its index.
     int updateRecord(const diagnosis::MemberStatus& status);

@@ -32,7 +32,8 @@ using Field = ConnectionForm::Field;
 
 /// The advanced fields that the settings table parses and formats, with their keys.
 constexpr std::pair<Field, const char*> kTableFields[] = {{Field::ExpectedNodes, "expect"},
-                                                          {Field::RateLimit, "rate_limit"}};
+                                                          {Field::RateLimit, "rate_limit"},
+                                                          {Field::RaftApi, "raft_api"}};
 
 QString formatSetting(const char* key, const session::LiveSettings& settings) {
     return QString::fromStdString(session::findSetting(key)->codec.format(settings).front());
@@ -239,6 +240,7 @@ void ConnectionForm::addAdvancedSection() {
     m_form->addWidget(m_advanced, m_form->rowCount(), 1, Qt::AlignLeft);
     addField(Field::ExpectedNodes, QStringLiteral("expectedNodes"));
     addField(Field::RateLimit, QStringLiteral("rateLimit"));
+    addField(Field::RaftApi, QStringLiteral("raftApi"));
     m_timing =
         addChoice(QStringLiteral("timing"), {QStringLiteral("auto"), QStringLiteral("lan"),
                                              QStringLiteral("wan"), QStringLiteral("local")});
@@ -587,6 +589,7 @@ void ConnectionForm::labelFields() {
     setTexts(Field::ExpectedNodes, tr("Expected nodes"), tr("Warn if fewer are alive (optional)"));
     setTexts(Field::RateLimit, tr("Rate limit"),
              tr("Bytes per second for polls and probes (default: 256k)"));
+    setTexts(Field::RaftApi, tr("Raft API"), tr("URL of Consul or Nomad, or off (default: auto)"));
     setTexts(Field::Bind, tr("Bind"), QStringLiteral("0.0.0.0:7946"));
     setTexts(Field::Advertise, tr("Advertise"), tr("Derived from the bind address"));
     setTexts(Field::Tags, tr("Tags"), tr("key=value (space-separated)"));

@@ -29,6 +29,7 @@ public:
         Keys,
         ExpectedNodes,
         RateLimit,
+        RaftApi,
         Bind,
         Advertise,
         Tags,
