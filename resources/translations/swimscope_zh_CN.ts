@@ -3724,10 +3724,6 @@
             <translation>服务器：{0} 台存活，预期 {1} 台</translation>
         </message>
         <message>
-            <source>Raft not checked: gossip does not show the state of Raft</source>
-            <translation>未检查 Raft：Gossip 不反映 Raft 的状态</translation>
-        </message>
-        <message>
             <source>protocol</source>
             <translation>协议</translation>
         </message>
@@ -3968,10 +3964,6 @@
         <message>
             <source>No quorum in {0}: too few {1} servers are alive</source>
             <translation>{0} 未达到法定人数：存活的 {1} 服务器过少</translation>
-        </message>
-        <message>
-            <source>Check that the missing servers are running, have their data directories and can reach their peers. Do not run force-leave, because only a leader can remove a server from Raft.</source>
-            <translation>请检查缺失的服务器是否正在运行、数据目录是否还在，以及能否访问其他节点。请勿运行 force-leave，因为只有 leader 才能从 Raft 中移除服务器。</translation>
         </message>
         <message>
             <source>No quorum in {0}: no group has a majority of the servers</source>
@@ -8087,6 +8079,162 @@
             <source>Run the same command for longer (CLI: --watch 5s --for 10m). A fault that recurs then becomes a warning.</source>
             <translation>请延长同一命令的运行时间（CLI：--watch 5s --for 10m）。反复出现的故障届时会成为警告。</translation>
         </message>
+        <message>
+            <source>{0} became the leader of {1}</source>
+            <translation>{0} 成为 {1} 的 leader</translation>
+        </message>
+        <message>
+            <source>Raft: waiting for the HTTP API to report a leader in {0}</source>
+            <translation>Raft：正在等待 HTTP API 报告 {0} 的 leader</translation>
+        </message>
+        <message>
+            <source>Raft: the HTTP API reports no leader in {0}</source>
+            <translation>Raft：HTTP API 报告 {0} 没有 leader</translation>
+        </message>
+        <message>
+            <source>Raft: the HTTP API reports a leader in {0}</source>
+            <translation>Raft：HTTP API 报告 {0} 有 leader</translation>
+        </message>
+        <message>
+            <source>Raft: querying the HTTP API</source>
+            <translation>Raft：正在查询 HTTP API</translation>
+        </message>
+        <message>
+            <source>Raft: the HTTP API reports a leader in {0}; no answer for {1}</source>
+            <translation>Raft：HTTP API 报告 {0} 有 leader；{1} 无应答</translation>
+        </message>
+        <message>
+            <source>Raft not checked: the query of the HTTP API is turned off</source>
+            <translation>未检查 Raft：已关闭 HTTP API 查询</translation>
+        </message>
+        <message>
+            <source>Raft not checked: cannot query the URL of the Raft API: {0}</source>
+            <translation>未检查 Raft：无法查询 Raft API 的 URL：{0}</translation>
+        </message>
+        <message>
+            <source>Raft not checked: no HTTP API answered for this cluster. To check the leader, connect through an agent&apos;s host or set the Raft API (CLI: --via or --raft-api URL).</source>
+            <translation>未检查 Raft：此集群的 HTTP API 均无应答。要检查 leader，请通过 agent 所在的主机连接，或设置 Raft API（CLI：--via 或 --raft-api URL）。</translation>
+        </message>
+        <message>
+            <source>Alive, but without a vote until a leader adds them to Raft</source>
+            <translation>存活，但在 leader 将其加入 Raft 之前没有投票权</translation>
+        </message>
+        <message>
+            <source>Leader according to the HTTP API: {0}</source>
+            <translation>HTTP API 报告的 leader：{0}</translation>
+        </message>
+        <message>
+            <source>Raft in {0}: not bootstrapped</source>
+            <translation>{0} 的 Raft：尚未引导</translation>
+        </message>
+        <message>
+            <source>Raft in {0}: no known leader, peers {1}</source>
+            <translation>{0} 的 Raft：没有已知的 leader，对等节点为 {1}</translation>
+        </message>
+        <message>
+            <source>Raft in {0}: leader {1}, peers {2}</source>
+            <translation>{0} 的 Raft：leader 为 {1}，对等节点为 {2}</translation>
+        </message>
+        <message>
+            <source>leader</source>
+            <translation>leader</translation>
+        </message>
+        <message>
+            <source>peer</source>
+            <translation>对等节点</translation>
+        </message>
+        <message>
+            <source>{0}, leader elected</source>
+            <translation>{0}，已选出 leader</translation>
+        </message>
+        <message>
+            <source>Check that the missing servers are running, have their data directories and can reach their peers.</source>
+            <translation>请检查缺失的服务器是否正在运行、保有数据目录并能连接对等节点。</translation>
+        </message>
+        <message>
+            <source>Restart every missing Raft peer with its address and data directory: {0}.</source>
+            <translation>请使用原地址和数据目录重启每个缺失的 Raft 对等节点：{0}。</translation>
+        </message>
+        <message>
+            <source>{0} Do not run force-leave, because only a leader can remove a server from Raft. If the servers or their addresses are lost for good, follow {1}&apos;s outage recovery with peers.json.</source>
+            <translation>{0}请勿运行 force-leave，因为只有 leader 才能从 Raft 中移除服务器。如果服务器或其地址已永久丢失，请按照 {1} 的故障恢复流程使用 peers.json 恢复。</translation>
+        </message>
+        <message>
+            <source>Check the region setting of the servers, which are spread over {0}. Each region elects its own leader and needs {1} servers. For one cluster, set the same region on all servers.</source>
+            <translation>请检查服务器的 region 设置，它们分布在 {0}。每个区域各自选举 leader，且需要 {1} 台服务器。要组成一个集群，请为所有服务器设置相同的 region。</translation>
+        </message>
+        <message>
+            <source>Check that the servers can reach each other&apos;s RPC port, and check their logs for Raft, TLS and disk errors.</source>
+            <translation>请检查服务器能否互相连接 RPC 端口，并检查其日志中的 Raft、TLS 和磁盘错误。</translation>
+        </message>
+        <message>
+            <source>No quorum in {0}: {1} reports no leader</source>
+            <translation>{0} 未达到法定人数：{1} 报告没有 leader</translation>
+        </message>
+        <message>
+            <source>No quorum in {0}: too few {1} servers have a vote</source>
+            <translation>{0} 未达到法定人数：有投票权的 {1} 服务器过少</translation>
+        </message>
+        <message>
+            <source>The HTTP API reported no leader and then stopped answering</source>
+            <translation>HTTP API 报告没有 leader，随后停止应答</translation>
+        </message>
+        <message>
+            <source>The HTTP API reports no leader</source>
+            <translation>HTTP API 报告没有 leader</translation>
+        </message>
+        <message>
+            <source>The HTTP API reports no leader on {0}</source>
+            <translation>{0} 的 HTTP API 报告没有 leader</translation>
+        </message>
+        <message>
+            <source>Raft has no peers, so it has not been bootstrapped</source>
+            <translation>Raft 没有对等节点，因此尚未引导</translation>
+        </message>
+        <message>
+            <source>Raft peers, including any non-voters</source>
+            <translation>Raft 对等节点（含无投票权的节点）</translation>
+        </message>
+        <message>
+            <source>The servers list different Raft peers, so any of them may be needed for a quorum</source>
+            <translation>各服务器列出的 Raft 对等节点不同，其中任何一个都可能是法定人数所必需的</translation>
+        </message>
+        <message>
+            <source>Raft peers that gossip does not list as alive</source>
+            <translation>gossip 未列为存活的 Raft 对等节点</translation>
+        </message>
+        <message>
+            <source>{0} rejoined after its removal</source>
+            <translation>{0} 在被移除后重新加入</translation>
+        </message>
+        <message>
+            <source>{0} was removed after it failed</source>
+            <translation>{0} 在故障后被移除</translation>
+        </message>
+        <message>
+            <source>the response is too large</source>
+            <translation>响应过大</translation>
+        </message>
+        <message>
+            <source>invalid HTTP response</source>
+            <translation>HTTP 响应无效</translation>
+        </message>
+        <message>
+            <source>HTTP status {0}</source>
+            <translation>HTTP 状态码 {0}</translation>
+        </message>
+        <message>
+            <source>incomplete HTTP response</source>
+            <translation>HTTP 响应不完整</translation>
+        </message>
+        <message>
+            <source>the response is not a Raft status</source>
+            <translation>响应不是 Raft 状态</translation>
+        </message>
+        <message>
+            <source>Invalid {0}: expected auto, off or http://HOST:PORT. For HTTPS, use a local proxy.</source>
+            <translation>{0} 无效：应为 auto、off 或 http://HOST:PORT。如需 HTTPS，请使用本地代理。</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
@@ -8950,6 +9098,10 @@
         <message>
             <source>, named in an active finding</source>
             <translation>，涉及未解决的诊断</translation>
+        </message>
+        <message>
+            <source>removed</source>
+            <translation>已移除</translation>
         </message>
     </context>
     <context>
@@ -11225,6 +11377,10 @@ Samples: %4 (latest %5 ago)</source>
             <comment>source of a node&apos;s state</comment>
             <translation>历史记录</translation>
         </message>
+        <message>
+            <source>Raft role according to the HTTP API. Peers include non-voters.</source>
+            <translation>HTTP API 报告的 Raft 角色。对等节点包括无投票权的节点。</translation>
+        </message>
     </context>
     <context>
         <name>ConnectionCheck</name>
@@ -11581,6 +11737,14 @@ Samples: %4 (latest %5 ago)</source>
             <source>Profile</source>
             <translation>连接配置</translation>
         </message>
+        <message>
+            <source>Raft API</source>
+            <translation>Raft API</translation>
+        </message>
+        <message>
+            <source>URL of Consul or Nomad, or off (default: auto)</source>
+            <translation>Consul 或 Nomad 的 URL，或 off（默认：auto）</translation>
+        </message>
     </context>
     <context>
         <name>NodeProperties</name>
@@ -11729,6 +11893,14 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Known only from the history. No responding node lists it.</source>
             <translation>仅见于历史记录。有响应的节点均未列出该节点。</translation>
+        </message>
+        <message>
+            <source>Removed %1 ago.</source>
+            <translation>%1前被移除。</translation>
+        </message>
+        <message>
+            <source>The node failed, and force-leave or autopilot then marked it as left.</source>
+            <translation>该节点发生故障，随后被 force-leave 或 autopilot 标记为已离开。</translation>
         </message>
     </context>
     <context>
