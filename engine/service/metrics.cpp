@@ -233,9 +233,13 @@ void addFindingDetails(MetricWriter& out, const ClusterState& cluster) {
                  {"title", finding.text.english()},
                  {"nodes", nodes},
                  {"advice", finding.advice.english()}});
+        // With honor_labels, an empty label keeps Prometheus from adding the target's own `node`.
+        const std::string onlyNode = finding.nodes.size() == 1 ? finding.nodes.front() : "";
         out.add({"finding_active", "Whether a finding is active (1) or recovering (0)."},
                 finding.state == diagnosis::FindingState::Active,
-                {{"id", finding.id}, {"severity", diagnosis::severityName(finding.severity)}});
+                {{"id", finding.id},
+                 {"severity", diagnosis::severityName(finding.severity)},
+                 {"node", onlyNode}});
         const base::WallTime since = cluster.epoch + finding.since.time_since_epoch();
         out.add({"finding_start_time_seconds", "Start time of a finding."}, toUnixSeconds(since),
                 {{"id", finding.id}});

@@ -10,33 +10,34 @@ groups:
           or on (cluster, id)
           (id:swimscope_finding_info:last and on (cluster, id) ALERTS{alertname="SwimscopeFinding"})
 
-      # One alert per finding. Its labels omit everything that a revision changes, except for the
-      # severity.
+      # The active time replaces a `for` clause, which each relapse would restart. The subquery makes
+      # it independent of the scrape interval.
+      - record: id:swimscope_finding_active:seconds5m
+        expr: |
+          5 * sum_over_time(
+            max by (cluster, id, severity, node) (swimscope_finding_active{severity!="info"})[5m:5s]
+          )
+
+      # One alert per finding. The first case that applies provides its labels.
       - alert: SwimscopeFinding
         expr: |
-          max by (cluster, id, severity) (
-            swimscope_finding_active{severity!="info"} == 1
-            or
-            # A firing alert continues during the recovery and during a stop of the service.
-            ALERTS{alertname="SwimscopeFinding", alertstate="firing"} and on (cluster, id) (
-              swimscope_finding_active == 0
+          max by (cluster, id, severity, node) (
+            # The finding has been active with these labels for a minute.
+            swimscope_finding_active == 1
+              and on (cluster, id, severity, node) id:swimscope_finding_active:seconds5m > 60
+            or on (cluster, id)
+            # A change of the node does not delay the first alert of a severity.
+            swimscope_finding_active == 1
+              and on (cluster, id, severity) sum without (node) (id:swimscope_finding_active:seconds5m) > 60
+              unless on (cluster, id, severity) ALERTS{alertname="SwimscopeFinding"}
+            or on (cluster, id)
+            # An alert continues during the recovery, between episodes and while the service is stopped.
+            ALERTS{alertname="SwimscopeFinding"} and on (cluster, id) (
+              last_over_time(swimscope_finding_active{severity!="info"}[2m])
               or
-              last_over_time(swimscope_finding_active[6m])
-                unless on (cluster, id) swimscope_finding_active
-                unless on (cluster) swimscope_cluster_up == 1
-            )
-            or
-            # A restart of the service does not reset a pending alert.
-            ALERTS{alertname="SwimscopeFinding", alertstate="pending"} and on (cluster, id) (
-              last_over_time(swimscope_finding_active[2m]) == 1
-                unless on (cluster, id) swimscope_finding_active
-                unless on (cluster) swimscope_cluster_up == 1
-                and on (instance) (up == 0 or swimscope_cluster_up == 0)
+              last_over_time(swimscope_finding_active[7m]) unless on (cluster) swimscope_cluster_up == 1
             )
           )
-        for: 1m
-        # Bridges a relapse, and the `for` time after a change of the severity.
-        keep_firing_for: 1m
         annotations:
           summary: >-
             {{ with printf "id:swimscope_finding_info:last{cluster=%q, id=%q}" $labels.cluster $labels.id | query }}
@@ -48,6 +49,14 @@ groups:
             {{- with (first .).Labels -}}
             {{ with .nodes }}Nodes: {{ . }}. {{ end }}{{ or .advice "The cluster is recovering." }}
             {{- end }}{{ end }}
+          cause: >-
+            {{ with printf "id:swimscope_finding_info:last{cluster=%q, id=%q}" $labels.cluster $labels.id | query -}}
+            {{ first . | label "cause" }}
+            {{- end }}
+          documentation: >-
+            {{ with printf "id:swimscope_finding_info:last{cluster=%q, id=%q}" $labels.cluster $labels.id | query -}}
+            file:///usr/share/doc/swimscope-node/reference/findings.md#{{ first . | label "cause" }}
+            {{- end }}
 
   - name: swimscope-service
     rules:

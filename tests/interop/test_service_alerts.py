@@ -9,8 +9,8 @@ from support.partitioned_cluster import host_of
 from support.peers import wait_converged
 from support.service import ALERTS, ROOT, Prometheus, Service, cluster_table, promtool
 
-# Covers the detection, the rule's `for` or `keep_firing_for`, and Serf's reconnect interval.
-ALERT_TIMEOUT = 240
+# Covers the detection, the rule's delays, and Serf's reconnect interval.
+ALERT_TIMEOUT = 300
 METRIC = re.compile(r"\bswimscope_\w+")
 
 
@@ -26,7 +26,7 @@ def dashboard_queries():
 
 class ServiceAlertsTest(Case):
     PLACES = ("hosts",)
-    COST = 200
+    COST = 260
 
     def start(self, servers, clients):
         self.agents = []
@@ -49,6 +49,7 @@ class ServiceAlertsTest(Case):
         self.assertEqual(alert["labels"]["severity"], "critical")
         finding, = self.prometheus.query(f'swimscope_finding_info{{id="{alert["labels"]["id"]}"}}')
         self.assertEqual(finding["metric"]["cause"], cause)
+        self.assertEqual(alert["annotations"]["cause"], cause)
         self.assertIn(finding["metric"]["advice"], alert["annotations"]["description"])
         promtool("check", "metrics", text=self.service.get("/metrics")[1])
 

@@ -118,13 +118,20 @@ TEST_F(Metrics, FindingsStayExportedWithoutAConnectionAndDuringTheRecovery) {
     publish();
     EXPECT_EQ(
         scrape("swimscope_finding_"),
-        (Lines{R"(swimscope_finding_active{cluster="prod",id="db",severity="warning"} 1)",
+        (Lines{R"(swimscope_finding_active{cluster="prod",id="db",severity="warning",node="db"} 1)",
                R"(swimscope_finding_info{cluster="prod",id="db",cause="hung",)"
                R"(title="Title",nodes="db",advice=""} 1)",
                R"(swimscope_finding_start_time_seconds{cluster="prod",id="db"} 1799999990)"}));
     m_status.findings[0].state = diagnosis::FindingState::Recovering;
     publish();
     EXPECT_TRUE(scrape("finding_active").at(0).ends_with(" 0"));
+}
+
+TEST_F(Metrics, AFindingAboutSeveralNodesHasAnEmptyNodeLabel) {
+    addFinding(CauseCode::Hung, Severity::Warning, "db");
+    m_status.findings[0].nodes.emplace_back("web");
+    publish();
+    EXPECT_TRUE(scrape("finding_active").at(0).ends_with(R"(,node=""} 1)"));
 }
 
 TEST_F(Metrics, AFindingIsCountedOnceAndLoggedAtEachStage) {

@@ -24,16 +24,18 @@ tests:
             exp_annotations:
               summary: "Node down: n6"
               description: "Nodes: n6. Check n6."
+              cause: dead
+              documentation: file:///usr/share/doc/swimscope-node/reference/findings.md#dead
       - {eval_time: 7m45s, alertname: SwimscopeFinding, exp_alerts: *dead}
-      - {eval_time: 11m, alertname: SwimscopeFinding}
-    # The alert fires without a gap from minute 1 to minute 11.
+      - {eval_time: 12m, alertname: SwimscopeFinding}
+    # The alert fires without a gap from minute 1 to minute 12.
     promql_expr_test:
-      - expr: &firing_samples sum by (id, severity) (count_over_time(ALERTS{alertstate="firing"}[15m]))
+      - expr: &firing_samples sum by (id, severity, node) (count_over_time(ALERTS{alertstate="firing"}[15m]))
         eval_time: 15m
         exp_samples:
-          - {labels: '{id="a", severity="warning"}', value: 40}
+          - {labels: '{id="a", severity="warning"}', value: 44}
 
-  - name: a restart of the service does not delay a pending alert
+  - name: a restart of the service does not reset the active time
     interval: 15s
     input_series:
       - series: swimscope_finding_active{instance="host:9946", cluster="prod", id="a", severity="critical"}
@@ -46,7 +48,7 @@ tests:
       - expr: *firing_samples
         eval_time: 15m
         exp_samples:
-          - {labels: '{id="a", severity="critical"}', value: 57}
+          - {labels: '{id="a", severity="critical"}', value: 56}
 
   - name: a second finding has its own alert, and info has none
     interval: 15s
@@ -79,7 +81,7 @@ tests:
       - expr: *firing_samples
         eval_time: 15m
         exp_samples:
-          - {labels: '{id="a", severity="warning"}', value: 40}
+          - {labels: '{id="a", severity="warning"}', value: 44}
 
   - name: an escalation replaces the alert without a gap or an overlap
     interval: 15s
@@ -97,7 +99,97 @@ tests:
           - {labels: '{id="a", severity="warning"}', value: 20}
           - {labels: '{id="a", severity="critical"}', value: 37}
 
-  - name: the alert of a removed cluster resolves, and a pending one never fires
+  - name: episodes of 30 seconds fire one alert from the third on, unless they are rare
+    interval: 15s
+    input_series:
+      - series: swimscope_finding_active{cluster="prod", id="a", severity="critical"}
+        values: 1 1 0 stale _x4 1 1 0 stale _x4 1 1 0 stale _x4 1 1 0 stale _x4 1 1 0 stale _x4 1 1 0 stale _x4 1 1 0 stale _x4 1 1 0 stale _x4
+      - series: swimscope_finding_active{cluster="prod", id="b", severity="warning"}
+        values: 1 1 stale _x17 1 1 stale _x17 1 1 stale _x17
+      - {series: 'swimscope_cluster_up{cluster="prod"}', values: 1x60}
+    promql_expr_test:
+      - expr: *firing_samples
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{id="a", severity="critical"}', value: 45}
+
+  - name: a fault that spreads loses its node label
+    interval: 15s
+    input_series:
+      - series: swimscope_finding_active{cluster="prod", id="a", severity="warning", node="n1"}
+        values: 1x19 stale
+      - series: swimscope_finding_active{cluster="prod", id="a", severity="warning"}
+        values: _x20 1x40
+      - {series: 'swimscope_cluster_up{cluster="prod"}', values: 1x60}
+    promql_expr_test:
+      - expr: *firing_samples
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{id="a", severity="warning", node="n1"}', value: 20}
+          - {labels: '{id="a", severity="warning"}', value: 37}
+
+  - name: the last node to recover gets no alert of its own
+    interval: 15s
+    input_series:
+      - series: swimscope_finding_active{cluster="prod", id="a", severity="warning"}
+        values: 1x19 stale
+      - series: swimscope_finding_active{cluster="prod", id="a", severity="warning", node="n1"}
+        values: _x20 1 1 0x7 stale
+      - {series: 'swimscope_cluster_up{cluster="prod"}', values: 1x60}
+    promql_expr_test:
+      - expr: *firing_samples
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{id="a", severity="warning"}', value: 34}
+
+  - name: changing nodes delay neither an alert nor its escalation
+    interval: 15s
+    input_series:
+      - series: swimscope_finding_active{cluster="prod", id="a", severity="warning", node="n1"}
+        values: 1 1 1 stale
+      - series: swimscope_finding_active{cluster="prod", id="a", severity="warning", node="n2"}
+        values: _x3 1 1 1 stale
+      - series: swimscope_finding_active{cluster="prod", id="a", severity="critical", node="n3"}
+        values: _x6 1 1 1 stale
+      - series: swimscope_finding_active{cluster="prod", id="a", severity="critical"}
+        values: _x9 1x51
+      - {series: 'swimscope_cluster_up{cluster="prod"}', values: 1x60}
+    promql_expr_test:
+      - expr: *firing_samples
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{id="a", severity="warning", node="n2"}', value: 6}
+          - {labels: '{id="a", severity="critical"}', value: 51}
+
+  - name: an alert resolves if its finding becomes info
+    interval: 15s
+    input_series:
+      - series: swimscope_finding_active{cluster="prod", id="a", severity="warning"}
+        values: 1x19 stale
+      - series: swimscope_finding_active{cluster="prod", id="a", severity="info"}
+        values: _x20 1x40
+      - {series: 'swimscope_cluster_up{cluster="prod"}', values: 1x60}
+    promql_expr_test:
+      - expr: *firing_samples
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{id="a", severity="warning"}', value: 24}
+
+  - name: one sample fires no alert at a scrape interval of a minute
+    interval: 1m
+    input_series:
+      - series: swimscope_finding_active{cluster="prod", id="a", severity="warning"}
+        values: 1x15
+      - series: swimscope_finding_active{cluster="prod", id="b", severity="warning"}
+        values: 1 stale
+      - {series: 'swimscope_cluster_up{cluster="prod"}', values: 1x60}
+    promql_expr_test:
+      - expr: *firing_samples
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{id="a", severity="warning"}', value: 57}
+
+  - name: the alert of a removed cluster resolves, and a brief finding never fires
     interval: 15s
     input_series:
       - series: swimscope_finding_active{instance="host:9946", cluster="prod", id="a", severity="warning"}
