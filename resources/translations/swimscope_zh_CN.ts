@@ -10893,6 +10893,14 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>Select the affected nodes on the Cluster page</source>
             <translation>在集群页面中选中受影响的节点</translation>
         </message>
+        <message>
+            <source>Identifies this finding in alerts, logs and incident reports</source>
+            <translation>在告警、日志和故障报告中标识此诊断</translation>
+        </message>
+        <message>
+            <source>ID %1</source>
+            <translation>ID %1</translation>
+        </message>
     </context>
     <context>
         <name>HeadlineBar</name>

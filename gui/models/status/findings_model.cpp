@@ -118,7 +118,8 @@ QVariant FindingsModel::data(const QModelIndex& index, int role) const {
         case IsConnectivityRole:
             return diagnosis::pageForCause(finding.cause) ==
                    diagnosis::Headline::Page::Connectivity;
-
+        case IdRole:
+            return TextFormat::escapeName(finding.id);
         default:
             return {};
     }
@@ -264,8 +265,9 @@ QString FindingsModel::toPlainText(int row) const {
     const diagnosis::Finding& item = *entry.finding;
     const auto format = [](base::WallTime time) { return TextFormat::isoTime(time).toStdString(); };
     QString text =
-        QStringLiteral("[%1] %2\nbegan %3\n")
+        QStringLiteral("[%1] %2\nID %3\nbegan %4\n")
             .arg(QLatin1String(diagnosis::severityName(item.severity)), englishText(item.text),
+                 TextFormat::escapeName(item.id),
                  englishText(diagnosis::formatStart(entry.since, item.startMargin, format)));
     if (entry.until) {
         text += QStringLiteral("ended %1\n")
@@ -284,7 +286,7 @@ QString FindingsModel::toPlainText(int row) const {
     for (const QString& line : englishText(diagnosis::formatCandidates(item.candidates))) {
         text += QStringLiteral("Possible cause: %1\n").arg(line);
     }
-    return text + englishText(item.advice) + QLatin1Char('\n');
+    return entry.until ? text : text + englishText(item.advice) + QLatin1Char('\n');
 }
 
 ExportTable FindingsModel::exportRows(const QList<int>& rows) const {

@@ -43,7 +43,8 @@ public:
         /// bool: the finding is about links between nodes, which only a connectivity measurement
         /// reveals.
         IsConnectivityRole,
-
+        /// QString: see Finding::id.
+        IdRole,
     };
 
     explicit FindingsModel(QObject* parent = nullptr);

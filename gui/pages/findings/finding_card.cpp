@@ -62,6 +62,8 @@ QWidget* FindingCard::makeBody() {
     m_glyph = new GlyphLabel(Glyph::Info, 20, body);
     m_title = makeParagraph(body, QStringLiteral("findingTitle"), FontRole::Page);
     m_since = makeParagraph(body, QStringLiteral("findingSince"), FontRole::Small, "secondary");
+    m_id = makeLabel(body, QStringLiteral("findingId"), FontRole::Small, "secondary");
+    m_id->setToolTip(tr("Identifies this finding in alerts, logs and incident reports"));
     m_advice = makeCardSection(body, QStringLiteral("findingAdvice"), tr("Recommended action"));
     m_stages = makeCardSection(body, QStringLiteral("findingStages"), tr("Stages"));
     m_stages->setTextFormat(Qt::RichText);
@@ -75,7 +77,7 @@ QWidget* FindingCard::makeBody() {
                                         !m_acknowledgment.isSet);
         }
     });
-    for (QLabel* label : {m_title, m_stages, m_evidence, m_candidates, m_advice}) {
+    for (QLabel* label : {m_title, m_id, m_stages, m_evidence, m_candidates, m_advice}) {
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     }
     QPushButton* start = makeButton(body, QStringLiteral("findingStart"), "link");
@@ -86,7 +88,7 @@ QWidget* FindingCard::makeBody() {
     makeColumnLayout(body,
                      {header,
                       m_since,
-                      {start, 0, Qt::AlignLeft},
+                      makeRowLayout(nullptr, {start, Stretch{}, m_id}),
                       m_advice->parentWidget(),
                       {m_acknowledge, 0, Qt::AlignLeft},
                       m_stages->parentWidget(),
@@ -132,6 +134,7 @@ void FindingCard::showFinding(const QModelIndex& finding, base::WallTime now) {
         static_cast<diagnosis::Severity>(finding.data(FindingsModel::SeverityRole).toInt());
     m_glyph->setGlyph(severityGlyph(severity));
     m_title->setText(finding.data().toString());
+    m_id->setText(tr("ID %1").arg(finding.data(FindingsModel::IdRole).toString()));
     const QString length = TextFormat::age(
         timeBetween(since, until), finding.data(FindingsModel::DurationEstimatedRole).toBool());
     m_since->setText(tr("%1 (%2)", "period and duration")

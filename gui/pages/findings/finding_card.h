@@ -46,6 +46,7 @@ private:
     GlyphLabel* m_glyph;
     QLabel* m_title;
     QLabel* m_since;
+    QLabel* m_id;
     QLabel* m_stages;
     QLabel* m_evidence;
     QLabel* m_candidates;

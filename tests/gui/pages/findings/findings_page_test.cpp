@@ -50,6 +50,9 @@ private Q_SLOTS:
         QCOMPARE(find<QLabel>(view, "findingAdvice").text(), QStringLiteral("Restart g."));
         QCOMPARE(find<QLabel>(view, "findingCount1").text(), QStringLiteral("2"));
         view.select(1);
+        const QString id = "ID " + QString::fromStdString(model.status()->findings[1].id);
+        QCOMPARE(find<QLabel>(view, "findingId").text(), id);
+        QVERIFY(view.selectedText().contains(id));
         QSignalSpy requested(&view, &FindingsPage::nodesRequested);
         find<QPushButton>(view, "findingShow").click();
         QCOMPARE(requested.at(0).at(0).value<NodeNames>(), NodeNames{"h"});
