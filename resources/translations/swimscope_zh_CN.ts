@@ -5166,28 +5166,12 @@
             <translation>此时间范围内未观察集群。</translation>
         </message>
         <message>
-            <source>No finding was active in the observed time.</source>
-            <translation>观察期间没有处于未解决状态的诊断。</translation>
-        </message>
-        <message>
-            <source>Severity</source>
-            <translation>严重程度</translation>
-        </message>
-        <message>
             <source>Duration</source>
             <translation>持续时间</translation>
         </message>
         <message>
-            <source>Status</source>
-            <translation>状态</translation>
-        </message>
-        <message>
             <source>The report lists the {0} most severe of {1} findings.</source>
             <translation>报告列出了 {1} 项诊断中最严重的 {0} 项。</translation>
-        </message>
-        <message>
-            <source>Time</source>
-            <translation>时间</translation>
         </message>
         <message>
             <source>Nodes</source>
@@ -5228,10 +5212,6 @@
         <message>
             <source>Incident report: {0}</source>
             <translation>故障报告：{0}</translation>
-        </message>
-        <message>
-            <source>Summary</source>
-            <translation>摘要</translation>
         </message>
         <message>
             <source>The time range has too many entries, so the oldest are omitted.</source>
@@ -5980,10 +5960,6 @@
         <message>
             <source>Recovering when last observed</source>
             <translation>最后一次观察时正在恢复</translation>
-        </message>
-        <message>
-            <source>Finding or event</source>
-            <translation>诊断或事件</translation>
         </message>
         <message>
             <source>The report lists the last {0} of {1} events.</source>
@@ -8234,6 +8210,42 @@
         <message>
             <source>Invalid {0}: expected auto, off or http://HOST:PORT. For HTTPS, use a local proxy.</source>
             <translation>{0} 无效：应为 auto、off 或 http://HOST:PORT。如需 HTTPS，请使用本地代理。</translation>
+        </message>
+        <message>
+            <source>No warning or critical finding was active in the observed time.</source>
+            <translation>观察期间没有警告或严重级别的诊断。</translation>
+        </message>
+        <message>
+            <source>Outages</source>
+            <translation>服务中断</translation>
+        </message>
+        <message>
+            <source>Leader changes</source>
+            <translation>Leader 变更</translation>
+        </message>
+        <message>
+            <source>Faults</source>
+            <translation>故障</translation>
+        </message>
+        <message>
+            <source>Causes and other faults</source>
+            <translation>原因及其他故障</translation>
+        </message>
+        <message>
+            <source>The report lists the last {0} of {1} episodes.</source>
+            <translation>报告列出 {1} 个发生时段中的最后 {0} 个。</translation>
+        </message>
+        <message>
+            <source>Episodes</source>
+            <translation>发生时段</translation>
+        </message>
+        <message>
+            <source>Advice at the time</source>
+            <translation>当时的建议</translation>
+        </message>
+        <message>
+            <source>Node events</source>
+            <translation>节点事件</translation>
         </message>
     </context>
     <context>

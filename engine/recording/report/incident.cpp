@@ -1,8 +1,11 @@
 #include "engine/recording/report/incident.h"
 
 #include <algorithm>
+#include <chrono>
+#include <iterator>
 #include <map>
 #include <tuple>
+#include <utility>
 
 #include "engine/recording/timeline/finding_bands.h"
 #include "engine/recording/timeline/lane_layout.h"
@@ -11,18 +14,50 @@ namespace swimscope::recording::report {
 
 namespace {
 
-std::vector<TimeRange> findUnobservedParts(const Summary& summary) {
-    std::vector<TimeRange> gaps;
-    base::WallTime covered = summary.range.from;
-    for (const TimeRange& period : summary.observed) {
-        if (period.from > covered) {
-            gaps.push_back({covered, period.from});
+/// Returns the sorted parts of `range` that none of the `periods` covers.
+std::vector<TimeRange> subtractPeriods(TimeRange range, std::vector<TimeRange> periods) {
+    std::ranges::sort(periods, {}, &TimeRange::from);
+    std::vector<TimeRange> rest;
+    base::WallTime covered = range.from;
+    for (const TimeRange& period : periods) {
+        const TimeRange part = clip(period, range);
+        if (part.from > covered) {
+            rest.push_back({covered, part.from});
         }
-        covered = std::max(covered, period.until);
+        covered = std::max(covered, part.until);
     }
-    if (covered < summary.range.until) {
-        gaps.push_back({covered, summary.range.until});
+    if (covered < range.until) {
+        rest.push_back({covered, range.until});
     }
+    return rest;
+}
+
+/// Returns the periods in which the state of every listed node was unknown.
+std::vector<TimeRange> findUnknownPeriods(const Summary& summary) {
+    std::vector<TimeRange> unknown;
+    std::vector<TimeRange> known;
+    for (const NodeLane& lane : summary.nodes) {
+        for (const StateInterval& interval : lane.intervals) {
+            auto& periods = interval.state == MemberState::Unknown ? unknown : known;
+            periods.push_back(interval.time);
+        }
+    }
+    std::ranges::copy(subtractPeriods(summary.range, std::move(unknown)),
+                      std::back_inserter(known));
+    return subtractPeriods(summary.range, std::move(known));
+}
+
+std::vector<TimeRange> findUnobservedParts(const Summary& summary) {
+    std::vector<TimeRange> parts = subtractPeriods(summary.range, summary.observed);
+    std::ranges::copy(findUnknownPeriods(summary), std::back_inserter(parts));
+    // The states become unknown only after timeouts, but this finding starts at the last response.
+    for (const FindingSpan& span : summary.findings) {
+        if (span.finding.cause == diagnosis::CauseCode::ConnectionLost) {
+            std::ranges::copy(listEpisodes(span), std::back_inserter(parts));
+        }
+    }
+    const std::vector<TimeRange> observed = subtractPeriods(summary.range, std::move(parts));
+    std::vector<TimeRange> gaps = subtractPeriods(summary.range, observed);
     // A session needs a moment for its first status, which is not worth reporting.
     std::erase_if(gaps, [](TimeRange gap) { return gap.length() < std::chrono::seconds(1); });
     return gaps;
@@ -86,6 +121,21 @@ Incident::Incident(const Summary& source)
     std::ranges::stable_sort(nodes, std::greater(), rankNode);
     affectedCount =
         static_cast<std::size_t>(std::ranges::count_if(nodes, &NodeHistory::isAffected));
+}
+
+std::vector<TimeRange> listEpisodes(const FindingSpan& span) {
+    if (span.finding.episodes.empty() && span.finding.occurrences == 1) {
+        return {span.time};
+    }
+    const auto advance = [&span](base::WallTime time, base::Duration step) -> base::WallTime {
+        return time + std::min<base::Duration>(step, span.time.until - time);
+    };
+    std::vector<TimeRange> periods;
+    for (const diagnosis::FindingEpisode& episode : span.finding.episodes) {
+        const base::WallTime from = advance(span.time.from, episode.offset);
+        periods.push_back({from, advance(from, episode.duration.value_or(base::Duration::max()))});
+    }
+    return periods;
 }
 
 base::Phrase describeLaneState(MemberState state) {

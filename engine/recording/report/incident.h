@@ -11,6 +11,7 @@ namespace swimscope::recording::report {
 /// Limits on the size of a report.
 inline constexpr std::size_t kMaxReportedNodes = 200;
 inline constexpr std::size_t kMaxReportedEvents = 100;
+inline constexpr std::size_t kMaxReportedLeaderChanges = 20;
 inline constexpr int kMaxLanes = 40;
 
 /// What happened to one node in the time range.
@@ -40,10 +41,13 @@ struct Incident {
     /// All nodes, the most severely affected first.
     std::vector<NodeHistory> nodes;
     std::size_t affectedCount = 0;
-    /// The parts of the range that were not observed.
+    /// The parts of the range in which Swimscope was not running or had no connection. Sorted.
     std::vector<TimeRange> gaps;
 };
 
+/// Returns the recorded periods in which the fault was present. Version 0.3.0 recorded none for a
+/// finding that relapsed.
+std::vector<TimeRange> listEpisodes(const FindingSpan& span);
 base::Phrase describeLaneState(MemberState state);
 /// Returns the part of `time` that is in `range`.
 TimeRange clip(TimeRange time, TimeRange range);

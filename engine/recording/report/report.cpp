@@ -2,16 +2,18 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <map>
+#include <iterator>
 #include <span>
 
 #include "engine/base/format.h"
 #include "engine/base/text_list.h"
 #include "engine/diagnosis/formatting.h"
+#include "engine/diagnosis/rules/registry.h"
 #include "engine/platform/file.h"
 #include "engine/recording/report/style_sheet.h"
 #include "engine/recording/report/timeline_svg.h"
 #include "engine/recording/store/files.h"
+#include "engine/recording/timeline/wall_time_scale.h"
 
 namespace swimscope::recording {
 
@@ -29,6 +31,9 @@ constexpr std::size_t kMaxListedNames = 20;
 constexpr std::size_t kMaxTagBytes = 300;
 
 Phrase describeDuration(const FindingSpan& span) {
+    if (span.finding.occurrences > 1) {
+        return diagnosis::formatEpisodes(span.finding);
+    }
     const Phrase length = base::formatDuration(span.time.length(), base::DurationStyle::TwoUnits);
     const bool isExact = span.isEndObserved() && span.finding.isStartObserved();
     return isExact ? length : phrase("at least {0}", length);
@@ -44,8 +49,17 @@ Phrase describeEnd(const FindingSpan& span) {
     return phrase("Active when last observed");
 }
 
-/// Returns true for a change that no finding describes.
-bool isReportedEvent(const SummaryEvent& event) {
+bool isServiceOutage(const diagnosis::Finding& finding) {
+    return diagnosis::hasRule(finding.cause) &&
+           diagnosis::findRule(finding.cause).kind == diagnosis::RuleKind::Outage;
+}
+
+bool isLeaderChange(const SummaryEvent& event) {
+    return event.kind == diagnosis::Change::Kind::LeaderChanged;
+}
+
+/// Returns true for a change of a node that no finding describes.
+bool isNodeEvent(const SummaryEvent& event) {
     using enum diagnosis::Change::Kind;
     switch (event.kind) {
         case Restarted:
@@ -75,6 +89,12 @@ Markup makeCell(const char* style, const Markup& content) {
     return element("td", {{"class", style}}, content);
 }
 
+/// Returns one row of a chronological list.
+Markup makeListEntry(const Markup& time, const Markup& content) {
+    return element("div", {{"class", "entry"}},
+                   element("div", {{"class", "note"}}, time) + element("div", content));
+}
+
 Markup linkToFinding(std::size_t number, const Markup& content) {
     return element("a", {{"href", "#" + findingAnchor(number)}}, content);
 }
@@ -102,7 +122,14 @@ private:
     Markup writeTile(const Phrase& title, const Phrase& value, const Phrase& detail) const;
     Markup writeRttTile() const;
     Markup writeTiles() const;
-    Markup writeChronology() const;
+    /// Returns nothing if `content` is empty.
+    Markup writeSection(const Phrase& title, const Markup& content) const;
+    /// Lists the last `limit` events of one kind.
+    Markup writeEvents(bool (*isListed)(const SummaryEvent&), std::size_t limit) const;
+    Markup writeStoryEntry(std::size_t number, const FindingSpan& span) const;
+    /// Lists the outages, the leader changes, and then the other warnings and critical findings.
+    Markup writeStory() const;
+    Markup writeEpisodes(const FindingSpan& span) const;
     Markup writeFinding(std::size_t number, const FindingSpan& span) const;
     Markup writeNode(const NodeHistory& node) const;
     Markup writeNodes() const;
@@ -191,10 +218,7 @@ Markup ReportWriter::writeTiles() const {
     };
     const auto critical = count(Severity::Critical);
     const auto warning = count(Severity::Warning);
-    base::Duration observed{};
-    for (const TimeRange& period : m_summary.observed) {
-        observed += clip(period, m_summary.range).length();
-    }
+    const base::Duration observed = measureObservedTime(m_summary.range, m_incident.gaps);
     const auto suspected = std::ranges::count_if(
         m_incident.nodes, [](const NodeHistory& node) { return !node.suspicions.empty(); });
     return element("dl", {{"class", "tiles"}},
@@ -211,62 +235,81 @@ Markup ReportWriter::writeTiles() const {
                                  counted(m_incident.gaps.size(), "{0} gap", "{0} gaps")));
 }
 
-Markup ReportWriter::writeChronology() const {
-    std::multimap<base::WallTime, Markup> cells;
-    std::size_t eventCount = 0;
-    for (auto event = m_summary.events.rbegin(); event != m_summary.events.rend(); ++event) {
-        if (!isReportedEvent(*event)) {
-            continue;
+Markup ReportWriter::writeSection(const Phrase& title, const Markup& content) const {
+    return content.empty() ? content : element("h2", text(title)) + content;
+}
+
+Markup ReportWriter::writeEvents(bool (*isListed)(const SummaryEvent&), std::size_t limit) const {
+    std::vector<SummaryEvent> events;
+    std::ranges::copy_if(m_summary.events, std::back_inserter(events), isListed);
+    Markup list;
+    for (const SummaryEvent& event : std::span(events).last(std::min(events.size(), limit))) {
+        list += makeListEntry(Markup(formatTime(event.at)), text(event.text));
+    }
+    if (events.size() > limit) {
+        list += note(phrase("The report lists the last {0} of {1} events.", limit, events.size()));
+    }
+    return list;
+}
+
+Markup ReportWriter::writeStoryEntry(std::size_t number, const FindingSpan& span) const {
+    const diagnosis::Finding& finding = span.finding;
+    const auto format = [this](base::WallTime time) { return formatTime(time); };
+    const Markup start =
+        finding.isStartObserved()
+            ? Markup(format(span.time.from))
+            : text(diagnosis::formatStart(span.time.from, finding.startMargin, format));
+    const Markup title = linkToFinding(number, text(phrase("{0}. {1}", number, finding.text)));
+    const Markup duration = element("b", text(describeDuration(span)));
+    return makeListEntry(start,
+                         title + Markup(" ") + writeBadge(finding.severity) +
+                             element("div", duration + Markup(" · ") + text(describeEnd(span))));
+}
+
+Markup ReportWriter::writeStory() const {
+    Markup outages;
+    Markup faults;
+    for (std::size_t i = 0; i < m_incident.findings.size(); ++i) {
+        const FindingSpan& span = *m_incident.findings[i];
+        if (span.finding.severity != Severity::Info) {
+            Markup& list = isServiceOutage(span.finding) ? outages : faults;
+            list += writeStoryEntry(i + 1, span);
         }
-        ++eventCount;
-        if (eventCount <= kMaxReportedEvents) {
-            cells.emplace_hint(
-                cells.begin(), event->at,
-                makeCell("nowrap", Markup(formatTime(event->at))) +
-                    element("td", {{"class", "name"}, {"colspan", "4"}}, text(event->text)));
-        }
     }
-    std::size_t number = 0;
-    for (const FindingSpan* span : m_incident.findings) {
-        const Markup title = text(phrase("{0}. {1}", ++number, span->finding.text));
-        const auto format = [this](base::WallTime time) { return formatTime(time); };
-        const Markup start =
-            span->finding.isStartObserved()
-                ? Markup(format(span->time.from))
-                : text(diagnosis::formatStart(span->time.from, span->finding.startMargin, format));
-        cells.emplace(span->time.from, makeCell("nowrap", start) +
-                                           makeCell("name", linkToFinding(number, title)) +
-                                           makeCell("", writeBadge(span->finding.severity)) +
-                                           makeCell("nowrap", text(describeDuration(*span))) +
-                                           makeCell("", text(describeEnd(*span))));
+    Markup story;
+    if (m_summary.observed.empty()) {
+        story = element("p", text(phrase("The cluster was not observed in this time range.")));
+    } else if (outages.empty() && faults.empty()) {
+        story = element(
+            "p", text(phrase("No warning or critical finding was active in the observed time.")));
     }
-    Markup rows;
-    for (const auto& [time, content] : cells) {
-        rows += element("tr", content);
+    story += writeSection(phrase("Outages"), outages);
+    story += writeSection(phrase("Leader changes"),
+                          writeEvents(isLeaderChange, kMaxReportedLeaderChanges));
+    // A fault in the same time range need not be a cause of an outage.
+    story += writeSection(outages.empty() ? phrase("Faults") : phrase("Causes and other faults"),
+                          faults);
+    if (m_incident.findings.size() < m_incident.findingCount) {
+        story += note(phrase("The report lists the {0} most severe of {1} findings.",
+                             m_incident.findings.size(), m_incident.findingCount));
     }
-    Markup section;
-    if (number == 0) {
-        if (m_summary.observed.empty()) {
-            section =
-                element("p", text(phrase("The cluster was not observed in this time range.")));
-        } else {
-            section = element("p", text(phrase("No finding was active in the observed time.")));
-        }
+    return story;
+}
+
+Markup ReportWriter::writeEpisodes(const FindingSpan& span) const {
+    if (span.finding.occurrences == 1) {
+        return {};
     }
-    if (!rows.empty()) {
-        section += writeTable({phrase("Time"), phrase("Finding or event"), phrase("Severity"),
-                               phrase("Duration"), phrase("Status")},
-                              rows);
+    const std::vector<TimeRange> episodes = listEpisodes(span);
+    Markup list;
+    for (const TimeRange& episode : episodes) {
+        list += element("div", text(describePeriod(episode)));
     }
-    if (number < m_incident.findingCount) {
-        section += note(phrase("The report lists the {0} most severe of {1} findings.", number,
-                               m_incident.findingCount));
+    if (!episodes.empty() && episodes.size() < span.finding.occurrences) {
+        list += note(phrase("The report lists the last {0} of {1} episodes.", episodes.size(),
+                            span.finding.occurrences));
     }
-    if (eventCount > kMaxReportedEvents) {
-        section += note(
-            phrase("The report lists the last {0} of {1} events.", kMaxReportedEvents, eventCount));
-    }
-    return section;
+    return list;
 }
 
 Markup ReportWriter::writeFinding(std::size_t number, const FindingSpan& span) const {
@@ -285,6 +328,7 @@ Markup ReportWriter::writeFinding(std::size_t number, const FindingSpan& span) c
         return items.empty() ? items : element("ul", items);
     };
     const auto format = [this](base::WallTime time) { return formatTime(time); };
+    add(phrase("ID"), Markup(finding.id));
     add(phrase("Start"), text(diagnosis::formatStart(span.time.from, finding.startMargin, format)));
     if (span.isResolved) {
         add(phrase("End"), text(diagnosis::formatEnd(span.time.until, finding.endMargin, format)));
@@ -293,6 +337,7 @@ Markup ReportWriter::writeFinding(std::size_t number, const FindingSpan& span) c
             text(phrase("{0} ({1})", describeEnd(span), formatTime(span.time.until))));
     }
     add(phrase("Duration"), text(describeDuration(span)));
+    add(phrase("Episodes"), writeEpisodes(span));
     Markup stages;
     for (const diagnosis::FindingStage& stage : finding.stages) {
         stages += element("div", Markup(formatTime(span.timeOf(stage)) + " · ") + text(stage.text));
@@ -301,7 +346,7 @@ Markup ReportWriter::writeFinding(std::size_t number, const FindingSpan& span) c
     add(phrase("Nodes"), text(base::formatList(finding.nodes, kMaxListedNames)));
     add(phrase("Evidence"), list(finding.evidence));
     add(phrase("Possible causes"), list(diagnosis::formatCandidates(finding.candidates)));
-    add(phrase("Advice"), text(finding.advice));
+    add(span.isResolved ? phrase("Advice at the time") : phrase("Advice"), text(finding.advice));
     return element("article",
                    {{"id", findingAnchor(number)}, {"class", severityName(finding.severity)}},
                    element("h3", text(phrase("{0}. {1}", number, finding.text)) + Markup(" ") +
@@ -325,7 +370,7 @@ Markup ReportWriter::writeNode(const NodeHistory& node) const {
                    makeCell("name", element("b", Markup(base::printableName(node.lane->name))) +
                                         element("div", {{"class", "tags"}},
                                                 Markup(base::truncateText(tags, kMaxTagBytes)))) +
-                       makeCell("nowrap", Markup(node.lane->address)) + makeCell("", states) +
+                       makeCell("address", Markup(node.lane->address)) + makeCell("", states) +
                        makeCell("", Markup(std::to_string(node.suspicions.size()))) +
                        makeCell("", findings));
 }
@@ -362,13 +407,13 @@ Markup ReportWriter::write(const RecordingInfo& info) const {
                     base::formatDuration(range.length(), base::DurationStyle::TwoUnits))) +
         note(phrase("This report contains node names, addresses and tag values. Check it "
                     "before you share it.")) +
-        element("h2", text(phrase("Summary"))) + writeTiles();
-    body += element("h2", text(phrase("Timeline"))) + drawTimeline(m_incident, m_language) +
+        writeStory();
+    body += element("h2", text(phrase("Timeline"))) + writeTiles() +
+            drawTimeline(m_incident, m_language) +
             element("div", {{"class", "note"}},
                     writeItems("div", m_incident.gaps, [this](TimeRange gap) {
                         return text(phrase("Not observed: {0}", describePeriod(gap)));
                     }));
-    body += writeChronology();
     if (m_summary.isTruncated) {
         body += note(phrase("The time range has too many entries, so the oldest are omitted."));
     }
@@ -378,6 +423,7 @@ Markup ReportWriter::write(const RecordingInfo& info) const {
     for (std::size_t i = 0; i < m_incident.findings.size(); ++i) {
         body += writeFinding(i + 1, *m_incident.findings[i]);
     }
+    body += writeSection(phrase("Node events"), writeEvents(isNodeEvent, kMaxReportedEvents));
     body += writeNodes() +
             element("footer", text(phrase("Recorded with Swimscope {0}.", info.writerVersion)));
     const Markup head =

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <map>
 #include <span>
+#include <utility>
 
 #include "engine/base/format.h"
 #include "engine/recording/timeline/finding_bands.h"
@@ -13,11 +14,18 @@ namespace swimscope::recording::report {
 
 namespace {
 
+/// The horizontal dimensions of one drawing. Text scales with an SVG image, so the style sheet
+/// selects the drawing that suits the window.
+struct TimelineSize {
+    const char* name;
+    int width;
+    int plotLeft;
+    int plotRight;
+};
+
 /// Dimensions in SVG user units.
-constexpr int kWidth = 1000;
-constexpr int kPlotLeft = 150;
-constexpr int kPlotWidth = 830;
-constexpr int kPlotRight = kPlotLeft + kPlotWidth;
+constexpr TimelineSize kWideTimeline{"wide", 1000, 150, 980};
+constexpr TimelineSize kNarrowTimeline{"narrow", 480, 120, 476};
 constexpr int kBandPitch = 23;
 constexpr int kLanePitch = 17;
 constexpr int kChartHeight = 80;
@@ -95,9 +103,10 @@ std::string moveTo(int x, int y) {
 /// Draws the parts from top to bottom.
 class TimelinePainter {
 public:
-    TimelinePainter(const Incident& incident, const ReportLanguage& language)
+    TimelinePainter(const Incident& incident, const ReportLanguage& language, TimelineSize size)
         : m_incident(incident),
-          m_scale(incident.summary.range, kPlotLeft, kPlotRight, incident.gaps),
+          m_size(size),
+          m_scale(incident.summary.range, m_size.plotLeft, m_size.plotRight, incident.gaps),
           m_language(language) {}
 
     Markup draw();
@@ -105,6 +114,7 @@ public:
 private:
     int toX(base::WallTime time) const;
     void drawFindings();
+    Markup drawEpisodes(const FindingSpan& span, int y) const;
     void drawLanes();
     std::string describeRow(const LaneRow& row) const;
     Markup drawStates(const LaneRow& row) const;
@@ -114,6 +124,7 @@ private:
     Markup drawGapsAndAxis() const;
 
     const Incident& m_incident;
+    const TimelineSize m_size;
     const WallTimeScale m_scale;
     const ReportLanguage& m_language;
     Markup m_content;
@@ -132,13 +143,15 @@ Markup TimelinePainter::draw() {
     m_y += 42;
     drawLegend();
     return element("svg",
-                   {{"viewBox", "0 0 " + number(kWidth) + " " + number(m_y + 8)},
+                   {{"class", m_size.name},
+                    {"viewBox", "0 0 " + number(m_size.width) + " " + number(m_y + 8)},
                     {"aria-label", m_language.render(base::phrase("Timeline"))}},
                    background + m_content);
 }
 
 void TimelinePainter::drawFindings() {
-    const FindingBands findings = layOutFindings(m_incident.summary, m_scale, kMinBandWidth);
+    const FindingBands findings = layOutFindings(m_incident.summary, m_scale, kMinBandWidth,
+                                                 /*maxRows=*/kMaxNumberedFindings);
     for (const FindingBand& band : findings.bands) {
         const diagnosis::Finding& finding = band.span->finding;
         const std::string title =
@@ -151,12 +164,24 @@ void TimelinePainter::drawFindings() {
              {"href", "#" + findingAnchor(band.number)}},
             element("title", Markup(base::printable(title))) +
                 drawRect("band", left, y, static_cast<int>(band.right) - left, 19) +
+                drawEpisodes(*band.span, y + 9) +
                 drawText("middle", left + kMinBandWidth / 2, y + 14, std::to_string(band.number)));
     }
     if (findings.rowCount > 0) {
         m_content += drawText("heading", 0, m_y + 14, m_language.render(base::phrase("Findings")));
         m_y += findings.rowCount * kBandPitch + 8;
     }
+}
+
+Markup TimelinePainter::drawEpisodes(const FindingSpan& span, int y) const {
+    if (span.finding.occurrences == 1) {
+        return {};
+    }
+    std::string steps;
+    for (const TimeRange& episode : listEpisodes(span)) {
+        steps += moveTo(toX(episode.from), y) + "H" + number(toX(episode.until));
+    }
+    return drawPath("episodes", steps);
 }
 
 void TimelinePainter::drawLanes() {
@@ -166,9 +191,10 @@ void TimelinePainter::drawLanes() {
                                                     .capacity = kMaxLanes})) {
         const std::string label = describeRow(row);
         const char* style = row.kind == LaneRow::Kind::Group ? "heading" : "";
-        m_content += element("g", element("title", Markup(label)) +
-                                      drawText(style, 0, m_y + 12, elide(label, kPlotLeft - 6)) +
-                                      drawShares(row) + drawStates(row));
+        m_content +=
+            element("g", element("title", Markup(label)) +
+                             drawText(style, 0, m_y + 12, elide(label, m_size.plotLeft - 6)) +
+                             drawShares(row) + drawStates(row));
         m_y += kLanePitch;
     }
     m_y += 20;
@@ -249,18 +275,25 @@ Markup TimelinePainter::drawShares(const LaneRow& row) const {
 }
 
 void TimelinePainter::drawLegend() {
-    int x = kPlotLeft;
-    const auto add = [&](const Markup& symbol, const base::Phrase& name) {
+    int x = m_size.plotLeft;
+    // Returns the position of the entry's symbol.
+    const auto addLabel = [&](const base::Phrase& name) {
         const std::string text = m_language.render(name);
-        m_content += symbol + drawText("", x + 19, m_y + 4, text);
-        x += estimateWidth(text) + 36;
+        const int width = estimateWidth(text) + 36;
+        if (x + width > m_size.width) {
+            x = m_size.plotLeft;
+            m_y += kBandPitch;
+        }
+        m_content += drawText("", x + 19, m_y + 4, text);
+        return std::exchange(x, x + width);
     };
     for (const MemberState state : diagnosis::kMemberStates) {
-        add(drawPath(std::string("lane ") + diagnosis::memberStateName(state),
-                     moveTo(x, m_y) + "h14"),
-            describeLaneState(state));
+        const int left = addLabel(describeLaneState(state));
+        m_content += drawPath(std::string("lane ") + diagnosis::memberStateName(state),
+                              moveTo(left, m_y) + "h14");
     }
-    add(drawRect("gap", x, m_y - 6, 14, 12), base::phrase("not observed"));
+    const int left = addLabel(base::phrase("not observed"));
+    m_content += drawRect("gap", left, m_y - 6, 14, 12);
 }
 
 void TimelinePainter::drawRtt() {
@@ -293,16 +326,16 @@ void TimelinePainter::drawRtt() {
             line += "H" + number(lineEnd = right);
         }
     }
-    const std::string across = "h" + number(kPlotWidth);
-    m_content +=
-        drawText("heading", 0, m_y + 14, m_language.render(base::phrase("RTT"))) +
-        drawText("", 0, m_y + 32, m_language.render(base::phrase("p50 (line)"))) +
-        drawText("", 0, m_y + 48, m_language.render(base::phrase("p99 (area)"))) +
-        drawText("end", kPlotLeft - 6, m_y + 4,
-                 m_language.render(base::phrase("{0} ms", std::lround(scaleMs)))) +
-        drawText("end", kPlotLeft - 6, bottom + 4, "0") +
-        drawPath("grid", moveTo(kPlotLeft, m_y) + across + moveTo(kPlotLeft, bottom) + across) +
-        drawPath("p99", area) + drawPath("p50", line);
+    const std::string across = "H" + number(m_size.plotRight);
+    m_content += drawText("heading", 0, m_y + 14, m_language.render(base::phrase("RTT"))) +
+                 drawText("", 0, m_y + 32, m_language.render(base::phrase("p50 (line)"))) +
+                 drawText("", 0, m_y + 48, m_language.render(base::phrase("p99 (area)"))) +
+                 drawText("end", m_size.plotLeft - 6, m_y + 4,
+                          m_language.render(base::phrase("{0} ms", std::lround(scaleMs)))) +
+                 drawText("end", m_size.plotLeft - 6, bottom + 4, "0") +
+                 drawPath("grid", moveTo(m_size.plotLeft, m_y) + across +
+                                      moveTo(m_size.plotLeft, bottom) + across) +
+                 drawPath("p99", area) + drawPath("p50", line);
     m_y = bottom;
 }
 
@@ -319,19 +352,24 @@ Markup TimelinePainter::drawGapsAndAxis() const {
     Markup labels;
     for (const WallTimeScale::Tick& tick : m_scale.ticks(kMinTickDistance)) {
         grid += moveTo(toX(tick.time), 0) + "V" + number(m_y + 4);
-        labels += drawText("middle", std::min(toX(tick.time), kWidth - 40), m_y + 18,
+        labels += drawText("middle", std::min(toX(tick.time), m_size.width - 40), m_y + 18,
                            base::formatTime(tick.time, tick.style));
     }
-    return Markup::literal(
-               R"svg(<defs><pattern id="hatch" width="6" height="6" patternUnits="userSpaceOnUse" )svg"
-               R"svg(patternTransform="rotate(45)"><path d="M3 0V6"></path></pattern></defs>)svg") +
-           drawPath("gap", gaps) + drawPath("grid", grid) + labels;
+    const Markup hatch = element("pattern",
+                                 {{"id", std::string("hatch-") + m_size.name},
+                                  {"width", "6"},
+                                  {"height", "6"},
+                                  {"patternUnits", "userSpaceOnUse"},
+                                  {"patternTransform", "rotate(45)"}},
+                                 drawPath("", "M3 0V6"));
+    return element("defs", hatch) + drawPath("gap", gaps) + drawPath("grid", grid) + labels;
 }
 
 }  // namespace
 
 Markup drawTimeline(const Incident& incident, const ReportLanguage& language) {
-    return TimelinePainter(incident, language).draw();
+    return TimelinePainter(incident, language, kWideTimeline).draw() +
+           TimelinePainter(incident, language, kNarrowTimeline).draw();
 }
 
 }  // namespace swimscope::recording::report

@@ -22,7 +22,8 @@ std::vector<const FindingSpan*> numberFindings(const Summary& summary, const Tim
     return findings;
 }
 
-FindingBands layOutFindings(const Summary& summary, const WallTimeScale& scale, double minWidth) {
+FindingBands layOutFindings(const Summary& summary, const WallTimeScale& scale, double minWidth,
+                            std::size_t maxRows) {
     FindingBands result;
     std::vector<double> rowEnds;
     for (const FindingSpan* span : numberFindings(summary, scale.range)) {
@@ -32,7 +33,7 @@ FindingBands layOutFindings(const Summary& summary, const WallTimeScale& scale, 
         const double left = std::min(scale.toX(span->time.from), scale.right - minWidth);
         const double right = std::max(scale.toX(span->time.until), left + minWidth);
         auto row = std::ranges::find_if(rowEnds, [left](double end) { return end < left; });
-        if (row == rowEnds.end() && rowEnds.size() < kMaxBandRows) {
+        if (row == rowEnds.end() && rowEnds.size() < maxRows) {
             row = rowEnds.insert(row, right);
         } else if (row == rowEnds.end()) {
             row = std::ranges::min_element(rowEnds);

@@ -31,7 +31,8 @@ struct FindingBands {
 };
 
 /// Arranges one band for each warning and critical finding of numberFindings(). A band is at least
-/// `minWidth` wide, which must fit its number. Bands overlap only if kMaxBandRows rows are full.
-FindingBands layOutFindings(const Summary& summary, const WallTimeScale& scale, double minWidth);
+/// `minWidth` wide, which must fit its number. Bands overlap only if `maxRows` rows are full.
+FindingBands layOutFindings(const Summary& summary, const WallTimeScale& scale, double minWidth,
+                            std::size_t maxRows = kMaxBandRows);
 
 }  // namespace swimscope::recording

@@ -2,6 +2,7 @@
 
 #include <filesystem>
 #include <random>
+#include <set>
 
 #include <gtest/gtest.h>
 
@@ -83,6 +84,7 @@ TEST_F(IncidentReport, EscapesAllTextFromPeersAndFiles) {
     finding.evidence = {base::verbatim(hostile)};
     finding.candidates = {{diagnosis::CauseCode::Dead, base::verbatim(hostile)}};
     finding.advice = base::verbatim(hostile);
+    finding.id = hostile;
     summary.nodes[0].address = info.clusterName = info.writerVersion = hostile;
     summary.nodes[0].tags = {{hostile, hostile}};
     render();
@@ -101,7 +103,7 @@ TEST_F(IncidentReport, SizeIsLimitedForALargeCluster) {
         summary.nodes.push_back({std::to_string(i), "", {}, {{summary.range, MemberState::Alive}}});
     }
     render();
-    EXPECT_LT(html.size(), 200'000u);
+    EXPECT_LT(html.size(), 250'000u);
     for (const char* text :
          {">1. Node down: last", "100 most severe of 1001 findings",
           "200 most affected of 1001 nodes", ">4961 more<", "class=\"share dead\""}) {
@@ -109,23 +111,68 @@ TEST_F(IncidentReport, SizeIsLimitedForALargeCluster) {
     }
 }
 
-TEST_F(IncidentReport, ListsFindingsAndEventsInOrderOfTime) {
+TEST_F(IncidentReport, BeginsWithOutagesThenLeaderChangesThenCauses) {
     addDeadNode("first").stages = {{7s, base::verbatim("Stopped responding")}};
-    addDeadNode("second").severity = diagnosis::Severity::Critical;
+    diagnosis::Finding& outage = addDeadNode("second");
+    outage.id = "0badcafe";
+    outage.cause = diagnosis::CauseCode::NoQuorum;
+    outage.text = base::verbatim("No quorum");
+    outage.advice = base::verbatim("Restart the servers.");
     summary.findings[1].time = between(30min, 40min);
     summary.findings[1].isResolved = true;
     using enum diagnosis::Change::Kind;
     summary.events = {
         {summary.range.from + 15min, Restarted, {}, "a", base::verbatim("a restarted")},
+        {summary.range.from + 40min, LeaderChanged, {}, "a", base::verbatim("a leads")},
         {summary.range.from + 45min, TagsChanged, {}, "a", base::verbatim("new tags")}};
     render();
     std::size_t position = 0;
     for (const char* text :
-         {"1. Node down: first", "at least 50 min", "a restarted", "2. Node down: second",
-          ">10 min 00 s", "new tags", "12:10:07 · Stopped responding"}) {
+         {"Outages", "2. No quorum", ">10 min 00 s", "Leader changes", "a leads", "Causes",
+          "1. Node down: first", "at least 50 min", "<svg", "12:10:07 · Stopped responding",
+          "0badcafe", "Advice at the time", "Restart the servers.", "a restarted", "new tags"}) {
         position = html.find(text, position);
         ASSERT_NE(position, std::string::npos) << text;
     }
+}
+
+TEST_F(IncidentReport, EachEpisodeOfALostConnectionIsAGap) {
+    diagnosis::Finding& finding = addDeadNode("a");
+    finding.cause = diagnosis::CauseCode::ConnectionLost;
+    finding.occurrences = 3;
+    finding.episodes = {{0min, 2min}, {3min, 2min}, {47min}};
+    summary.observed = {between(0s, 14min), between(20min, 1h)};
+    render();
+    for (const char* text :
+         {"3 times", "12:13:00 to 12:15:00", "Not observed: 12:10:00 to 12:12:00",
+          "Not observed: 12:13:00 to 12:20:00", "Not observed: 12:57:00 to 13:00:00",
+          ">48 min 00 s", "3 gaps"}) {
+        EXPECT_TRUE(has(text)) << text;
+    }
+}
+
+TEST_F(IncidentReport, TimeWithoutAnyKnownStateIsAGap) {
+    addDeadNode("a");
+    addDeadNode("b");
+    summary.nodes[0].intervals[1].state = MemberState::Unknown;
+    render();
+    EXPECT_TRUE(has("0 gaps"));
+    summary.nodes[1].intervals[1].state = MemberState::Unknown;
+    render();
+    EXPECT_TRUE(has("Not observed: 12:10:00 to 13:00:00"));
+}
+
+TEST_F(IncidentReport, SimultaneousFindingsHaveSeparateRows) {
+    for (int i = 0; i < 9; ++i) {
+        addDeadNode(std::to_string(i));
+    }
+    render();
+    std::set<std::string> bands;
+    const std::string band = "class=\"band\"";
+    for (auto at = html.find(band); at < html.find("</svg>"); at = html.find(band, at + 1)) {
+        bands.insert(html.substr(at, html.find('>', at) - at));
+    }
+    EXPECT_EQ(bands.size(), 9U);
 }
 
 TEST_F(IncidentReport, InfoFindingHasNoBandAndNoCode) {
