@@ -491,6 +491,10 @@ bool Analyzer::isRegisteredInstance(const poller::MemberView& view) const {
     return instances && instances->isInstance(view);
 }
 
+bool Analyzer::checkInvariants() const {
+    return m_impl->findingTracker.checkInvariants();
+}
+
 bool Analyzer::isUdpUnavailable() const {
     return m_impl->store.reachability.isUdpUnavailable();
 }

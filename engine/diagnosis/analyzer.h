@@ -61,6 +61,8 @@ public:
     bool isUdpUnavailable() const;
     /// Returns the median of the measured probe timeouts, or that of the LAN preset.
     base::Duration probeTimeout() const;
+    /// Returns true if the invariants of FindingTracker hold.
+    bool checkInvariants() const;
 
 private:
     struct Impl;

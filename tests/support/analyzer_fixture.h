@@ -9,6 +9,7 @@
 
 #include <gtest/gtest.h>
 
+#include "engine/base/check.h"
 #include "engine/diagnosis/analyzer.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/saved_history.h"
@@ -83,6 +84,7 @@ public:
     }
     const diagnosis::ClusterStatus& status() {
         const diagnosis::ClusterStatus& status = *m_analyzer.evaluate(m_now);
+        base::check(m_analyzer.checkInvariants());
         for (const diagnosis::Finding& finding : status.findings) {
             EXPECT_FALSE(finding.evidence.empty())
                 << finding.text.english() << ": finding has no evidence";

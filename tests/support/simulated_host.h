@@ -76,7 +76,10 @@ public:
         run([&] { m_engine->analyzer().apply(now(), input); });
     }
     /// Returns the latest status. The reference is valid until the simulation continues.
-    const diagnosis::ClusterStatus& status() const { return m_engine->analyzer().status(); }
+    const diagnosis::ClusterStatus& status() const {
+        base::check(m_engine->analyzer().checkInvariants());
+        return m_engine->analyzer().status();
+    }
 
     /// Applies a link fault, such as sim::SetLoss, to all current and future sockets of this host.
     /// `fault.links` is ignored.

@@ -49,6 +49,7 @@ public:
     }
     bool isUdpUnavailable() const { return m_analyzer.isUdpUnavailable(); }
     base::Duration probeTimeout() const { return m_analyzer.probeTimeout(); }
+    bool checkInvariants() const { return m_analyzer.checkInvariants(); }
     /// Applies diagnosis::Acknowledged and reports the new status at once. Returns false if the
     /// subject is no active finding or dead node or, when clearing, not acknowledged.
     bool acknowledge(base::Instant now, const std::string& subject, bool acknowledged);
