@@ -115,7 +115,7 @@ Phrase describeTransmission(const sim::Cluster& cluster, const Packet& packet,
     const std::string& from = cluster.host(packet.from).name();
     const std::string& to = cluster.host(packet.to).name();
     const Phrase update = nameUpdate(cluster, spread);
-    if (packet.kind == Packet::Kind::Gossip || packet.kind == Packet::Kind::Message) {
+    if (packet.kind == Packet::Kind::Gossip) {
         return phrase("{0} sends “{1}” to {2} in a gossip packet, without waiting for a probe.",
                       from, update, to);
     }

@@ -33,7 +33,7 @@ public:
             m_packet.ackPayload =
                 base::asText(wire::decodeAck(body, scratch)->payload.value_or(base::BytesView()));
         } else if (type == User) {
-            addUserMessage(base::asText(body));
+            m_packet.data.push_back(DataRecord::decode(base::asText(body)));
         } else if (type == Alive) {
             const auto alive = wire::decodeAlive(body, scratch);
             addUpdate(*alive, swim::State::Alive).meta = base::asText(alive->meta);
@@ -52,12 +52,6 @@ private:
     Entry& addUpdate(const Message& message, swim::State state) {
         return m_packet.updates.emplace_back(
             Entry{m_cluster.find(message.node), state, message.incarnation});
-    }
-    void addUserMessage(std::string_view text) {
-        const DataRecord& record = m_packet.data.emplace_back(DataRecord::decode(text));
-        if (record.version == 0 && m_packet.kind == PacketKind::Gossip) {
-            m_packet.kind = PacketKind::Message;
-        }
     }
 
     const sim::Cluster& m_cluster;

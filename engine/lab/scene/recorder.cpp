@@ -26,6 +26,17 @@ ProcessState findProcessState(const sim::Cluster& cluster, HostId id) {
     return cluster.isDelayed(id) ? ProcessState::Slow : ProcessState::Running;
 }
 
+/// Marks the packet that `send` has just caused. On the wire, it equals a gossiped broadcast.
+void markAsDirectMessage(std::vector<Packet>& packets, const sim::SendText& send,
+                         base::Instant now) {
+    const auto packet = std::find_if(packets.rbegin(), packets.rend(), [&](const Packet& sent) {
+        return sent.sent == now && sent.from == send.host && sent.to == send.to;
+    });
+    if (packet != packets.rend() && !packet->data.empty()) {
+        packet->kind = Packet::Kind::Message;
+    }
+}
+
 }  // namespace
 
 Recorder::Recorder(sim::Cluster& cluster)
@@ -100,6 +111,8 @@ bool Recorder::isBetweenPeriods(const HostLog& log) const {
 void Recorder::onFaultApplied(base::Instant now, const sim::Fault& fault) {
     if (const auto* broadcast = std::get_if<sim::BroadcastText>(&fault)) {
         m_spreads.handleBroadcast(*broadcast);
+    } else if (const auto* send = std::get_if<sim::SendText>(&fault); send && !send->reliable) {
+        markAsDirectMessage(m_packets, *send, now);
     } else if (const auto* rotate = std::get_if<sim::RotateKey>(&fault)) {
         if (findKeyNumber(rotate->key) == 0) {
             m_keys.push_back(rotate->key);

@@ -203,6 +203,17 @@ private Q_SLOTS:
         QVERIFY(cluster().now() > end);
     }
 
+    void onlyADirectMessageIsLabeledAsMessage() {
+        m_lab->choose("labProtocol", 1);
+        QVERIFY(m_lab->act("Broadcast “hi 1” from n1"));
+        QVERIFY(stepTo("in a gossip packet"));
+        QVERIFY(m_lab->labels().contains("gossip"));
+        QVERIFY(m_lab->act("Slow n1 down by 0.3 s"));
+        QVERIFY(m_lab->act("Send “hi 2” from n1 to n2 over UDP"));
+        QVERIFY(stepTo("in one UDP packet"));
+        QVERIFY(m_lab->labels().contains("message (UDP)"));
+    }
+
     void marksSurviveARewindButNotANewAction() {
         QVERIFY(m_lab->act("Kill n1"));
         QVERIFY(m_lab->runFor(20s));
