@@ -181,13 +181,15 @@ void LabWindow::showOpenError(const QString& error) {
 }
 
 void LabWindow::askForFreeLab() {
-    // The dialog keeps its values, so that an experiment can change one at a time.
-    auto* dialog = findChild<NewLabDialog*>();
-    if (!dialog) {
-        dialog = new NewLabDialog(this);
+    NewLabDialog dialog(this);
+    // An experiment changes one value of the open lab at a time.
+    const bool isFreeLab = m_pages->currentWidget() == m_workspace &&
+                           m_workspace->mode() == LabWorkspace::Mode::FreeLab;
+    if (isFreeLab && m_workspace->lesson().steps.empty()) {
+        dialog.loadCluster(m_workspace->playback().run().cluster().options());
     }
-    if (dialog->exec() == QDialog::Accepted) {
-        showOpenError(openScript(dialog->script(), {}));
+    if (dialog.exec() == QDialog::Accepted) {
+        showOpenError(openScript(dialog.script(), {}));
     }
 }
 

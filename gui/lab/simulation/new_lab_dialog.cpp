@@ -4,7 +4,9 @@
 #include <QFormLayout>
 #include <QPushButton>
 #include <QSpinBox>
+#include <algorithm>
 #include <chrono>
+#include <cstdint>
 
 #include "engine/lab/limits.h"
 #include "engine/sim/cluster/protocol.h"
@@ -92,13 +94,32 @@ QComboBox* NewLabDialog::addList(const char* name, const QString& label) {
     return list;
 }
 
+swim::Options NewLabDialog::presetAt(int row) const {
+    return swim::Options::preset(static_cast<swim::Timing>(m_timing->itemData(row).toInt()));
+}
+
 void NewLabDialog::loadPreset() {
-    const auto preset =
-        swim::Options::preset(static_cast<swim::Timing>(m_timing->currentData().toInt()));
-    m_gossipNodes->setValue(static_cast<int>(preset.gossipNodes));
+    loadGossipOptions(presetAt(m_timing->currentIndex()));
+}
+
+void NewLabDialog::loadGossipOptions(const swim::Options& options) {
+    m_gossipNodes->setValue(static_cast<int>(options.gossipNodes));
     m_gossipInterval->setValue(
-        static_cast<int>(preset.gossipInterval / std::chrono::milliseconds(1)));
-    m_retransmitMult->setValue(static_cast<int>(preset.retransmitMult));
+        static_cast<int>(options.gossipInterval / std::chrono::milliseconds(1)));
+    m_retransmitMult->setValue(static_cast<int>(options.retransmitMult));
+}
+
+void NewLabDialog::loadCluster(const sim::ClusterOptions& cluster) {
+    m_nodes->setValue(static_cast<int>(cluster.nodes));
+    m_seed->setValue(static_cast<int>(std::min<std::uint64_t>(cluster.seed, kMaxLabSeed)));
+    m_protocol->setCurrentIndex(static_cast<int>(cluster.protocol));
+    // A cluster does not store its preset, but each preset has a different probe timeout.
+    for (int row = 0; row < m_timing->count(); ++row) {
+        if (presetAt(row).probeTimeout == cluster.node.probeTimeout) {
+            m_timing->setCurrentIndex(row);
+        }
+    }
+    loadGossipOptions(cluster.node);
 }
 
 void NewLabDialog::enableOptions() {

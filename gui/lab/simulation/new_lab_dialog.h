@@ -3,6 +3,8 @@
 #include <QDialog>
 #include <string>
 
+#include "engine/sim/cluster/cluster_options.h"
+
 class QComboBox;
 class QFormLayout;
 class QSpinBox;
@@ -19,11 +21,15 @@ public:
     /// Returns the script of a free lab that is opened without the dialog.
     static std::string defaultScript();
     std::string script() const;
+    /// Fills the fields from an existing cluster.
+    void loadCluster(const sim::ClusterOptions& cluster);
 
 private:
     QSpinBox* addNumber(const char* name, const QString& label, int minimum, int maximum);
     QComboBox* addList(const char* name, const QString& label);
+    swim::Options presetAt(int row) const;
     void loadPreset();
+    void loadGossipOptions(const swim::Options& options);
     void enableOptions();
 
     QFormLayout* m_form;

@@ -6,6 +6,7 @@
 #include <QTableWidget>
 #include <QTemporaryDir>
 #include <QTreeWidget>
+#include <functional>
 
 #include "gui/lab/picture/scene_labels.h"
 #include "gui/lab/simulation/new_lab_dialog.h"
@@ -124,6 +125,15 @@ class FreeLabTest : public QObject {
         return m_lab->text("labCaption").contains(text);
     }
 
+    /// Opens the dialog for a new lab, calls `edit` and accepts the dialog.
+    void startNewLab(const std::function<void()>& edit) {
+        QTimer::singleShot(0, this, [&] {
+            edit();
+            m_lab->find<NewLabDialog>("newLabDialog").accept();
+        });
+        m_lab->find<QAction>("actionNewLab").trigger();
+    }
+
 private Q_SLOTS:
     void init() {
         m_lab = std::make_unique<test::LabFixture>();
@@ -214,6 +224,15 @@ private Q_SLOTS:
         QVERIFY(m_lab->labels().contains("message (UDP)"));
     }
 
+    void newLabStartsFromTheOpenLab() {
+        QCOMPARE(m_lab->window.openFreeLab({16, 3}), QString());
+        m_lab->choose("labProtocol", 1);
+        startNewLab([] {});
+        QCOMPARE(cluster().size(), 16u);
+        QCOMPARE(cluster().options().seed, 3u);
+        QVERIFY(cluster().options().protocol == sim::Protocol::Memberlist);
+    }
+
     void marksSurviveARewindButNotANewAction() {
         QVERIFY(m_lab->act("Kill n1"));
         QVERIFY(m_lab->runFor(20s));
@@ -232,24 +251,25 @@ private Q_SLOTS:
     }
 
     void newLabSetsTheOptionsOfItsProtocol() {
-        // The window reuses its dialog.
-        auto* dialog = new NewLabDialog(&m_lab->window);
-        auto& fanOut = m_lab->find<QSpinBox>("newLabGossipNodes");
-        auto& interval = m_lab->find<QSpinBox>("newLabGossipInterval");
-        QVERIFY(!fanOut.isEnabled() && !interval.isEnabled());
-        m_lab->choose("newLabProtocol", 1);
-        QVERIFY(fanOut.isEnabled() && interval.isEnabled());
-        m_lab->choose("newLabTiming", 1);
-        QCOMPARE(interval.value(), 500);
-        fanOut.setValue(1);
-        interval.setValue(750);
-        m_lab->find<QSpinBox>("newLabRetransmitMult").setValue(2);
-        QTimer::singleShot(0, dialog, &QDialog::accept);
-        m_lab->find<QAction>("actionNewLab").trigger();
+        startNewLab([this] {
+            auto& fanOut = m_lab->find<QSpinBox>("newLabGossipNodes");
+            auto& interval = m_lab->find<QSpinBox>("newLabGossipInterval");
+            QVERIFY(!fanOut.isEnabled() && !interval.isEnabled());
+            m_lab->choose("newLabProtocol", 1);
+            QVERIFY(fanOut.isEnabled() && interval.isEnabled());
+            m_lab->choose("newLabTiming", 1);
+            QCOMPARE(interval.value(), 500);
+            fanOut.setValue(1);
+            interval.setValue(750);
+            m_lab->find<QSpinBox>("newLabRetransmitMult").setValue(2);
+        });
+        // The dialog opens with the values of the lab.
+        startNewLab([] {});
         const swim::Options& options = cluster().node(1)->options();
         QCOMPARE(options.gossipNodes, 1u);
         QVERIFY(options.gossipInterval == 750ms);
         QCOMPARE(options.retransmitMult, 2u);
+        QVERIFY(options.probeInterval == 5s);
     }
 
     void actionsAppearInThePicture_data() {
