@@ -47,6 +47,7 @@ public:
         for (lab::HostId host = 1; host <= m_scene.nodes.size(); ++host) {
             paintStatus(host);
         }
+        paintEndpointNames();
         paintLinks();
         for (const std::uint64_t id : m_scene.focus) {
             paintPacketLabel(*m_scene.findPacket(id));
@@ -460,9 +461,26 @@ private:
         if (!isNamed && (!text.isEmpty() || isInspected)) {
             text = (m_labels.nameOf(host) + QLatin1Char(' ') + text).trimmed();
         }
-        if (text.isEmpty()) {
+        if (!text.isEmpty()) {
+            paintBesideNode(host, text, color);
+        }
+    }
+
+    /// Names the ends of the arrows if the nodes are too small to contain their names.
+    void paintEndpointNames() {
+        if (m_scene.nodes.size() <= SceneLayout::kMaxNodesWithNames) {
             return;
         }
+        for (const std::uint64_t id : m_scene.focus) {
+            const lab::Packet& packet = *m_scene.findPacket(id);
+            for (const lab::HostId host : {packet.from, packet.to}) {
+                paintBesideNode(host, m_labels.nameOf(host), m_colors.text);
+            }
+        }
+    }
+
+    /// In a crowded picture, draws nothing if the place already has a label.
+    void paintBesideNode(lab::HostId host, const QString& text, const QColor& color) {
         setFont(m_labels.isCrowded() ? 14 : kTextSize, QFont::Medium);
         QRectF rect = m_layout.placeStatus(host, {measure(text), 20});
         if (m_labels.isCrowded()) {

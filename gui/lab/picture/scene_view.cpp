@@ -145,6 +145,12 @@ SceneSelection SceneView::selectionAt(const QPoint& position) const {
             return {m_selection.node, id};
         }
     }
+    // In a large cluster, the glyph beside a node is about as large as the node.
+    for (lab::HostId host = 1; host <= scene().nodes.size(); ++host) {
+        if (m_layout.placeGlyph(host).contains(point)) {
+            return {host};
+        }
+    }
     return {};
 }
 

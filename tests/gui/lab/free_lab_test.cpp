@@ -233,6 +233,24 @@ private Q_SLOTS:
         QVERIFY(cluster().options().protocol == sim::Protocol::Memberlist);
     }
 
+    void largeClusterNamesTheEndsOfAnArrow() {
+        QCOMPARE(m_lab->window.openFreeLab({100, 3}), QString());
+        QVERIFY(m_lab->act("Kill n1"));
+        QVERIFY(stepTo("sends a ping-req"));
+        const lab::Scene& scene = m_lab->playback().scene();
+        const lab::Node& helper = scene.node(scene.findPacket(scene.focus.at(0))->to);
+        QCOMPARE(m_lab->labels().count(QString::fromStdString(helper.name)), 1);
+    }
+
+    void clickOnAGlyphSelectsItsNode() {
+        QCOMPARE(m_lab->window.openFreeLab({100, {}}), QString());
+        constexpr int kBottomNode = 50;
+        const QRect node = m_lab->view().itemRect(kBottomNode);
+        QTest::mouseClick(&m_lab->view(), Qt::LeftButton, {},
+                          node.center() + QPoint(0, node.height()));
+        QCOMPARE(m_lab->view().currentItem(), kBottomNode);
+    }
+
     void marksSurviveARewindButNotANewAction() {
         QVERIFY(m_lab->act("Kill n1"));
         QVERIFY(m_lab->runFor(20s));
