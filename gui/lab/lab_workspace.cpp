@@ -28,6 +28,18 @@ namespace {
 constexpr int kContentsRow = 0;
 constexpr int kFreeLabRow = 1;
 
+/// Returns the inspected node if its probe involves the selected node, or else kNoHost. The ack of
+/// an unrelated probe would seem to contradict the caption.
+lab::HostId chooseDisplayedProber(const Playback& playback) {
+    const lab::HostId prober = playback.inspectedNode();
+    const lab::HostId selected = playback.selection().node;
+    if (prober == selected) {
+        return prober;
+    }
+    const std::optional<lab::Probe>& probe = playback.scene().node(prober).probe;
+    return probe && probe->target == selected ? prober : lab::kNoHost;
+}
+
 }  // namespace
 
 LabWorkspace::LabWorkspace(const LessonLibrary& library, QWidget* parent)
@@ -303,7 +315,7 @@ lab::Display LabWorkspace::chooseDisplay() const {
         if (m_lesson->script.cluster.hasKeyValueStore) {
             display.items.insert(Data);
         }
-        display.prober = m_playback.inspectedNode();
+        display.prober = chooseDisplayedProber(m_playback);
         display.subjects.clear();
     }
     if (exists && !display.subjects.contains(selected)) {

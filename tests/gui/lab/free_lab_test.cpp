@@ -201,6 +201,7 @@ private Q_SLOTS:
         for (const char* text :
              {"n3 crashes", "no ack from n3", "ping-req", "suspects n3", "declares n3 dead"}) {
             QVERIFY2(stepTo(text), text);
+            QCOMPARE(m_lab->labels().filter(" probes "), m_lab->labels().filter(" probes n3"));
             QVERIFY(m_lab->text("labPanelTitle") != "Member list of n3");
         }
         const auto& log = m_lab->find<QListWidget>("labDecisions");
