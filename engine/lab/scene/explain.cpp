@@ -84,6 +84,10 @@ struct Explainer {
         return phrase("{0}. {1}", cause, describeTimeout(event.deadline));
     }
     MaybeExplanation operator()(const swim::SuspicionConfirmed& event) const {
+        // Without Lifeguard's dynamic timeout, a confirmation does not change the timer.
+        if (context.options.suspicionMaxTimeoutMult <= 1) {
+            return std::nullopt;
+        }
         const std::string_view node = event.member.name();
         Phrase cause;
         if (isSelf(event.from)) {

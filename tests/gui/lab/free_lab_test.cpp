@@ -206,6 +206,7 @@ private Q_SLOTS:
         }
         const auto& log = m_lab->find<QListWidget>("labDecisions");
         QCOMPARE(log.findItems("declared n3 dead", Qt::MatchContains).size(), 1);
+        QVERIFY(log.findItems("confirm", Qt::MatchContains).isEmpty());
         m_lab->clickItem(2);
         QCOMPARE(m_lab->text("labPanelTitle"), "Member list of n3");
         QVERIFY(stepTo("“n3: dead” has reached 4 of 4"));
