@@ -147,7 +147,8 @@ SceneSelection SceneView::selectionAt(const QPoint& position) const {
     }
     // In a large cluster, the glyph beside a node is about as large as the node.
     for (lab::HostId host = 1; host <= scene().nodes.size(); ++host) {
-        if (m_layout.placeGlyph(host).contains(point)) {
+        const QRectF center(m_layout.position(host), QSizeF(1, 1));
+        if (m_layout.placeGlyph(host).united(center).contains(point)) {
             return {host};
         }
     }
