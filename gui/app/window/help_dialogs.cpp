@@ -2,9 +2,9 @@
 
 #include <QCoreApplication>
 #include <QDialog>
-#include <QDialogButtonBox>
 #include <QGridLayout>
 #include <QLabel>
+#include <QPushButton>
 #include <QRegularExpression>
 #include <QScrollArea>
 #include <QScrollBar>
@@ -43,11 +43,11 @@ QString nameKeys(const QKeySequence& keys) {
 }
 
 void addCloseButton(QDialog& dialog, QVBoxLayout& column) {
-    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, &dialog);
-    buttons->setObjectName(QStringLiteral("closeButtons"));
-    buttons->setAccessibleName(HelpDialogs::tr("Close"));
-    QObject::connect(buttons, &QDialogButtonBox::rejected, &dialog, &QDialog::reject);
-    column.addWidget(buttons);
+    QPushButton* close = makeButton(&dialog, QStringLiteral("helpDialogClose"));
+    close->setText(HelpDialogs::tr("Close"));
+    close->setDefault(true);
+    QObject::connect(close, &QPushButton::clicked, &dialog, &QDialog::reject);
+    column.addWidget(close, /*stretch=*/0, Qt::AlignRight);
 }
 
 }  // namespace
