@@ -233,7 +233,7 @@ private:
     }
 
     void placeGroup(const MapGroup& group, const RingSection& section) {
-        constexpr int kArcSteps = 64;
+        constexpr int kStepsPerRing = 64;
         constexpr double kTitlePadding = 12;
         for (int i = 0; i < group.nodes.size(); ++i) {
             PlacedNode node = shapeNode(section.nodes[i]);
@@ -256,8 +256,10 @@ private:
             start = section.nodes[0] - kLoneBandReach;
             end = section.nodes[0] + kLoneBandReach;
         }
-        for (int step = 0; step <= kArcSteps; ++step) {
-            placed.arc << findPoint(std::lerp(start, end, 1.0 * step / kArcSteps));
+        // Each joint of a wide stroke is expensive to paint, so a short arc has few of them.
+        const int steps = 1 + static_cast<int>(kStepsPerRing * std::abs(end - start) / m_length);
+        for (int step = 0; step <= steps; ++step) {
+            placed.arc << findPoint(std::lerp(start, end, 1.0 * step / steps));
         }
         m_layout.groups << placed;
     }

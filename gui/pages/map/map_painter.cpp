@@ -44,6 +44,12 @@ QRectF growMapRect(const QRectF& rect, double margin) {
     return rect.adjusted(-margin, -margin, margin, margin);
 }
 
+QColor blendOver(const QColor& background, const QColor& color) {
+    return QColor::fromRgbF(std::lerp(background.redF(), color.redF(), color.alphaF()),
+                            std::lerp(background.greenF(), color.greenF(), color.alphaF()),
+                            std::lerp(background.blueF(), color.blueF(), color.alphaF()));
+}
+
 class MapPainter {
 public:
     MapPainter(QPainter& painter, const MapScene& scene)
@@ -128,9 +134,9 @@ private:
     void paintBand(const PlacedGroup& placed, const QColor& hue) {
         QPainterPath arc;
         arc.addPolygon(placed.arc);
-        for (const QColor& color : {m_colors.surface, makeWash(hue)}) {
-            m_painter.strokePath(arc, QPen(color, m_layout.bandWidth, Qt::SolidLine, Qt::RoundCap));
-        }
+        // An opaque band hides the dashed orbit.
+        const QColor color = blendOver(m_colors.surface, makeWash(hue));
+        m_painter.strokePath(arc, QPen(color, m_layout.bandWidth, Qt::SolidLine, Qt::RoundCap));
         if (!placed.title.isEmpty()) {
             paintBox(placed.title, 4, m_colors.surface, withOpacity(hue, kDimmedOpacity));
             paintText(growMapRect(placed.title, -4), placed.group.title, m_detailFont, hue);
