@@ -20,6 +20,7 @@ struct ConsulPool {
     std::vector<std::string> failed = {};
     std::vector<std::string> left = {};
     std::vector<std::string> leaders = {};
+    std::vector<RaftQueried> answers = {};
 
     void feed(test::AnalyzerFixture& scenario) const {
         app_protocols::SerfPushPull state;
@@ -42,6 +43,9 @@ struct ConsulPool {
             }
             scenario.feedView(view.state(app_protocols::encode(state)));
         }
+        for (const RaftQueried& answer : answers) {
+            scenario.feed(answer);
+        }
     }
     void depart(const std::string& name, std::vector<std::string>& list) {
         running.erase(name);
@@ -55,20 +59,202 @@ ConsulPool makeConsulServers(int count, const std::string& suffix = {}) {
     for (int i = 1; i <= count; ++i) {
         const std::string name = "s" + std::to_string(i);
         pool.running[name + suffix] = {
-            {"role", "consul"}, {"dc", "dc1"}, {"expect", "3"}, {"id", name}};
+            {"role", "consul"}, {"dc", "dc1"}, {"expect", "3"}, {"id", name}, {"port", "8300"}};
     }
     return pool;
 }
 
-/// Polls the pools for long enough that earlier views are stale.
-void pollConsul(test::AnalyzerFixture& scenario, const std::vector<ConsulPool>& pools) {
-    for (int round = 0; round < 8; ++round) {
+/// Polls the pools every 5 seconds, by default for long enough that earlier views are stale.
+void pollConsul(test::AnalyzerFixture& scenario, const std::vector<ConsulPool>& pools,
+                int rounds = 8) {
+    for (int round = 0; round < rounds; ++round) {
         scenario.wait(5s);
         for (const ConsulPool& pool : pools) {
             pool.feed(scenario);
         }
         scenario.pollRound({}).status();
     }
+}
+
+RaftQueried makeRaftAnswer(const std::string& agent, const std::string& leader,
+                           const std::vector<std::string>& peers = {"s1", "s2", "s3"}) {
+    const auto toAddress = [](const std::string& name) {
+        return base::Endpoint{test::addressForName(name).ip, 8300}.toString();
+    };
+    RaftQueried answer{.agent = {test::addressForName(agent).ip, 8500},
+                       .leader = leader.empty() ? "" : toAddress(leader)};
+    std::ranges::transform(peers, std::back_inserter(answer.peers), toAddress);
+    return answer;
+}
+
+std::vector<std::string> takeServerChanges(test::AnalyzerFixture& scenario, Change::Kind kind) {
+    std::vector<std::string> texts;
+    for (const Change& change : scenario.analyzer().takeChanges()) {
+        if (change.kind == kind) {
+            texts.push_back(change.text.english());
+        }
+    }
+    return texts;
+}
+
+/// Returns a pool in which autopilot has removed s3, and s2 has failed afterward.
+ConsulPool loseQuorumAfterRemoval(test::AnalyzerFixture& scenario) {
+    ConsulPool pool = makeConsulServers(3);
+    pollConsul(scenario, {pool});
+    for (auto* list : {&pool.failed, &pool.left}) {
+        pool.depart("s3", *list);
+        pollConsul(scenario, {pool});
+    }
+    pool.depart("s2", pool.failed);
+    pollConsul(scenario, {pool});
+    return pool;
+}
+
+TEST(ServerRules, RemovedOrNewServerHasNoVoteUntilALeaderIsConfirmed) {
+    for (const std::string server : {"s3", "s4"}) {
+        for (const std::string confirmation : {"api", "event", "quorum"}) {
+            SCOPED_TRACE(server + " " + confirmation);
+            test::AnalyzerFixture scenario;
+            ConsulPool pool = loseQuorumAfterRemoval(scenario);
+            std::erase(pool.left, server);
+            pool.running[server] = makeConsulServers(4).running[server];
+            pollConsul(scenario, {pool});
+            ASSERT_EQ(scenario.text(CauseCode::NoQuorum),
+                      "No quorum in dc1: too few Consul servers have a vote")
+                << scenario.dump();
+            EXPECT_NE(scenario.find(CauseCode::NoQuorum)->advice.english().find("peers.json"),
+                      std::string::npos);
+            if (confirmation == "api") {
+                pool.answers = {makeRaftAnswer("s1", "s1")};
+            } else if (confirmation == "event") {
+                pool.leaders.emplace_back("s1");
+            } else {
+                pool.failed.clear();
+                pool.running["s2"] = makeConsulServers(2).running["s2"];
+            }
+            pollConsul(scenario, {pool});
+            EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 0u) << scenario.dump();
+        }
+    }
+}
+
+TEST(ServerRules, ForceLeaveDoesNotGiveARemovedServerItsVote) {
+    test::AnalyzerFixture scenario;
+    ConsulPool pool = loseQuorumAfterRemoval(scenario);
+    pool = makeConsulServers(3);
+    pool.depart("s2", pool.left);
+    pollConsul(scenario, {pool});
+    EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 1u) << scenario.dump();
+    pool.running["s4"] = makeConsulServers(4).running["s4"];
+    pollConsul(scenario, {pool});
+    EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 1u) << scenario.dump();
+}
+
+TEST(ServerRules, RemovedServerThatWasCutOffHasNotRestarted) {
+    test::AnalyzerFixture scenario;
+    loseQuorumAfterRemoval(scenario);
+    EXPECT_EQ(takeServerChanges(scenario, Change::Kind::Left),
+              std::vector<std::string>{"s3 was removed after it failed"});
+    pollConsul(scenario, {makeConsulServers(3)});
+    EXPECT_TRUE(takeServerChanges(scenario, Change::Kind::Restarted).empty());
+}
+
+TEST(ServerRules, OneAnswerWithALeaderOutweighsTheOthers) {
+    test::AnalyzerFixture scenario;
+    ConsulPool pool = makeConsulServers(3);
+    pool.answers = {makeRaftAnswer("s1", "s2"), makeRaftAnswer("s3", "")};
+    pollConsul(scenario, {pool});
+    EXPECT_EQ(scenario.status().pools.at(0).raft,
+              (std::vector<RaftSummary>{{"dc1", "s2", {"s1", "s2", "s3"}}}));
+    EXPECT_TRUE(scenario.status().headline.text.english().starts_with("Healthy: "));
+}
+
+TEST(ServerRules, OneServerWithoutALeaderIsNeitherAnOutageNorHealthy) {
+    test::AnalyzerFixture scenario;
+    ConsulPool pool = makeConsulServers(3);
+    pool.answers = {makeRaftAnswer("s3", "")};
+    pollConsul(scenario, {pool});
+    EXPECT_EQ(scenario.status().headline.health, Health::Incomplete) << scenario.dump();
+}
+
+TEST(ServerRules, ReportsAnOutageAfter15SecondsWithoutALeader) {
+    test::AnalyzerFixture scenario;
+    ConsulPool pool = makeConsulServers(3);
+    pollConsul(scenario, {pool});
+    pool.answers = {makeRaftAnswer("s1", ""), makeRaftAnswer("s2", "")};
+    pool.answers[0].peers.emplace_back("10.9.9.8:8300");
+    pool.answers[1].peers.emplace_back("10.9.9.9:8300");
+    pollConsul(scenario, {pool}, /*rounds=*/3);
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+    pollConsul(scenario, {pool}, /*rounds=*/1);
+    ASSERT_EQ(scenario.text(CauseCode::NoQuorum), "No quorum in dc1: Consul reports no leader");
+    EXPECT_NE(scenario.findings()[0].advice.english().find("10.9.9.8:8300 and 10.9.9.9:8300"),
+              std::string::npos);
+
+    for (RaftQueried& answer : pool.answers) {
+        answer = {.agent = answer.agent, .error = base::verbatim("HTTP status 500")};
+    }
+    pollConsul(scenario, {pool});
+    EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 1u) << "an error is no recovery";
+    pool.answers = {makeRaftAnswer("s1", "s1")};
+    pollConsul(scenario, {pool});
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+}
+
+TEST(ServerRules, DiscardsUnknownPeersOnlyFromLoopback) {
+    for (const bool isFromLoopback : {false, true}) {
+        test::AnalyzerFixture scenario;
+        ConsulPool pool = makeConsulServers(3);
+        pool.answers = {makeRaftAnswer("s1", "", {"old1", "old2", "old3"})};
+        pool.answers[0].isFromLoopback = isFromLoopback;
+        pollConsul(scenario, {pool});
+        EXPECT_EQ(scenario.status().headline.health,
+                  isFromLoopback ? Health::Healthy : Health::Critical)
+            << scenario.dump();
+    }
+}
+
+TEST(ServerRules, EarlierAnswerDoesNotHideALostQuorum) {
+    test::AnalyzerFixture scenario;
+    ConsulPool pool = makeConsulServers(3);
+    pollConsul(scenario, {pool});
+    scenario.feed(makeRaftAnswer("s1", "s1")).status();
+    for (const char* name : {"s2", "s3"}) {
+        pool.depart(name, pool.failed);
+        scenario.wait(1s).feedNoResponse(name, poller::FetchError::Refused);
+    }
+    pollConsul(scenario, {pool}, /*rounds=*/2);
+    EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 1u) << scenario.dump();
+}
+
+TEST(ServerRules, ReportsEachLeaderChangeOnce) {
+    test::AnalyzerFixture scenario;
+    ConsulPool pool = makeConsulServers(3);
+    pool.answers = {makeRaftAnswer("s1", "s1")};
+    pollConsul(scenario, {pool});
+    pool.answers.clear();
+    pool.leaders.emplace_back("s2");
+    pollConsul(scenario, {pool}, /*rounds=*/2);
+    for (const char* leader : {"s2", "s3"}) {
+        pool.answers = {makeRaftAnswer("s1", leader)};
+        pollConsul(scenario, {pool});
+    }
+    pool.leaders.emplace_back("s3");
+    pollConsul(scenario, {pool});
+    EXPECT_EQ(
+        takeServerChanges(scenario, Change::Kind::LeaderChanged),
+        (std::vector<std::string>{"s2 became the leader of dc1", "s3 became the leader of dc1"}));
+}
+
+TEST(ServerRules, AdvisesOnTheRegionIfEachServerHasItsOwn) {
+    test::AnalyzerFixture scenario;
+    const std::vector<std::string> servers{"s1.a", "s2.b", "s3.c"};
+    scenario.pollRound(servers, [&servers](test::ViewBuilder& view) {
+        for (const std::string& name : servers) {
+            view.alive(name).tags({{"role", "nomad"}, {"region", name.substr(3)}, {"expect", "3"}});
+        }
+    });
+    EXPECT_TRUE(scenario.findings().at(0).advice.english().starts_with("Check the region setting"));
 }
 
 TEST(ServerRules, ReplacementsDoNotRestoreALostQuorum) {
@@ -142,6 +328,9 @@ TEST(ServerRules, ServersThatLeftBeforeMonitoringPutTheQuorumInDoubt) {
     EXPECT_EQ(scenario.status().headline.text.english(),
               "Gossip healthy: all 3 nodes alive, but the quorum is in doubt. Run: consul operator "
               "raft list-peers -stale");
+    pool.answers = {makeRaftAnswer("s1.dc1", "s1.dc1", {"s1.dc1", "s2.dc1", "s3.dc1"})};
+    pollConsul(scenario, {pool});
+    EXPECT_TRUE(scenario.findings().empty()) << "a leader ends the doubt: " << scenario.dump();
 }
 
 TEST(ServerRules, LookupsRevealTheTagOfNodesThatFailedLongAgo) {
