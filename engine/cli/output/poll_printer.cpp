@@ -9,6 +9,7 @@
 #include "engine/cli/output/poll_text.h"
 #include "engine/cli/output/state_output.h"
 #include "engine/cli/output/status_json.h"
+#include "engine/diagnosis/formatting.h"
 
 namespace swimscope::cli {
 
@@ -134,6 +135,26 @@ std::string PollPrinter::formatEventText(const events::SessionEvent& event) cons
     return {};
 }
 
+/// Ignores the node count and Raft, whose changes have their own lines.
+static bool isKnownPool(const diagnosis::ClusterStatus& status,
+                        const diagnosis::PoolSummary& pool) {
+    return std::ranges::any_of(status.pools, [&pool](diagnosis::PoolSummary old) {
+        old.nodeCount = pool.nodeCount;
+        old.raft = pool.raft;
+        return diagnosis::formatPool(old) == diagnosis::formatPool(pool);
+    });
+}
+
+static bool isKnownRaftState(const diagnosis::ClusterStatus& status,
+                             const diagnosis::RaftSummary& raft) {
+    const auto isSame = [&raft](const diagnosis::RaftSummary& old) {
+        return old.site == raft.site && old.leader == raft.leader && old.peers == raft.peers;
+    };
+    return std::ranges::any_of(status.pools, [&isSame](const diagnosis::PoolSummary& pool) {
+        return std::ranges::any_of(pool.raft, isSame);
+    });
+}
+
 /// Reports only changed pools and the return to health, because findings and nodes have their own
 /// lines.
 std::string PollPrinter::formatStatusChange(const diagnosis::ClusterStatus& status) const {
@@ -144,14 +165,17 @@ std::string PollPrinter::formatStatusChange(const diagnosis::ClusterStatus& stat
     if (status.headline.isHealthy() && hasNewHeadline) {
         text = timePrefix(m_now) + headlineText(status.headline, m_style);
     }
+    const auto addLine = [&](const base::Phrase& line) {
+        text += timePrefix(m_now) + printable(line.english()) + "\n";
+    };
     for (const diagnosis::PoolSummary& pool : status.pools) {
-        // Joins and leaves have their own lines, so a new node count is not reported.
-        const bool isKnown = std::ranges::any_of(before.pools, [&pool](diagnosis::PoolSummary old) {
-            old.nodeCount = pool.nodeCount;
-            return old == pool;
-        });
-        if (!isKnown) {
-            text += timePrefix(m_now) + poolsText(std::span(&pool, 1));
+        if (!isKnownPool(before, pool)) {
+            addLine(diagnosis::formatPool(pool));
+        }
+        for (const diagnosis::RaftSummary& raft : pool.raft) {
+            if (!isKnownRaftState(before, raft)) {
+                addLine(diagnosis::formatRaft(raft));
+            }
         }
     }
     return text;
