@@ -298,13 +298,13 @@ private:
                 phrase("Raft: the HTTP API reports no leader in {0}", formatList(leaderless)));
         } else if (!led.empty() && unanswered.empty()) {
             add(Kind::Raft, State::Checked,
-                phrase("Raft: the HTTP API reports a leader in {0}", formatList(led)));
+                phrase("Raft: leader confirmed in {0}", formatList(led)));
         } else if (querying.isEnabled && (querying.isStarting || !areServersCounted)) {
             add(Kind::Raft, State::Pending, phrase("Raft: querying the HTTP API"));
         } else if (!led.empty()) {
             add(Kind::Raft, State::Partial,
-                phrase("Raft: the HTTP API reports a leader in {0}; no answer for {1}",
-                       formatList(led), formatList(unanswered)));
+                phrase("Raft: leader confirmed in {0}; no answer for {1}", formatList(led),
+                       formatList(unanswered)));
         } else {
             add(Kind::Raft, State::NotChecked, explainUncheckedRaft());
         }

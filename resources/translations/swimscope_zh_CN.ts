@@ -8068,16 +8068,16 @@
             <translation>Raft：HTTP API 报告 {0} 没有 leader</translation>
         </message>
         <message>
-            <source>Raft: the HTTP API reports a leader in {0}</source>
-            <translation>Raft：HTTP API 报告 {0} 有 leader</translation>
+            <source>Raft: leader confirmed in {0}</source>
+            <translation>Raft：已确认 {0} 的 leader</translation>
         </message>
         <message>
             <source>Raft: querying the HTTP API</source>
             <translation>Raft：正在查询 HTTP API</translation>
         </message>
         <message>
-            <source>Raft: the HTTP API reports a leader in {0}; no answer for {1}</source>
-            <translation>Raft：HTTP API 报告 {0} 有 leader；{1} 无应答</translation>
+            <source>Raft: leader confirmed in {0}; no answer for {1}</source>
+            <translation>Raft：已确认 {0} 的 leader；{1} 无应答</translation>
         </message>
         <message>
             <source>Raft not checked: the query of the HTTP API is turned off</source>
@@ -8089,7 +8089,7 @@
         </message>
         <message>
             <source>Raft not checked: no HTTP API answered for this cluster. To check the leader, connect through an agent&apos;s host or set the Raft API (CLI: --via or --raft-api URL).</source>
-            <translation>未检查 Raft：此集群的 HTTP API 均无应答。要检查 leader，请通过 agent 所在的主机连接，或设置 Raft API（CLI：--via 或 --raft-api URL）。</translation>
+            <translation>未检查 Raft：此集群的 HTTP API 均无应答。要检查 leader，请通过 agent 所在的主机连接，或设置 Raft API。</translation>
         </message>
         <message>
             <source>Alive, but without a vote until a leader adds them to Raft</source>
@@ -8246,6 +8246,10 @@
         <message>
             <source>Node events</source>
             <translation>节点事件</translation>
+        </message>
+        <message>
+            <source>Removed from Raft, so a restart cannot restore the quorum</source>
+            <translation>已从 Raft 中移除，重启无法恢复法定人数</translation>
         </message>
     </context>
     <context>

@@ -204,7 +204,11 @@ private:
         summary.peers.resize(std::min(peers.size(), kMaxRaftPeers));
         std::erase_if(answers, [this](const SiteAnswer& answer) { return isOutdated(answer); });
         if (answers.empty()) {
-            summary.isPending = true;
+            // An announcement can be newer than all answers.
+            if (m_history.isLeaderConfirmed) {
+                summary.leader = m_history.leader.value_or("");
+            }
+            summary.isPending = summary.leader.empty();
             return summary;
         }
         const SiteAnswer& best = selectAnswer(answers);

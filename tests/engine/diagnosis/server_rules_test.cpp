@@ -141,6 +141,8 @@ TEST(ServerRules, RemovedOrNewServerHasNoVoteUntilALeaderIsConfirmed) {
 TEST(ServerRules, ForceLeaveDoesNotGiveARemovedServerItsVote) {
     test::AnalyzerFixture scenario;
     ConsulPool pool = loseQuorumAfterRemoval(scenario);
+    EXPECT_TRUE(test::evidenceContains(scenario.find(CauseCode::NoQuorum),
+                                       "a restart cannot restore the quorum: s3"));
     pool = makeConsulServers(3);
     pool.depart("s2", pool.left);
     pollConsul(scenario, {pool});
@@ -235,6 +237,7 @@ TEST(ServerRules, ReportsEachLeaderChangeOnce) {
     pool.answers.clear();
     pool.leaders.emplace_back("s2");
     pollConsul(scenario, {pool}, /*rounds=*/2);
+    EXPECT_EQ(scenario.status().findRaftRole("s2"), RaftRole::Leader);
     for (const char* leader : {"s2", "s3"}) {
         pool.answers = {makeRaftAnswer("s1", leader)};
         pollConsul(scenario, {pool});

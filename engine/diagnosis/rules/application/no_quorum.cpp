@@ -60,6 +60,20 @@ Phrase adviseOnQuorumLoss(const Pool& pool, const ServerSet& set) {
     return adviseOnMissingServers(pool, set);
 }
 
+void addRemovedServers(const ClusterSnapshot& snapshot, const ServerSet& set,
+                       FindingBuilder& finding) {
+    std::vector<std::string> removed;
+    for (const std::string& name : set.lost) {
+        if (set.history.removedServers.contains(name) && findStatus(snapshot, name)->wasRemoved()) {
+            removed.push_back(name);
+        }
+    }
+    if (!removed.empty()) {
+        finding.evidence(formatLabeledNames(
+            phrase("Removed from Raft, so a restart cannot restore the quorum"), removed));
+    }
+}
+
 void reportMissingQuorum(const ClusterSnapshot& snapshot, const Pool& pool, const ServerSet& set,
                          FindingBuilder& finding) {
     const std::vector<std::string> missing = listMissingServers(set);
@@ -95,6 +109,7 @@ void reportMissingQuorum(const ClusterSnapshot& snapshot, const Pool& pool, cons
     for (Phrase& line : describeServers(pool, set)) {
         finding.evidence(std::move(line));
     }
+    addRemovedServers(snapshot, set, finding);
     addQuorumAdvice(pool, set, adviseOnQuorumLoss(pool, set), finding);
 }
 
