@@ -270,8 +270,9 @@ std::string PollPrinter::reportText() const {
     }
     std::string summary;
     if (isStatus) {
+        // A pool of Consul or Nomad also has a line for the Raft cluster of each site.
         summary =
-            limitLines(poolsText(status.pools), isAbridged() ? kMaxReportItems : kNoLineLimit);
+            limitLines(poolsText(status.pools), isAbridged() ? 2 * kMaxReportItems : kNoLineLimit);
         summary += checksText(status.checks, m_style);
     }
     std::vector<diagnosis::Finding> findings = listFindings();
