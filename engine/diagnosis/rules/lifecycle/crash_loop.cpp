@@ -26,16 +26,22 @@ void reportReplacedNodes(const RuleContext& context, Reporter& out) {
     const base::Instant now = context.snapshot.now();
     std::vector<std::string> replaced;
     std::set<base::Endpoint> addresses;
+    base::Instant first = base::Instant::max();
     base::Instant last = base::Instant::min();
     for (const NodeEvidence* node :
          context.evidence.nodesWith({HasSuccessor, VerdictDead}, {Restarted, IsSwimscope})) {
         if (const auto failedAt = findRecentFailure(context, *node, kRestartWindow)) {
             replaced.emplace_back(node->name());
             addresses.insert(node->status.address());
+            first = std::min(first, *failedAt);
             last = std::max(last, *failedAt);
         }
     }
     if (addresses.size() < kCrashLoopExits || now > last + kReplacementDelay) {
+        return;
+    }
+    // Nodes that exit together are one event, such as the end of a test run.
+    if (last < first + kExitGraceTime) {
         return;
     }
     std::vector<std::string> missing;
