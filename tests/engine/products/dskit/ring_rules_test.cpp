@@ -489,11 +489,14 @@ TEST(RingRules, SlowClockOfThisHostPutsNoHeartbeatInTheFuture) {
 TEST(RingRules, UnreachableAdvertiseAddressNeedsNoSuspicion) {
     for (const bool isReachable : {true, false}) {
         test::AnalyzerFixture scenario;
-        pollRing(scenario, 1, [](auto&, auto) {});
+        const base::Bytes state = test::RingBuilder("collectors/ring")
+                                      .instance("a", "10.0.0.1:9095", kRingActive, "", kRingStart)
+                                      .build();
         for (int round = 0; round < 3; ++round) {
-            scenario.wait(2s).pollRound({"a", "b", "c"}, [](auto& view) { view.alive("x"); });
+            scenario.wait(2s).pollRound({"a", "b", "c"},
+                                        [&](auto& view) { view.alive("x").state(state); });
             test::ViewBuilder view("x");
-            view.alive("a").alive("b").alive("c").alive("x");
+            view.alive("a").alive("b").alive("c").alive("x").state(state);
             if (isReachable) {
                 scenario.feedView(view);
             } else {
