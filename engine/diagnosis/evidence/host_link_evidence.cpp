@@ -1,7 +1,8 @@
+#include "engine/diagnosis/evidence/host_link_evidence.h"
+
 #include <algorithm>
 #include <map>
 
-#include "engine/diagnosis/evidence/evidence.h"
 #include "engine/diagnosis/formatting.h"
 #include "engine/diagnosis/thresholds.h"
 
@@ -14,19 +15,6 @@ constexpr base::Duration kIndirectAckLifetime = std::chrono::seconds(60);
 
 /// The time of the last successful indirect probe of one node, by the name of the peer.
 using IndirectAcks = std::map<std::string_view, base::Instant>;
-
-/// Returns a node of the cluster that runs on this host, or null.
-const NodeEvidence* findNodeOnThisHost(const ClusterSnapshot& snapshot, const Evidence& evidence) {
-    for (const NodeEvidence* node : evidence.nodesWith({Fact::MemberList})) {
-        const base::Endpoint address = node->status.address();
-        const bool isLocal =
-            !address.ip.isLoopback() && snapshot.reachability().isOnThisHost(address);
-        if (isLocal && node->reach->respondsAsAdvertised() && !node->status.isSwimscopeNode()) {
-            return node;
-        }
-    }
-    return nullptr;
-}
 
 std::map<std::string_view, IndirectAcks> listIndirectAcks(const Observations& observed) {
     std::map<std::string_view, IndirectAcks> byNode;
@@ -41,7 +29,7 @@ std::map<std::string_view, IndirectAcks> listIndirectAcks(const Observations& ob
 }
 
 /// Returns the peers that reached `node` while this host did not. Returns none if `local`, the node
-/// on this host, reached it too.
+/// on this host, reached it too, unless the link is already known to be broken.
 std::vector<std::string> listReachingPeers(const Observations& observed, const NodeEvidence& node,
                                            const IndirectAcks& acks, std::string_view local) {
     const Reachability& reach = *node.reach;
@@ -55,7 +43,7 @@ std::vector<std::string> listReachingPeers(const Observations& observed, const N
         if (at <= from) {
             continue;
         }
-        if (peer == local) {
+        if (peer == local && !isKnown) {
             return {};
         }
         // A node that returns from an outage may respond to a peer first.
@@ -66,14 +54,40 @@ std::vector<std::string> listReachingPeers(const Observations& observed, const N
     return peers;
 }
 
+/// Returns the nodes that do not respond to this host. After a repair, a known node still counts
+/// until a new poll has a result.
+std::vector<const NodeEvidence*> listUnreachedNodes(const Observations& observed,
+                                                    const Evidence& evidence) {
+    auto nodes = evidence.nodesWith({Fact::NoRoute, Fact::PollsKeepFailing});
+    std::erase_if(nodes, [&](const NodeEvidence* node) {
+        const bool awaitsPoll =
+            observed.previous.nodesBehindHostLinks.contains(node->name()) &&
+            node->reach->failure()->lastAt < node->reach->returnedAt() + kMinFetchFailureTime;
+        return node->facts.hasAny({Fact::UdpAck, Fact::TcpAck}) && !awaitsPoll;
+    });
+    return nodes;
+}
+
 }  // namespace
+
+const NodeEvidence* findNodeOnThisHost(const ClusterSnapshot& snapshot, const Evidence& evidence) {
+    for (const NodeEvidence* node : evidence.nodesWith({Fact::MemberList})) {
+        const base::Endpoint address = node->status.address();
+        const bool isLocal =
+            !address.ip.isLoopback() && snapshot.reachability().isOnThisHost(address);
+        if (isLocal && node->reach->respondsAsAdvertised() && !node->status.isSwimscopeNode()) {
+            return node;
+        }
+    }
+    return nullptr;
+}
 
 /// If a node of the cluster runs on this host, each poll also tests one of that node's links. The
 /// link matrix omits those failures, because it needs a target that responds to this host.
 void collectHostLinkEvidence(const Observations& observed, Evidence& evidence) {
     using enum Fact;
     const ClusterSnapshot& snapshot = observed.snapshot;
-    const auto silent = evidence.nodesWith({NoRoute, PollsKeepFailing}, {UdpAck, TcpAck});
+    const auto silent = listUnreachedNodes(observed, evidence);
     const NodeEvidence* local = silent.empty() ? nullptr : findNodeOnThisHost(snapshot, evidence);
     if (!local) {
         return;

@@ -606,8 +606,11 @@ const TrackedFinding* FindingTracker::findSuccessor(const Context& context,
         }
         const bool absorbsAll = findRule(other.finding.cause).effect == NodeEffect::Silence &&
                                 std::ranges::includes(other.culprits, tracked.culprits);
+        // The evidence for a cause can restate a vague symptom, such as a failed poll as a link.
+        const Facts related =
+            findRule(tracked.finding.cause).isVague ? kNoContactSymptoms : Facts();
         return absorbsAll || isClusterWide(other.finding) ||
-               other.symptoms.hasAny(tracked.symptoms);
+               other.symptoms.hasAny(tracked.symptoms | related);
     };
     for (const TrackedFinding& other : m_findings) {
         if (&other == &tracked || other.matchedAt != context.now) {

@@ -421,6 +421,10 @@ TEST(HostLinks, FailedPollsAreBrokenLinksOfTheNodeOnThisHost) {
         scenario.pollRound({"a", "b"}, [&](auto& view) { view.row("x", state, incarnation); });
         scenario.status();
     };
+    for (int round = 0; round < 6; ++round) {
+        poll(Alive, 1);
+    }
+    EXPECT_TRUE(scenario.find(CauseCode::Unreachable)) << scenario.dump();
     for (std::uint32_t incarnation = 1; incarnation < 6; ++incarnation) {
         poll(Alive, incarnation);
         scenario.feed(test::makeLinkResult("a", "x", /*reaches=*/true));

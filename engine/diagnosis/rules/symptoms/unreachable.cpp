@@ -1,3 +1,6 @@
+#include <algorithm>
+
+#include "engine/diagnosis/evidence/host_link_evidence.h"
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
@@ -43,6 +46,19 @@ Phrase formatUnreachableAdvice(const ClusterSnapshot& snapshot,
         "views of these nodes.");
 }
 
+/// Returns true while indirect probes may still show that the failed polls are broken links of a
+/// node on this host.
+bool awaitsHostLinkTest(const RuleContext& context, const std::vector<Symptom>& symptoms) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    const auto isRecentTimeout = [&](const Symptom& symptom) {
+        return context.factsOf(symptom.node).has(Fact::NoRoute) &&
+               snapshot.now() < symptom.since + kPathTestTime;
+    };
+    const bool canProbe = context.store.probingSince && !context.product().traits().isTcpOnly;
+    return canProbe && std::ranges::all_of(symptoms, isRecentTimeout) &&
+           findNodeOnThisHost(snapshot, context.evidence);
+}
+
 /// Builds a single finding for all unreachable nodes. If the cluster is reached through a port
 /// forward, nearly every node is unreachable, and one finding per node would flood the list.
 void reportUnreachableNodes(const RuleContext& context, Reporter& out) {
@@ -63,6 +79,9 @@ void reportUnreachableNodes(const RuleContext& context, Reporter& out) {
         names.push_back(symptom.node);
     }
     FindingBuilder& finding = out.add("");
+    if (awaitsHostLinkTest(context, symptoms)) {
+        finding.markTentative();
+    }
     std::vector<std::string> reached;
     for (const std::string& name : names) {
         finding.culprit(name);
