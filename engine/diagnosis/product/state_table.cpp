@@ -40,7 +40,8 @@ struct StateValueFormatter {
     /// Heartbeats have a resolution of one second.
     base::Phrase operator()(base::Duration age) const {
         if (age <= -std::chrono::seconds(1)) {
-            return base::phrase("{0} ahead", base::formatDuration(-age));
+            return base::phrase("{0} ahead",
+                                base::formatDuration(-age, base::DurationStyle::OneUnit));
         }
         return age < std::chrono::minutes(1)
                    ? base::formatDuration(std::chrono::floor<std::chrono::seconds>(age),
