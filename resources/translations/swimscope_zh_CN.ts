@@ -8251,6 +8251,14 @@
             <source>Removed from Raft, so a restart cannot restore the quorum</source>
             <translation>已从 Raft 中移除，重启无法恢复法定人数</translation>
         </message>
+        <message>
+            <source>The helper {0} has pinged {1}, and relays the ack to {2}.</source>
+            <translation>协助节点 {0} 已 ping 过 {1}，正在把应答转发给 {2}。</translation>
+        </message>
+        <message>
+            <source>{0} sends its member list to {1} over TCP.</source>
+            <translation>{0} 通过 TCP 把自己的成员表发送给 {1}。</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
@@ -14384,6 +14392,10 @@ Samples: %4 (latest %5 ago)</source>
             <source>%1 after the action</source>
             <translation>操作后 %1</translation>
         </message>
+        <message>
+            <source>Earlier, at %1: %2</source>
+            <translation>此前（%1）：%2</translation>
+        </message>
     </context>
     <context>
         <name>LabController</name>
@@ -14918,6 +14930,14 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>UDP blocked</source>
             <translation>UDP 被阻断</translation>
+        </message>
+        <message>
+            <source>Member lists of peers</source>
+            <translation>其他节点的成员表</translation>
+        </message>
+        <message>
+            <source>%1 ms</source>
+            <translation>%1 毫秒</translation>
         </message>
     </context>
     <context>

@@ -141,6 +141,8 @@ void Narrator::narrateInstant() {
         if (concernsNode(packet, m_story->subject) && packet.halfway() == m_cluster.now()) {
             narratePing(packet);
             narratePingReqs(packet);
+            narrateRelayedAck(packet);
+            narratePushPull(packet);
             narrateMessage(packet);
         }
     }
@@ -171,6 +173,10 @@ void Narrator::narratePing(const Packet& packet) {
         return;
     }
     if (hasNarrated(MomentKind::Ping) || isStoryOf<sim::DropPacket>()) {
+        return;
+    }
+    // The next captions are about the probe that times out first.
+    if (hasFailingProbeBefore(packet.sent)) {
         return;
     }
     Phrase text;
@@ -214,19 +220,43 @@ void Narrator::narratePingReqs(const Packet& first) {
     if (!isRequest(first)) {
         return;
     }
-    std::vector<std::string> helpers;
+    std::set<HostId> helpers;
     std::vector<std::uint64_t> ids;
     for (const Packet& packet : m_recorder.packets()) {
         if (isRequest(packet)) {
-            helpers.push_back(nameOf(packet.to));
+            helpers.insert(packet.to);
             ids.push_back(packet.id);
         }
+    }
+    std::vector<std::string> names;
+    for (const HostId helper : helpers) {
+        names.push_back(nameOf(helper));
     }
     add(MomentKind::PingReq, first.from,
         phrase(
             "{0} sends a ping-req to {1}. A ping-req asks a helper to ping {2} and relay the ack.",
-            nameOf(first.from), base::formatList(helpers), nameOf(first.target)),
+            nameOf(first.from), base::formatList(names), nameOf(first.target)),
         {}, std::move(ids));
+}
+
+void Narrator::narrateRelayedAck(const Packet& packet) {
+    const bool isRelayed = packet.kind == Packet::Kind::Ack && packet.target == m_story->subject;
+    if (isRelayed && packet.to == m_story->prober && !packet.lostAt) {
+        add(MomentKind::RelayedAck, packet.to,
+            phrase("The helper {0} has pinged {1}, and relays the ack to {2}.", nameOf(packet.from),
+                   nameOf(packet.target), nameOf(packet.to)),
+            {}, {packet.id});
+    }
+}
+
+void Narrator::narratePushPull(const Packet& packet) {
+    const bool isOwnList = packet.kind == Packet::Kind::PushPull && packet.from == m_story->subject;
+    if (isOwnList && isAwaitingJoin() && !packet.lostAt) {
+        add(MomentKind::PushPull, packet.from,
+            phrase("{0} sends its member list to {1} over TCP.", nameOf(packet.from),
+                   nameOf(packet.to)),
+            {}, {packet.id});
+    }
 }
 
 void Narrator::narrateProbeResult(HostId host, const swim::Event& event) {
@@ -508,6 +538,28 @@ bool Narrator::isFollowedProbe(HostId prober, HostId target) const {
     const auto* cut = std::get_if<sim::Cut>(&m_story->fault);
     const bool isOverCut = cut && prober == cut->from && target == cut->to;
     return isOverCut || target == m_story->subject;
+}
+
+bool Narrator::hasFailingProbeBefore(base::Instant time) const {
+    for (HostId host = 1; host <= m_cluster.size(); ++host) {
+        const std::optional<Probe>& probe = m_recorder.latestProbe(host);
+        const bool isWaiting = probe && !probe->ackedAt && probe->timeout > m_cluster.now();
+        if (!isWaiting || probe->start >= time || !isResponsive(host)) {
+            continue;
+        }
+        const bool canSucceed =
+            isDelivering(host, probe->target) || isDelivering(probe->target, host);
+        if (!canSucceed && isFollowedProbe(host, probe->target)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool Narrator::isDelivering(HostId from, HostId to) const {
+    return isResponsive(to) && std::ranges::any_of(m_recorder.packets(), [&](const Packet& packet) {
+               return packet.from == from && packet.to == to && !packet.lostAt;
+           });
 }
 
 bool Narrator::isResponsive(HostId host) const {

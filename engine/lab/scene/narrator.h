@@ -22,11 +22,13 @@ struct Moment {
         Ping,
         MissedAck,
         PingReq,
+        RelayedAck,
         LateAck,
         Suspicion,
         Confirmation,
         Refutation,
         Death,
+        PushPull,
         Join,
         Transmission,
         Delivery,
@@ -110,6 +112,8 @@ private:
     void narrateTimeout(HostId host);
     void narratePing(const Packet& packet);
     void narratePingReqs(const Packet& first);
+    void narrateRelayedAck(const Packet& packet);
+    void narratePushPull(const Packet& packet);
     void narrateMessage(const Packet& packet);
     void followSpread();
     void narrateTransmission(const Spread& spread);
@@ -130,6 +134,10 @@ private:
     const std::string& nameOf(HostId host) const { return m_cluster.host(host).name(); }
     bool isSubject(const swim::Member& member) const;
     bool isFollowedProbe(HostId prober, HostId target) const;
+    /// Returns true if a followed probe that started before `time` is about to miss its ack.
+    bool hasFailingProbeBefore(base::Instant time) const;
+    /// Returns true if a packet that the receiver will read is in flight.
+    bool isDelivering(HostId from, HostId to) const;
     /// Returns true if the host has a process that is not suspended.
     bool isResponsive(HostId host) const;
     bool isAwaitingJoin() const;

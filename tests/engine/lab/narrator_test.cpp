@@ -117,6 +117,13 @@ private:
                    return isNamed && packet->kind == kind.value_or(packet->kind);
                });
     }
+    bool hasRelayedAck(const Moment& moment) const {
+        const Scene scene = m_run.recorder().captureScene();
+        const Packet* ack = scene.findPacket(moment.packets.at(0));
+        const bool isRelayed =
+            ack && ack->kind == Packet::Kind::Ack && ack->target == moment.subject;
+        return isRelayed && ack->to == moment.actor && mentions(moment, name(ack->from));
+    }
     bool hasTimedOut(const Moment& moment) const {
         const swim::Node& node = *m_cluster.node(moment.actor);
         const swim::TimerSnapshot timers = node.timerSnapshot();
@@ -173,6 +180,10 @@ private:
                 return hasTimedOut(moment);
             case PingReq:
                 return hasPackets(moment, Packet::Kind::PingReq);
+            case RelayedAck:
+                return hasRelayedAck(moment);
+            case PushPull:
+                return hasPackets(moment, Packet::Kind::PushPull);
             case LateAck:
                 return hasEvent<swim::ProbeAnswered>(moment);
             case Suspicion:
@@ -219,14 +230,15 @@ std::vector<std::vector<NarratedAction>> listNarratedRuns() {
     return {
         {{sim::Kill{3}, death}, {sim::Restart{3}, {Refutation, FullSpread}}},
         {{sim::Kill{3}, {MissedAck}}, {sim::Kill{4}, death}},
-        {{sim::Restart{3}, {Join, FullSpread}}},
+        {{sim::Restart{3}, {PushPull, Join, FullSpread}}},
         {{sim::Pause{3}, death}},
         {{sim::Pause{3}, {Suspicion, FullSpread}}, {sim::Resume{3}, {Refutation}}},
         {{sim::LeaveGracefully{3}, {Transmission, FullSpread}}},
         {{sim::Slow{3, sim::Latency::constant(300ms)}, {Summary}}},
         {{sim::Slow{3, sim::Latency::constant(3s)}, {MissedAck, Suspicion, Refutation}},
          {sim::Slow{3, {}}, {}}},
-        {{sim::Cut{3, 1}, {MissedAck, PingReq, LateAck}}, {sim::RestoreLink{3, 1}, {Summary}}},
+        {{sim::Cut{3, 1}, {MissedAck, PingReq, RelayedAck, LateAck}},
+         {sim::RestoreLink{3, 1}, {Summary}}},
         {{isolate, death}, {sim::Heal{}, {}}},
         {{sim::Partition{{{1, 2, 3}}}, death}, {sim::Heal{}, {}}, {sim::JoinHosts{3, {5}}, {Join}}},
         {{sim::SetLoss{{3}, 0.6}, {MissedAck, PingReq}}},
@@ -289,6 +301,18 @@ TEST(LabNarrator, FollowsADeathWithoutHelpersOrPeers) {
     check.play(sim::Kill{2}, {MissedAck, Suspicion, Death});
     check.play(sim::Kill{1}, {Summary});
     check.finish();
+}
+
+TEST(LabNarrator, KeepsOneProberWheneverTheFaultStarts) {
+    const Lesson lesson = mustReadLesson(kNarratedLab, {16, {}});
+    for (base::Instant at = atSecond(2); at < atSecond(3); at += 20ms) {
+        lab::Run run(lesson, sim::Protocol::Memberlist, {{at, sim::Partition{{{1}}}}});
+        run.advance(at);
+        advanceToNextMoment(run);
+        advanceToNextMoment(run);
+        const std::vector<Moment>& moments = run.narrator().moments();
+        EXPECT_EQ(moments.at(1).actor, moments.at(2).actor) << moments[1].text.english();
+    }
 }
 
 TEST(LabNarrator, StopsFollowingAFlappingNode) {
