@@ -249,6 +249,7 @@ void LabWindow::setProjectorMode(bool isOn) {
     }
     m_isProjectorMode = isOn;
     m_projector->setChecked(isOn);
+    m_workspace->setProjectorMode(isOn);
     setProjectorStyle(isOn);
     menuBar()->setVisible(!isOn);
     setWindowState(windowState().setFlag(Qt::WindowFullScreen, isOn));

@@ -40,6 +40,12 @@ lab::HostId chooseDisplayedProber(const Playback& playback) {
     return probe && probe->target == selected ? prober : lab::kNoHost;
 }
 
+lab::GossipSettings readGossipSettings(const lab::Run& run) {
+    const swim::Options options =
+        sim::restrictToProtocol(run.cluster().options().node, run.protocol());
+    return {options.gossipNodes, options.gossipInterval, options.retransmitMult};
+}
+
 }  // namespace
 
 LabWorkspace::LabWorkspace(const LessonLibrary& library, QWidget* parent)
@@ -268,6 +274,12 @@ void LabWorkspace::showFreeLab() {
     m_view->setFocus();
 }
 
+void LabWorkspace::setProjectorMode(bool isOn) {
+    m_isProjectorMode = isOn;
+    m_panel->setVisible(m_mode == Mode::FreeLab && !isOn);
+    m_freeLabBar->setCompact(isOn);
+}
+
 void LabWorkspace::setMode(Mode mode) {
     m_mode = mode;
     const bool isFreeLab = mode == Mode::FreeLab;
@@ -277,7 +289,7 @@ void LabWorkspace::setMode(Mode mode) {
     m_stepLabel->setVisible(mode == Mode::Steps);
     m_progress->setVisible(mode == Mode::Steps);
     m_controls->setVisible(mode != Mode::Steps);
-    m_panel->setVisible(isFreeLab);
+    m_panel->setVisible(isFreeLab && !m_isProjectorMode);
     m_freeLabBar->setVisible(isFreeLab);
     m_lessonBars->setVisible(!isFreeLab);
     m_lessonBars->setCurrentIndex(mode == Mode::Steps ? 0 : 1);
@@ -316,6 +328,8 @@ lab::Display LabWorkspace::chooseDisplay() const {
             display.items.insert(Data);
         }
         display.prober = chooseDisplayedProber(m_playback);
+        display.inspected = m_playback.inspectedNode();
+        display.settings = readGossipSettings(m_playback.run());
         display.subjects.clear();
     }
     if (exists && !display.subjects.contains(selected)) {

@@ -42,6 +42,8 @@ public:
     void showExercise();
     /// Continues the current run in the free lab.
     void showFreeLab();
+    /// Hides the side panel and compacts the bar, whose larger text would shrink the picture.
+    void setProjectorMode(bool isOn);
 
     Mode mode() const { return m_mode; }
     const lab::Lesson& lesson() const { return *m_lesson; }
@@ -75,6 +77,7 @@ private:
     std::shared_ptr<const lab::Lesson> m_lesson = std::make_shared<lab::Lesson>();
     Playback m_playback{this};
     Mode m_mode = Mode::FreeLab;
+    bool m_isProjectorMode = false;
     int m_stepIndex = 0;
     /// The trace hash that the replay of a saved run must have once it has ended.
     std::optional<std::pair<base::Instant, std::uint64_t>> m_expectedHash;

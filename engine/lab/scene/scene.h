@@ -104,6 +104,8 @@ struct Spread {
     std::map<HostId, std::uint32_t> transmissions = {};
     /// The number of running nodes, without the subject of an update that is not "alive".
     std::size_t nodeCount = 0;
+
+    bool includesSubject() const { return !entry || entry->state == swim::State::Alive; }
 };
 
 /// The actual state of a process, regardless of the member lists.
@@ -168,6 +170,13 @@ struct Scene {
     }
 };
 
+/// The options that an experiment varies. The interval is 0 if the protocol only piggybacks.
+struct GossipSettings {
+    std::size_t nodes = 0;
+    base::Duration interval{};
+    std::size_t retransmitMult = 0;
+};
+
 /// What a picture shows in addition to the nodes and packets. See "show" in simulator.md.
 struct Display {
     enum class Item : std::uint8_t {
@@ -194,6 +203,9 @@ struct Display {
     std::set<HostId> subjects;
     /// The node whose protocol period is drawn, or kNoHost.
     HostId prober = kNoHost;
+    /// The node whose name is drawn even in a large cluster, or kNoHost.
+    HostId inspected = kNoHost;
+    std::optional<GossipSettings> settings = {};
 
     bool has(Item item) const { return items.contains(item); }
 };

@@ -159,9 +159,8 @@ std::optional<Spread> SpreadTracker::findSpread(HostId host) const {
         return std::nullopt;
     }
     Spread spread = *raw;
-    const bool includesSubject = !spread.entry || spread.entry->state == swim::State::Alive;
     for (HostId other = 1; other <= m_cluster.size(); ++other) {
-        if (m_cluster.node(other) && (other != host || includesSubject)) {
+        if (m_cluster.node(other) && (other != host || spread.includesSubject())) {
             ++spread.nodeCount;
         } else {
             spread.receipts.erase(other);

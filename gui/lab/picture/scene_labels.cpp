@@ -377,28 +377,36 @@ const lab::Spread* SceneLabels::findBroadcast() const {
 }
 
 void SceneLabels::addLegend(Lines& lines) const {
-    const auto total = std::ranges::count_if(m_scene.nodes, &lab::Node::hasProcess);
     if (const lab::Spread* broadcast = findBroadcast()) {
         lines << Line{tr("Broadcast “%1”").arg(QString::fromStdString(broadcast->text))}
-              << Line{.text = tr("on %1 of %2 nodes").arg(broadcast->receipts.size()).arg(total),
+              << Line{.text = tr("on %1 of %2 nodes")
+                                  .arg(broadcast->receipts.size())
+                                  .arg(broadcast->nodeCount),
                       .mark = Mark::Receipt};
         return;
     }
+    // The legend counts the same nodes as the caption and the chart of the spread.
+    const lab::HostId subject = *m_display.subjects.begin();
+    const bool hasSpread = subject <= m_scene.nodes.size() && m_scene.node(subject).spread;
+    const bool includesSubject = !hasSpread || m_scene.node(subject).spread->includesSubject();
     std::map<std::optional<swim::State>, int> counts;
-    for (const lab::Node& node : m_scene.nodes) {
-        if (const lab::Entry* entry = findEntry(node)) {
-            ++counts[entry->state];
-        } else if (node.hasProcess()) {
-            ++counts[std::nullopt];
+    int total = 0;
+    for (lab::HostId host = 1; host <= m_scene.nodes.size(); ++host) {
+        const lab::Node& node = m_scene.node(host);
+        if (node.hasProcess() && (host != subject || includesSubject)) {
+            const lab::Entry* entry = findEntry(node);
+            const auto state = entry ? std::optional(entry->state) : std::nullopt;
+            ++counts[state];
+            ++total;
         }
     }
-    lines << Line{tr("Member lists")};
+    lines << Line{includesSubject ? tr("Member lists") : tr("Member lists of peers")};
     for (const auto& [state, count] : counts) {
         const QString label = state ? TextFormat::stateLabel(*state) : tr("not listed");
-        lines << Line{tr("%1: %2 in %3 of %4")
-                          .arg(nameOf(*m_display.subjects.begin()), label, QString::number(count),
-                               QString::number(total)),
-                      state, Mark::State};
+        lines << Line{
+            tr("%1: %2 in %3 of %4")
+                .arg(nameOf(subject), label, QString::number(count), QString::number(total)),
+            state, Mark::State};
     }
 }
 
@@ -426,6 +434,24 @@ SceneLabels::Lines SceneLabels::describeCluster() const {
     if (const double loss = m_scene.network.defaultLink().loss; loss > 0) {
         lines << Line{tr("Packet loss: %1").arg(formatPercent(loss))};
     }
+    return lines;
+}
+
+QStringList SceneLabels::describeSettings() const {
+    QStringList lines;
+    if (!m_display.settings) {
+        return lines;
+    }
+    const lab::GossipSettings& settings = *m_display.settings;
+    const auto addLine = [&lines](const char* name, const QString& value) {
+        lines << tr("%1: %2").arg(QLatin1String(name), value);
+    };
+    if (settings.interval > base::Duration()) {
+        addLine("GossipNodes", QString::number(settings.nodes));
+        addLine("GossipInterval",
+                tr("%1 ms").arg(settings.interval / std::chrono::milliseconds(1)));
+    }
+    addLine("RetransmitMult", QString::number(settings.retransmitMult));
     return lines;
 }
 

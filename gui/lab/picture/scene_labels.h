@@ -58,6 +58,8 @@ public:
     QString describeProbe(base::Instant now) const;
     /// Returns the time and the counts that concern the whole picture.
     Lines describeCluster() const;
+    /// Returns the displayed options that apply to the protocol, under memberlist's names.
+    QStringList describeSettings() const;
 
     /// These return one line of text for screen readers.
     QString summarizeNode(lab::HostId host) const;

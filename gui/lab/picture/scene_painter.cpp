@@ -39,13 +39,19 @@ public:
             paintFlight(packet);
         }
         paintClusterText();
+        paintSettings();
         paintPeriod();
         for (lab::HostId host = 1; host <= m_scene.nodes.size(); ++host) {
             paintNode(host);
             paintNodeGlyph(host);
         }
         for (lab::HostId host = 1; host <= m_scene.nodes.size(); ++host) {
-            paintStatus(host);
+            if (host != m_display.inspected) {
+                paintStatus(host);
+            }
+        }
+        if (!m_labels.nameOf(m_display.inspected).isEmpty()) {
+            paintStatus(m_display.inspected);
         }
         paintEndpointNames();
         paintLinks();
@@ -457,7 +463,8 @@ private:
         if (const NodeStyle body = findProcessStyle(m_scene.node(host).process); body.isDashed) {
             color = body.outline;
         }
-        const bool isInspected = host == m_options.selection.node || host == m_display.prober;
+        const bool isInspected = host == m_options.selection.node || host == m_display.prober ||
+                                 host == m_display.inspected;
         if (!isNamed && (!text.isEmpty() || isInspected)) {
             text = (m_labels.nameOf(host) + QLatin1Char(' ') + text).trimmed();
         }
@@ -474,7 +481,9 @@ private:
         for (const std::uint64_t id : m_scene.focus) {
             const lab::Packet& packet = *m_scene.findPacket(id);
             for (const lab::HostId host : {packet.from, packet.to}) {
-                paintBesideNode(host, m_labels.nameOf(host), m_colors.text);
+                if (host != m_display.inspected) {
+                    paintBesideNode(host, m_labels.nameOf(host), m_colors.text);
+                }
             }
         }
     }
@@ -490,6 +499,11 @@ private:
             const double gap = m_layout.radius() + 8;
             rect.moveCenter(node + QPointF(inward.x() * (gap + rect.width() / 2),
                                            inward.y() * (gap + rect.height() / 2)));
+            // The caption refers to the inspected node, so its name moves past a neighbor's label.
+            constexpr int kMaxShifts = 4;
+            for (int i = 0; i < kMaxShifts && host == m_display.inspected && !isFree(rect); ++i) {
+                rect.translate(inward * rect.height());
+            }
         }
         if (!m_labels.isCrowded() || isFree(rect)) {
             // Keeps the text legible where an arrow crosses it.
@@ -509,6 +523,17 @@ private:
             }
             paintText(rect, line.text, m_colors.text2);
             top += rect.height();
+        }
+    }
+
+    void paintSettings() {
+        constexpr double kRowHeight = 19;
+        setFont(14, QFont::Normal);
+        const QStringList lines = m_labels.describeSettings();
+        double top = m_layout.size().height() - kRowHeight * static_cast<double>(lines.size()) - 2;
+        for (const QString& line : lines) {
+            paintText({10, top, measure(line), kRowHeight}, line, m_colors.text2);
+            top += kRowHeight;
         }
     }
 

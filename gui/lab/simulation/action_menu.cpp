@@ -91,8 +91,11 @@ void ActionMenu::addNetworkActions(sim::HostId host) {
     });
     QMenu& partition = *addMenu(tr("Partition"));
     addFault(partition, sim::Partition{{{host}}});
-    if (host > 1 && host < scene.nodes.size()) {
-        std::vector<sim::HostId> group(host);
+    // The group ends at the node. The first and the last node offer two halves instead.
+    const bool isInnerNode = host > 1 && host < scene.nodes.size();
+    const std::size_t groupSize = isInnerNode ? host : scene.nodes.size() / 2;
+    if (groupSize > 1) {
+        std::vector<sim::HostId> group(groupSize);
         std::iota(group.begin(), group.end(), 1);
         addFault(partition, sim::Partition{{group}});
     }

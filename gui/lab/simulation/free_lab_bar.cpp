@@ -1,5 +1,6 @@
 #include "gui/lab/simulation/free_lab_bar.h"
 
+#include <QBoxLayout>
 #include <QLabel>
 #include <QPushButton>
 #include <QShortcut>
@@ -100,13 +101,10 @@ FreeLabBar::FreeLabBar(Playback& playback, QWidget* parent) : QFrame(parent), m_
     m_slider->setTickFormat([](int value) {
         return SceneLabels::formatSeconds(SliderTime(value), value % 1000 == 0 ? 0 : 1);
     });
-    makeColumnLayout(
-        this,
-        {m_caption,
-         makeRowLayout(nullptr, {m_actions, add, heal, m_undo, {m_captionTime, 1}, compare},
-                       {.spacing = 8}),
-         m_slider},
-        {.margins = {16, 8, 16, 4}, .spacing = 4});
+    m_buttonRow = makeRowLayout(
+        nullptr, {m_actions, add, heal, m_undo, {m_captionTime, 1}, compare}, {.spacing = 8});
+    makeColumnLayout(this, {m_caption, m_buttonRow, m_slider},
+                     {.margins = {16, 8, 16, 4}, .spacing = 4});
 
     connect(add, &QPushButton::clicked, this, [this] { m_playback.apply(sim::AddHost{}); });
     connect(heal, &QPushButton::clicked, this, [this] { m_playback.apply(sim::Heal{}); });
@@ -151,6 +149,15 @@ void FreeLabBar::setCaptionLineHeight(int pixels) {
     m_caption->setMinimumHeight(kNarrationLines * pixels);
 }
 
+void FreeLabBar::setCompact(bool isCompact) {
+    m_captionTime->setVisible(!isCompact);
+    if (isCompact) {
+        m_buttonRow->insertWidget(m_buttonRow->indexOf(m_captionTime), m_slider, 1);
+    } else {
+        layout()->addWidget(m_slider);
+    }
+}
+
 void FreeLabBar::showCaption() {
     const std::vector<lab::Moment>& moments = m_playback.run().narrator().moments();
     if (moments.empty()) {
@@ -167,6 +174,11 @@ void FreeLabBar::showCaption() {
     QStringList lines;
     for (auto moment = moments.rbegin(); moment <= action && moment->at == at; ++moment) {
         lines.prepend(translatePhrase(moment->text));
+    }
+    // After the end of a story, the picture shows packets that the caption does not describe.
+    if (!m_playback.run().narrator().isOpen() && at < m_playback.run().now()) {
+        lines.front() = tr("Earlier, at %1: %2")
+                            .arg(SceneLabels::formatSeconds(at.time_since_epoch()), lines.front());
     }
     m_caption->setText(lines.mid(0, kNarrationLines).join(QLatin1Char('\n')));
     m_captionTime->setText(

@@ -2,6 +2,7 @@
 
 #include <QFrame>
 
+class QBoxLayout;
 class QLabel;
 class QPushButton;
 
@@ -22,6 +23,8 @@ public:
     void showMenu(const QPoint& position);
     /// Reserves room for the caption, so that the picture keeps its size.
     void setCaptionLineHeight(int pixels);
+    /// A compact bar has the slider between the buttons, instead of the time of the caption.
+    void setCompact(bool isCompact);
 
 protected:
     void showEvent(QShowEvent*) override { refresh(); }
@@ -32,6 +35,7 @@ private:
     void showCaption();
 
     Playback& m_playback;
+    QBoxLayout* m_buttonRow;
     QLabel* m_caption;
     QLabel* m_captionTime;
     ActionMenu* m_menu;

@@ -17,6 +17,18 @@
 
 namespace swimscope::gui {
 
+namespace {
+
+/// Returns true if all nodes had the entry from the start, as after an undetected restart.
+bool isAlreadyListed(const lab::Spread& spread) {
+    const bool isComplete = spread.nodeCount > 1 && spread.receipts.size() == spread.nodeCount;
+    return isComplete && std::ranges::all_of(spread.receipts, [&spread](const auto& receipt) {
+               return receipt.second.at == spread.start;
+           });
+}
+
+}  // namespace
+
 SidePanel::SidePanel(Playback& playback, QWidget* parent) : QFrame(parent), m_playback(playback) {
     setObjectName(QStringLiteral("labSidePanel"));
     setProperty("panel", QStringLiteral("side"));
@@ -67,6 +79,7 @@ SidePanel::SidePanel(Playback& playback, QWidget* parent) : QFrame(parent), m_pl
         }
     });
     connect(&playback, &Playback::changed, this, &SidePanel::refresh);
+    onWidgetEvents(*this, {QEvent::Show}, [this] { refresh(); });
 }
 
 void SidePanel::refresh() {
@@ -93,7 +106,7 @@ void SidePanel::refresh() {
     m_decisionsTitle->setVisible(node);
     m_decisions->setVisible(node);
     const lab::Node* subject = node ? &scene.node(m_playback.selection().node) : nullptr;
-    const bool hasSpread = subject && subject->spread;
+    const bool hasSpread = subject && subject->spread && !isAlreadyListed(*subject->spread);
     if (hasSpread) {
         showSpread(*subject->spread);
     }

@@ -244,6 +244,45 @@ private Q_SLOTS:
         QCOMPARE(m_lab->labels().count(QString::fromStdString(helper.name)), 1);
     }
 
+    void largeClusterMatchesTheCaption() {
+        QCOMPARE(m_lab->window.openFreeLab({100, {}}), QString());
+        QVERIFY(m_lab->act("Partition n1 from the rest"));
+        for (const QString count : {"50 of 99", "99 of 99"}) {
+            QVERIFY(stepTo(count));
+            QVERIFY(m_lab->labels().contains("n1: suspect in " + count));
+            QCOMPARE(m_lab->labels().count(m_lab->text("labPanelTitle").section(' ', -1)), 1);
+        }
+    }
+
+    void projectorModeDoesNotShrinkThePicture() {
+        QVERIFY(QTest::qWaitForWindowExposed(&m_lab->window));
+        const int nodeWidth = m_lab->view().itemRect(0).width();
+        m_lab->window.setProjectorMode(true);
+        m_lab->workspace().setFixedSize(test::LabFixture::kScreen);
+        QCoreApplication::processEvents();
+        QTRY_VERIFY(m_lab->view().itemRect(0).width() >= nodeWidth);
+        m_lab->clickItem(2);
+        m_lab->window.setProjectorMode(false);
+        QCOMPARE(m_lab->text("labPanelTitle"), "Member list of n3");
+    }
+
+    void captionOfAnEndedStoryHasItsTime() {
+        QVERIFY(m_lab->act("Cut link n1–n2"));
+        QVERIFY(stepTo("to n3, n4 and n5"));
+        QVERIFY(stepTo("The probe succeeds"));
+        QVERIFY(!m_lab->text("labCaption").startsWith("Earlier"));
+        m_lab->click("labStep");
+        QVERIFY(m_lab->text("labCaption").startsWith("Earlier, at "));
+    }
+
+    void undetectedRestartHasNoSpread() {
+        QVERIFY(m_lab->act("Restart n1"));
+        QVERIFY(stepTo("No node has detected the restart"));
+        QCOMPARE(m_lab->text("labSpreadText"), QString());
+    }
+
+    void firstNodeOffersTwoHalves() { QVERIFY(m_lab->act("Partition n1, n2 from the rest")); }
+
     void clickOnAGlyphSelectsItsNode() {
         QCOMPARE(m_lab->window.openFreeLab({100, {}}), QString());
         constexpr int kBottomNode = 50;
@@ -290,6 +329,11 @@ private Q_SLOTS:
         QVERIFY(options.gossipInterval == 750ms);
         QCOMPARE(options.retransmitMult, 2u);
         QVERIFY(options.probeInterval == 5s);
+        QCOMPARE(m_lab->labels().filter("Gossip"),
+                 QStringList({"GossipNodes: 1", "GossipInterval: 750 ms"}));
+        m_lab->choose("labProtocol", 0);
+        QVERIFY(m_lab->labels().filter("Gossip").isEmpty());
+        QVERIFY(m_lab->labels().contains("RetransmitMult: 2"));
     }
 
     void actionsAppearInThePicture_data() {
