@@ -4,11 +4,16 @@ groups:
   - name: swimscope-findings
     rules:
       # Keeps the last description of a finding for its alert while the service is stopped.
+      # The advice is dropped once the finding has ended.
       - record: id:swimscope_finding_info:last
         expr: |
           swimscope_finding_info
           or on (cluster, id)
-          (id:swimscope_finding_info:last and on (cluster, id) ALERTS{alertname="SwimscopeFinding"})
+          (
+            id:swimscope_finding_info:last unless on (cluster) swimscope_cluster_up == 1
+            or on (cluster, id)
+            max without (advice) (id:swimscope_finding_info:last)
+          ) and on (cluster, id) ALERTS{alertname="SwimscopeFinding"}
 
       # The active time replaces a `for` clause, which each relapse would restart. The subquery makes
       # it independent of the scrape interval.
@@ -47,7 +52,7 @@ groups:
           description: >-
             {{ with printf "id:swimscope_finding_info:last{cluster=%q, id=%q}" $labels.cluster $labels.id | query }}
             {{- with (first .).Labels -}}
-            {{ with .nodes }}Nodes: {{ . }}. {{ end }}{{ or .advice "The cluster is recovering." }}
+            {{ with .nodes }}Nodes: {{ . }}. {{ end }}{{ or .advice "The fault is no longer detected." }}
             {{- end }}{{ end }}
           cause: >-
             {{ with printf "id:swimscope_finding_info:last{cluster=%q, id=%q}" $labels.cluster $labels.id | query -}}

@@ -27,6 +27,15 @@ tests:
               cause: dead
               documentation: file:///usr/share/doc/swimscope-node/reference/findings.md#dead
       - {eval_time: 7m45s, alertname: SwimscopeFinding, exp_alerts: *dead}
+      - eval_time: 11m
+        alertname: SwimscopeFinding
+        exp_alerts:
+          - exp_labels: {cluster: prod, id: a, severity: warning}
+            exp_annotations:
+              summary: "Node down: n6"
+              description: "Nodes: n6. The fault is no longer detected."
+              cause: dead
+              documentation: file:///usr/share/doc/swimscope-node/reference/findings.md#dead
       - {eval_time: 12m, alertname: SwimscopeFinding}
     # The alert fires without a gap from minute 1 to minute 12.
     promql_expr_test:
