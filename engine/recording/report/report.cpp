@@ -1,6 +1,7 @@
 #include "engine/recording/report/report.h"
 
 #include <algorithm>
+#include <chrono>
 #include <filesystem>
 #include <iterator>
 #include <span>
@@ -29,6 +30,8 @@ using diagnosis::Severity;
 constexpr std::size_t kMaxListedItems = 8;
 constexpr std::size_t kMaxListedNames = 20;
 constexpr std::size_t kMaxTagBytes = 300;
+/// Maximum length of a range across midnight whose times need no date.
+constexpr std::chrono::hours kMaxUndatedRange{12};
 
 Phrase describeDuration(const FindingSpan& span) {
     if (span.finding.occurrences > 1) {
@@ -111,7 +114,7 @@ private:
     Markup note(const Phrase& content) const {
         return element("p", {{"class", "note"}}, text(content));
     }
-    /// Omits the date and the time zone if they are the same for the whole range and for `time`.
+    /// Omits the date and the time zone if the range of the report implies them.
     std::string formatTime(base::WallTime time) const;
     Phrase describePeriod(TimeRange time) const;
     Markup writeBadge(Severity severity) const;
@@ -149,8 +152,10 @@ std::string ReportWriter::formatTime(base::WallTime time) const {
     }
     const bool isOneDay =
         isConstant([](base::WallTime at) { return base::formatTime(at, base::TimeStyle::Date); });
-    return base::formatTime(time,
-                            isOneDay ? base::TimeStyle::Second : base::TimeStyle::DateAndTime);
+    const bool isInShortRange =
+        m_summary.range.contains(time) && m_summary.range.length() <= kMaxUndatedRange;
+    return base::formatTime(
+        time, isOneDay || isInShortRange ? base::TimeStyle::Second : base::TimeStyle::DateAndTime);
 }
 
 Phrase ReportWriter::describePeriod(TimeRange time) const {
@@ -368,9 +373,10 @@ Markup ReportWriter::writeNode(const NodeHistory& node) const {
     });
     return element("tr",
                    makeCell("name", element("b", Markup(base::printableName(node.lane->name))) +
+                                        element("div", Markup(node.lane->address)) +
                                         element("div", {{"class", "tags"}},
                                                 Markup(base::truncateText(tags, kMaxTagBytes)))) +
-                       makeCell("address", Markup(node.lane->address)) + makeCell("", states) +
+                       makeCell("states", states) +
                        makeCell("", Markup(std::to_string(node.suspicions.size()))) +
                        makeCell("", findings));
 }
@@ -384,10 +390,10 @@ Markup ReportWriter::writeNodes() const {
     for (const NodeHistory& node : std::span(m_incident.nodes).first(count)) {
         rows += writeNode(node);
     }
-    const Markup section = element("h2", text(phrase("Affected nodes"))) +
-                           writeTable({phrase("Node"), phrase("Address"), phrase("States"),
-                                       phrase("Suspicions"), phrase("Findings")},
-                                      rows);
+    const Markup section =
+        element("h2", text(phrase("Affected nodes"))) +
+        writeTable({phrase("Node"), phrase("States"), phrase("Suspicions"), phrase("Findings")},
+                   rows);
     if (count == m_incident.affectedCount) {
         return section;
     }

@@ -43,22 +43,23 @@ vertical-align:top}
 th{font-size:12px;white-space:nowrap}
 .entry{display:grid;grid-template-columns:11.5em minmax(0,1fr);gap:12px;padding:6px 0;
 border-top:1px solid var(--line);font-variant-numeric:tabular-nums}
-.address{white-space:nowrap}
+.states{width:48%}
 .name,.tags{min-width:8em;overflow-wrap:anywhere}
 .tags{font-size:12px;color:var(--text2)}
 article{margin:12px 0;padding:12px 16px;border:1px solid var(--line);
 border-left:4px solid var(--color);border-radius:6px}
 article dl{display:grid;grid-template-columns:8.5em minmax(0,1fr);gap:6px 12px;margin:10px 0 0}
 article dd,article ul{margin:0}
+article dd div{padding-left:1em;text-indent:-1em}
 article,tr,svg,.entry,.tiles{break-inside:avoid}
-svg{display:block;width:100%;font-size:12px}
+svg{display:block;width:100%;margin-bottom:10px;font-size:12px}
 svg.narrow{display:none}
 text{fill:var(--color,var(--text2))}
 .heading{fill:var(--text);font-weight:600}
 .end{text-anchor:end}
 .middle{text-anchor:middle}
 .band{fill:var(--back);stroke:var(--color);rx:3px}
-.episodes{stroke:var(--color);stroke-width:19;opacity:.22}
+.episodes{stroke:var(--color);stroke-width:19;opacity:.16}
 .lane{stroke-width:14}
 .lane.alive{stroke:var(--alive);stroke-width:9;opacity:.28}
 .lane.suspect{stroke:var(--suspect)}
@@ -84,8 +85,7 @@ svg.wide{display:none}
 svg.narrow{display:block}
 .entry,article dl{grid-template-columns:6em minmax(0,1fr)}
 table{font-size:12px}
-th,td{padding-right:8px}
-.name,.tags,.address{min-width:5em;white-space:normal;overflow-wrap:anywhere}}
+th,td{padding-right:8px}}
 @media print{body{max-width:none;padding:0;font-size:11px}}
 @page{margin:15mm}
 )css";

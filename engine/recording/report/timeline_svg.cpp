@@ -33,7 +33,7 @@ constexpr int kMinBandWidth = 24;
 constexpr int kLaneHeight = 14;
 /// A state is drawn at least this wide, which keeps a short one visible and limits the size.
 constexpr int kMinStateWidth = 2;
-constexpr int kMinTickDistance = 90;
+constexpr int kMinTickDistance = 72;
 
 std::string number(int value) {
     return std::to_string(value);
@@ -174,9 +174,6 @@ void TimelinePainter::drawFindings() {
 }
 
 Markup TimelinePainter::drawEpisodes(const FindingSpan& span, int y) const {
-    if (span.finding.occurrences == 1) {
-        return {};
-    }
     std::string steps;
     for (const TimeRange& episode : listEpisodes(span)) {
         steps += moveTo(toX(episode.from), y) + "H" + number(toX(episode.until));

@@ -175,6 +175,16 @@ TEST_F(IncidentReport, SimultaneousFindingsHaveSeparateRows) {
     EXPECT_EQ(bands.size(), 9U);
 }
 
+TEST_F(IncidentReport, TimesAcrossMidnightHaveADateOnlyInALongRange) {
+    addDeadNode("a");
+    summary.range = between(5min, 12h + 1min);
+    render();
+    EXPECT_TRUE(has("dead: 12:10:00"));
+    summary.range = between(0s, 30h);
+    render();
+    EXPECT_TRUE(has("dead: 2026-01-31 12:10:00"));
+}
+
 TEST_F(IncidentReport, InfoFindingHasNoBandAndNoCode) {
     diagnosis::Finding& finding = addDeadNode("a");
     finding.severity = diagnosis::Severity::Info;
@@ -195,7 +205,7 @@ TEST_F(IncidentReport, UsesTheGivenLanguage) {
     addDeadNode("web-1").advice = base::verbatim("Restart");
     render({"zh-CN", [](const base::Phrase&) { return "<译>"; }});
     EXPECT_TRUE(has("lang=\"zh-CN\"") && has("&lt;译&gt;"));
-    for (const char* text : {"Incident report", "Timeline", "Node down", "Restart", "Address"}) {
+    for (const char* text : {"Incident report", "Timeline", "Node down", "Restart", "States"}) {
         EXPECT_FALSE(has(text)) << text;
     }
 }
