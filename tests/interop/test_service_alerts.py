@@ -43,10 +43,14 @@ class ServiceAlertsTest(Case):
                    "Prometheus reports a healthy cluster")
         self.assertEqual(self.prometheus.firing(), [])
 
+    def critical_alerts(self):
+        """Omits the warning about the failed servers, which accompanies a lost quorum."""
+        return [alert for alert in self.prometheus.firing()
+                if alert["labels"]["severity"] == "critical"]
+
     def assert_fires(self, cause):
-        alert, = wait_until(self.prometheus.firing, "an alert fires", ALERT_TIMEOUT, 1)
+        alert, = wait_until(self.critical_alerts, "an alert fires", ALERT_TIMEOUT, 1)
         self.assertEqual(set(alert["labels"]), {"alertname", "cluster", "id", "severity"})
-        self.assertEqual(alert["labels"]["severity"], "critical")
         finding, = self.prometheus.query(f'swimscope_finding_info{{id="{alert["labels"]["id"]}"}}')
         self.assertEqual(finding["metric"]["cause"], cause)
         self.assertEqual(alert["annotations"]["cause"], cause)
