@@ -123,21 +123,6 @@ Incident::Incident(const Summary& source)
         static_cast<std::size_t>(std::ranges::count_if(nodes, &NodeHistory::isAffected));
 }
 
-std::vector<TimeRange> listEpisodes(const FindingSpan& span) {
-    if (span.finding.episodes.empty() && span.finding.occurrences == 1) {
-        return {span.time};
-    }
-    const auto advance = [&span](base::WallTime time, base::Duration step) -> base::WallTime {
-        return time + std::min<base::Duration>(step, span.time.until - time);
-    };
-    std::vector<TimeRange> periods;
-    for (const diagnosis::FindingEpisode& episode : span.finding.episodes) {
-        const base::WallTime from = advance(span.time.from, episode.offset);
-        periods.push_back({from, advance(from, episode.duration.value_or(base::Duration::max()))});
-    }
-    return periods;
-}
-
 base::Phrase describeLaneState(MemberState state) {
     switch (state) {
         case MemberState::Alive:

@@ -45,9 +45,6 @@ struct Incident {
     std::vector<TimeRange> gaps;
 };
 
-/// Returns the recorded periods in which the fault was present. Version 0.3.0 recorded none for a
-/// finding that relapsed.
-std::vector<TimeRange> listEpisodes(const FindingSpan& span);
 base::Phrase describeLaneState(MemberState state);
 /// Returns the part of `time` that is in `range`.
 TimeRange clip(TimeRange time, TimeRange range);

@@ -14,6 +14,7 @@
 #include "engine/recording/report/style_sheet.h"
 #include "engine/recording/report/timeline_svg.h"
 #include "engine/recording/store/files.h"
+#include "engine/recording/timeline/finding_bands.h"
 #include "engine/recording/timeline/wall_time_scale.h"
 
 namespace swimscope::recording {

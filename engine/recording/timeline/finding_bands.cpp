@@ -22,6 +22,21 @@ std::vector<const FindingSpan*> numberFindings(const Summary& summary, const Tim
     return findings;
 }
 
+std::vector<TimeRange> listEpisodes(const FindingSpan& span) {
+    if (span.finding.episodes.empty() && span.finding.occurrences == 1) {
+        return {span.time};
+    }
+    const auto advance = [&span](base::WallTime time, base::Duration step) -> base::WallTime {
+        return time + std::min<base::Duration>(step, span.time.until - time);
+    };
+    std::vector<TimeRange> periods;
+    for (const diagnosis::FindingEpisode& episode : span.finding.episodes) {
+        const base::WallTime from = advance(span.time.from, episode.offset);
+        periods.push_back({from, advance(from, episode.duration.value_or(base::Duration::max()))});
+    }
+    return periods;
+}
+
 FindingBands layOutFindings(const Summary& summary, const WallTimeScale& scale, double minWidth,
                             std::size_t maxRows) {
     FindingBands result;

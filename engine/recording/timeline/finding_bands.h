@@ -15,6 +15,10 @@ inline constexpr std::size_t kMaxBandRows = 4;
 /// kMaxNumberedFindings, the most severe and then the newest are kept. They point into `summary`.
 std::vector<const FindingSpan*> numberFindings(const Summary& summary, const TimeRange& range);
 
+/// Returns the recorded periods in which the fault was present. Version 0.3.0 recorded none for a
+/// finding that relapsed.
+std::vector<TimeRange> listEpisodes(const FindingSpan& span);
+
 /// A finding in a timeline. The positions are in the units of the scale.
 struct FindingBand {
     const FindingSpan* span = nullptr;
