@@ -8259,6 +8259,10 @@
             <source>{0} sends its member list to {1} over TCP.</source>
             <translation>{0} 通过 TCP 把自己的成员表发送给 {1}。</translation>
         </message>
+        <message>
+            <source>[{0}] {1}</source>
+            <translation>[{0}] {1}</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
@@ -12993,11 +12997,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>%1 个%2</translation>
         </message>
         <message>
-            <source>%1. %2</source>
-            <comment>number and title</comment>
-            <translation>%1. %2</translation>
-        </message>
-        <message>
             <source>active, began %1</source>
             <translation>未解决，开始于 %1</translation>
         </message>
@@ -13008,6 +13007,16 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>acknowledged, began %1</source>
             <translation>已知，开始于 %1</translation>
+        </message>
+        <message>
+            <source>[%1] %2</source>
+            <comment>number and title</comment>
+            <translation>[%1] %2</translation>
+        </message>
+        <message>
+            <source>%1, %2</source>
+            <comment>start time and episodes</comment>
+            <translation>%1，%2</translation>
         </message>
     </context>
     <context>

@@ -265,7 +265,7 @@ Markup ReportWriter::writeStoryEntry(std::size_t number, const FindingSpan& span
         finding.isStartObserved()
             ? Markup(format(span.time.from))
             : text(diagnosis::formatStart(span.time.from, finding.startMargin, format));
-    const Markup title = linkToFinding(number, text(phrase("{0}. {1}", number, finding.text)));
+    const Markup title = linkToFinding(number, text(phrase("[{0}] {1}", number, finding.text)));
     const Markup duration = element("b", text(describeDuration(span)));
     return makeListEntry(start,
                          title + Markup(" ") + writeBadge(finding.severity) +
@@ -355,7 +355,7 @@ Markup ReportWriter::writeFinding(std::size_t number, const FindingSpan& span) c
     add(span.isResolved ? phrase("Advice at the time") : phrase("Advice"), text(finding.advice));
     return element("article",
                    {{"id", findingAnchor(number)}, {"class", severityName(finding.severity)}},
-                   element("h3", text(phrase("{0}. {1}", number, finding.text)) + Markup(" ") +
+                   element("h3", text(phrase("[{0}] {1}", number, finding.text)) + Markup(" ") +
                                      writeBadge(finding.severity)) +
                        element("dl", fields));
 }

@@ -155,7 +155,7 @@ void TimelinePainter::drawFindings() {
     for (const FindingBand& band : findings.bands) {
         const diagnosis::Finding& finding = band.span->finding;
         const std::string title =
-            m_language.render(base::phrase("{0}. {1}", band.number, finding.text));
+            m_language.render(base::phrase("[{0}] {1}", band.number, finding.text));
         const auto left = static_cast<int>(band.left);
         const int y = m_y + band.row * kBandPitch;
         m_content += element(

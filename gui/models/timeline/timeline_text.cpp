@@ -62,7 +62,7 @@ QString TimelineText::describeMark(const recording::SummaryEvent& event) {
 }
 
 QString TimelineText::bandTitle(const recording::FindingBand& band) {
-    return tr("%1. %2", "number and title")
+    return tr("[%1] %2", "number and title")
         .arg(band.number)
         .arg(translateCapitalized(band.span->finding.text));
 }
@@ -81,6 +81,10 @@ QString TimelineText::findingTime(const recording::FindingSpan& span,
         }
         return (span.finding.isAcknowledged ? tr("acknowledged, began %1") : tr("active, began %1"))
             .arg(start);
+    }
+    if (span.finding.occurrences > 1) {
+        return tr("%1, %2", "start time and episodes")
+            .arg(start, translatePhrase(diagnosis::formatEpisodes(span.finding)));
     }
     const bool isExact = span.isEndObserved() && span.finding.isStartObserved();
     return (isExact ? tr("%1, lasted %2", "start time and duration") : tr("%1, lasted at least %2"))
@@ -104,6 +108,9 @@ QString TimelineText::describeBand(const recording::FindingBand& band, bool isLi
                       tr("Began %1").arg(TextFormat::findingStart(time.from, finding.startMargin))};
     if (band.span->isResolved) {
         lines << tr("Ended %1").arg(TextFormat::findingEnd(time.until, finding.endMargin));
+    }
+    if (finding.occurrences > 1) {
+        lines << translatePhrase(diagnosis::formatEpisodes(finding));
     }
     return lines.join(QLatin1Char('\n'));
 }

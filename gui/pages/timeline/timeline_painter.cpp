@@ -27,6 +27,7 @@ constexpr double kLaneBarShare = 0.8;
 constexpr int kMaxLaneBarHeight = 20;
 constexpr int kBandTitlePadding = 6;
 constexpr int kMinBandTitleWidth = 48;
+constexpr float kEpisodeOpacity = 0.25F;
 /// Buckets that are further apart are not connected.
 constexpr std::chrono::seconds kMaxRttPause{15};
 
@@ -196,6 +197,15 @@ void TimelinePainter::paintBand(int item) {
     m_painter.setPen(QPen(outline, 1));
     m_painter.setBrush(colors.fill);
     m_painter.drawRoundedRect(box, radius, radius);
+    if (band.span->finding.occurrences > 1) {
+        QColor shade = colors.outline;
+        shade.setAlphaF(kEpisodeOpacity);
+        for (const recording::TimeRange& episode : recording::listEpisodes(*band.span)) {
+            const QRectF part(QPointF(m_scene.scale.toX(episode.from), box.top()),
+                              QPointF(m_scene.scale.toX(episode.until), box.bottom()));
+            m_painter.fillRect(part.intersected(box), shade);
+        }
+    }
 
     paintText({box.topLeft(), QSizeF(scaled(kBandNumberWidth) - 1, box.height())},
               QString::number(band.number), fontForRole(FontRole::TinyStrong), colors.text,

@@ -58,7 +58,7 @@ TEST_F(IncidentReport, ContainsFindingsAffectedNodesAndGaps) {
     summary.rtt = {{between(0s, 10s), 5, 0, 2ms, 7ms, "web-2"}};
     render();
     for (const char* text :
-         {"2026-01-31 12:00:00 UTC to 2026-01-31 13:00:00 UTC", "<svg", "1. Node down: web-1",
+         {"2026-01-31 12:00:00 UTC to 2026-01-31 13:00:00 UTC", "<svg", "[1] Node down: web-1",
           "<li>Connection refused</li>", "Restart the agent.",
           "dead: 12:10:00 to 13:00:00 (50 min 00 s)", "Not observed: 12:20:00 to 12:25:00",
           "highest p99: 7.0 ms", "web-2", "contains node names, addresses and tag values"}) {
@@ -105,7 +105,7 @@ TEST_F(IncidentReport, SizeIsLimitedForALargeCluster) {
     render();
     EXPECT_LT(html.size(), 250'000u);
     for (const char* text :
-         {">1. Node down: last", "100 most severe of 1001 findings",
+         {">[1] Node down: last", "100 most severe of 1001 findings",
           "200 most affected of 1001 nodes", ">4961 more<", "class=\"share dead\""}) {
         EXPECT_TRUE(has(text)) << text;
     }
@@ -128,8 +128,8 @@ TEST_F(IncidentReport, BeginsWithOutagesThenLeaderChangesThenCauses) {
     render();
     std::size_t position = 0;
     for (const char* text :
-         {"Outages", "2. No quorum", ">10 min 00 s", "Leader changes", "a leads", "Causes",
-          "1. Node down: first", "at least 50 min", "<svg", "12:10:07 · Stopped responding",
+         {"Outages", "[2] No quorum", ">10 min 00 s", "Leader changes", "a leads", "Causes",
+          "[1] Node down: first", "at least 50 min", "<svg", "12:10:07 · Stopped responding",
           "0badcafe", "Advice at the time", "Restart the servers.", "a restarted", "new tags"}) {
         position = html.find(text, position);
         ASSERT_NE(position, std::string::npos) << text;

@@ -7,6 +7,7 @@
 #include <QTreeWidget>
 
 #include "gui/models/common/engine_text.h"
+#include "gui/models/timeline/timeline_text.h"
 #include "gui/pages/timeline/timeline_view.h"
 #include "gui/widgets/style/theme.h"
 #include "tests/gui/support/images.h"
@@ -65,7 +66,7 @@ private Q_SLOTS:
         QVERIFY(find<QWidget>("timelineSortBy")->isVisible());
         const auto* list = find<QTreeWidget>("timelineFindings");
         QCOMPARE(list->topLevelItemCount(), 3);
-        QVERIFY(list->isVisible() && list->topLevelItem(0)->text(0).startsWith("2. "));
+        QVERIFY(list->isVisible() && list->topLevelItem(0)->text(0).startsWith("[2] "));
         QVERIFY(list->topLevelItem(0)->text(1).startsWith("active, began at "));
         QCOMPARE(scene().maxScroll(), 0);
         QVERIFY(scene().axisArea.bottom() <= timeline()->height());
@@ -104,11 +105,18 @@ private Q_SLOTS:
         m_page->resize(976, 560);
         QTRY_VERIFY(!scene().rttArea.isEmpty());
         QVERIFY(scene().describePosition(lanePosition("b1", 250)).contains("restarted"));
-        QVERIFY(scene().describePosition(position(0, 90)).startsWith("1. Node b1 is down"));
+        QVERIFY(scene().describePosition(position(0, 90)).startsWith("[1] Node b1 is down"));
         QVERIFY(scene().describePosition(lanePosition("a2", 300)).contains("dead: "));
         QVERIFY(scene().describePosition(lanePosition("a2", 190)).contains("a2 suspected by a1"));
         QVERIFY(scene().describePosition(lanePosition("a2", 450)).startsWith("Not observed"));
         QVERIFY(scene().describePosition(scene().rttArea.center()).contains("Slowest node: n1"));
+    }
+
+    void countsTheEpisodesOfARepeatingFault() {
+        auto span = *scene().band(0)->span;
+        span.finding.occurrences = 3;
+        QVERIFY(TimelineText::findingTime(span, span.time, /*isLive=*/false).endsWith("3 times"));
+        QVERIFY(TimelineText::describeBand({&span}, /*isLive=*/false).endsWith("3 times"));
     }
 
     void callsDeadConsulNodesDead() {
