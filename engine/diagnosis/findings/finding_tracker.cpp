@@ -367,6 +367,9 @@ FindingTracker::PendingSymptom FindingTracker::addPending(base::Instant now, con
     const PendingSymptom current{std::min(finding.since, now), now, now, finding.text};
     PendingSymptom first = current;
     if (rule.effect == NodeEffect::None) {
+        if (match.isTentative && rule.kind == RuleKind::Impact) {
+            markPending(now, finding);
+        }
         return first;
     }
     for (const std::string& node : isAboutOneNode(match) ? finding.nodes : match.involved) {

@@ -367,6 +367,42 @@ TEST_P(Account, ClusterThatStoppedDuringARestartIsCritical) {
     EXPECT_EQ(status().headline.health, Health::Critical);
 }
 
+TEST_P(Account, HalfAnHourOfGracefulChurnRaisesNoWarning) {
+    for (const bool isSerf : {false, true}) {
+        const auto encodeTags = [isSerf](std::uint64_t build) {
+            const app_protocols::Tags tags{{"build", std::to_string(build)}};
+            return isSerf ? app_protocols::encodeTagMap(tags) : *app_protocols::encodeTagText(tags);
+        };
+        sim::ClusterOptions options = test::convergedCluster(8, GetParam());
+        options.simulateSerf = isSerf;
+        options.meta = encodeTags;
+        m_analysis.emplace(
+            options, [](auto&, session::LiveSettings& settings) { settings.expectedNodes = 8; });
+        run(15s);
+        base::Random random(GetParam());
+        std::vector<sim::HostId> nodes{2, 3, 4, 5, 6, 7, 8};
+        for (const base::Instant end = now() + 30min; now() < end;) {
+            sim::HostId& node = nodes[random.nextBelow(nodes.size())];
+            inject(sim::LeaveGracefully{node}, 10s);
+            if (random.nextBelow(3) == 0) {
+                inject(sim::AddHost{}, 5s);
+                node = static_cast<sim::HostId>(m_analysis->polled.cluster.size());
+            } else {
+                inject(sim::Restart{node}, 5s);
+            }
+            for (int change = 0; change < 3; ++change) {
+                const sim::HostId changed = nodes[random.nextBelow(nodes.size())];
+                inject(sim::SetMeta{changed, encodeTags(random.nextBelow(3))}, 4s);
+            }
+        }
+        ASSERT_TRUE(std::ranges::none_of(m_analysis->findingEvents, [](const FindingEvent& event) {
+            return event.finding->isAlarm();
+        })) << m_analysis->dump();
+        inject(sim::LeaveGracefully{nodes.front()}, 45s);
+        EXPECT_NE(m_analysis->find(CauseCode::TooFewNodes), nullptr);
+    }
+}
+
 INSTANTIATE_TEST_SUITE_P(Seeds, Account, testing::Values(1, 2, 3));
 
 using LargeAccount = Account;

@@ -398,6 +398,10 @@ TEST(ServerRules, RemovedServerCountsAsDownOnlyIfItCrashed) {
         }
         pool.depart("s3", pool.left);
         pollConsul(scenario, {pool});
+        // A server that left gracefully may be restarting.
+        EXPECT_EQ(scenario.status().headline.health,
+                  hasCrashed ? Health::Warning : Health::Converging);
+        pollConsul(scenario, {pool});
         EXPECT_EQ(scenario.status().headline.health, Health::Warning) << scenario.dump();
         pool.depart("c1", pool.failed);
         pollConsul(scenario, {pool});

@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "engine/diagnosis/rules/application/graceful_restart.h"
 #include "engine/diagnosis/rules/application/server_split.h"
 #include "engine/diagnosis/rules/rule.h"
 
@@ -83,6 +84,15 @@ bool isQuorumUndecided(const ClusterSnapshot& snapshot, const ServerSet& set) {
     });
 }
 
+/// Returns true if the only missing server has just left gracefully, and the others have a quorum.
+bool isRollingRestart(const ClusterSnapshot& snapshot, const ServerSet& set) {
+    const auto isRestarting = [&snapshot](const std::string& name) {
+        return isRestartExpected(*findStatus(snapshot, name), snapshot.now());
+    };
+    return set.quorum == ServerSet::Quorum::Present && set.alive.size() + 1 == set.expectedCount &&
+           std::ranges::any_of(set.left, isRestarting);
+}
+
 void reportClientsWithoutServer(const ClusterSnapshot& snapshot, const Pool& pool,
                                 const ServerSet& set, FindingBuilder& finding) {
     std::vector<std::string> clients = snapshot.responderNames(pool.responders);
@@ -137,7 +147,11 @@ void reportLostServers(const RuleContext& context, Reporter& out) {
                 reportClientsWithoutServer(context.snapshot, pool, set, out.add(set.key));
             } else if (set.alive.size() < set.expectedCount &&
                        !isQuorumUndecided(context.snapshot, set) && mayHaveQuorum) {
-                reportLostServer(pool, set, out.add(set.key));
+                FindingBuilder& finding = out.add(set.key);
+                reportLostServer(pool, set, finding);
+                if (isRollingRestart(context.snapshot, set)) {
+                    finding.markTentative();
+                }
             } else if (set.quorum == Present && !set.possibleVoters.empty()) {
                 reportPossibleVoters(pool, set, out.add(set.key + " voters"));
             }

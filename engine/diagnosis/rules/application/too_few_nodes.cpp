@@ -1,3 +1,4 @@
+#include "engine/diagnosis/rules/application/graceful_restart.h"
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
@@ -11,9 +12,13 @@ void reportTooFewNodes(const RuleContext& context, Reporter& out) {
         return;
     }
     std::size_t alive = 0;
+    std::vector<std::string> restarting;
     std::vector<std::string> dead;
     for (std::size_t member = 0; member < snapshot.memberCount(); ++member) {
         const MemberStatus& status = snapshot.status(member);
+        if (!status.isSwimscopeNode() && isRestartExpected(status, snapshot.now())) {
+            restarting.emplace_back(status.name());
+        }
         // A server that has left has a finding of its own.
         const bool hasLeft = status.verdict() == Verdict::Left;
         if (status.isSwimscopeNode() || (hasLeft && !status.role()->isServer())) {
@@ -34,6 +39,10 @@ void reportTooFewNodes(const RuleContext& context, Reporter& out) {
         .advice(
             phrase("Check that the missing nodes are running and have the right join addresses, "
                    "key and label."));
+    if (alive + restarting.size() >= expected) {
+        finding.culprits(restarting).markTentative();
+        return;
+    }
     // Dead nodes account for the shortfall only if no further node is missing.
     if (alive + dead.size() >= expected) {
         for (const std::string& name : dead) {
