@@ -166,22 +166,21 @@ Phrase formatEpisodes(const Finding& finding) {
     for (const FindingEpisode& episode : finding.episodes) {
         if (episode.duration) {
             durations.push_back(
-                std::max<base::Duration>(*episode.duration, std::chrono::seconds(1)));
+                std::max(std::chrono::round<std::chrono::seconds>(*episode.duration),
+                         std::chrono::seconds(1)));
         }
     }
     if (durations.size() < 2) {
         return phrase("{0} times", finding.occurrences);
     }
     std::ranges::sort(durations);
-    const auto format = [](base::Duration duration) {
-        return formatDuration(duration, base::DurationStyle::TwoUnits);
-    };
+
     if (durations.back() / 2 > durations.front()) {
-        return phrase("{0} times, {1} to {2} each", finding.occurrences, format(durations.front()),
-                      format(durations.back()));
+        return phrase("{0} times, {1} to {2} each", finding.occurrences,
+                      formatDuration(durations.front()), formatDuration(durations.back()));
     }
     return phrase("{0} times, about {1} each", finding.occurrences,
-                  format(durations[durations.size() / 2]));
+                  formatDuration(durations[durations.size() / 2]));
 }
 
 Phrase formatObserverCount(std::size_t count) {

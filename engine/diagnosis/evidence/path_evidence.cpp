@@ -293,14 +293,26 @@ private:
         }
     }
 
+    /// A process that was hung also acks the queued pings in a burst when it resumes.
+    bool isEndOfOutage(std::string_view name, const Stall& stall) const {
+        const auto endsWithStall = [&stall](const Absence& absence) {
+            return absence.until >= absence.from + kResponseValidity &&
+                   std::chrono::abs(stall.endedAt - absence.until) < kPollRoundTime;
+        };
+        const MemberStatus* status = findStatus(m_snapshot, name);
+        return status && std::ranges::any_of(status->history()->absences, endsWithStall);
+    }
+
     /// Returns the node's stalls if they are recent, and otherwise none.
-    std::vector<Stall> findRecentStalls(const PathRecord* record) const {
+    std::vector<Stall> findRecentStalls(std::string_view name) const {
+        const PathRecord* record = m_store.paths.find(name);
         std::vector<Stall> recent;
         if (record && !record->stalls.empty() &&
             m_now < record->stalls.back().endedAt + kStallLifetime) {
             std::ranges::copy_if(
-                record->stalls, std::back_inserter(recent),
-                [this](const Stall& stall) { return m_now < stall.endedAt + kStallWindow; });
+                record->stalls, std::back_inserter(recent), [&](const Stall& stall) {
+                    return m_now < stall.endedAt + kStallWindow && !isEndOfOutage(name, stall);
+                });
         }
         return recent;
     }
@@ -310,8 +322,7 @@ private:
         std::size_t measured = 0;
         std::size_t stalling = 0;
         for (auto& [member, node] : m_evidence.nodes) {
-            const PathRecord* record = m_store.paths.find(node.name());
-            if (findRecentStalls(record).size() >= kMinStalls) {
+            if (findRecentStalls(node.name()).size() >= kMinStalls) {
                 node.facts.add(Fact::Overloaded);
                 ++stalling;
                 ++measured;
@@ -344,7 +355,7 @@ private:
         path.loss = sumLoss(series);
         path.peerLoss = sumPeerLoss(series);
         path.rtt = *latest.rtt;
-        for (const Stall& stall : findRecentStalls(&record)) {
+        for (const Stall& stall : findRecentStalls(name)) {
             ++path.stallCount;
             path.longestStall = std::max(path.longestStall, stall.duration);
         }
@@ -365,7 +376,7 @@ private:
             if (!concurrent.empty()) {
                 rtts.push_back(*concurrent.back()->rtt);
             }
-            const auto stalls = findRecentStalls(m_store.paths.find(reference->first));
+            const auto stalls = findRecentStalls(reference->first);
             if (!stalls.empty()) {
                 ++stalling;
             }

@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/app_protocols/tags.h"
+#include "engine/diagnosis/formatting.h"
 #include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/rules/registry.h"
 #include "tests/support/analyzed_cluster.h"
@@ -401,6 +402,30 @@ TEST_P(Account, HalfAnHourOfGracefulChurnRaisesNoWarning) {
         inject(sim::LeaveGracefully{nodes.front()}, 45s);
         EXPECT_NE(m_analysis->find(CauseCode::TooFewNodes), nullptr);
     }
+}
+
+TEST_P(Account, RepeatedFreezeCountsItsEpisodes) {
+    start(7);
+    std::vector<base::Instant> freezes;
+    for (const base::Duration pause : {25s, 200s, 120s}) {
+        freezes.push_back(inject(sim::Pause{4}, 30s));
+        EXPECT_EQ(status().headline.health, Health::Warning);
+        inject(sim::Resume{4}, pause);
+    }
+    ASSERT_EQ(account().size(), 1u);
+    const Finding finding = account().front();
+    ASSERT_EQ(finding.episodes.size(), freezes.size());
+    for (std::size_t i = 0; i < freezes.size(); ++i) {
+        const base::Instant began = finding.since + finding.episodes[i].offset;
+        EXPECT_TRUE(isNear(began, freezes[i]));
+        EXPECT_TRUE(isNear(began + finding.episodes[i].duration.value(), freezes[i] + 30s));
+    }
+    EXPECT_TRUE(formatEpisodes(finding).english().starts_with("3 times, about "));
+
+    run(4min);
+    const base::Instant frozen = inject(sim::Pause{4}, 30s);
+    ASSERT_EQ(account().size(), 2u);
+    EXPECT_TRUE(isNear(account()[1].since, frozen));
 }
 
 INSTANTIATE_TEST_SUITE_P(Seeds, Account, testing::Values(1, 2, 3));
