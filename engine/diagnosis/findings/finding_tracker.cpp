@@ -122,8 +122,9 @@ std::optional<base::Instant> findRelapseTime(const FindingTracker::Context& cont
     }
     const base::Instant start =
         lead.finding.since > end ? std::min(lead.finding.since, context.now) : context.now;
-    // Evidence can lapse for one poll while the fault continues.
-    if (!tracked.finding.until && start < end + kSettleTime) {
+    // Evidence can lapse while the fault continues.
+    const bool isPrompt = findRule(lead.finding.cause).detection == Detection::Prompt;
+    if (start < end + (isPrompt ? kSettleTime : kRevisionTime)) {
         return std::nullopt;
     }
     return start;

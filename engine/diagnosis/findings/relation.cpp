@@ -70,8 +70,15 @@ public:
     }
 
     bool isEffectOfRecovery() const {
+        if (m_old.severity == Severity::Info || m_oldRule.effect == NodeEffect::None ||
+            !canBeEffect()) {
+            return false;
+        }
+        if (m_match.countedSince) {
+            return !continuesFault() && isDuringFault(*m_match.countedSince);
+        }
         const std::optional<base::Instant> recoveredAt = findRecoveryStart();
-        if (!recoveredAt || !canBeEffect() || continuesFault()) {
+        if (!recoveredAt || continuesFault()) {
             return false;
         }
         const base::Instant lastSymptomAt =
@@ -85,10 +92,20 @@ public:
     }
 
 private:
-    std::optional<base::Instant> findRecoveryStart() const {
-        if (m_old.severity == Severity::Info || m_oldRule.effect == NodeEffect::None) {
-            return std::nullopt;
+    /// Returns true if `time` lies in an episode or recovery. A fault that lasts must not hide
+    /// others, so only
+    /// the onset of the current episode counts.
+    bool isDuringFault(base::Instant time) const {
+        std::optional<base::Instant> end = findRecoveryStart();
+        const bool isOnsetObserved =
+            m_old.occurrences > 1 || m_tracked.promptStartMargin == base::Duration();
+        if (isOnsetObserved) {
+            end = std::max(end, std::optional(m_old.since + m_old.episodes.back().offset));
         }
+        return end && time >= m_old.since - kGroupingWindow && time < *end + kSeparationEcho;
+    }
+
+    std::optional<base::Instant> findRecoveryStart() const {
         std::optional<base::Instant> start = m_tracked.findLastEpisodeEnd();
         if (m_old.state == FindingState::Active) {
             for (const std::string& node : m_tracked.culprits) {
@@ -100,13 +117,14 @@ private:
 
     bool canBeEffect() const {
         const bool isAboutService = m_newRule.kind == RuleKind::Impact || isOutage(m_new);
-        if (isAboutService || isEitherAccessRule() || !isOnlyGossip()) {
+        if (isAboutService || isEitherAccessRule()) {
             return false;
         }
-        if (m_match.symptoms.isEmpty() && !m_match.lastEventAt) {
-            return countIn(m_match.involved, m_tracked.culprits) > 0;
+        if (m_match.countedSince) {
+            return true;
         }
-        return true;
+        const bool isSuspicion = !m_match.symptoms.isEmpty() || isUnexplained(m_new);
+        return isOnlyGossip() && (isSuspicion || countIn(m_match.involved, m_tracked.culprits) > 0);
     }
 
     /// Returns true if the match is a relapse or a better description of the finding's fault.
@@ -117,7 +135,11 @@ private:
             return true;
         }
         if (isUnexplained(m_new)) {
-            return hasOnlyKnownCulprits && findTransition(m_old, m_new) != nullptr;
+            const bool isSameCount = m_match.countedSince && m_new.cause == m_old.cause;
+            return isSameCount || (hasOnlyKnownCulprits && findTransition(m_old, m_new));
+        }
+        if (m_match.countedSince) {
+            return hasOnlyKnownCulprits && m_new.cause <= m_old.cause;
         }
         const bool isBetterCause =
             m_new.cause < m_old.cause &&
@@ -183,9 +205,13 @@ private:
         if (m_new.severity == Severity::Info || !areAkin() || isEitherAccessRule()) {
             return Relation::None;
         }
+        // Loss on all paths first shows on a few of them.
+        if (m_tracked.culprits.empty() && isExplained() && m_match.symptoms.has(Fact::PingLoss)) {
+            return Relation::Relapse;
+        }
         if (isUnexplained(m_new)) {
             const bool fitsCause =
-                isUnexplained(m_old) ||
+                isUnexplained(m_old) || m_new.since <= m_old.until ||
                 std::ranges::count(m_new.candidates, m_old.cause, &Candidate::cause) > 0;
             if (fitsCause && sharesCulprit()) {
                 return Relation::Relapse;
@@ -310,6 +336,12 @@ private:
             return failsNodes && countIn(m_match.involved, m_tracked.culprits) > 0
                        ? Relation::SameNodes
                        : Relation::None;
+        }
+        const bool countsEpisodes = m_match.lastEventAt &&
+                                    m_oldRule.effect == NodeEffect::Silence &&
+                                    m_new.since <= m_tracked.presentAt;
+        if (countsEpisodes && areAllIn(m_culprits, m_tracked.culprits)) {
+            return Relation::SameNodes;
         }
         if (isLesserExplanation()) {
             return Relation::SideEffect;

@@ -73,8 +73,8 @@ Relation relate(const Match& match, const TrackedFinding& tracked,
 /// until its next push/pull. An effect therefore concerns only nodes that respond. It rests on
 /// gossip, or has no symptom and involves a culprit. A recovery begins when a culprit returns or an
 /// episode ends. A match persists if it has a symptom kSeparationEcho later. A more severe match
-/// about other nodes persists after kRevisionTime. An outage, an impact and a relapse are never
-/// effects.
+/// about other nodes persists after kRevisionTime. A rule that counts events persists once the
+/// later events suffice for it. An outage, an impact and a relapse are never effects.
 bool isEffectOfRecovery(const Match& match, const TrackedFinding& tracked,
                         const NodeConditions& conditions);
 

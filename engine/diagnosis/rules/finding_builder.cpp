@@ -97,6 +97,16 @@ FindingBuilder& FindingBuilder::eventAt(base::Instant time) {
     return *this;
 }
 
+FindingBuilder& FindingBuilder::events(std::vector<base::Instant> times, std::size_t minCount) {
+    if (times.size() < minCount) {
+        return *this;
+    }
+    std::ranges::sort(times);
+    m_match.countedSince =
+        std::max(m_match.countedSince, std::optional(times[times.size() - minCount]));
+    return eventAt(times.back());
+}
+
 FindingBuilder& FindingBuilder::routineFor(base::Duration time) {
     m_match.routineTime = time;
     return *this;

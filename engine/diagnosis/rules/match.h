@@ -26,6 +26,8 @@ struct Match {
     /// The time of the latest event, if the rule counts past events such as restarts. Such a rule
     /// keeps matching for a while after the fault. Not set if the condition is present now.
     std::optional<base::Instant> lastEventAt = {};
+    /// For such a rule, the latest time from which the events suffice for the match.
+    std::optional<base::Instant> countedSince = {};
 };
 
 /// Returns true if the finding consists of a separate match for each of its culprits.

@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/app_protocols/tags.h"
+#include "engine/diagnosis/findings/peak_stage.h"
 #include "engine/diagnosis/formatting.h"
 #include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/rules/registry.h"
@@ -428,6 +429,42 @@ TEST_P(Account, RepeatedFreezeCountsItsEpisodes) {
     EXPECT_TRUE(isNear(account()[1].since, frozen));
 }
 
+TEST_P(Account, FlappingLinkBlamesNoPeer) {
+    start(7);
+    for (int episode = 0; episode < 5; ++episode) {
+        inject(sim::Block{{4}, sim::Transport::Datagram});
+        inject(sim::Block{{4}, sim::Transport::Stream}, 20s);
+        inject(sim::Heal{}, 5s);
+        inject(sim::JoinHosts{4, {1}}, 30s);
+    }
+    run(3min);
+    ASSERT_EQ(account().size(), 1u);
+    EXPECT_EQ(account()[0].occurrences, 5u);
+    for (const FindingEvent& event : m_analysis->findingEvents) {
+        EXPECT_EQ(event.finding->nodes, std::vector<std::string>{"n-0004"});
+    }
+}
+
+TEST_P(Account, OtherFaultDuringARecoveryIsReported) {
+    start(8);
+    inject(sim::Kill{2}, 25s);
+    inject(sim::Restart{2}, 10s);
+    inject(sim::Partition{{{6, 7, 8}}}, 35s);
+    EXPECT_EQ(status().headline.health, Health::Critical);
+}
+
+TEST_P(Account, CrashLoopEndsAtItsLastRestart) {
+    start(6);
+    base::Instant restarted;
+    for (int crash = 0; crash < 4; ++crash) {
+        inject(sim::Kill{3}, 20s);
+        restarted = inject(sim::Restart{3}, 20s);
+    }
+    run(3min);
+    ASSERT_EQ(account().size(), 1u);
+    EXPECT_TRUE(isNear(account()[0].until.value(), restarted));
+}
+
 INSTANTIATE_TEST_SUITE_P(Seeds, Account, testing::Values(1, 2, 3));
 
 using LargeAccount = Account;
@@ -471,6 +508,25 @@ TEST(FindingTracker, NodeThatLeftBeforeARestartIsNotDead) {
     }
 }
 
+TEST(FindingTracker, RecordKeepsTheWorstStageThatLasted) {
+    PeakStage peak;
+    base::Instant now;
+    const auto addStage = [&](CauseCode cause, Severity severity, base::Duration duration) {
+        peak.update(now, FindingBuilder(cause, severity, "a").build());
+        now += duration;
+        peak.extend(now);
+        return peak.description().finding.cause;
+    };
+    using enum Severity;
+    addStage(CauseCode::Unreachable, Warning, 4s);
+    EXPECT_EQ(addStage(CauseCode::Partition, Critical, 1s), CauseCode::Unreachable);
+    EXPECT_EQ(addStage(CauseCode::Suspected, Warning, 60s), CauseCode::Suspected);
+    EXPECT_EQ(addStage(CauseCode::Hung, Warning, 10s), CauseCode::Hung);
+    EXPECT_EQ(addStage(CauseCode::Dead, Warning, 20s), CauseCode::Dead);
+    EXPECT_EQ(addStage(CauseCode::Isolated, Warning, 15s), CauseCode::Dead);
+    EXPECT_EQ(addStage(CauseCode::Suspected, Critical, 10s), CauseCode::Suspected);
+}
+
 TEST(FindingTracker, EveryPossibleCauseHasAName) {
     for (const Rule& rule : builtinRules()) {
         EXPECT_EQ(rule.candidate.name.empty(), rule.candidate.requiresAny.isEmpty()) << rule.code;
@@ -506,6 +562,7 @@ TEST(FindingTracker, LimitsAndRepairsFindingsFromADamagedHistory) {
     Finding damaged;
     damaged.id = "0badf00d";
     damaged.state = FindingState::Resolved;
+    damaged.episodes = {{5h, 1h}, {1h}};
     damaged.nodes = test::memberNames("n", 2 * kMaxFindingNodes);
     for (int i = 0; i < 100; ++i) {
         damaged.evidence.push_back(base::verbatim(std::to_string(i)));

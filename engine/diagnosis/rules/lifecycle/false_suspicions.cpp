@@ -14,6 +14,17 @@ constexpr Facts kFaultsThatCauseSuspicions{
     Fact::PathLossy,        Fact::PathSlow,       Fact::AcksInBursts,   Fact::MinorityKey,
     Fact::AddressContested, Fact::Unresponsive,   Fact::LargePingsLost, Fact::AddressMismatch};
 
+/// Returns the last time at which each target was suspected.
+std::vector<base::Instant> listSuspicionEnds(const ClusterSnapshot& snapshot,
+                                             const std::vector<std::string>& targets) {
+    std::vector<base::Instant> times;
+    for (const std::string& target : targets) {
+        const MemberStatus& status = *findStatus(snapshot, target);
+        times.push_back(status.suspectedBy().empty() ? findLastRecovery(status) : snapshot.now());
+    }
+    return times;
+}
+
 void reportFalseSuspicions(const RuleContext& context, Reporter& out) {
     const base::Instant from = std::max(context.previous.separation.separatedAt + kSeparationEcho,
                                         context.snapshot.now() - kFalseSuspicionWindow);
@@ -33,8 +44,9 @@ void reportFalseSuspicions(const RuleContext& context, Reporter& out) {
             context.factsOf(name).hasAny(kFaultsThatCauseSuspicions)) {
             continue;
         }
-        FindingBuilder& finding = out.add(name);
-        finding.text(phrase("False suspicions: {0} suspects healthy peers", name))
+        out.add(name)
+            .events(listSuspicionEnds(context.snapshot, targets), kMinFalseSuspicionTargets)
+            .text(phrase("False suspicions: {0} suspects healthy peers", name))
             .evidence(phrase("Suspected nodes: {0}", formatList(targets, 12)))
             .evidence(phrase("This node raised most of the false suspicions in the cluster"))
             .advice(phrase("Check {0} for CPU overload, a full receive buffer, packet loss or a "
@@ -42,11 +54,6 @@ void reportFalseSuspicions(const RuleContext& context, Reporter& out) {
                            name))
             .culprit(name)
             .affected(targets);
-        for (const std::string& target : targets) {
-            const MemberStatus& status = *findStatus(context.snapshot, target);
-            finding.eventAt(status.suspectedBy().empty() ? findLastRecovery(status)
-                                                         : context.snapshot.now());
-        }
     }
 }
 

@@ -32,6 +32,7 @@ void reportLateUpdates(const RuleContext& context, Reporter& out) {
             out.add(name)
                 .culprit(name)
                 .since(lag.lateUpdates.front())
+                .events(lag.lateUpdates, kMinLateUpdates)
                 .text(phrase("Gossip stalled: {0} (learns updates only by push/pull)", name))
                 .evidence(phrase("The node responds, but received {0} membership updates more than "
                                  "{1} after its peers",

@@ -54,8 +54,10 @@ void reportFlappingNodes(const RuleContext& context, Reporter& out) {
         if (standsOut && symptom->node != worst) {
             finding.affected(symptom->node);
         } else {
+            const MemberStatus& status = *findStatus(context.snapshot, symptom->node);
             finding.culprit(symptom->node)
-                .eventAt(findLastRecovery(*findStatus(context.snapshot, symptom->node)));
+                .events(listRecoveries(status, context.snapshot.now(), base::Instant::min()),
+                        kFlapThreshold);
         }
     }
 }
