@@ -323,7 +323,17 @@ void updateAbsence(const EvaluationInputs& inputs, RowUpdate& update, MemberHist
                          now.verdict() == Verdict::Alive;
     // A restarted node refutes its own leave, even if no poll has found it absent.
     const bool hasJustLeft = update.tracking.leaveSeenAt >= inputs.now - kRejoinTime;
-    if (refuted && !hasJustLeft) {
+    if (hasRaisedIncarnation &&
+        !std::ranges::equal(before->identity()->meta(), update.identity->meta())) {
+        update.tracking.metaChangedAt = inputs.now;
+    }
+    // A metadata update that changes nothing, or is undone before the next poll, also raises the
+    // incarnation.
+    const bool wasSuspected =
+        before && (before->verdict() != Verdict::Alive || !before->suspectedBy().empty());
+    const bool mayBeMetaUpdate =
+        !wasSuspected && update.tracking.metaChangedAt > inputs.now - kFlapWindow;
+    if (refuted && !hasJustLeft && !mayBeMetaUpdate) {
         appendBounded(history.refutations, inputs.now, kMaxRefutations);
     }
 }

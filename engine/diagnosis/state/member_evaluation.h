@@ -79,6 +79,7 @@ struct TrackingState {
     /// When a member list or gossip last showed a leave. After a quick restart, the verdict never
     /// does.
     std::optional<base::Instant> leaveSeenAt;
+    std::optional<base::Instant> metaChangedAt;
     /// True if the member refused a connection during the absence that ended in its leave.
     bool hasExitedBeforeLeave = false;
     std::optional<LocalReport> localReport;

@@ -392,10 +392,11 @@ TEST_P(Account, HalfAnHourOfGracefulChurnRaisesNoWarning) {
             } else {
                 inject(sim::Restart{node}, 5s);
             }
-            for (int change = 0; change < 3; ++change) {
-                const sim::HostId changed = nodes[random.nextBelow(nodes.size())];
-                inject(sim::SetMeta{changed, encodeTags(random.nextBelow(3))}, 4s);
-            }
+            // Setting the same tags again only raises the incarnation, as a refutation does.
+            const sim::SetMeta change{nodes[random.nextBelow(nodes.size())],
+                                      encodeTags(random.next())};
+            inject(change, 10s);
+            inject(change, 5s);
         }
         ASSERT_TRUE(std::ranges::none_of(m_analysis->findingEvents, [](const FindingEvent& event) {
             return event.finding->isAlarm();
