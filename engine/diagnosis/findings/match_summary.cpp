@@ -28,6 +28,24 @@ struct NodeGroup {
     Facts symptoms;
 };
 
+/// Returns the nodes that failed together with that of `lead` and were then forced to leave. Only
+/// an impact still reports such a node.
+std::set<std::string> listRemovedNodes(const Match& lead, const std::vector<const Match*>& others,
+                                       const NodeConditions& conditions) {
+    std::set<std::string> nodes;
+    for (const Match* other : others) {
+        for (const std::string& node : other->finding.nodes) {
+            const bool isRemoved =
+                conditions.hasFailedNear(node, lead.finding.since) &&
+                findStatus(conditions.observations().snapshot, node)->verdict() == Verdict::Left;
+            if (isRemoved && node != lead.finding.subject) {
+                nodes.insert(node);
+            }
+        }
+    }
+    return nodes;
+}
+
 NodeGroup collectNodeGroup(const Match& lead, const std::vector<const Match*>& others,
                            const NodeConditions& conditions) {
     NodeGroup group{lead.finding.nodes, {lead.finding.text}, {}, lead.symptoms};
@@ -57,6 +75,7 @@ NodeGroup collectNodeGroup(const Match& lead, const std::vector<const Match*>& o
             }
         }
     }
+    peers.merge(listRemovedNodes(lead, others, conditions));
     group.names.insert(group.names.end(), peers.begin(), peers.end());
     return group;
 }
@@ -119,6 +138,16 @@ std::vector<Phrase> listSecondaryEvidence(const Match& lead,
     return lines;
 }
 
+/// Returns true if `finding` is a warning about the impact of only some of the failed nodes.
+bool isImpactOfLargerFailure(const Finding& finding, const std::vector<const Match*>& matches) {
+    const auto isLarger = [&finding](const Match* other) {
+        return !findRule(other->finding.cause).isVague &&
+               other->finding.nodes.size() > finding.nodes.size();
+    };
+    return findRule(finding.cause).kind == RuleKind::Impact &&
+           finding.severity != Severity::Critical && std::ranges::any_of(matches, isLarger);
+}
+
 /// Returns true if overload or an unreliable network can produce the match.
 bool isSignOfInstability(const Match& match, const NodeConditions& conditions) {
     if (findRule(match.finding.cause).overloadSign == OverloadSign::No || match.involved.empty()) {
@@ -139,9 +168,10 @@ bool awaitsVerification(const Finding& symptom, CauseCode cause, const NodeCondi
 }
 
 const Match* findLeadingMatch(const std::vector<const Match*>& matches) {
-    const auto rank = [](const Match* match) {
+    const auto rank = [&matches](const Match* match) {
         const Finding& finding = match->finding;
-        const bool isVague = findRule(finding.cause).isVague;
+        const bool isVague =
+            findRule(finding.cause).isVague || isImpactOfLargerFailure(finding, matches);
         return std::tuple(match->isTentative, isVague && !isSymptom(finding.cause),
                           isUnexplained(finding), -static_cast<int>(finding.severity), isVague,
                           finding.cause, std::string_view(finding.subject));

@@ -137,6 +137,16 @@ bool NodeConditions::isUnobservable(std::string_view node, base::Instant since) 
     return status.verdict() != Verdict::Left;
 }
 
+bool NodeConditions::hasFailedNear(std::string_view node, base::Instant time) const {
+    if (of(node) < NodeCondition::Silent) {
+        return false;
+    }
+    const MemberHistory& history = *findStatus(m_snapshot, node)->history();
+    const std::optional<base::Instant> failedAt =
+        history.currentAbsence ? history.currentAbsence->from : history.failedAt;
+    return failedAt && std::chrono::abs(*failedAt - time) <= kGroupingWindow;
+}
+
 bool NodeConditions::isHung(std::string_view node) const {
     return m_evidence.factsOf(m_snapshot, node).has(Fact::ProcessSilent);
 }

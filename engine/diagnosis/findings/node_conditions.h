@@ -43,6 +43,8 @@ public:
     /// Returns true if the node is a member that cannot show a recovery, because it does not
     /// respond. The member lists decide for a node that this host has not reached after `since`.
     bool isUnobservable(std::string_view node, base::Instant since) const;
+    /// Returns true if the node is failing, and its failure began within kGroupingWindow of `time`.
+    bool hasFailedNear(std::string_view node, base::Instant time) const;
     /// Returns true if the node accepts connections but responds to nothing.
     bool isHung(std::string_view node) const;
     const Observations& observations() const { return m_observed; }

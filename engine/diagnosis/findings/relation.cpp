@@ -42,6 +42,9 @@ public:
           m_conditions(conditions) {}
 
     Relation run() const {
+        if (isOnsetOfCommonLoss()) {
+            return Relation::Relapse;
+        }
         if (m_old.state == FindingState::Resolved && m_assigned.empty()) {
             return relateToResolved();
         }
@@ -70,8 +73,9 @@ public:
     }
 
     bool isEffectOfRecovery() const {
-        if (m_old.severity == Severity::Info || m_oldRule.effect == NodeEffect::None ||
-            !canBeEffect()) {
+        const bool affectsNodes =
+            m_oldRule.effect != NodeEffect::None || m_oldRule.kind == RuleKind::Impact;
+        if (m_old.severity == Severity::Info || !affectsNodes || !canBeEffect()) {
             return false;
         }
         if (m_match.countedSince) {
@@ -84,11 +88,14 @@ public:
         const base::Instant lastSymptomAt =
             m_match.lastEventAt.value_or(m_conditions.observations().snapshot.now());
         const bool isWorse =
-            m_new.severity > m_old.severity && !areAllIn(m_culprits, m_tracked.culprits);
+            m_new.severity > m_old.severity && !areAllIn(m_culprits, listRecordedCulprits());
         if (isWorse && lastSymptomAt >= m_new.since + kRevisionTime) {
             return false;
         }
-        return lastSymptomAt >= m_old.since && lastSymptomAt < *recoveredAt + kSeparationEcho;
+        // Failed links are retested within seconds, whereas member lists need a push/pull.
+        const base::Duration duration =
+            m_match.symptoms == Facts{Fact::LinkDown} ? kRevisionTime : kSeparationEcho;
+        return lastSymptomAt >= m_old.since && lastSymptomAt < *recoveredAt + duration;
     }
 
 private:
@@ -108,7 +115,7 @@ private:
     std::optional<base::Instant> findRecoveryStart() const {
         std::optional<base::Instant> start = m_tracked.findLastEpisodeEnd();
         if (m_old.state == FindingState::Active) {
-            for (const std::string& node : m_tracked.culprits) {
+            for (const std::string& node : listRecordedCulprits()) {
                 start = std::max(start, m_conditions.findReturnTime(node));
             }
         }
@@ -116,9 +123,17 @@ private:
     }
 
     bool canBeEffect() const {
-        const bool isAboutService = m_newRule.kind == RuleKind::Impact || isOutage(m_new);
-        if (isAboutService || isEitherAccessRule()) {
+        if (isOutage(m_new) || isEitherAccessRule()) {
             return false;
+        }
+        if (m_newRule.kind == RuleKind::Impact) {
+            const auto hasReturned = [this](const std::string& node) {
+                return m_conditions.findReturnTime(node) > m_old.since &&
+                       m_conditions.of(node) == NodeCondition::Disputed;
+            };
+            const bool hasOnlyReturnedNodes =
+                !m_culprits.empty() && std::ranges::all_of(m_culprits, hasReturned);
+            return m_new.severity != Severity::Critical && hasOnlyReturnedNodes;
         }
         if (m_match.countedSince) {
             return true;
@@ -147,8 +162,17 @@ private:
         return isBetterCause || m_new.cause == m_old.cause;
     }
 
+    /// Returns the current culprits and those of the worst stage, because nodes return one at a
+    /// time.
+    std::set<std::string> listRecordedCulprits() const {
+        const std::vector<std::string>& recorded = m_tracked.peak.description().finding.nodes;
+        std::set<std::string> culprits = m_tracked.culprits;
+        culprits.insert(recorded.begin(), recorded.end());
+        return culprits;
+    }
+
     bool hasCulpritReturned() const {
-        return std::ranges::any_of(m_tracked.culprits, [this](const std::string& node) {
+        return std::ranges::any_of(listRecordedCulprits(), [this](const std::string& node) {
             return m_conditions.findReturnTime(node) > m_old.since;
         });
     }
@@ -179,6 +203,13 @@ private:
                });
     }
 
+    /// Returns true if loss on all paths has returned, which first shows on a few of them.
+    bool isOnsetOfCommonLoss() const {
+        const bool hadNoCulprit =
+            m_old.until && m_tracked.culprits.empty() && !isEitherAccessRule();
+        return hadNoCulprit && isExplained() && m_match.symptoms.has(Fact::PingLoss);
+    }
+
     bool isSameRule() const {
         if (m_new.cause != m_old.cause || isClusterWide(m_new) != isClusterWide(m_old)) {
             return false;
@@ -205,15 +236,14 @@ private:
         if (m_new.severity == Severity::Info || !areAkin() || isEitherAccessRule()) {
             return Relation::None;
         }
-        // Loss on all paths first shows on a few of them.
-        if (m_tracked.culprits.empty() && isExplained() && m_match.symptoms.has(Fact::PingLoss)) {
-            return Relation::Relapse;
-        }
+
         if (isUnexplained(m_new)) {
             const bool fitsCause =
                 isUnexplained(m_old) || m_new.since <= m_old.until ||
                 std::ranges::count(m_new.candidates, m_old.cause, &Candidate::cause) > 0;
-            if (fitsCause && sharesCulprit()) {
+            const bool repeatsFailure =
+                m_tracked.causes.contains(m_new.cause) && m_match.symptoms.has(Fact::FetchFailed);
+            if ((fitsCause || repeatsFailure) && sharesCulprit()) {
                 return Relation::Relapse;
             }
             return areAllIn(m_culprits, m_tracked.involved) ? Relation::PossibleRelapse
@@ -244,7 +274,25 @@ private:
         return explainsOneNode && reportsForSingleNodes(m_new.cause) && hasBegunTogether();
     }
 
+    /// Returns true if one side is an impact, and the nodes of both stopped responding together.
+    bool isImpactOfJointFailure() const {
+        const auto hasFailedAtStart = [this](const std::string& node) {
+            return m_conditions.hasFailedNear(node, m_old.since);
+        };
+        const auto isImpactOf = [](const Rule& impact, const Rule& failure) {
+            return impact.kind == RuleKind::Impact && failure.effect == NodeEffect::Silence;
+        };
+        if (!isImpactOf(m_newRule, m_oldRule) && !isImpactOf(m_oldRule, m_newRule)) {
+            return false;
+        }
+        return std::ranges::any_of(m_culprits, hasFailedAtStart) &&
+               std::ranges::any_of(m_tracked.culprits, hasFailedAtStart);
+    }
+
     bool isSimultaneous() const {
+        if (isImpactOfJointFailure()) {
+            return true;
+        }
         if (!isUnexplained(m_new)) {
             if (!isAboutOneNode(m_match) || !m_assigned.empty()) {
                 return false;
@@ -339,7 +387,7 @@ private:
         }
         const bool countsEpisodes = m_match.lastEventAt &&
                                     m_oldRule.effect == NodeEffect::Silence &&
-                                    m_new.since <= m_tracked.presentAt;
+                                    m_new.since <= m_tracked.presentAt + kSettleTime;
         if (countsEpisodes && areAllIn(m_culprits, m_tracked.culprits)) {
             return Relation::SameNodes;
         }

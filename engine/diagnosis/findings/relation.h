@@ -63,7 +63,8 @@ enum class Relation : std::uint8_t {
 ///
 /// If one of the last three rows gives None, the relation is Simultaneous for two symptoms that
 /// began together, and for a cause and the unverified nodes of which it is the most likely
-/// candidate. The order in which nodes are verified therefore has no effect.
+/// candidate. The same applies to an impact and other nodes that failed together with its nodes.
+/// The order in which nodes are verified therefore has no effect.
 Relation relate(const Match& match, const TrackedFinding& tracked,
                 const std::vector<const Match*>& assigned, const NodeConditions& conditions);
 
@@ -74,7 +75,7 @@ Relation relate(const Match& match, const TrackedFinding& tracked,
 /// gossip, or has no symptom and involves a culprit. A recovery begins when a culprit returns or an
 /// episode ends. A match persists if it has a symptom kSeparationEcho later. A more severe match
 /// about other nodes persists after kRevisionTime. A rule that counts events persists once the
-/// later events suffice for it. An outage, an impact and a relapse are never effects.
+/// later events suffice for it. An outage, a critical impact and a relapse are never effects.
 bool isEffectOfRecovery(const Match& match, const TrackedFinding& tracked,
                         const NodeConditions& conditions);
 

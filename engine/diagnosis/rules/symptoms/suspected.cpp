@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <iterator>
 #include <map>
 
 #include "engine/diagnosis/rules/network/group_text.h"
@@ -123,6 +124,24 @@ void reportLoneSuspecters(const ClusterSnapshot& snapshot, SymptomsByNode& byNod
     }
 }
 
+/// Returns the servers that failed together with `peer`, and that autopilot then forced to leave.
+std::vector<std::string> listRemovedServers(const RuleContext& context, const MemberStatus& peer) {
+    const base::Instant time = peer.history()->failedAt.value_or(peer.verdictSince());
+    const auto isRemovedWithPeer = [&](const std::string& name) {
+        const MemberStatus& server = *findStatus(context.snapshot, name);
+        const std::optional<base::Instant>& failedAt = server.history()->failedAt;
+        return server.verdict() == Verdict::Left && failedAt &&
+               std::chrono::abs(*failedAt - time) <= kGroupingWindow;
+    };
+    std::vector<std::string> names;
+    for (const Pool& pool : context.evidence.pools) {
+        for (const ServerSet& set : pool.serverSets) {
+            std::ranges::copy_if(set.lost, std::back_inserter(names), isRemovedWithPeer);
+        }
+    }
+    return names;
+}
+
 /// Reports the nodes that failed together as one finding, and removes their symptoms.
 void reportJointFailure(const RuleContext& context, SymptomsByNode& byNode, Reporter& out) {
     auto nodes =
@@ -132,7 +151,11 @@ void reportJointFailure(const RuleContext& context, SymptomsByNode& byNode, Repo
         return;
     }
     FindingBuilder& finding = out.add("");
-    const std::vector<std::string> names = listNames(nodes);
+    std::vector<std::string> names = listNames(nodes);
+    std::ranges::copy(listRemovedServers(context, nodes.front()->status),
+                      std::back_inserter(names));
+    std::ranges::sort(names);
+    finding.culprits(names);
     const Phrase group = formatNodeGroup(names, findCommonTrait(context, names));
     // Nodes that were already down at the first observation may have failed hours apart.
     const auto dated = std::ranges::count_if(
@@ -151,9 +174,9 @@ void reportJointFailure(const RuleContext& context, SymptomsByNode& byNode, Repo
                        "connect from a host that reaches them.",
                        source));
     } else if (dated >= 2) {
-        finding.text(phrase("Outage or partition of {0} nodes: {1}", nodes.size(), group));
+        finding.text(phrase("Outage or partition of {0} nodes: {1}", names.size(), group));
     } else {
-        finding.text(phrase("{0} nodes reported down (not verified): {1}", nodes.size(), group));
+        finding.text(phrase("{0} nodes reported down (not verified): {1}", names.size(), group));
     }
     finding.evidence(phrase("Affected nodes: {0}", formatList(names, 12)))
         .evidence(phrase("Swimscope has not reached their hosts, so they may still be running"));
@@ -161,7 +184,6 @@ void reportJointFailure(const RuleContext& context, SymptomsByNode& byNode, Repo
         nodes, {}, [](const NodeEvidence* node) { return node->status.verdictSince(); });
     finding.sinceVerdict(first->status);
     for (const NodeEvidence* node : nodes) {
-        finding.culprit(node->name());
         byNode.erase(node->name());
     }
 }
