@@ -107,7 +107,7 @@ private:
         const bool isOnsetObserved =
             m_old.occurrences > 1 || m_tracked.promptStartMargin == base::Duration();
         if (isOnsetObserved) {
-            end = std::max(end, std::optional(m_old.since + m_old.episodes.back().offset));
+            end = std::max(end, std::optional(episodeStart()));
         }
         return end && time >= m_old.since - kGroupingWindow && time < *end + kSeparationEcho;
     }
@@ -183,10 +183,18 @@ private:
     bool isEitherAccessRule() const {
         return m_newRule.kind == RuleKind::Access || m_oldRule.kind == RuleKind::Access;
     }
-    bool beganWithin(base::Duration window) const { return m_new.since <= m_old.since + window; }
+    base::Instant episodeStart() const { return m_old.since + m_old.episodes.back().offset; }
+    bool beganWithin(base::Duration window) const { return m_new.since <= episodeStart() + window; }
     bool beganNear(const Finding& other) const {
         return std::chrono::abs(m_new.since - other.since) <= kGroupingWindow ||
                (m_new.startMargin == kUnboundedMargin && other.startMargin == kUnboundedMargin);
+    }
+    /// Returns true if one rule makes nodes fail, and the other reports an impact.
+    bool isImpactAndFailure() const {
+        const auto isImpactOf = [](const Rule& impact, const Rule& failure) {
+            return impact.kind == RuleKind::Impact && failure.effect == NodeEffect::Silence;
+        };
+        return isImpactOf(m_newRule, m_oldRule) || isImpactOf(m_oldRule, m_newRule);
     }
     bool areAkin() const { return m_newRule.explains.hasAny(m_oldRule.explains); }
     /// Returns true if the finding's cause produces all symptoms of the match.
@@ -233,6 +241,9 @@ private:
                 !m_culprits.empty() && !m_tracked.culprits.empty() && !sharesCulprit();
             return hasOtherCulprits ? Relation::None : Relation::Relapse;
         }
+        if (m_new.severity != Severity::Info && isImpactAndFailure() && sharesCulprit()) {
+            return Relation::Relapse;
+        }
         if (m_new.severity == Severity::Info || !areAkin() || isEitherAccessRule()) {
             return Relation::None;
         }
@@ -277,20 +288,27 @@ private:
     /// Returns true if one side is an impact, and the nodes of both stopped responding together.
     bool isImpactOfJointFailure() const {
         const auto hasFailedAtStart = [this](const std::string& node) {
-            return m_conditions.hasFailedNear(node, m_old.since);
+            return m_conditions.hasFailedNear(node, episodeStart());
         };
-        const auto isImpactOf = [](const Rule& impact, const Rule& failure) {
-            return impact.kind == RuleKind::Impact && failure.effect == NodeEffect::Silence;
-        };
-        if (!isImpactOf(m_newRule, m_oldRule) && !isImpactOf(m_oldRule, m_newRule)) {
+        if (!isImpactAndFailure()) {
             return false;
         }
         return std::ranges::any_of(m_culprits, hasFailedAtStart) &&
                std::ranges::any_of(m_tracked.culprits, hasFailedAtStart);
     }
 
+    /// Returns true if the match names culprits of an earlier episode that failed again with the
+    /// others.
+    bool isPartOfRelapse() const {
+        const auto hasFailedAgain = [this](const std::string& node) {
+            return m_conditions.hasFailedNear(node, episodeStart());
+        };
+        return m_old.occurrences > 1 && std::ranges::all_of(m_culprits, hasFailedAgain) &&
+               areAllIn(m_culprits, listRecordedCulprits());
+    }
+
     bool isSimultaneous() const {
-        if (isImpactOfJointFailure()) {
+        if (isImpactOfJointFailure() || isPartOfRelapse()) {
             return true;
         }
         if (!isUnexplained(m_new)) {

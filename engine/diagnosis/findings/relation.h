@@ -41,7 +41,7 @@ enum class Relation : std::uint8_t {
 /// |----------------------------|----------------------------------------------------------------|
 /// | The finding is resolved    | Relapse: the same rule and nodes, or an akin cause of its      |
 /// | and unled                  | culprits that it has stated or that dates from before its end, |
-/// |                            | or a symptom of its culprits that fits its cause.              |
+/// |                            | or an impact or a fitting symptom of its culprits.             |
 /// |                            | PossibleRelapse: another symptom of its nodes.                 |
 /// | The same rule and subject  | SameRule                                                       |
 /// | Either is an outage, or    | None                                                           |
