@@ -179,8 +179,9 @@ Phrase formatEpisodes(const Finding& finding) {
         return phrase("{0} times, {1} to {2} each", finding.occurrences,
                       formatDuration(durations.front()), formatDuration(durations.back()));
     }
-    return phrase("{0} times, about {1} each", finding.occurrences,
-                  formatDuration(durations[durations.size() / 2]));
+    const base::Duration median =
+        (durations[(durations.size() - 1) / 2] + durations[durations.size() / 2]) / 2;
+    return phrase("{0} times, about {1} each", finding.occurrences, formatDuration(median));
 }
 
 Phrase formatObserverCount(std::size_t count) {

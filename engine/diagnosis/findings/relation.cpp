@@ -88,7 +88,7 @@ public:
         const base::Instant lastSymptomAt =
             m_match.lastEventAt.value_or(m_conditions.observations().snapshot.now());
         const bool isWorse =
-            m_new.severity > m_old.severity && !areAllIn(m_culprits, listRecordedCulprits());
+            m_new.severity > m_old.severity && !areAllIn(m_culprits, m_tracked.allCulprits);
         if (isWorse && lastSymptomAt >= m_new.since + kRevisionTime) {
             return false;
         }
@@ -115,7 +115,7 @@ private:
     std::optional<base::Instant> findRecoveryStart() const {
         std::optional<base::Instant> start = m_tracked.findLastEpisodeEnd();
         if (m_old.state == FindingState::Active) {
-            for (const std::string& node : listRecordedCulprits()) {
+            for (const std::string& node : m_tracked.allCulprits) {
                 start = std::max(start, m_conditions.findReturnTime(node));
             }
         }
@@ -162,22 +162,18 @@ private:
         return isBetterCause || m_new.cause == m_old.cause;
     }
 
-    /// Returns the current culprits and those of the worst stage, because nodes return one at a
-    /// time.
-    std::set<std::string> listRecordedCulprits() const {
-        const std::vector<std::string>& recorded = m_tracked.peak.description().finding.nodes;
-        std::set<std::string> culprits = m_tracked.culprits;
-        culprits.insert(recorded.begin(), recorded.end());
-        return culprits;
-    }
-
     bool hasCulpritReturned() const {
-        return std::ranges::any_of(listRecordedCulprits(), [this](const std::string& node) {
+        return std::ranges::any_of(m_tracked.allCulprits, [this](const std::string& node) {
             return m_conditions.findReturnTime(node) > m_old.since;
         });
     }
 
-    bool sharesCulprit() const { return countIn(m_culprits, m_tracked.culprits) > 0; }
+    /// A relapse can begin with any earlier culprit.
+    bool sharesCulprit() const {
+        const bool isOver = m_old.episodes.back().duration.has_value();
+        return countIn(m_culprits, m_tracked.culprits) > 0 ||
+               (isOver && countIn(m_culprits, m_tracked.allCulprits) > 0);
+    }
     /// Returns true if the finding involves a culprit of the match.
     bool isAnyCulpritInvolved() const { return countIn(m_culprits, m_tracked.involved) > 0; }
     bool isEitherAccessRule() const {
@@ -304,7 +300,7 @@ private:
             return m_conditions.hasFailedNear(node, episodeStart());
         };
         return m_old.occurrences > 1 && std::ranges::all_of(m_culprits, hasFailedAgain) &&
-               areAllIn(m_culprits, listRecordedCulprits());
+               areAllIn(m_culprits, m_tracked.allCulprits);
     }
 
     bool isSimultaneous() const {
@@ -345,6 +341,10 @@ private:
                 return Relation::SameNodes;
             }
             if (condition == NodeCondition::Disputed && m_tracked.involved.contains(node)) {
+                relation = Relation::SideEffect;
+            }
+            if (condition != NodeCondition::Settled && m_old.occurrences > 1 &&
+                m_tracked.allCulprits.contains(node)) {
                 relation = Relation::SideEffect;
             }
         }

@@ -30,6 +30,11 @@ void copyDescription(Finding from, Finding& to) {
 void TrackedFinding::describe(Match summary) {
     culprits = {summary.finding.nodes.begin(), summary.finding.nodes.end()};
     involved = {summary.involved.begin(), summary.involved.end()};
+    for (const std::string& node : culprits) {
+        if (allCulprits.size() < kMaxFindingNodes) {
+            allCulprits.insert(node);
+        }
+    }
     symptoms = summary.symptoms;
     copyDescription(std::move(summary.finding), finding);
     limitEvidence();

@@ -20,6 +20,8 @@ struct TrackedFinding {
     /// Match::involved.
     std::set<std::string> culprits = {};
     std::set<std::string> involved = {};
+    /// The culprits of all descriptions so far, at most kMaxFindingNodes.
+    std::set<std::string> allCulprits = {};
     /// Finding::startMargin for each kind of Detection, because the cause can change.
     base::Duration promptStartMargin{};
     base::Duration sampledStartMargin{};
