@@ -380,6 +380,14 @@ FindingTracker::PendingSymptom FindingTracker::addPending(base::Instant now, con
         }
     }
     markPending(now, finding);
+    // A symptom during another fault or its recovery does not date this one.
+    const auto hasRecoveredSince = [&first](const TrackedFinding& other) {
+        return other.finding.since <= first.since &&
+               other.findLastEpisodeEnd() > first.since - kSeparationEcho;
+    };
+    if (std::ranges::any_of(m_findings, hasRecoveredSince)) {
+        first.since = current.since;
+    }
     first.since = std::min(first.since, current.since);
     return first;
 }

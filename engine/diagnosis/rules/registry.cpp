@@ -196,8 +196,13 @@ private:
             const Symptom& symptom = m_symptoms[i];
             m_isExplained[i] = true;
             finding.evidence(symptom.text).affected(symptom.node);
-            // The other name may have responded at the address long before this node claimed it.
-            if (rule.kind != RuleKind::Access && symptom.kind != Fact::Renamed) {
+            // The other name may have responded at the address long before this node claimed it,
+            // and
+            // earlier refutations are not due to a fault that shows at once.
+            const bool mayPredateFault =
+                symptom.kind == Fact::Renamed ||
+                (symptom.kind == Fact::RepeatedRefutes && rule.detection == Detection::Prompt);
+            if (rule.kind != RuleKind::Access && !mayPredateFault) {
                 finding.setStartTimeIfEarlier(symptom.since);
             }
         }

@@ -448,10 +448,15 @@ TEST_P(Account, FlappingLinkBlamesNoPeer) {
 
 TEST_P(Account, OtherFaultDuringARecoveryIsReported) {
     start(8);
-    inject(sim::Kill{2}, 25s);
-    inject(sim::Restart{2}, 10s);
-    inject(sim::Partition{{{6, 7, 8}}}, 35s);
+    for (int episode = 0; episode < 3; ++episode) {
+        inject(sim::Block{{2}, sim::Transport::Datagram});
+        inject(sim::Block{{2}, sim::Transport::Stream}, 25s);
+        inject(sim::Heal{}, 5s);
+        inject(sim::JoinHosts{2, {1}}, 20s);
+    }
+    const base::Instant split = inject(sim::Partition{{{6, 7, 8}}}, 35s);
     EXPECT_EQ(status().headline.health, Health::Critical);
+    EXPECT_TRUE(isNear(status().findings.at(0).since, split));
 }
 
 TEST_P(Account, CrashLoopEndsAtItsLastRestart) {
