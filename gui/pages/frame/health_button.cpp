@@ -17,10 +17,23 @@ constexpr int kHealthHeight = 26;
 constexpr int kHealthGlyphInset = 6;
 constexpr int kHealthTextPadding = 10;
 
+bool isRaftIntact(const diagnosis::ClusterStatus& status) {
+    using diagnosis::Check;
+    const auto confirmsLeader = [](const Check& check) {
+        return check.kind == Check::Kind::Raft && check.state == Check::State::Checked;
+    };
+    const auto lacksServer = [](const diagnosis::Finding& finding) {
+        return finding.cause == diagnosis::CauseCode::ServerLost;
+    };
+    return std::ranges::any_of(status.checks, confirmsLeader) &&
+           std::ranges::none_of(status.findings, lacksServer);
+}
+
 QString labelHealth(const ClusterHeadline& headline) {
     using diagnosis::Check;
     if (headline.health() == diagnosis::Health::Healthy) {
-        return HealthButton::tr("Gossip healthy");
+        const bool hasLeader = headline.isAvailable() && isRaftIntact(*headline.status());
+        return hasLeader ? HealthButton::tr("Healthy") : HealthButton::tr("Gossip healthy");
     }
     if (headline.isAvailable() && headline.health() == diagnosis::Health::Incomplete) {
         const diagnosis::ClusterStatus& status = *headline.status();
