@@ -80,6 +80,7 @@ struct Analyzer::Impl {
     void recordReplacement(base::Instant now, const NodeEvidence& node);
     void recordCrash(base::Instant now, const MemberStatus& former, const std::string& successor);
     void pruneCrashes(base::Instant now);
+    void restoreOutage(const SavedFinding& saved, const std::vector<SavedMember>& members);
     void recordLeadership(base::Instant now, const ServerSet& set);
     void updateFindings(const Observations& observed, const Evidence& evidence, bool isConnected,
                         ClusterStatus& next);
@@ -143,9 +144,15 @@ void Analyzer::Impl::updateFindings(const Observations& observed, const Evidence
     const bool isClusterSilent = evidence.cluster.has(Fact::NoNodeResponds);
     const bool hasLostAccess = isClusterSilent && hasAccessFault;
     const bool mayBeLosingAccess = !isClusterSilent && evidence.cluster.has(Fact::ContactFading);
+    // A restored outage must not end before the HTTP API has been queried.
+    const bool awaitsRaft =
+        store.raft.querying.isStarting && std::ranges::any_of(evidence.pools, [](const Pool& pool) {
+            return pool.summary.hasServers;
+        });
+    const bool hasFirstResults = hasBaseline && !awaitsRaft;
     if (hasLostAccess || mayBeLosingAccess) {
         visibility = Visibility::None;
-    } else if (hasBaseline && isConnected && store.firstResponseAt) {
+    } else if (hasFirstResults && isConnected && store.firstResponseAt) {
         visibility = Visibility::Full;
     }
     findingTracker.update({now, store.toWallTime(now), visibility, {observed, evidence}, periods},
@@ -187,7 +194,31 @@ void Analyzer::Impl::updateConclusions(base::Instant now, const Partitions& part
     }
 }
 
+/// Continues a loss of quorum from an earlier run. The pools are not known yet, so the history is
+/// stored under the name of the site.
+void Analyzer::Impl::restoreOutage(const SavedFinding& saved,
+                                   const std::vector<SavedMember>& members) {
+    const Finding& finding = saved.finding;
+    const bool lacksQuorum =
+        finding.cause == CauseCode::NoQuorum && finding.state == FindingState::Active;
+    if (!lacksQuorum || conclusions.sites.size() >= kMaxRaftSites) {
+        return;
+    }
+    SiteHistory& history = conclusions.sites[finding.subject];
+    history.quorumLostAt = finding.since;
+    // A server that arrived without ending the outage may have no vote.
+    for (const SavedMember& member : members) {
+        const bool hasArrived = member.verdict == Verdict::Alive && !member.isStartTimeEstimated &&
+                                member.since > saved.since;
+        if (hasArrived && history.removedServers.size() < kMaxRaftPeers &&
+            store.appStates.products().describeMember(member.meta).isServer()) {
+            history.removedServers.insert(member.name);
+        }
+    }
+}
+
 void Analyzer::Impl::recordLeadership(base::Instant now, const ServerSet& set) {
+    conclusions.sites.erase(set.site);
     if (conclusions.sites.size() < kMaxRaftSites || conclusions.sites.contains(set.historyKey)) {
         conclusions.sites[set.historyKey] = set.history;
     }
@@ -405,6 +436,7 @@ void Analyzer::Impl::applyToHistory(base::Instant now, const Input& input) {
         }
         for (SavedFinding saved : restored->findings) {
             saved.finding.since = store.toPastInstant(saved.since, now);
+            restoreOutage(saved, restored->members);
             findingTracker.restore(std::move(saved.finding),
                                    store.toPastInstant(saved.observedUntil, now), members);
         }

@@ -298,7 +298,8 @@ private:
                 phrase("Raft: the HTTP API reports no leader in {0}", formatList(leaderless)));
         } else if (!led.empty() && unanswered.empty()) {
             add(Kind::Raft, State::Checked,
-                phrase("Raft: leader confirmed in {0}", formatList(led)));
+                phrase("Raft: leader confirmed in {0}, answers up to {1} old", formatList(led),
+                       formatDuration(findRaftAnswerAge())));
         } else if (querying.isEnabled && (querying.isStarting || !areServersCounted)) {
             add(Kind::Raft, State::Pending, phrase("Raft: querying the HTTP API"));
         } else if (!led.empty()) {
@@ -308,6 +309,16 @@ private:
         } else {
             add(Kind::Raft, State::NotChecked, explainUncheckedRaft());
         }
+    }
+
+    base::Duration findRaftAnswerAge() const {
+        base::Duration age = std::chrono::seconds(1);
+        for (const auto& [agent, answer] : m_store.raft.byAgent) {
+            if (answer.isCurrent(m_status.at)) {
+                age = std::max(age, m_status.at - answer.receivedAt);
+            }
+        }
+        return std::chrono::ceil<std::chrono::seconds>(age);
     }
 
     Phrase explainUncheckedRaft() const {

@@ -239,7 +239,8 @@ Headline describeNormalOperation(const ClusterStatus& status, const ProductTrait
     }
     Phrase detail = phrase("all {0} nodes alive, member views consistent", count);
     const Phrase uncounted = describeUncountedNodes(status);
-    const bool advisesQuorumCheck = traits.servers && isQuorumInDoubt(status);
+    const bool advisesQuorumCheck =
+        traits.servers && isQuorumInDoubt(status) && !isRaftChecked(status);
     if (advisesQuorumCheck && !uncounted.empty()) {
         detail = phrase("{0} nodes alive and {1}, but the quorum is in doubt. Run: {2}", count,
                         uncounted, traits.servers->raftPeersCommand);
@@ -257,7 +258,7 @@ Headline describeNormalOperation(const ClusterStatus& status, const ProductTrait
     }
     Headline headline = describeStatus(Health::Healthy, detail, Headline::Page::Checks);
     // The service depends on Raft, which gossip does not show.
-    if (traits.servers && isRaftChecked(status)) {
+    if (isRaftChecked(status) && !isQuorumInDoubt(status)) {
         headline.text = phrase("{0}, leader elected", headline.text);
     } else if (traits.servers) {
         headline.text = phrase("Gossip healthy: {0}", detail);

@@ -8068,10 +8068,6 @@
             <translation>Raft：HTTP API 报告 {0} 没有 leader</translation>
         </message>
         <message>
-            <source>Raft: leader confirmed in {0}</source>
-            <translation>Raft：已确认 {0} 的 leader</translation>
-        </message>
-        <message>
             <source>Raft: querying the HTTP API</source>
             <translation>Raft：正在查询 HTTP API</translation>
         </message>
@@ -8126,10 +8122,6 @@
         <message>
             <source>Check that the missing servers are running, have their data directories and can reach their peers.</source>
             <translation>请检查缺失的服务器是否正在运行、保有数据目录并能连接对等节点。</translation>
-        </message>
-        <message>
-            <source>Restart every missing Raft peer with its address and data directory: {0}.</source>
-            <translation>请使用原地址和数据目录重启每个缺失的 Raft 对等节点：{0}。</translation>
         </message>
         <message>
             <source>{0} Do not run force-leave, because only a leader can remove a server from Raft. If the servers or their addresses are lost for good, follow {1}&apos;s outage recovery with peers.json.</source>
@@ -8262,6 +8254,22 @@
         <message>
             <source>[{0}] {1}</source>
             <translation>[{0}] {1}</translation>
+        </message>
+        <message>
+            <source>Raft: leader confirmed in {0}, answers up to {1} old</source>
+            <translation>Raft：已确认 {0} 的 leader，最旧的应答为 {1}前</translation>
+        </message>
+        <message>
+            <source>Check that every missing Raft peer responds at its address and has its data directory: {0}.</source>
+            <translation>请检查每个缺失的 Raft 对等节点是否在原地址响应并保有数据目录：{0}。</translation>
+        </message>
+        <message>
+            <source>Alive, but not in the Raft peer set of {0}: {1}</source>
+            <translation>存活，但不在 {0} 的 Raft 对等节点集中：{1}</translation>
+        </message>
+        <message>
+            <source>Check the log of the leader {0} for errors about adding a peer. To list the voters, run: {1}</source>
+            <translation>请检查 leader {0} 的日志中有关添加对等节点的错误。要列出投票节点，请运行：{1}</translation>
         </message>
     </context>
     <context>
@@ -15435,6 +15443,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Checking…</source>
             <translation>正在检查…</translation>
+        </message>
+        <message>
+            <source>Healthy</source>
+            <translation>健康</translation>
         </message>
     </context>
     <context>

@@ -113,11 +113,16 @@ std::vector<SiteAnswer> collectSiteAnswers(const Observations& observed, const P
 /// Applies rules 2 to 6 to one site.
 class LeadershipAssessment {
 public:
-    LeadershipAssessment(const ClusterSnapshot& snapshot, const Pool& pool, ServerSet& set)
-        : m_snapshot(snapshot), m_pool(pool), m_set(set), m_history(set.history) {}
+    LeadershipAssessment(const Observations& observed, const Pool& pool, ServerSet& set)
+        : m_snapshot(observed.snapshot),
+          m_querying(observed.store.raft.querying),
+          m_pool(pool),
+          m_set(set),
+          m_history(set.history) {}
 
     /// Returns nullopt if there is no answer.
     std::optional<RaftSummary> run(std::vector<SiteAnswer> answers) {
+        const bool isFirstAssessment = !m_history.lastElection;
         trackAnnouncements();
         trackDepartures();
         std::optional<RaftSummary> summary;
@@ -128,7 +133,11 @@ public:
             summary = handleAnswers(std::move(answers));
         }
         correctQuorum();
-        trackRemovals();
+        restoreVotes();
+        // Without a leader, a leave does not change the Raft configuration.
+        if (!m_history.quorumLostAt || isFirstAssessment) {
+            trackRemovals();
+        }
         trackQuorumLoss();
         return summary;
     }
@@ -140,11 +149,13 @@ private:
         const std::optional<std::uint64_t> known = m_history.lastElection;
         m_history.lastElection = std::max(m_pool.lastElection, known.value_or(0));
         const std::string& leader = m_pool.summary.announcedLeader;
-        if (known && m_pool.lastElection > *known && m_set.isAlive(leader)) {
+        if (!known || m_pool.lastElection <= *known) {
+            return;
+        }
+        m_set.newLeader = leader;
+        if (m_set.isAlive(leader)) {
             m_history.announcedAt = m_snapshot.now();
             m_history.isLeaderConfirmed = true;
-            // An announcement is a change even if the previous leader is unknown.
-            m_history.leader = m_history.leader.value_or("");
             setLeader(leader);
         }
     }
@@ -160,7 +171,10 @@ private:
     }
 
     void setLeader(const std::string& leader) {
-        if (m_history.leader && *m_history.leader != leader) {
+        // Announcements also show reelections, so they are the only source of changes if they work.
+        const bool isAnnounced =
+            m_pool.lastElection > 0 && m_pool.lastElection == m_history.lastElection;
+        if (!isAnnounced && m_history.leader && *m_history.leader != leader) {
             m_set.newLeader = leader;
         }
         m_history.leader = leader;
@@ -261,7 +275,9 @@ private:
     }
 
     bool hasLasted(base::Instant lastAnswer) const {
-        return lastAnswer >= *m_history.leaderlessSince + kLeaderlessTime;
+        const base::Instant since =
+            std::min(*m_history.leaderlessSince, m_history.quorumLostAt.value_or(lastAnswer));
+        return lastAnswer >= since + kLeaderlessTime;
     }
 
     void trackLeaderlessPeriod(base::Instant lastAnswer) {
@@ -302,17 +318,16 @@ private:
         });
     }
 
-    void trackRemovals() {
-        std::set<std::string>& removed = m_history.removedServers;
+    void restoreVotes() {
         if (m_set.quorum == Quorum::Present && !isFailureImminent()) {
-            std::erase_if(removed, [this](const std::string& name) {
+            std::erase_if(m_history.removedServers, [this](const std::string& name) {
                 return m_set.isAlive(name) || !findStatus(m_snapshot, name);
             });
         }
-        // Without a leader, a leave does not change the Raft configuration.
-        if (m_history.quorumLostAt) {
-            return;
-        }
+    }
+
+    void trackRemovals() {
+        std::set<std::string>& removed = m_history.removedServers;
         for (const std::string& name : listMissingServers(m_set)) {
             const bool hasLeft = findStatus(m_snapshot, name)->verdict() == Verdict::Left;
             if (hasLeft && removed.size() < kMaxRaftPeers) {
@@ -322,7 +337,7 @@ private:
     }
 
     void trackQuorumLoss() {
-        if (m_set.quorum == Quorum::Present) {
+        if (m_set.quorum == Quorum::Present && !m_querying.isStarting) {
             m_history.quorumLostAt.reset();
         } else if (m_set.lacksQuorum() && !m_history.quorumLostAt) {
             m_history.quorumLostAt = m_snapshot.now();
@@ -331,6 +346,7 @@ private:
     }
 
     const ClusterSnapshot& m_snapshot;
+    const RaftQueryingChanged& m_querying;
     const Pool& m_pool;
     ServerSet& m_set;
     SiteHistory& m_history;
@@ -346,7 +362,7 @@ void assessLeadership(const Observations& observed, std::vector<Pool>& pools) {
     for (Pool& pool : pools) {
         const std::size_t count = std::min(pool.serverSets.size(), kMaxRaftSites);
         for (ServerSet& set : std::span(pool.serverSets).first(count)) {
-            LeadershipAssessment assessment(observed.snapshot, pool, set);
+            LeadershipAssessment assessment(observed, pool, set);
             const std::optional<RaftSummary> summary =
                 assessment.run(collectSiteAnswers(observed, pool, set, siteCount == 1));
             if (summary) {

@@ -384,6 +384,16 @@ std::map<std::string, MemberList> collectServers(const Observations& observed, P
     return sites;
 }
 
+/// The history of a restored outage is stored under the name of its site.
+SiteHistory findSiteHistory(const Conclusions& previous, const ServerSet& set) {
+    for (const std::string& key : {set.site, set.historyKey}) {
+        if (const auto known = previous.sites.find(key); known != previous.sites.end()) {
+            return known->second;
+        }
+    }
+    return {};
+}
+
 void addServerSets(const Observations& observed, Pool& pool, bool isOnlyPool,
                    const std::vector<std::string>& stoppedNodes, RecheckRequests& rechecks) {
     const ClusterSnapshot& snapshot = observed.snapshot;
@@ -396,10 +406,7 @@ void addServerSets(const Observations& observed, Pool& pool, bool isOnlyPool,
         ServerSet set;
         set.site = set.key = site;
         set.historyKey = pool.summary.pool + std::to_string(pool.clusterIndex) + ' ' + site;
-        if (const auto known = observed.previous.sites.find(set.historyKey);
-            known != observed.previous.sites.end()) {
-            set.history = known->second;
-        }
+        set.history = findSiteHistory(observed.previous, set);
         countServers(servers, untagged, stoppedNodes, set);
         if (pool.hasOnlyServers && set.alive.empty() && set.voterCount == 0) {
             continue;  // The site was decommissioned.

@@ -249,6 +249,52 @@ TEST(ServerRules, ReportsEachLeaderChangeOnce) {
         (std::vector<std::string>{"s2 became the leader of dc1", "s3 became the leader of dc1"}));
 }
 
+TEST(ServerRules, ReportsTheReelectionOfALeader) {
+    test::AnalyzerFixture scenario;
+    ConsulPool pool = makeConsulServers(3);
+    pool.answers = {makeRaftAnswer("s1", "s1")};
+    pollConsul(scenario, {pool});
+    pool.leaders.emplace_back("s1");
+    pollConsul(scenario, {pool});
+    EXPECT_EQ(takeServerChanges(scenario, Change::Kind::LeaderChanged).size(), 1u);
+}
+
+TEST(ServerRules, OutageSurvivesARestartOfTheObserver) {
+    for (const bool hasApi : {true, false}) {
+        test::AnalyzerFixture before;
+        ConsulPool pool = makeConsulServers(3);
+        if (hasApi) {
+            pool.answers = {makeRaftAnswer("s1", ""), makeRaftAnswer("s2", "")};
+        } else {
+            loseQuorumAfterRemoval(before);
+            pool.depart("s2", pool.failed);
+        }
+        pollConsul(before, {pool});
+        test::AnalyzerFixture after;
+        after.wait(before.now() - after.now()).feed(before.saveHistory());
+        after.feed(RaftQueryingChanged{.isEnabled = true, .isStarting = true});
+        const std::vector<RaftQueried> answers = std::exchange(pool.answers, {});
+        for (int round = 0; round < 6; ++round) {
+            pollConsul(after, {pool}, /*rounds=*/1);
+            ASSERT_EQ(after.status().headline.health, Health::Critical)
+                << hasApi << round << after.dump();
+            pool.answers = answers;
+            after.feed(RaftQueryingChanged{.isEnabled = true});
+        }
+    }
+}
+
+TEST(ServerRules, ReportsALiveServerThatStaysOutsideRaft) {
+    test::AnalyzerFixture scenario;
+    ConsulPool pool = makeConsulServers(3);
+    pollConsul(scenario, {pool});
+    pool.answers = {makeRaftAnswer("s1", "s1", {"s1", "s3"})};
+    pollConsul(scenario, {pool});
+    EXPECT_TRUE(scenario.status().headline.text.english().starts_with("Gossip healthy: "));
+    EXPECT_EQ(scenario.text(CauseCode::ServerLost),
+              "Alive, but not in the Raft peer set of dc1: s2");
+}
+
 TEST(ServerRules, AdvisesOnTheRegionIfEachServerHasItsOwn) {
     test::AnalyzerFixture scenario;
     const std::vector<std::string> servers{"s1.a", "s2.b", "s3.c"};

@@ -26,9 +26,10 @@ Phrase adviseOnMissingServers(const Pool& pool, const ServerSet& set) {
         "Check that the missing servers are running, have their data directories and can reach "
         "their peers.");
     if (set.api && !set.api->missingPeers.empty()) {
-        restore =
-            phrase("Restart every missing Raft peer with its address and data directory: {0}.",
-                   formatList(set.api->missingPeers, kMaxRaftPeers));
+        restore = phrase(
+            "Check that every missing Raft peer responds at its address and has its data "
+            "directory: {0}.",
+            formatList(set.api->missingPeers, kMaxRaftPeers));
     }
     return phrase(
         "{0} Do not run force-leave, because only a leader can remove a server from Raft. If the "

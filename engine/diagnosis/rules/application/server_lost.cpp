@@ -135,6 +135,43 @@ void reportMinorityServers(const RuleContext& context, const Pool& pool, const S
     }
 }
 
+/// Returns true if the leader may not have added the server yet.
+bool hasJustArrived(const ClusterSnapshot& snapshot, const std::string& name) {
+    constexpr std::chrono::minutes kReconcileInterval{1};
+    const MemberStatus& server = *findStatus(snapshot, name);
+    return !server.isStartTimeEstimated() &&
+           snapshot.now() < server.verdictSince() + kReconcileInterval;
+}
+
+/// The finding is only info, because a graceful leave also starts with the removal from Raft.
+void reportServersOutsideRaft(const ClusterSnapshot& snapshot, const Pool& pool,
+                              const ServerSet& set, Reporter& out) {
+    const auto isKnown = [&snapshot](const auto& peer) {
+        return findStatus(snapshot, peer) != nullptr;
+    };
+    // A peer that gossip does not know may be any of the servers.
+    if (!set.api || set.api->leader.empty() || !std::ranges::all_of(set.api->peers, isKnown)) {
+        return;
+    }
+    std::vector<std::string> names = set.alive;
+    std::erase_if(names, [&](const auto& name) {
+        return std::ranges::count(set.api->peers, name) > 0 || hasJustArrived(snapshot, name);
+    });
+    if (names.empty() || set.hasBootstrapConflict) {
+        return;
+    }
+    out.add(set.key + " peers")
+        .culprits(names)
+        .severity(Severity::Info)
+        .text(phrase("Alive, but not in the Raft peer set of {0}: {1}", set.site,
+                     formatList(names, 3)))
+        .evidence(
+            formatLabeledNames(phrase("Raft peers, including any non-voters"), set.api->peers))
+        .advice(phrase("Check the log of the leader {0} for errors about adding a peer. To list "
+                       "the voters, run: {1}",
+                       set.api->leader, pool.product->traits().servers->raftPeersCommand));
+}
+
 void reportLostServers(const RuleContext& context, Reporter& out) {
     using enum ServerSet::Quorum;
     for (const Pool& pool : context.evidence.pools) {
@@ -154,6 +191,8 @@ void reportLostServers(const RuleContext& context, Reporter& out) {
                 }
             } else if (set.quorum == Present && !set.possibleVoters.empty()) {
                 reportPossibleVoters(pool, set, out.add(set.key + " voters"));
+            } else {
+                reportServersOutsideRaft(context.snapshot, pool, set, out);
             }
         }
     }
