@@ -8053,7 +8053,7 @@
         </message>
         <message>
             <source>Run the same command for longer (CLI: --watch 5s --for 10m). A fault that recurs then becomes a warning.</source>
-            <translation>请延长同一命令的运行时间（CLI：--watch 5s --for 10m）。反复出现的故障届时会成为警告。</translation>
+            <translation>请延长同一命令的运行时间。反复出现的故障届时会成为警告。</translation>
         </message>
         <message>
             <source>{0} became the leader of {1}</source>
