@@ -197,8 +197,7 @@ void testAdvertisedAddress(const Observations& observed, NodeEvidence& node, Evi
     if (node.reach->unadvertisedAddress()->ip.isLoopback()) {
         return;
     }
-    node.facts.add(Fact::AdvertisedUnreachable,
-                   node.reach->advertisedFailures() >= kMinFetchFailures);
+    node.facts.add(Fact::AdvertisedUnreachable, node.reach->advertisedFailures() > 0);
     evidence.probeRequests.push_back(
         {Probe::Poll, std::string(node.name()), ownAddress(observed.snapshot, node.member)});
 }

@@ -51,8 +51,10 @@ void reportBadAdvertiseAddresses(const RuleContext& context, Reporter& out) {
                              Reaped,       RepeatedRefutes, LinkDown};
     for (const NodeEvidence* node : context.evidence.nodesWith({}, {Swapped, SharedAddress})) {
         const Facts& facts = node->facts;
-        if (!facts.hasAny({AddressInvalid, AdvertisedUnreachable}) &&
-            !(facts.hasAny({AddressHostLocal, RespondsElsewhere}) && facts.hasAny(peerSymptoms))) {
+        const bool failsForPeers =
+            facts.hasAny({AddressHostLocal, RespondsElsewhere}) && facts.hasAny(peerSymptoms);
+        const bool isProven = failsForPeers || facts.has(AddressInvalid);
+        if (!isProven && !facts.has(AdvertisedUnreachable)) {
             continue;
         }
         const std::string_view name = node->name();
@@ -61,6 +63,13 @@ void reportBadAdvertiseAddresses(const RuleContext& context, Reporter& out) {
         FindingBuilder& finding = out.add(name).culprit(name);
         finding.advice(
             phrase("Set the advertise address of {0} to one that its peers can reach.", name));
+        if (!isProven && node->reach->advertisedFailures() < kMinFetchFailures) {
+            finding.markTentative();
+        }
+        const auto& impact = context.product().traits().isolationImpact;
+        if (impact && facts.has(CutOffFromPeers)) {
+            finding.severity(Severity::Critical).evidence(phrase(*impact, name));
+        }
         if (facts.has(AddressInvalid)) {
             finding
                 .text(advertised.ip.isLoopback()

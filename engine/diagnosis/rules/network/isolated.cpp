@@ -98,7 +98,7 @@ Rule makeIsolatedRule() {
         .node = {.requiresAll = {CutOffFromPeers},
                  .excludedBy = {MinorityKey, ForeignDatacenter, AddressContested, PathLossy,
                                 PathSilent, PathSlow, AcksInBursts, LargePingsLost, Unresponsive,
-                                Refused, Restarted},
+                                Refused, Restarted, AdvertisedUnreachable},
                  .report = reportIsolatedNode},
         .endpoint = {.requiresAll = {ListsOnlyItself}, .report = describeLoneNode},
         .groupTitle = base::Template<2>("{0} nodes isolated: {1}"),
