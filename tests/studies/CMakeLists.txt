@@ -42,7 +42,8 @@ foreach(seeds fixed random)
     ${CMAKE_CURRENT_SOURCE_DIR}/diagnosis_seeds.py ${program} ${PROJECT_SOURCE_DIR} --${seeds})
 endforeach()
 add_test(NAME studies.ablation COMMAND swimscope-study ablation --per-cause 5)
-add_test(NAME studies.episodes COMMAND swimscope-study episodes --per-cause 3)
+add_test(NAME studies.episodes COMMAND swimscope-study episodes
+  --seed 7001 --per-cause 4 --max-nodes 10)
 set_tests_properties(studies.program studies.chaos_fixed_seeds PROPERTIES LABELS unit TIMEOUT 1200)
 set_tests_properties(studies.chaos_random_seeds PROPERTIES LABELS "unit;full" TIMEOUT 1200)
 # These are not labeled "unit", because they would take an hour in a sanitizer build.
