@@ -81,6 +81,7 @@ void RunLog::add(const Change& change) {
             break;
         case Restarted:
         case Moved:
+        case LeaderChanged:
             record(Kind::Restart, change.node, change.text);
             break;
         case Left:
