@@ -14,6 +14,12 @@ static bool mayConverge(const diagnosis::ClusterStatus& status) {
            std::ranges::none_of(status.findings, reportsReason);
 }
 
+/// Returns true if the finding includes a further node whose cause is still being tested.
+static bool includesUnresponsiveNode(const diagnosis::Finding& finding) {
+    const diagnosis::CauseCode symptom = diagnosis::CauseCode::Unresponsive;
+    return finding.isAlarm() && std::ranges::count(finding.relatedCauses, symptom) > 0;
+}
+
 base::Duration oneShotTimeLimit(const diagnosis::ClusterStatus& status) {
     // A check that fails without a finding may have a cause that shows only at times.
     const bool hasUnexplainedFailure =
@@ -22,8 +28,10 @@ base::Duration oneShotTimeLimit(const diagnosis::ClusterStatus& status) {
             return check.kind == diagnosis::Check::Kind::Udp &&
                    check.state == diagnosis::Check::State::Failed;
         });
+    const bool hasUndecidedCause = status.hasUndecidedCause() ||
+                                   std::ranges::any_of(status.findings, includesUnresponsiveNode);
     const bool isUndecided =
-        !status.pendingNodes.empty() || status.hasUndecidedCause() || status.undecidedUntil;
+        !status.pendingNodes.empty() || hasUndecidedCause || status.undecidedUntil;
     if (mayConverge(status) || hasUnexplainedFailure || isUndecided) {
         return kDiagnosisTimeLimit;
     }
