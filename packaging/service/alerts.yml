@@ -27,13 +27,19 @@ groups:
       - alert: SwimscopeFinding
         expr: |
           max by (cluster, id, severity, node) (
-            # The finding has been active with these labels for a minute.
+            # The finding has been active with these labels for a minute, or half a minute if critical.
             swimscope_finding_active == 1
-              and on (cluster, id, severity, node) id:swimscope_finding_active:seconds5m > 60
+              and on (cluster, id, severity, node) (
+                id:swimscope_finding_active:seconds5m > 60
+                or id:swimscope_finding_active:seconds5m{severity="critical"} > 30
+              )
             or on (cluster, id)
             # A change of the node does not delay the first alert of a severity.
             swimscope_finding_active == 1
-              and on (cluster, id, severity) sum without (node) (id:swimscope_finding_active:seconds5m) > 60
+              and on (cluster, id, severity) (
+                sum without (node) (id:swimscope_finding_active:seconds5m) > 60
+                or sum without (node) (id:swimscope_finding_active:seconds5m{severity="critical"}) > 30
+              )
               unless on (cluster, id, severity) ALERTS{alertname="SwimscopeFinding"}
             or on (cluster, id)
             # An alert continues during the recovery, between episodes and while the service is stopped.

@@ -48,16 +48,16 @@ tests:
     interval: 15s
     input_series:
       - series: swimscope_finding_active{instance="host:9946", cluster="prod", id="a", severity="critical"}
-        values: 1 1 1 stale 1x56
+        values: 1 1 stale 1x57
       - series: swimscope_cluster_up{instance="host:9946", cluster="prod"}
-        values: 1 1 1 stale 1x56
+        values: 1 1 stale 1x57
       - series: up{instance="host:9946", job="swimscope"}
-        values: 1 1 1 0 1x56
+        values: 1 1 0 1x57
     promql_expr_test:
       - expr: *firing_samples
         eval_time: 15m
         exp_samples:
-          - {labels: '{id="a", severity="critical"}', value: 56}
+          - {labels: '{id="a", severity="critical"}', value: 58}
 
   - name: a second finding has its own alert, and info has none
     interval: 15s
@@ -105,10 +105,10 @@ tests:
       - expr: *firing_samples
         eval_time: 15m
         exp_samples:
-          - {labels: '{id="a", severity="warning"}', value: 20}
-          - {labels: '{id="a", severity="critical"}', value: 37}
+          - {labels: '{id="a", severity="warning"}', value: 18}
+          - {labels: '{id="a", severity="critical"}', value: 39}
 
-  - name: episodes of 30 seconds fire one alert from the third on, unless they are rare
+  - name: episodes of 30 seconds fire one alert from the second on, unless they are rare
     interval: 15s
     input_series:
       - series: swimscope_finding_active{cluster="prod", id="a", severity="critical"}
@@ -120,7 +120,7 @@ tests:
       - expr: *firing_samples
         eval_time: 15m
         exp_samples:
-          - {labels: '{id="a", severity="critical"}', value: 45}
+          - {labels: '{id="a", severity="critical"}', value: 53}
 
   - name: a fault that spreads loses its node label
     interval: 15s
@@ -159,16 +159,16 @@ tests:
       - series: swimscope_finding_active{cluster="prod", id="a", severity="warning", node="n2"}
         values: _x3 1 1 1 stale
       - series: swimscope_finding_active{cluster="prod", id="a", severity="critical", node="n3"}
-        values: _x6 1 1 1 stale
+        values: _x6 1 1 stale
       - series: swimscope_finding_active{cluster="prod", id="a", severity="critical"}
-        values: _x9 1x51
+        values: _x8 1x52
       - {series: 'swimscope_cluster_up{cluster="prod"}', values: 1x60}
     promql_expr_test:
       - expr: *firing_samples
         eval_time: 15m
         exp_samples:
-          - {labels: '{id="a", severity="warning", node="n2"}', value: 6}
-          - {labels: '{id="a", severity="critical"}', value: 51}
+          - {labels: '{id="a", severity="warning", node="n2"}', value: 4}
+          - {labels: '{id="a", severity="critical"}', value: 53}
 
   - name: an alert resolves if its finding becomes info
     interval: 15s
