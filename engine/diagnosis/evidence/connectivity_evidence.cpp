@@ -483,6 +483,48 @@ private:
         return hasClusterFact(Fact::Overloaded) && !isClearSplit;
     }
 
+    bool isLinkCut(const std::string& a, const std::string& b) const {
+        const PeerLink* link = m_observed.store.links.find(a, b);
+        const bool isFailing =
+            link && link->failures() > 0 && link->lastFailure() > link->lastSuccess();
+        if (!isFailing || link->lastFailure() < m_snapshot.now() - kLinkFailureLifetime) {
+            return false;
+        }
+        return isEvaluated(a) && isEvaluated(b);
+    }
+
+    /// Returns the parts of a group between which every link was tested and fails. Returns the
+    /// whole group if a part is a single node, because that node may have a fault of its own.
+    NodeGroups divideAtCutLinks(const std::vector<std::string>& group) const {
+        NodeGroups parts;
+        std::vector<std::string> remaining = group;
+        while (!remaining.empty()) {
+            std::vector<std::string>& part = parts.emplace_back(1, remaining.front());
+            remaining.erase(remaining.begin());
+            for (std::size_t i = 0; i < part.size(); ++i) {
+                const auto reached = std::stable_partition(
+                    remaining.begin(), remaining.end(),
+                    [&](const std::string& peer) { return isLinkCut(part[i], peer); });
+                part.insert(part.end(), reached, remaining.end());
+                remaining.erase(reached, remaining.end());
+            }
+            if (part.size() == 1 || part.size() == group.size()) {
+                return {group};
+            }
+        }
+        return parts;
+    }
+
+    /// Member views lag behind the probes, so one of their groups may already be divided.
+    NodeGroups refineViewGroups(const NodeGroups& groups) const {
+        NodeGroups refined;
+        for (const auto& group : groups) {
+            std::ranges::move(divideAtCutLinks(group), std::back_inserter(refined));
+        }
+        std::ranges::stable_sort(refined, std::greater(), std::ranges::size);
+        return refined;
+    }
+
     void addViewFacts() {
         NodeGroups groups = findViewGroups();
         if (groups.size() < 2 || mayResultFromOverload(groups)) {
@@ -510,7 +552,7 @@ private:
                      phrase("{0} and some of its peers do not list each other as alive", name),
                      m_snapshot.now()});
             }
-            m_out.groups = std::move(groups);
+            m_out.groups = refineViewGroups(groups);
             return;
         }
         // After a partition, nodes rejoin one at a time.

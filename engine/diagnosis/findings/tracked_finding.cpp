@@ -11,6 +11,10 @@ namespace swimscope::diagnosis {
 
 namespace {
 
+bool canGroupNodes(const Finding& finding) {
+    return isAboutSingleNodes(finding) || findRule(finding.cause).groupTitle;
+}
+
 void copyDescription(Finding from, Finding& to) {
     to.cause = from.cause;
     to.severity = from.severity;
@@ -58,8 +62,7 @@ void TrackedFinding::updateAcknowledgment(bool areCulpritsAcknowledged) {
 void TrackedFinding::limitEvidence() {
     std::vector<base::Phrase>& lines = finding.evidence;
     // The lines about single nodes of a group repeat each other, so their number is of no interest.
-    if (culprits.size() > 1 &&
-        (isAboutSingleNodes(finding) || findRule(finding.cause).groupTitle)) {
+    if (culprits.size() > 1 && canGroupNodes(finding)) {
         lines.resize(std::min(lines.size(), kMaxGroupEvidenceLines));
     } else if (const std::size_t count = lines.size(); count > kMaxEvidenceLines) {
         lines.resize(kMaxEvidenceLines - 1);
@@ -75,8 +78,9 @@ void TrackedFinding::revise(base::Instant now, Match summary) {
         addStage(finding.stages.empty() ? finding.since : now, next.text);
     } else if (next.text != finding.text && !isUnexplained(next)) {
         // The nodes of one fault are identified one after another, which is a single stage.
+        const base::Duration window = canGroupNodes(next) ? kGroupingWindow : kMinStageTime;
         FindingStage& last = finding.stages.back();
-        if (last.text == finding.text && now < finding.since + last.offset + kGroupingWindow) {
+        if (last.text == finding.text && now < finding.since + last.offset + window) {
             last.text = next.text;
         } else {
             addStage(now, next.text);

@@ -568,6 +568,65 @@ TEST(ServerRules, NamesGroupWithMajority) {
                                   "No quorum in part of dc1: the majority is s1 and s2"));
 }
 
+/// Polls the servers s1 to s3 and the clients c1 to c3. Only s1 and c1 are a separate group in the
+/// member views.
+void pollTwoConsulGroups(test::AnalyzerFixture& scenario, int rounds) {
+    ConsulPool large = makeConsulServers(3);
+    for (const std::string name : {"c1", "c2", "c3"}) {
+        large.running[name] = {{"role", "node"}, {"dc", "dc1"}, {"id", name}};
+    }
+    ConsulPool small = large;
+    for (const std::string name : {"s1", "c1"}) {
+        large.depart(name, large.failed);
+    }
+    for (const std::string name : {"s2", "c2", "s3", "c3"}) {
+        small.depart(name, small.failed);
+    }
+    pollConsul(scenario, {large, small}, rounds);
+}
+
+void cutLargeConsulGroup(test::AnalyzerFixture& scenario) {
+    test::probeAllLinks(scenario.wait(1s), {"s2", "c2", "s3", "c3"}, [](poller::LinkProbed& probe) {
+        probe = test::makeLinkResult(probe.from, probe.to, probe.from.back() == probe.to.back());
+    });
+}
+
+TEST(ServerRules, ProbesShowAThirdGroupBeforeTheMemberViews) {
+    test::AnalyzerFixture scenario;
+    pollTwoConsulGroups(scenario, 3);
+    cutLargeConsulGroup(scenario);
+    ASSERT_EQ(scenario.text(CauseCode::Partition), "Network partition: 3 groups (2 + 2 + 2 nodes)");
+    EXPECT_FALSE(test::evidenceContains(scenario.find(CauseCode::Partition), "majority is"));
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::NoQuorum),
+                                  "The group of c3 and s3 has no quorum: 1 of 3 servers"));
+
+    test::probeAllLinks(scenario.wait(1s), {"s2", "c2", "s3", "c3"});
+    pollTwoConsulGroups(scenario, 2);
+    EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 0u) << scenario.dump();
+}
+
+TEST(ServerRules, FailedProbeBetweenServersShowsNeitherAMajorityNorAnOutage) {
+    test::AnalyzerFixture scenario;
+    pollTwoConsulGroups(scenario, 3);
+    EXPECT_TRUE(test::evidenceContains(scenario.find(CauseCode::Partition), "majority is"));
+    scenario.feed(test::makeLinkResult("s2", "s3", /*reaches=*/false));
+    pollTwoConsulGroups(scenario, 1);
+    EXPECT_EQ(scenario.text(CauseCode::Partition), "Network partition: 2 groups (4 + 2 nodes)");
+    EXPECT_FALSE(test::evidenceContains(scenario.find(CauseCode::Partition), "majority is"));
+    EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 0u) << scenario.dump();
+}
+
+TEST(ServerRules, PartitionKeepsAStageThatLastedTenSeconds) {
+    test::AnalyzerFixture scenario;
+    pollTwoConsulGroups(scenario, 3);
+    cutLargeConsulGroup(scenario);
+    const Finding* partition = scenario.find(CauseCode::Partition);
+    ASSERT_NE(partition, nullptr);
+    ASSERT_EQ(partition->stages.size(), 2u);
+    EXPECT_EQ(partition->stages[0].text.english(), "Network partition: 2 groups (4 + 2 nodes)");
+    EXPECT_LT(partition->stages[1].offset, kGroupingWindow);
+}
+
 TEST(ServerRules, ReportsClusterThatIsStillBootstrapping) {
     test::AnalyzerFixture scenario;
     ConsulPool pool = makeConsulServers(2);

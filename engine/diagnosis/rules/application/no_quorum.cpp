@@ -117,7 +117,7 @@ void reportMissingQuorum(const ClusterSnapshot& snapshot, const Pool& pool, cons
 /// Returns true if a partition explains the loss of the quorum.
 bool reportSplitServers(const RuleContext& context, const Pool& pool, const ServerSet& set,
                         Reporter& out) {
-    if (!context.evidence.cluster.has(Fact::PoolPartitioned)) {
+    if (!context.evidence.cluster.hasAny({Fact::PoolPartitioned, Fact::GroupsCutOff})) {
         return false;
     }
     const ServerSplit split(context, pool, set);

@@ -124,11 +124,24 @@ void reportPossibleVoters(const Pool& pool, const ServerSet& set, FindingBuilder
                        pool.product->traits().servers->raftPeersCommand));
 }
 
+/// Returns true if failed probes leave none of `servers` with links to a majority.
+bool isMajorityDisproved(const LinkTracker& links, const ServerSet& set,
+                         const std::vector<std::string>& servers) {
+    return std::ranges::all_of(servers, [&](const std::string& name) {
+        const auto mayReach = [&](const std::string& peer) {
+            const PeerLink* link = links.find(name, peer);
+            return !link || link->lastSuccess() >= link->lastFailure();
+        };
+        return static_cast<std::size_t>(std::ranges::count_if(servers, mayReach)) < set.majority();
+    });
+}
+
 /// The group with the majority keeps the service running, so this is no outage.
 void reportMinorityServers(const RuleContext& context, const Pool& pool, const ServerSet& set,
                            Reporter& out) {
     const ServerSplit split(context, pool, set);
-    if (split.isSplit() && !split.majority().empty()) {
+    if (split.isSplit() && !split.majority().empty() &&
+        !isMajorityDisproved(context.store.links, set, split.majority())) {
         split.describe(out.add(set.key + " minority")
                            .text(phrase("No quorum in part of {0}: the majority is {1}", set.site,
                                         formatList(split.majority(), 3))));

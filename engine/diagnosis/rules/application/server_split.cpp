@@ -4,8 +4,58 @@
 
 namespace swimscope::diagnosis {
 
+/// Returns true if the two servers are in different groups of the member views, or their link
+/// fails.
+static bool areServersSeparated(const RuleContext& context, const std::string& a,
+                                const std::string& b) {
+    const PeerLink* link = context.store.links.find(a, b);
+    if (link && link->lastFailure() > link->lastSuccess()) {
+        return true;
+    }
+    const auto first = context.snapshot.findResponder(a);
+    const auto second = context.snapshot.findResponder(b);
+    return first && second &&
+           context.partitions.groupIndex(*first) != context.partitions.groupIndex(*second);
+}
+
+/// Returns each server's index into ConnectivityEvidence::groups if the probes show more groups
+/// than the member views. Returns an empty map unless the separation of the servers was observed,
+/// because untested links also divide the link matrix.
+static std::map<std::string, std::size_t> findProbedServerGroups(const RuleContext& context,
+                                                                 const ServerSet& set) {
+    const NodeGroups& groups = context.evidence.connectivity.groups;
+    const bool hasMoreGroups = groups.size() > context.partitions.groups().size();
+    // If no link works at all, only UDP may be blocked, which Raft does not use.
+    if (!hasMoreGroups || !context.evidence.cluster.has(Fact::GroupsCutOff) ||
+        groups.front().size() == 1) {
+        return {};
+    }
+    std::map<std::string, std::size_t> indexes;
+    for (const std::string& name : set.alive) {
+        const auto group = std::ranges::find_if(
+            groups, [&name](const auto& nodes) { return std::ranges::count(nodes, name) > 0; });
+        if (group == groups.end()) {
+            return {};
+        }
+        const auto index = static_cast<std::size_t>(group - groups.begin());
+        for (const auto& [peer, peerIndex] : indexes) {
+            if (peerIndex != index && !areServersSeparated(context, name, peer)) {
+                return {};
+            }
+        }
+        indexes.emplace(name, index);
+    }
+    return indexes;
+}
+
 ServerSplit::ServerSplit(const RuleContext& context, const Pool& pool, const ServerSet& set)
     : m_context(context), m_pool(pool), m_set(set) {
+    for (const auto& [name, group] : findProbedServerGroups(context, set)) {
+        m_groups[group].push_back(name);
+    }
+    if (!m_groups.empty()) {
+        return;
+    }
     const ClusterSnapshot& snapshot = context.snapshot;
     std::map<std::size_t, std::size_t> newestViews;
     for (const std::size_t responder : pool.responders) {
@@ -39,9 +89,11 @@ std::vector<std::string> ServerSplit::majority() const {
 }
 
 void ServerSplit::describe(FindingBuilder& finding) const {
+    const bool isProbed = !findProbedServerGroups(m_context, m_set).empty();
     for (const auto& [group, servers] : m_groups) {
-        const Phrase nodes =
-            formatList(m_context.snapshot.responderNames(m_context.partitions.groups()[group]));
+        const Phrase nodes = formatList(
+            isProbed ? m_context.evidence.connectivity.groups[group]
+                     : m_context.snapshot.responderNames(m_context.partitions.groups()[group]));
         if (servers.size() >= m_set.majority()) {
             finding.evidence(phrase("The group of {0} has the majority: {1} of {2} servers", nodes,
                                     servers.size(), m_set.voterCount));

@@ -44,6 +44,18 @@ void reportDisjointGroups(const RuleContext& context, FindingBuilder& finding) {
         .text(phrase("Separate clusters: {0} groups with no nodes in common", groups.size()));
 }
 
+/// Returns true if the link matrix has groups, and no two of them lie in one reported group.
+bool areGroupsConfirmedByLinks(const ConnectivityEvidence& connectivity) {
+    const NodeGroups& probed = connectivity.links.groups;
+    const auto isDivided = [&probed](const std::vector<std::string>& group) {
+        const auto isInside = [&group](const std::vector<std::string>& part) {
+            return std::ranges::count(group, part.front()) > 0;
+        };
+        return std::ranges::count_if(probed, isInside) > 1;
+    };
+    return !probed.empty() && std::ranges::none_of(connectivity.groups, isDivided);
+}
+
 void reportPartition(const RuleContext& context, Reporter& out) {
     const ConnectivityEvidence& connectivity = context.evidence.connectivity;
     if (context.partitions.isSplitByLonePods() && connectivity.links.groups.empty()) {
@@ -68,12 +80,12 @@ void reportPartition(const RuleContext& context, Reporter& out) {
     }
     finding.text(title).advice(
         phrase("Check routing and firewalls between the groups. {0}", formatMergeAdvice(context)));
-    if (context.partitions.isPartitioned()) {
+    if (context.partitions.groups().size() >= connectivity.groups.size()) {
         finding.evidence(
             phrase("All groups respond to Swimscope, but each group reports the other "
                    "groups as suspect or dead, or has reaped them"));
     }
-    if (!connectivity.links.groups.empty()) {
+    if (areGroupsConfirmedByLinks(connectivity)) {
         finding.evidence(phrase("Indirect probes succeed within the groups and fail between them"));
     }
     addAffectedNodes(context, finding);
