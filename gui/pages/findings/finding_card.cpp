@@ -62,7 +62,7 @@ QWidget* FindingCard::makeBody() {
     m_glyph = new GlyphLabel(Glyph::Info, 20, body);
     m_title = makeParagraph(body, QStringLiteral("findingTitle"), FontRole::Page);
     m_since = makeParagraph(body, QStringLiteral("findingSince"), FontRole::Small, "secondary");
-    m_id = makeLabel(body, QStringLiteral("findingId"), FontRole::Small, "secondary");
+    m_id = makeParagraph(body, QStringLiteral("findingId"), FontRole::Small, "secondary");
     m_id->setToolTip(tr("Identifies this finding in alerts, logs and incident reports"));
     m_advice = makeCardSection(body, QStringLiteral("findingAdvice"), tr("Recommended action"));
     m_stages = makeCardSection(body, QStringLiteral("findingStages"), tr("Stages"));
@@ -88,7 +88,8 @@ QWidget* FindingCard::makeBody() {
     makeColumnLayout(body,
                      {header,
                       m_since,
-                      makeRowLayout(nullptr, {start, Stretch{}, m_id}),
+                      m_id,
+                      {start, 0, Qt::AlignLeft},
                       m_advice->parentWidget(),
                       {m_acknowledge, 0, Qt::AlignLeft},
                       m_stages->parentWidget(),
