@@ -87,9 +87,13 @@ MainToolBar::MainToolBar(NodeTableModel& nodes, const FindingsModel& findings,
                   {.margins = {12, 0, 12, 0}, .spacing = 8});
     addWidget(row);
     // In a narrow window, the demo's menu replaces Refresh, which the Cluster menu also has.
-    onWidgetEvents(*row, {QEvent::Resize, QEvent::LayoutRequest}, [this, refreshSlot] {
-        refreshSlot->setVisible(demoButton->isHidden() ||
-                                width() >= scaled(kMinWidthForDockButtons));
+    onWidgetEvents(*row, {QEvent::Resize, QEvent::LayoutRequest}, [this, row, refreshSlot] {
+        int neededWidth = row->minimumSizeHint().width();
+        if (refreshSlot->isHidden()) {
+            neededWidth += refreshSlot->sizeHint().width() + row->layout()->spacing();
+        }
+        const bool hasRoom = width() >= qMax(neededWidth, scaled(kMinWidthForDockButtons));
+        refreshSlot->setVisible(demoButton->isHidden() || hasRoom);
     });
 }
 
