@@ -9200,8 +9200,8 @@
             <translation>节点</translation>
         </message>
         <message>
-            <source>Filter, e.g. state:suspect rtt&gt;50</source>
-            <translation>过滤，例如 state:suspect rtt&gt;50</translation>
+            <source>Filter, e.g. state:suspect</source>
+            <translation>过滤，例如 state:suspect</translation>
         </message>
         <message>
             <source>Examples: state:disputed  name~web  tag.role:db  rtt&gt;50  loss&gt;=1  inc&gt;3  flaps&gt;2
@@ -15496,8 +15496,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>回放不含数据包</translation>
         </message>
         <message>
-            <source>No packets: no capture</source>
-            <translation>无数据包：未捕获</translation>
+            <source>No packet capture</source>
+            <translation>未捕获数据包</translation>
         </message>
         <message>
             <source>No packets at this size</source>

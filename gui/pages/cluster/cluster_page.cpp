@@ -68,6 +68,8 @@ ClusterPage::ClusterPage(NodeTableModel& nodeModel, MessageLogModel& messageMode
     m_summarySlot->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     makeRowLayout(m_summarySlot);
     m_statisticsSlot = makeWidget<QWidget>(m_infoLine, QStringLiteral("statisticsSlot"));
+    // In a narrow page, the statistics shrink before the tabs do.
+    m_statisticsSlot->setMinimumWidth(1);
     makeRowLayout(m_statisticsSlot, {}, {.margins = {12, 0, 12, 0}});
     makeRowLayout(m_infoLine, {m_expandButtons, {m_summarySlot, 1}, m_statisticsSlot});
     makeColumnLayout(upper, {{m_columns, 1}, m_infoLine});

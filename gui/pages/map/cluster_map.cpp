@@ -209,7 +209,7 @@ QString ClusterMap::explainMissingPackets() const {
         return tr("No packets in a replay");
     }
     if (!packets.isLive()) {
-        return tr("No packets: no capture");
+        return tr("No packet capture");
     }
     if (scene().layout.form != MapLayout::Form::Ring) {
         return tr("No packets at this size");

@@ -90,6 +90,8 @@ MessageComposer::MessageComposer(QWidget* parent)
 void MessageComposer::makeNoteRow() {
     m_noteRow = makeWidget<QWidget>(this, QStringLiteral("composerNoteRow"));
     m_note = makeParagraph(m_noteRow, QStringLiteral("composerNote"), FontRole::Small, "secondary");
+    // Accents on capital letters extend above the line.
+    m_note->setContentsMargins(0, 1, 0, 1);
     m_size = makeLabel(m_noteRow, QStringLiteral("sizeMeter"), FontRole::Small, "secondary");
     makeRowLayout(m_noteRow, {{m_note, 1}, m_size}, {.spacing = 12});
 }

@@ -25,7 +25,7 @@ constexpr int kMinWidthForFilterChips = 700;
 NodesPane::NodesPane(NodeTableModel& model, QWidget* parent) : TablePage(parent), m_model(model) {
     setObjectName(QStringLiteral("nodesView"));
     m_filter = new FilterBar(this);
-    m_filter->setPlaceholder(tr("Filter, e.g. state:suspect rtt>50"));
+    m_filter->setPlaceholder(tr("Filter, e.g. state:suspect"));
     m_filter->setHelp(
         tr("Examples: state:disputed  name~web  tag.role:db  rtt>50  loss>=1  inc>3  flaps>2\n"
            "agree:partial or agree<100 matches nodes whose reported states differ (agreement in "

@@ -38,11 +38,12 @@ SelectionSummary::SelectionSummary(const NodeTableModel& model, QWidget* parent)
     m_glyph = new GlyphLabel(Glyph::Unknown, 14, this);
     m_name = makeLabel(this, QStringLiteral("summaryName"), FontRole::Heading);
     m_summary = makeLabel(this, QStringLiteral("summaryMessage"));
+    m_name->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     m_summary->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     m_details = makeButton(this, QStringLiteral("summaryDetails"), "link");
     m_details->setText(tr("Details (F9)"));
     m_details->setAccessibleName(tr("Show node details"));
-    makeRowLayout(this, {m_glyph, m_name, {m_summary, 1}, m_details},
+    makeRowLayout(this, {m_glyph, {m_name, 1}, {m_summary, 1}, {m_details, 0, Qt::AlignRight}},
                   {.margins = {12, 0, 12, 0}, .spacing = 10});
     connect(m_details, &QPushButton::clicked, this, &SelectionSummary::detailsRequested);
     setAccessibleName(tr("Selected node"));
@@ -73,6 +74,10 @@ void SelectionSummary::tick(base::WallTime now) {
     m_name->setText(record->name().escaped());
     m_name->setAccessibleName(record->name().escaped());
     m_summary->setText(summaryText(*record, now));
+    // The labels share the line equally, and each leaves the width it does not need to the other.
+    for (QLabel* label : {m_name, m_summary}) {
+        label->setMaximumWidth(label->sizeHint().width());
+    }
 }
 
 }  // namespace swimscope::gui
