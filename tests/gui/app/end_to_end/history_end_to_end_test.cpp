@@ -206,7 +206,8 @@ private Q_SLOTS:
 
     void keepsMessagesAndMeasurementsAcrossReplay() {
         recordHealthyDemo();
-        m_fixture->action("actionShowNodes").trigger();
+        // The Cluster page would mark the reply as read.
+        m_fixture->window->showView(SideBar::Events);
         bridge().submitLine("connectivity --yes");
         m_fixture->advance(std::chrono::seconds(20));
         QVERIFY(!bridge().connectivity().isMeasuring());
