@@ -71,25 +71,25 @@ class ManualTest(unittest.TestCase):
 
     def test_bash_completes_subcommands_options_and_values(self):
         self.assertEqual(self.bash("swimscope-node", "do"), ["doctor"])
-        self.assertCountEqual(self.bash("swimscope-node", "status", "--ra"),
+        self.assertCountEqual(self.bash("swimscope-node", "status", "--rat"),
                               ["--rate", "--rate-limit"])
-        self.assertEqual(self.bash("swimscope-node", "--ra"), ["--rate-limit"])
+        self.assertEqual(self.bash("swimscope-node", "--rat"), ["--rate-limit"])
         self.assertEqual(self.bash("swimscope-node", "replay", "--a"), ["--at", "--all"])
         self.assertEqual(self.bash("swimscope-node", "status", "--app", "s"), ["serf"])
         self.assertEqual(self.bash("swimscope", "--timing", "l"), ["lan", "local"])
 
     def test_zsh_completes_subcommands_options_and_values(self):
         self.assertIn("doctor:Diagnose", self.zsh("swimscope-node", "do"))
-        self.assertIn("--rate[", self.zsh("swimscope-node", "status", "--ra"))
-        self.assertNotIn("--rate[", self.zsh("swimscope-node", "--ra"))
+        self.assertIn("--rate[", self.zsh("swimscope-node", "status", "--rat"))
+        self.assertNotIn("--rate[", self.zsh("swimscope-node", "--rat"))
         self.assertIn(":(auto lan wan local)", self.zsh("swimscope", "--timing", "l"))
 
     def test_fish_completes_subcommands_options_and_values(self):
         self.assertEqual(self.fish("swimscope-node do"), ["doctor"])
         # fish 4 also offers options that contain the typed letters as a subsequence.
         self.assertEqual(self.fish("swimscope-node status --rate-"), ["--rate-limit"])
-        self.assertIn("--rate", self.fish("swimscope-node status --ra"))
-        self.assertNotIn("--rate", self.fish("swimscope-node --ra"))
+        self.assertIn("--rate", self.fish("swimscope-node status --rat"))
+        self.assertNotIn("--rate", self.fish("swimscope-node --rat"))
         self.assertEqual(self.fish("swimscope-node status --app se"), ["serf"])
         self.assertEqual(self.fish("swimscope --timing l"), ["lan", "local"])
 
