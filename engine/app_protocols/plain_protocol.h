@@ -17,6 +17,7 @@ public:
 
     std::string_view name() const override { return "plain"; }
     std::uint8_t delegateVersion() const override { return m_delegateVersion; }
+    bool hasBroadcasts() const override { return false; }
     void handleEvent(base::Instant now, const swim::Event& event, AppOutput& out) override;
     base::Result<base::Bytes> wrapMessage(base::BytesView payload, std::string_view contentType,
                                           base::WallTime wallClock) override;

@@ -43,6 +43,7 @@ public:
 private:
     struct MetaDelegate final : swim::Delegate {
         std::string meta;
+        bool hasBroadcasts() const override { return false; }
         base::Bytes nodeMeta(std::size_t) override { return base::toBytes(std::string_view(meta)); }
     };
 

@@ -2,24 +2,14 @@
 
 #include <cstddef>
 #include <optional>
-#include <span>
-#include <string>
 #include <vector>
 
 #include "engine/base/bytes.h"
-#include "engine/swim/member.h"
 
 namespace swimscope::swim {
 
-/// A node's state as reported by a peer, before it is accepted.
-struct PeerInfo {
-    IdentityRef identity;
-    std::uint32_t incarnation = 0;
-    State state = State::Alive;
-};
-
 /// Synchronous callbacks from a node to its application (protocol.md 7). Notifications are
-/// delivered as events instead. The default implementations provide no data and accept all peers.
+/// delivered as events instead. The default implementations provide no data.
 /// Methods are called on the thread that drives the node and must not call back into the node.
 class Delegate {
 public:
@@ -39,8 +29,9 @@ public:
         static_cast<void>(limit);
         static_cast<void>(out);
     }
-    /// Returns true while broadcasts() may produce messages, which keeps the gossip timer running.
-    virtual bool hasBroadcasts() const { return false; }
+    /// Returns false if broadcasts() has nothing to append. Overriding it is an optimization that
+    /// stops the gossip timer of an idle node.
+    virtual bool hasBroadcasts() const { return true; }
     /// Returns the application state to send in a push/pull. `join` is true if the exchange is part
     /// of a join.
     virtual base::Bytes localState(bool join) {
@@ -57,20 +48,6 @@ public:
     }
     /// Returns the payload to attach to acks. Nullopt is encoded as nil.
     virtual std::optional<base::Bytes> ackPayload() { return std::nullopt; }
-    /// Returns a reason to reject the entire merge of a join, or nullopt to accept it. Called only
-    /// if hasMergeVeto() is true.
-    virtual std::optional<std::string> vetoMerge(std::span<const PeerInfo> peers) {
-        static_cast<void>(peers);
-        return std::nullopt;
-    }
-    /// Returns a reason to reject an alive message, or nullopt to accept it. Called only if
-    /// hasAliveVeto() is true.
-    virtual std::optional<std::string> vetoAlive(const PeerInfo& peer) {
-        static_cast<void>(peer);
-        return std::nullopt;
-    }
-    virtual bool hasAliveVeto() const { return false; }
-    virtual bool hasMergeVeto() const { return false; }
 };
 
 }  // namespace swimscope::swim

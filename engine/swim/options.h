@@ -4,6 +4,8 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -24,6 +26,13 @@ namespace swimscope::swim {
 class PeerFilter;
 
 enum class Timing { Lan, Wan, Local };
+
+/// A node's state as reported by a peer, before it is accepted.
+struct PeerInfo {
+    IdentityRef identity;
+    std::uint32_t incarnation = 0;
+    State state = State::Alive;
+};
 
 /// Settings of a node, with memberlist's names and defaults (protocol.md 5.1). Call validate()
 /// before use.
@@ -63,6 +72,12 @@ struct Options {
     std::shared_ptr<io::ContactPolicy> contacts;
     /// Restricts the peers that the node accepts. If null, it accepts any peer, as memberlist does.
     std::shared_ptr<PeerFilter> peerFilter;
+    /// Returns a reason to reject the member list of a join, or nullopt to merge it, like
+    /// memberlist's MergeDelegate. May be empty. Must not throw or call back into the node.
+    std::function<std::optional<std::string>(std::span<const PeerInfo> peers)> vetoMerge;
+    /// Returns a reason to reject an alive message, or nullopt to accept it, like memberlist's
+    /// AliveDelegate. May be empty. Must not throw or call back into the node.
+    std::function<std::optional<std::string>(const PeerInfo& peer)> vetoAlive;
     /// The last incarnation of a node that this one replaces, or 0. The node starts above it, so
     /// that peers accept its first alive message. This is an extension to memberlist.
     std::uint32_t previousIncarnation = 0;

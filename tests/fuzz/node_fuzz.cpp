@@ -40,7 +40,9 @@ public:
             m_oracle.allowNameReclaim();
         }
         m_delegate.meta = base::toBytes(input.take(input.below(8)));
-        m_delegate.aliveCheckEnabled = input.flag();
+        if (input.flag()) {
+            options.vetoAlive = [](const swim::PeerInfo&) { return std::nullopt; };
+        }
         m_node =
             std::make_unique<swim::Node>(options, std::move(security), m_delegate, input.word());
         m_node->start(m_now);

@@ -4,7 +4,6 @@
 #include <functional>
 #include <memory>
 #include <optional>
-#include <span>
 #include <string>
 #include <utility>
 #include <variant>
@@ -24,11 +23,6 @@ public:
     std::optional<base::Bytes> ack;
     std::vector<base::Bytes> pending;
     std::vector<std::pair<base::Bytes, bool>> merged;
-    std::optional<std::string> mergeVeto;
-    std::optional<std::string> aliveVeto;
-    bool aliveCheckEnabled = false;
-    bool mergeCheckEnabled = false;
-    int mergeCheckCount = 0;
 
     base::Bytes nodeMeta(std::size_t) override { return meta; }
     void broadcasts(std::size_t overhead, std::size_t limit,
@@ -45,13 +39,6 @@ public:
         merged.emplace_back(base::toBytes(bytes), join);
     }
     std::optional<base::Bytes> ackPayload() override { return ack; }
-    std::optional<std::string> vetoMerge(std::span<const swim::PeerInfo>) override {
-        ++mergeCheckCount;
-        return mergeVeto;
-    }
-    std::optional<std::string> vetoAlive(const swim::PeerInfo&) override { return aliveVeto; }
-    bool hasAliveVeto() const override { return aliveCheckEnabled; }
-    bool hasMergeVeto() const override { return mergeCheckEnabled || mergeVeto; }
 };
 
 /// Configuration of a test node.

@@ -3,7 +3,6 @@
 #include <deque>
 #include <memory>
 #include <optional>
-#include <span>
 #include <string>
 #include <utility>
 #include <variant>
@@ -37,10 +36,6 @@ public:
     base::Bytes localState(bool) override;
     void mergeRemoteState(base::BytesView state, bool) override;
     std::optional<base::Bytes> ackPayload() override;
-    std::optional<std::string> vetoMerge(std::span<const swim::PeerInfo>) override {
-        return std::nullopt;
-    }
-    std::optional<std::string> vetoAlive(const swim::PeerInfo&) override { return std::nullopt; }
 };
 
 struct DatagramInput {

@@ -112,7 +112,7 @@ bool StateUpdater::checkSizeLimits(const AliveUpdate& update, Slot row,
 }
 
 bool StateUpdater::isVetoed(const AliveUpdate& update, const base::Endpoint& source) {
-    if (update.bootstrap || !m_core.delegate.hasAliveVeto()) {
+    if (update.bootstrap || !m_core.options.vetoAlive) {
         return false;
     }
     const PeerInfo peer{Identity::create(makeIdentityView(update, parseVersions(update.vsn))),
@@ -120,7 +120,7 @@ bool StateUpdater::isVetoed(const AliveUpdate& update, const base::Endpoint& sou
     std::optional<base::Phrase> reason;
     if (update.vsn.size() < 6) {
         reason = base::phrase("missing protocol versions");
-    } else if (auto veto = m_core.delegate.vetoAlive(peer)) {
+    } else if (auto veto = m_core.options.vetoAlive(peer)) {
         reason = base::verbatim(*veto);
     }
     if (reason) {

@@ -77,7 +77,7 @@ std::optional<base::Phrase> StateExchange::findRefusal(const wire::PushPull& req
 base::Status StateExchange::merge(const wire::PushPull& remote, bool join,
                                   const base::Endpoint& peer) {
     auto status = checkVersions(remote.nodes.samples(), m_core.table);
-    if (status && join && m_core.delegate.hasMergeVeto()) {
+    if (status && join && m_core.options.vetoMerge) {
         status = checkMergeVeto(remote.nodes.all());
     }
     if (!status) {
@@ -95,7 +95,7 @@ base::Status StateExchange::merge(const wire::PushPull& remote, bool join,
 
 base::Status StateExchange::merge(const TableState& remote, bool join, const base::Endpoint& peer) {
     auto status = checkVersions(remote.table, m_core.table);
-    if (status && join && m_core.delegate.hasMergeVeto()) {
+    if (status && join && m_core.options.vetoMerge) {
         status = checkMergeVeto(toWireState(remote.table));
     }
     if (!status) {
@@ -120,7 +120,7 @@ base::Status StateExchange::checkMergeVeto(std::span<const wire::PushNodeState> 
         peers.push_back({Identity::create({row.name, address, row.meta, parseVersions(row.vsn)}),
                          row.incarnation, state == State::Unknown ? State::Dead : state});
     }
-    if (auto reason = m_core.delegate.vetoMerge(peers)) {
+    if (auto reason = m_core.options.vetoMerge(peers)) {
         return base::Error{base::verbatim(*reason)};
     }
     return {};

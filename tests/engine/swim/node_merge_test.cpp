@@ -47,9 +47,10 @@ TEST(PushPull, PeriodicSyncRepairsMissedGossip) {
 
 TEST(PushPull, MergeVetoAppliesNothing) {
     VirtualNetwork network;
-    Host& a = network.add(passiveConfig("a"));
+    HostConfig config = passiveConfig("a");
+    config.options.vetoMerge = [](auto) { return "merge vetoed"; };
+    Host& a = network.add(config);
     Host& b = network.add(passiveConfig("b"));
-    a.delegate.mergeVeto = "merge vetoed";
     network.join(b, a);
     network.run(500ms);
     EXPECT_FALSE(a.node->find("b"));
@@ -59,10 +60,10 @@ TEST(PushPull, MergeVetoAppliesNothing) {
 
 TEST(PushPull, AliveVetoAppliesDuringMerge) {
     VirtualNetwork network;
-    Host& a = network.add(passiveConfig("a"));
+    HostConfig config = passiveConfig("a");
+    config.options.vetoAlive = [](const PeerInfo&) { return "wrong datacenter"; };
+    Host& a = network.add(config);
     Host& b = network.add(passiveConfig("b"));
-    a.delegate.aliveCheckEnabled = true;
-    a.delegate.aliveVeto = "wrong datacenter";
     network.join(b, a);
     network.run(1s);
     EXPECT_EQ(a.stateOf("b"), std::nullopt);
@@ -84,17 +85,6 @@ TEST(PushPull, BothSidesRejectIncompatibleVersions) {
     EXPECT_NE(b.result(id)->text.find("is incompatible: [2, 0]"), std::string::npos);
     EXPECT_FALSE(a.node->find("b"));
     EXPECT_FALSE(b.node->find("a"));
-}
-
-TEST(PushPull, CallsMergeDelegateOnlyIfEnabled) {
-    VirtualNetwork network;
-    Host& a = network.add(passiveConfig("a"));
-    Host& b = network.add(passiveConfig("b"));
-    b.delegate.mergeCheckEnabled = true;
-    network.join(b, a);
-    network.run(500ms);
-    EXPECT_EQ(a.delegate.mergeCheckCount, 0);
-    EXPECT_EQ(b.delegate.mergeCheckCount, 1);
 }
 
 TEST(PushPull, FirstSyncWaitsFullIntervalAfterStagger) {

@@ -68,6 +68,26 @@ TEST(Gossip, PiggybacksDelegateBroadcasts) {
     EXPECT_TRUE(pair.a().delegate.pending.empty());
 }
 
+TEST(Gossip, DelegateNeedsToOverrideOnlyBroadcasts) {
+    struct Announcer : Delegate {
+        void broadcasts(std::size_t, std::size_t, std::vector<base::Bytes>& out) override {
+            out.push_back(base::toBytes(std::string_view("announcement")));
+        }
+    } delegate;
+    Options options;
+    options.name = "a";
+    options.advertise = *base::Endpoint::parse("10.0.0.1:7946");
+    options.enableCompression = false;
+    Node node(options, {}, delegate, /*seed=*/1);
+    node.start({});
+    node.submitCommand({}, 1, SendPing{"b", *base::Endpoint::parse("10.0.0.2:7946")});
+    std::vector<io::Action> actions;
+    node.takeActions(actions);
+    ASSERT_EQ(actions.size(), 1u);
+    EXPECT_TRUE(
+        base::asText(std::get<io::SendDatagram>(actions[0]).bytes).ends_with("announcement"));
+}
+
 TEST(Gossip, GossipsToDeadNodesForLimitedTime) {
     TestCluster pair(2);
     std::size_t toB = 0;

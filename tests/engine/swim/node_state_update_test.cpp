@@ -206,17 +206,18 @@ TEST(StateUpdates, ConfirmationsShortenSuspicion) {
     EXPECT_EQ(confirmed[1].confirmations, 2u);
 }
 
-TEST(StateUpdates, DelegateCanVetoAlive) {
-    PassiveNode passive;
+TEST(StateUpdates, VetoRejectsAlive) {
+    std::optional<std::string> reason = "wrong datacenter";
+    Options options;
+    options.vetoAlive = [&reason](const PeerInfo&) { return reason; };
+    PassiveNode passive(options);
     Host& self = *passive.host;
-    self.delegate.aliveCheckEnabled = true;
-    self.delegate.aliveVeto = "wrong datacenter";
     passive.receive(alive("x", 1));
     EXPECT_FALSE(self.node->find("x"));
     ASSERT_TRUE(self.hasEvent<PeerInputRejected>());
     EXPECT_NE(self.all<PeerInputRejected>().front().reason.find("wrong datacenter"),
               std::string::npos);
-    self.delegate.aliveVeto.reset();
+    reason.reset();
     passive.receive(alive("x", 1));
     EXPECT_EQ(self.stateOf("x"), State::Alive);
 }

@@ -84,13 +84,14 @@ struct TwoNodes {
 };
 
 TEST(NodeTables, MergeVetoRejectsTable) {
-    TwoNodes two(namedConfig("a"), namedConfig("b"));
-    two.b->delegate.mergeVeto = "merge vetoed";
+    HostConfig config = namedConfig("b");
+    config.options.vetoMerge = [](auto) { return "merge vetoed"; };
+    TwoNodes two(namedConfig("a"), config);
     two.network.join(*two.a, *two.b);
     // Run only until node "b" rejects the merge. Node "a" has accepted the response and starts to
     // gossip, so a longer run would add "a" to the member list of "b" anyway.
     two.network.runUntil([&] { return two.b->hasEvent<PeerInputRejected>(); }, 30s);
-    EXPECT_EQ(two.b->delegate.mergeCheckCount, 1);
+    EXPECT_TRUE(two.b->hasEvent<PeerInputRejected>());
     EXPECT_FALSE(two.b->node->find("a"));
 }
 

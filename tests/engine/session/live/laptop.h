@@ -148,6 +148,7 @@ struct Program : swim::Delegate {
         options.name = name;
         options.advertise = address;
         options.versions = versions;
+        options.vetoAlive = [this](const swim::PeerInfo& peer) { return recordPeer(peer); };
         node.emplace(options, std::move(security), *this, /*seed=*/1);
         id = cluster.attach(*node, address, [this] { recordEvents(); });
         node->start(cluster.now());
@@ -171,8 +172,8 @@ struct Program : swim::Delegate {
     base::Bytes nodeMeta(std::size_t) override { return meta; }
     base::Bytes localState(bool) override { return state; }
     std::optional<base::Bytes> ackPayload() override { return ack; }
-    bool hasAliveVeto() const override { return true; }
-    std::optional<std::string> vetoAlive(const swim::PeerInfo& peer) override {
+    bool hasBroadcasts() const override { return false; }
+    std::optional<std::string> recordPeer(const swim::PeerInfo& peer) {
         if (peer.identity->name() != node->options().name) {
             peerNames.emplace(peer.identity->name());
             receivedMeta.emplace(base::asText(peer.identity->meta()));
