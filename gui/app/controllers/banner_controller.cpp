@@ -4,6 +4,7 @@
 #include <QLineEdit>
 #include <utility>
 
+#include "engine/diagnosis/cluster_status.h"
 #include "gui/app/controllers/connection_controller.h"
 #include "gui/app/window/window_widgets.h"
 #include "gui/bridge/session_bridge.h"
@@ -90,7 +91,10 @@ Banner::Message BannerController::describeConnection() const {
     if (!remote.isConnected() && m_status.phase() == Phase::Starting) {
         const QString text = translatePhrase(m_status.connectionState().text);
         if (remote.state() == RemoteStatus::State::Reconnecting) {
-            return {Banner::Severity::Error, tr("Connection lost"), text};
+            const QString age =
+                tr("Showing data as of %1.").arg(TextFormat::shortTime(*remote.lostSince()));
+            return {Banner::Severity::Error, tr("Connection lost"),
+                    m_status.clock().isReplaying() ? text : age + QLatin1Char('\n') + text};
         }
         // The progress text names the step, so a title would repeat the text.
         return {Banner::Severity::Info, text.isEmpty() ? tr("Connecting") : QString(), text};
@@ -152,7 +156,13 @@ void BannerController::refresh() {
     // Until a node has responded, the error replaces the empty summary of the cluster.
     const bool isBlocked = failure != nullptr && !m_status.hasReachedCluster();
     const bool isEmpty = isBlocked || (canReconnect() && !m_status.hasReachedCluster());
-    m_widgets.headline->parentWidget()->setVisible(!isEmpty);
+    // The headline would repeat the banner about the lost connection, unless it has the cause.
+    const auto& cluster = m_bridge.findings().status();
+    const bool isCauseKnown = cluster && cluster->isEnginePodIsolated;
+    const bool isHeadlineRedundant =
+        m_status.remote().state() == RemoteStatus::State::Reconnecting &&
+        !m_status.clock().isReplaying() && !isCauseKnown;
+    m_widgets.headline->parentWidget()->setVisible(!isEmpty && !isHeadlineRedundant);
     const bool hasHistory = !m_bridge.history().summary()->nodes.empty();
     m_widgets.pages->timeline().setContentVisible(!isEmpty || hasHistory);
 

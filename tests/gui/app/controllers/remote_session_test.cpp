@@ -211,6 +211,8 @@ private Q_SLOTS:
         deliver();
         QVERIFY(isShown("connectionBanner"));
         QCOMPARE(m_fixture->bannerMessage().title, "Connection lost");
+        QVERIFY(m_fixture->bannerMessage().text.startsWith("Showing data as of"));
+        QVERIFY(!isShown("headlineBar"));
         QVERIFY(text("statusLocalNode").startsWith("Connection lost"));
         QVERIFY(m_fixture->window->windowTitle().startsWith("Warning"));
         QVERIFY(m_fixture->bridge->nodes().connectionLostSince());
@@ -220,6 +222,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->bridge->ping("db"), 0u);
         establish(mode);
         QVERIFY(!isShown("connectionBanner"));
+        QVERIFY(isShown("headlineBar"));
         QVERIFY(!m_fixture->bridge->nodes().connectionLostSince());
         QVERIFY(m_fixture->action("actionRefresh").isEnabled());
         QVERIFY(m_fixture->find<QWidget>("headlineAcknowledge").isEnabled());
