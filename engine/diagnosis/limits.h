@@ -63,7 +63,7 @@ inline constexpr std::size_t kMaxRaftPeers = 64;
 inline constexpr std::size_t kMaxRaftAddressBytes = 260;
 /// Maximum number of application state records of each kind that are compared between replicas.
 inline constexpr std::size_t kMaxStateRecords = 16384;
-/// Maximum number of rows in one table of the State page.
+/// Maximum number of rows in one table of the Application state page.
 inline constexpr std::size_t kMaxStateRows = 10'000;
 /// Budget for decoding one response, including its decompression. The state of 200,000 Serf agents
 /// fits.

@@ -10,8 +10,8 @@
 #include "engine/diagnosis/product/state_table.h"
 #include "engine/diagnosis/state_version.h"
 
-/// Describes and compares the application state of the polled nodes, for the State page and the
-/// `members` command. All functions are callable from any thread.
+/// Describes and compares the application state of the polled nodes, for the Application state page
+/// and the `members` command. All functions are callable from any thread.
 namespace swimscope::events {
 
 struct StateSources {

@@ -62,7 +62,7 @@ public:
     /// app_protocols::kMaxDecodedRecords records. The message has at most
     /// app_protocols::kMaxDecodedBytes.
     virtual std::optional<std::string> convertToJson(base::BytesView message) const;
-    /// Adds the product's tables for the State page and the `members` command.
+    /// Adds the product's tables for the Application state page and the `members` command.
     virtual void describeState(const StateCopies& copies, StateReport& report) const;
 
     // Diagnosis

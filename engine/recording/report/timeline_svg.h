@@ -7,8 +7,7 @@
 namespace swimscope::recording::report {
 
 /// Returns an SVG element with the finding bands, the node lanes, the RTT chart and the gaps. The
-/// layout is that of the Overview. Colors come from the classes
-/// in the report's style sheet.
+/// layout is that of the Timeline page. Colors come from the classes in the report's style sheet.
 Markup drawTimeline(const Incident& incident, const ReportLanguage& language);
 
 }  // namespace swimscope::recording::report

@@ -41,7 +41,7 @@ bool isOmittedFromLog(const events::EventRecord& report) {
         return finding->kind == diagnosis::FindingEvent::Kind::Restored;
     }
     if (const auto* appEvent = eventAs<app_protocols::AppEvent>(report)) {
-        // The Messages page lists the replies to a query, of which there can be thousands.
+        // The Messages pane lists the replies to a query, of which there can be thousands.
         return std::holds_alternative<app_protocols::QueryResponse>(*appEvent);
     }
     if (eventAs<events::RecipientsUpdated>(report)) {

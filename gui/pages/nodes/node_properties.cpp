@@ -117,7 +117,7 @@ void NodeProperties::showRecord(const NodeRecord& record) {
         tr("Ack payload (%1)").arg(TextFormat::byteSize(std::ssize(record.ackPayload))));
     m_ack.title->setVisible(!m_ack.value->isHidden());
     setTextOrHide(*m_undecoded.value, undecodedStateText(record));
-    // The State page shows the content of an unknown application's state, which has no named parts.
+    // The Application state page shows an unknown application's state, which has no named parts.
     const bool hasParts = !m_undecoded.value->isHidden() &&
                           !record.status.evaluation()->undecodedParts.front().name.empty();
     m_undecoded.title->setText(hasParts ? tr("Undecoded application state")
