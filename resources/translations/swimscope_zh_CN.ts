@@ -8271,6 +8271,62 @@
             <source>Check the log of the leader {0} for errors about adding a peer. To list the voters, run: {1}</source>
             <translation>请检查 leader {0} 的日志中有关添加对等节点的错误。要列出投票节点，请运行：{1}</translation>
         </message>
+        <message>
+            <source>silences</source>
+            <translation>静默规则</translation>
+        </message>
+        <message>
+            <source>Check the clocks of this host and of the replicas. If they are right, these silences cannot be edited or expired. To remove them, export the other silences, stop all replicas at the same time and delete their stored silences.</source>
+            <translation>请检查本机和各副本的时钟。如果时钟正确，则无法编辑这些静默规则或使其过期。要移除它们，请导出其他静默规则，同时停止所有副本，并删除其存储的静默规则。</translation>
+        </message>
+        <message>
+            <source>notification log entries</source>
+            <translation>通知日志条目</translation>
+        </message>
+        <message>
+            <source>Check the clocks of this host and of the replicas. If they are right, expect missing or duplicate notifications for these groups. To remove the entries, stop all replicas at the same time and delete their stored notification logs.</source>
+            <translation>请检查本机和各副本的时钟。如果时钟正确，这些分组的通知可能缺失或重复。要移除这些条目，请同时停止所有副本，并删除其存储的通知日志。</translation>
+        </message>
+        <message>
+            <source>ring entries</source>
+            <translation>哈希环条目</translation>
+        </message>
+        <message>
+            <source>Check the clocks of this host and of the nodes. If they are right, wait until that date, move the ring to a new key prefix, or stop all gossip members at the same time.</source>
+            <translation>请检查本机和各节点的时钟。如果时钟正确，请等到该时间、将哈希环迁移到新的键前缀，或同时停止所有 gossip 成员。</translation>
+        </message>
+        <message>
+            <source>partition {0} in {1}</source>
+            <translation>{1} 中的分区 {0}</translation>
+        </message>
+        <message>
+            <source>owner {0} in {1}</source>
+            <translation>{1} 中的所有者 {0}</translation>
+        </message>
+        <message>
+            <source>instance {0} in {1}</source>
+            <translation>{1} 中的实例 {0}</translation>
+        </message>
+        <message>
+            <source>Timestamps in the future: {0}</source>
+            <translation>时间戳位于未来：{0}</translation>
+        </message>
+        <message>
+            <source>Timestamps ahead of this host&apos;s clock: {0}</source>
+            <translation>时间戳超前于本机时钟：{0}</translation>
+        </message>
+        <message>
+            <source>Either the clock of this host is slow, or the timestamps are wrong</source>
+            <translation>本机时钟偏慢，或时间戳有误</translation>
+        </message>
+        <message>
+            <source>Dated {0}: {1}</source>
+            <translation>时间戳为 {0}：{1}</translation>
+        </message>
+        <message>
+            <source>The newest timestamp wins, so no update replaces an entry before its date</source>
+            <translation>以最新的时间戳为准，因此在该时间之前，任何更新都无法替换条目</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>

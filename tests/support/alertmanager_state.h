@@ -59,7 +59,7 @@ inline base::Bytes encodeFullState(const std::vector<products::AlertmanagerPart>
 class AlertmanagerBuilder {
 public:
     AlertmanagerBuilder& silence(std::string_view id, std::string_view comment,
-                                 base::WallTime endsAt) {
+                                 base::WallTime endsAt, base::WallTime updatedAt = {}) {
         base::Bytes matcher;
         appendProtoField(matcher, 2, "job");
         appendProtoField(matcher, 3, "web");
@@ -67,6 +67,9 @@ public:
         appendProtoField(silence, 1, id);
         appendProtoField(silence, 2, matcher);
         appendProtoTime(silence, 4, endsAt);
+        if (updatedAt != base::WallTime{}) {
+            appendProtoTime(silence, 5, updatedAt);
+        }
         appendProtoField(silence, 9, comment);
         base::Bytes record;
         appendProtoField(record, 1, silence);

@@ -59,15 +59,19 @@ public:
     }
     /// Adds a partition and its owners to the partition ring "collectors/partitions".
     RingBuilder& partition(std::uint8_t id, products::PartitionState state,
-                           const std::vector<std::string>& owners, std::uint8_t changedAt = 1) {
+                           const std::vector<std::string>& owners, std::uint64_t changedAt = 1,
+                           std::uint64_t ownedAt = 0) {
         base::Bytes entry{1 << 3, id};
-        appendProtoField(entry, 2,
-                         base::Bytes{2 << 3, static_cast<std::uint8_t>(state), 3 << 3, changedAt});
+        base::Bytes description{2 << 3, static_cast<std::uint8_t>(state), 3 << 3};
+        appendVarint(description, changedAt);
+        appendProtoField(entry, 2, description);
         appendProtoField(m_partitions, 1, entry);
         for (const std::string& owner : owners) {
             entry.clear();
             appendProtoField(entry, 1, owner);
-            appendProtoField(entry, 2, base::Bytes{1 << 3, id, 2 << 3, 1});
+            base::Bytes ownership{1 << 3, id, 2 << 3, 1, 3 << 3};
+            appendVarint(ownership, ownedAt);
+            appendProtoField(entry, 2, ownership);
             appendProtoField(m_partitions, 2, entry);
         }
         return *this;

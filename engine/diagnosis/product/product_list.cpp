@@ -8,8 +8,18 @@
 
 namespace swimscope::diagnosis {
 
+namespace {
+
+/// Returns true if the rule only calls the trackers, so that several products can declare it.
+bool isSharedRule(const Rule& rule) {
+    return rule.cluster.report == reportProductFindings;
+}
+
+}  // namespace
+
 struct ProductList::OwnedRule {
     Rule rule;
+    /// Null for a shared rule.
     const Product* owner;
 };
 
@@ -25,8 +35,12 @@ ProductList::ProductList(std::vector<const Product*> products) : m_products(std:
             if (owner && owner->traits().application == product->traits().application) {
                 continue;
             }
+            if (known && isSharedRule(rule) && isSharedRule(findRule(*known))) {
+                continue;
+            }
             base::check(!known);  // A finding code must be unique.
-            m_rules.push_back(std::make_unique<OwnedRule>(OwnedRule{std::move(rule), product}));
+            const Product* newOwner = isSharedRule(rule) ? nullptr : product;
+            m_rules.push_back(std::make_unique<OwnedRule>(OwnedRule{std::move(rule), newOwner}));
             m_causes.emplace_back(m_rules.back()->rule);
         }
     }

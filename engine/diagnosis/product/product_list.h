@@ -59,7 +59,7 @@ public:
     /// Returns the built-in codes and those of the products, in order of precedence.
     std::span<const CauseCode> causes() const { return m_causes; }
     std::optional<CauseCode> parseCause(std::string_view name) const;
-    /// Returns the product that defines the code, or null for a built-in code.
+    /// Returns the product that defines the code, or null for a built-in or shared code.
     const Product* findOwner(CauseCode code) const;
 
 private:

@@ -124,7 +124,7 @@ public:
     /// Adds facts, symptoms and probe requests after the generic collectors.
     virtual void collectEvidence(const Observations&, Evidence&) const {}
     /// Adds findings to a built-in rule that any product can have: bad-advertise-address,
-    /// duplicate-id, merged, stale-member or state-diverged.
+    /// duplicate-id, merged, stale-member or state-diverged. Also called for a shared rule.
     virtual void report(CauseCode /*rule*/, const RuleContext&, Reporter&) const {}
     /// Called at the end of each evaluation. `status` lacks its checks and its headline.
     virtual void summarize(const ClusterStatus& /*status*/, const ObservationStore&,

@@ -24,14 +24,15 @@ constexpr std::size_t kMaxMatchers = 64;
 constexpr std::size_t kMaxAlertmanagerParts = 10'000;
 /// The length of the start of a comment that is always recorded, because findings quote it.
 constexpr std::size_t kRecordedCommentBytes = 96;
+/// Protobuf allows timestamps up to the year 9999, which would overflow a wall time.
+constexpr std::int64_t kLastSecond = 9'000'000'000;
+constexpr std::uint64_t kLastRecordVersion = kLastSecond * 1000;
 
 std::string truncateIdentifier(const std::string& text) {
     return text.substr(0, kMaxIdentifierBytes);
 }
 
 std::optional<base::WallTime> toWallTime(bool present, const alertmanager::TimePb& time) {
-    // Protobuf allows timestamps up to the year 9999, which would overflow a wall time.
-    constexpr std::int64_t kLastSecond = 9'000'000'000;
     if (!present || time.seconds() < -kLastSecond || time.seconds() > kLastSecond) {
         return std::nullopt;
     }
@@ -40,9 +41,12 @@ std::optional<base::WallTime> toWallTime(bool present, const alertmanager::TimeP
 }
 
 /// Returns Unix milliseconds, or 0 for an unset time or one before the epoch.
-std::uint64_t toRecordVersion(std::optional<base::WallTime> time) {
-    const auto elapsed =
-        std::chrono::floor<std::chrono::milliseconds>(time.value_or(base::WallTime()));
+std::uint64_t toRecordVersion(const alertmanager::TimePb& time) {
+    if (time.seconds() > kLastSecond) {
+        return kLastRecordVersion;
+    }
+    const auto elapsed = std::chrono::floor<std::chrono::milliseconds>(
+        toWallTime(true, time).value_or(base::WallTime()));
     return static_cast<std::uint64_t>(
         std::max<std::int64_t>(elapsed.time_since_epoch().count(), 0));
 }
@@ -171,7 +175,7 @@ bool addSilenceRecord(const alertmanager::MeshSilencePb& pb, diagnosis::StateBui
     payload.set_created_by(silence.createdBy);
     payload.set_comment(
         silence.comment.substr(std::min(silence.comment.size(), kRecordedCommentBytes)));
-    return out.add({silence.id, toRecordVersion(toWallTime(true, pb.silence().updated_at())),
+    return out.add({silence.id, toRecordVersion(pb.silence().updated_at()),
                     value.SerializeAsString(), payload.SerializeAsString()});
 }
 
@@ -184,7 +188,7 @@ bool addNotificationRecord(const alertmanager::MeshEntryPb& pb, diagnosis::State
     key.mutable_receiver()->set_group_name(pb.entry().receiver().group_name());
     key.mutable_receiver()->set_integration(pb.entry().receiver().integration());
     key.mutable_receiver()->set_index(pb.entry().receiver().index());
-    const std::uint64_t version = toRecordVersion(entry.timestamp);
+    const std::uint64_t version = toRecordVersion(pb.entry().timestamp());
     alertmanager::RetentionPb value;
     if (entry.expiresAt) {
         value.set_seconds(pb.expires_at().seconds() - static_cast<std::int64_t>(version / 1000));
@@ -316,6 +320,10 @@ AlertmanagerNotification readNotification(const poller::StateRecord& record) {
             seconds + std::clamp(retention.seconds(), -kMaxRetention, kMaxRetention));
     }
     return toNotification(pb);
+}
+
+base::WallTime readUpdateTime(const poller::StateRecord& record) {
+    return base::WallTime(std::chrono::milliseconds(std::min(record.version, kLastRecordVersion)));
 }
 
 std::vector<std::string> listOrganizations(const poller::DecodedState& state) {

@@ -88,6 +88,8 @@ bool decodeAlertmanagerState(base::BytesView bytes, diagnosis::StateBuilder& out
 AlertmanagerSilence readSilence(const poller::StateRecord& record);
 /// The numbers of alerts are not kept.
 AlertmanagerNotification readNotification(const poller::StateRecord& record);
+/// Returns the time of the last update of a silence or a notification.
+base::WallTime readUpdateTime(const poller::StateRecord& record);
 /// Returns the IDs of the Grafana organizations, or one empty ID for a standalone Alertmanager.
 std::vector<std::string> listOrganizations(const poller::DecodedState& state);
 

@@ -4,6 +4,7 @@
 #include "engine/app_protocols/msgpack_json.h"
 #include "engine/products/alertmanager/alertmanager_codec.h"
 #include "engine/products/alertmanager/replica_tracker.h"
+#include "engine/products/future_timestamp.h"
 #include "engine/products/message_json.h"
 
 namespace swimscope::products {
@@ -199,6 +200,8 @@ public:
     std::unique_ptr<ProductTracker> makeTracker() const override {
         return std::make_unique<ReplicaTracker>();
     }
+
+    std::vector<Rule> makeRules() const override { return {makeClockSkewRule()}; }
 };
 
 }  // namespace

@@ -8,6 +8,7 @@
 #include "engine/base/text_list.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/products/alertmanager/alertmanager_codec.h"
+#include "engine/products/future_timestamp.h"
 
 namespace swimscope::products {
 
@@ -122,6 +123,61 @@ void reportDivergedReplicas(const RuleContext& context, const CopyTracker& copie
         out);
 }
 
+/// Returns the first records of `kind` that have an impossible timestamp in `copy`.
+std::vector<FutureEntry> listFutureRecords(const CopyTracker::Copy& copy, std::string_view kind,
+                                           const ReferenceClocks& clocks) {
+    std::vector<FutureEntry> entries;
+    for (std::size_t t = 0; t < copy.state->tables.size(); ++t) {
+        const poller::RecordTable& table = copy.state->tables[t];
+        if (table.kind != kind) {
+            continue;
+        }
+        for (std::size_t i = 0; i < table.records.size() && entries.size() < kMaxFutureEntries;
+             ++i) {
+            const poller::StateRecord record = table.records[i];
+            const base::WallTime updatedAt = readUpdateTime(record);
+            if (clocks.isImpossible(updatedAt, copy.times[t][i].version)) {
+                const Phrase name = kind == kSilenceTable
+                                        ? formatSilence(readSilence(record), table.scope)
+                                        : formatNotification(readNotification(record));
+                entries.push_back({name, updatedAt});
+            }
+        }
+    }
+    return entries;
+}
+
+/// A record does not name the replica that wrote it, and replicas have no heartbeat that would show
+/// their clocks.
+void reportFutureRecords(const RuleContext& context, const CopyTracker& copies, Reporter& out) {
+    const base::Instant now = context.snapshot.now();
+    const ReferenceClocks clocks{now, context.store.findWallTime(now)};
+    const auto findInAnyCopy = [&](std::string_view kind) {
+        std::vector<FutureEntry> entries;
+        for (const auto& [node, copy] : copies.copies()) {
+            if (entries.empty() && isRunningPeer(context.snapshot, node)) {
+                entries = listFutureRecords(copy, kind, clocks);
+            }
+        }
+        return entries;
+    };
+    if (const auto entries = findInAnyCopy(kSilenceTable); !entries.empty()) {
+        describeFutureEntries(phrase("silences"), entries, clocks, out.add("silences"))
+            .advice(phrase(
+                "Check the clocks of this host and of the replicas. If they are right, these "
+                "silences cannot be edited or expired. To remove them, export the other silences, "
+                "stop all replicas at the same time and delete their stored silences."));
+    }
+    if (const auto entries = findInAnyCopy(kNotificationTable); !entries.empty()) {
+        describeFutureEntries(phrase("notification log entries"), entries, clocks,
+                              out.add("notifications"))
+            .advice(phrase(
+                "Check the clocks of this host and of the replicas. If they are right, expect "
+                "missing or duplicate notifications for these groups. To remove the entries, stop "
+                "all replicas at the same time and delete their stored notification logs."));
+    }
+}
+
 /// Reports Alertmanager replicas that gossip with each other but have no organization in common.
 void reportDisjointReplicas(const RuleContext& context, const CopyTracker& copies, Reporter& out) {
     struct Group {
@@ -196,6 +252,8 @@ std::optional<app_protocols::MemberRole> ReplicaTracker::refineRole(
 void ReplicaTracker::report(CauseCode rule, const RuleContext& context, Reporter& out) const {
     if (rule == CauseCode::Merged) {
         reportDisjointReplicas(context, m_copies, out);
+    } else if (isClockSkew(rule)) {
+        reportFutureRecords(context, m_copies, out);
     } else if (rule == CauseCode::StateDiverged) {
         reportDivergedReplicas(context, m_copies, out);
         // During a partition, the gossip settings are not the cause.

@@ -2,6 +2,7 @@
 
 #include "engine/base/format.h"
 #include "engine/products/dskit/ring_rules.h"
+#include "engine/products/future_timestamp.h"
 
 namespace swimscope::products {
 
@@ -51,10 +52,10 @@ void reportFutureHeartbeat(const std::string& key, const RingTracker::Instance& 
                        id));
 }
 
-void reportSkewedClocks(const RuleContext& context, Reporter& out) {
+void reportSkewedClocks(const RuleContext& context, const RingTracker& tracker, Reporter& out) {
     using enum RingTracker::Heartbeat;
     std::set<std::string_view> reported;
-    for (const auto& [key, ring] : findDskit(context).tracker().rings()) {
+    for (const auto& [key, ring] : tracker.rings()) {
         for (const auto& [id, instance] : ring.instances) {
             const bool isMisdated = instance.heartbeat == Skewed || instance.heartbeat == Future;
             if (!isMisdated || reported.contains(instance.node)) {
@@ -77,13 +78,18 @@ void reportSkewedClocks(const RuleContext& context, Reporter& out) {
 
 }  // namespace
 
-Rule makeClockSkewRule() {
-    return {
-        .code = "clock-skew",
-        .severity = Severity::Warning,
-        .cluster = {.report = reportSkewedClocks},
-        .recoveryTime = kSporadicSampleTime,
-    };
+void reportRingClocks(const RuleContext& context, const DskitTracker& dskit, Reporter& out) {
+    const RingTracker& tracker = dskit.tracker();
+    reportSkewedClocks(context, tracker, out);
+    const std::vector<FutureEntry> entries = tracker.listFutureEntries();
+    if (entries.empty()) {
+        return;
+    }
+    describeFutureEntries(phrase("ring entries"), entries, tracker.clocks(),
+                          out.add("ring-entries"))
+        .advice(phrase("Check the clocks of this host and of the nodes. If they are right, wait "
+                       "until that date, move the ring to a new key prefix, or stop all gossip "
+                       "members at the same time."));
 }
 
 }  // namespace swimscope::products

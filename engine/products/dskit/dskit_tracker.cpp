@@ -5,6 +5,7 @@
 #include "engine/diagnosis/headline.h"
 #include "engine/diagnosis/limits.h"
 #include "engine/products/dskit/ring_rules.h"
+#include "engine/products/future_timestamp.h"
 
 namespace swimscope::products {
 
@@ -292,6 +293,8 @@ void DskitTracker::report(CauseCode rule, const RuleContext& context, Reporter& 
         reportMixedRings(*this, out);
     } else if (rule == CauseCode::BadAdvertiseAddress) {
         reportWrongGossipAddresses(context, *this, out);
+    } else if (isClockSkew(rule)) {
+        reportRingClocks(context, *this, out);
     } else if (rule == CauseCode::DuplicateId) {
         reportSharedInstanceIds(context, *this, out);
     } else if (rule == CauseCode::StateDiverged && !context.partitions.isPartitioned() &&

@@ -63,10 +63,11 @@ void PartitionRingMerger::merge(const poller::DecodedState& state, base::Instant
                 }
                 ++m_entryCount;
                 known = merged.try_emplace(std::string(record.key)).first;
-                known->second = {entry, record.version};
-            } else if (record.version > known->second.version ||
-                       (record.version == known->second.version && isTombstone(entry))) {
-                known->second = {entry, record.version};
+                known->second = {entry, record.version, now};
+            } else if (record.version > known->second.version) {
+                known->second = {entry, record.version, now};
+            } else if (record.version == known->second.version && isTombstone(entry)) {
+                known->second.entry = entry;
             }
             known->second.listedAt = now;
         }
@@ -122,6 +123,28 @@ std::vector<PartitionRing> PartitionRingMerger::listRings() const {
         }
     }
     return all;
+}
+
+std::vector<FutureEntry> PartitionRingMerger::listFutureEntries(
+    const ReferenceClocks& clocks) const {
+    const auto dateOf = [](const auto& merged) {
+        return base::WallTime(std::chrono::seconds(static_cast<std::uint32_t>(merged.version)));
+    };
+    std::vector<FutureEntry> entries;
+    for (const auto& [key, ring] : m_rings) {
+        for (const auto& [name, partition] : ring.partitions) {
+            if (clocks.isImpossible(dateOf(partition), partition.versionSince)) {
+                entries.push_back(
+                    {phrase("partition {0} in {1}", partition.entry.id, key), dateOf(partition)});
+            }
+        }
+        for (const auto& [id, owner] : ring.owners) {
+            if (clocks.isImpossible(dateOf(owner), owner.versionSince)) {
+                entries.push_back({phrase("owner {0} in {1}", id, key), dateOf(owner)});
+            }
+        }
+    }
+    return entries;
 }
 
 void addMergedPartitions(std::span<const PartitionRing> rings, StateBuilder& out) {

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "engine/products/dskit/dskit_codec.h"
+#include "engine/products/future_timestamp.h"
 #include "engine/products/product_api.h"
 
 /// The partition ring of Tempo 3, and of Mimir and Loki with Kafka. A write goes to an active
@@ -56,12 +57,15 @@ public:
     bool empty() const { return m_rings.empty(); }
     /// Returns the rings, sorted by key. Only the IDs of their owners are set.
     std::vector<PartitionRing> listRings() const;
+    /// Returns the partitions and owners with an impossible timestamp, including the deleted ones.
+    std::vector<FutureEntry> listFutureEntries(const ReferenceClocks& clocks) const;
 
 private:
     template <typename Entry>
     struct Merged {
         Entry entry;
         std::uint64_t version = 0;
+        base::Instant versionSince{};
         base::Instant listedAt{};
     };
     struct Ring {

@@ -7,7 +7,6 @@ namespace swimscope::products {
 Rule makeRingUnavailableRule();
 Rule makeRingUnhealthyRule();
 Rule makeRingAddressRule();
-Rule makeClockSkewRule();
 /// Returns true if the owner is known to serve no requests. An owner that may only be starting, or
 /// whose address has not been polled yet, does not count.
 bool hasOwnerFailed(const RuleContext& context, const PartitionRing& ring,
@@ -33,6 +32,8 @@ std::map<std::string_view, std::vector<std::size_t>> findSharedInstanceIds(
     const ClusterSnapshot& snapshot, const DskitTracker& dskit);
 /// dskit's part of duplicate-id.
 void reportSharedInstanceIds(const RuleContext& context, const DskitTracker& dskit, Reporter& out);
+/// dskit's part of clock-skew.
+void reportRingClocks(const RuleContext& context, const DskitTracker& dskit, Reporter& out);
 /// dskit's part of state-diverged.
 void reportOutdatedRings(const DskitTracker& dskit, Reporter& out);
 

@@ -16,8 +16,6 @@ constexpr std::size_t kMaxRingCopies = 16;
 constexpr base::Duration kTombstoneRetention = std::chrono::hours(1);
 /// Longest plausible heartbeat period: the timeout that Mimir's Helm chart sets for ingesters.
 constexpr base::Duration kMaxHeartbeatPeriod = std::chrono::minutes(10);
-/// Largest plausible error of this host's clock. It covers a wrong time zone.
-constexpr base::Duration kMaxHostClockError = std::chrono::hours(24);
 
 /// Returns the instance's clock minus the monotonic clock of this host. The result is too low by
 /// the age that the heartbeat had when it was first seen.
@@ -29,7 +27,7 @@ base::Duration measureClockOffset(const RingTracker::Instance& instance) {
 /// Returns by how much the heartbeat is ahead of this host's clock, or zero without that clock.
 base::Duration measureLeadOverHost(const RingTracker::Instance& instance,
                                    std::optional<base::WallTime> wallTime) {
-    const base::WallTime heartbeat{std::chrono::seconds(instance.entry.heartbeat)};
+    const base::WallTime heartbeat = instance.heartbeatTime();
     return heartbeat - wallTime.value_or(heartbeat);
 }
 
@@ -177,6 +175,13 @@ void RingTracker::evaluate(const RingNodes& nodes, std::optional<base::WallTime>
     }
     assignNodes(nodes);
     const std::optional<base::Duration> reference = estimateClockOffset(wallTime);
+    m_clocks = {m_updatedAt, wallTime};
+    if (reference) {
+        const base::WallTime estimate(*reference + (m_updatedAt - base::Instant{}));
+        if (isClusterClockKnown(estimate)) {
+            m_clocks.cluster = estimate;
+        }
+    }
     const auto earlierTags = std::exchange(m_tags, {});
     for (auto& [key, ring] : m_rings) {
         ring.period = findMedianStep(ring);
@@ -187,7 +192,7 @@ void RingTracker::evaluate(const RingNodes& nodes, std::optional<base::WallTime>
             if (!instance.step || instance.skew > -kMinClockSkew) {
                 instance.age -= std::min(instance.skew, base::Duration{});
             }
-            instance.heartbeat = classify(ring, instance, wallTime);
+            instance.heartbeat = classify(ring, instance);
             if (instance.heartbeat == Heartbeat::Future) {
                 instance.age = -measureLeadOverHost(instance, wallTime);
             }
@@ -333,32 +338,70 @@ std::optional<base::Duration> RingTracker::estimateClockOffset(
     return local && *local >= median && *local - median <= tolerance ? *local : median;
 }
 
-bool RingTracker::isInFuture(const Ring& ring, const Instance& instance,
-                             std::optional<base::WallTime> wallTime) const {
+bool RingTracker::isClusterClockKnown(base::WallTime estimate) const {
+    const bool agreesWithHost =
+        m_clocks.host && std::chrono::abs(estimate - *m_clocks.host) <= kMaxHeartbeatPeriod;
+    for (const auto& [key, ring] : m_rings) {
+        for (const auto& [id, instance] : ring.instances) {
+            const bool isRunning = instance.liveAddress && !instance.hasLeft();
+            if (isRunning && (instance.step || agreesWithHost)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+bool RingTracker::hasImpossibleHeartbeat(const Instance& instance) const {
+    return !instance.isUnused() &&
+           m_clocks.isImpossible(instance.heartbeatTime(), instance.heartbeatSince);
+}
+
+std::vector<FutureEntry> RingTracker::listFutureEntries() const {
+    std::vector<FutureEntry> heartbeats;
+    bool isAwaitingHeartbeat = false;
+    for (const auto& [key, ring] : m_rings) {
+        for (const auto& [id, instance] : ring.instances) {
+            if (m_clocks.cluster || !hasImpossibleHeartbeat(instance)) {
+                continue;
+            }
+            if (m_updatedAt < instance.heartbeatSince + kHeartbeatWatchTime) {
+                isAwaitingHeartbeat = true;
+            } else {
+                heartbeats.push_back(
+                    {phrase("instance {0} in {1}", id, key), instance.heartbeatTime()});
+            }
+        }
+    }
+    // The first heartbeat that advances would show the cluster's clock.
+    if (isAwaitingHeartbeat && heartbeats.empty()) {
+        return {};
+    }
+    std::vector<FutureEntry> entries = m_partitions.listFutureEntries(m_clocks);
+    entries.insert(entries.end(), heartbeats.begin(), heartbeats.end());
+    return entries;
+}
+
+bool RingTracker::isInFuture(const Ring& ring, const Instance& instance) const {
     const base::Duration overdue = findOverdueAge(ring);
     const base::Duration unchanged = m_updatedAt - instance.heartbeatSince;
     const bool isAdvancing = instance.step && unchanged <= overdue;
-    // A tombstone matters only to a process that needs to register again.
-    const bool isUnused = instance.hasLeft() && !instance.liveAddress;
-    if (isAdvancing || isUnused) {
+    if (isAdvancing || instance.isUnused() || !m_clocks.cluster) {
         return false;
     }
-    const base::Duration hostLead = measureLeadOverHost(instance, wallTime);
-    const base::Duration lead = std::min(hostLead, instance.skew - unchanged);
     if (!ring.period) {
-        // If most entries are in the future, only this host's clock shows it.
-        const bool isRingFrozen = hostLead > kMaxHostClockError && unchanged >= kHeartbeatWatchTime;
-        return lead > kMaxHeartbeatPeriod || isRingFrozen;
+        return hasImpossibleHeartbeat(instance);
     }
+    const base::Duration lead =
+        std::min(measureLeadOverHost(instance, m_clocks.host), instance.skew - unchanged);
     // The entry stays frozen until the first heartbeat after its date.
     const bool wasFrozen =
         instance.heartbeat == Heartbeat::Future && unchanged > kHeartbeatWatchTime;
     return lead > (wasFrozen ? -overdue : std::max(kMinClockSkew, overdue));
 }
 
-RingTracker::Heartbeat RingTracker::classify(const Ring& ring, const Instance& instance,
-                                             std::optional<base::WallTime> wallTime) const {
-    if (isInFuture(ring, instance, wallTime)) {
+RingTracker::Heartbeat RingTracker::classify(const Ring& ring, const Instance& instance) const {
+    if (isInFuture(ring, instance)) {
         return Heartbeat::Future;
     }
     if (instance.hasLeft()) {
@@ -379,8 +422,7 @@ RingTracker::Heartbeat RingTracker::classify(const Ring& ring, const Instance& i
         instance.age > std::max(kRingHeartbeatTimeout, overdue)) {
         return Heartbeat::Stopped;
     }
-    const bool mayBeFrozen =
-        !ring.period && measureLeadOverHost(instance, wallTime) > kMaxHostClockError;
+    const bool mayBeFrozen = !m_clocks.cluster && hasImpossibleHeartbeat(instance);
     const bool isUnusual = isOffset || mayBeFrozen;
     return isUnusual && unchanged < kHeartbeatWatchTime ? Heartbeat::Undecided : Heartbeat::Current;
 }

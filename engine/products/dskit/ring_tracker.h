@@ -12,6 +12,7 @@
 #include "engine/products/dskit/ring_nodes.h"
 #include "engine/products/dskit/ring_status.h"
 #include "engine/products/dskit/ring_thresholds.h"
+#include "engine/products/future_timestamp.h"
 
 namespace swimscope::products {
 
@@ -33,8 +34,9 @@ namespace swimscope::products {
 ///     addresses are reused.
 ///  5. The owners of a partition ring are instances of the hash ring that has most of them. A node
 ///     stays registered while it owns a partition, even after that ring has forgotten it.
-///  6. A heartbeat is in the future if it is ahead of both the cluster's clock and this host's.
-///     Until a heartbeat advances, the cluster's clock is uncertain, so the lead must be larger.
+///  6. The cluster's clock is known once a heartbeat advances, or if the median heartbeat agrees
+///     with this host. Only then can an instance be rated Future (future_timestamp.h). A known
+///     heartbeat period narrows the tolerance.
 ///
 /// Every result is as of the latest response. Not thread-safe.
 class RingTracker {
@@ -72,6 +74,11 @@ public:
         std::map<std::string, std::uint32_t> copies;
 
         bool hasLeft() const { return entry.state == "LEFT"; }
+        /// Returns true for a tombstone that no process needs to replace.
+        bool isUnused() const { return hasLeft() && !liveAddress; }
+        base::WallTime heartbeatTime() const {
+            return base::WallTime(std::chrono::seconds(entry.heartbeat));
+        }
         /// Returns true if no process updates the entry.
         bool isStale() const {
             return heartbeat == Heartbeat::Stopped || heartbeat == Heartbeat::Future;
@@ -106,6 +113,10 @@ public:
     /// Returns the nodes whose copy differs by more than a heartbeat period may explain, while that
     /// period is not known. Another poll decides whether the copy is outdated.
     std::set<std::string> listUndecidedCopies() const;
+    /// Returns the entries with an impossible timestamp that no instance is rated Future for.
+    std::vector<FutureEntry> listFutureEntries() const;
+    /// Returns the clocks as of the last evaluate().
+    const ReferenceClocks& clocks() const { return m_clocks; }
     /// Returns the time of the latest response.
     base::Instant updatedAt() const { return m_updatedAt; }
     /// Returns the nodes whose last instance was removed or has moved to another node since the
@@ -126,10 +137,10 @@ private:
     void evaluatePartitions(const RingNodes& nodes);
     std::string findOwnerRing(const PartitionRing& partitions) const;
     std::optional<base::Duration> estimateClockOffset(std::optional<base::WallTime> wallTime) const;
-    bool isInFuture(const Ring& ring, const Instance& instance,
-                    std::optional<base::WallTime> wallTime) const;
-    Heartbeat classify(const Ring& ring, const Instance& instance,
-                       std::optional<base::WallTime> wallTime) const;
+    bool isClusterClockKnown(base::WallTime estimate) const;
+    bool hasImpossibleHeartbeat(const Instance& instance) const;
+    bool isInFuture(const Ring& ring, const Instance& instance) const;
+    Heartbeat classify(const Ring& ring, const Instance& instance) const;
     std::vector<std::string> listOutdatedCopies(const Ring& ring, const Instance& instance) const;
 
     std::map<std::string, Ring> m_rings;
@@ -140,6 +151,7 @@ private:
     std::map<std::string, Copy> m_copies;
     std::map<std::string, app_protocols::Tags, std::less<>> m_tags;
     base::Instant m_updatedAt{};
+    ReferenceClocks m_clocks;
     std::set<std::string> m_released;
 };
 

@@ -3,6 +3,7 @@
 #include "engine/products/alertmanager/replica_tracker.h"
 #include "tests/support/alertmanager_state.h"
 #include "tests/support/analyzer_fixture.h"
+#include "tests/support/product_state.h"
 #include "tests/support/ring_state.h"
 
 namespace swimscope::products {
@@ -49,6 +50,35 @@ TEST(ReplicaState, DistinguishesGroupKeysThatDifferOnlyAtTheEnd) {
     });
     EXPECT_EQ(scenario.text(CauseCode::StateDiverged),
               "Replica state diverged: notifications missing on am-02");
+}
+
+TEST(ReplicaState, ReportsATimestampInTheFutureUntilItsDate) {
+    const std::pair<std::string, base::Bytes> cases[] = {
+        {"silences", AlertmanagerBuilder().silence("1", "m", kWall + 99h, kWall + 25h).build()},
+        {"notification log entries",
+         AlertmanagerBuilder().notification("g", "r", kWall + 25h).build()}};
+    for (const auto& each : cases) {
+        AnalyzerFixture scenario;
+        scenario.feed(WallClockSynced{kWall});
+        const auto poll = [&](int rounds) {
+            for (int round = 0; round < rounds; ++round) {
+                scenario.wait(1min);
+                pollWithUserState(scenario, memberNames("am", 2), 1,
+                                  [&](const auto&) { return each.second; });
+                scenario.status();
+            }
+        };
+        for (const int rounds : {1, 120}) {
+            poll(rounds);
+            ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+            EXPECT_EQ(scenario.text(test::findCause("clock-skew")),
+                      "Timestamps ahead of this host's clock: " + each.first);
+            EXPECT_TRUE(scenario.findings()[0].nodes.empty());
+        }
+        scenario.feed(WallClockSynced{kWall + 26h});
+        poll(10);
+        EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+    }
 }
 
 TEST(ReplicaState, DoesNotCompareAMalformedPart) {

@@ -459,15 +459,67 @@ TEST(RingRules, HeadlineNamesARingThatIsNotDecoded) {
               "decoded)");
 }
 
-TEST(RingRules, HeartbeatInTheFutureIsReportedAtOnceAndDoesNotExpire) {
+TEST(RingRules, HeartbeatInTheFutureDoesNotExpire) {
     for (const std::uint8_t state : {kRingActive, kRingLeft}) {
         test::AnalyzerFixture scenario;
-        for (const int rounds : {1, 5, 200}) {
+        for (const int rounds : {2, 5, 200}) {
             pollRing(scenario, rounds, [state](auto& ring, auto) {
                 ring.instance("c", "10.0.0.3:9095", state, "", kRingStart + 250'000'000);
             });
             EXPECT_EQ(scenario.text(test::findCause("clock-skew")), "Heartbeat in the future: c");
             EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+        }
+    }
+}
+
+/// Polls a ring whose heartbeats never advance. The heartbeat of c is the latest by an hour.
+void pollFrozenRing(test::AnalyzerFixture& scenario, int rounds, base::Duration hostLag) {
+    scenario.feed(WallClockSynced{base::WallTime(std::chrono::seconds(kRingStart) - hostLag)});
+    const base::Bytes state =
+        test::RingBuilder("collectors/ring")
+            .instance("a", "10.0.0.1:9095", kRingActive, "", kRingStart)
+            .instance("b", "10.0.0.2:9095", kRingActive, "", kRingStart)
+            .instance("c", "10.0.0.3:9095", kRingActive, "", kRingStart + 3600)
+            .build();
+    for (int round = 0; round < rounds; ++round) {
+        scenario.wait(5s)
+            .pollRound({"a", "b", "c"}, [&](auto& view) { view.state(state); })
+            .status();
+    }
+}
+
+TEST(RingRules, HeartbeatInTheFutureIsReportedAtOnceIfThePeersAgreeWithThisHost) {
+    test::AnalyzerFixture scenario;
+    pollFrozenRing(scenario, 1, 0s);
+    EXPECT_EQ(scenario.text(test::findCause("clock-skew")), "Heartbeat in the future: c");
+}
+
+TEST(RingRules, ClockOfThisHostAloneBlamesNoNode) {
+    test::AnalyzerFixture scenario;
+    pollFrozenRing(scenario, 10, 8h);
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+    pollFrozenRing(scenario, 10, 1000h);
+    ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.text(test::findCause("clock-skew")),
+              "Timestamps ahead of this host's clock: ring entries");
+    EXPECT_TRUE(scenario.findings()[0].nodes.empty());
+}
+
+TEST(RingRules, ReportsPartitionsAndOwnersInTheFuture) {
+    constexpr std::uint64_t kFuture = kRingStart + 250'000'000;
+    test::AnalyzerFixture scenario;
+    for (const int rounds : {2, 200}) {
+        pollRing(scenario, rounds, [](test::RingBuilder& ring, auto) {
+            ring.partition(0, PartitionState::Active, {"a"}, kRingStart, kFuture)
+                .partition(1, PartitionState::Deleted, {}, kFuture);
+        });
+        ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+        const CauseCode code = test::findCause("clock-skew");
+        EXPECT_EQ(scenario.text(code), "Timestamps in the future: ring entries");
+        for (const std::string name : {"partition 1", "owner a"}) {
+            EXPECT_TRUE(test::hasEvidence(
+                scenario.find(code),
+                "Dated 2034-12-17 20:26:40 UTC: " + name + " in collectors/partitions"));
         }
     }
 }
@@ -480,6 +532,7 @@ TEST(RingRules, SlowClockOfThisHostPutsNoHeartbeatInTheFuture) {
             test::RingBuilder("collectors/ring")
                 .instance("a", "10.0.0.1:9095", kRingActive, "", now - now % 15)
                 .instance("b", "10.0.0.2:9095", kRingActive, "", now - now % 15)
+                .partition(0, PartitionState::Active, {"a"}, kRingStart, kRingStart)
                 .build();
         scenario.wait(5s).pollRound({"a", "b"}, [&](auto& view) { view.state(state); });
         ASSERT_TRUE(scenario.findings().empty()) << scenario.dump();
