@@ -25,12 +25,22 @@ constexpr std::size_t kMaxDisagreements = 5;
 constexpr std::size_t kCheckStateWidth = 13;
 
 /// Returns text such as "7 nodes: 4 alive, 2 dead, 1 disputed".
-std::string countsText(const diagnosis::VerdictCounts& counts) {
+std::string countsText(const diagnosis::ClusterStatus& status) {
+    const diagnosis::VerdictCounts& counts = status.counts;
+    std::size_t removed = 0;
+    for (const diagnosis::MemberStatus& member : status.members) {
+        if (member.wasRemoved()) {
+            ++removed;
+        }
+    }
     std::string text;
     for (const diagnosis::MemberState state : diagnosis::kMemberStates) {
         if (const std::size_t count = counts.of(state); count > 0) {
             text +=
                 (text.empty() ? ": " : ", ") + std::to_string(count) + " " + memberStateName(state);
+            if (state == diagnosis::MemberState::Left && removed > 0) {
+                text += " (" + std::to_string(std::min(removed, count)) + " removed)";
+            }
         }
     }
     return std::to_string(counts.total()) + (counts.total() == 1 ? " node" : " nodes") + text +
@@ -298,7 +308,7 @@ std::string membersText(const diagnosis::ClusterStatus& status, const WallAnchor
         rows.push_back(
             makeRow(status, *members[i], anyOnsetKnown ? &now : nullptr, pings, tags[i]));
     }
-    std::string text = countsText(status.counts);
+    std::string text = countsText(status);
     if (!members.empty()) {
         text += formatTable(
             rows, style, {"TAGS", "SINCE", "VERSION", "DC", "POD", "RTT", "TYPE", "RAFT", "AGREE"});

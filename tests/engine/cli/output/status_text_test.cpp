@@ -18,6 +18,18 @@ bool containsText(const std::string& text, std::string_view part) {
     return text.find(part) != std::string::npos;
 }
 
+TEST(StatusText, CountsRemovedNodes) {
+    const auto removed = withChange(makeMember("b", {Verdict::Left}), [](auto& evaluation) {
+        diagnosis::MemberHistory history;
+        history.failedAt.emplace();
+        evaluation.history = history;
+        evaluation.serfStatus = app_protocols::SerfStatus::Left;
+    });
+    const std::string text =
+        membersText(makeStatus({makeMember("a", {Verdict::Left}), removed}), kAnchor);
+    EXPECT_TRUE(text.starts_with("2 nodes: 2 left (1 removed)\n")) << text;
+}
+
 TEST(StatusText, PrintsCountsAndSortsBySeverity) {
     const std::string text =
         membersText(makeStatus({makeMember("a", {Verdict::Alive}),
