@@ -9,7 +9,9 @@
 #include <variant>
 
 #include "engine/library/inbox.h"
+#include "engine/library/member_conversion.h"
 #include "engine/library/member_thread.h"
+#include "engine/library/veto.h"
 #include "engine/platform/process.h"
 #include "engine/swim/limits.h"
 
@@ -22,30 +24,6 @@ std::string toText(const Bytes& bytes) {
     return std::string(base::asText(bytes));
 }
 
-MemberState toMemberState(swim::State state) {
-    switch (state) {
-        case swim::State::Alive:
-            return MemberState::Alive;
-        case swim::State::Suspect:
-            return MemberState::Suspect;
-        case swim::State::Left:
-            return MemberState::Left;
-        case swim::State::Dead:
-        case swim::State::Unknown:
-            break;
-    }
-    return MemberState::Dead;
-}
-
-Member toMember(const swim::Identity& identity, swim::State state) {
-    Member member;
-    member.name = identity.name();
-    member.address = identity.address().toString();
-    member.meta = base::asText(identity.meta());
-    member.state = toMemberState(state);
-    return member;
-}
-
 OperationResult toOperationResult(const swim::CommandResult& result) {
     return {result.ok, base::printable(result.text.text()),
             result.elapsed.value_or(std::chrono::nanoseconds{})};
@@ -54,9 +32,13 @@ OperationResult toOperationResult(const swim::CommandResult& result) {
 }  // namespace
 
 struct Cluster::Impl {
+    library::MemberThread& node() const {
+        library::throwIfInVeto();
+        return *member;
+    }
     /// Wraps a callback so that the result is passed from the background thread to the dispatching
     /// thread.
-    library::MemberThread::CompletionCallback wrapCallback(Callback callback) {
+    library::CompletionCallback wrapCallback(Callback callback) {
         return [this, callback = std::move(callback)](const swim::CommandResult& result) {
             if (callback) {
                 inbox.put(
@@ -73,12 +55,23 @@ struct Cluster::Impl {
             handler = &handlers.onLeave;
         }
         if (*handler) {
-            (*handler)(toMember(*change.identity, change.state));
+            (*handler)(library::toMember(*change.identity, change.state));
         }
     }
     void handle(const swim::MessageReceived& message) const {
         handlers.onMessage({message.from.toString(), toText(message.bytes),
                             message.via == swim::MessageTransport::Stream});
+    }
+    void handle(const library::RemoteState& remote) const {
+        handlers.onRemoteState(remote.state, remote.join);
+    }
+    void handle(const library::CompletedPing& ping) const {
+        handlers.onPingComplete(library::toMember(*ping.member.identity, ping.member.state),
+                                ping.rtt, ping.payload);
+    }
+    void handle(const swim::NodeNameConflict& conflict) const {
+        handlers.onConflict(library::toMember(*conflict.existing.identity, conflict.existing.state),
+                            conflict.other.toString());
     }
     void handle(const library::Notice& notice) const {
         if (handlers.onNotice) {
@@ -88,6 +81,7 @@ struct Cluster::Impl {
     void handle(const library::Inbox::Work& work) const { work(); }
 
     const int process = platform::processId();
+    /// Only the handlers of this copy are used.
     Config handlers;
     library::Inbox inbox;
     std::unique_ptr<library::MemberThread> member;
@@ -107,76 +101,108 @@ Cluster::~Cluster() {
 
 std::unique_ptr<Cluster> Cluster::create(Config config, std::string& error) {
     auto impl = std::make_unique<Impl>();
-    impl->handlers = config;
     if (!impl->inbox.isValid()) {
         error = "too many open files";
         return nullptr;
     }
-    auto member = library::MemberThread::start(std::move(config), impl->inbox);
+    auto member = library::MemberThread::start(config, impl->inbox);
     if (!member) {
         error = member.error();
         return nullptr;
     }
     impl->member = *std::move(member);
+    impl->handlers = std::move(config);
     return std::unique_ptr<Cluster>(new Cluster(std::move(impl)));
 }
 
 std::string Cluster::name() const {
-    return m_impl->member->name();
+    return m_impl->node().name();
 }
 
 std::string Cluster::address() const {
-    return m_impl->member->address().toString();
+    return m_impl->node().address().toString();
 }
 
 std::vector<Member> Cluster::members() const {
     std::vector<Member> members;
-    for (const swim::Member& member : m_impl->member->liveMembers()) {
-        members.push_back(toMember(*member.identity, member.state));
+    for (const swim::Member& member : m_impl->node().liveMembers()) {
+        members.push_back(library::toMember(*member.identity, member.state));
     }
     return members;
 }
 
+unsigned Cluster::healthScore() const {
+    return m_impl->node().healthScore();
+}
+
 void Cluster::join(std::vector<std::string> seeds, Callback callback) {
-    m_impl->member->postCommand(swim::Join{std::move(seeds)},
-                                m_impl->wrapCallback(std::move(callback)));
+    m_impl->node().postCommand(swim::Join{std::move(seeds)},
+                               m_impl->wrapCallback(std::move(callback)));
 }
 
 void Cluster::broadcast(std::string_view bytes, Callback callback) {
-    m_impl->member->postCommand(swim::Broadcast{base::toBytes(bytes)},
-                                m_impl->wrapCallback(std::move(callback)));
+    broadcastNamed(/*name=*/{}, bytes, std::move(callback));
+}
+
+void Cluster::broadcastNamed(std::string_view name, std::string_view bytes, Callback callback) {
+    m_impl->node().broadcast(std::string(name), base::toBytes(bytes),
+                             m_impl->wrapCallback(std::move(callback)));
 }
 
 void Cluster::send(std::string_view member, std::string_view bytes, Callback callback) {
-    m_impl->member->postCommand(swim::SendReliable{std::string(member), base::toBytes(bytes)},
-                                m_impl->wrapCallback(std::move(callback)));
+    m_impl->node().postCommand(swim::SendReliable{std::string(member), base::toBytes(bytes)},
+                               m_impl->wrapCallback(std::move(callback)));
 }
 
 void Cluster::sendBestEffort(std::string_view member, std::string_view bytes, Callback callback) {
-    m_impl->member->postCommand(swim::SendBestEffort{std::string(member), base::toBytes(bytes)},
-                                m_impl->wrapCallback(std::move(callback)));
+    m_impl->node().postCommand(swim::SendBestEffort{std::string(member), base::toBytes(bytes)},
+                               m_impl->wrapCallback(std::move(callback)));
 }
 
 void Cluster::ping(std::string_view member, Callback callback) {
-    m_impl->member->postCommand(swim::SendPing{std::string(member)},
-                                m_impl->wrapCallback(std::move(callback)));
+    m_impl->node().postCommand(swim::SendPing{std::string(member)},
+                               m_impl->wrapCallback(std::move(callback)));
 }
 
 void Cluster::setMeta(std::string_view meta, Callback callback) {
-    m_impl->member->setMeta(std::string(meta), m_impl->wrapCallback(std::move(callback)));
+    m_impl->node().setMeta(std::string(meta), m_impl->wrapCallback(std::move(callback)));
+}
+
+void Cluster::setState(std::string_view state, Callback callback) {
+    m_impl->node().setState(std::string(state), m_impl->wrapCallback(std::move(callback)));
+}
+
+void Cluster::setAckPayload(std::string_view payload, Callback callback) {
+    m_impl->node().setAckPayload(std::string(payload), m_impl->wrapCallback(std::move(callback)));
+}
+
+void Cluster::addKey(std::string_view key, Callback callback) {
+    m_impl->node().changeKey(library::KeyChange::Add, key,
+                             m_impl->wrapCallback(std::move(callback)));
+}
+
+void Cluster::useKey(std::string_view key, Callback callback) {
+    m_impl->node().changeKey(library::KeyChange::Use, key,
+                             m_impl->wrapCallback(std::move(callback)));
+}
+
+void Cluster::removeKey(std::string_view key, Callback callback) {
+    m_impl->node().changeKey(library::KeyChange::Remove, key,
+                             m_impl->wrapCallback(std::move(callback)));
 }
 
 bool Cluster::leave(std::chrono::nanoseconds timeout) {
     // Use at least 1 ns, because the Leave command waits indefinitely if its timeout is 0.
     timeout = std::max(timeout, std::chrono::nanoseconds(1));
     std::promise<bool> finished;
-    m_impl->member->postCommand(
+    m_impl->node().postCommand(
         swim::Leave{timeout, swim::kAnnouncementPushPulls},
         [&finished](const swim::CommandResult& result) { finished.set_value(result.ok); });
     return finished.get_future().get();
 }
 
 void Cluster::run() {
+    library::throwIfInVeto();
     while (!m_impl->stopped.exchange(false)) {
         dispatch(std::chrono::hours(1));
     }
@@ -188,6 +214,7 @@ void Cluster::stop() {
 }
 
 bool Cluster::dispatch(std::chrono::nanoseconds timeout) {
+    library::throwIfInVeto();
     m_impl->inbox.wait(timeout);
     // Process only the events that are already queued. Handlers may queue more events, so draining
     // the whole queue might never end.
@@ -207,7 +234,7 @@ int Cluster::fd() const {
 
 void Cluster::every(std::chrono::nanoseconds interval, std::function<void()> work) {
     if (work) {
-        m_impl->member->runPeriodically(interval, std::move(work));
+        m_impl->node().runPeriodically(interval, std::move(work));
     }
 }
 

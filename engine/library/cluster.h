@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -56,6 +57,9 @@ struct OperationResult {
 /// All members of a cluster should use the same preset.
 enum class Timing : std::uint8_t { Lan, Wan, Local };
 
+/// Result of a veto: the reason to reject a peer, or nullopt to accept it.
+using Rejection = std::optional<std::string>;
+
 /// Configuration of the local node. Settings that are not listed here use memberlist's defaults.
 struct Config {
     /// Node name, unique in the cluster and at most 255 bytes. Defaults to the host name if empty.
@@ -71,6 +75,10 @@ struct Config {
     std::vector<std::string> seeds;
     /// Initial metadata of the local node: at most 512 arbitrary bytes.
     std::string meta;
+    /// Initial application state, which the first join already carries. See Cluster::setState().
+    std::string state;
+    /// Initial payload of acks. See Cluster::setAckPayload().
+    std::string ackPayload;
     /// Cluster label, at most 255 bytes. Traffic with a different label is rejected.
     std::string label;
     /// Gossip encryption keys of 16, 24 or 32 bytes, in base64 or hexadecimal. The first key
@@ -83,6 +91,35 @@ struct Config {
     /// node as failed after it leaves, because it does not send Serf's leave intent message.
     std::uint8_t delegateVersion = 0;
 
+    // Overrides of the `timing` preset, with memberlist's names.
+
+    /// Time between probes, at most 1 hour. 0 disables probing.
+    std::optional<std::chrono::milliseconds> probeInterval;
+    /// Time to wait for an ack before probing indirectly. Must be less than the probe interval.
+    std::optional<std::chrono::milliseconds> probeTimeout;
+    /// Time between gossip rounds. If 0, broadcasts are only piggybacked on probes.
+    std::optional<std::chrono::milliseconds> gossipInterval;
+    /// Time between push/pulls, scaled up above 32 members. If 0, only joins start a push/pull.
+    std::optional<std::chrono::milliseconds> pushPullInterval;
+    /// Timeout of a push/pull or a TCP message.
+    std::optional<std::chrono::milliseconds> tcpTimeout;
+    /// Time for which a dead member still receives gossip, so that it can refute.
+    std::optional<std::chrono::milliseconds> gossipToTheDeadTime;
+    /// Time after which another address may take the name of a dead member. 0 means never.
+    std::optional<std::chrono::milliseconds> deadNodeReclaimTime;
+    /// Number of recipients of a gossip round, at most 64.
+    std::optional<unsigned> gossipNodes;
+    /// Number of members that are asked for an indirect probe, at most 64.
+    std::optional<unsigned> indirectChecks;
+    /// Multiplier for the number of transmissions of a broadcast, 1 to 100.
+    std::optional<unsigned> retransmitMult;
+    /// Multiplier for the timeout of a confirmed suspicion, 1 to 100.
+    std::optional<unsigned> suspicionMult;
+    /// Factor by which an unconfirmed suspicion lasts longer, 1 to 100.
+    std::optional<unsigned> suspicionMaxTimeoutMult;
+    /// Maximum factor by which an unhealthy node slows its probes, 1 to 1000.
+    std::optional<unsigned> awarenessMaxMultiplier;
+
     // Event handlers. They run in event order inside Cluster::run() or dispatch(), on the calling
     // thread. A handler may call any Cluster method and may block.
 
@@ -94,9 +131,29 @@ struct Config {
     /// Called when a member's metadata changes.
     std::function<void(const Member&)> onUpdate;
     std::function<void(const Message&)> onMessage;
+    /// Called with a peer's application state after a push/pull, unless the state is empty. `join`
+    /// is true if the push/pull was part of a join.
+    std::function<void(const std::string& state, bool join)> onRemoteState;
+    /// Called when a member acks a periodic probe directly, with the round-trip time and the
+    /// member's ack payload.
+    std::function<void(const Member&, std::chrono::nanoseconds rtt, const std::string& payload)>
+        onPingComplete;
+    /// Called when a node at `otherAddress` claims the name of a member, which may be the local
+    /// node. The member list keeps `existing`.
+    std::function<void(const Member& existing, const std::string& otherAddress)> onConflict;
     /// Called with an English message for the operator, such as unreachable seeds, a name conflict
     /// or a key mismatch. The text is safe to log, like OperationResult::text.
     std::function<void(const std::string&)> onNotice;
+
+    /// Checks the peer's member list in a join, whichever side started it. A rejection discards the
+    /// list and the application state. As in memberlist, the peer can still become a member through
+    /// gossip, unless vetoAlive rejects it too. The rules of vetoAlive apply.
+    std::function<Rejection(const std::vector<Member>& members)> vetoMerge;
+    /// Checks a peer before it is added to the member list or updated.
+    ///
+    /// A veto runs on the background thread, possibly before Cluster::create() returns. It must not
+    /// block or call Cluster. An exception rejects the peer, with what() as the reason.
+    std::function<Rejection(const Member& peer)> vetoAlive;
 };
 
 /// A member of a memberlist cluster. Interoperates with C++ and Go peers.
@@ -112,20 +169,21 @@ struct Config {
 ///
 /// The protocol runs on a background thread, so a slow handler never causes peers to suspect this
 /// node. Handlers and callbacks never run on that thread; events are queued until run() or
-/// dispatch() is called. The queue holds up to 100,000 messages totaling 64 MiB. Further messages
-/// are dropped, and their count is reported to onNotice. If membership changes accumulate, only the
-/// latest change of each member is delivered.
+/// dispatch() is called. The queue holds up to 100,000 messages, remote states, acks and conflicts,
+/// totaling 64 MiB. Further ones are dropped, and their count is reported to onNotice. If
+/// membership changes accumulate, only the latest change of each member is delivered.
 ///
 /// All methods may be called from any thread and from handlers, with two exceptions: the object
 /// must not be destroyed while one of its methods is running, and only one thread at a time may be
 /// in run() or dispatch(). Methods do not throw, but exceptions from handlers propagate out of
-/// run() and dispatch().
+/// run() and dispatch(). A call from a veto throws std::logic_error instead of deadlocking.
 ///
 /// The object belongs to the process that created it, so a daemon must create it after fork(). A
 /// child process may only destroy it, which is a no-op. The child keeps the port open until it
 /// exits or calls exec().
 class Cluster {
 public:
+    /// Receives the result of an operation inside run() or dispatch(). May be empty.
     using Callback = std::function<void(const OperationResult&)>;
 
     /// Binds the sockets, starts the background thread and begins joining Config::seeds. Returns
@@ -141,16 +199,22 @@ public:
     std::string address() const;
     /// Returns the alive and suspect members, including the local node, sorted by name.
     std::vector<Member> members() const;
+    /// Returns the Lifeguard health score of the local node. 0 is healthy.
+    unsigned healthScore() const;
 
     /// Makes one attempt to join through `seeds`. Succeeds if at least one seed responds. A name
     /// conflict is reported to onNotice. Config::seeds are joined automatically and need no call.
     void join(std::vector<std::string> seeds, Callback callback = {});
     /// Gossips `bytes` to a few random members. Receivers do not relay them unless their
-    /// application does, as in the message_channel example. The limit is about 1,390 bytes, less
-    /// with a label or encryption. Completes after memberlist's retransmit limit is reached,
-    /// typically in about a second. Broadcasts are queued while there are no peers; beyond 64 MiB,
-    /// the oldest ones fail.
+    /// application does, as in the key_value example. The limit is about 1,390 bytes, less with a
+    /// label or encryption. Completes after memberlist's retransmit limit is reached, typically in
+    /// about a second. Broadcasts are queued while there are no peers. Beyond 100,000 broadcasts or
+    /// 64 MiB, the most transmitted ones fail.
     void broadcast(std::string_view bytes, Callback callback = {});
+    /// Like broadcast(), but replaces a queued broadcast with the same `name`, which then completes
+    /// successfully. The name has at most 255 bytes and is not transmitted. An empty name replaces
+    /// nothing.
+    void broadcastNamed(std::string_view name, std::string_view bytes, Callback callback = {});
     /// Sends up to 20 MiB to the named member over a new TCP connection. Completes when the member
     /// closes the connection within the TCP timeout. The protocol has no acknowledgment, so a
     /// member with a shorter timeout may not have read the data. As in memberlist, the receiver
@@ -163,6 +227,23 @@ public:
     /// Replaces the local node's metadata and gossips the update. Fails if `meta` exceeds 512
     /// bytes.
     void setMeta(std::string_view meta, Callback callback = {});
+    /// Replaces the application state that each push/pull carries to a peer's onRemoteState. Sends
+    /// nothing by itself. Fails above 20 MiB. With encryption, peers apply that limit to the state
+    /// and the member list together.
+    void setState(std::string_view state, Callback callback = {});
+    /// Replaces the payload that each ack carries to a peer's onPingComplete. Fails above 1,024
+    /// bytes, so that an ack always fits in one packet.
+    void setAckPayload(std::string_view payload, Callback callback = {});
+
+    /// Adds a key for decryption, in the format of Config::keys. Fails if Config::keys was empty.
+    /// To rotate a key without downtime, call addKey(), useKey() and removeKey(), and complete each
+    /// step on all members before the next one.
+    void addKey(std::string_view key, Callback callback = {});
+    /// Makes an added key the primary key, which encrypts all outgoing traffic.
+    void useKey(std::string_view key, Callback callback = {});
+    /// Removes a key. Fails for the primary key.
+    void removeKey(std::string_view key, Callback callback = {});
+
     /// Leaves the cluster gracefully. Blocks until the leave message has reached its retransmit
     /// limit; peers do not acknowledge it. Returns false if `timeout` expires first. To rejoin
     /// afterward, create a new Cluster.

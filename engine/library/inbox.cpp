@@ -27,6 +27,27 @@ MemberChange makeJoinChange(swim::Member member) {
     return {std::move(member.identity), member.state, MemberChange::Kind::Join};
 }
 
+std::size_t memberSize(const swim::Member& member) {
+    return member.name().size() + member.identity->meta().size();
+}
+
+/// Returns the size of an item that counts as a message, or nullopt for any other item.
+std::optional<std::size_t> findMessageSize(const Inbox::Item& item) {
+    if (const auto* message = std::get_if<swim::MessageReceived>(&item)) {
+        return message->bytes.size();
+    }
+    if (const auto* remote = std::get_if<RemoteState>(&item)) {
+        return remote->state.size();
+    }
+    if (const auto* ping = std::get_if<CompletedPing>(&item)) {
+        return memberSize(ping->member) + ping->payload.size();
+    }
+    if (const auto* conflict = std::get_if<swim::NodeNameConflict>(&item)) {
+        return memberSize(conflict->existing);
+    }
+    return std::nullopt;
+}
+
 }  // namespace
 
 Inbox::Inbox() : m_mergeThreshold(kMaxQueuedChanges) {}
@@ -77,8 +98,8 @@ std::optional<Inbox::Item> Inbox::next() {
     const std::lock_guard lock(m_mutex);
     if (const std::uint64_t dropped = std::exchange(m_dropped, 0); dropped > 0) {
         return Notice{std::to_string(dropped) +
-                      " messages or notices were dropped because the application did not dispatch "
-                      "them in time"};
+                      " messages or other events were dropped because the application did not "
+                      "dispatch them in time"};
     }
     if (empty()) {
         return std::nullopt;
@@ -105,9 +126,8 @@ void Inbox::clearWakeup() {
 }
 
 bool Inbox::hasCapacityFor(const Item& item) const {
-    if (const auto* message = std::get_if<swim::MessageReceived>(&item)) {
-        return m_messages < kMaxQueuedMessages &&
-               m_messageBytes + message->bytes.size() <= kMaxQueuedBytes;
+    if (const auto size = findMessageSize(item)) {
+        return m_messages < kMaxQueuedMessages && m_messageBytes + *size <= kMaxQueuedBytes;
     }
     return !std::holds_alternative<Notice>(item) || m_notices < kMaxQueuedNotices;
 }
@@ -116,9 +136,9 @@ void Inbox::updateCounters(const Item& item, bool isAdded) {
     const auto change = [isAdded](std::size_t& counter, std::size_t by) {
         counter = isAdded ? counter + by : counter - by;
     };
-    if (const auto* message = std::get_if<swim::MessageReceived>(&item)) {
+    if (const auto size = findMessageSize(item)) {
         change(m_messages, 1);
-        change(m_messageBytes, message->bytes.size());
+        change(m_messageBytes, *size);
     }
     change(m_changes, std::holds_alternative<MemberChange>(item));
     change(m_notices, std::holds_alternative<Notice>(item));

@@ -24,6 +24,19 @@ struct MemberChange {
     Kind kind = Kind::Update;
 };
 
+/// The arguments of Config::onRemoteState.
+struct RemoteState {
+    std::string state;
+    bool join = false;
+};
+
+/// The arguments of Config::onPingComplete.
+struct CompletedPing {
+    swim::Member member;
+    base::Duration rtt{};
+    std::string payload;
+};
+
 /// A one-sentence message for the operator.
 struct Notice {
     std::string text;
@@ -35,7 +48,8 @@ struct Notice {
 class Inbox {
 public:
     using Work = std::function<void()>;
-    using Item = std::variant<MemberChange, swim::MessageReceived, Notice, Work>;
+    using Item = std::variant<MemberChange, swim::MessageReceived, RemoteState, CompletedPing,
+                              swim::NodeNameConflict, Notice, Work>;
 
     Inbox();
 

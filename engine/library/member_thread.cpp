@@ -6,6 +6,7 @@
 #include <stdexcept>
 #include <variant>
 
+#include "engine/base/key_parser.h"
 #include "engine/net/local_address.h"
 #include "engine/platform/process.h"
 
@@ -16,6 +17,18 @@ namespace {
 std::uint64_t randomSeed() {
     std::random_device device;
     return std::uint64_t{device()} << 32 | device();
+}
+
+swim::Command makeKeyCommand(KeyChange change, const base::Bytes& key) {
+    switch (change) {
+        case KeyChange::Add:
+            return swim::KeyAdd{key};
+        case KeyChange::Use:
+            return swim::KeyUse{key};
+        case KeyChange::Remove:
+            break;
+    }
+    return swim::KeyRemove{key};
 }
 
 /// Formats the operator warning for an event. Returns an empty string for events that need none.
@@ -67,7 +80,9 @@ base::Result<std::unique_ptr<MemberThread>> MemberThread::start(Config config, I
 
 MemberThread::MemberThread(Config config, Inbox& inbox)
     : m_config(std::move(config)), m_inbox(inbox) {
-    m_delegate.meta = m_config.meta;
+    m_delegate.meta = std::move(m_config.meta);
+    m_delegate.state = std::move(m_config.state);
+    m_delegate.ack = std::move(m_config.ackPayload);
 }
 
 MemberThread::~MemberThread() {
@@ -127,6 +142,32 @@ std::vector<swim::Member> MemberThread::liveMembers() {
     return members;
 }
 
+unsigned MemberThread::healthScore() {
+    return invokeBlocking([this] { return m_node->timerSnapshot().health; });
+}
+
+void MemberThread::broadcast(std::string name, base::Bytes bytes, CompletionCallback done) {
+    m_loop.post(
+        [this, name = std::move(name), bytes = std::move(bytes), done = std::move(done)]() mutable {
+            base::Status status = checkSize("Broadcast name", name.size(), kMaxBroadcastName);
+            if (status) {
+                status = checkSize("Broadcast", bytes.size(), m_node->payloadLimits().broadcast);
+            }
+            if (!status) {
+                done(makeFailure(status.error()));
+                return;
+            }
+            auto finish = [this, start = m_loop.now(),
+                           done = std::move(done)](swim::CommandResult result) {
+                result.elapsed = m_loop.now() - start;
+                done(result);
+            };
+            m_delegate.queue.add(std::move(name), std::move(bytes), std::move(finish));
+            // Start the gossip timer if the node was idle.
+            m_driver->flush();
+        });
+}
+
 void MemberThread::postCommand(swim::Command command, CompletionCallback done) {
     m_loop.post([this, command = std::move(command), done = std::move(done)]() mutable {
         submit(std::move(command), std::move(done));
@@ -136,12 +177,64 @@ void MemberThread::postCommand(swim::Command command, CompletionCallback done) {
 void MemberThread::setMeta(std::string meta, CompletionCallback done) {
     m_loop.post([this, meta = std::move(meta), done = std::move(done)]() mutable {
         if (const base::Status status = checkMeta(meta); !status) {
-            done(swim::CommandResult{0, /*final=*/true, /*ok=*/false, status.error(), {}});
+            done(makeFailure(status.error()));
             return;
         }
         m_delegate.meta = std::move(meta);
         submit(swim::UpdateNode{}, std::move(done));
     });
+}
+
+void MemberThread::setState(std::string state, CompletionCallback done) {
+    m_loop.post([this, state = std::move(state), done = std::move(done)]() mutable {
+        if (const base::Status status = checkState(state); !status) {
+            done(makeFailure(status.error()));
+            return;
+        }
+        m_delegate.state = std::move(state);
+        done(makeSuccess(base::verbatim("State updated")));
+    });
+}
+
+void MemberThread::setAckPayload(std::string payload, CompletionCallback done) {
+    m_loop.post([this, payload = std::move(payload), done = std::move(done)]() mutable {
+        if (const base::Status status = checkAckPayload(payload); !status) {
+            done(makeFailure(status.error()));
+            return;
+        }
+        m_delegate.ack = std::move(payload);
+        done(makeSuccess(base::verbatim("Ack payload updated")));
+    });
+}
+
+void MemberThread::changeKey(KeyChange change, std::string_view text, CompletionCallback done) {
+    m_loop.post([this, change, keys = base::parseKeys(text), done = std::move(done)] {
+        if (!m_node->security().encryptionEnabled()) {
+            done(makeFailure(base::verbatim("Cannot change keys: Config::keys is empty")));
+        } else if (!keys) {
+            done(makeFailure(keys.error()));
+        } else {
+            submitKeys(change, *keys, done);
+        }
+    });
+}
+
+void MemberThread::submitKeys(KeyChange change, std::vector<base::Bytes> keys,
+                              const CompletionCallback& done) {
+    // A text that is both hexadecimal and base64 yields two keys. As in Config::keys, both are
+    // installed and the first one is the primary key.
+    if (change == KeyChange::Use) {
+        keys.resize(1);
+    }
+    swim::CommandResult last;
+    for (const base::Bytes& key : keys) {
+        // A key command completes before submit() returns.
+        submit(makeKeyCommand(change, key), [&last](const auto& result) { last = result; });
+        if (!last.ok) {
+            break;
+        }
+    }
+    done(last);
 }
 
 void MemberThread::runPeriodically(base::Duration interval, std::function<void()> work) {
@@ -174,6 +267,15 @@ void MemberThread::drain() {
     for (swim::Event& event : events) {
         handleEvent(event);
     }
+    // Queue the states last, so that onJoin precedes the state of a joining peer.
+    for (RemoteState& remote : m_delegate.remoteStates) {
+        if (m_config.onRemoteState) {
+            m_inbox.put(std::move(remote));
+        }
+    }
+    m_delegate.remoteStates.clear();
+    m_delegate.transmitLimit =
+        swim::retransmitLimit(m_node->options().retransmitMult, m_node->liveCount());
 }
 
 void MemberThread::handleEvent(swim::Event& event) {
@@ -198,7 +300,29 @@ void MemberThread::handleEvent(swim::Event& event) {
         }
     } else if (const auto* result = std::get_if<swim::CommandResult>(&event)) {
         completeCommand(*result);
-    } else if (std::string text = std::visit(WarningFormatter(), event); !text.empty()) {
+    } else if (const auto* ack = std::get_if<swim::ProbeAnswered>(&event)) {
+        handleAck(*ack);
+    } else if (const auto* conflict = std::get_if<swim::NodeNameConflict>(&event)) {
+        if (m_config.onConflict) {
+            m_inbox.put(*conflict);
+        }
+        warnAbout(event);
+    } else {
+        warnAbout(event);
+    }
+}
+
+void MemberThread::handleAck(const swim::ProbeAnswered& ack) {
+    if (!m_config.onPingComplete || ack.kind != swim::ProbeKind::Direct || !ack.rtt) {
+        return;
+    }
+    if (const auto member = m_node->find(ack.node)) {
+        m_inbox.put(CompletedPing{*member, *ack.rtt, std::string(base::asText(ack.payload))});
+    }
+}
+
+void MemberThread::warnAbout(const swim::Event& event) {
+    if (std::string text = std::visit(WarningFormatter(), event); !text.empty()) {
         base::Instant& suppressUntil = m_suppressUntil[event.index()];
         if (const base::Instant now = m_loop.now(); now >= suppressUntil) {
             suppressUntil = now + kWarningInterval;

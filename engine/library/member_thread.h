@@ -1,15 +1,19 @@
 #pragma once
 
+#include <cstdint>
 #include <functional>
 #include <future>
 #include <map>
 #include <memory>
 #include <string>
+#include <string_view>
 #include <thread>
 #include <utility>
 #include <vector>
 
 #include "engine/library/cluster.h"
+#include "engine/library/cluster_delegate.h"
+#include "engine/library/completion.h"
 #include "engine/library/inbox.h"
 #include "engine/library/limits.h"
 #include "engine/library/settings.h"
@@ -19,14 +23,13 @@
 
 namespace swimscope::library {
 
+enum class KeyChange : std::uint8_t { Add, Use, Remove };
+
 /// Runs a swim::Node on a background thread. Queues the events that the application has handlers
 /// for, and rejoins the seeds whenever no peer is alive. The public methods are meant to be called
 /// from other threads.
 class MemberThread {
 public:
-    /// Completion callback, invoked on the background thread.
-    using CompletionCallback = std::function<void(const swim::CommandResult&)>;
-
     /// Binds the sockets and starts the thread. `inbox` must outlive the returned object.
     static base::Result<std::unique_ptr<MemberThread>> start(Config config, Inbox& inbox);
     ~MemberThread();
@@ -36,17 +39,16 @@ public:
     /// Returns the alive and suspect members, sorted by name. Blocks until the background thread
     /// responds.
     std::vector<swim::Member> liveMembers();
+    unsigned healthScore();
+    void broadcast(std::string name, base::Bytes bytes, CompletionCallback done);
     void postCommand(swim::Command command, CompletionCallback done);
     void setMeta(std::string meta, CompletionCallback done);
+    void setState(std::string state, CompletionCallback done);
+    void setAckPayload(std::string payload, CompletionCallback done);
+    void changeKey(KeyChange change, std::string_view text, CompletionCallback done);
     void runPeriodically(base::Duration interval, std::function<void()> work);
 
 private:
-    struct MetaDelegate final : swim::Delegate {
-        std::string meta;
-        bool hasBroadcasts() const override { return false; }
-        base::Bytes nodeMeta(std::size_t) override { return base::toBytes(std::string_view(meta)); }
-    };
-
     MemberThread(Config config, Inbox& inbox);
     base::Status bind(Settings settings);
     void run();
@@ -60,12 +62,17 @@ private:
 
     // The following methods run on the background thread.
     void submit(swim::Command command, CompletionCallback done);
+    /// Applies `change` to each of `keys`, which is not empty, and stops at the first failure.
+    void submitKeys(KeyChange change, std::vector<base::Bytes> keys,
+                    const CompletionCallback& done);
     void drain();
     void scheduleRepeating(base::Duration interval,
                            const std::shared_ptr<std::function<void()>>& work);
     void joinSeedsIfIsolated();
     void handleSeedResult(const swim::CommandResult& result);
     void handleEvent(swim::Event& event);
+    void handleAck(const swim::ProbeAnswered& ack);
+    void warnAbout(const swim::Event& event);
     void completeCommand(const swim::CommandResult& result);
     void enqueue(MemberChange::Kind kind, const std::function<void(const Member&)>& handler,
                  const swim::Member& member);
@@ -74,7 +81,7 @@ private:
     Config m_config;
     Inbox& m_inbox;
     base::Endpoint m_address;
-    MetaDelegate m_delegate;
+    ClusterDelegate m_delegate;
     net::Loop m_loop;
     std::unique_ptr<swim::Node> m_node;
     std::unique_ptr<net::Driver> m_driver;

@@ -1,6 +1,6 @@
 #pragma once
 
-/// Low-level API for applications that need their own transport or delegate. To integrate with an
+/// Low-level API for applications that need their own transport or clock. To integrate with an
 /// existing event loop, Cluster::fd() and dispatch() are sufficient.
 ///
 /// - `swim::Node` is the sans-I/O protocol state machine (io/state_machine.h). It takes

@@ -1,10 +1,13 @@
 #include "engine/library/settings.h"
 
+#include <chrono>
 #include <utility>
 #include <vector>
 
 #include "engine/base/key_parser.h"
 #include "engine/base/seed.h"
+#include "engine/library/limits.h"
+#include "engine/library/veto.h"
 #include "engine/platform/process.h"
 #include "engine/wire/limits.h"
 
@@ -87,13 +90,81 @@ base::Status parseSecurity(const Config& config, Settings& settings) {
     return {};
 }
 
+/// An interval of Config, with the option that it overrides and its valid range.
+struct IntervalOverride {
+    std::string name;
+    std::optional<std::chrono::milliseconds> value;
+    base::Duration& option;
+    std::chrono::milliseconds min;
+    std::chrono::hours max;
+};
+
+base::Status parseIntervals(const Config& config, Settings& settings) {
+    using namespace std::chrono_literals;
+    swim::Options& options = settings.options;
+    const IntervalOverride intervals[] = {
+        {"probeInterval", config.probeInterval, options.probeInterval, 0ms, kMaxProbeInterval},
+        {"probeTimeout", config.probeTimeout, options.probeTimeout, 1ms, kMaxProbeInterval},
+        {"gossipInterval", config.gossipInterval, options.gossipInterval, 0ms, kMaxInterval},
+        {"pushPullInterval", config.pushPullInterval, options.pushPullInterval, 0ms, kMaxInterval},
+        {"tcpTimeout", config.tcpTimeout, options.tcpTimeout, 1ms, kMaxInterval},
+        {"gossipToTheDeadTime", config.gossipToTheDeadTime, options.gossipToTheDeadTime, 0ms,
+         kMaxInterval},
+        {"deadNodeReclaimTime", config.deadNodeReclaimTime, options.deadNodeReclaimTime, 0ms,
+         kMaxInterval},
+    };
+    for (const auto& [name, value, option, min, max] : intervals) {
+        if (!value) {
+            continue;
+        }
+        if (*value < min || *value > max) {
+            return base::Error{base::verbatim("Invalid " + name + ": expected " +
+                                              std::to_string(min.count()) + " ms to " +
+                                              std::to_string(max.count()) + " h")};
+        }
+        option = *value;
+    }
+    // A longer timeout would leave no time for indirect probes.
+    if (options.probeInterval > 0ms && options.probeTimeout >= options.probeInterval) {
+        return base::Error{base::verbatim("Invalid probeTimeout of " +
+                                          std::to_string(options.probeTimeout / 1ms) +
+                                          " ms: expected less than probeInterval")};
+    }
+    return {};
+}
+
+/// Applies the counts and multipliers. Options::validate() checks their ranges.
+void applyCounts(const Config& config, swim::Options& options) {
+    options.gossipNodes = config.gossipNodes.value_or(options.gossipNodes);
+    options.indirectChecks = config.indirectChecks.value_or(options.indirectChecks);
+    options.retransmitMult = config.retransmitMult.value_or(options.retransmitMult);
+    options.suspicionMult = config.suspicionMult.value_or(options.suspicionMult);
+    options.suspicionMaxTimeoutMult =
+        config.suspicionMaxTimeoutMult.value_or(options.suspicionMaxTimeoutMult);
+    options.awarenessMaxMultiplier =
+        config.awarenessMaxMultiplier.value_or(options.awarenessMaxMultiplier);
+}
+
 }  // namespace
 
+base::Status checkSize(const std::string& what, std::size_t size, std::size_t limit) {
+    if (size <= limit) {
+        return {};
+    }
+    return base::Error{base::verbatim(what + " too large: " + std::to_string(size) +
+                                      " bytes (maximum " + std::to_string(limit) + ")")};
+}
+
+base::Status checkState(std::string_view state) {
+    return checkSize("State", state.size(), wire::kMaxUserState);
+}
+
+base::Status checkAckPayload(std::string_view payload) {
+    return checkSize("Ack payload", payload.size(), kMaxAckPayload);
+}
+
 base::Status checkMeta(std::string_view meta) {
-    return meta.size() <= wire::kMaxMeta
-               ? base::Status()
-               : base::Status(base::Error{
-                     base::phrase("Metadata too large: {0} bytes (maximum 512)", meta.size())});
+    return checkSize("Metadata", meta.size(), wire::kMaxMeta);
 }
 
 base::Result<Settings> parseConfig(const Config& config) {
@@ -101,13 +172,18 @@ base::Result<Settings> parseConfig(const Config& config) {
     settings.options = swim::Options::preset(toSwimTiming(config.timing));
     settings.options.name = config.name.empty() ? platform::hostName() : config.name;
     settings.options.versions.dCur = config.delegateVersion;
-    for (const auto read : {parseAddresses, parseSeeds, parseSecurity}) {
+    applyCounts(config, settings.options);
+    installVetoes(config, settings.options);
+    for (const auto read : {parseAddresses, parseSeeds, parseSecurity, parseIntervals}) {
         if (const base::Status status = read(config, settings); !status) {
             return base::Error{status.error()};
         }
     }
-    if (const base::Status status = checkMeta(config.meta); !status) {
-        return base::Error{status.error()};
+    for (const base::Status& status :
+         {checkMeta(config.meta), checkState(config.state), checkAckPayload(config.ackPayload)}) {
+        if (!status) {
+            return base::Error{status.error()};
+        }
     }
     return settings;
 }

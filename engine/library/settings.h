@@ -1,7 +1,9 @@
 #pragma once
 
+#include <cstddef>
 #include <optional>
 #include <string>
+#include <string_view>
 
 #include "engine/base/address.h"
 #include "engine/base/result.h"
@@ -29,5 +31,11 @@ base::Result<Settings> parseConfig(const Config& config);
 
 /// Fails if `meta` is too large for an alive message.
 base::Status checkMeta(std::string_view meta);
+/// Fails if `state` is too large for a push/pull.
+base::Status checkState(std::string_view state);
+/// Fails if `payload` is too large for an ack.
+base::Status checkAckPayload(std::string_view payload);
+/// Fails if `size` exceeds `limit`. The error starts with `what`.
+base::Status checkSize(const std::string& what, std::size_t size, std::size_t limit);
 
 }  // namespace swimscope::library

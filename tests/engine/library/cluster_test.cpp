@@ -1,9 +1,12 @@
 #include "engine/library/cluster.h"
 
+#include <algorithm>
+#include <atomic>
 #include <chrono>
 #include <csignal>
 #include <functional>
 #include <memory>
+#include <set>
 #include <stdexcept>
 #include <string>
 #include <system_error>
@@ -51,6 +54,11 @@ public:
         config.name = name;
         config.seeds = std::move(seeds);
         return config;
+    }
+    bool hasNotice(const std::string& part) const {
+        return std::any_of(notices.begin(), notices.end(), [&](const std::string& notice) {
+            return notice.find(part) != std::string::npos;
+        });
     }
     Cluster* operator->() const { return cluster.get(); }
 
@@ -163,7 +171,11 @@ TEST(Cluster, InvalidRequestsFailWithReason) {
     b->broadcast(std::string(1400, 'x'), callback);
     b->setMeta(std::string(513, 'x'), callback);
     b->ping("missing", callback);
-    ASSERT_TRUE(dispatchUntil({&b}, [&] { return results.size() == 4; }));
+    b->broadcastNamed(std::string(256, 'x'), "x", callback);
+    b->setState(std::string((20u << 20) + 1, 'x'), callback);
+    b->setAckPayload(std::string(1025, 'x'), callback);
+    b->addKey("8jTnC6WzYmdV6QsYsX8DqA==", callback);
+    ASSERT_TRUE(dispatchUntil({&b}, [&] { return results.size() == 8; }));
     for (const OperationResult& result : results) {
         EXPECT_FALSE(result.ok);
         EXPECT_FALSE(result.text.empty());
@@ -315,6 +327,204 @@ TEST(Cluster, RequiresMatchingKeyAndLabel) {
     EXPECT_EQ(outsider.joined.size(), 1u);
 }
 
+/// Calls an asynchronous method of `node` and waits for its result.
+template <typename Method, typename... Arguments>
+OperationResult awaitResult(TestNode& node, Method method, Arguments... arguments) {
+    std::vector<OperationResult> results;
+    std::invoke(method, *node.cluster, arguments...,
+                [&results](const OperationResult& result) { results.push_back(result); });
+    EXPECT_TRUE(dispatchUntil({&node}, [&] { return !results.empty(); }));
+    return results.at(0);
+}
+
+TEST(Cluster, ExchangesStateInJoinsAndPeriodically) {
+    Config config = TestNode::makeConfig("a");
+    config.state = std::string("\0first", 6);
+    TestNode a(config);
+    std::set<std::pair<std::string, bool>> states;
+    Config receiver = TestNode::makeConfig("b", {a->address()});
+    receiver.pushPullInterval = 50ms;
+    receiver.onRemoteState = [&](const std::string& state, bool join) {
+        states.emplace(state, join);
+    };
+    TestNode b(receiver);
+    ASSERT_TRUE(dispatchUntil({&b}, [&] { return states.contains({config.state, true}); }));
+    EXPECT_EQ(b.joined.size(), 2u);
+    EXPECT_TRUE(awaitResult(a, &Cluster::setState, "second").ok);
+    EXPECT_TRUE(dispatchUntil({&b}, [&] { return states.contains({"second", false}); }));
+}
+
+TEST(Cluster, BlockedHandlerDelaysNeitherAcksNorState) {
+    std::set<std::string> received;
+    Config config = TestNode::makeConfig("a");
+    config.state = "state of a";
+    config.pushPullInterval = 50ms;
+    config.onRemoteState = [&](const std::string& state, bool) { received.insert(state); };
+    config.onPingComplete = [&](const Member& member, auto rtt, const std::string& payload) {
+        EXPECT_EQ(member.name, "b");
+        EXPECT_EQ(member.state, MemberState::Alive);
+        EXPECT_GT(rtt, 0ns);
+        received.insert(payload);
+    };
+    TestNode a(config, Timing::Lan);
+    const auto awaitAtPeer = [&](const std::string& bytes) {
+        EXPECT_TRUE(dispatchUntil({&a}, [&] { return received.contains(bytes); })) << bytes;
+    };
+    Cluster* blocked = nullptr;
+    config = TestNode::makeConfig("b", {a->address()});
+    config.ackPayload = "first ack";
+    // This handler returns only after the peer has completed two probes and a push/pull.
+    config.onRemoteState = [&](const std::string&, bool) {
+        awaitAtPeer("first ack");
+        blocked->setAckPayload("second ack");
+        blocked->setState("state of b");
+        awaitAtPeer("second ack");
+        awaitAtPeer("state of b");
+        blocked->stop();
+    };
+    TestNode b(config, Timing::Lan);
+    blocked = b.cluster.get();
+    b->run();
+    EXPECT_TRUE(a.departed.empty());
+    EXPECT_EQ(b->healthScore(), 0u);
+}
+
+TEST(Cluster, NamedBroadcastReplacesOnlyItsPredecessor) {
+    TestNode a("a");
+    int completed = 0;
+    const auto count = [&](const OperationResult& result) { completed += result.ok ? 1 : 0; };
+    a->broadcast("one", count);
+    a->broadcast("two", count);
+    a->broadcastNamed("color", "red", count);
+    a->broadcastNamed("size", "small", count);
+    a->broadcastNamed("color", "blue", count);
+    ASSERT_TRUE(dispatchUntil({&a}, [&] { return completed == 1; }));
+    TestNode b("b", {a->address()});
+    std::set<std::string> received;
+    ASSERT_TRUE(dispatchUntil({&a, &b}, [&] {
+        for (const Message& message : b.messages) {
+            received.insert(message.bytes);
+        }
+        return completed == 5 && received.size() >= 4;
+    }));
+    EXPECT_EQ(received, (std::set<std::string>{"one", "two", "small", "blue"}));
+}
+
+TEST(Cluster, BroadcastWakesIdleNode) {
+    Config config = TestNode::makeConfig("a");
+    config.probeInterval = 0s;
+    config.pushPullInterval = 0s;
+    TestNode a(config);
+    config.name = "b";
+    config.seeds = {a->address()};
+    TestNode b(config);
+    for (const char* bytes : {"one", "two", "three"}) {
+        EXPECT_TRUE(awaitResult(a, &Cluster::broadcast, bytes).ok);
+    }
+}
+
+TEST(Cluster, BacklogOfBroadcastsDoesNotDelayLeave) {
+    TestNode a("a");
+    TestNode b("b", {a->address()});
+    ASSERT_TRUE(dispatchUntil({&b}, [&] { return b.joined.size() == 2; }));
+    for (int i = 0; i < 5000; ++i) {
+        b->broadcast(std::string(1390, 'x'));
+    }
+    EXPECT_TRUE(b->leave(1min));
+}
+
+TEST(Cluster, ReportsNameConflict) {
+    std::vector<std::string> conflict;
+    Config config = TestNode::makeConfig("a");
+    config.onConflict = [&](const Member& existing, const std::string& other) {
+        conflict = {existing.name, existing.address, other};
+    };
+    TestNode a(config);
+    TestNode twin("a", {a->address()});
+    ASSERT_TRUE(dispatchUntil({&a}, [&] { return !conflict.empty(); }));
+    EXPECT_EQ(conflict, (std::vector<std::string>{"a", a->address(), twin->address()}));
+}
+
+TEST(Cluster, AliveVetoRejectsOnlySomePeers) {
+    Config config = TestNode::makeConfig("a");
+    config.vetoAlive = [](const Member& peer) -> Rejection {
+        if (peer.name == "stranger") {
+            return "not invited";
+        }
+        return std::nullopt;
+    };
+    TestNode a(config);
+    TestNode stranger("stranger", {a->address()});
+    TestNode b("b", {a->address()});
+    ASSERT_TRUE(
+        dispatchUntil({&a}, [&] { return a.hasNotice("not invited") && a.joined.size() >= 2; }));
+    ASSERT_EQ(a->members().size(), 2u);
+    EXPECT_EQ(a.joined[1].name, "b");
+}
+
+TEST(Cluster, VetoThatThrowsOrCallsClusterRejectsPeer) {
+    const auto expectRejection = [](const std::string& reason, void (*misbehave)(Cluster&)) {
+        std::atomic<Cluster*> cluster = nullptr;
+        const auto veto = [&](const auto&) {
+            misbehave(*cluster);
+            return Rejection();
+        };
+        Config config = TestNode::makeConfig("a");
+        config.vetoMerge = veto;
+        config.vetoAlive = veto;
+        config.onRemoteState = [](const std::string&, bool join) { EXPECT_FALSE(join); };
+        TestNode a(config, Timing::Lan);
+        cluster = a.cluster.get();
+        config = TestNode::makeConfig("b");
+        config.state = "rejected";
+        TestNode b(config, Timing::Lan);
+        const OperationResult result = awaitResult(a, &Cluster::join, std::vector{b->address()});
+        EXPECT_FALSE(result.ok);
+        EXPECT_NE(result.text.find(reason), std::string::npos) << result.text;
+        // The peer has accepted the join, so its gossip reaches the alive veto.
+        EXPECT_TRUE(dispatchUntil({&a}, [&] { return a.hasNotice("\"b\" rejected: " + reason); }));
+        EXPECT_EQ(a->members().size(), 1u);
+    };
+    expectRejection("bad metadata", [](Cluster&) { throw std::runtime_error("bad metadata"); });
+    expectRejection("the veto threw", [](Cluster&) { throw 1; });
+    const std::string forbidden = "Cannot call Cluster from a veto";
+    expectRejection(forbidden, [](Cluster& cluster) { cluster.members(); });
+    expectRejection(forbidden, [](Cluster& cluster) { cluster.leave(); });
+    expectRejection(forbidden, [](Cluster& cluster) { cluster.dispatch(); });
+}
+
+TEST(Cluster, RotatesKeyWithoutDowntime) {
+    const std::string oldKey = "8jTnC6WzYmdV6QsYsX8DqA==";
+    const std::string newKey = "000102030405060708090a0b0c0d0e0f";
+    Config config = TestNode::makeConfig("a");
+    config.keys = {oldKey};
+    TestNode a(config, Timing::Lan);
+    config.name = "b";
+    config.seeds = {a->address()};
+    TestNode b(config, Timing::Lan);
+    ASSERT_TRUE(dispatchUntil({&a, &b}, [&] { return b.joined.size() == 2; }));
+    EXPECT_FALSE(awaitResult(a, &Cluster::addKey, "short").ok);
+    EXPECT_FALSE(awaitResult(a, &Cluster::useKey, newKey).ok);
+    EXPECT_FALSE(awaitResult(a, &Cluster::removeKey, oldKey).ok);
+    const auto applyToBoth = [&](auto method, const std::string& key) {
+        for (TestNode* node : {&a, &b}) {
+            EXPECT_TRUE(awaitResult(*node, method, key).ok);
+            // A push/pull succeeds only if both directions can be decrypted.
+            EXPECT_TRUE(awaitResult(b, &Cluster::join, config.seeds).ok);
+        }
+    };
+    applyToBoth(&Cluster::addKey, newKey);
+    applyToBoth(&Cluster::useKey, newKey);
+    applyToBoth(&Cluster::removeKey, oldKey);
+    EXPECT_TRUE(a.departed.empty());
+    for (const std::string& key : {oldKey, newKey}) {
+        Config late = TestNode::makeConfig("late");
+        late.keys = {key};
+        TestNode node(late, Timing::Lan);
+        EXPECT_EQ(awaitResult(node, &Cluster::join, config.seeds).ok, key == newKey);
+    }
+}
+
 /// Returns the open file descriptors that do not have FD_CLOEXEC set.
 std::vector<int> inheritableFds() {
     std::vector<int> found;
@@ -441,6 +651,18 @@ TEST(Cluster, ErrorNamesInvalidSetting) {
               std::string::npos);
     EXPECT_NE(createError([](Config& c) { c.meta.assign(513, 'm'); }).find("513"),
               std::string::npos);
+    EXPECT_EQ(createError([](Config& c) { c.gossipInterval = -1ms; }),
+              "Invalid gossipInterval: expected 0 ms to 8760 h");
+    EXPECT_EQ(createError([](Config& c) { c.tcpTimeout = 0s; }),
+              "Invalid tcpTimeout: expected 1 ms to 8760 h");
+    EXPECT_EQ(createError([](Config& c) { c.probeInterval = std::chrono::milliseconds::max(); }),
+              "Invalid probeInterval: expected 0 ms to 1 h");
+    EXPECT_EQ(createError([](Config& c) { c.probeInterval = 100ms; }),
+              "Invalid probeTimeout of 500 ms: expected less than probeInterval");
+    EXPECT_EQ(createError([](Config& c) { c.retransmitMult = 0; }),
+              "the retransmit multiplier must be 1 to 100");
+    EXPECT_EQ(createError([](Config& c) { c.ackPayload.assign(1025, 'x'); }),
+              "Ack payload too large: 1025 bytes (maximum 1024)");
     EXPECT_FALSE(createError([](Config& c) { c.keys = {"short"}; }).empty());
     TestNode a("a");
     EXPECT_NE(createError([&](Config& c) { c.bind = a->address(); }).find("in use"),

@@ -86,6 +86,25 @@ TEST(Inbox, CountsDroppedMessages) {
     EXPECT_EQ(inbox.size(), 4u);
 }
 
+TEST(Inbox, BoundsStatesAcksAndConflicts) {
+    const swim::Member member{swim::Identity::create({"a"})};
+    const std::string large(kMaxQueuedBytes / 2 + 1, 'x');
+    const auto expectCapacity = [](const Inbox::Item& item, std::size_t capacity) {
+        Inbox inbox;
+        for (std::size_t i = 0; i < capacity + 2; ++i) {
+            inbox.put(item);
+        }
+        EXPECT_EQ(inbox.size(), capacity);
+        EXPECT_TRUE(drainAsText(inbox).at(0).starts_with("2 messages"));
+        inbox.put(item);
+        EXPECT_EQ(inbox.size(), 1u);
+    };
+    expectCapacity(RemoteState{large}, 1);
+    expectCapacity(RemoteState{"x"}, kMaxQueuedMessages);
+    expectCapacity(CompletedPing{member, {}, large}, 1);
+    expectCapacity(swim::NodeNameConflict{member, {}}, kMaxQueuedMessages);
+}
+
 TEST(Inbox, ExpandsBatchedJoinsInOrder) {
     for (const bool hasPending : {false, true}) {
         Inbox inbox;

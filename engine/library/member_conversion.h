@@ -1,0 +1,11 @@
+#pragma once
+
+#include "engine/library/cluster.h"
+#include "engine/swim/member.h"
+
+namespace swimscope::library {
+
+/// Copies an entry of the member list into the type of the public API.
+Member toMember(const swim::Identity& identity, swim::State state);
+
+}  // namespace swimscope::library
