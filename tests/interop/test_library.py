@@ -3,7 +3,7 @@
 import os
 import signal
 
-from support.harness import Case, Process, built
+from support.harness import Case, Process, built, in_default_suite
 from support.peers import PORT, GoPeer, SerfAgent
 
 
@@ -42,6 +42,42 @@ class LibraryTest(Case):
         local = Example("hello", "local", self.network.address(), f"{address}:{PORT}")
         peer.wait(lambda line: line == "received: hello from local", "the greeting")
         local.wait_line("received: hello from go")
+
+    @in_default_suite
+    def test_key_value_store_converges_after_a_partition_and_a_late_join(self):
+        peer = GoPeer("go", self.network.address(), store=True)
+        nodes = {name: Example("key_value", name, self.network.address(), peer.address)
+                 for name in ("a", "b")}
+        peer.execute("set color 1 red")
+        for name, node in nodes.items():
+            node.wait_line("color = red")
+            peer.wait_event("join", node=name)
+        nodes["a"].write_line("size small")
+        peer.wait_event("entry", value="small")
+        nodes["b"].wait_line("size = small")
+
+        peer.execute("partition")
+        # Each group wins one conflict. Only a push/pull can carry the large values.
+        large = "x" * 2000
+        for line in ("color blue", "size tiny", f"cpp {large}"):
+            nodes["a"].write_line(line)
+        for line in ("color 2 green", "size 2 huge", f"go 1 {large}"):
+            peer.execute(f"set {line}")
+        nodes["b"].wait_line("color = blue")
+        for name, node in nodes.items():
+            peer.wait_event("leave", node=name, state="dead")
+            self.assertFalse(node.seen(lambda line: "green" in line))
+        self.assertFalse(peer.events("entry", value="tiny"))
+
+        peer.execute("heal")
+        peer.wait_event("entry", key="cpp", value=large, via="state")
+        nodes["late"] = Example("key_value", "late", self.network.address(), peer.address)
+        expected = {"color": "green", "size": "tiny", "cpp": large, "go": large}
+        for node in nodes.values():
+            for key, value in expected.items():
+                node.wait_line(f"{key} = {value}")
+            changes = node.seen(lambda line: " = " in line)
+            self.assertEqual(dict(line.split(" = ") for line in changes), expected)
 
     def test_serf_agent_accepts_the_node_and_detects_its_exit(self):
         agent = SerfAgent("serf", self.network.address())

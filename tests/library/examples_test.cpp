@@ -26,39 +26,14 @@ TEST(Hello, ExitsWithErrorIfBindFails) {
     EXPECT_EQ(wrong.exitCode(), 1);
 }
 
-/// Two message_channel processes that have joined each other.
-struct Channels {
-    std::string seed = test::closedAddress(1);
-    ExampleProcess a{program("message_channel"), {"a", seed}};
-    ExampleProcess b{program("message_channel"), {"b", test::anyPort(2), seed}};
-    Channels() {
-        EXPECT_TRUE(a.waitForOutput("b joined"));
-        EXPECT_TRUE(b.waitForOutput("a joined"));
-    }
-};
-
-TEST(MessageChannel, GossipsSmallAndStreamsLargeMessages) {
-    Channels channels;
-    channels.a.writeInput(std::string(700, 'x') + "\n");
-    EXPECT_TRUE(channels.b.waitForOutput("received 700 bytes via gossip"));
-    channels.a.writeInput(std::string(701, 'x') + "\n");
-    EXPECT_TRUE(channels.b.waitForOutput("received 701 bytes via TCP"));
-    channels.b.writeInput("back\n");
-    EXPECT_TRUE(channels.a.waitForOutput("received 4 bytes via gossip"));
-    EXPECT_EQ(channels.a.terminate(), 0);
-    EXPECT_EQ(channels.b.terminate(), 0);
-}
-
-TEST(MessageChannel, DropsAndCountsOnQueueOverflow) {
-    Channels channels;
-    channels.b.signal(SIGSTOP);
-    const std::string large = std::string(1000, 'x') + "\n";
-    for (int i = 0; i < 250; ++i) {
-        channels.a.writeInput(large);
-    }
-    EXPECT_TRUE(channels.a.waitForOutput("messages dropped: 1"));
-    channels.b.signal(SIGCONT);
-    EXPECT_TRUE(channels.b.waitForOutput("received 1000 bytes via TCP"));
+TEST(KeyValue, ReplicatesValueThatIsTooLargeForGossip) {
+    const std::string seed = test::closedAddress(1);
+    const std::string value(2000, 'x');
+    ExampleProcess first(program("key_value"), {"first", seed});
+    first.writeInput("large " + value + "\n");
+    ASSERT_TRUE(first.waitForOutput("large = "));
+    ExampleProcess late(program("key_value"), {"late", test::anyPort(2), seed});
+    EXPECT_TRUE(late.waitForOutput("large = " + value));
 }
 
 /// Connects to `port` and returns everything that the server sends.

@@ -66,6 +66,8 @@ type peer struct {
 	relay bool
 	seen  sync.Map
 	queue memberlist.TransmitLimitedQueue
+	store *store
+	link  *link
 }
 
 // relayed is a received user message in the broadcast queue.
@@ -181,7 +183,7 @@ func (p *peer) updateMeta(meta string) error {
 func (p *peer) run(args []string) error {
 	argCounts := map[string]int{"members": 1, "join": 2, "send-reliable": 3, "send-best": 3,
 		"sized-reliable": 3, "sized-best": 3, "update": 2, "leave": 1, "addkey": 2, "usekey": 2,
-		"removekey": 2, "health": 1}
+		"removekey": 2, "health": 1, "set": 4, "partition": 1, "heal": 1}
 	if count, known := argCounts[args[0]]; !known || len(args) != count {
 		return fmt.Errorf("invalid command: %s", strings.Join(args, " "))
 	}
@@ -205,6 +207,10 @@ func (p *peer) run(args []string) error {
 		return p.withKey(args[1], p.ring.UseKey)
 	case "removekey":
 		return p.withKey(args[1], p.ring.RemoveKey)
+	case "set":
+		p.store.merge(strings.Join(args[1:], " "), "command")
+	case "partition", "heal":
+		p.link.isCut.Store(args[0] == "partition")
 	case "health":
 		emit("health", fields{"score": p.list.GetHealthScore()})
 	}
@@ -263,6 +269,7 @@ func main() {
 	state := flag.Int("state", 0, "bytes of application state in each push/pull")
 	extra := flag.Int("extra", 0, "number of extra in-process nodes on the following ports")
 	relay := flag.Bool("relay", false, "broadcast each new user message again")
+	isStore := flag.Bool("store", false, "run a key-value store; enables set, partition and heal")
 	flag.Parse()
 
 	p := &peer{meta: []byte(*meta), state: *state, relay: *relay}
@@ -274,6 +281,10 @@ func main() {
 		fail(err)
 	}
 	config.Delegate, config.Events, config.Conflict = p, p, p
+	if *isStore {
+		p.store, p.link = &store{peer: p, entries: map[string]entry{}}, newLink(*bind, *port)
+		config.Delegate, config.Transport = p.store, p.link
+	}
 	if *key != "" {
 		raw, err := base64.StdEncoding.DecodeString(*key)
 		if err != nil {

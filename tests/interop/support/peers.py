@@ -245,7 +245,8 @@ class GoPeer(JsonProcess):
     """gopeer/main.go, a plain memberlist program, built with 0.2.2 or the latest release."""
 
     def __init__(self, name, address, join=None, key=None, meta=None, timing="local", label=None,
-                 skip_label_check=False, state=0, extra=0, port=PORT, generation=None, relay=False):
+                 skip_label_check=False, state=0, extra=0, port=PORT, generation=None, relay=False,
+                 store=False):
         self.name = name
         self.address = endpoint(address, port)
         self.generation = generation or generation_of_this_run()
@@ -261,6 +262,8 @@ class GoPeer(JsonProcess):
                 command += [option, str(value)]
         if relay:
             command.append("-relay")
+        if store:
+            command.append("-store")
         if skip_label_check:
             command.append("-skip-label-check")
         super().__init__(f"{self.generation} go peer {name}", command, address)
