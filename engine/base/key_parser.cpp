@@ -118,6 +118,23 @@ Status addKey(std::string_view word, std::size_t number, std::vector<Bytes>& key
                         isBase64 ? base64.size() : hex.size())};
 }
 
+/// Returns true if `text` may be the unencoded value of memberlist's Config.SecretKey.
+bool resemblesGoSecretKey(std::string_view text) {
+    const auto hasKeyLength = [text](std::string_view padding) {
+        return isValidKeyLength(skipLeading(padding, text).find_last_not_of(padding) + 1);
+    };
+    return text.find("[]byte(") != text.npos || hasKeyLength("\r\n") ||
+           hasKeyLength(kKeySeparators);
+}
+
+Error makeKeyError(const Phrase& reason, bool mayBeUnencoded) {
+    if (!mayBeUnencoded) {
+        return Error{reason};
+    }
+    return Error{phrase(
+        "{0}. To convert the text of a Go SecretKey, run: printf %s 'TEXT' | base64", reason)};
+}
+
 /// `word` consists of Base64 digits. `isPadded` is true if "=" follows it.
 bool resemblesKey(std::string_view word, bool isPadded) {
     constexpr std::size_t kShortestKey = 22;
@@ -166,11 +183,17 @@ Result<std::vector<Bytes>> parseKeys(std::string_view text) {
     const bool isListing = !encrypt && isKeyListing(plain, tokens);
     for (const std::string_view word : encrypt ? *encrypt : tokens) {
         if (Status status = addKey(word, ++number, keys); !status && !isListing) {
-            return Error{status.error()};
+            // An unencoded key may contain separators, and then spans all words.
+            const bool mayBeWholeText = keys.empty() && resemblesGoSecretKey(plain);
+            return makeKeyError(status.error().phrase(),
+                                mayBeWholeText || resemblesGoSecretKey(word));
         }
     }
-    return keys.empty() ? Result<std::vector<Bytes>>(Error{phrase("no gossip key found")})
-                        : std::move(keys);
+    if (keys.empty()) {
+        return makeKeyError(phrase("no gossip key found"),
+                            !tokens.empty() && resemblesGoSecretKey(plain));
+    }
+    return keys;
 }
 
 }  // namespace swimscope::base

@@ -8327,6 +8327,10 @@
             <source>The newest timestamp wins, so no update replaces an entry before its date</source>
             <translation>以最新的时间戳为准，因此在该时间之前，任何更新都无法替换条目</translation>
         </message>
+        <message>
+            <source>{0}. To convert the text of a Go SecretKey, run: printf %s &apos;TEXT&apos; | base64</source>
+            <translation>{0}。要转换 Go SecretKey 的文本，请运行：printf %s &apos;TEXT&apos; | base64</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>

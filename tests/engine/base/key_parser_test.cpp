@@ -97,10 +97,21 @@ TEST(KeyParser, ReadsTheKeyListingsOfTheProducts) {
     }
 }
 
+TEST(KeyParser, ExplainsHowToConvertAGoSecretKey) {
+    for (const char* text :
+         {"hunter2hunter2ab", "hunter2-hunter2!\n", "\"hunter2 is a key\"", "hunter2#is;a,key",
+          "{hunter2hunter2}", "hunter2-hunter2-hunter2-hunter2-",
+          "SecretKey: []byte(\"hunter2-hunter2!\"),"}) {
+        const std::string error = parseError(text);
+        EXPECT_TRUE(error.ends_with("printf %s 'TEXT' | base64")) << error;
+        EXPECT_EQ(error.find("hunter2"), std::string::npos) << error;
+    }
+}
+
 TEST(KeyParser, ErrorIdentifiesKeyWithoutRevealingIt) {
     EXPECT_EQ(parseError(kNewText + "\nse!cret\n"), "gossip key #2 is not valid base64 or hex");
-    EXPECT_EQ(parseError("[\"AAECAwQFBgcICQoLDA0ODxAR\"]"),
-              "gossip key #1 is 18 bytes long (expected 16, 24 or 32)");
+    EXPECT_EQ(parseError("[\"AAECAwQF\"]"),
+              "gossip key #1 is 6 bytes long (expected 16, 24 or 32)");
     for (const char* text : {"", "\n\n", "# only a comment\n", " , ,\n", "[]", "\xef\xbb\xbf"}) {
         EXPECT_EQ(parseError(text), "no gossip key found");
     }
