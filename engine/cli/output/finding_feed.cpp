@@ -4,12 +4,14 @@
 
 #include "engine/cli/output/status_json.h"
 #include "engine/cli/output/status_text.h"
+#include "engine/cli/output/text_wrap.h"
 
 namespace swimscope::cli {
 
 std::string FindingFeed::format(const diagnosis::FindingEvent& event, const WallAnchor& at) {
     const WallAnchor now = m_wall.removeJitter(at);
-    return m_json ? findingJson(*event.finding, now) : findingEventText(event, now, m_style);
+    return m_json ? findingJson(*event.finding, now)
+                  : wrapText(findingEventText(event, now, m_style), m_style.width);
 }
 
 std::string FindingFeed::setStatus(const diagnosis::ClusterStatusRef& status,

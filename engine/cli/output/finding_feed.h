@@ -24,6 +24,7 @@ public:
     /// Returns `text` with a reference in place of the explanation and advice of an active finding,
     /// which format() has already printed.
     std::string abbreviate(std::string text) const;
+    const diagnosis::ClusterStatus& status() const { return *m_status; }
 
 private:
     const bool m_json;

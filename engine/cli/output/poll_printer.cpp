@@ -9,6 +9,7 @@
 #include "engine/cli/output/poll_text.h"
 #include "engine/cli/output/state_output.h"
 #include "engine/cli/output/status_json.h"
+#include "engine/cli/output/text_wrap.h"
 #include "engine/diagnosis/formatting.h"
 
 namespace swimscope::cli {
@@ -56,8 +57,8 @@ bool hasDifferingUserState(const diagnosis::ClusterStatus& status) {
 
 std::string PollPrinter::handle(const events::EventRecord& record) {
     m_now = m_wall.removeJitter({record.instant, record.wallTime});
-    std::string lines =
-        m_options.json ? formatEventJson(record.event) : formatEventText(record.event);
+    std::string lines = m_options.json ? formatEventJson(record.event)
+                                       : wrapText(formatEventText(record.event), m_style.width);
     m_results.add(record);
     if (isSingleStatusRun()) {
         addToRunLog(record.event);
@@ -224,7 +225,7 @@ std::string PollPrinter::reportDiagnosis(const diagnosis::EndpointDiagnosis& res
     if (result.cause) {
         m_explainedCauses.insert(*result.cause);
     }
-    return diagnosisText(result, m_style);
+    return wrapText(diagnosisText(result, m_style), m_style.width);
 }
 
 std::string PollPrinter::finishRound() {
@@ -233,7 +234,7 @@ std::string PollPrinter::finishRound() {
     if (m_options.json) {
         text = reportJson();
     } else if (!m_hasReported) {
-        text = reportText();
+        text = wrapText(reportText(), m_style.width);
     }
     if (!m_options.json && m_options.interval && !text.empty()) {
         text = base::formatTime(m_now.wall, base::TimeStyle::Millisecond) + "\n" + text + "\n";
@@ -264,10 +265,7 @@ std::string PollPrinter::reportText() const {
     // `members` runs no checks, so its status is expected to be incomplete.
     const bool isUnchecked = m_options.subcommand == PollSubcommand::Members &&
                              status.headline.health == diagnosis::Health::Incomplete;
-    std::string text;
-    if (!status.members.empty() && !isUnchecked) {
-        text = headlineText(status.headline, m_style);
-    }
+    const bool hasHeadline = !status.members.empty() && !isUnchecked;
     std::string summary;
     if (isStatus) {
         // A pool of Consul or Nomad also has a line for the Raft cluster of each site.
@@ -287,7 +285,10 @@ std::string PollPrinter::reportText() const {
     if (isAbridged()) {
         room = kMaxReportLines - std::min(kMaxReportLines, countLines(table + summary));
     }
-    for (const std::string& part : {findingsText(findings, m_now, m_style, room), table, summary}) {
+    std::string text =
+        hasHeadline ? headlineAndFindingsText(status.headline, findings, m_now, m_style, room)
+                    : findingsText(findings, m_now, m_style, room);
+    for (const std::string& part : {table, summary}) {
         if (!part.empty()) {
             base::appendItem(text, "\n", part);
         }

@@ -218,7 +218,7 @@ std::string omissionText(std::size_t count, const std::string& noun) {
 }
 
 /// Starts with the severity of an active finding, and otherwise with the state.
-std::string findingTitleText(const diagnosis::Finding& finding, const WallAnchor& now,
+std::string findingStateText(const diagnosis::Finding& finding, const WallAnchor& now,
                              const TextStyle& style) {
     std::string text =
         style.colored(diagnosis::severityName(finding.severity), severityColor(finding.severity));
@@ -242,7 +242,12 @@ std::string findingTitleText(const diagnosis::Finding& finding, const WallAnchor
     if (finding.occurrences > 1) {
         text += " (" + diagnosis::formatEpisodes(finding).english() + ")";
     }
-    return text + ": " + printable(finding.text.english()) + "\n";
+    return text;
+}
+
+std::string findingTitleText(const diagnosis::Finding& finding, const WallAnchor& now,
+                             const TextStyle& style) {
+    return findingStateText(finding, now, style) + ": " + printable(finding.text.english()) + "\n";
 }
 
 std::string findingDetailsText(const diagnosis::Finding& finding, const TextStyle& style) {
@@ -254,6 +259,41 @@ std::string findingDetailsText(const diagnosis::Finding& finding, const TextStyl
         text += "    " + printable(line) + "\n";
     }
     return text + candidatesText(finding.candidates, style);
+}
+
+/// Omits the title of `untitled`, which is null or an element of `findings`.
+std::string listFindingsText(std::span<const diagnosis::Finding> findings, const WallAnchor& now,
+                             const TextStyle& style, std::size_t maxLines,
+                             const diagnosis::Finding* untitled) {
+    // Titles and advice take at most half of the lines, and two lines report the omissions.
+    const std::size_t shown = std::min(findings.size(), maxLines / 4);
+    std::size_t usedLines = 2 * shown + 2;
+    std::size_t omittedLines = 0;
+    std::string text;
+    for (const diagnosis::Finding& finding : findings.first(shown)) {
+        if (&finding == untitled) {
+            text += "    " + findingStateText(finding, now, style) + "\n";
+        } else {
+            text += findingTitleText(finding, now, style);
+        }
+        const std::string details = findingDetailsText(finding, style);
+        usedLines += countLines(details);
+        if (usedLines <= maxLines) {
+            text += details;
+        } else {
+            omittedLines += countLines(details);
+        }
+        if (!finding.advice.empty()) {
+            text += "    -> " + printable(finding.advice.english()) + "\n";
+        }
+    }
+    if (shown < findings.size()) {
+        text += omissionText(findings.size() - shown, "more finding");
+    }
+    if (omittedLines > 0) {
+        text += omissionText(omittedLines, "evidence line");
+    }
+    return text;
 }
 
 }  // namespace
@@ -376,29 +416,22 @@ std::string candidatesText(std::span<const diagnosis::Candidate> candidates,
 
 std::string findingsText(std::span<const diagnosis::Finding> findings, const WallAnchor& now,
                          const TextStyle& style, std::size_t maxLines) {
-    // Titles and advice take at most half of the lines, and two lines report the omissions.
-    const std::size_t shown = std::min(findings.size(), maxLines / 4);
-    std::size_t usedLines = 2 * shown + 2;
-    std::size_t omittedLines = 0;
-    std::string text;
-    for (const diagnosis::Finding& finding : findings.first(shown)) {
-        text += findingTitleText(finding, now, style);
-        const std::string details = findingDetailsText(finding, style);
-        usedLines += countLines(details);
-        if (usedLines <= maxLines) {
-            text += details;
-        } else {
-            omittedLines += countLines(details);
-        }
-        if (!finding.advice.empty()) {
-            text += "    -> " + printable(finding.advice.english()) + "\n";
-        }
+    return listFindingsText(findings, now, style, maxLines, /*untitled=*/nullptr);
+}
+
+std::string headlineAndFindingsText(const diagnosis::Headline& headline,
+                                    std::vector<diagnosis::Finding> findings, const WallAnchor& now,
+                                    const TextStyle& style, std::size_t maxLines) {
+    std::string text = headlineText(headline, style);
+    const auto named = std::ranges::find_if(findings, [&text](const diagnosis::Finding& finding) {
+        return text.find(printable(finding.text.english())) != std::string::npos;
+    });
+    if (named != findings.end()) {
+        std::rotate(findings.begin(), named, std::next(named));
+        return text + listFindingsText(findings, now, style, maxLines, &findings.front());
     }
-    if (shown < findings.size()) {
-        text += omissionText(findings.size() - shown, "more finding");
-    }
-    if (omittedLines > 0) {
-        text += omissionText(omittedLines, "evidence line");
+    if (!findings.empty()) {
+        base::appendItem(text, "\n", findingsText(findings, now, style, maxLines));
     }
     return text;
 }

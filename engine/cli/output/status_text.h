@@ -5,6 +5,7 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <vector>
 
 #include "engine/cli/output/text_style.h"
 #include "engine/cli/output/wall_time.h"
@@ -45,6 +46,11 @@ std::string candidatesText(std::span<const diagnosis::Candidate> candidates,
 /// are no findings. To fit into `maxLines`, later findings lose their details or are only counted.
 std::string findingsText(std::span<const diagnosis::Finding> findings, const WallAnchor& now,
                          const TextStyle& style = {}, std::size_t maxLines = kNoLineLimit);
+/// Formats the headline and the findings. If the headline contains the title of a finding, the
+/// details of that finding follow directly, without a second title.
+std::string headlineAndFindingsText(const diagnosis::Headline& headline,
+                                    std::vector<diagnosis::Finding> findings, const WallAnchor& now,
+                                    const TextStyle& style, std::size_t maxLines);
 /// Formats the beginning, a new stage or the end of a finding, with the time. Empty for any other
 /// revision.
 std::string findingEventText(const diagnosis::FindingEvent& event, const WallAnchor& now,

@@ -11,7 +11,7 @@ enum class Color : std::uint8_t { Default = 0, Bold = 1, Red = 31, Green = 32, Y
 
 /// Capabilities of the output. The default suits pipes and files.
 struct TextStyle {
-    /// Maximum width of a table in columns, or 0 for no limit.
+    /// Maximum width of a line in columns, or 0 for no limit.
     std::size_t width = 0;
     bool color = false;
     /// True to include hex dumps, deciding checks and the internal tags of Consul and Nomad.

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <numeric>
 
+#include "engine/cli/output/text_wrap.h"
+
 namespace swimscope::cli {
 
 namespace {
@@ -19,14 +21,6 @@ struct TableColumn {
     std::size_t width = 0;
     bool isEmpty = true;
 };
-
-bool startsCodePoint(char c) {
-    return (static_cast<unsigned char>(c) & 0xc0) != 0x80;
-}
-
-std::size_t displayWidth(const std::string& text) {
-    return static_cast<std::size_t>(std::count_if(text.begin(), text.end(), startsCodePoint));
-}
 
 std::string elide(const std::string& text, std::size_t width) {
     if (displayWidth(text) <= width) {

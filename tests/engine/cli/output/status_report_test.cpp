@@ -63,6 +63,16 @@ TEST_F(StatusReport, DecidingChecksNeedVerboseOutput) {
               std::string::npos);
 }
 
+TEST_F(StatusReport, PrintsTheTitleOfTheHeadlineOnce) {
+    addSymptom().text = base::verbatim("Acknowledged fault");
+    m_status.headline.health = diagnosis::Health::Warning;
+    m_status.headline.text = addSymptom().text;
+    const std::string text = report();
+    EXPECT_TRUE(text.starts_with("Warning: Network partition\n    warning partition, ")) << text;
+    EXPECT_EQ(text.find("Network partition"), text.rfind("Network partition")) << text;
+    EXPECT_NE(text.find(": Acknowledged fault\n"), std::string::npos) << text;
+}
+
 TEST_F(StatusReport, TextHasPoolsChecksAndCandidates) {
     addSymptom();
     PollPrinter printer = makePrinter(/*asJson=*/false);
