@@ -19,6 +19,7 @@ dependencies:
   - c-ares
   - cli11
   - libboost-headers
+  - libedit
   - libprotobuf
   - libsqlite
   - nlohmann_json

@@ -23,7 +23,7 @@ cli_build_packages=(
 build_packages=(
     "${cli_build_packages[@]}"
     qt6-base-dev qt6-svg-dev qt6-tools-dev qt6-tools-dev-tools qt6-l10n-tools
-    qtkeychain-qt6-dev mold
+    qtkeychain-qt6-dev libedit-dev mold
 )
 window_packages=('qt6-svg-plugins?' qt6-translations-l10n fonts-dejavu-core fonts-noto-cjk)
 virtual_display_packages=(xvfb xauth)
@@ -31,6 +31,7 @@ virtual_display_packages=(xvfb xauth)
 test_packages=(
     "${build_packages[@]}" "${window_packages[@]}" "${virtual_display_packages[@]}"
     libgtest-dev libgmock-dev python3 golang-go golang-github-hashicorp-memberlist-dev dbus-daemon gdb
+    tmux
 )
 # Additional packages of `packaging/test --full`. The unpacked sshd needs libwrap0 and libwtmpdb0.
 full_test_packages=(

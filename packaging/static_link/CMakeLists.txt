@@ -9,7 +9,8 @@ find_package(PkgConfig REQUIRED)
 # `libraries` to the names of the third-party libraries ("z" for libz.so.1).
 function(find_link_inputs target)
   set(pending ${target})
-  set(visited "")
+  # The static program omits libedit, and compiles the source of this library without it.
+  set(visited swimscope_line_editor)
   set(layers "")
   set(libraries "")
   while(NOT pending STREQUAL "")
@@ -81,7 +82,9 @@ if(missing)
   return()
 endif()
 
-add_executable(swimscope-node-static $<TARGET_OBJECTS:swimscope-node> no_shared_libraries.cpp)
+add_executable(swimscope-node-static $<TARGET_OBJECTS:swimscope-node> no_shared_libraries.cpp
+  ${PROJECT_SOURCE_DIR}/engine/cli/terminal/line_editor.cpp)
+set_target_properties(swimscope-node-static PROPERTIES UNITY_BUILD OFF)
 add_dependencies(swimscope-node-static ${layers})
 add_dependencies(swimscope_cli_programs swimscope-node-static)
 # Linking the layers by file name omits their dependencies on shared libraries.

@@ -16,7 +16,7 @@ from pathlib import Path
 # The floating-point std::to_chars() of libc++ needs macOS 13.3.
 MACOS_VERSION = "13.3"
 SYSTEM_HEADERS = [Path("/usr/include", sysconfig.get_config_var("MULTIARCH")), Path("/usr/include")]
-THIRD_PARTY_HEADERS = ("asio", "boost", "CLI", "toml++", "nlohmann", "spdlog", "fmt", "google",
+THIRD_PARTY_HEADERS = ("asio", "boost", "CLI", "toml++", "nlohmann", "spdlog", "fmt", "google", "histedit.h",
                        "snappy*.h", "sqlite3.h", "zstd*.h", "zlib.h", "zconf.h", "ares*.h", "openssl/*")
 
 
