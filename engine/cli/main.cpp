@@ -44,6 +44,10 @@ int runPollSubcommand(Arguments arguments) {
                cli::runPoll, cli::kExitUnreachable);
 }
 
+int runJoinSubcommand(Arguments arguments) {
+    return run(cli::parseJoinOptions(std::move(arguments), readEnvironmentKeys()), cli::runNode);
+}
+
 int runSendSubcommand(Arguments arguments) {
     return run(cli::parseSendOptions(std::move(arguments), readEnvironmentKeys()), cli::runSend,
                cli::kExitUnreachable);
@@ -79,6 +83,7 @@ constexpr auto kEntryPoints = std::to_array<EntryPoint>({
     {cli::kStatus, runPollSubcommand<cli::PollSubcommand::Status>},
     {cli::kConnectivity, runPollSubcommand<cli::PollSubcommand::Connectivity>},
     {cli::kDoctor, runPollSubcommand<cli::PollSubcommand::Doctor>},
+    {cli::kJoin, runJoinSubcommand},
     {cli::kSend, runSendSubcommand},
     {cli::kServe, runServeSubcommand},
     {cli::kReplay, runReplaySubcommand},
@@ -112,10 +117,11 @@ const EntryPoint* takeSubcommand(Arguments& arguments) {
 
 int main(int argc, char** argv) {
     Arguments arguments(argv + 1, argv + argc);
-    if (arguments.empty()) {
-        // Print the help, because a node without options would open an unencrypted gossip port.
-        arguments = {"--help"};
-    } else if (arguments.front() == "help") {
+    // A node without options would open an unencrypted gossip port.
+    if (arguments.empty() || arguments == Arguments{"help"}) {
+        return options::EarlyExit{EXIT_SUCCESS, cli::formatProgramOverview(), {}}.print();
+    }
+    if (arguments.front() == "help") {
         // "help COMMAND" is an alias for "COMMAND --help".
         arguments.erase(arguments.begin());
         arguments.emplace_back("--help");

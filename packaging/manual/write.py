@@ -36,11 +36,12 @@ def write_manual(share, path, names):
         related_pages = pages if command is program else pages[:1]
         see_also = [page for page in dict.fromkeys([*names, *related_pages])
                     if page != command.page]
+        has_console = command is program or command.name.endswith(" join")
         write(share / f"man/man1/{command.page}.1",
               man_page(command, version, see_also=see_also,
                        extra_sections=(roff_file.read_text(encoding="utf-8")
                                        if command is program else ""),
-                       commands=commands if command is program else ""))
+                       commands=commands if has_console else ""))
     write(share / f"bash-completion/completions/{program.name}", bash(program))
     write(share / f"zsh/vendor-completions/_{program.name}", zsh(program))
     write(share / f"fish/vendor_completions.d/{program.name}.fish", fish(program))

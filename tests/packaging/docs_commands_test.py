@@ -109,7 +109,7 @@ class SectionTest(unittest.TestCase):
         self.require("consul")
         self.run_section({"swimscope-node status 127.0.0.1:8301": r"consul-1 +\S+ +alive",
                           "swimscope-node status 127.0.0.1:8302": r"consul-1\.dc1 +\S+ +alive",
-                          "swimscope-node --join": "Left the cluster and notified peers",
+                          "swimscope-node join": "Left the cluster and notified peers",
                           "consul watch": '"Payload": "djQy"'})  # "v42" in Base64
 
     def test_applications_nomad(self):
@@ -131,7 +131,7 @@ class SectionTest(unittest.TestCase):
     def test_applications_go_programs(self):
         self.require(str(PEERS / "hello_go"))
         self.run_section({"swimscope-node doctor": "responds over TCP and UDP",
-                          "swimscope-node --join": "hello from go-1"})
+                          "swimscope-node join": "hello from go-1"})
         self.wait_for_log("hello.log", "received: hello")
 
     def setUp(self):

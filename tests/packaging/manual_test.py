@@ -34,7 +34,7 @@ class ManualTest(unittest.TestCase):
         pages = sorted(path.stem for path in (self.share / "man/man1").iterdir())
         self.assertEqual(pages, ["swimscope", "swimscope-node"] + [
             f"swimscope-node-{subcommand}"
-            for subcommand in ("connectivity", "doctor", "members", "replay", "report",
+            for subcommand in ("connectivity", "doctor", "join", "members", "replay", "report",
                                "send", "serve", "simulate", "status", "stream")])
         for name in pages:
             result = run("man", "--warnings", "--encoding=UTF-8", "--local-file", "-Tutf8", "-Z",
@@ -74,6 +74,7 @@ class ManualTest(unittest.TestCase):
         self.assertCountEqual(self.bash("swimscope-node", "status", "--rat"),
                               ["--rate", "--rate-limit"])
         self.assertEqual(self.bash("swimscope-node", "--rat"), ["--rate-limit"])
+        self.assertEqual(self.bash("swimscope-node", "join", "--na"), ["--name"])
         self.assertEqual(self.bash("swimscope-node", "replay", "--a"), ["--at", "--all"])
         self.assertEqual(self.bash("swimscope-node", "status", "--app", "s"), ["serf"])
         self.assertEqual(self.bash("swimscope", "--timing", "l"), ["lan", "local"])

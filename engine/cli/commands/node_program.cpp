@@ -4,6 +4,7 @@
 #include <chrono>
 #include <memory>
 #include <utility>
+#include <vector>
 
 #include "engine/cli/commands/script_gate.h"
 #include "engine/cli/commands/subcommands.h"
@@ -41,23 +42,8 @@ constexpr std::chrono::seconds kScriptWait{15};
 /// Prints the commands and examples between the usage line and the options.
 class NodeHelpFormatter : public CLI::Formatter {
 public:
-    std::string make_usage(const CLI::App*, std::string name) const override {
-        constexpr std::size_t kNameWidth = 14;
-        std::string text = "Usage: " + name +
-                           " [COMMAND] [OPTIONS]\n\n"
-                           "Commands (run swimscope-node COMMAND --help for details):\n";
-        for (const Subcommand& subcommand : kSubcommands) {
-            std::string command = subcommand.name;
-            command.resize(kNameWidth, ' ');
-            text += "  " + command + subcommand.description + "\n";
-        }
-        return text +
-               "\nExamples:\n"
-               "  swimscope-node status 10.0.0.5:8301 --key-file consul.hcl  # Check a cluster\n"
-               "  swimscope-node doctor 10.0.0.5:7946                        # Diagnose an "
-               "address\n"
-               "  swimscope-node --join 10.0.0.5:7946                        # Run a node\n"
-               "\nWith options but no command, the program runs a node.\n";
+    std::string make_usage(const CLI::App*, std::string) const override {
+        return formatProgramUsage() + "\nWith options but no command, the program runs a node.\n";
     }
 };
 
@@ -66,13 +52,7 @@ public:
         options::reject("Unknown option " + argument.substr(0, argument.find('=')) +
                         ". Run swimscope-node --help to list the options.");
     }
-    std::vector<std::string> names;
-    for (const Subcommand& subcommand : kSubcommands) {
-        names.emplace_back(subcommand.name);
-    }
-    options::reject("Unexpected argument \"" + base::printable(argument) +
-                    "\". A command must be the first argument. The commands are " +
-                    base::formatList(names, names.size()).english() + ".");
+    options::reject(formatCommandError(argument));
 }
 
 /// Returns true if the event reports that the local node itself joined or left. Text output omits
@@ -105,6 +85,7 @@ private:
     void handleLine(const std::string& text);
     void execute(session::ConsoleLine line);
     void resumeScript();
+    std::vector<std::string> listNodeNames() const;
     /// Stops reading a terminal while the --via command may read a password from it.
     void yieldTerminal(bool isConnecting);
     void quit();
@@ -147,6 +128,7 @@ int NodeProgram::run(const session::LiveSettings& settings) {
         return 1;
     }
     m_session = *std::move(session);
+    m_loop.enablePrompt([this] { return listNodeNames(); });
     yieldTerminal(settings.hasExternalEngine());
     const int error = m_loop.run(
         *m_session, {[this](const auto& record) { handleEvent(record); },
@@ -169,6 +151,14 @@ void NodeProgram::handleLine(const std::string& text) {
     m_waitDeadline = m_loop.now() + kScriptWait;
     m_loop.setInputPaused(true);
     m_loop.after(kScriptWait, [this] { resumeScript(); });
+}
+
+std::vector<std::string> NodeProgram::listNodeNames() const {
+    std::vector<std::string> names;
+    for (const diagnosis::MemberStatus& member : m_findings.status().members) {
+        names.emplace_back(member.name());
+    }
+    return names;
 }
 
 void NodeProgram::resumeScript() {
@@ -206,7 +196,7 @@ void NodeProgram::quit() {
 }
 
 void NodeProgram::abandon(const std::string& error) {
-    printError(m_stdio.errors, error);
+    m_loop.printError(error);
     m_exitCode = m_quitId ? 0 : 1;
     m_loop.stop();
 }
@@ -297,40 +287,73 @@ void NodeProgram::printLossWarning(const events::EventRecord& at, const std::str
                                                         base::verbatim(message)}}));
 }
 
-}  // namespace
-
-ParsedNodeOptions parseNodeOptions(options::Arguments arguments,
-                                   const options::EnvironmentKeys& keys) {
-    CLI::App app("Run a headless memberlist node, or inspect a cluster without joining it.",
-                 "swimscope-node");
-    NodeProgramOptions options;
+void addNodeOptions(CLI::App& app, NodeProgramOptions& options, options::GivenSettings& given) {
     options.settings.mode = session::AccessMode::Join;
     options.settings.emitMetrics = false;
-    options::addVersion(app);
-    options::GivenSettings given{session::SettingRoute::Node, keys};
     options::addSettingOptions(app, given);
     app.get_option("--app")
         ->description("Set the application; use serf for Consul and Nomad (default: auto)")
         ->type_name(formatJoinableApplications());
     options::addJson(app, options.json);
     options::addPackets(app, options.printsPackets);
-    app.formatter(std::make_shared<NodeHelpFormatter>());
     app.footer(std::string(options::kKeyPrivacyNote) +
                "\nConsole commands are read from standard input; type help to list them. End of "
                "input exits\nthe program on a terminal. Otherwise, the program runs until SIGINT "
                "or SIGTERM.");
+}
+
+void applyNodeSettings(const options::GivenSettings& given, NodeProgramOptions& options) {
+    options::rejectIfFailed(given.applyTo(options.settings));
+    if (!products::all().find(options.settings.app).traits().join.isUseful) {
+        options::reject("Invalid application for a node: expected " + formatJoinableApplications());
+    }
+    if (const auto checked = session::checkSettings(options.settings); !checked) {
+        options::reject(checked.error());
+    }
+}
+
+/// Replaces --join with a positional argument.
+void makeSeedsPositional(CLI::App& app, options::GivenSettings& given) {
+    // A repeatable option must not consume a following address.
+    for (CLI::Option* option : app.get_options()) {
+        option->allow_extra_args(false);
+    }
+    CLI::Option* seeds = app.get_option("--join");
+    options::addSeedOption(app, given, "address", seeds->get_description())
+        ->type_name(seeds->get_type_name());
+    app.remove_option(seeds);
+}
+
+}  // namespace
+
+ParsedNodeOptions parseNodeOptions(options::Arguments arguments,
+                                   const options::EnvironmentKeys& keys) {
+    CLI::App app(kProgramDescription, "swimscope-node");
+    NodeProgramOptions options;
+    options::GivenSettings given{session::SettingRoute::Node, keys};
+    options::addVersion(app);
+    addNodeOptions(app, options, given);
+    app.formatter(std::make_shared<NodeHelpFormatter>());
     app.allow_extras();
     return options::parse(app, std::move(arguments), options, [&] {
         if (!app.remaining().empty()) {
             rejectUnknownArgument(app.remaining().front());
         }
-        options::rejectIfFailed(given.applyTo(options.settings));
-        if (!products::all().find(options.settings.app).traits().join.isUseful) {
-            options::reject("Invalid application for a node: expected " +
-                            formatJoinableApplications());
-        }
-        if (const auto checked = session::checkSettings(options.settings); !checked) {
-            options::reject(checked.error());
+        applyNodeSettings(given, options);
+    });
+}
+
+ParsedNodeOptions parseJoinOptions(options::Arguments arguments,
+                                   const options::EnvironmentKeys& keys) {
+    CLI::App app(kJoin.description, kJoin.programName());
+    NodeProgramOptions options;
+    options::GivenSettings given{session::SettingRoute::Node, keys};
+    addNodeOptions(app, options, given);
+    makeSeedsPositional(app, given);
+    return options::parse(app, std::move(arguments), options, [&] {
+        applyNodeSettings(given, options);
+        if (options.settings.seeds.empty() && !options.settings.kube()) {
+            options::reject("Missing address: expected HOST[:PORT] or --kube");
         }
     });
 }

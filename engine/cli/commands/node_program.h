@@ -17,6 +17,10 @@ using ParsedNodeOptions = options::Parsed<NodeProgramOptions>;
 ParsedNodeOptions parseNodeOptions(options::Arguments arguments,
                                    const options::EnvironmentKeys& keys);
 
+/// Parses the arguments that follow `join`.
+ParsedNodeOptions parseJoinOptions(options::Arguments arguments,
+                                   const options::EnvironmentKeys& keys);
+
 /// Runs a local node that reads commands and prints events until it is asked to quit. Returns the
 /// exit code: 1 if the node could not start or if a script quits after a failed command, otherwise
 /// 0. The end of input quits only on a terminal, so that the program can run as a daemon.

@@ -21,6 +21,7 @@ inline constexpr Subcommand kConnectivity{"connectivity",
                                           "Measure connectivity between all pairs of nodes."};
 inline constexpr Subcommand kDoctor{"doctor",
                                     "Diagnose why an address cannot be polled or joined."};
+inline constexpr Subcommand kJoin{"join", "Join a cluster as a node and read console commands."};
 inline constexpr Subcommand kSend{"send", "Send a message to nodes without joining."};
 inline constexpr Subcommand kServe{"serve",
                                    "Monitor clusters unattended and serve Prometheus metrics."};
@@ -29,7 +30,18 @@ inline constexpr Subcommand kReport{"report", "Write an HTML incident report fro
 inline constexpr Subcommand kSimulate{"simulate", "Simulate a cluster in virtual time."};
 inline constexpr Subcommand kStream{"stream", "Run the engine for a session that uses --via."};
 
-inline constexpr std::array<Subcommand, 10> kSubcommands{
-    kMembers, kStatus, kConnectivity, kDoctor, kSend, kServe, kReplay, kReport, kSimulate, kStream};
+inline constexpr std::array<Subcommand, 11> kSubcommands{
+    kMembers, kStatus, kConnectivity, kDoctor,   kJoin,  kSend,
+    kServe,   kReplay, kReport,       kSimulate, kStream};
+
+inline constexpr const char* kProgramDescription =
+    "Run a headless memberlist node, or inspect a cluster without joining it.";
+
+/// Returns the usage line, the commands and the examples.
+std::string formatProgramUsage();
+/// Returns the output of a run without arguments, which fits a terminal of 80 by 24 characters.
+std::string formatProgramOverview();
+/// Returns the error for a word that was not accepted as a command, with a suggestion if possible.
+std::string formatCommandError(const std::string& word);
 
 }  // namespace swimscope::cli

@@ -19,7 +19,7 @@ bool ApprovalPrompt::handle(const events::SessionEvent& event, session::Session&
     }
     m_request = request;
     if (request.empty()) {
-        m_loop.setAnswerHandler({});
+        m_loop.cancelQuestion();
         return false;
     }
     const auto deny = [this, isFirst = state->kind ==
@@ -27,9 +27,8 @@ bool ApprovalPrompt::handle(const events::SessionEvent& event, session::Session&
         if (isFirst) {
             m_onDenied("Cannot connect: " + reason);
         } else {
-            printError(m_stdio.errors,
-                       "Cannot reconnect: " + reason +
-                           " This run continues when a pod or host needs no change.");
+            m_loop.printError("Cannot reconnect: " + reason +
+                              " This run continues when a pod or host needs no change.");
         }
     };
     if (!m_loop.isInteractive() || !platform::isTerminal(m_stdio.errors)) {
@@ -39,9 +38,8 @@ bool ApprovalPrompt::handle(const events::SessionEvent& event, session::Session&
              option + ".");
         return true;
     }
-    writeText(m_stdio.errors, base::printable(request) + "\nContinue? [y/N] ");
-    m_loop.setAnswerHandler([deny, &session](const std::string& answer) {
-        if (answer == "y" || answer == "Y" || answer == "yes") {
+    m_loop.ask(base::printable(request) + "\n", "Continue?", [deny, &session](bool isYes) {
+        if (isYes) {
             session.submit(session::ApproveCommand{});
         } else {
             deny("the change was not approved.");

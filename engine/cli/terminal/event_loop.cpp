@@ -7,8 +7,10 @@
 
 #include "engine/base/key_parser.h"
 #include "engine/cli/output/event_json.h"
+#include "engine/cli/output/text_wrap.h"
 #include "engine/platform/process.h"
 #include "engine/platform/terminal.h"
+#include "engine/platform/terminal_control.h"
 #include "engine/session/console.h"
 
 namespace swimscope::cli {
@@ -19,11 +21,15 @@ namespace {
 constexpr std::size_t kHighWater = 1 << 20;
 /// Time without progress after which an interrupted program discards its remaining output.
 constexpr std::chrono::seconds kFlushTimeout{1};
+/// A background job polls, because a shell sends no signal if it moves a running job to the
+/// foreground.
+constexpr std::chrono::milliseconds kForegroundPollInterval{250};
 
 }  // namespace
 
 EventLoop::EventLoop(const Stdio& stdio, bool json)
-    : m_json(json),
+    : m_stdio(stdio),
+      m_json(json),
       m_isInteractive(platform::isTerminal(stdio.input)),
       m_signals(m_loop.context()),
       m_input(m_loop, stdio.input, [this] { dispatch(); }),
@@ -33,6 +39,61 @@ EventLoop::EventLoop(const Stdio& stdio, bool json)
     std::signal(SIGPIPE, SIG_IGN);
     for (const int signal : platform::terminationSignals()) {
         m_signals.add(signal);
+    }
+}
+
+void EventLoop::enablePrompt(ConsolePrompt::NodeNameSource listNodeNames) {
+    if (m_json || !ConsolePrompt::isSupported(m_stdio)) {
+        return;
+    }
+    m_prompt.emplace(m_stdio, m_output, std::move(listNodeNames));
+    for (const int signal : {SIGTSTP, SIGCONT, SIGWINCH}) {
+        m_promptSignals.add(signal);
+    }
+    awaitPromptSignal();
+    print("Type help to list the commands. Tab completes a word, and Ctrl+D exits.\n");
+}
+
+void EventLoop::awaitPromptSignal() {
+    m_promptSignals.async_wait([this](const asio::error_code& error, int signal) {
+        if (error) {
+            return;
+        }
+        if (signal == SIGTSTP) {
+            m_input.setPaused(true);
+            m_prompt->release();
+            platform::suspendProcess();
+        } else if (signal == SIGWINCH) {
+            m_prompt->erase();
+        } else if (!isPromptInBackground()) {
+            // After SIGSTOP, the shell has reset the terminal's mode.
+            m_prompt->close();
+        }
+        awaitPromptSignal();
+        dispatch();
+    });
+}
+
+bool EventLoop::isPromptInBackground() const {
+    return m_prompt && !platform::isForeground(m_stdio.input);
+}
+
+void EventLoop::updatePrompt() {
+    if (!m_prompt) {
+        return;
+    }
+    if (isPromptInBackground()) {
+        m_prompt->release();
+        m_foregroundTimer.expires_after(kForegroundPollInterval);
+        m_foregroundTimer.async_wait([this](const asio::error_code& error) {
+            if (!error) {
+                dispatch();
+            }
+        });
+    } else if (!wantsInput()) {
+        m_prompt->close();
+    } else if (!isBacklogged()) {
+        m_prompt->show();
     }
 }
 
@@ -59,13 +120,39 @@ void EventLoop::after(base::Duration delay, std::function<void()> work) {
 
 void EventLoop::setInputPaused(bool paused) {
     m_inputPaused = paused;
-    m_input.setPaused(paused && !m_onAnswer);
     wake();
 }
 
-void EventLoop::setAnswerHandler(std::function<void(const std::string&)> handler) {
-    m_onAnswer = std::move(handler);
-    setInputPaused(m_inputPaused);
+void EventLoop::ask(const std::string& details, const std::string& question,
+                    std::function<void(bool)> onAnswer) {
+    const std::string text = wrapText(details, platform::terminalWidth(m_stdio.errors));
+    const std::string label = question + " [y/N] ";
+    if (m_prompt) {
+        m_prompt->print(text);
+        m_prompt->setQuestion(label);
+    } else {
+        writeText(m_stdio.errors, text + label);
+    }
+    m_onAnswer = std::move(onAnswer);
+    wake();
+}
+
+void EventLoop::cancelQuestion() {
+    if (m_prompt) {
+        m_prompt->setQuestion({});
+    } else if (m_onAnswer) {
+        writeText(m_stdio.errors, "\n");
+    }
+    m_onAnswer = {};
+    wake();
+}
+
+void EventLoop::answer(const std::string& text) {
+    const auto onAnswer = std::exchange(m_onAnswer, {});
+    cancelQuestion();
+    // An approval may start a command that asks for a password.
+    updatePrompt();
+    onAnswer(text == "y" || text == "Y" || text == "yes");
 }
 
 void EventLoop::interrupt() {
@@ -108,7 +195,9 @@ void EventLoop::dispatch() {
         interrupt();
     }
     dispatchEvents();
+    m_input.setPaused(!wantsInput());
     dispatchLines();
+    updatePrompt();
     if (m_stopped && m_output.pending() == 0) {
         m_loop.stop();
     }
@@ -132,10 +221,14 @@ void EventLoop::dispatchEvents() {
     }
 }
 
-bool EventLoop::canDispatchLine() const {
+bool EventLoop::wantsInput() const {
     const bool hasLineHandler = m_onAnswer || (m_handlers.onLine && !m_inputPaused);
     const bool isExiting = m_interrupted || m_stopped;
-    return hasLineHandler && !isExiting && !isBacklogged();
+    return hasLineHandler && !isExiting && !isPromptInBackground();
+}
+
+bool EventLoop::canDispatchLine() const {
+    return wantsInput() && !isBacklogged();
 }
 
 void EventLoop::dispatchLines() {
@@ -148,17 +241,13 @@ void EventLoop::dispatchLines() {
             return;
         }
         if (!line) {
-            m_input.read([this](const std::string& text) {
-                if (text.empty()) {
-                    m_lines.markEndOfInput();
-                } else {
-                    m_lines.feed(text);
-                }
-            });
-            return;
-        }
-        if (m_onAnswer) {
-            std::exchange(m_onAnswer, {})(line->text);
+            const bool hasEnteredLine = m_prompt && m_prompt->readLine(m_lines);
+            if (!hasEnteredLine) {
+                readInput();
+                return;
+            }
+        } else if (m_onAnswer) {
+            answer(line->text);
         } else if (line->tooLong) {
             printInputError("Line too long: the limit is " + std::to_string(LineReader::kMaxLine) +
                             " bytes");
@@ -166,6 +255,18 @@ void EventLoop::dispatchLines() {
             m_handlers.onLine(line->text);
         }
     }
+}
+
+void EventLoop::readInput() {
+    m_input.read([this](const std::string& text) {
+        if (text.empty()) {
+            m_lines.markEndOfInput();
+        } else if (m_prompt) {
+            m_prompt->feed(text);
+        } else {
+            m_lines.feed(text);
+        }
+    });
 }
 
 bool EventLoop::isBacklogged() const {
@@ -176,7 +277,23 @@ void EventLoop::print(std::string_view text) {
     if (m_interrupted && isBacklogged()) {
         m_droppedLines += static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n'));
     } else {
+        printImportant(text);
+    }
+}
+
+void EventLoop::printImportant(std::string_view text) {
+    if (m_prompt) {
+        m_prompt->print(text);
+    } else {
         m_output.write(text);
+    }
+}
+
+void EventLoop::printError(std::string_view message) {
+    if (m_prompt && platform::isTerminal(m_stdio.errors)) {
+        m_prompt->print(formatErrorLine(message));
+    } else {
+        cli::printError(m_stdio.errors, message);
     }
 }
 
@@ -204,7 +321,8 @@ void EventLoop::printInputError(const std::string& reason) {
 }
 
 void EventLoop::printConsoleHelp() {
-    print(m_json ? helpJson() : session::helpText());
+    print(m_json ? helpJson()
+                 : wrapText(session::helpText(), platform::terminalWidth(m_stdio.output)));
 }
 
 }  // namespace swimscope::cli

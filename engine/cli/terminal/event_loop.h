@@ -2,13 +2,16 @@
 
 #include <deque>
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 
 #include <asio/signal_set.hpp>
+#include <asio/steady_timer.hpp>
 
 #include "engine/cli/output/repeat_filter.h"
 #include "engine/cli/terminal/async_stream.h"
+#include "engine/cli/terminal/console_prompt.h"
 #include "engine/cli/terminal/line_reader.h"
 #include "engine/cli/terminal/write_text.h"
 #include "engine/net/loop.h"
@@ -34,6 +37,9 @@ public:
     /// Installs the signal handlers. Throws std::system_error if no file descriptor is available.
     EventLoop(const Stdio& stdio, bool json);
 
+    /// Reads the input with a ConsolePrompt, if the output is text and the terminal supports that.
+    void enablePrompt(ConsolePrompt::NodeNameSource listNodeNames);
+
     /// Makes the loop take the events of the session. Thread-safe.
     void wake();
     /// Runs until stop() is called and the output is written. Returns the errno value of a failed
@@ -45,9 +51,12 @@ public:
     /// Returns true if the input is a terminal.
     bool isInteractive() const { return m_isInteractive; }
     void setInputPaused(bool paused);
-    /// Passes the next input line to `handler` instead of onLine, even if the input is paused. An
-    /// empty function withdraws the request.
-    void setAnswerHandler(std::function<void(const std::string&)> handler);
+    /// Prints the lines of `details` and a yes-or-no question. The next input line is the answer,
+    /// even if the input is paused.
+    void ask(const std::string& details, const std::string& question,
+             std::function<void(bool isYes)> onAnswer);
+    /// Withdraws the open question, if any.
+    void cancelQuestion();
 
     /// Begins an exit that a stuck reader cannot prevent. From now on, events are no longer paused,
     /// output that exceeds the backlog is dropped, and run() gives up on a reader that accepts
@@ -64,7 +73,9 @@ public:
     /// Prints the summaries of the lines that the rate limit has suppressed so far.
     void printSuppressed() { print(m_repeats.takeAll()); }
     /// Prints `text` even if the output is backlogged after interrupt().
-    void printImportant(std::string_view text) { m_output.write(text); }
+    void printImportant(std::string_view text);
+    /// Like cli::printError(), but keeps the input line intact.
+    void printError(std::string_view message);
     /// Prints a failed result for an input line that is not a valid command.
     void printInputError(const std::string& reason);
     void printConsoleHelp();
@@ -76,20 +87,30 @@ private:
     void dispatchEvents();
     bool canDispatchLine() const;
     void dispatchLines();
+    bool wantsInput() const;
+    void readInput();
+    void answer(const std::string& text);
+    bool isPromptInBackground() const;
+    void updatePrompt();
+    void awaitPromptSignal();
     void scheduleSummaries();
     void giveUpIfStuck();
 
+    const Stdio m_stdio;
     const bool m_json;
     const bool m_isInteractive;
     net::Loop m_loop;
     asio::signal_set m_signals;
     AsyncStream m_input;
     AsyncStream m_output;
+    std::optional<ConsolePrompt> m_prompt;
+    asio::signal_set m_promptSignals{m_loop.context()};
+    asio::steady_timer m_foregroundTimer{m_loop.context()};
     LineReader m_lines;
     RepeatFilter m_repeats;
     session::Session* m_session = nullptr;
     Handlers m_handlers;
-    std::function<void(const std::string&)> m_onAnswer;
+    std::function<void(bool)> m_onAnswer;
     /// Events that were taken from the session but not dispatched yet.
     std::deque<events::EventRecord> m_events;
     std::size_t m_droppedLines = 0;

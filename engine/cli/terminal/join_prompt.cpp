@@ -71,8 +71,7 @@ bool JoinPrompt::handleState(const events::ConnectionState& state, session::Sess
     if (m_isOpen && !m_plan.needsConsent()) {
         m_isOpen = false;
         m_mayAsk = true;
-        m_loop.setAnswerHandler({});
-        writeText(m_stdio.errors, "\n");
+        m_loop.cancelQuestion();
     }
     ask(session);
     return m_isOpen;
@@ -95,17 +94,16 @@ void JoinPrompt::ask(session::Session& session) {
     }
     m_mayAsk = false;
     m_isOpen = true;
-    writeText(m_stdio.errors, formatJoinPlan(m_plan) + "Join? [y/N] ");
-    m_loop.setAnswerHandler(
-        [this, &session, risks = m_plan.openRisks()](const std::string& answer) {
-            m_isOpen = false;
-            if (answer == "y" || answer == "Y" || answer == "yes") {
-                session.submit(session::AcceptJoinCommand{risks});
-            } else {
-                // Otherwise, the node would join as soon as the risk has ended.
-                session.submit(session::SetModeCommand{session::AccessMode::Observe});
-            }
-        });
+    m_loop.ask(formatJoinPlan(m_plan), "Join?",
+               [this, &session, risks = m_plan.openRisks()](bool isYes) {
+                   m_isOpen = false;
+                   if (isYes) {
+                       session.submit(session::AcceptJoinCommand{risks});
+                   } else {
+                       // Otherwise, the node would join as soon as the risk has ended.
+                       session.submit(session::SetModeCommand{session::AccessMode::Observe});
+                   }
+               });
 }
 
 }  // namespace swimscope::cli

@@ -38,9 +38,12 @@ int writeText(int descriptor, std::string_view text) {
     return isReaderGone(error) ? 0 : error;
 }
 
+std::string formatErrorLine(std::string_view message) {
+    return "swimscope-node: " + base::printable(base::maskKeys(std::string(message))) + "\n";
+}
+
 void printError(int descriptor, std::string_view message) {
-    writeText(descriptor,
-              "swimscope-node: " + base::printable(base::maskKeys(std::string(message))) + "\n");
+    writeText(descriptor, formatErrorLine(message));
 }
 
 int exitCodeAfterWrite(int error, int errors, int code, int failure) {

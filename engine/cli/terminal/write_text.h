@@ -1,5 +1,6 @@
 #pragma once
 
+#include <string>
 #include <string_view>
 
 #include "engine/cli/output/text_style.h"
@@ -20,7 +21,9 @@ TextStyle detectTextStyle(int descriptor);
 /// Writes all of `text` to a descriptor, blocking for a slow reader. Returns 0 on success or if the
 /// reader has closed its end, and otherwise the errno value.
 int writeText(int descriptor, std::string_view text);
-/// Writes the program name and the escaped message as one line, with keys masked.
+/// Returns the program name and the escaped message as one line, with keys masked.
+std::string formatErrorLine(std::string_view message);
+/// Writes the result of formatErrorLine().
 void printError(int descriptor, std::string_view message);
 
 /// Returns `code` if `error` is 0 or means that the reader has closed its end. Otherwise prints the

@@ -134,11 +134,34 @@ TEST(NodeOptions, RejectsRemovedSubcommands) {
     }
 }
 
-TEST(NodeOptions, UnknownCommandListsTheCommands) {
-    const ParsedNodeOptions parsed = parseNodeOptions({"stauts", "127.0.0.1"}, std::nullopt);
-    EXPECT_EQ(parsed.exitCode, 2);
-    EXPECT_NE(parsed.error.find("\"stauts\""), std::string::npos) << parsed.error;
-    EXPECT_NE(parsed.error.find("members, status, "), std::string::npos) << parsed.error;
+TEST(NodeOptions, UnknownCommandGetsASuggestionOrTheList) {
+    for (const auto& [word, expected] :
+         {std::pair{"stauts", "\"stauts\". Did you mean \"status\"?"},
+          {"jion", "mean \"join\""},
+          {"conn", "mean \"connectivity\""},
+          {"server", "mean \"serve\""},
+          {"status", "must be the first argument"},
+          {"10.0.0.5", "members, status, "}}) {
+        const ParsedNodeOptions parsed =
+            parseNodeOptions({"--json", word, "127.0.0.1", "--watch", "5s"}, std::nullopt);
+        EXPECT_EQ(parsed.exitCode, 2);
+        EXPECT_NE(parsed.error.find(expected), std::string::npos) << parsed.error;
+    }
+}
+
+TEST(NodeOptions, JoinTakesAddressesBetweenOptions) {
+    const ParsedNodeOptions parsed = parseJoinOptions(
+        {"--key", kKey16, "10.0.0.1", "--tag", "a=b", "n/10.0.0.2:1", "--tag", "c=d"}, {});
+    ASSERT_TRUE(parsed.options) << parsed.error;
+    EXPECT_EQ(parsed.options->settings, parseSettings({"--key", kKey16, "--tag", "a=b", "c=d",
+                                                       "--join", "10.0.0.1", "n/10.0.0.2:1"}));
+    EXPECT_NE(parseJoinOptions({}, {}).error.find("Missing address"), std::string::npos);
+}
+
+TEST(Help, OverviewFitsOneScreen) {
+    const std::string text = formatProgramOverview();
+    EXPECT_LE(std::ranges::count(text, '\n'), 22);
+    EXPECT_EQ(options::wrapHelp(text, 79), text);
 }
 
 TEST(NodeOptions, RejectsEmptyKeyVariable) {
