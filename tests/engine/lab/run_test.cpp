@@ -1,4 +1,6 @@
+#include <fstream>
 #include <set>
+#include <sstream>
 
 #include <gtest/gtest.h>
 
@@ -112,6 +114,17 @@ TEST(LabRun, ReadsFilesWithAByteOrderMark) {
     const std::string file = mark + writeRun(lab::Run(lesson, Protocol::Swim));
     EXPECT_TRUE(isSavedRun(file));
     EXPECT_TRUE(readRun(file));
+}
+
+TEST(LabRun, ReplaysARunOfRelease030) {
+    std::ostringstream file;
+    file << std::ifstream(SWIMSCOPE_VECTORS "/lab_0.3.0.run").rdbuf();
+    const auto saved = readRun(file.str());
+    ASSERT_TRUE(saved) << saved.error();
+    lab::Run run(saved->lesson, saved->protocol, saved->actions);
+    run.advance(saved->end);
+    EXPECT_EQ(base::english(run.problems()), std::vector<std::string>());
+    EXPECT_EQ(run.cluster().traceHash(), saved->hash);
 }
 
 TEST(LabRun, SavedRunErrorsIncludeLineNumber) {

@@ -70,7 +70,7 @@ private Q_SLOTS:
         QVERIFY(loaded.production);
         QVERIFY(s.keys.empty() && s.encrypted);
         expected.keys.clear();
-        QVERIFY(session::LiveSettings(s) == session::LiveSettings(expected));
+        QVERIFY(swimscope::session::LiveSettings(s) == swimscope::session::LiveSettings(expected));
     }
 
     void renamesCopiesAndDeletes() {
@@ -189,7 +189,20 @@ private Q_SLOTS:
         }
     }
 
-    void readsTheFormatOfTheLastRelease() {
+    void readsTheFormatOfRelease030() {
+        QByteArray text =
+            "{'swimscopeProfile': 2, 'name': 'prod-eu', 'color': '#0072b2', 'production': true, "
+            "'encrypted': true, 'settings': {'advertise': '10.0.9.9', 'app': 'serf', "
+            "'bind': '10.0.0.7:0', 'expect': 7, 'label': 'eu', 'meta': 'text', 'name': 'scope', "
+            "'rate_limit': '20500', 'seeds': ['10.0.0.5:7946', 'b'], 'tags': ['role=scope'], "
+            "'timing': 'wan'}}";
+        QString error;
+        const ClusterProfile profile = profileFromJson(text.replace('\'', '"'), error);
+        QCOMPARE(error, QString());
+        QCOMPARE(profileToJson(profile), profileToJson(makeFullProfile()));
+    }
+
+    void readsTheFormatOfRelease020() {
         namespace session = swimscope::session;
         const auto parse = [](const QByteArray& fields) -> session::LiveSettings {
             QByteArray text = "{'swimscopeProfile': 1, 'name': 'a', " + fields + "}";
