@@ -1,6 +1,6 @@
 """Usage: copy_documents.py FOLDER
 
-Copies the documents in docs/ to FOLDER, with every file that they link to, directly or not. A file
+Copies the README and docs/ to FOLDER, with every file that they link to, directly or not. A file
 outside docs/ keeps its path from the repository root, and the links are adjusted. The index of
 docs/ gets the name INDEX, because the top-level README has the same packaged path.
 """
@@ -44,7 +44,7 @@ def copy(source, folder, visited):
 
 def main(folder):
     visited = set()
-    for document in DOCS.rglob("*.md"):
+    for document in [ROOT / "README.md", *DOCS.rglob("*.md")]:
         copy(document, Path(folder), visited)
 
 

@@ -39,3 +39,6 @@ else:
     with tempfile.TemporaryDirectory() as temporary:
         subprocess.run([sys.executable, "-B", COPY_SCRIPT, temporary], check=True)
         check(temporary)
+        for name in ("README.md", "CHANGELOG.md", "LICENSE"):
+            if not Path(temporary, name).exists():
+                sys.exit(f"{name} is not packaged")
