@@ -228,7 +228,7 @@ ParseResult parseStrictly(std::string_view document, std::size_t maxDepth) {
 
 void appendString(std::string& out, std::string_view text) {
     // The library creates a serializer for each string. Without this fast path, strings take 59% of
-    // the CPU time for a new node in beside_go.py.
+    // the CLI's CPU time for a new node with --json.
     if (std::ranges::all_of(text, [](char c) { return isUnescapedAscii(c); })) {
         out += '"';
         out += text;

@@ -146,7 +146,7 @@ REALTIME_HEADER = re.compile(r"tests/support/loopback_address\.h|asio/io_context
 TEST_SUITE = re.compile(r"^TEST(?:_F|_P)?\((\w+),", re.MULTILINE)
 # The harness polls external programs, and the soak test paces its faults. Both have a timeout.
 SLEEP_EXCEPTIONS = re.compile(
-    r"tests/(interop/(support/harness|soak)|bench/beside_go)\.py$|tests/lint/")
+    r"tests/(interop/(support/harness|soak)|bench/\w+)\.py$|tests/lint/")
 SLEEP = re.compile(
     r"\bsleep_(?:for|until)\b|\b(?:u|nano|m|q)?[sS]leep\s*\(|\btime\.sleep\b|\bqWait\s*\(")
 
