@@ -36,6 +36,14 @@ list(TRANSFORM names PREPEND "using swimscope::")
 file(CONFIGURE OUTPUT names.cpp CONTENT "#include <swimscope/node.h>\n${names};\n")
 add_step(names installed_library "" ${CMAKE_CXX_COMPILER} -std=c++20 -fsyntax-only
   -I${installed}/include ${CMAKE_CURRENT_BINARY_DIR}/names.cpp)
+# Compiles the README's example as the body of main().
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/README.md)
+file(READ ${PROJECT_SOURCE_DIR}/README.md text)
+string(REGEX REPLACE ".*```cpp\n([^`]*)```.*" "\\1" body "${text}")
+file(CONFIGURE OUTPUT readme.cpp
+  CONTENT "#include <iostream>\n#include <swimscope/cluster.h>\nint main() {\n@body@}\n")
+add_step(readme installed_library "" ${CMAKE_CXX_COMPILER} -std=c++20 -fsyntax-only
+  -I${installed}/include ${CMAKE_CURRENT_BINARY_DIR}/readme.cpp)
 add_step(subproject "" "" ${CMAKE_COMMAND} ${project}
   -DFROM=${CMAKE_CURRENT_SOURCE_DIR}/subproject -DTO=${CMAKE_CURRENT_BINARY_DIR}/subproject
   "-DFLAGS=${CMAKE_CXX_FLAGS}" -P ${script})

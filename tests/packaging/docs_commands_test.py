@@ -6,6 +6,7 @@ namespace that has only loopback. The language of a code block determines its us
 
   sh       Shell commands. A command that ends with "&" runs until the end of the section.
   console  Console commands, typed into the preceding command after it has joined the cluster.
+  cpp      Compiled by tests/library instead.
 """
 import contextlib
 import ctypes
@@ -64,8 +65,8 @@ def read_sections():
                         sections.setdefault(name, []).append(Command(match[0]))
             elif language == "console":
                 sections[name][-1].console += body.splitlines()
-            else:
-                raise AssertionError(f"Invalid code block in {page}: expected sh or console")
+            elif language != "cpp":
+                raise AssertionError(f"Invalid code block in {page}: expected sh, console or cpp")
     return sections
 
 
