@@ -1,13 +1,23 @@
 """The console of swimscope-node on a terminal."""
 
+import contextlib
 import os
 import pathlib
+import select
 import signal
 
 from support.cli_runs import suspects
-from support.harness import Case, built, in_default_suite, unavailable, wait_until
+from support.harness import TIMEOUT, Case, built, in_default_suite, unavailable, wait_until
 from support.peers import GoPeer, SwimscopeNode
 from support.terminal import Terminal
+
+
+def end_process(descriptor):
+    """Kills a job of the shell, which would otherwise keep the address of the next test."""
+    with contextlib.suppress(ProcessLookupError):
+        signal.pidfd_send_signal(descriptor, signal.SIGKILL)
+    select.select([descriptor], [], [], TIMEOUT)
+    os.close(descriptor)
 
 
 class ConsoleTest(Case):
@@ -25,6 +35,7 @@ class ConsoleTest(Case):
                           f"--name local --bind {self.network.address()}")
         self.terminal.type(f"sh {script} {arguments}\n")
         self.pid = int(self.terminal.wait(r"pid (\d+)\.")[1])
+        self.addCleanup(end_process, os.pidfd_open(self.pid))
 
     def join(self, more=""):
         self.launch(f"join {self.peer.address} --force {more}")
@@ -126,6 +137,8 @@ class ConsoleTest(Case):
         self.terminal.type("ok\n")
         self.terminal.wait("connection joined")
         self.expect_line("")
+        self.terminal.press("C-d")
+        self.expect_clean_exit()
 
     @in_default_suite
     def test_ctrl_c_leaves(self):

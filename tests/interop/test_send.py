@@ -101,3 +101,6 @@ class SendTest(Case):
         os.kill(int(script.with_suffix(".pid").read_text()), signal.SIGTERM)
         node.wait_event("connection", state="reconnecting", since=since)
         node.wait_event("connection", state="joined", since=node.mark())
+        # The remote engine would outlive a killed node, and keep the address of the next test.
+        node.write_line("quit")
+        node.wait_exit()
