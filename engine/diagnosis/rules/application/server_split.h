@@ -24,7 +24,8 @@ private:
     const RuleContext& m_context;
     const Pool& m_pool;
     const ServerSet& m_set;
-    /// By index into Partitions::groups().
+    /// The servers by index into ConnectivityEvidence::groups if the probes show more groups than
+    /// the member views, and otherwise into Partitions::groups().
     std::map<std::size_t, std::vector<std::string>> m_groups;
 };
 
