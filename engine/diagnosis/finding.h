@@ -54,6 +54,39 @@ struct FindingEpisode {
     bool operator==(const FindingEpisode&) const = default;
 };
 
+/// A stage that can become the record of a finding; see PeakStage. The fields are those of Finding.
+struct SavedStage {
+    CauseCode cause = CauseCode::Suspected;
+    Severity severity = Severity::Warning;
+    std::vector<CauseCode> relatedCauses;
+    std::string subject;
+    base::Phrase text;
+    std::vector<base::Phrase> evidence;
+    base::Phrase advice;
+    std::vector<std::string> nodes;
+    /// Has no duration while the stage lasts.
+    FindingEpisode period;
+
+    bool operator==(const SavedStage&) const = default;
+};
+
+/// The parts of a TrackedFinding that a later run needs to continue the finding.
+struct FindingProgress {
+    /// Times since the start of the finding. A time is not set while it is that of the latest
+    /// evaluation, so that a steady fault does not change its finding.
+    std::optional<base::Duration> matchedAt;
+    std::optional<base::Duration> presentAt;
+    std::optional<base::Duration> troubleAt;
+    bool hasSettled = false;
+    bool isUnconfirmed = false;
+    std::vector<CauseCode> causes;
+    std::vector<std::string> allCulprits;
+    std::optional<SavedStage> bestStage;
+    std::optional<SavedStage> currentStage;
+
+    bool operator==(const FindingProgress&) const = default;
+};
+
 /// The margin of a start that no observation precedes.
 inline constexpr base::Duration kUnboundedMargin = base::Duration::max();
 
@@ -108,6 +141,8 @@ struct Finding {
     std::vector<FindingEpisode> episodes = {};
     /// The recorded name of the code if `cause` is CauseCode::Unknown. Otherwise empty.
     std::string unknownCode = {};
+    /// Not displayed. Empty in a recording of version 0.3.0.
+    base::Shared<FindingProgress> progress = {};
 
     /// Returns the stable name of the code, also if this version lacks it.
     const char* code() const {

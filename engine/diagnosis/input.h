@@ -36,11 +36,11 @@ struct SavedMember {
     bool operator==(const SavedMember&) const = default;
 };
 
-/// A finding that was active or recovering at the end of an earlier run.
+/// A finding that was unresolved at the end of an earlier run, or that a relapse could reopen.
 struct SavedFinding {
-    /// Its `since` and `until` are ignored.
+    /// The times in its `since` and `until` are ignored.
     Finding finding;
-    /// The start of the finding, and the last time at which the cluster was observed.
+    /// The start of the finding, and its end or the last time at which the cluster was observed.
     base::WallTime since;
     base::WallTime observedUntil;
 

@@ -8,7 +8,7 @@
 
 namespace swimscope::recording {
 
-/// Reads the nodes and unresolved findings from the history that a session continues; see
+/// Reads the nodes and recent findings from the history that a session continues; see
 /// history_lookup.h for the rule. Not thread-safe.
 class HistoryLoader {
 public:

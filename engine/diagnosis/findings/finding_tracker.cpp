@@ -247,6 +247,9 @@ void FindingTracker::update(const Context& context, std::vector<Match> matches) 
                 tracked.addStage(now, phrase("Lowered to a warning"));
             }
         }
+        if (!before[i].until || !after.until) {
+            tracked.saveProgress(now);
+        }
         emitEvent(context, before[i], tracked);
     }
     std::erase_if(m_pending, [now](const auto& entry) {
@@ -510,17 +513,22 @@ void FindingTracker::recover(const Context& context, TrackedFinding& tracked,
     const NodeCondition worst = affectsNodes && absence < kMaxConvergenceTime
                                     ? findWorstCondition(context, tracked)
                                     : NodeCondition::Settled;
-    if (worst >= NodeCondition::Disputed && !tracked.isUnconfirmed) {
-        tracked.troubleAt = now;
-    }
+    tracked.trackEffects(now, worst);
     if (finding.state == FindingState::Active) {
-        if (worst >= NodeCondition::Silent || awaitsCulprit(context, tracked)) {
-            if (!tracked.isUnconfirmed) {
+        const bool isCulpritSilent = awaitsCulprit(context, tracked);
+        if (worst >= NodeCondition::Silent || isCulpritSilent) {
+            const bool isSameFault = !tracked.hasSettled || (isCulpritSilent && hasSymptoms);
+            if (!tracked.isUnconfirmed && isSameFault) {
                 tracked.presentAt = now;
                 tracked.troubleAt = now;
+                tracked.hasSettled = false;
                 tracked.peak.extend(now);
             }
             return;
+        }
+        // A rule that counts past events would still match if the gap had not discarded them.
+        if (tracked.isUnconfirmed && tracked.presentAt < tracked.matchedAt) {
+            tracked.peak.extend(now);
         }
         if (absence < findRecoveryTime(tracked)) {
             return;
@@ -722,38 +730,37 @@ void FindingTracker::restore(Finding finding, base::Instant observedUntil,
         return;
     }
     const std::vector<FindingStage> stages = std::exchange(finding.stages, {});
+    observedUntil = std::max(observedUntil, finding.since);
+    const bool isResolved = finding.state == FindingState::Resolved && finding.until;
     finding.until.reset();
-    if (finding.state != FindingState::Recovering) {
+    if (!isResolved && finding.state != FindingState::Recovering) {
         finding.state = FindingState::Active;
     }
     TrackedFinding tracked{finding};
     tracked.promptStartMargin = tracked.sampledStartMargin = finding.startMargin;
     tracked.describe({finding, finding.nodes.empty() ? members : finding.nodes,
                       findRule(finding.cause).explains});
-    tracked.matchedAt = std::max(observedUntil, finding.since);
-    tracked.troubleAt = tracked.matchedAt;
-    tracked.isUnconfirmed = true;
     for (const FindingStage& stage : stages) {
-        const auto offset = std::clamp(stage.offset, {}, tracked.matchedAt - finding.since);
+        const auto offset = std::clamp(stage.offset, {}, observedUntil - finding.since);
         tracked.addStage(finding.since + offset, stage.text);
     }
     if (stages.empty()) {
         tracked.addStage(finding.since, finding.text);
     }
-    repairEpisodes(tracked.finding, tracked.matchedAt - finding.since);
-    tracked.presentAt =
-        finding.state == FindingState::Active ? tracked.matchedAt : *tracked.findLastEpisodeEnd();
-    tracked.causes = {finding.cause};
-    tracked.updatePeak(finding.since + tracked.finding.episodes.back().offset);
-    tracked.peak.extend(tracked.presentAt);
-    tracked.peak.endStage();
+    repairEpisodes(tracked.finding, observedUntil - finding.since);
+    tracked.restoreProgress(observedUntil);
+    tracked.interrupt();
     if (finding.isAcknowledged) {
         tracked.acknowledged = finding;
     }
     if (isClusterWide(finding)) {
         m_widespreadAt = observedUntil;
     }
-    m_events.push_back({FindingEvent::Kind::Restored, tracked.finding});
+    if (isResolved) {
+        tracked.finding.until = observedUntil;
+    } else {
+        m_events.push_back({FindingEvent::Kind::Restored, tracked.finding});
+    }
     const auto position = std::ranges::find_if(
         m_findings, [&](const auto& other) { return other.finding.since > finding.since; });
     m_findings.insert(position, std::move(tracked));
@@ -764,7 +771,7 @@ void FindingTracker::interrupt() {
     for (TrackedFinding& tracked : m_findings) {
         // A fault of this host's access is observed precisely while the cluster is not.
         if (!isAccessFault(tracked.finding)) {
-            tracked.isUnconfirmed = true;
+            tracked.interrupt();
         }
     }
 }

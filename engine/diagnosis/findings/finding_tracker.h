@@ -67,6 +67,9 @@ namespace swimscope::diagnosis {
 ///  7. A relapse begins another episode, whether the finding was recovering or resolved.
 ///  8. A match that appears during a recovery is an effect of that fault, and stays pending until
 ///     it persists; see isEffectOfRecovery().
+///  9. After kSettleTime without effects, only a lead or a failed culprit moves the end. Other
+///     trouble of the finding's nodes belongs to a later fault.
+/// 10. A later run continues a finding from Finding::progress, so a restart is only a gap.
 ///
 /// Invariants, which checkInvariants() tests:
 ///  - There are at most kMaxFindings findings, and their IDs are distinct and not empty.
@@ -99,7 +102,7 @@ public:
 
     /// Applies the matches of one evaluation, which are in order of rule precedence.
     void update(const Context& context, std::vector<Match> matches);
-    /// Adds an unresolved finding of an earlier run, which was last observed at `observedUntil`.
+    /// Adds a finding of an earlier run, which ended or was last observed at `observedUntil`.
     /// `finding` is untrusted. It is ignored if its ID is empty or known. A finding without a
     /// culprit is assumed to involve all `members`.
     void restore(Finding finding, base::Instant observedUntil,

@@ -194,7 +194,9 @@ Match summarizeMatches(const Match& lead, const std::vector<const Match*>& match
     std::set<CauseCode> related;
     for (const Match* other : others) {
         related.insert(other->finding.cause);
-        if (frame.lastEventAt) {
+        const bool sharesCulprit =
+            std::ranges::find_first_of(group.names, other->finding.nodes) != group.names.end();
+        if (frame.lastEventAt && (sharesCulprit || other->finding.cause == lead.finding.cause)) {
             frame.lastEventAt = std::max(frame.lastEventAt, other->lastEventAt);
         }
     }

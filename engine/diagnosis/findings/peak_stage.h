@@ -16,19 +16,29 @@ namespace swimscope::diagnosis {
 class PeakStage {
 public:
     /// Continues the current stage with `description`, or begins the next stage.
-    void update(base::Instant now, Match description);
+    /// Unless the fault `isPresent`, a stage keeps its evidence, because new symptoms have another
+    /// cause.
+    void update(base::Instant now, Match description, bool isPresent = true);
     /// Records that the current stage still applies.
     void extend(base::Instant now);
     /// Ends the current stage at the time of the last call.
     void endStage();
     /// Returns the description of the selected stage, as of the time when it had the most culprits.
-    /// Requires an earlier call of update().
+    /// Requires that isEmpty() is false.
     const Match& description() const;
+
+    /// Stores the stages of a finding that began at `start`.
+    void save(base::Instant start, base::Instant now, FindingProgress& progress) const;
+    /// Continues from untrusted stages that were saved when the finding had the given `age`. The
+    /// time until the next call counts for no stage.
+    void restore(const FindingProgress& progress, base::Duration age);
+    bool isEmpty() const { return !m_current && !m_best; }
 
 private:
     struct Stage {
         Match description;
-        base::Instant since{};
+        /// Not set until a restored stage continues.
+        std::optional<base::Instant> since;
         base::Duration duration{};
     };
 

@@ -98,13 +98,14 @@ void TrackedFinding::revise(base::Instant now, Match summary) {
     matchedAt = now;
     presentAt = std::max(presentAt, summary.lastEventAt.value_or(now));
     troubleAt = std::max(troubleAt, presentAt);
+    hasSettled = now >= troubleAt + kSettleTime;
     isUnconfirmed = false;
     describe(std::move(summary));
 }
 
 void TrackedFinding::updatePeak(base::Instant now) {
     Match description{finding, {involved.begin(), involved.end()}, symptoms};
-    peak.update(now, std::move(description));
+    peak.update(now, std::move(description), /*isPresent=*/!hasSettled);
 }
 
 void TrackedFinding::holdSeverity(base::Instant now) {
@@ -177,6 +178,76 @@ void TrackedFinding::addStage(base::Instant at, base::Phrase text) {
     }
     const base::Duration earliest = stages.empty() ? base::Duration() : stages.back().offset;
     stages.push_back({std::max(at - finding.since, earliest), std::move(text)});
+}
+
+void TrackedFinding::trackEffects(base::Instant now, NodeCondition worst) {
+    if (hasSettled) {
+        return;
+    }
+    if (worst < NodeCondition::Disputed) {
+        hasSettled = now >= troubleAt + kSettleTime;
+        return;
+    }
+    const bool hasOutlastedGap = finding.state == FindingState::Recovering &&
+                                 worst == NodeCondition::Disputed &&
+                                 now < troubleAt + kSeparationEcho;
+    if (!isUnconfirmed || hasOutlastedGap) {
+        isUnconfirmed = false;
+        troubleAt = now;
+    }
+}
+
+void TrackedFinding::interrupt() {
+    const bool isOver = finding.state != FindingState::Active && hasSettled;
+    if (!isOver) {
+        isUnconfirmed = true;
+    }
+}
+
+void TrackedFinding::saveProgress(base::Instant now) {
+    const auto toOffset = [&](base::Instant time) {
+        return time == now ? std::nullopt : std::optional(time - finding.since);
+    };
+    FindingProgress progress;
+    progress.matchedAt = toOffset(matchedAt);
+    progress.presentAt = toOffset(presentAt);
+    progress.troubleAt = toOffset(troubleAt);
+    progress.hasSettled = hasSettled;
+    progress.isUnconfirmed = isUnconfirmed;
+    progress.causes.assign(causes.begin(), causes.end());
+    progress.allCulprits.assign(allCulprits.begin(), allCulprits.end());
+    peak.save(finding.since, now, progress);
+    if (progress != *finding.progress) {
+        finding.progress = std::move(progress);
+    }
+}
+
+void TrackedFinding::restoreProgress(base::Instant observedUntil) {
+    const FindingProgress& progress = *finding.progress;
+    const base::Duration age = observedUntil - finding.since;
+    const base::Duration episodeOffset = finding.episodes.back().offset;
+    const auto toInstant = [&](std::optional<base::Duration> offset) {
+        return finding.since + std::clamp(offset.value_or(age), episodeOffset, age);
+    };
+    matchedAt = toInstant(progress.matchedAt);
+    presentAt = finding.state == FindingState::Active ? toInstant(progress.presentAt)
+                                                      : *findLastEpisodeEnd();
+    troubleAt = std::max(presentAt, toInstant(progress.troubleAt));
+    hasSettled = progress.hasSettled;
+    isUnconfirmed = progress.isUnconfirmed;
+    causes = {progress.causes.begin(), progress.causes.end()};
+    causes.insert(finding.cause);
+    for (const std::string& node : progress.allCulprits) {
+        if (allCulprits.size() < kMaxFindingNodes) {
+            allCulprits.insert(node);
+        }
+    }
+    peak.restore(progress, age);
+    if (peak.isEmpty()) {
+        updatePeak(finding.since + episodeOffset);
+        peak.extend(presentAt);
+        peak.endStage();
+    }
 }
 
 bool isOutage(const Finding& finding) {

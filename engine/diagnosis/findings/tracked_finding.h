@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "engine/diagnosis/findings/node_conditions.h"
 #include "engine/diagnosis/findings/peak_stage.h"
 #include "engine/diagnosis/rules/match.h"
 
@@ -32,12 +33,15 @@ struct TrackedFinding {
     /// The last time at which the fault was present, and the last one with any of its effects.
     base::Instant presentAt{};
     base::Instant troubleAt{};
+    /// True if kSettleTime without any effect has followed `troubleAt`.
+    bool hasSettled = false;
     /// The severity below which the finding does not fall yet, and the last update that justified
     /// it.
     Severity heldSeverity = Severity::Info;
     base::Instant heldSince{};
     base::Duration holdTime{};
-    /// True if the finding has had no lead since observation was interrupted.
+    /// True if the finding has had no lead since observation was interrupted, and its end was not
+    /// observed before.
     bool isUnconfirmed = false;
     /// The finding as the user has acknowledged it.
     std::optional<Finding> acknowledged = {};
@@ -66,6 +70,14 @@ struct TrackedFinding {
     /// observation, which is the latest possible end of an unconfirmed finding.
     void resolve(base::Phrase stage, base::Instant observedSince);
     void addStage(base::Instant at, base::Phrase text);
+    /// Advances `troubleAt` or sets `hasSettled` in an update without a lead.
+    void trackEffects(base::Instant now, NodeCondition worst);
+    /// Records a gap in observation.
+    void interrupt();
+    /// Updates Finding::progress at the end of an update.
+    void saveProgress(base::Instant now);
+    /// Applies the untrusted Finding::progress. Requires valid episodes.
+    void restoreProgress(base::Instant observedUntil);
 };
 
 /// Returns true if the finding only reports symptoms of single nodes, so any cause can replace it.

@@ -160,6 +160,13 @@ private:
                 add(m_bySuspecter, node);
             }
         }
+        // Past failures of a node do not explain what happens to its peers later.
+        if (match.lastEventAt && rule.effect == NodeEffect::Silence) {
+            std::erase_if(found, [&](std::size_t i) {
+                return m_symptoms[i].since > *match.lastEventAt + kGroupingWindow &&
+                       std::ranges::count(match.involved, m_symptoms[i].node) == 0;
+            });
+        }
         return found;
     }
 

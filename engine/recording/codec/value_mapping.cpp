@@ -254,6 +254,31 @@ static void map(Mapper& mapper, pb::FindingEpisode& pb, diagnosis::FindingEpisod
     mapper.require(isValid(value.offset) && isValid(value.duration.value_or(base::Duration())));
 }
 
+static void map(Mapper& mapper, pb::SavedStage& pb, diagnosis::SavedStage& value) {
+    PB_FIELD(cause, cause);
+    PB_FIELD(severity, severity);
+    PB_REPEATED(related_causes, relatedCauses);
+    PB_FIELD(subject, subject);
+    PB_FIELD(text, text);
+    PB_REPEATED(evidence, evidence);
+    PB_FIELD(advice, advice);
+    PB_REPEATED(nodes, nodes);
+    PB_MESSAGE(period, period);
+}
+
+static void map(Mapper& mapper, pb::FindingProgress& pb, diagnosis::FindingProgress& value) {
+    mapper.charge(sizeof value);
+    PB_OPTIONAL(matched_at, matchedAt);
+    PB_OPTIONAL(present_at, presentAt);
+    PB_OPTIONAL(trouble_at, troubleAt);
+    PB_FIELD(has_settled, hasSettled);
+    PB_FIELD(is_unconfirmed, isUnconfirmed);
+    PB_REPEATED(causes, causes);
+    PB_REPEATED(all_culprits, allCulprits);
+    PB_OPTIONAL_MESSAGE(best_stage, bestStage);
+    PB_OPTIONAL_MESSAGE(current_stage, currentStage);
+}
+
 /// A code is printed without escaping, so it may contain only the characters of the known codes.
 static bool isValidCode(std::string_view code) {
     constexpr std::size_t kMaxCodeBytes = 64;
@@ -289,6 +314,11 @@ void map(Mapper& mapper, pb::Finding& pb, diagnosis::Finding& value) {
     PB_FIELD(is_acknowledged, isAcknowledged);
     PB_REPEATED_MESSAGE(stages, stages);
     PB_REPEATED_MESSAGE(episodes, episodes);
+    if (pb.has_progress() || *value.progress != diagnosis::FindingProgress()) {
+        value.progress.modify([&](diagnosis::FindingProgress& progress) {
+            map(mapper, *pb.mutable_progress(), progress);
+        });
+    }
     mapper.require(value.occurrences > 0 && value.endMargin >= base::Duration());
 }
 

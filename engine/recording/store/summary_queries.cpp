@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "engine/diagnosis/limits.h"
+#include "engine/diagnosis/thresholds.h"
 #include "engine/recording/codec/text_codec.h"
 #include "engine/recording/store/rtt_summarizer.h"
 #include "engine/recording/store/schema.h"
@@ -304,6 +305,16 @@ diagnosis::HistoryRestored queryLastState(Database& database) {
             saved.observedUntil = lost->since;
         }
     }
+    database.run(
+        "SELECT from_ms, until_ms, data FROM findings "
+        "WHERE is_resolved AND until_ms BETWEEN ? AND ? ORDER BY until_ms DESC LIMIT ?",
+        {subtractAge(end, diagnosis::kRelapseWindow), end,
+         diagnosis::kMaxFindings - history.findings.size()},
+        [&](const Row& row) {
+            if (auto finding = decodeFinding(row.blob(2)); finding && finding->until) {
+                history.findings.push_back({*std::move(finding), row.time(0), row.time(1)});
+            }
+        });
     return history;
 }
 

@@ -471,6 +471,57 @@ TEST_P(Account, CrashLoopEndsAtItsLastRestart) {
     EXPECT_TRUE(isNear(account()[0].until.value(), restarted));
 }
 
+TEST_P(Account, LaterPartitionExtendsNoEarlierFinding) {
+    const std::pair<sim::Fault, sim::Fault> faults[] = {{sim::Kill{5}, sim::Restart{5}},
+                                                        {sim::Pause{5}, sim::Resume{5}}};
+    for (const auto& [fault, repair] : faults) {
+        for (const base::Duration delay : {23s, 50s, 110s}) {
+            SCOPED_TRACE(testing::Message()
+                         << fault.index() << ", " << base::toSeconds(delay) << " s");
+            start(7);
+            for (int episode = 0; episode < 3; ++episode) {
+                run(13s);
+                inject(fault, 32s);
+                inject(repair, 1s);
+                inject(sim::JoinHosts{5, {1, 2, 3, 4, 6, 7}});
+            }
+            run(delay);
+            const std::size_t index = account().size() - 1;
+            const base::Instant split = now();
+            for (int episode = 0; episode < 2; ++episode) {
+                inject(sim::Partition{{{2, 6}, {3, 7}}}, 35s);
+                inject(sim::Heal{});
+                inject(sim::JoinHosts{1, {2, 3}}, 25s);
+            }
+            run(2min);
+            const Finding earlier = account().at(index);
+            EXPECT_EQ(earlier.nodes, std::vector<std::string>{"n-0005"});
+            EXPECT_FALSE(test::evidenceContains(&earlier, "n-0006 is"));
+            ASSERT_TRUE(isNear(earlier.until.value(), split - delay, 15s));
+        }
+    }
+}
+
+TEST_P(Account, BriefImprovementDoesNotLowerTheSeverity) {
+    start(8);
+    inject(sim::Kill{2});
+    inject(sim::Kill{3}, 40s);
+    inject(sim::Kill{4}, 30s);
+    const std::string id = account().at(1).id;
+    ASSERT_EQ(account()[1].severity, Severity::Critical);
+    const std::vector<FindingEvent>& events = m_analysis->findingEvents;
+    const auto earlierCount = std::ssize(events);
+    inject(sim::Restart{2}, 20s);
+    ASSERT_EQ(status().counts.dead, 2u);
+    inject(sim::Kill{2}, 30s);
+    EXPECT_TRUE(
+        std::none_of(events.begin() + earlierCount, events.end(), [&](const FindingEvent& event) {
+            return event.finding->id == id && event.finding->severity != Severity::Critical;
+        }));
+    inject(sim::Restart{2}, 80s);
+    EXPECT_EQ(account()[1].severity, Severity::Warning);
+}
+
 INSTANTIATE_TEST_SUITE_P(Seeds, Account, testing::Values(1, 2, 3));
 
 using LargeAccount = Account;
@@ -569,6 +620,12 @@ TEST(FindingTracker, LimitsAndRepairsFindingsFromADamagedHistory) {
     damaged.id = "0badf00d";
     damaged.state = FindingState::Resolved;
     damaged.episodes = {{5h, 1h}, {1h}};
+    damaged.progress.modify([](FindingProgress& progress) {
+        progress.presentAt = base::Duration::min();
+        progress.troubleAt = base::Duration::max();
+        progress.bestStage.emplace().cause = CauseCode::Unknown;
+        progress.currentStage.emplace().period.offset = 5h;
+    });
     damaged.nodes = test::memberNames("n", 2 * kMaxFindingNodes);
     for (int i = 0; i < 100; ++i) {
         damaged.evidence.push_back(base::verbatim(std::to_string(i)));

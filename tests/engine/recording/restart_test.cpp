@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <filesystem>
+#include <map>
 #include <random>
 
 #include <gtest/gtest.h>
@@ -193,6 +194,87 @@ TEST_P(Restart, RemoteEngineChecksTheHistoryOfItsClient) {
     startCluster(/*hasShortNames=*/true);
     startEngine();
     EXPECT_EQ(listNodes(), (Names{"n1", "n2", "n3", "n4", "n5"}));
+}
+
+/// Compares the record of an incident with the records of runs that restart during that incident.
+class RestartDuringIncident : public Restart {
+protected:
+    using Script = std::multimap<base::Duration, sim::Fault>;
+    static constexpr base::Duration kDowntime = 4s;
+    /// The polls of two runs have different phases.
+    static constexpr base::Duration kTolerance = 15s;
+
+    std::vector<FindingSpan> recordIncident(const Script& script,
+                                            std::optional<base::Duration> restartAt) {
+        world.reset();
+        std::filesystem::remove_all(folder);
+        std::filesystem::create_directory(folder);
+        clock = {};
+        startCluster();
+        const base::Instant start = world->cluster.now();
+        for (const auto& step : script) {
+            world->cluster.scheduleAt(start + step.first, [this, step] { apply(step.second); });
+        }
+        if (restartAt) {
+            observe(*restartAt);
+            world->kill();
+            host().crash();
+            world->cluster.runFor(kDowntime);
+        }
+        observe(start + script.rbegin()->first + 3min - world->cluster.now());
+        return readSummary(world->writer->state().location).findings;
+    }
+
+    void expectSameRecords(const Script& script, base::Duration from, base::Duration until) {
+        const std::vector<FindingSpan> expected = recordIncident(script, std::nullopt);
+        ASSERT_EQ(expected.size(), 1u);
+        for (base::Duration at = from; at <= until; at += 10s) {
+            SCOPED_TRACE(testing::Message() << "restart at " << base::toSeconds(at) << " s");
+            const std::vector<FindingSpan> actual = recordIncident(script, at);
+            EXPECT_EQ(actual.size(), 1u);
+            expectSameRecord(actual.at(0), expected[0]);
+        }
+    }
+
+    static void expectSameRecord(const FindingSpan& actual, const FindingSpan& expected) {
+        const auto describe = [](const diagnosis::Finding& finding) {
+            return std::tuple(finding.id, finding.state, finding.severity, finding.text.english(),
+                              finding.advice.english(), finding.nodes, finding.occurrences);
+        };
+        EXPECT_EQ(describe(actual.finding), describe(expected.finding));
+        EXPECT_EQ(actual.time.from, expected.time.from);
+        EXPECT_NEAR(base::toSeconds(actual.time.until - expected.time.until), 0,
+                    base::toSeconds(kTolerance));
+    }
+};
+
+INSTANTIATE_TEST_SUITE_P(, RestartDuringIncident, testing::Values(true));
+
+TEST_P(RestartDuringIncident, KeepsTheWorstStage) {
+    expectSameRecords(
+        {{20s, sim::Kill{4}}, {20s, sim::Kill{5}}, {70s, sim::Restart{4}}, {150s, sim::Restart{5}}},
+        40s, 170s);
+}
+
+TEST_P(RestartDuringIncident, KeepsTheEpisodesAndTheAdvice) {
+    Script script;
+    for (const base::Duration at : {20s, 120s}) {
+        script.emplace(at, sim::Partition{{{4, 5}}});
+        script.emplace(at + 45s, sim::Heal{});
+        script.emplace(at + 45s, sim::JoinHosts{1, {4, 5}});
+        script.emplace(at + 47s, sim::JoinHosts{4, {1, 2, 3}});
+    }
+    expectSameRecords(script, 40s, 210s);
+    EXPECT_TRUE(recordIncident(script, 196s).at(0).isEndObserved());
+}
+
+TEST_P(RestartDuringIncident, KeepsTheLastEventOfACrashLoop) {
+    Script script;
+    for (const base::Duration at : {20s, 60s, 100s}) {
+        script.emplace(at, sim::Kill{5});
+        script.emplace(at + 25s, sim::Restart{5});
+    }
+    expectSameRecords(script, 140s, 270s);
 }
 
 }  // namespace
