@@ -6618,8 +6618,8 @@
             <translation>请在所有节点上都安装 Gossip 密钥，或都不安装。如需轮询已加密的节点，请在连接设置中填写密钥。</translation>
         </message>
         <message>
-            <source>Set the current gossip key in the connection settings (CLI: --key-file or --remote-key-file). &apos;serf keys -list&apos; or &apos;consul keyring -list&apos; shows the key. An agent ignores its configured key once it has a keyring file, such as serf/local.keyring in Consul&apos;s data directory.</source>
-            <translation>请在连接设置中设置当前的 gossip 密钥。“serf keys -list”或“consul keyring -list”可显示密钥。agent 一旦有了密钥环文件（例如 Consul 数据目录中的 serf/local.keyring），就会忽略配置的密钥。</translation>
+            <source>Set the current gossip key in the connection settings (CLI: --key-file or --remote-key-file). &apos;serf keys -list&apos; or &apos;consul keyring -list&apos; shows the key. An agent ignores its configured key once it has a keyring file, such as serf/local.keyring in Consul&apos;s data directory. Encode the text of a Go SecretKey as Base64.</source>
+            <translation>请在连接设置中设置当前的 gossip 密钥。“serf keys -list”或“consul keyring -list”可显示密钥。agent 一旦有了密钥环文件（例如 Consul 数据目录中的 serf/local.keyring），就会忽略配置的密钥。Go SecretKey 的文本需先编码为 Base64。</translation>
         </message>
         <message>
             <source>No step is waiting for an approval</source>

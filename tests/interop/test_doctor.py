@@ -106,6 +106,8 @@ class DoctorTest(Case):
         self.verdict(encrypted.address, "healthy", "--key", key, status=0)
         self.assertIn("version 1", self.verdict(encrypted.address, "no-key")["text"])
         self.verdict(encrypted.address, "wrong-key", "--key", new_key())
+        # The text of a 32-byte Go key is often valid Base64, which decodes to another key.
+        self.assertIn("SecretKey", self.verdict(encrypted.address, "wrong-key", "--key", "k" * 32)["advice"])
         self.verdict(encrypted.address, "label", "--key", key, "--label", "eu")
         self.verdict(plain.address, "not-encrypted", "--key", key)
 

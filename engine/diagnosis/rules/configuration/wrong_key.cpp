@@ -7,10 +7,9 @@ namespace {
 EndpointMessage describeWrongKey(const CheckedEndpoint& check) {
     const Phrase advice = phrase(
         "Set the current gossip key in the connection settings (CLI: --key-file or "
-        "--remote-key-file). 'serf keys "
-        "-list' or "
-        "'consul keyring -list' shows the key. An agent ignores its configured key once it has a "
-        "keyring file, such as serf/local.keyring in Consul's data directory.");
+        "--remote-key-file). 'serf keys -list' or 'consul keyring -list' shows the key. An agent "
+        "ignores its configured key once it has a keyring file, such as serf/local.keyring in "
+        "Consul's data directory. Encode the text of a Go SecretKey as Base64.");
     Phrase text;
     if (check.keys > 1) {
         text = phrase("None of the {1} configured gossip keys matches the cluster at {0}.",
