@@ -36,6 +36,15 @@ TEST(KeyValue, ReplicatesValueThatIsTooLargeForGossip) {
     EXPECT_TRUE(late.waitForOutput("large = " + value));
 }
 
+TEST(KeyValue, ReplicatesValueWithSpaces) {
+    const std::string seed = test::closedAddress(1);
+    ExampleProcess first(program("key_value"), {"first", seed});
+    first.writeInput("greeting hello world\nsize 2\n");
+    ASSERT_TRUE(first.waitForOutput("size = 2"));
+    ExampleProcess late(program("key_value"), {"late", test::anyPort(2), seed});
+    EXPECT_TRUE(late.waitForOutput("greeting = hello world"));
+}
+
 /// Connects to `port` and returns everything that the server sends.
 std::string readFromPort(int port) {
     const int fd = ::socket(AF_INET, SOCK_STREAM, 0);

@@ -1,4 +1,4 @@
-// Usage: key_value NAME IP:PORT [SEED ...]. A replicated key-value store. Reads the words KEY VALUE
+// Usage: key_value NAME IP:PORT [SEED ...]. A replicated key-value store. Reads KEY VALUE lines
 // from standard input until it ends, and prints every change. Gossip spreads a write quickly, and
 // push/pull repairs what a node missed. Both carry lines of the form "KEY VERSION VALUE".
 #include <chrono>
@@ -27,7 +27,7 @@ static void merge(swimscope::Cluster& cluster, Store& store, const std::string& 
     std::istringstream lines(text);
     std::string key;
     bool hasChanged = false;
-    for (Entry entry; lines >> key >> entry.first >> entry.second;) {
+    for (Entry entry; std::getline(lines >> key >> entry.first >> std::ws, entry.second);) {
         if (entry > store[key]) {
             store[key] = entry;
             hasChanged = true;
@@ -69,7 +69,7 @@ int main(int argc, char** argv) {
     // Only a join reunites the groups after a long partition.
     cluster->every(std::chrono::seconds(10), [&] { cluster->join(config.seeds); });
     std::thread handlers([&] { cluster->run(); });
-    for (std::string key, value; std::cin >> key >> value;) {
+    for (std::string key, value; std::getline(std::cin >> key >> std::ws, value);) {
         const std::lock_guard lock(mutex);
         merge(*cluster, store, encode({{key, {store[key].first + 1, value}}}));
     }
