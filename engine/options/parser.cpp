@@ -68,17 +68,25 @@ std::string formatHelp(const CLI::App& app) {
     return text + "\nOptions:\n" + options + "\n" + (footer.empty() ? "" : footer + "\n");
 }
 
+/// Returns true if the last sentence of `line` continues in a line that starts with `next`.
+bool isSentenceContinued(const std::string& line, int next) {
+    // The source breaks the lines of a paragraph near this column.
+    constexpr std::size_t kFullLine = 70;
+    if (line.size() <= kFullLine) {
+        return false;
+    }
+    return line.ends_with('.') ? std::islower(next) != 0 : std::isalnum(next) != 0;
+}
+
 }  // namespace
 
 std::string wrapHelp(const std::string& help, std::size_t width) {
     std::string wrapped;
     std::istringstream lines(help);
     for (std::string line; std::getline(lines, line);) {
-        // The source breaks the lines of a paragraph near this column.
-        constexpr std::size_t kFullLine = 70;
         const bool isParagraph = !line.starts_with(' ');
         std::string last = line;
-        while (isParagraph && last.size() > kFullLine && std::islower(lines.peek())) {
+        while (isParagraph && isSentenceContinued(last, lines.peek())) {
             std::getline(lines, last);
             line += " " + last;
         }

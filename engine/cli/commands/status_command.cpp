@@ -166,8 +166,9 @@ const PollCommandDefinition kStatusCommand{
     "nodes, only those with problems are listed. If the member lists contain more than 256 hosts\n"
     "outside the subnets (/24, or /64 for IPv6) of the given addresses, those hosts are polled\n"
     "only with --any-subnet.\n"
-    "\nWithout --watch, the command ends when all checks are done, after at most 15 seconds.\n"
-    "While the cluster is converging or a cause is undecided, it runs for up to 35 seconds. Each\n"
+    "\nWithout --watch, the command ends when all checks are done, after at most 15 seconds. "
+    "While\n"
+    "the cluster is converging or a cause is undecided, it runs for up to 35 seconds. Each\n"
     "ack consumes one retransmission of every broadcast that it carries. If a signal or --for "
     "ends\n"
     "such a run before it has a result, the exit status is 1.\n",

@@ -71,6 +71,12 @@ std::string formatProgramOverview() {
 
 std::string formatCommandError(const std::string& word) {
     const std::string quoted = "\"" + base::printable(word) + "\"";
+    const bool isOperand = word == "localhost" || word.find_first_of(".:") != std::string::npos;
+    if (isOperand) {
+        const char* command = word.ends_with(".swimscope") ? kReplay.name : kStatus.name;
+        return std::string("Missing command. Did you mean \"") + command + " " +
+               base::printable(word) + "\"?";
+    }
     const std::string similar = findSimilarCommand(word);
     if (similar.empty()) {
         std::string names;

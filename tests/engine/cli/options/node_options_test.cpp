@@ -141,7 +141,9 @@ TEST(NodeOptions, UnknownCommandGetsASuggestionOrTheList) {
           {"conn", "mean \"connectivity\""},
           {"server", "mean \"serve\""},
           {"status", "must be the first argument"},
-          {"10.0.0.5", "members, status, "}}) {
+          {"10.0.0.5", "mean \"status 10.0.0.5\""},
+          {"night.swimscope", "mean \"replay night.swimscope\""},
+          {"broadcast", "members, status, "}}) {
         const ParsedNodeOptions parsed =
             parseNodeOptions({"--json", word, "127.0.0.1", "--watch", "5s"}, std::nullopt);
         EXPECT_EQ(parsed.exitCode, 2);
@@ -175,6 +177,14 @@ TEST(NodeOptions, RejectsEmptyKeyVariable) {
 TEST(NodeOptions, ErrorsNeverContainKey) {
     EXPECT_EQ(parseNodeOptions({"--key", "se!cret"}, std::nullopt).error.find("se!cret"),
               std::string::npos);
+}
+
+TEST(Help, JoinsTheLinesOfAParagraphBeforeACapital) {
+    const std::string line(75, 'x');
+    EXPECT_EQ(options::wrapHelp(line + " or the\nKEYS variable.\n", 79),
+              line + " or\nthe KEYS variable.\n");
+    const std::string heading = line + ".\nUsage: program\n";
+    EXPECT_EQ(options::wrapHelp(heading, 120), heading);
 }
 
 TEST(Help, WrapsADescriptionInItsOwnColumn) {
