@@ -125,7 +125,21 @@ class ConsoleTest(Case):
         self.terminal.wait_ending("Join? [y/N]")
         self.terminal.type("y\n")
         other.wait_event("joined", node="local")
+        self.terminal.wait("connection joined")
         self.expect_line("")
+        self.assertEqual(self.terminal.text().count("may assign work"), 1, self.terminal.text())
+
+    @in_default_suite
+    def test_members_and_help_fit_the_screen(self):
+        self.join()
+        self.terminal.type("ping web-1\n")
+        self.terminal.wait("done .*web-1")
+        self.terminal.type("members\n")
+        self.terminal.wait(r"\nweb-1 +\S+ +alive .* ms +swimscope=")
+        self.terminal.type("send\nhelp\nhelp send\n")
+        self.terminal.wait(r"> help *\n(.*\n){5,22}swimscope> help send *\nsend .*\n +Send TEXT")
+        for line in self.terminal.text().partition("Type help")[2].splitlines():
+            self.assertLessEqual(len(line.rstrip()), 80, line)
 
     def test_a_via_command_can_ask_for_a_password(self):
         script = pathlib.Path(self.scratch, "via")

@@ -3,11 +3,13 @@
 #include <algorithm>
 #include <chrono>
 #include <memory>
+#include <optional>
 #include <utility>
 #include <vector>
 
 #include "engine/cli/commands/script_gate.h"
 #include "engine/cli/commands/subcommands.h"
+#include "engine/cli/output/console_text.h"
 #include "engine/cli/output/event_json.h"
 #include "engine/cli/output/event_text.h"
 #include "engine/cli/output/finding_feed.h"
@@ -16,6 +18,7 @@
 #include "engine/cli/terminal/join_prompt.h"
 #include "engine/cli/terminal/packet_printer.h"
 #include "engine/options/shared_options.h"
+#include "engine/platform/terminal.h"
 #include "engine/products/products.h"
 #include "engine/session/settings.h"
 
@@ -77,7 +80,11 @@ public:
           m_packets(m_loop, options.printsPackets, m_json),
           m_findings(m_json, detectTextStyle(stdio.output)),
           m_approvals(m_loop, stdio, [this](const std::string& error) { abandon(error); }),
-          m_joinPrompt(m_loop, stdio) {}
+          m_joinPrompt(m_loop, stdio) {
+        if (!m_json && m_loop.isInteractive() && platform::isTerminal(stdio.output)) {
+            m_console.emplace();
+        }
+    }
 
     int run(const session::LiveSettings& settings);
 
@@ -107,6 +114,8 @@ private:
     FindingFeed m_findings;
     ApprovalPrompt m_approvals;
     JoinPrompt m_joinPrompt;
+    /// Empty for scripts and logs, which get one line per event.
+    std::optional<ConsoleText> m_console;
     std::string m_name;
     ScriptGate m_gate;
     /// The command of a script that waits for the gate, and the time at which it runs regardless.
@@ -141,6 +150,10 @@ void NodeProgram::handleLine(const std::string& text) {
     if (!line) {
         m_hasFailedCommand = true;
         m_loop.printInputError(line.error());
+        return;
+    }
+    if (m_console && std::holds_alternative<session::HelpRequest>(*line)) {
+        m_loop.printWrapped(formatConsoleHelp(text));
         return;
     }
     if (m_loop.isInteractive() || !m_gate.mustWait(*line)) {
@@ -203,6 +216,9 @@ void NodeProgram::abandon(const std::string& error) {
 
 void NodeProgram::handleEvent(const events::EventRecord& record) {
     m_packets.handle(record);
+    if (m_console) {
+        m_console->handle(record);
+    }
     const auto* result = std::get_if<swim::CommandResult>(std::get_if<swim::Event>(&record.event));
     if (result != nullptr && result->id == m_quitId && !m_mustLeave) {
         // There was nothing to leave, and all earlier commands have been executed.
@@ -224,6 +240,8 @@ void NodeProgram::handleEvent(const events::EventRecord& record) {
     const bool isAsking = state && m_joinPrompt.handleState(*state, *m_session);
     if (!isAsking || m_json) {
         printEvent(record);
+    } else if (m_console) {
+        m_console->markRisksShown(state->plan);
     }
     if (result != nullptr && result->final && !result->ok) {
         m_hasFailedCommand = true;
@@ -277,7 +295,11 @@ void NodeProgram::printEvent(const events::EventRecord& record) {
     } else if (m_json) {
         m_loop.printEvent(record, format(record));
     } else if (!isLocalNodeEvent(record, m_name)) {
-        m_loop.printEvent(record, m_findings.abbreviate(format(record)));
+        std::string text = m_findings.abbreviate(format(record));
+        if (m_console && !text.empty()) {
+            text = m_console->format(record, text, detectTextStyle(m_stdio.output));
+        }
+        m_loop.printEvent(record, std::move(text));
     }
 }
 

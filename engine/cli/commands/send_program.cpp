@@ -117,10 +117,10 @@ void SendProgram::handleResult(const events::EventRecord& record,
             addRecipientEvidence(line, recipient);
             m_loop.print(line.finish());
         } else if (recipient.evidence == events::DeliveryEvidence::TcpClosed) {
-            m_loop.print(base::printable(text) + ". " +
-                         events::formatDeliveryEvidence(recipient).english() + ".\n");
+            m_loop.printWrapped(base::printable(text) + ". " +
+                                events::formatDeliveryEvidence(recipient).english() + ".\n");
         } else if (result.ok) {
-            m_loop.print(base::printable(text) + "\n");
+            m_loop.printWrapped(base::printable(text) + "\n");
         } else {
             printError(m_stdio.errors, text);
         }

@@ -116,18 +116,6 @@ int sortRank(const diagnosis::NodeVerdict& verdict) {
     return 6;
 }
 
-std::string rttText(const diagnosis::MemberStatus& member, const PingResults& pings) {
-    const auto found = pings.find(member.name());
-    if (found == pings.end() || member.verdict() == diagnosis::Verdict::Dead ||
-        member.verdict() == diagnosis::Verdict::Left) {
-        return "-";
-    }
-    if (!found->second.rtt) {
-        return "no ack";
-    }
-    return base::formatDuration(*found->second.rtt, base::DurationStyle::Milliseconds).english();
-}
-
 std::string agreementCell(const diagnosis::MemberStatus& member) {
     if (member.isOnlyInHistory()) {
         return "history";
@@ -322,6 +310,18 @@ std::string headlineText(const diagnosis::Headline& headline, const TextStyle& s
         text = diagnosis::formatHealth(headline.health).english() + ": " + text;
     }
     return text.empty() ? "" : style.colored(text, color) + "\n";
+}
+
+std::string rttText(const diagnosis::MemberStatus& member, const PingResults& pings) {
+    const auto found = pings.find(member.name());
+    if (found == pings.end() || member.verdict() == diagnosis::Verdict::Dead ||
+        member.verdict() == diagnosis::Verdict::Left) {
+        return "-";
+    }
+    if (!found->second.rtt) {
+        return "no ack";
+    }
+    return base::formatDuration(*found->second.rtt, base::DurationStyle::Milliseconds).english();
 }
 
 std::string membersText(const diagnosis::ClusterStatus& status, const WallAnchor& now,

@@ -316,13 +316,23 @@ void EventLoop::scheduleSummaries() {
 
 void EventLoop::printInputError(const std::string& reason) {
     const std::string masked = base::maskKeys(reason);
-    print(m_json ? inputErrorJson(masked, std::chrono::system_clock::now())
-                 : "failed     " + base::printable(masked) + "\n");
+    if (m_json) {
+        print(inputErrorJson(masked, std::chrono::system_clock::now()));
+    } else {
+        printWrapped("failed     " + base::printable(masked) + "\n");
+    }
 }
 
 void EventLoop::printConsoleHelp() {
-    print(m_json ? helpJson()
-                 : wrapText(session::helpText(), platform::terminalWidth(m_stdio.output)));
+    if (m_json) {
+        print(helpJson());
+    } else {
+        printWrapped(session::helpText());
+    }
+}
+
+void EventLoop::printWrapped(std::string_view text) {
+    print(wrapText(text, platform::terminalWidth(m_stdio.output)));
 }
 
 }  // namespace swimscope::cli

@@ -79,6 +79,8 @@ public:
     /// Prints a failed result for an input line that is not a valid command.
     void printInputError(const std::string& reason);
     void printConsoleHelp();
+    /// Like print(), but breaks lines between words on a terminal.
+    void printWrapped(std::string_view text);
     bool isBacklogged() const;
     std::size_t droppedLineCount() const { return m_droppedLines; }
 
