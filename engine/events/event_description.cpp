@@ -203,9 +203,10 @@ Description describe(const swim::HealthChanged& event, const Context& context) {
         return nodeEvent(phrase("health"), Severity::Info, context.reporter,
                          phrase("Local health score is 0 (healthy)"));
     }
-    return nodeEvent(
-        phrase("health"), Severity::Notice, context.reporter,
-        phrase("Local health score is {0} (degraded); probing is less frequent", event.score));
+    return nodeEvent(phrase("health"), Severity::Notice, context.reporter,
+                     phrase("Local health score is {0} after a failed probe or a refutation; "
+                            "probing is less frequent",
+                            event.score));
 }
 
 Description describe(const swim::PushPullDone& event, const Context&) {

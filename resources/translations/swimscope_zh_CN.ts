@@ -3531,11 +3531,11 @@
         </message>
         <message>
             <source>Local health score is 0 (healthy)</source>
-            <translation>本地本地健康系数为 0（健康）</translation>
+            <translation>本地健康系数为 0（健康）</translation>
         </message>
         <message>
-            <source>Local health score is {0} (degraded); probing is less frequent</source>
-            <translation>本地本地健康系数为 {0}（已降级）；探测已放缓</translation>
+            <source>Local health score is {0} after a failed probe or a refutation; probing is less frequent</source>
+            <translation>探测失败或反驳后，本地健康系数为 {0}；探测已放缓</translation>
         </message>
         <message>
             <source>Join push/pull with {0} completed ({1} received)</source>
@@ -9556,8 +9556,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             </translation>
         </message>
         <message>
-            <source>Local health degraded (score %1)</source>
-            <translation>本地健康状况下降（本地健康系数 %1）</translation>
+            <source>Probes slowed (health score %1)</source>
+            <translation>探测已放缓（本地健康系数 %1）</translation>
         </message>
         <message>
             <source>Listed by %1 of %2 nodes</source>

@@ -163,7 +163,7 @@ QString StatusLine::observeHealthText() const {
 QString StatusLine::memberHealthText() const {
     const events::ConnectionState& state = m_status.connectionState();
     if (const std::uint32_t score = m_status.metrics().healthScore(); score > 0) {
-        return tr("Local health degraded (score %1)").arg(score);
+        return tr("Probes slowed (health score %1)").arg(score);
     }
     if (state.listedBy < state.observerCount) {
         return tr("Listed by %1 of %2 nodes")

@@ -173,7 +173,8 @@ private Q_SLOTS:
             line(EventBuilder().addSwimEvent(swim::HealthChanged{0})),
             QStringLiteral("health / me / Local health score is 0 (healthy) / local node / 0"));
         QCOMPARE(line(EventBuilder().addSwimEvent(swim::HealthChanged{2})),
-                 QStringLiteral("health / me / Local health score is 2 (degraded); probing is less "
+                 QStringLiteral("health / me / Local health score is 2 after a failed probe or a "
+                                "refutation; probing is less "
                                 "frequent / local node / 1"));
         QCOMPARE(line(EventBuilder().addSwimEvent(swim::ProbeFailed{"a", 3, 1})),
                  QStringLiteral("probe / a / Probe failed: no ack received; 1 of 3 indirect probes "
