@@ -68,8 +68,7 @@ void ModeMachine::start(base::Instant now) {
             SessionNotice::Severity::Warning,
             base::phrase("Port {0} is in use, so the local node listens on port {1}. Check that "
                          "the firewall allows inbound UDP and TCP on that port.",
-                         wanted, bound),
-            /*persistent=*/true});
+                         wanted, bound)});
     }
 }
 

@@ -49,7 +49,7 @@ bool SessionNotices::apply(const events::EventRecord& report) {
         const bool wasJoinMode = std::exchange(m_mode, state->mode) == events::AccessMode::Join;
         const bool isJoinMode = m_mode == events::AccessMode::Join;
         if (wasJoinMode && !isJoinMode) {
-            // The warnings about the local node's port, name and tags end with that node.
+            // The warnings about the local node's name and tags end with that node.
             m_persistent = {};
         } else if (isJoinMode && !wasJoinMode) {
             m_abortReason = {};

@@ -168,6 +168,9 @@ TEST(SimulatedSession, ReportsTheFallbackFromTheDefaultPort) {
     EXPECT_TRUE(laptop.hasReported("Port 7946 is in use, so the local node listens on port " +
                                    std::to_string(port)))
         << laptop.transcript();
+    for (const events::SessionNotice& notice : laptop.all<events::SessionNotice>()) {
+        EXPECT_FALSE(notice.persistent) << laptop.transcript();
+    }
 }
 
 TEST(SimulatedSession, ObservesWhenARestartCannotBind) {
