@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "engine/base/natural_order.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "gui/models/common/event_access.h"
 #include "gui/models/common/saturating.h"
@@ -26,6 +27,15 @@ constexpr std::chrono::minutes kDepartedRetention{10};
 
 std::uint64_t pairKey(std::uint32_t from, std::uint32_t to) {
     return (std::uint64_t{from} << 32) | to;
+}
+
+/// Orders the results of ConnectivityModel::sortKey() by group, and then naturally by name.
+bool precedesInMatrix(const std::pair<std::size_t, std::string_view>& a,
+                      const std::pair<std::size_t, std::string_view>& b) {
+    if (a.first != b.first) {
+        return a.first < b.first;
+    }
+    return base::compareNatural(a.second, b.second) < 0;
 }
 
 bool isReachable(const LinkMeasurement& link) {
@@ -344,7 +354,8 @@ void ConnectivityModel::rebuildDisplayData() {
     }
     changeCells([&] {
         m_order.assign(shown.begin(), shown.end());
-        std::ranges::sort(m_order, {}, [this](std::uint32_t id) { return sortKey(m_names[id]); });
+        std::ranges::sort(m_order, precedesInMatrix,
+                          [this](std::uint32_t id) { return sortKey(m_names[id]); });
     });
 }
 
@@ -415,8 +426,9 @@ NodeName ConnectivityModel::nodeNameAt(int at) const {
 
 int ConnectivityModel::indexOf(const NodeName& name) const {
     const std::string& raw = name.wireBytes();
-    const auto found = std::ranges::lower_bound(
-        m_order, sortKey(raw), {}, [this](std::uint32_t id) { return sortKey(m_names[id]); });
+    const auto found =
+        std::ranges::lower_bound(m_order, sortKey(raw), precedesInMatrix,
+                                 [this](std::uint32_t id) { return sortKey(m_names[id]); });
     return found != m_order.end() && m_names[*found] == raw
                ? static_cast<int>(found - m_order.begin())
                : -1;

@@ -4,6 +4,7 @@
 #include <tuple>
 #include <utility>
 
+#include "engine/base/natural_order.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 
@@ -56,6 +57,9 @@ QVariant RecipientTableModel::data(const QModelIndex& index, int role) const {
 
 void RecipientTableModel::setMessage(const LoggedMessage& message) {
     QList<events::RecipientResult> results = message.recipients.values();
+    std::ranges::sort(results, [](const auto& a, const auto& b) {
+        return base::compareNatural(a.node, b.node) < 0;
+    });
     std::ranges::stable_sort(results, {}, [](const events::RecipientResult& result) {
         const bool hasFailed = result.status() == events::RecipientStatus::Failed;
         const bool mayBeHung = result.evidence == events::DeliveryEvidence::TcpWritten;

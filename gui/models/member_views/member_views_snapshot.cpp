@@ -6,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "engine/base/natural_order.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
@@ -89,12 +90,22 @@ std::vector<std::size_t> mapObserversToGroups(const MemberViews& views) {
     return groupIndices;
 }
 
+/// Returns the indices of `names` in natural name order.
+template <typename Names>
+std::vector<std::size_t> listIndicesByName(const Names& names) {
+    std::vector<std::size_t> indices(names.size());
+    std::iota(indices.begin(), indices.end(), std::size_t{0});
+    std::ranges::sort(indices, [&names](std::size_t a, std::size_t b) {
+        return base::compareNatural(names[a], names[b]) < 0;
+    });
+    return indices;
+}
+
 void arrangeColumns(MemberViewsSnapshot& snapshot, const std::vector<DisputedNode>& disputed,
                     const std::vector<std::size_t>& groupIndices) {
     const diagnosis::ViewMatrix& matrix = snapshot.matrix();
     const std::vector<std::size_t> disagreements = countDisagreements(matrix, disputed);
-    snapshot.columns.resize(disagreements.size());
-    std::iota(snapshot.columns.begin(), snapshot.columns.end(), std::size_t{0});
+    snapshot.columns = listIndicesByName(matrix.observers());
     const auto sortKey = [&](std::size_t observer) {
         return std::tuple(groupIndices[observer], !matrix.isResponding(observer),
                           disputed.size() - disagreements[observer]);
@@ -134,11 +145,12 @@ void arrangeRows(MemberViewsSnapshot& snapshot, const std::vector<DisputedNode>&
             appendRow(*row);
         }
     }
-    for (const DisputedNode& node : disputed) {
-        appendRow(node.member);
+    const std::vector<std::size_t> members = listIndicesByName(snapshot.matrix().members());
+    for (const std::size_t member : members) {
+        appendRow(member);
     }
     snapshot.disputedRowCount = static_cast<int>(snapshot.rows.size());
-    for (std::size_t member = 0; member < isLeading.size(); ++member) {
+    for (const std::size_t member : members) {
         if (!isLeading[member]) {
             snapshot.rows.push_back(member);
         }

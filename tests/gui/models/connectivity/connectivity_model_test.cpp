@@ -53,6 +53,16 @@ private Q_SLOTS:
         QCOMPARE(model.nodeCount(), 0);
     }
 
+    void sortsNumberedNodesNaturally() {
+        ConnectivityModel model;
+        EventBuilder events;
+        addProbeResult(events, "n10", "n1", Verdict::Reachable);
+        model.apply(addProbeResult(events, "n10", "n2", Verdict::Reachable).take());
+        QCOMPARE(model.indexOf("n1"), 0);
+        QCOMPARE(model.indexOf("n2"), 1);
+        QCOMPARE(model.indexOf("n10"), 2);
+    }
+
     void keepsTheDirectionUntilAProbeSucceeds() {
         ConnectivityModel model;
         EventBuilder events;

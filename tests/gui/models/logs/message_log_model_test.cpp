@@ -4,6 +4,7 @@
 #include <QSignalSpy>
 #include <QtTest>
 
+#include "gui/models/logs/recipient_table_model.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/test_program.h"
 
@@ -345,6 +346,16 @@ private Q_SLOTS:
             EventBuilder().add(swimscope::events::MessageSent{.nodes = {"a"}, .omitted = 7}));
         QCOMPARE(rows(*m_model, {Log::Bytes, Log::Preview}),
                  QStringList{"7 (payload not recorded)"});
+    }
+
+    void sortsNumberedRecipientsNaturally() {
+        LoggedMessage message;
+        for (const char* name : {"n1", "n10", "n2"}) {
+            message.recipients.insert(NodeName(name), {.node = name});
+        }
+        RecipientTableModel recipients;
+        recipients.setMessage(message);
+        QCOMPARE(rows(recipients, {RecipientTableModel::Node}).join(' '), "n1 n2 n10");
     }
 
     void clears() {

@@ -63,6 +63,13 @@ private Q_SLOTS:
         QCOMPARE(snapshot->disputedRowCount, 1);
     }
 
+    void sortsNumberedNodesNaturally() {
+        const auto snapshot = makeSnapshot({MemberViewBuilder("n10").add("n10").add("n2"),
+                                            MemberViewBuilder("n2").add("n10").add("n2")});
+        QCOMPARE(rowAt(*snapshot, 0), QStringLiteral("n2"));
+        QCOMPARE(columnAt(*snapshot, 0), QStringLiteral("n2"));
+    }
+
     void treatsReapedAsAgreeingWithDead() {
         const auto snapshot =
             makeSnapshot({MemberViewBuilder("a").add("a").add("b").add("x", wire::NodeState::Dead),
