@@ -450,6 +450,15 @@ PacketSprite::PacketSprite(MapPacket packet, const QLineF& spoke, double progres
     m_opacity = std::min({progress / kFadeShare, (1 - progress) / kFadeShare, 1.0});
 }
 
+void PacketSprite::avoidLabels(const std::vector<PacketSprite>& others) {
+    const auto overlaps = [this](const PacketSprite& other) {
+        return m_pill.intersects(other.m_pill);
+    };
+    if (std::ranges::any_of(others, overlaps)) {
+        m_pill = QRectF(m_pill.center(), QSizeF(0, 0));
+    }
+}
+
 QRectF PacketSprite::bounds() const {
     constexpr double kArrowMargin = 6;
     return growMapRect(m_pill | QRectF(m_arrow.p1(), m_arrow.p2()).normalized(), kArrowMargin);
@@ -463,6 +472,9 @@ void PacketSprite::paint(QPainter& painter) const {
     painter.setPen(QPen(trail, 3));
     painter.drawLine(m_arrow.p1(), m_pill.center());
     paintArrow(painter, {m_pill.center(), m_arrow.p2()}, color, 1);
+    if (m_pill.isEmpty()) {
+        return;
+    }
     paintPacketPill(painter, m_pill, m_packet.label,
                     {color, theme().surface, mapPacketFont(), m_packet.isMeasurement});
 }

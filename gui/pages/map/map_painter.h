@@ -2,6 +2,7 @@
 
 #include <QMap>
 #include <QSet>
+#include <vector>
 
 #include "engine/events/recipients.h"
 #include "gui/models/map/map_layout.h"
@@ -42,11 +43,14 @@ class PacketSprite {
 public:
     /// `spoke` leads from the center to the peer. `progress` runs from 0 to 1.
     PacketSprite(MapPacket packet, const QLineF& spoke, double progress);
+    /// Reduces the packet to an arrow if its label would overlap the label of one of `others`.
+    void avoidLabels(const std::vector<PacketSprite>& others);
     QRectF bounds() const;
     void paint(QPainter& painter) const;
 
 private:
     MapPacket m_packet;
+    /// Has no size if the label is hidden.
     QRectF m_pill;
     /// From the end of the trail to the tip of the arrow.
     QLineF m_arrow;

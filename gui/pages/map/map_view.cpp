@@ -213,8 +213,11 @@ void MapView::advanceFrame() {
     for (const PacketFlight& flight : flights()) {
         const PlacedNode* peer = m_scene.layout.find(m_scene.map.find(flight.packet.peer));
         if (peer != nullptr && flight.departure <= now && !areNodesMoving) {
-            m_sprites.emplace_back(flight.packet, m_scene.layout.findSpoke(*peer),
-                                   isMotionReduced() ? 0.5 : flight.progress(now));
+            PacketSprite sprite(flight.packet, m_scene.layout.findSpoke(*peer),
+                                isMotionReduced() ? 0.5 : flight.progress(now));
+            sprite.avoidLabels(m_sprites);
+            // A newer packet is painted first, so that its arrow covers no older label.
+            m_sprites.insert(m_sprites.begin(), sprite);
         }
     }
     repaintSprites();

@@ -136,6 +136,24 @@ private Q_SLOTS:
         }
     }
 
+    void hidesOnlyThePacketLabelsThatWouldOverlap() {
+        QWidget widget;
+        widget.resize(kPane);
+        swimscope::gui::test::TextCaptureDevice device(widget);
+        QPainter painter(&device);
+        std::vector<PacketSprite> sprites;
+        for (const int y : {50, 55, 150}) {
+            PacketSprite sprite({.peer = NodeName("a"), .label = QString::number(y)},
+                                QLineF(0, y, 200, y), /*progress=*/0.5);
+            sprite.avoidLabels(sprites);
+            sprite.paint(painter);
+            sprites.push_back(sprite);
+        }
+        QCOMPARE(device.texts().size(), 2);
+        QCOMPARE(device.texts().front().text, "50");
+        QCOMPARE(device.texts().back().text, "150");
+    }
+
     void usesTheMostDetailedFormThatFits() {
         for (const char* variant : {"zones", "long", "partition", "flat"}) {
             QVERIFY2(makeScene(6, variant, kPane).layout.form == Form::Ring, variant);
