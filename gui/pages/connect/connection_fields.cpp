@@ -82,7 +82,7 @@ ParseResult<std::vector<base::Bytes>> parseKeys(const QString& text) {
     }
     const auto keys = base::parseKeys(text.toStdString());
     if (!keys) {
-        return {{}, translatePhrase(keys.error())};
+        return {{}, translateCapitalized(keys.error().phrase())};
     }
     return {*keys, {}};
 }

@@ -52,7 +52,8 @@ private Q_SLOTS:
 
     void identifiesInvalidKey() {
         const QString good = QString::fromLatin1(QByteArray(24, 'k').toBase64());
-        QVERIFY(parseKeys(good + " !!").error.contains("2"));
+        QVERIFY(parseKeys(good + " !!").error.startsWith("Gossip key #2"));
+        QVERIFY(parseKeys("my-secret-key-16").error.startsWith("Gossip key #1"));
         const QString length = parseKeys(QByteArray(15, 'k').toBase64()).error;
         QVERIFY2(length.contains("15") && length.contains("32"), qPrintable(length));
     }
