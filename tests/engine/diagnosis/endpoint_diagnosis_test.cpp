@@ -278,6 +278,14 @@ TEST(EndpointDiagnosis, ReportsWrongKey) {
     EXPECT_EQ(finding->bytes.front(), 0x0a);
 }
 
+TEST(EndpointDiagnosis, DoesNotCountWrongKeys) {
+    ScriptedPeer peer({}, test::makeSecurity({test::testKey('x'), test::testKey('y')}));
+    FakeMember member;
+    member.security = test::makeSecurity({test::testKey('k')});
+    member.attachTo(peer);
+    EXPECT_TRUE(diagnoseAt(peer)->text.english().starts_with("No configured gossip key matches"));
+}
+
 TEST(EndpointDiagnosis, ReportsUnencryptedCluster) {
     ScriptedPeer peer({}, test::makeSecurity({test::testKey('x')}));
     FakeMember member;

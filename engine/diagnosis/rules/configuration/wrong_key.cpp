@@ -12,8 +12,9 @@ EndpointMessage describeWrongKey(const CheckedEndpoint& check) {
         "Consul's data directory. Encode the text of a Go SecretKey as Base64.");
     Phrase text;
     if (check.keys > 1) {
-        text = phrase("None of the {1} configured gossip keys matches the cluster at {0}.",
-                      check.address.toString(), check.keys);
+        // A text that is both hexadecimal and Base64 yields two keys, so a count would mislead.
+        text = phrase("No configured gossip key matches the cluster at {0}.",
+                      check.address.toString());
     } else {
         text = phrase("The configured gossip key does not match the cluster at {0}.",
                       check.address.toString());
