@@ -177,6 +177,42 @@ TEST(PathEvidence, ClusterWideUdpBlockSinglesOutNeitherNodeNorThisHost) {
               "UDP blocked: on the path to this host or in the whole cluster");
 }
 
+TEST(PathEvidence, BlockedPortOfLocalNodeDoesNotBlameNodeOnThisHost) {
+    test::AnalyzerFixture scenario;
+    scenario.feed(LocalAddressesFound{{test::addressForName("a").ip}}).feed(LocalNodeStarted{"us"});
+    scenario.pollRound({"a", "b", "c", "us"}).feed(InboundUdpChecked{false});
+    ASSERT_EQ(scenario.text(CauseCode::UdpBlocked),
+              "UDP blocked between Swimscope and the cluster");
+    const std::string port = "port " + std::to_string(test::addressForName("us").port);
+    const auto advises = [&scenario](const std::string& text) {
+        return scenario.find(CauseCode::UdpBlocked)->advice.english().find(text) !=
+               std::string::npos;
+    };
+    EXPECT_TRUE(advises(port));
+    EXPECT_TRUE(advises("gossip port of the nodes"));
+    scenario.wait(1s).feed(test::makeLinkResult("a", "b", /*reaches=*/true));
+    EXPECT_TRUE(advises(port));
+    EXPECT_FALSE(advises("gossip port of the nodes"));
+}
+
+TEST(PathEvidence, OnlyIndirectProbeDuringBlockClearsNodeOnThisHost) {
+    test::AnalyzerFixture scenario;
+    scenario.feed(LocalAddressesFound{{test::addressForName("a").ip}});
+    scenario.pollRound({"a", "b", "c"}).feed(test::makeLinkResult("a", "b", /*reaches=*/true));
+    for (int i = 0; i < 12; ++i) {
+        scenario.wait(3s).feed(poller::PingCompleted{"a", test::addressForName("a"), 1ms, {}});
+        for (const std::string node : {"b", "c"}) {
+            scenario.feed(poller::PingCompleted{node, test::addressForName(node), {}, {}});
+        }
+        scenario.pollRound({"a", "b", "c"});
+    }
+    EXPECT_EQ(scenario.text(CauseCode::UdpBlocked), "UDP blocked between a and its peers");
+    scenario.wait(1s).feed(test::makeLinkResult("a", "b", /*reaches=*/true));
+    EXPECT_EQ(scenario.text(CauseCode::UdpBlocked),
+              "UDP blocked between Swimscope and the cluster");
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+}
+
 TEST(PathEvidence, LossyNodeExplainsMissedRefutation) {
     test::AnalyzerFixture scenario;
     const std::vector<std::string> nodes{"a", "b", "c", "d", "e"};

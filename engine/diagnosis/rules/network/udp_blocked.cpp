@@ -1,3 +1,7 @@
+#include <algorithm>
+#include <chrono>
+#include <optional>
+
 #include "engine/diagnosis/rules/network/group_text.h"
 
 namespace swimscope::diagnosis {
@@ -23,20 +27,112 @@ void reportNodeUdp(const RuleContext&, const NodeEvidence& node, FindingBuilder&
             node.name()));
 }
 
-void reportLocalUdp(const RuleContext& context, Reporter& out) {
+/// A successful indirect probe shows for this long that UDP works: two intervals of link scans.
+constexpr base::Duration kWorkingLinkLifetime = std::chrono::seconds(60);
+
+/// Returns a node on this host other than a Swimscope node, or null.
+const ReachabilityTracker::Entry* findColocatedNode(const RuleContext& context) {
     const ReachabilityTracker& tracker = context.snapshot.reachability();
-    const auto local = std::ranges::find_if(tracker.all(), [&tracker](const auto& entry) {
-        return entry.second.respondsAsAdvertised() && tracker.isOnThisHost(entry.second.address());
-    });
-    if (local != tracker.all().end()) {
-        out.add("")
-            .text(phrase("UDP blocked between {0} and its peers", local->first))
-            .evidence(phrase("{0} runs on this host, from which the nodes respond only over TCP",
-                             local->first))
-            .advice(phrase("Allow UDP on the gossip port between these nodes, in both directions. "
-                           "Without UDP, gossip spreads only through push/pull."))
-            .culprit(local->first)
-            .affected(context.evidence.paths.tcpOnlyNodes);
+    for (const ReachabilityTracker::Entry& entry : tracker.all()) {
+        const auto& [name, reach] = entry;
+        const bool isOwn = name == context.store.self || isSwimscopeNode(context.snapshot, name);
+        if (!isOwn && reach.respondsAsAdvertised() && tracker.isOnThisHost(reach.address())) {
+            return &entry;
+        }
+    }
+    return nullptr;
+}
+
+/// Returns the time before which a successful probe is outdated or may precede the block.
+base::Instant findUdpEvidenceCutoff(const RuleContext& context) {
+    std::optional<base::Instant> firstLoss;
+    for (const auto* node : context.snapshot.reachability().referenceNodes()) {
+        const auto since = node->second.lostSince();
+        if (since && !node->second.isFetchFailing()) {
+            firstLoss = std::min(*since, firstLoss.value_or(*since));
+        }
+    }
+    const base::Instant expiry = context.snapshot.now() - kWorkingLinkLifetime;
+    return std::max(expiry, firstLoss.value_or(expiry));
+}
+
+/// Describes an indirect probe between two other nodes that has succeeded during the block.
+std::optional<Phrase> describeWorkingUdpLink(const RuleContext& context) {
+    const base::Instant cutoff = findUdpEvidenceCutoff(context);
+    const auto references = context.snapshot.reachability().referenceNodes();
+    for (const auto& entry : context.store.links.all()) {
+        const auto& names = entry.first;
+        const bool isOwn = names.first == context.store.self || names.second == context.store.self;
+        if (isOwn || entry.second.failures() > 0 || entry.second.lastSuccess() <= cutoff) {
+            continue;
+        }
+        // A link within this host is no evidence about other hosts.
+        const auto isEndOfLink = [&names](const ReachabilityTracker::Entry* node) {
+            return node->first == names.first || node->first == names.second;
+        };
+        if (std::ranges::any_of(references, isEndOfLink)) {
+            return phrase("An indirect probe shows that UDP works between {0} and {1}", names.first,
+                          names.second);
+        }
+    }
+    return std::nullopt;
+}
+
+Phrase formatOwnPortAdvice(const RuleContext& context) {
+    if (const MemberStatus* self = findStatus(context.snapshot, context.store.self)) {
+        return phrase(
+            "Check that the firewalls allow inbound UDP and TCP on port {0} of the local node.",
+            self->address().port);
+    }
+    return phrase(
+        "Check that the firewalls allow inbound UDP on Swimscope's own port (CLI: --bind).");
+}
+
+/// Reports a block without a culprit, because only Swimscope's port is known to be affected.
+void reportOwnPortUdp(const RuleContext& context, const std::optional<Phrase>& workingLink,
+                      FindingBuilder& finding) {
+    finding.text(phrase("UDP blocked between Swimscope and the cluster"))
+        .evidence(
+            phrase("Nodes respond over TCP, but UDP pings between them and this host are lost"))
+        .affected(context.evidence.paths.tcpOnlyNodes);
+    if (workingLink) {
+        finding.evidence(*workingLink).advice(formatOwnPortAdvice(context));
+        return;
+    }
+    finding.evidence(phrase("No indirect probe shows whether UDP between the nodes is blocked too"))
+        .advice(phrase("{0} Also check that they allow UDP on the gossip port of the nodes.",
+                       formatOwnPortAdvice(context)));
+}
+
+void reportColocatedNodeUdp(const RuleContext& context, const std::string& name,
+                            FindingBuilder& finding) {
+    finding.text(phrase("UDP blocked between {0} and its peers", name))
+        .evidence(phrase("{0} runs on this host, from which the nodes respond only over TCP", name))
+        .evidence(phrase("No indirect probe through {0} has succeeded, but a block of only "
+                         "Swimscope's own port is not ruled out",
+                         name))
+        .advice(phrase("Allow UDP on the gossip port between these nodes, in both directions. "
+                       "Without UDP, gossip spreads only through push/pull."))
+        .culprit(name)
+        .affected(context.evidence.paths.tcpOnlyNodes);
+}
+
+void reportLocalUdp(const RuleContext& context, Reporter& out) {
+    const std::optional<Phrase> workingLink = describeWorkingUdpLink(context);
+    // The probes of the local node test only its own port, which a firewall may treat differently.
+    const bool hasLocalNode = context.store.inboundUdpBlocked || !context.store.self.empty();
+    const ReachabilityTracker::Entry* colocated = findColocatedNode(context);
+    // A node on this host that acks can run indirect probes, which do not use Swimscope's path.
+    const bool hasHelper = colocated && colocated->second.isAckingPings();
+    if (hasHelper) {
+        out.request(Probe::IndirectProbes, colocated->first);
+    }
+    if (hasHelper && !workingLink && !hasLocalNode) {
+        reportColocatedNodeUdp(context, colocated->first, out.add(""));
+        return;
+    }
+    if (colocated || workingLink || hasLocalNode) {
+        reportOwnPortUdp(context, workingLink, out.add(""));
         return;
     }
     out.add("")

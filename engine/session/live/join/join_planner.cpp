@@ -289,7 +289,8 @@ std::vector<events::JoinRisk> listRisks(const SessionConfig& config, const JoinF
     if (facts.isUdpBlocked) {
         add(RiskKind::InboundUdp,
             base::phrase("Nodes cannot ping this host over UDP and would repeatedly suspect the "
-                         "local node. Swimscope keeps testing inbound UDP."));
+                         "local node. Swimscope keeps testing inbound UDP on port {0}.",
+                         facts.address.port));
     }
     return risks;
 }
