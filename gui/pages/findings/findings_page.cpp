@@ -275,6 +275,8 @@ void FindingsPage::applyFilter() {
         note = tr("Findings will appear here once nodes start responding.");
     } else if (m_filterButtons[Resolved]->isChecked()) {
         note = tr("No resolved findings in this time range.");
+    } else if (activeCount == 0 && status->counts.suspect > 0) {
+        note = tr("No findings yet, but at least one node is suspect.");
     } else if (activeCount == 0) {
         note = status->headline.isHealthy() ? tr("No issues detected.")
                                             : tr("No issues detected so far.");

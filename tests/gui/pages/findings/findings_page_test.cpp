@@ -38,6 +38,17 @@ private Q_SLOTS:
         QVERIFY(empty.text() != initialText);
     }
 
+    void emptyStateMentionsSuspectNode() {
+        FindingsModel model;
+        FindingsPage view(model);
+        view.show();
+        auto status =
+            std::make_shared<diagnosis::ClusterStatus>(*StatusBuilder().healthy().build());
+        status->counts.suspect = 1;
+        model.apply(EventBuilder().add(events::StatusUpdated{status}).take());
+        QVERIFY(find<QLabel>(view, "findingsEmpty").text().contains("suspect"));
+    }
+
     void showsSelectedFindingAndItsNode() {
         FindingsModel model;
         FindingsPage view(model);
