@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "engine/app_protocols/app_protocol.h"
+#include "engine/app_protocols/json_marker.h"
 #include "engine/app_protocols/payload.h"
 #include "engine/diagnosis/formatting.h"
 #include "gui/models/common/engine_text.h"
@@ -124,6 +125,10 @@ QString TextFormat::preview(base::BytesView bytes, int maxChars) {
 }
 
 QString TextFormat::metadata(base::BytesView meta, int maxChars) {
+    // Swimscope's JSON object without tags consists only of the marker.
+    if (base::asText(meta) == std::string(app_protocols::kSwimscopeJsonPrefix) + "}") {
+        return {};
+    }
     return preview(app_protocols::displayableMeta(meta), maxChars);
 }
 

@@ -14,6 +14,11 @@ class TextFormatTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void hidesJsonMarkerWithoutTags() {
+        QCOMPARE(TextFormat::metadata(base::asBytes("{       }"), 20), QString());
+        QCOMPARE(TextFormat::metadata(base::asBytes("{}"), 20), QStringLiteral("{}"));
+    }
+
     void initTestCase() { QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates)); }
 
     void formatsDurations_data() {
