@@ -146,10 +146,13 @@ base::Status LocalNode::createNode(std::vector<base::Endpoint> listen) {
 }
 
 void LocalNode::start(base::Instant now) {
-    reportStarted();
     const AddressChoice& address = m_machine.address().choice();
-    warn(address.warning);
-    if (address.note) {
+    const bool isNewAddress = address.address != m_lastStarted.address;
+    reportStarted();
+    if (isNewAddress) {
+        warn(address.warning);
+    }
+    if (isNewAddress && address.note) {
         m_outbox.notify(events::SessionNotice::Severity::Info, *address.note);
     }
     m_node->start(now);

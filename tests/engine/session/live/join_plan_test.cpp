@@ -433,5 +433,16 @@ TEST(ClusterFilter, LearnsTheSourceAddressOfANodeBehindNat) {
     EXPECT_FALSE(filter.canGossipWith(source));
 }
 
+TEST(JoinPlan, RestartDoesNotRepeatAddressWarning) {
+    Laptop laptop(serfCluster());
+    laptop.settings.advertise = "127.0.0.1";
+    laptop.start();
+    ASSERT_TRUE(laptop.await([&] { return laptop.all<events::SessionStarted>().size() > 1; }));
+    const std::string warning = "is reachable only from this host";
+    const std::string transcript = laptop.transcript();
+    EXPECT_TRUE(laptop.hasReported(warning)) << transcript;
+    EXPECT_EQ(transcript.find(warning), transcript.rfind(warning)) << transcript;
+}
+
 }  // namespace
 }  // namespace swimscope::session
