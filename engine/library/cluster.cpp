@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <atomic>
 #include <future>
+#include <locale>
 #include <optional>
 #include <type_traits>
 #include <utility>
@@ -22,6 +23,14 @@ namespace {
 template <typename Bytes>
 std::string toText(const Bytes& bytes) {
     return std::string(base::asText(bytes));
+}
+
+/// Errors of the lower layers start in lowercase, because the programs embed them in sentences.
+std::string capitalizeError(std::string text) {
+    if (!text.empty()) {
+        text.front() = std::toupper(text.front(), std::locale::classic());
+    }
+    return text;
 }
 
 OperationResult toOperationResult(const swim::CommandResult& result) {
@@ -102,12 +111,12 @@ Cluster::~Cluster() {
 std::unique_ptr<Cluster> Cluster::create(Config config, std::string& error) {
     auto impl = std::make_unique<Impl>();
     if (!impl->inbox.isValid()) {
-        error = "too many open files";
+        error = "Too many open files";
         return nullptr;
     }
     auto member = library::MemberThread::start(config, impl->inbox);
     if (!member) {
-        error = member.error();
+        error = capitalizeError(member.error());
         return nullptr;
     }
     impl->member = *std::move(member);

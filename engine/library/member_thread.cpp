@@ -212,7 +212,7 @@ void MemberThread::changeKey(KeyChange change, std::string_view text, Completion
         if (!m_node->security().encryptionEnabled()) {
             done(makeFailure(base::verbatim("Cannot change keys: Config::keys is empty")));
         } else if (!keys) {
-            done(makeFailure(keys.error()));
+            done(makeFailure(base::verbatim("Cannot change keys: " + keys.error().text())));
         } else {
             submitKeys(change, *keys, done);
         }
@@ -225,6 +225,13 @@ void MemberThread::submitKeys(KeyChange change, std::vector<base::Bytes> keys,
     // installed and the first one is the primary key.
     if (change == KeyChange::Use) {
         keys.resize(1);
+    }
+    if (change == KeyChange::Remove) {
+        // The last result is reported, so it must belong to an installed key if there is one.
+        const std::vector<base::Bytes> installed = m_node->security().keyring.keys();
+        std::stable_partition(keys.begin(), keys.end(), [&installed](const base::Bytes& key) {
+            return std::ranges::count(installed, key) == 0;
+        });
     }
     swim::CommandResult last;
     for (const base::Bytes& key : keys) {

@@ -234,11 +234,15 @@ void CommandHandler::perform(CommandId id, const KeyUse& command) {
 }
 
 void CommandHandler::perform(CommandId id, const KeyRemove& command) {
+    const bool wasInstalled = std::ranges::count(m_core.security.keyring.keys(), command.key) > 0;
     auto status = validateKeyChange(/*adding=*/false);
     if (status) {
         status = m_core.security.keyring.remove(command.key);
     }
-    if (status) {
+    if (status && !wasInstalled) {
+        // As in memberlist, removing an unknown key succeeds.
+        m_core.emitResult(id, true, base::phrase("The key was not in the keyring"));
+    } else if (status) {
         m_core.emitResult(id, true, base::phrase("Key removed"));
     } else {
         m_core.emitResult(id, false,

@@ -506,6 +506,9 @@ TEST(Cluster, RotatesKeyWithoutDowntime) {
     EXPECT_FALSE(awaitResult(a, &Cluster::addKey, "short").ok);
     EXPECT_FALSE(awaitResult(a, &Cluster::useKey, newKey).ok);
     EXPECT_FALSE(awaitResult(a, &Cluster::removeKey, oldKey).ok);
+    const OperationResult unknown = awaitResult(a, &Cluster::removeKey, newKey);
+    EXPECT_TRUE(unknown.ok);
+    EXPECT_EQ(unknown.text, "The key was not in the keyring");
     const auto applyToBoth = [&](auto method, const std::string& key) {
         for (TestNode* node : {&a, &b}) {
             EXPECT_TRUE(awaitResult(*node, method, key).ok);
@@ -660,7 +663,7 @@ TEST(Cluster, ErrorNamesInvalidSetting) {
     EXPECT_EQ(createError([](Config& c) { c.probeInterval = 100ms; }),
               "Invalid probeTimeout of 500 ms: expected less than probeInterval");
     EXPECT_EQ(createError([](Config& c) { c.retransmitMult = 0; }),
-              "the retransmit multiplier must be 1 to 100");
+              "The retransmit multiplier must be 1 to 100");
     EXPECT_EQ(createError([](Config& c) { c.ackPayload.assign(1025, 'x'); }),
               "Ack payload too large: 1025 bytes (maximum 1024)");
     EXPECT_FALSE(createError([](Config& c) { c.keys = {"short"}; }).empty());
