@@ -108,6 +108,10 @@ Result<Seed> parseSeed(std::string_view text, std::uint16_t defaultPort) {
     if (host.find_first_of(" \t\r\n") != std::string_view::npos) {
         return Error{base::phrase("the host name contains whitespace")};
     }
+    if (!parts.port && parsePort(host)) {
+        return Error{
+            base::phrase("a port must follow its host after a colon, as in HOST:{0}", host)};
+    }
     seed.host = std::string(host);
     seed.ip = IpAddress::parse(host);
     if (seed.ip && seed.ip->isV4() && seed.ip->bytes()[0] >= 224) {

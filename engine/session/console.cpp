@@ -489,6 +489,11 @@ base::Result<ConsoleLine> parseConsoleLine(std::string_view text) {
             return entry.parse(arguments);
         }
     }
+    if (name == "status") {
+        return base::Error{
+            base::phrase("The console has no \"status\" command. Run \"members\" here, or "
+                         "\"swimscope-node status ADDRESS\" in a shell.")};
+    }
     return base::Error{base::phrase("Unknown command \"{0}\". Run \"help\" to list the commands.",
                                     base::truncateText(name, kMaxQuotedLength))};
 }

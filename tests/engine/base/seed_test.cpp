@@ -64,6 +64,13 @@ TEST(Seed, RejectsMalformedSeeds) {
     }
 }
 
+TEST(Seed, RejectsPortWithoutHost) {
+    EXPECT_EQ(parseSeed("8301", 7946).error(),
+              "a port must follow its host after a colon, as in HOST:8301");
+    EXPECT_TRUE(parseSeed("8301a", 7946));
+    EXPECT_TRUE(parseSeed("123456789012", 7946)) << "a container ID may consist of digits";
+}
+
 TEST(Seed, ColonsRequireValidIpv6) {
     EXPECT_FALSE(parseSeed("a:b:c:d:", 7946));
     EXPECT_FALSE(parseSeed("fe80::12345", 7946));

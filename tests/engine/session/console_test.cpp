@@ -164,6 +164,10 @@ TEST(Console, RejectsRemovedCommands) {
     }
 }
 
+TEST(Console, SuggestsAlternativesToStatus) {
+    EXPECT_NE(parseConsoleLine("status").error().text().find("members"), std::string::npos);
+}
+
 TEST(Console, ParsesModeCommand) {
     EXPECT_FALSE(parseAs<SetModeCommand>("mode").mode);
     EXPECT_EQ(parseAs<SetModeCommand>("mode observe").mode, events::AccessMode::Observe);

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "engine/cli/commands/node_program.h"
+#include "engine/cli/commands/send_program.h"
 #include "engine/cli/commands/subcommands.h"
 #include "engine/options/parser.h"
 
@@ -177,6 +178,15 @@ TEST(NodeOptions, RejectsEmptyKeyVariable) {
 TEST(NodeOptions, ErrorsNeverContainKey) {
     EXPECT_EQ(parseNodeOptions({"--key", "se!cret"}, std::nullopt).error.find("se!cret"),
               std::string::npos);
+}
+
+TEST(SendOptions, SuggestsQuotesOnlyForExtraWords) {
+    const auto suggestsQuotes = [](const std::string& extra) {
+        return parseSendOptions({"10.0.0.1", "hello", extra}, {}).error.find("quotes") !=
+               std::string::npos;
+    };
+    EXPECT_TRUE(suggestsQuotes("world"));
+    EXPECT_FALSE(suggestsQuotes("--world"));
 }
 
 TEST(Help, JoinsTheLinesOfAParagraphBeforeACapital) {
