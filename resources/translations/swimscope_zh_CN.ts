@@ -436,10 +436,6 @@
             <translation>请将被接受的密钥移到密钥列表首位。</translation>
         </message>
         <message>
-            <source>None of the {1} configured gossip keys matches the cluster at {0}.</source>
-            <translation>已配置的 {1} 个 Gossip 密钥均与 {0} 上的集群不匹配。</translation>
-        </message>
-        <message>
             <source>The configured gossip key does not match the cluster at {0}.</source>
             <translation>已配置的 Gossip 密钥与 {0} 上的集群不匹配。</translation>
         </message>
@@ -6782,10 +6778,6 @@
             <translation>这些种子节点属于不同的集群，加入会将它们永久合并。</translation>
         </message>
         <message>
-            <source>Nodes cannot ping this host over UDP and would repeatedly suspect the local node. Swimscope keeps testing inbound UDP.</source>
-            <translation>各节点无法通过 UDP ping 通本机，会反复怀疑本地节点。Swimscope 会持续测试入站 UDP。</translation>
-        </message>
-        <message>
             <source>Swimscope is observing until the join is confirmed (CLI: &quot;accept&quot; or --force).</source>
             <translation>确认加入之前，Swimscope 仅进行观察。</translation>
         </message>
@@ -8330,6 +8322,54 @@
         <message>
             <source>{0}. To convert the text of a Go SecretKey, run: printf %s &apos;TEXT&apos; | base64</source>
             <translation>{0}。要转换 Go SecretKey 的文本，请运行：printf %s &apos;TEXT&apos; | base64</translation>
+        </message>
+        <message>
+            <source>a port must follow its host after a colon, as in HOST:{0}</source>
+            <translation>端口必须写在主机之后并以冒号分隔，例如 HOST:{0}</translation>
+        </message>
+        <message>
+            <source>No configured gossip key matches the cluster at {0}.</source>
+            <translation>已配置的 Gossip 密钥均与 {0} 上的集群不匹配。</translation>
+        </message>
+        <message>
+            <source>An indirect probe shows that UDP works between {0} and {1}</source>
+            <translation>间接探测表明 {0} 与 {1} 之间的 UDP 正常</translation>
+        </message>
+        <message>
+            <source>Check that the firewalls allow inbound UDP and TCP on port {0} of the local node.</source>
+            <translation>请检查防火墙是否允许本地节点端口 {0} 的入站 UDP 和 TCP。</translation>
+        </message>
+        <message>
+            <source>Check that the firewalls allow inbound UDP on Swimscope&apos;s own port (CLI: --bind).</source>
+            <translation>请检查防火墙是否允许 Swimscope 自身端口的入站 UDP。</translation>
+        </message>
+        <message>
+            <source>UDP blocked between Swimscope and the cluster</source>
+            <translation>Swimscope 与集群之间的 UDP 被阻断</translation>
+        </message>
+        <message>
+            <source>No indirect probe shows whether UDP between the nodes is blocked too</source>
+            <translation>没有间接探测能表明节点之间的 UDP 是否也被阻断</translation>
+        </message>
+        <message>
+            <source>{0} Also check that they allow UDP on the gossip port of the nodes.</source>
+            <translation>{0}另请检查防火墙是否允许各节点 Gossip 端口的 UDP。</translation>
+        </message>
+        <message>
+            <source>No indirect probe through {0} has succeeded, but a block of only Swimscope&apos;s own port is not ruled out</source>
+            <translation>经由 {0} 的间接探测均未成功，但不能排除仅 Swimscope 自身端口被阻断</translation>
+        </message>
+        <message>
+            <source>The console has no &quot;status&quot; command. Run &quot;members&quot; here, or &quot;swimscope-node status ADDRESS&quot; in a shell.</source>
+            <translation>控制台没有“status”命令。请在此运行“members”，或在 shell 中运行“swimscope-node status ADDRESS”。</translation>
+        </message>
+        <message>
+            <source>Nodes cannot ping this host over UDP and would repeatedly suspect the local node. Swimscope keeps testing inbound UDP on port {0}.</source>
+            <translation>各节点无法通过 UDP ping 通本机，会反复怀疑本地节点。Swimscope 会持续测试端口 {0} 的入站 UDP。</translation>
+        </message>
+        <message>
+            <source>The key was not in the keyring</source>
+            <translation>该密钥不在密钥环中</translation>
         </message>
     </context>
     <context>
@@ -10237,6 +10277,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>No resolved findings in this time range.</source>
             <translation>此时间范围内没有已解决的诊断。</translation>
+        </message>
+        <message>
+            <source>No findings yet, but at least one node is suspect.</source>
+            <translation>暂无诊断结果，但至少有一个节点处于可疑状态。</translation>
         </message>
     </context>
     <context>
