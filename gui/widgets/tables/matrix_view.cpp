@@ -298,6 +298,9 @@ void MatrixView::paintRowNames(QPainter& painter, int first, int last) const {
     painter.setClipRect(QRect(0, area.top(), viewport()->width(), area.height()));
     for (int row = first; row <= last; ++row) {
         const QRect cell = cellRect(row, 0);
+        if (cell.top() > area.bottom()) {
+            break;
+        }
         const bool strong = row == selectedRow() || row == m_hovered.y();
         const QFont font = fontForRole(strong ? FontRole::BodyStrong : FontRole::Body);
         painter.setFont(font);
