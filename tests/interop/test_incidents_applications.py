@@ -57,7 +57,9 @@ class ApplicationIncidentTest(IncidentCase):
         wait_until(lambda: len(first.members()) == 3, "all servers have joined")
         poller = self.watch(first.address)
         self.assert_cause_stays(poller, "bad-advertise-address", "n3.global")
-        self.assert_only_causes(poller, "bad-advertise-address", "server-lost", may_restart=True)
+        # Raft cannot bootstrap without the third server.
+        self.assert_only_causes(poller, "bad-advertise-address", "server-lost", "no-quorum",
+                                may_restart=True)
 
     def test_dead_ingester_stays_in_the_ring(self):
         first = DskitPeer("n1", self.network.address())
