@@ -49,6 +49,7 @@ class GoTest(Case):
         all_nodes = [first, self.peer("g2", first.address), self.peer("g3")]
         all_nodes.append(self.local("o1", [first.address]))
         all_nodes.append(self.local("o2", [all_nodes[2].address]))
+        wait_converged([all_nodes[2], all_nodes[4]], {"g3", "o2"})
         all_nodes[4].execute(f"join --merge {all_nodes[0].address}")
         took = wait_converged(all_nodes, {"g1", "g2", "g3", "o1", "o2"})
         self.record(f"5 nodes converged {took:.1f} s after the merge")
