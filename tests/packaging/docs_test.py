@@ -53,7 +53,7 @@ class FindingsTest(unittest.TestCase):
         self.assertTrue(registered)
         self.assertCountEqual(codes, registered)
         products = "\n".join(map(read, (ROOT / "engine/products").rglob("*.cpp")))
-        product_codes = re.findall(r'\.code = "(.*?)"', products)
+        product_codes = re.findall(r'(?:\.code|\bk\w+Code) = "(.*?)"', products)
         headings = re.findall(r"^### (.*)", read("docs/reference/findings.md"), re.MULTILINE)
         self.assertCountEqual(headings, [*codes.values(), *product_codes])
 
