@@ -182,9 +182,9 @@ Description describe(const swim::ProbeFailed& event, const Context&) {
     if (event.nacksExpected == 0) {
         summary = phrase("Probe failed: no ack received");
     } else {
-        summary =
-            phrase("Probe failed: no ack received; {0} of {1} indirect probes returned a nack",
-                   event.nacksReceived, event.nacksExpected);
+        summary = phrase(
+            "Probe failed: no ack received; {0} of {1} indirect probes returned a nack in time",
+            event.nacksReceived, event.nacksExpected);
     }
     EventDescription result =
         nodeEvent(phrase("probe"), Severity::Notice, event.node, summary, phrase("local probe"));

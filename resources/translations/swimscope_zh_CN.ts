@@ -3514,8 +3514,8 @@
             <translation>探测失败：未收到应答</translation>
         </message>
         <message>
-            <source>Probe failed: no ack received; {0} of {1} indirect probes returned a nack</source>
-            <translation>探测失败：未收到应答；{1} 次间接探测中有 {0} 次返回否定应答</translation>
+            <source>Probe failed: no ack received; {0} of {1} indirect probes returned a nack in time</source>
+            <translation>探测失败：未收到应答；{1} 次间接探测中有 {0} 次及时返回否定应答</translation>
         </message>
         <message>
             <source>Responded only to the TCP fallback ping; UDP may be blocked</source>

@@ -178,7 +178,7 @@ private Q_SLOTS:
                                 "frequent / local node / 1"));
         QCOMPARE(line(EventBuilder().addSwimEvent(swim::ProbeFailed{"a", 3, 1})),
                  QStringLiteral("probe / a / Probe failed: no ack received; 1 of 3 indirect probes "
-                                "returned a nack / local probe / 1"));
+                                "returned a nack in time / local probe / 1"));
     }
 
     void describesMessagesAndUserEvents() {
