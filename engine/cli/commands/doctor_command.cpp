@@ -32,7 +32,7 @@ private:
         m_diagnoses.push_back(*diagnosed.finding);
         if (!m_options.json) {
             m_progress.finish();
-            m_loop.print(diagnosisText(*diagnosed.finding, detectTextStyle(m_stdio.output)));
+            m_loop.printWrapped(diagnosisText(*diagnosed.finding, detectTextStyle(m_stdio.output)));
         }
     }
 

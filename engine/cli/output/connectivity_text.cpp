@@ -1,9 +1,11 @@
 #include "engine/cli/output/connectivity_text.h"
 
+#include <algorithm>
 #include <set>
 #include <vector>
 
 #include "engine/base/format.h"
+#include "engine/base/natural_order.h"
 #include "engine/cli/output/event_text.h"
 #include "engine/cli/output/text_table.h"
 
@@ -33,8 +35,11 @@ const poller::LinkProbed* findLink(const LinkMap& links, const std::string& from
     return found == links.end() ? nullptr : &found->second;
 }
 
-std::string matrixText(const LinkMap& links, const std::set<std::string>& names,
+std::string matrixText(const LinkMap& links, std::vector<std::string> names,
                        const TextStyle& style) {
+    std::ranges::sort(names, [](const std::string& a, const std::string& b) {
+        return base::compareNatural(a, b) < 0;
+    });
     std::vector<TableRow> rows{TableRow{"FROM \\ TO (ms)"}};
     for (const std::string& to : names) {
         rows.front().push_back(printableName(to));
@@ -92,7 +97,7 @@ std::string connectivityText(const LinkMap& links, const TextStyle& style) {
         " directed pairs are reachable" +
         (unmeasured == 0 ? "\n" : ", " + std::to_string(unmeasured) + " could not be measured\n");
     if (names.size() <= kMaxMatrix && !names.empty()) {
-        text += matrixText(links, names, style);
+        text += matrixText(links, {names.begin(), names.end()}, style);
     }
     first.insert(first.end(), symmetric.begin(), symmetric.end());
     for (std::size_t i = 0; i < first.size() && i < kMaxPairs; ++i) {

@@ -1,10 +1,12 @@
 #include "engine/cli/output/console_text.h"
 
+#include <algorithm>
 #include <sstream>
 #include <variant>
 #include <vector>
 
 #include "engine/base/bytes.h"
+#include "engine/base/natural_order.h"
 #include "engine/base/text_list.h"
 #include "engine/cli/output/poll_text.h"
 #include "engine/cli/output/status_text.h"
@@ -31,8 +33,11 @@ constexpr const char* kCommonConsoleCommands =
     "  help COMMAND          Describe a command and its options.\n"
     "  quit                  Leave the cluster and exit.\n";
 
-std::string formatMemberListing(const events::MemberListing& listing, const PollResults& results,
+std::string formatMemberListing(events::MemberListing listing, const PollResults& results,
                                 const TextStyle& style) {
+    std::ranges::sort(listing.members, [](const swim::Member& a, const swim::Member& b) {
+        return base::compareNatural(a.name(), b.name()) < 0;
+    });
     std::vector<NodeMetadata> metadata;
     for (const swim::Member& member : listing.members) {
         metadata.push_back({member.identity->meta(), {}, /*isAgent=*/false});

@@ -318,14 +318,16 @@ std::string PollPrinter::tableText() const {
     return text;
 }
 
-/// Lists the addresses that did not respond, unless a diagnosis or a finding explains the failure.
+/// Lists the addresses that did not respond, unless a diagnosis, a finding or a leave explains it.
 /// `status` reports each unreachable named node as a finding.
 std::string PollPrinter::failuresText() const {
     std::string failures;
     for (const auto& [address, failure] : m_results.failures) {
         const bool hasFinding =
             m_options.subcommand == PollSubcommand::Status && !failure.name.empty();
-        if (!hasFinding && !m_results.diagnosed.contains(address)) {
+        const diagnosis::MemberStatus* node = m_results.status->find(failure.name);
+        const bool hasLeft = node != nullptr && node->verdict() == diagnosis::Verdict::Left;
+        if (!hasFinding && !hasLeft && !m_results.diagnosed.contains(address)) {
             failures += gossipText(failure) + "\n";
         }
     }

@@ -8,6 +8,7 @@
 
 #include "engine/app_protocols/app_protocol.h"
 #include "engine/base/format.h"
+#include "engine/base/natural_order.h"
 #include "engine/base/text_list.h"
 #include "engine/cli/output/event_text.h"
 #include "engine/cli/output/poll_text.h"
@@ -193,9 +194,15 @@ std::vector<const diagnosis::MemberStatus*> selectMembers(const diagnosis::Clust
             healthy.push_back(&member);
         }
     }
-    const auto rank = [](const auto* member) { return sortRank(member->nodeVerdict()); };
-    std::ranges::stable_sort(members, {}, rank);
-    std::ranges::stable_sort(healthy, {}, rank);
+    const auto isListedBefore = [](const auto* a, const auto* b) {
+        const int difference = sortRank(a->nodeVerdict()) - sortRank(b->nodeVerdict());
+        if (difference != 0) {
+            return difference < 0;
+        }
+        return base::compareNatural(a->name(), b->name()) < 0;
+    };
+    std::ranges::stable_sort(members, isListedBefore);
+    std::ranges::stable_sort(healthy, isListedBefore);
     members.insert(members.end(), healthy.begin(), healthy.end());
     return members;
 }

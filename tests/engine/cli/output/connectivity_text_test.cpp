@@ -28,6 +28,12 @@ TEST(ConnectivityText, PrintsRoundTripMatrix) {
               "b -> a: b did not respond to the probe request\n");
 }
 
+TEST(ConnectivityText, SortsNumbersInNamesByValue) {
+    const std::string text =
+        connectivityText(makeLinkMap({{"n10", "n2", LinkVerdict::Reachable, 2ms, {}, {}}}));
+    EXPECT_LT(text.find("n2"), text.find("n10")) << text;
+}
+
 TEST(ConnectivityText, AsymmetricPairsComeFirst) {
     const std::string text =
         connectivityText(makeLinkMap({{"a", "b", LinkVerdict::Unreachable, {}, {}, {}},

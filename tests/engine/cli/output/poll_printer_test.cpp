@@ -63,6 +63,20 @@ std::string endRound(PollPrinter& printer) {
     return printer.finishRound();
 }
 
+TEST(PollPrinter, OmitsTheFailedPollOfANodeThatLeft) {
+    for (const auto verdict : {diagnosis::Verdict::Left, diagnosis::Verdict::Alive}) {
+        PollPrinter printer(printerOptions(PollSubcommand::Connectivity, false, false));
+        poller::FetchFailed failure;
+        failure.name = "b";
+        printer.handle(viewRecord(wire::NodeState::Alive));
+        printer.handle(recordAt(2s, poller::PollerEvent(failure)));
+        printer.handle(verdictRecord(verdict));
+        const std::string text = endRound(printer);
+        EXPECT_EQ(text.find("poll failed") == text.npos, verdict == diagnosis::Verdict::Left)
+            << text;
+    }
+}
+
 TEST(PollPrinter, StatusOmitsSeedAdviceOnceANodeHasResponded) {
     for (const PollSubcommand subcommand : {PollSubcommand::Status, PollSubcommand::Members}) {
         PollPrinter printer(printerOptions(subcommand, false, false));

@@ -47,6 +47,13 @@ TEST(StatusText, PrintsCountsAndSortsBySeverity) {
     EXPECT_FALSE(containsText(text, "\x1b"));
 }
 
+TEST(StatusText, SortsNumbersInNamesByValue) {
+    const std::string text = membersText(
+        makeStatus({makeMember("n10", {Verdict::Alive}), makeMember("n2", {Verdict::Alive})}),
+        kAnchor);
+    EXPECT_LT(text.find("n2"), text.find("n10")) << text;
+}
+
 TEST(StatusText, ShowsNoRttForDeadOrUnpingedNodes) {
     const PingResults pings{{"dead", {"dead", {}, diagnosis::PingOutcome::Acked, 1ms}}};
     for (const auto& member :
