@@ -2,6 +2,7 @@
 
 #include <QAbstractItemView>
 #include <QCompleter>
+#include <QCoreApplication>
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QStringListModel>
@@ -27,6 +28,15 @@ constexpr QLatin1String kAllNodesKeyword("all");
 bool isLeftButtonRelease(const QEvent& event) {
     return event.type() == QEvent::MouseButtonRelease &&
            static_cast<const QMouseEvent&>(event).button() == Qt::LeftButton;
+}
+
+bool isCtrlEnterPress(const QEvent& event) {
+    if (event.type() != QEvent::KeyPress) {
+        return false;
+    }
+    const auto& press = static_cast<const QKeyEvent&>(event);
+    const bool isEnter = press.key() == Qt::Key_Return || press.key() == Qt::Key_Enter;
+    return isEnter && press.modifiers().testFlag(Qt::ControlModifier);
 }
 
 /// Applies a click outside the completion popup to the widget under the pointer. Qt would only
@@ -130,8 +140,12 @@ RecipientField::Entry RecipientField::parseEntry(const QString& text) const {
 
 QString RecipientField::resolve(const Entry& entry, NodeNames& nodes) const {
     if (entry.kind == Entry::Kind::All) {
-        nodes << m_known;
-        return {};
+        // Like `send --all`, this omits dead nodes. A name or a filter still selects them.
+        const NodeFilter dead(QStringLiteral("state:dead"));
+        NodeNames live = m_known;
+        live.removeIf([&](const NodeName& name) { return m_matcher && m_matcher(dead, name); });
+        nodes << live;
+        return reasonIf(live.isEmpty(), tr("There are no other nodes to send to."));
     }
     if (entry.kind == Entry::Kind::Node) {
         const NodeName name = NodeName::fromUserInput(entry.text);
@@ -214,6 +228,12 @@ void RecipientField::updateChips() {
 
 bool RecipientField::eventFilter(QObject* watched, QEvent* event) {
     if (watched != m_text) {
+        if (isCtrlEnterPress(*event)) {
+            // QCompleter would bypass the event filter that sends the message.
+            m_text->completer()->popup()->hide();
+            QCoreApplication::sendEvent(m_text, event);
+            return true;
+        }
         if (event->type() == QEvent::MouseButtonPress) {
             const auto* press = static_cast<QMouseEvent*>(event);
             if (press->button() == Qt::LeftButton) {

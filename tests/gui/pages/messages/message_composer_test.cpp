@@ -13,7 +13,9 @@
 #include <QToolButton>
 
 #include "engine/products/products.h"
+#include "gui/models/nodes/node_table_model.h"
 #include "gui/pages/messages/payload_editor.h"
+#include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/node_record_builder.h"
 #include "tests/gui/support/test_program.h"
@@ -278,6 +280,18 @@ private Q_SLOTS:
         QCOMPARE(m_composer->focusWidget(), &editor());
     }
 
+    void ctrlEnterSendsWhileCompletionsAreOpen() {
+        editor().setPlainText("x");
+        recipients().setFocus();
+        QTest::keyClicks(&recipients(), "all");
+        QWidget* popup = recipients().completer()->popup();
+        QVERIFY(popup->isVisible());
+        QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);
+        QTest::keyClick(popup, Qt::Key_Return, Qt::ControlModifier);
+        QCOMPARE(sent.size(), 1);
+        QVERIFY(!popup->isVisible());
+    }
+
     void onlyTheLeftButtonOpensCompletions() {
         QTest::mouseClick(&recipients(), Qt::BackButton);
         QVERIFY(!recipients().completer()->popup()->isVisible());
@@ -310,6 +324,24 @@ private Q_SLOTS:
         recipients().clear();
         QTest::keyClick(&recipients(), Qt::Key_Backspace);
         QCOMPARE(m_composer->validationError(), "Enter a recipient.");
+    }
+
+    void allOmitsDeadNodes() {
+        NodeTableModel nodes;
+        swimscope::gui::test::EventBuilder builder;
+        nodes.apply(builder.joined("db-1").joined("web-1").died("web-1").take());
+        m_composer->setNodeMatcher([&nodes](const NodeFilter& filter, const NodeName& name) {
+            return filter.matches(*nodes.record(name), {});
+        });
+        m_composer->setMessage({{}, "x"});
+        QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);
+        pressCtrlEnter();
+        QCOMPARE(first(sent).nodes, NodeNames{"db-1"});
+        m_composer->setNodes({"web-1"});
+        QCOMPARE(m_composer->validationError(), "There are no other nodes to send to.");
+        m_composer->setTarget("web-1");
+        QCOMPARE(m_composer->validationError(), QString());
+        m_composer->setNodeMatcher({});
     }
 
     void limitsTheNumberOfRecipients() {
