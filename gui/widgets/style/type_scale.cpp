@@ -51,6 +51,17 @@ QStringList tokenize(const QString& text) {
     return tokens;
 }
 
+/// Returns the width for the last name in a sentence of `width` pixels, of which the other words
+/// leave `available`.
+int lastNameWidth(const QFontMetrics& metrics, int available, int width) {
+    if (available >= kMinNameLetters * metrics.averageCharWidth()) {
+        return available;
+    }
+    // The end of the sentence is cut off in any case, so the name stays readable.
+    constexpr double kNameShare = 0.25;
+    return std::max(kNameLetters * metrics.averageCharWidth(), qRound(width * kNameShare));
+}
+
 QFont fontOfSize(double size, QFont::Weight weight) {
     QFont font = QApplication::font();
     font.setPointSizeF(font.pointSizeF() * size / kBodySize);
@@ -106,8 +117,9 @@ QString elideMiddle(const QString& text, const QFont& font, int width) {
     const QString last = text.mid(text.lastIndexOf(QLatin1Char('.')) + 1);
     // Treat the text as a hostname with a domain only if the part after the last dot consists of
     // letters. A trailing number identifies the node and must not be dropped as a domain.
+    const bool hasInnerDot = dot > 0 && dot < text.size() - 1;
     const bool isDottedName =
-        dot > 0 && text.front().isLetter() && !text.contains(QLatin1Char(' '));
+        hasInnerDot && text.front().isLetter() && !text.contains(QLatin1Char(' '));
     const bool hasDomain =
         isDottedName && std::all_of(last.begin(), last.end(), [](QChar c) { return c.isLetter(); });
     if (!hasDomain || metrics.horizontalAdvance(text) <= width) {
@@ -145,10 +157,10 @@ QString elideText(const QString& text, const QFont& font, int width) {
     // them, even if the end of the sentence must then be cut off.
     for (QString& token : tokens) {
         if (looksLikeIdentifier(token)) {
-            const int minimum =
-                (names > 1 ? kNameLetters : kMinNameLetters) * metrics.averageCharWidth();
-            // NOLINTNEXTLINE(clang-analyzer-core.DivideZero): names includes this word.
-            token = elideMiddle(token, font, std::max(left / static_cast<int>(names), minimum));
+            const int minimum = kNameLetters * metrics.averageCharWidth();
+            const int nameWidth = names > 1 ? std::max(left / static_cast<int>(names), minimum)
+                                            : lastNameWidth(metrics, left, width);
+            token = elideMiddle(token, font, nameWidth);
             left -= metrics.horizontalAdvance(token);
             --names;
         }

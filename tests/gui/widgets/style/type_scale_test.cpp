@@ -90,6 +90,16 @@ private Q_SLOTS:
         QCOMPARE(elideText("web-1 is alive", font, 500), QStringLiteral("web-1 is alive"));
     }
 
+    void keepsTheNameIfTheSentenceCannotFit() {
+        const QFont font = fontForRole(FontRole::Body);
+        const QString start =
+            "Dead since 03:49:25. Declared dead by swimscope-vm. No longer probed";
+        const QString elided =
+            elideText(start + " by its peers since 03:50:00. The agents list the node.", font,
+                      QFontMetrics(font).horizontalAdvance(start));
+        QVERIFY2(elided.contains("by swimscope-vm. No"), qPrintable(elided));
+    }
+
     void keepsHostsInSameDomainDistinct() {
         const QFont font = fontForRole(FontRole::Body);
         const QString domain = ".store-headless.production.svc.cluster.local";
