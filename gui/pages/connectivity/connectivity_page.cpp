@@ -26,7 +26,7 @@ constexpr int kConnectivityBarHeight = 40;
 /// description fit on two lines.
 constexpr int kAnomalyNameWidth = 100;
 constexpr int kSideWidth = 292;
-constexpr int kLegendHeight = 40;
+constexpr QMargins kLinkLegendMargins(12, 6, 12, 6);
 constexpr QSize kHeatSize(168, 26);
 
 /// Legend item that shows either the round-trip color scale or one of the other cell marks.
@@ -189,22 +189,31 @@ QWidget* ConnectivityPage::makeSidePanel() {
 
 QWidget* ConnectivityPage::makeLegend() {
     QFrame* legend = gui::makePanel(this, QStringLiteral("linksKey"), "foot");
-    setScaledHeight(*legend, kLegendHeight);
     QLabel* title =
         makeLabel(legend, QStringLiteral("linksKeyTitle"), FontRole::Small, "secondary");
-    auto* row = makeRowLayout(legend, {title, new LinkLegendIcon(LinkLegendIcon::Heat, legend)},
-                              {.margins = {12, 0, 12, 0}, .spacing = 8});
+    auto* scale = makeRowLayout(
+        nullptr, {title, new LinkLegendIcon(LinkLegendIcon::Heat, legend), Spacing{8}, Stretch{}},
+        {.spacing = 8});
+    auto* marks = makeRowLayout(nullptr, {}, {.spacing = 4});
     QList<QLabel*> labels;
     for (const auto kind :
          {LinkLegendIcon::Unreachable, LinkLegendIcon::Unresponsive, LinkLegendIcon::NotMeasured}) {
         labels << makeLabel(legend, QStringLiteral("linkKeyCaption"), FontRole::Small);
-        row->addSpacing(8);
-        row->addWidget(new LinkLegendIcon(kind, legend));
+        marks->addWidget(new LinkLegendIcon(kind, legend));
         // Let long translations shrink instead of overlapping.
         labels.last()->setMinimumWidth(1);
-        row->addWidget(labels.last());
+        marks->addWidget(labels.last());
+        marks->addSpacing(8);
     }
-    row->addStretch(1);
+    marks->addStretch(1);
+    auto* rows =
+        makeRowLayout(legend, {scale, {marks, 1}}, {.margins = kLinkLegendMargins, .spacing = 4});
+    onWidgetEvents(*legend, {QEvent::Resize, QEvent::LayoutRequest}, [legend, rows, scale, marks] {
+        const int needed = scale->sizeHint().width() + rows->spacing() + marks->sizeHint().width();
+        const bool fits =
+            needed <= legend->contentsRect().marginsRemoved(kLinkLegendMargins).width();
+        rows->setDirection(fits ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    });
     title->setText(tr("RTT (ms)"));
     labels[0]->setText(tr("unreachable"));
     labels[1]->setText(tr("no response"));
