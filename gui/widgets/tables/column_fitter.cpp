@@ -18,7 +18,8 @@ namespace {
 /// Widths in pixels at normal zoom. They hold about 44 and 26 characters.
 constexpr int kLongValueWidth = 320;
 constexpr int kShortValueWidth = 200;
-/// The low-priority column keeps this width until all other columns have been shortened.
+/// Apart from its slack, the low-priority column keeps this width until all other columns have
+/// been shortened.
 constexpr int kLowPriorityWidth = 140;
 /// Space for the sort indicator beyond the padding of a title.
 constexpr int kSortMarkWidth = 4;
@@ -36,6 +37,14 @@ int titleWidth(const QHeaderView& header, int column) {
     const QString title = header.model()->headerData(column, Qt::Horizontal).toString();
     return std::max(header.minimumSectionSize(),
                     textCellSize(title, header.font()).width() + kSortMarkWidth);
+}
+
+/// Returns the pixels that a low-priority column of `width` gives up to keep an optional column on
+/// screen. They cover a small change, such as that from "alive" to "suspect".
+int lowPrioritySlack(int width) {
+    constexpr int kMaxSlack = 24;
+    constexpr int kMinRemainingWidth = 100;
+    return std::clamp(width - scaled(kMinRemainingWidth), 0, scaled(kMaxSlack));
 }
 
 /// Takes up to `excess` pixels from the widest columns, but makes none narrower than `minimum` or
@@ -170,13 +179,17 @@ void ColumnFitter::dropOptionalColumns() {
     for (int column = 0; column < header.count(); ++column) {
         excess += wantedWidth(column);
     }
+    const bool hasSlack = m_lowPriorityColumn >= 0 && !m_pinned.contains(m_lowPriorityColumn);
+    const int slack = hasSlack ? lowPrioritySlack(wantedWidth(m_lowPriorityColumn)) : 0;
     for (const int column : std::as_const(m_optional)) {
         const int width = wantedWidth(column);
         if (width == 0 || m_pinned.contains(column)) {
             continue;
         }
-        m_table.setColumnHidden(column, excess > 0);
-        if (excess > 0) {
+        const int allowedExcess = m_dropped.contains(column) ? 0 : slack;
+        const bool isDropped = excess > allowedExcess;
+        m_table.setColumnHidden(column, isDropped);
+        if (isDropped) {
             m_dropped << column;
             excess -= width;
         } else {
@@ -247,7 +260,9 @@ void ColumnFitter::fit() {
     excess = shrinkColumns(columns, excess, scaled(kLongValueWidth), /*freeTextOnly=*/false);
     const auto lowPriority = std::ranges::find(columns, m_lowPriorityColumn, &FittedColumn::index);
     if (lowPriority != columns.end() && excess > 0) {
-        const int saved = std::clamp(lowPriority->width - scaled(kLowPriorityWidth), 0, excess);
+        const int spare = std::max(lowPriority->width - scaled(kLowPriorityWidth),
+                                   lowPrioritySlack(lowPriority->width));
+        const int saved = std::min(spare, excess);
         lowPriority->width -= saved;
         excess -= saved;
     }

@@ -104,6 +104,23 @@ private Q_SLOTS:
         QTRY_VERIFY(!m_view->isColumnHidden(NodeTableModel::Address));
     }
 
+    void keepsTheAddressWhenANodeBecomesSuspect() {
+        EventBuilder builder;
+        applyEvents(builder.joined("d", 1, std::string(40, 'x')));
+        m_view->resize(380, 300);
+        QTRY_VERIFY(m_view->isColumnHidden(NodeTableModel::Address));
+        for (int width = 380; width < 900 && m_view->isColumnHidden(NodeTableModel::Address);
+             ++width) {
+            m_view->resize(width, 300);
+            QCoreApplication::processEvents();
+        }
+        const int stateWidth = m_view->columnWidth(NodeTableModel::StateColumn);
+        applyEvents(builder.suspected("d", "a", 5000));
+        QTRY_VERIFY(m_view->columnWidth(NodeTableModel::StateColumn) > stateWidth);
+        QVERIFY(!m_view->isColumnHidden(NodeTableModel::Address));
+        QTRY_COMPARE(m_view->horizontalScrollBar()->maximum(), 0);
+    }
+
     void keepsUserColumnWidth() {
         constexpr int kSuspectedBy = NodeTableModel::SuspectedBy;
         m_view->setAccessMode(AccessMode::ObserveTcp);
