@@ -102,6 +102,10 @@ void NodeDetailsView::tick(base::WallTime now) {
     m_now = now;
     const NodeRecord* record = m_model.record(m_node);
     m_body->setVisible(record != nullptr);
+    // A scroll area also reserves space for a hidden widget.
+    findChild<QScrollArea*>(QStringLiteral("nodeDetailsScroll"))
+        ->setVerticalScrollBarPolicy(record != nullptr ? Qt::ScrollBarAsNeeded
+                                                       : Qt::ScrollBarAlwaysOff);
     m_empty->setVisible(record == nullptr);
     m_pingResult->parentWidget()->setVisible(record != nullptr);
     if (record != nullptr) {

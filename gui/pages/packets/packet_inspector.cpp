@@ -121,6 +121,7 @@ PacketInspector::PacketInspector(QWidget* parent) : QSplitter(parent) {
 
 void PacketInspector::setPacket(const capture::Field* root) {
     m_tree->clear();
+    m_tree->setVisible(root != nullptr);
     if (root != nullptr) {
         addFieldItem(*m_tree->invisibleRootItem(), *root);
         m_tree->setCurrentItem(m_tree->topLevelItem(0));

@@ -124,8 +124,10 @@ private Q_SLOTS:
     void highlightsTheBytesOfAField() {
         connectTo(AccessMode::Observe);
         QVERIFY(countRows("type:push/pull dir:in") > 0);
-        m_fixture->find<QTableView>("packetTable").selectRow(0);
         auto& tree = m_fixture->find<QTreeWidget>("packetTree");
+        QVERIFY(tree.isHidden());
+        m_fixture->find<QTableView>("packetTable").selectRow(0);
+        QVERIFY(!tree.isHidden());
         tree.setCurrentItem(
             tree.findItems("Incarnation", Qt::MatchStartsWith | Qt::MatchRecursive).last());
         const auto selections = m_fixture->find<QPlainTextEdit>("packetBytes").extraSelections();

@@ -2,6 +2,8 @@
 
 #include <QLabel>
 #include <QListView>
+#include <QScrollArea>
+#include <QScrollBar>
 #include <QSignalSpy>
 
 #include "gui/models/nodes/node_table_model.h"
@@ -47,6 +49,16 @@ private Q_SLOTS:
         QVERIFY(m_view->findChild<QLabel*>("nodeDetailsEmpty")->isHidden());
         m_view->setNode("nobody");
         QVERIFY(!m_view->findChild<QLabel*>("nodeDetailsEmpty")->isHidden());
+    }
+
+    void scrollsOnlyWithANode() {
+        m_view->resize(332, 250);
+        const QScrollBar* bar =
+            m_view->findChild<QScrollArea*>("nodeDetailsScroll")->verticalScrollBar();
+        m_view->setNode("web-1");
+        QTRY_VERIFY(bar->isVisible());
+        m_view->setNode(std::nullopt);
+        QTRY_VERIFY(!bar->isVisible());
     }
 
     void showsNoBannerForHealthyNode() {
