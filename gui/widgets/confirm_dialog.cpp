@@ -83,7 +83,7 @@ ConfirmDialog::ConfirmDialog(const Confirmation& question, QWidget* parent)
     m_confirmButton->setText(question.confirmLabel);
     m_confirmButton->setVisible(!question.confirmLabel.isEmpty());
     if (!question.requiredInput.isEmpty()) {
-        const QString request = tr("Type %1 to confirm").arg(question.requiredInput);
+        const QString request = tr("Type “%1” to confirm").arg(question.requiredInput);
         m_textLayout->addWidget(setWrappedText(
             makeLabel(this, QStringLiteral("confirmTypeLabel"), FontRole::Body), request));
         m_input = makeWidget<QLineEdit>(this, QStringLiteral("confirmTyped"));
@@ -145,7 +145,7 @@ void ConfirmDialog::setBlockReason(const QString& reason) {
 void ConfirmDialog::updateConfirmButton() {
     QString reason = m_blockReason;
     if (reason.isEmpty() && !m_requiredInput.isEmpty() && input() != m_requiredInput) {
-        reason = tr("Type %1 to confirm").arg(m_requiredInput);
+        reason = tr("Type “%1” to confirm").arg(m_requiredInput);
     }
     m_confirmButton->setEnabled(reason.isEmpty());
     m_confirmButton->setToolTip(reason);

@@ -10764,16 +10764,16 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>取消</translation>
         </message>
         <message>
-            <source>Type %1 to confirm</source>
-            <translation>输入“%1”以确认</translation>
-        </message>
-        <message>
             <source>Close</source>
             <translation>关闭</translation>
         </message>
         <message>
             <source>Command</source>
             <translation>命令</translation>
+        </message>
+        <message>
+            <source>Type “%1” to confirm</source>
+            <translation>输入“%1”以确认</translation>
         </message>
     </context>
     <context>
@@ -11892,6 +11892,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>URL of Consul or Nomad, or off (default: auto)</source>
             <translation>Consul 或 Nomad 的 URL，或 off（默认：auto）</translation>
+        </message>
+        <message>
+            <source>Any address and port</source>
+            <translation>任意地址和端口</translation>
         </message>
     </context>
     <context>
@@ -13917,7 +13921,7 @@ Samples: %4 (latest %5 ago)</source>
         </message>
         <message>
             <source>Filter</source>
-            <translation>筛选</translation>
+            <translation>过滤</translation>
         </message>
         <message>
             <source>Node to compare with</source>
@@ -15355,7 +15359,7 @@ Samples: %4 (latest %5 ago)</source>
         </message>
         <message>
             <source>No packets match the filter. Measurements are hidden.</source>
-            <translation>没有符合筛选条件的数据包。测量流量已隐藏。</translation>
+            <translation>没有符合过滤条件的数据包。测量流量已隐藏。</translation>
         </message>
         <message>
             <source>No captured packet carries this message. The message may be older than the capture, too large, or part of a push/pull.</source>
@@ -15383,7 +15387,7 @@ Samples: %4 (latest %5 ago)</source>
         </message>
         <message>
             <source>Filter, e.g. type:suspect dir:in</source>
-            <translation>筛选，例如 type:suspect dir:in</translation>
+            <translation>过滤，例如 type:suspect dir:in</translation>
         </message>
         <message>
             <source>Packets, oldest first</source>
@@ -15399,7 +15403,7 @@ Samples: %4 (latest %5 ago)</source>
         </message>
         <message>
             <source>No packets match the filter.</source>
-            <translation>没有符合筛选条件的数据包。</translation>
+            <translation>没有符合过滤条件的数据包。</translation>
         </message>
         <message>
             <source>Packets are captured only while Swimscope observes or joins a cluster. A recording and a service do not provide them.</source>

@@ -549,6 +549,8 @@ void ConnectionForm::updateModeFields() {
             line.setAccessibleDescription(reason);
         }
     }
+    lineEdit(Field::Bind)
+        .setPlaceholderText(joins ? QStringLiteral("0.0.0.0:7946") : tr("Any address and port"));
     setDisabledReason(*m_timing.box, reason);
     fillAppChoices();
 }
@@ -590,7 +592,7 @@ void ConnectionForm::labelFields() {
     setTexts(Field::RateLimit, tr("Rate limit"),
              tr("Bytes per second for polls and probes (default: 256k)"));
     setTexts(Field::RaftApi, tr("Raft API"), tr("URL of Consul or Nomad, or off (default: auto)"));
-    setTexts(Field::Bind, tr("Bind"), QStringLiteral("0.0.0.0:7946"));
+    setTexts(Field::Bind, tr("Bind"), {});
     setTexts(Field::Advertise, tr("Advertise"), tr("Derived from the bind address"));
     setTexts(Field::Tags, tr("Tags"), tr("key=value (space-separated)"));
     setTexts(Field::Metadata, tr("Metadata"), tr("Raw metadata (replaces tags)"));

@@ -51,7 +51,7 @@ private Q_SLOTS:
         ConfirmDialog dialog({"Send", "Send it?", {}, "Send", "prod-eu"});
         auto* button = dialog.findChild<QPushButton*>("confirmDo");
         QVERIFY(!button->isEnabled());
-        QVERIFY(button->toolTip().contains("prod-eu"));
+        QVERIFY(button->toolTip().contains("“prod-eu”"));
         dialog.findChild<QLineEdit*>("confirmTyped")->setText("prod");
         QVERIFY(!button->isEnabled());
         QVERIFY(!button->isDefault());

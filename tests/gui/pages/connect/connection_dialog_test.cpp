@@ -54,6 +54,14 @@ private Q_SLOTS:
         QCOMPARE(m_dialog->settings().mode, AccessMode::Join);
     }
 
+    void showsTheDefaultBindAddressOfTheMode() {
+        auto& selector = *m_dialog->findChild<ModeSelector*>();
+        selector.setMode(AccessMode::Observe);
+        QCOMPARE(edit("bindEdit").placeholderText(), "Any address and port");
+        selector.setMode(AccessMode::Join);
+        QCOMPARE(edit("bindEdit").placeholderText(), "0.0.0.0:7946");
+    }
+
     void readsTheExpectedNodeCount() {
         edit("expectedNodesEdit").setText("-1");
         QVERIFY(m_dialog->validationError().startsWith("Invalid Expected nodes"));
