@@ -3,6 +3,7 @@
 #include <QHelpEvent>
 #include <QKeyEvent>
 #include <QMouseEvent>
+#include <QPaintEngine>
 #include <QPainter>
 #include <QToolTip>
 #include <algorithm>
@@ -246,7 +247,16 @@ void MapView::paintEvent(QPaintEvent*) {
         renderScene();
     }
     QPainter painter(viewport());
-    painter.drawPixmap(0, 0, m_cache);
+    // An exported image has a higher resolution than the cache.
+    if (painter.paintEngine()->paintDevice()->devicePixelRatioF() > m_cache.devicePixelRatio()) {
+        painter.fillRect(viewport()->rect(), theme().surface);
+        painter.save();
+        painter.scale(m_scale, m_scale);
+        paintMap(painter, interpolateScene());
+        painter.restore();
+    } else {
+        painter.drawPixmap(0, 0, m_cache);
+    }
     painter.setRenderHint(QPainter::Antialiasing);
     painter.scale(m_scale, m_scale);
     for (const PacketSprite& sprite : m_sprites) {

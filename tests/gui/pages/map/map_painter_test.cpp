@@ -1,5 +1,6 @@
 #include "gui/pages/map/map_painter.h"
 
+#include "gui/pages/map/map_view.h"
 #include "gui/widgets/style/theme.h"
 #include "tests/gui/support/painted_text.h"
 #include "tests/gui/support/test_program.h"
@@ -182,6 +183,24 @@ private Q_SLOTS:
             shown += group.unlistedCount;
         }
         QCOMPARE(shown, std::ranges::count_if(scene.map.nodes, &MapNode::isUnhealthy));
+    }
+
+    void rendersAtTheResolutionOfAnExport() {
+        struct PassiveMap final : MapView {
+            QString describeNode(const NodeName&) const override { return {}; }
+            void selectNode(const NodeName&, bool) override {}
+        };
+        PassiveMap view;
+        view.resize(kPane);
+        view.show();
+        const MapScene scene = makeScene(5, "flat", kPane);
+        view.setSnapshot(scene.map, scene.center);
+        const QSize size = view.viewport()->size();
+        QImage image(size * 2, QImage::Format_RGB32);
+        image.setDevicePixelRatio(2);
+        view.viewport()->render(&image);
+        // An enlarged image would lose no detail at half the size.
+        QVERIFY(image != image.scaled(size).scaled(image.size()));
     }
 };
 
