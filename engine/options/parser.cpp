@@ -19,7 +19,7 @@ std::string rewordError(const std::string& text) {
     const bool hasExtraArguments = text.find(" not expected: ") != std::string::npos;
     const bool namesOption = text.find(" -") != std::string::npos;
     if (hasExtraArguments && !namesOption) {
-        return text + "\nPut quotes around a value that contains spaces.";
+        return text + ". Put quotes around a value that contains spaces.";
     }
     const std::size_t colon = text.find(": 1 required ");
     if (colon == std::string::npos || !text.ends_with(" missing")) {
