@@ -27,6 +27,8 @@ constexpr int kConnectivityBarHeight = 40;
 constexpr int kAnomalyNameWidth = 100;
 constexpr int kSideWidth = 292;
 constexpr QMargins kLinkLegendMargins(12, 6, 12, 6);
+/// On a shorter page, a second row of the legend would leave no space for the matrix.
+constexpr int kMinHeightForTwoLegendRows = 380;
 constexpr QSize kHeatSize(168, 26);
 
 /// Legend item that shows either the round-trip color scale or one of the other cell marks.
@@ -208,12 +210,15 @@ QWidget* ConnectivityPage::makeLegend() {
     marks->addStretch(1);
     auto* rows =
         makeRowLayout(legend, {scale, {marks, 1}}, {.margins = kLinkLegendMargins, .spacing = 4});
-    onWidgetEvents(*legend, {QEvent::Resize, QEvent::LayoutRequest}, [legend, rows, scale, marks] {
+    const auto arrange = [this, legend, rows, scale, marks] {
         const int needed = scale->sizeHint().width() + rows->spacing() + marks->sizeHint().width();
         const bool fits =
             needed <= legend->contentsRect().marginsRemoved(kLinkLegendMargins).width();
-        rows->setDirection(fits ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
-    });
+        const bool wraps = !fits && height() >= scaled(kMinHeightForTwoLegendRows);
+        rows->setDirection(wraps ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    };
+    onWidgetEvents(*legend, {QEvent::Resize, QEvent::LayoutRequest}, arrange);
+    onWidgetEvents(*this, {QEvent::Resize}, arrange);
     title->setText(tr("RTT (ms)"));
     labels[0]->setText(tr("unreachable"));
     labels[1]->setText(tr("no response"));
