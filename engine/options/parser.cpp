@@ -75,7 +75,7 @@ std::string formatHelp(const CLI::App& app) {
 
 /// Returns true if the last sentence of `line` continues in a line that starts with `next`.
 bool isSentenceContinued(const std::string& line, int next) {
-    // The source breaks the lines of a paragraph near this column.
+    // Help texts are wrapped near this column, so a shorter line has an intentional break.
     constexpr std::size_t kFullLine = 70;
     if (line.size() <= kFullLine) {
         return false;

@@ -76,7 +76,8 @@ struct TrackedFinding {
     void interrupt();
     /// Updates Finding::progress at the end of an update.
     void saveProgress(base::Instant now);
-    /// Applies the untrusted Finding::progress. Requires valid episodes.
+    /// Restores the state that saveProgress() stored, which may come from a damaged history. The
+    /// caller must validate Finding::episodes first.
     void restoreProgress(base::Instant observedUntil);
 };
 
