@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "engine/diagnosis/formatting.h"
 #include "engine/diagnosis/thresholds.h"
@@ -12,6 +13,9 @@ namespace {
 
 /// An indirect probe shows for this long that its target runs: twice the interval of link scans.
 constexpr base::Duration kIndirectAckLifetime = std::chrono::seconds(60);
+
+/// A running node that was marked dead usually returns within two of Serf's reconnect intervals.
+constexpr base::Duration kFalseDeathTime = std::chrono::seconds(60);
 
 /// The time of the last successful indirect probe of one node, by the name of the peer.
 using IndirectAcks = std::map<std::string_view, base::Instant>;
@@ -68,6 +72,38 @@ std::vector<const NodeEvidence*> listUnreachedNodes(const Observations& observed
     return nodes;
 }
 
+/// Returns the nodes that the broken links may have caused to be marked dead. No probe can decide
+/// that, because a dead node gets no indirect probe (see poller::PairingPolicy).
+std::vector<const NodeEvidence*> listUnverifiableNodes(const ClusterSnapshot& snapshot,
+                                                       Evidence& evidence) {
+    using enum Fact;
+    // Indirect probes keep a node alive unless most links fail. The responders include this host.
+    if (evidence.nodesWith({BehindHostLink}).size() + 1 < snapshot.responderCount()) {
+        return {};
+    }
+    std::vector<const NodeEvidence*> nodes;
+    for (const NodeEvidence* node :
+         evidence.nodesWith({NeverResponded, NoRoute}, {BehindHostLink})) {
+        const base::Instant deadline = node->status.verdictSince() + kFalseDeathTime;
+        if (node->status.verdict() == Verdict::Dead && snapshot.now() < deadline) {
+            evidence.rechecks.add(deadline);
+            nodes.push_back(node);
+        }
+    }
+    return nodes;
+}
+
+/// Records the failed polls of `node` as a broken link of the node `local`.
+void addHostLink(const NodeEvidence& node, const std::string& local, Phrase text,
+                 Evidence& evidence) {
+    const std::string name(node.name());
+
+    evidence.symptoms.push_back(
+        {Fact::LinkDown, name, local, std::move(text), *node.reach->failedSince()});
+    evidence.connectivity.links.peersOfFaultyNodes[local].push_back(name);
+    evidence.probeRequests.push_back({Probe::IndirectProbes, name, node.status.address()});
+}
+
 }  // namespace
 
 const NodeEvidence* findNodeOnThisHost(const ClusterSnapshot& snapshot, const Evidence& evidence) {
@@ -95,24 +131,30 @@ void collectHostLinkEvidence(const Observations& observed, Evidence& evidence) {
     const std::string localName(local->name());
     auto acks = listIndirectAcks(observed);
     for (const NodeEvidence* node : silent) {
-        const std::string name(node->name());
         const auto peers = listReachingPeers(observed, *node, acks[node->name()], localName);
         if (peers.empty()) {
             continue;
         }
         evidence.node(snapshot, node->member).facts.add(BehindHostLink);
         evidence.cluster.add(HostLinksFail);
-        evidence.connectivity.links.peersOfFaultyNodes[localName].push_back(name);
-        evidence.probeRequests.push_back({Probe::IndirectProbes, name, node->status.address()});
-        evidence.symptoms.push_back(
-            {LinkDown, name, localName,
-             phrase("{0} responds to {1}, but not to this host, which runs {2}", name,
-                    formatList(peers), localName),
-             *node->reach->failedSince()});
+        addHostLink(*node, localName,
+                    phrase("{0} responds to {1}, but not to this host, which runs {2}",
+                           node->name(), formatList(peers), localName),
+                    evidence);
     }
-    std::erase_if(evidence.symptoms, [&](const Symptom& symptom) {
-        return Facts{FetchFailed, Reaped}.has(symptom.kind) &&
-               evidence.factsOf(snapshot, symptom.node).has(BehindHostLink);
+    if (!evidence.cluster.has(HostLinksFail)) {
+        return;
+    }
+    for (const NodeEvidence* node : listUnverifiableNodes(snapshot, evidence)) {
+        addHostLink(*node, localName,
+                    phrase("{0} is reported dead (not verified) and may be down or only cut off",
+                           node->name()),
+                    evidence);
+    }
+    const auto& unreached = evidence.connectivity.links.peersOfFaultyNodes[localName];
+    const std::set<std::string_view> explained(unreached.begin(), unreached.end());
+    std::erase_if(evidence.symptoms, [&explained](const Symptom& symptom) {
+        return Facts{FetchFailed, Reaped}.has(symptom.kind) && explained.contains(symptom.node);
     });
 }
 

@@ -204,8 +204,7 @@ private:
             m_isExplained[i] = true;
             finding.evidence(symptom.text).affected(symptom.node);
             // The other name may have responded at the address long before this node claimed it,
-            // and
-            // earlier refutations are not due to a fault that shows at once.
+            // and earlier refutations are not due to a fault that shows at once.
             const bool mayPredateFault =
                 symptom.kind == Fact::Renamed ||
                 (symptom.kind == Fact::RepeatedRefutes && rule.detection == Detection::Prompt);

@@ -440,5 +440,42 @@ TEST(HostLinks, FailedPollsAreBrokenLinksOfTheNodeOnThisHost) {
     EXPECT_TRUE(scenario.find(CauseCode::Dead)) << scenario.dump();
 }
 
+/// Observes for 30 s from the host of "b". Only "a" reaches "x", and all lists have "y" as dead.
+void observeCutOffClients(AnalyzerFixture& scenario, const std::vector<std::string>& reachable) {
+    scenario.feed(LocalAddressesFound{{test::addressForName("b").ip}});
+    for (int round = 0; round < 5; ++round) {
+        scenario.pollRound(reachable, [](auto& view) {
+            view.row("x", wire::NodeState::Alive, 1);
+            view.row("y", wire::NodeState::Dead, 4);
+        });
+        scenario.feed(makeLinkResult("a", "x", /*reaches=*/true)).wait(6s);
+        scenario.feedNoResponse("x", poller::FetchError::TimedOut);
+        scenario.feedNoResponse("y", poller::FetchError::TimedOut);
+        scenario.status();
+    }
+}
+
+TEST(HostLinks, AnUnverifiedDeathIsAnEffectUnlessItPersists) {
+    AnalyzerFixture scenario;
+    observeCutOffClients(scenario, {"a", "b"});
+    ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    ASSERT_TRUE(scenario.find(CauseCode::LinkBroken)) << scenario.dump();
+    EXPECT_NE(scenario.dump().find("y is reported dead (not verified)"), std::string::npos)
+        << scenario.dump();
+
+    observeCutOffClients(scenario, {"a", "b"});
+    observeCutOffClients(scenario, {"a", "b"});
+    EXPECT_EQ(scenario.text(CauseCode::Suspected), "Node reported dead: y (not verified)")
+        << scenario.dump();
+}
+
+TEST(HostLinks, OneBrokenLinkAmongManyDoesNotExplainADeadNode) {
+    AnalyzerFixture scenario;
+    observeCutOffClients(scenario, {"a", "b", "c", "d"});
+    EXPECT_TRUE(scenario.find(CauseCode::LinkBroken)) << scenario.dump();
+    EXPECT_EQ(scenario.text(CauseCode::Suspected), "Node reported dead: y (not verified)")
+        << scenario.dump();
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis
