@@ -8,4 +8,10 @@ namespace swimscope::app_protocols {
 /// kSwimscopeTag, because a program that parses with DisallowUnknownFields rejects any other field.
 inline constexpr std::string_view kSwimscopeJsonPrefix = "{       ";
 
+/// Returns true for Swimscope's JSON object without tags, which consists only of the marker.
+constexpr bool isBareJsonMarker(std::string_view text) {
+    return text.starts_with(kSwimscopeJsonPrefix) &&
+           text.substr(kSwimscopeJsonPrefix.size()) == "}";
+}
+
 }  // namespace swimscope::app_protocols

@@ -5,8 +5,10 @@
 #include <vector>
 
 #include "engine/app_protocols/app_protocol.h"
+#include "engine/app_protocols/json_marker.h"
 #include "engine/app_protocols/payload.h"
 #include "engine/app_protocols/tags.h"
+#include "engine/base/natural_order.h"
 #include "engine/base/text_list.h"
 #include "engine/cli/output/event_text.h"
 #include "engine/cli/output/status_text.h"
@@ -92,7 +94,8 @@ std::vector<std::string> metadataTexts(const std::vector<NodeMetadata>& nodes,
     }
     std::vector<std::string> texts;
     for (std::size_t i = 0; i < nodes.size(); ++i) {
-        if (nodes[i].isAgent && !style.isVerbose) {
+        const bool isHidden = nodes[i].isAgent && !style.isVerbose;
+        if (isHidden || app_protocols::isBareJsonMarker(base::asText(nodes[i].meta))) {
             texts.emplace_back();
         } else if (tags[i].empty()) {
             texts.push_back(app_protocols::previewPayload(
@@ -131,8 +134,12 @@ std::string viewText(const poller::MemberView& view, const TextStyle& style) {
     const diagnosis::Product& product = products::all().findProduct(view.state);
     std::vector<TableRow> rows{
         {"NODE", "ADDRESS", "STATE", "TYPE", "VERSION", "DC", "INCARNATION", "TAGS"}};
+    std::vector<poller::ViewRow> sorted(view.rows.begin(), view.rows.end());
+    std::ranges::sort(sorted, [](const poller::ViewRow& a, const poller::ViewRow& b) {
+        return base::compareNatural(a.name(), b.name()) < 0;
+    });
     std::vector<NodeMetadata> metadata;
-    for (const poller::ViewRow& row : view.rows) {
+    for (const poller::ViewRow& row : sorted) {
         const app_protocols::MemberRole role =
             agentRole(products::all().describeMember(row.identity->meta()));
         rows.push_back({printableName(row.name()), row.identity->address().toString(),

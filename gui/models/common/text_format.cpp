@@ -125,8 +125,7 @@ QString TextFormat::preview(base::BytesView bytes, int maxChars) {
 }
 
 QString TextFormat::metadata(base::BytesView meta, int maxChars) {
-    // Swimscope's JSON object without tags consists only of the marker.
-    if (base::asText(meta) == std::string(app_protocols::kSwimscopeJsonPrefix) + "}") {
+    if (app_protocols::isBareJsonMarker(base::asText(meta))) {
         return {};
     }
     return preview(app_protocols::displayableMeta(meta), maxChars);

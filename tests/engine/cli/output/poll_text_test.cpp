@@ -27,6 +27,18 @@ TEST(PollText, ShowsTheMetadataFieldsThatHaveAValue) {
     EXPECT_TRUE(mentions(text, "  grpc-address=10.4.0.1:")) << text;
 }
 
+TEST(PollText, SortsNumbersInNamesByValueAndHidesTheJsonMarker) {
+    poller::MemberView view;
+    for (const char* name : {"n10", "n2"}) {
+        const auto identity = wire::Identity::create(name, *base::Endpoint::parse("10.0.0.1:7946"),
+                                                     base::asBytes("{       }"), {});
+        view.rows.edit().push_back({identity, 1, wire::NodeState::Alive});
+    }
+    const std::string text = viewText(view);
+    EXPECT_LT(text.find("n2"), text.find("n10")) << text;
+    EXPECT_FALSE(mentions(text, "{")) << text;
+}
+
 TEST(PollText, MarksPartialResponse) {
     poller::MemberView view = *makeView("a", wire::NodeState::Alive);
     view.partial = true;
