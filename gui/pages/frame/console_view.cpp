@@ -18,6 +18,17 @@ namespace {
 constexpr int kConsoleLineHeight = 20;
 constexpr int kConsoleMargins = 40;
 
+/// Returns false for a table row, which has gaps between its columns and scrolls horizontally.
+bool canWrapConsoleLine(const QModelIndex& index) {
+    const bool hasColumns = index.data().toString().trimmed().contains(QLatin1String("  "));
+    return !hasColumns || index.data(ConsoleModel::KindRole).toInt() == ConsoleModel::Failure;
+}
+
+/// Adds a word joiner after each hyphen, so that options and node names do not wrap.
+QString consoleLineText(const QModelIndex& index) {
+    return index.data().toString().replace(QLatin1Char('-'), QStringLiteral("-\u2060"));
+}
+
 /// Paints input lines with a prompt, and errors in the error color with an exclamation mark.
 class LineDelegate final : public QStyledItemDelegate {
 public:
@@ -35,8 +46,10 @@ public:
         const bool typed = kind == ConsoleModel::Input;
         painter->setPen(failed ? theme().error : theme().text3);
         QRect rect = option.rect.adjusted(12, 0, -8, 0);
-        if (failed) {
-            // A long output line makes every row wider than the viewport.
+        int flags = Qt::AlignVCenter | Qt::AlignLeft;
+        if (canWrapConsoleLine(index)) {
+            flags |= Qt::TextWordWrap | Qt::TextDontClip;
+            // A long table row makes every row wider than the viewport.
             rect.setWidth(wrapWidth() + 16);
         }
         QString mark;
@@ -53,18 +66,15 @@ public:
         } else {
             painter->setPen(theme().text2);
         }
-        painter->drawText(
-            rect.adjusted(16, 0, 0, 0),
-            static_cast<int>(Qt::AlignVCenter | Qt::AlignLeft) | (failed ? Qt::TextWordWrap : 0),
-            index.data(Qt::DisplayRole).toString());
+        painter->drawText(rect.adjusted(16, 0, 0, 0), flags, consoleLineText(index));
         painter->restore();
     }
 
     QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex& index) const override {
         const QFontMetrics metrics(fontForRole(FontRole::Mono));
-        const QString text = index.data(Qt::DisplayRole).toString();
+        const QString text = consoleLineText(index);
         QSize size(metrics.horizontalAdvance(text), metrics.height());
-        if (index.data(ConsoleModel::KindRole).toInt() == ConsoleModel::Failure) {
+        if (size.width() > wrapWidth() && canWrapConsoleLine(index)) {
             size = metrics.boundingRect(0, 0, wrapWidth(), 0, Qt::TextWordWrap, text).size();
         }
         return {size.width() + kConsoleMargins, std::max(kConsoleLineHeight, size.height() + 2)};
@@ -97,6 +107,8 @@ ConsoleView::ConsoleView(ConsoleModel& model, QWidget* parent) : QFrame(parent),
     m_log->setFrameShape(QFrame::NoFrame);
     m_log->setSelectionMode(QAbstractItemView::ExtendedSelection);
     m_log->setUniformItemSizes(false);
+    // A wrapped row can be taller than the viewport.
+    m_log->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     // Lays out the rows again when the width changes.
     m_log->setWordWrap(true);
     m_log->setAccessibleName(tr("Console log"));

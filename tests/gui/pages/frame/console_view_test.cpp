@@ -40,6 +40,15 @@ private Q_SLOTS:
         QVERIFY(row.height() > log.visualRect(m_model->index(0, 0)).height());
     }
 
+    void wrapsTextButNotTableRows() {
+        m_model->add(ConsoleModel::Output, QString("cell  ").repeated(40));
+        m_model->add(ConsoleModel::Output, QString("Long text ").repeated(20).prepend("    "));
+        const auto& log = *m_view->findChild<QListView*>("consoleLog");
+        const QRect tableRow = log.visualRect(m_model->index(0, 0));
+        QVERIFY(tableRow.width() > log.viewport()->width());
+        QVERIFY(log.visualRect(m_model->index(1, 0)).height() > tableRow.height());
+    }
+
     void submitsLine() {
         QSignalSpy entered(m_view.get(), &ConsoleView::lineEntered);
         QTest::keyClicks(&input(), "members ");
