@@ -1,7 +1,6 @@
 #include "engine/session/console.h"
 
 #include <algorithm>
-#include <array>
 #include <map>
 #include <utility>
 
@@ -9,6 +8,7 @@
 #include "engine/base/duration_parser.h"
 #include "engine/base/key_parser.h"
 #include "engine/base/seed.h"
+#include "engine/base/text_list.h"
 #include "engine/session/console_tokenizer.h"
 #include "engine/session/limits.h"
 #include "engine/session/settings.h"
@@ -367,72 +367,137 @@ ParseResult parseDoctor(Arguments& arguments) {
 struct CommandSpec {
     const char* name;
     const char* usage;
-    const char* description;
+    base::Phrase description;
     ParseResult (*parse)(Arguments&);
     bool takesNode = false;
 };
 
-constexpr auto kCommandSpecs = std::to_array<CommandSpec>({
-    {"members", "members", "List all known nodes and their states.", parseMembers},
-    {"join", "join [--merge] [NAME/]HOST[:PORT] ...",
-     "Join a cluster through these seeds. Use --merge to allow merging separate clusters.",
-     parseJoin},
-    {"accept", "accept", "Join despite the risks that the refusal has listed.", parseAccept},
-    {"mode", "mode [observe | observe-tcp | join]",
-     "Show the connection state, or set the mode: observe polls and pings, observe-tcp polls over "
-     "TCP only, and join becomes a cluster member.",
-     parseMode},
-    {"leave", "leave", "Leave the cluster gracefully.", parseLeave},
-    {"send", "send [--best-effort] [--envelope] [--hex|--msgpack] [--type-byte N] NODE TEXT",
-     "Send TEXT unchanged over TCP, or over UDP with --best-effort. --envelope adds the sender, "
-     "the time and an ID, which only Swimscope nodes decode. To keep leading or trailing "
-     "whitespace, put the whole TEXT in double quotes. Inside quotes, a backslash escapes a quote "
-     "or a backslash. --msgpack converts TEXT from JSON, and --type-byte puts a byte before it.",
-     parseSend, true},
-    {"broadcast", "broadcast [--envelope] [--hex|--msgpack] [--type-byte N] TEXT",
-     "Broadcast TEXT unchanged by gossip. With --envelope, Swimscope nodes also retransmit it.",
-     parseBroadcast},
-    {"event", "event [--coalesce] NAME [PAYLOAD]",
-     "Send a Serf user event, in Consul's envelope if the cluster runs Consul. With --coalesce, "
-     "Serf handlers receive only the last of several events with this name.",
-     parseEvent},
-    {"query", "query [--node NODE]... [--tag KEY=VALUE]... [--timeout TIME] NAME [PAYLOAD]",
-     "Send a Serf query to all agents, or to those with these names and tags, and list the acks "
-     "and responses until the timeout (default: 5s).",
-     parseQuery, true},
-    {"ping", "ping NODE [IP[:PORT]]",
-     "Ping a node and show the round-trip time. Give an address if the node is not listed.",
-     parsePing, true},
-    {"meta", "meta [TEXT]",
-     "Send TEXT unchanged as the metadata. Omit TEXT to restore the default.", parseMeta},
-    {"tag", "tag KEY=VALUE ...",
-     "Set tags of the local node; KEY= removes one. The swimscope tag is always added.", parseTag},
-    {"health", "health", "Show the local node's health score (0 is healthy) and metrics.",
-     parseHealth},
-    {"keys", "keys [list | add BASE64 | use BASE64 | remove BASE64]",
-     "Show the number of gossip keys, or change the keyring.", parseKeys},
-    {"verify", "verify [incoming|outgoing|both on|off]",
-     "Show or set whether incoming and outgoing traffic must be encrypted. Turn both off while "
-     "enabling encryption on a running cluster.",
-     parseVerify},
-    {"acknowledge", "acknowledge [--undo] NODE|ID",
-     "Acknowledge a finding or a dead node, or forget a node known only from the history.",
-     parseAcknowledge, true},
-    {"refresh", "refresh", "Poll every node once, even while polling is paused.", parseRefresh},
-    {"pause", "pause", "Pause all polls and probes. A joined local node keeps running.",
-     parsePause<true>},
-    {"resume", "resume", "Resume polls and probes.", parsePause<false>},
-    {"interval", "interval TIME", "Set the interval between poll rounds.", parseInterval},
-    {"rate-limit", "rate-limit RATE",
-     "Limit polls and probes to RATE bytes per second, such as 64k or 2M.", parseRateLimit},
-    {"connectivity", "connectivity [--yes]",
-     "Measure connectivity between all pairs of nodes. In observe-tcp mode, confirm with --yes.",
-     parseConnectivity},
-    {"doctor", "doctor HOST[:PORT] [NAME]", "Diagnose why an address cannot be polled or joined.",
-     parseDoctor},
-    {"help", "help", "List the console commands.", nullptr},
-    {"quit", "quit", "Leave the cluster and exit.", nullptr},
-});
+const std::vector<CommandSpec>& commandSpecs() {
+    static const std::vector<CommandSpec> kSpecs{
+        {"members", "members", base::phrase("List all known nodes and their states."),
+         parseMembers},
+        {"join", "join [--merge] [NAME/]HOST[:PORT] ...",
+         base::phrase(
+             "Join a cluster through these seeds. Use --merge to allow merging separate clusters."),
+         parseJoin},
+        {"accept", "accept", base::phrase("Join despite the risks that the refusal has listed."),
+         parseAccept},
+        {"mode", "mode [observe | observe-tcp | join]",
+         base::phrase("Show the connection state, or set the mode: observe polls and pings, "
+                      "observe-tcp polls over "
+                      "TCP only, and join becomes a cluster member."),
+         parseMode},
+        {"leave", "leave", base::phrase("Leave the cluster gracefully."), parseLeave},
+        {"send", "send [--best-effort] [--envelope] [--hex|--msgpack] [--type-byte N] NODE TEXT",
+         base::phrase(
+             "Send TEXT unchanged over TCP, or over UDP with --best-effort. --envelope adds the "
+             "sender, "
+             "the time and an ID, which only Swimscope nodes decode. To keep leading or trailing "
+             "whitespace, put the whole TEXT in double quotes. Inside quotes, a backslash escapes "
+             "a quote "
+             "or a backslash. --msgpack converts TEXT from JSON, and --type-byte puts a byte "
+             "before it."),
+         parseSend, true},
+        {"broadcast", "broadcast [--envelope] [--hex|--msgpack] [--type-byte N] TEXT",
+         base::phrase("Broadcast TEXT unchanged by gossip. With --envelope, Swimscope nodes also "
+                      "retransmit it."),
+         parseBroadcast},
+        {"event", "event [--coalesce] NAME [PAYLOAD]",
+         base::phrase("Send a Serf user event, in Consul's envelope if the cluster runs Consul. "
+                      "With --coalesce, "
+                      "Serf handlers receive only the last of several events with this name."),
+         parseEvent},
+        {"query", "query [--node NODE]... [--tag KEY=VALUE]... [--timeout TIME] NAME [PAYLOAD]",
+         base::phrase("Send a Serf query to all agents, or to those with these names and tags, and "
+                      "list the acks "
+                      "and responses until the timeout (default: 5s)."),
+         parseQuery, true},
+        {"ping", "ping NODE [IP[:PORT]]",
+         base::phrase("Ping a node and show the round-trip time. Give an address if the node is "
+                      "not listed."),
+         parsePing, true},
+        {"meta", "meta [TEXT]",
+         base::phrase("Send TEXT unchanged as the metadata. Omit TEXT to restore the default."),
+         parseMeta},
+        {"tag", "tag KEY=VALUE ...",
+         base::phrase(
+             "Set tags of the local node; KEY= removes one. The swimscope tag is always added."),
+         parseTag},
+        {"health", "health",
+         base::phrase("Show the local node's health score (0 is healthy) and metrics."),
+         parseHealth},
+        {"keys", "keys [list | add BASE64 | use BASE64 | remove BASE64]",
+         base::phrase("Show the number of gossip keys, or change the keyring."), parseKeys},
+        {"verify", "verify [incoming|outgoing|both on|off]",
+         base::phrase("Show or set whether incoming and outgoing traffic must be encrypted. Turn "
+                      "both off while "
+                      "enabling encryption on a running cluster."),
+         parseVerify},
+        {"acknowledge", "acknowledge [--undo] NODE|ID",
+         base::phrase(
+             "Acknowledge a finding or a dead node, or forget a node known only from the history."),
+         parseAcknowledge, true},
+        {"refresh", "refresh", base::phrase("Poll every node once, even while polling is paused."),
+         parseRefresh},
+        {"pause", "pause",
+         base::phrase("Pause all polls and probes. A joined local node keeps running."),
+         parsePause<true>},
+        {"resume", "resume", base::phrase("Resume polls and probes."), parsePause<false>},
+        {"interval", "interval TIME", base::phrase("Set the interval between poll rounds."),
+         parseInterval},
+        {"rate-limit", "rate-limit RATE",
+         base::phrase("Limit polls and probes to RATE bytes per second, such as 64k or 2M."),
+         parseRateLimit},
+        {"connectivity", "connectivity [--yes]",
+         base::phrase("Measure connectivity between all pairs of nodes. In observe-tcp mode, "
+                      "confirm with --yes."),
+         parseConnectivity},
+        {"doctor", "doctor HOST[:PORT] [NAME]",
+         base::phrase("Diagnose why an address cannot be polled or joined."), parseDoctor},
+        {"help", "help", base::phrase("List the console commands."), nullptr},
+        {"quit", "quit", base::phrase("Leave the cluster and exit."), nullptr},
+    };
+    return kSpecs;
+}
+
+const CommandSpec* findCommandSpec(std::string_view name) {
+    for (const CommandSpec& entry : commandSpecs()) {
+        if (name == entry.name) {
+            return &entry;
+        }
+    }
+    return nullptr;
+}
+
+std::string formatCommandHelp(const CommandSpec& entry, const PhraseRenderer& render) {
+    return std::string(entry.usage) + "\n    " + render(entry.description) + "\n";
+}
+
+std::string formatHelpOverview(const PhraseRenderer& render) {
+    const std::vector<std::pair<const char*, base::Phrase>> common{
+        {"  members               ",
+         base::phrase("List the nodes with their state, RTT and metadata.")},
+        {"  ping NODE             ", base::phrase("Measure the RTT to a node.")},
+        {"  send NODE TEXT        ",
+         base::phrase("Send a reliable message to a plain memberlist node.")},
+        {"  broadcast TEXT        ",
+         base::phrase("Gossip a message in a plain memberlist cluster.")},
+        {"  event NAME [PAYLOAD]  ",
+         base::phrase("Send a user event to all Serf or Consul agents.")},
+        {"  query NAME [PAYLOAD]  ", base::phrase("Send a Serf query and list the responses.")},
+        {"  help COMMAND          ", base::phrase("Describe a command and its options.")},
+        {"  quit                  ", base::phrase("Leave the cluster and exit.")},
+    };
+    std::string text = render(base::phrase("Common commands:")) + "\n";
+    for (const auto& [usage, summary] : common) {
+        text += usage + render(summary) + "\n";
+    }
+    std::string names;
+    for (const CommandSpec& entry : commandSpecs()) {
+        base::appendItem(names, ", ", entry.name);
+    }
+    return text + "\n" + render(base::phrase("All commands: {0}", names)) + "\n";
+}
 
 /// Returns the candidates that start with `prefix`. If any match needs quotes, all matches are
 /// quoted. Otherwise the opening quote would leave the matches without a common prefix to complete.
@@ -479,15 +544,13 @@ base::Result<ConsoleLine> parseConsoleLine(std::string_view text) {
     const std::string name = tokens->front().text;
     Arguments arguments(text, *std::move(tokens));
     if (name == "help") {
-        return ConsoleLine(HelpRequest{});
+        return ConsoleLine(HelpRequest{arguments.empty() ? "" : arguments.takeNext()});
     }
     if (name == "quit" || name == "exit") {
         return ConsoleLine(QuitRequest{});
     }
-    for (const CommandSpec& entry : kCommandSpecs) {
-        if (name == entry.name) {
-            return entry.parse(arguments);
-        }
+    if (const CommandSpec* entry = findCommandSpec(name)) {
+        return entry->parse(arguments);
     }
     if (name == "status") {
         return base::Error{
@@ -500,10 +563,15 @@ base::Result<ConsoleLine> parseConsoleLine(std::string_view text) {
 
 std::string helpText() {
     std::string text;
-    for (const CommandSpec& entry : kCommandSpecs) {
-        text += std::string(entry.usage) + "\n    " + entry.description + "\n";
+    for (const CommandSpec& entry : commandSpecs()) {
+        text += formatCommandHelp(entry, &base::Phrase::english);
     }
     return text;
+}
+
+std::string formatHelp(const HelpRequest& request, const PhraseRenderer& render) {
+    const CommandSpec* entry = findCommandSpec(request.command);
+    return entry ? formatCommandHelp(*entry, render) : formatHelpOverview(render);
 }
 
 Completion completeConsoleLine(std::string_view text, const std::vector<std::string>& nodeNames) {
@@ -515,15 +583,14 @@ Completion completeConsoleLine(std::string_view text, const std::vector<std::str
     const bool inQuotes = text.substr(last.begin).find('"') != std::string_view::npos;
     std::vector<std::string> candidates;
     if (tokens.size() == 1) {
-        for (const CommandSpec& entry : kCommandSpecs) {
+        for (const CommandSpec& entry : commandSpecs()) {
             candidates.emplace_back(entry.name);
         }
     } else {
         const std::string& command = tokens.front().text;
         candidates = commandOptions(command);
-        const auto entry = std::find_if(kCommandSpecs.begin(), kCommandSpecs.end(),
-                                        [&](const CommandSpec& e) { return command == e.name; });
-        if (entry != kCommandSpecs.end() && entry->takesNode) {
+        const CommandSpec* entry = findCommandSpec(command);
+        if (entry && entry->takesNode) {
             candidates.insert(candidates.end(), nodeNames.begin(), nodeNames.end());
         }
     }

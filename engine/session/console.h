@@ -1,16 +1,21 @@
 #pragma once
 
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "engine/base/phrase.h"
 #include "engine/base/result.h"
 #include "engine/session/command.h"
 
 namespace swimscope::session {
 
 /// Console commands that the GUI or CLI handles itself instead of submitting them to the session.
-struct HelpRequest {};
+struct HelpRequest {
+    /// The argument of "help COMMAND", or empty.
+    std::string command;
+};
 struct QuitRequest {};
 using ConsoleLine = std::variant<SessionCommand, HelpRequest, QuitRequest>;
 
@@ -20,6 +25,14 @@ base::Result<ConsoleLine> parseConsoleLine(std::string_view line);
 
 /// Returns the usage and a short description of every console command.
 std::string helpText();
+
+/// Converts a phrase to the language of the front end.
+using PhraseRenderer = std::function<std::string(const base::Phrase&)>;
+
+/// Returns the help for an interactive console. Unless `request` names a known command, the help is
+/// an overview that fits on one screen.
+std::string formatHelp(const HelpRequest& request,
+                       const PhraseRenderer& render = &base::Phrase::english);
 
 /// Candidates that can replace the line from byte offset `from` onward. They are quoted where
 /// necessary.

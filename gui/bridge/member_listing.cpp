@@ -5,8 +5,11 @@
 #include <algorithm>
 
 #include "engine/app_protocols/app_protocol.h"
+#include "engine/base/natural_order.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
+#include "gui/models/nodes/node_table_model.h"
+#include "gui/models/nodes/node_text.h"
 
 namespace swimscope::gui {
 
@@ -22,13 +25,22 @@ struct Listing {
 
 using Row = std::vector<QString>;
 
-Row makeListingRow(const swim::Member& member) {
+Row makeListingRow(const swim::Member& member, const NodeTableModel* nodes) {
+    const NodeRecord* record = nodes ? nodes->record(NodeName(member.name())) : nullptr;
     const auto tags = app_protocols::readTags(member.identity->meta());
     return {TextFormat::escapeName(member.name()),
             TextFormat::escapeForDisplay(member.identity->address().toString()),
-            TextFormat::stateLabel(member.state), QString::number(member.incarnation),
+            TextFormat::stateLabel(member.state),
+            QString::number(member.incarnation),
+            TextFormat::rtt(record ? displayedRtt(*record) : std::nullopt),
             tags.empty() ? TextFormat::metadata(member.identity->meta(), kMetaChars)
                          : TextFormat::tags(tags)};
+}
+
+/// Returns the width in a monospace font, in which a Chinese character takes about two cells.
+qsizetype countMonospaceCells(const QString& text) {
+    return text.size() +
+           std::ranges::count(text, QChar::Script_Han, [](QChar c) { return c.script(); });
 }
 
 /// Returns one line per row. The first row is the header, and all rows have its length.
@@ -36,14 +48,16 @@ QString alignColumns(const std::vector<Row>& rows) {
     std::vector<qsizetype> widths(rows.front().size());
     for (const Row& row : rows) {
         for (std::size_t i = 0; i < row.size(); ++i) {
-            widths[i] = std::max(widths[i], std::min(row[i].size(), kMaxColumnWidth));
+            widths[i] = std::max(widths[i], std::min(countMonospaceCells(row[i]), kMaxColumnWidth));
         }
     }
     QStringList lines;
     for (const Row& row : rows) {
         QString line;
         for (std::size_t i = 0; i + 1 < row.size(); ++i) {
-            line += row[i].leftJustified(widths[i]) + QStringLiteral("  ");
+            const qsizetype padding =
+                std::max<qsizetype>(0, widths[i] - countMonospaceCells(row[i]));
+            line += row[i] + QString(padding, QLatin1Char(' ')) + QStringLiteral("  ");
         }
         lines.append((line + row.back()).trimmed());
     }
@@ -52,15 +66,15 @@ QString alignColumns(const std::vector<Row>& rows) {
 
 }  // namespace
 
-QString formatMemberList(const std::vector<swim::Member>& members) {
-    std::vector<Row> rows;
-    rows.reserve(members.size() + 1);
+QString formatMemberList(std::vector<swim::Member> members, const NodeTableModel* nodes) {
+    std::ranges::sort(members, [](const swim::Member& a, const swim::Member& b) {
+        return base::compareNatural(a.name(), b.name()) < 0;
+    });
+    std::vector<Row> rows{{Listing::tr("NAME"), Listing::tr("ADDRESS"), Listing::tr("STATE"),
+                           Listing::tr("INC"), Listing::tr("RTT"), Listing::tr("TAGS")}};
     for (const swim::Member& member : members) {
-        rows.push_back(makeListingRow(member));
+        rows.push_back(makeListingRow(member, nodes));
     }
-    std::sort(rows.begin(), rows.end());
-    rows.insert(rows.begin(), Row{Listing::tr("NAME"), Listing::tr("ADDRESS"), Listing::tr("STATE"),
-                                  Listing::tr("INC"), Listing::tr("TAGS")});
     return alignColumns(rows);
 }
 

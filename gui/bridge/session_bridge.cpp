@@ -113,6 +113,13 @@ const char* contentType(bool text) {
     return text ? "text/plain" : "application/octet-stream";
 }
 
+QString translateConsoleHelp(const session::HelpRequest& request) {
+    const auto translate = [](const base::Phrase& text) {
+        return translatePhrase(text).toStdString();
+    };
+    return QString::fromStdString(session::formatHelp(request, translate));
+}
+
 QString formatQueryReply(const events::EventRecord& record) {
     constexpr int kMaxChars = 1024;
     const events::EventDescription reply = *events::describeEvent(record);
@@ -366,8 +373,8 @@ void SessionBridge::submitLine(const QString& line, const CommandFilter& approve
                           ? tr("Invalid command. Details are hidden because the input may contain "
                                "a key. Run “help” for the syntax.")
                           : translatePhrase(parsed.error().phrase()));
-    } else if (std::holds_alternative<session::HelpRequest>(*parsed)) {
-        m_console.add(ConsoleModel::Output, TextFormat::escapeForDisplay(session::helpText()));
+    } else if (const auto* help = std::get_if<session::HelpRequest>(&*parsed)) {
+        m_console.add(ConsoleModel::Output, translateConsoleHelp(*help));
     } else if (std::holds_alternative<session::QuitRequest>(*parsed)) {
         Q_EMIT quitRequested();
     } else {
@@ -530,7 +537,9 @@ void SessionBridge::handleEvent(const events::EventRecord& record) {
         printRecipients(*update);
     } else if (const auto* listing = eventAs<events::MemberListing>(record)) {
         if (m_consoleCommands.count(listing->id) > 0) {
-            m_console.add(ConsoleModel::Output, formatMemberList(listing->members));
+            // The listing is live, so it omits the RTTs of a replayed instant.
+            const NodeTableModel* liveNodes = m_history.cursor() ? nullptr : &m_models.nodes;
+            m_console.add(ConsoleModel::Output, formatMemberList(listing->members, liveNodes));
         }
     } else if (const auto* reply = std::get_if<app_protocols::QueryResponse>(
                    eventAs<app_protocols::AppEvent>(record))) {

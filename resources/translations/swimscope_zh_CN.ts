@@ -8375,6 +8375,142 @@
             <source>The key was not in the keyring</source>
             <translation>该密钥不在密钥环中</translation>
         </message>
+        <message>
+            <source>List all known nodes and their states.</source>
+            <translation>列出所有已知节点及其状态。</translation>
+        </message>
+        <message>
+            <source>Join a cluster through these seeds. Use --merge to allow merging separate clusters.</source>
+            <translation>通过这些种子节点加入集群。使用 --merge 可允许合并相互独立的集群。</translation>
+        </message>
+        <message>
+            <source>Join despite the risks that the refusal has listed.</source>
+            <translation>接受拒绝加入时列出的风险，继续加入。</translation>
+        </message>
+        <message>
+            <source>Show the connection state, or set the mode: observe polls and pings, observe-tcp polls over TCP only, and join becomes a cluster member.</source>
+            <translation>显示连接状态或设置模式：observe 进行轮询和 ping，observe-tcp 仅通过 TCP 轮询，join 成为集群成员。</translation>
+        </message>
+        <message>
+            <source>Leave the cluster gracefully.</source>
+            <translation>正常离开集群。</translation>
+        </message>
+        <message>
+            <source>Send TEXT unchanged over TCP, or over UDP with --best-effort. --envelope adds the sender, the time and an ID, which only Swimscope nodes decode. To keep leading or trailing whitespace, put the whole TEXT in double quotes. Inside quotes, a backslash escapes a quote or a backslash. --msgpack converts TEXT from JSON, and --type-byte puts a byte before it.</source>
+            <translation>通过 TCP 原样发送 TEXT；指定 --best-effort 时改用 UDP。--envelope 会附加发送方、时间和 ID，只有 Swimscope 节点能解码。要保留首尾空白，请用双引号括起整个 TEXT。在引号内，反斜杠可转义引号或反斜杠。--msgpack 将 TEXT 从 JSON 转换为 msgpack，--type-byte 在其前面添加一个字节。</translation>
+        </message>
+        <message>
+            <source>Broadcast TEXT unchanged by gossip. With --envelope, Swimscope nodes also retransmit it.</source>
+            <translation>通过 Gossip 原样广播 TEXT。指定 --envelope 时，Swimscope 节点还会重传该消息。</translation>
+        </message>
+        <message>
+            <source>Send a Serf user event, in Consul&apos;s envelope if the cluster runs Consul. With --coalesce, Serf handlers receive only the last of several events with this name.</source>
+            <translation>发送 Serf 用户事件；如果集群运行 Consul，则使用 Consul 的信封。指定 --coalesce 时，Serf 处理程序只接收多个同名事件中的最后一个。</translation>
+        </message>
+        <message>
+            <source>Send a Serf query to all agents, or to those with these names and tags, and list the acks and responses until the timeout (default: 5s).</source>
+            <translation>向所有 agent 或具有指定名称和标签的 agent 发送 Serf 查询，并列出超时（默认：5s）前收到的应答和响应。</translation>
+        </message>
+        <message>
+            <source>Ping a node and show the round-trip time. Give an address if the node is not listed.</source>
+            <translation>Ping 一个节点并显示往返时间。如果该节点不在列表中，请提供地址。</translation>
+        </message>
+        <message>
+            <source>Send TEXT unchanged as the metadata. Omit TEXT to restore the default.</source>
+            <translation>将 TEXT 原样作为元数据发送。省略 TEXT 可恢复默认值。</translation>
+        </message>
+        <message>
+            <source>Set tags of the local node; KEY= removes one. The swimscope tag is always added.</source>
+            <translation>设置本地节点的标签；KEY= 删除一个标签。swimscope 标签始终会被添加。</translation>
+        </message>
+        <message>
+            <source>Show the local node&apos;s health score (0 is healthy) and metrics.</source>
+            <translation>显示本地健康系数（0 表示健康）和本地节点的指标。</translation>
+        </message>
+        <message>
+            <source>Show the number of gossip keys, or change the keyring.</source>
+            <translation>显示 Gossip 密钥的数量，或修改密钥环。</translation>
+        </message>
+        <message>
+            <source>Show or set whether incoming and outgoing traffic must be encrypted. Turn both off while enabling encryption on a running cluster.</source>
+            <translation>显示或设置入站和出站流量是否必须加密。为运行中的集群启用加密期间，请将两者都关闭。</translation>
+        </message>
+        <message>
+            <source>Acknowledge a finding or a dead node, or forget a node known only from the history.</source>
+            <translation>将诊断或失效节点标为已知，或移除仅存在于历史记录中的节点。</translation>
+        </message>
+        <message>
+            <source>Poll every node once, even while polling is paused.</source>
+            <translation>轮询每个节点一次，即使轮询已暂停。</translation>
+        </message>
+        <message>
+            <source>Pause all polls and probes. A joined local node keeps running.</source>
+            <translation>暂停所有轮询和探测。已加入的本地节点会继续运行。</translation>
+        </message>
+        <message>
+            <source>Resume polls and probes.</source>
+            <translation>恢复轮询和探测。</translation>
+        </message>
+        <message>
+            <source>Set the interval between poll rounds.</source>
+            <translation>设置两轮轮询之间的间隔。</translation>
+        </message>
+        <message>
+            <source>Limit polls and probes to RATE bytes per second, such as 64k or 2M.</source>
+            <translation>将轮询和探测限制为每秒 RATE 字节，例如 64k 或 2M。</translation>
+        </message>
+        <message>
+            <source>Measure connectivity between all pairs of nodes. In observe-tcp mode, confirm with --yes.</source>
+            <translation>测量所有节点对之间的连通性。在 observe-tcp 模式下，请用 --yes 确认。</translation>
+        </message>
+        <message>
+            <source>Diagnose why an address cannot be polled or joined.</source>
+            <translation>诊断无法轮询或加入某个地址的原因。</translation>
+        </message>
+        <message>
+            <source>List the console commands.</source>
+            <translation>列出控制台命令。</translation>
+        </message>
+        <message>
+            <source>Leave the cluster and exit.</source>
+            <translation>离开集群并退出。</translation>
+        </message>
+        <message>
+            <source>List the nodes with their state, RTT and metadata.</source>
+            <translation>列出节点及其状态、RTT 和元数据。</translation>
+        </message>
+        <message>
+            <source>Measure the RTT to a node.</source>
+            <translation>测量到某个节点的 RTT。</translation>
+        </message>
+        <message>
+            <source>Send a reliable message to a plain memberlist node.</source>
+            <translation>向普通 memberlist 节点发送可靠消息。</translation>
+        </message>
+        <message>
+            <source>Gossip a message in a plain memberlist cluster.</source>
+            <translation>在普通 memberlist 集群中广播消息。</translation>
+        </message>
+        <message>
+            <source>Send a user event to all Serf or Consul agents.</source>
+            <translation>向所有 Serf 或 Consul agent 发送用户事件。</translation>
+        </message>
+        <message>
+            <source>Send a Serf query and list the responses.</source>
+            <translation>发送 Serf 查询并列出响应。</translation>
+        </message>
+        <message>
+            <source>Describe a command and its options.</source>
+            <translation>显示命令及其选项的说明。</translation>
+        </message>
+        <message>
+            <source>Common commands:</source>
+            <translation>常用命令：</translation>
+        </message>
+        <message>
+            <source>All commands: {0}</source>
+            <translation>所有命令：{0}</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
@@ -8965,6 +9101,10 @@
         <message>
             <source>TAGS</source>
             <translation>标签</translation>
+        </message>
+        <message>
+            <source>RTT</source>
+            <translation>RTT</translation>
         </message>
     </context>
     <context>

@@ -153,7 +153,7 @@ void NodeProgram::handleLine(const std::string& text) {
         return;
     }
     if (m_console && std::holds_alternative<session::HelpRequest>(*line)) {
-        m_loop.printWrapped(formatConsoleHelp(text));
+        m_loop.printWrapped(session::formatHelp(std::get<session::HelpRequest>(*line)));
         return;
     }
     if (m_loop.isInteractive() || !m_gate.mustWait(*line)) {

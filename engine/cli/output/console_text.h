@@ -34,8 +34,4 @@ private:
     bool m_isFirstJoin = true;
 };
 
-/// Returns the reply to the console line "help COMMAND". Without a known command, the reply is an
-/// overview that fits on one screen.
-std::string formatConsoleHelp(const std::string& line);
-
 }  // namespace swimscope::cli

@@ -2,6 +2,7 @@
 
 #include <QtTest>
 
+#include "gui/models/common/text_format.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/test_program.h"
 
@@ -14,15 +15,20 @@ class MemberListingTest : public QObject {
 
 private Q_SLOTS:
     void alignsColumnsAndSortsByName() {
-        const QString text = formatMemberList({member("web-1", swim::State::Suspect, 14, "hello"),
-                                               member("a", swim::State::Alive, 1)});
-        QCOMPARE(text.split('\n'), (QStringList{"NAME   ADDRESS        STATE    INC  TAGS",
-                                                "a      10.0.0.1:7946  alive    1",
-                                                "web-1  10.0.0.1:7946  suspect  14   hello"}));
+        QString text = formatMemberList(
+            {member("web10", swim::State::Suspect, 14, "hello"),
+             member("web2", swim::State::Alive, 1), member("节点", swim::State::Alive, 1)},
+            /*nodes=*/nullptr);
+        text.replace(TextFormat::placeholder(), "-");
+        QCOMPARE(text.split('\n'), (QStringList{"NAME   ADDRESS        STATE    INC  RTT  TAGS",
+                                                "web2   10.0.0.1:7946  alive    1    -",
+                                                "web10  10.0.0.1:7946  suspect  14   -    hello",
+                                                "节点   10.0.0.1:7946  alive    1    -"}));
     }
 
     void printsHeaderWithoutMembers() {
-        QCOMPARE(formatMemberList({}), QStringLiteral("NAME  ADDRESS  STATE  INC  TAGS"));
+        QCOMPARE(formatMemberList({}, /*nodes=*/nullptr),
+                 QStringLiteral("NAME  ADDRESS  STATE  INC  RTT  TAGS"));
     }
 };
 

@@ -112,6 +112,9 @@ private Q_SLOTS:
         m_cluster->advance(std::chrono::milliseconds(100));
         QVERIFY(m_bridge->nodes().record(other)->lastRtt().has_value());
         QVERIFY(m_bridge->nodes().record(other)->rtt.size() > samples);
+        m_bridge->submitLine("members");
+        m_cluster->advance();
+        QVERIFY(consoleContains("ms  "));
     }
 
     void runsConsoleCommands() {
@@ -167,7 +170,10 @@ private Q_SLOTS:
         m_bridge->submitLine("   ");
         QCOMPARE(m_bridge->console().rowCount(), 0);
         m_bridge->submitLine("help");
-        QVERIFY(consoleContains("members"));
+        QVERIFY(consoleContains("All commands: members"));
+        QVERIFY(!consoleContains("--best-effort"));
+        m_bridge->submitLine("help send");
+        QVERIFY(consoleContains("--best-effort"));
         m_bridge->submitLine("no-such-command");
         QCOMPARE(lastConsoleKind(), int(ConsoleModel::Failure));
         m_bridge->submitLine("members");
