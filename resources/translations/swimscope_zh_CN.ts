@@ -9196,10 +9196,6 @@
             <translation>加入集群后才能发送广播。</translation>
         </message>
         <message>
-            <source>Join…</source>
-            <translation>加入…</translation>
-        </message>
-        <message>
             <source>Delivery method</source>
             <translation>发送方式</translation>
         </message>
@@ -9218,6 +9214,10 @@
         <message>
             <source>Payload</source>
             <translation>载荷</translation>
+        </message>
+        <message>
+            <source>Join</source>
+            <translation>加入</translation>
         </message>
     </context>
     <context>
@@ -9945,10 +9945,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>更多连接选项</translation>
         </message>
         <message>
-            <source>Join…</source>
-            <translation>加入…</translation>
-        </message>
-        <message>
             <source>Join the cluster at this address</source>
             <translation>加入此地址上的集群</translation>
         </message>
@@ -10007,6 +10003,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Step through SWIM one packet at a time. Short lessons with exercises explain probes, suspicion, gossip and partitions.</source>
             <translation>逐个数据包了解 SWIM。简短的课程配有练习，讲解探测、怀疑、gossip 和分区。</translation>
+        </message>
+        <message>
+            <source>Join</source>
+            <translation>加入</translation>
         </message>
     </context>
     <context>
@@ -11423,10 +11423,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>连接集群后才能发送消息。</translation>
         </message>
         <message>
-            <source>Join…</source>
-            <translation>加入…</translation>
-        </message>
-        <message>
             <source>Connect…</source>
             <translation>连接…</translation>
         </message>
@@ -11461,6 +11457,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Message sending is locked. Click to unlock it for this session.</source>
             <translation>消息发送已锁定。点击可在本次会话中解锁。</translation>
+        </message>
+        <message>
+            <source>Join</source>
+            <translation>加入</translation>
         </message>
     </context>
     <context>

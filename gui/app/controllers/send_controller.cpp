@@ -123,7 +123,7 @@ void SendController::refresh() {
     } else if (isNonMember() && !canSend()) {
         composer.setSendingAllowed(
             false, status.nonMemberSendReason(),
-            status.cluster().product().traits().usesSerfProtocol() ? tr("Join…") : QString());
+            status.cluster().product().traits().usesSerfProtocol() ? tr("Join") : QString());
     } else if (!isNonMember() && status.phase() != SessionStatus::Phase::Joined) {
         composer.setSendingAllowed(false, tr("Connect to a cluster to send messages."),
                                    tr("Connect…"));

@@ -206,7 +206,7 @@ QWidget* WelcomePage::makeConnectCard() {
     observe->setAccessibleName(tr("Observe the cluster at this address"));
     connect(observe, &QPushButton::clicked, this, [this] { requestSession(AccessMode::Observe); });
     connect(m_seed, &QLineEdit::returnPressed, observe, &QPushButton::click);
-    QPushButton* join = makeEntryButton(this, "welcomeJoin", nullptr, tr("Join…"));
+    QPushButton* join = makeEntryButton(this, "welcomeJoin", nullptr, tr("Join"));
     join->setAccessibleName(tr("Join the cluster at this address"));
     connect(join, &QPushButton::clicked, this, [this] { requestSession(AccessMode::Join); });
     QPushButton* create =

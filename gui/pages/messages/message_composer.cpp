@@ -206,7 +206,7 @@ std::optional<MessageComposer::SendLock> MessageComposer::findLock(events::Deliv
     if (m_sendLock || m_isMember || isDirectDelivery(method)) {
         return m_sendLock;
     }
-    return SendLock{tr("Join the cluster to send a broadcast."), tr("Join…")};
+    return SendLock{tr("Join the cluster to send a broadcast."), tr("Join")};
 }
 
 events::Delivery MessageComposer::delivery() const {

@@ -430,7 +430,7 @@ private Q_SLOTS:
         };
         editor().setPlainText("hello");
         selectBroadcast();
-        m_composer->setSendingAllowed(false, "Observe mode is read-only.", "Join…");
+        m_composer->setSendingAllowed(false, "Observe mode is read-only.", "Join");
         m_composer->setPayloadLimits({0, 0, 0, false}, {0, 0, 0, false});
         QCOMPARE(editor().toPlainText(), QStringLiteral("hello"));
         QCOMPARE(text("sizeMeter"), QStringLiteral("5 B, sent exactly as entered"));
