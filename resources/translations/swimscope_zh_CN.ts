@@ -11228,6 +11228,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>no response since %1</source>
             <translation>自 %1 起无响应</translation>
         </message>
+        <message>
+            <source>left (%1 removed)</source>
+            <translation>已离开（%1 已移除）</translation>
+        </message>
     </context>
     <context>
         <name>ClusterMenus</name>

@@ -17,6 +17,17 @@ constexpr int kCountsHeight = 28;
 constexpr int kGap = 6;
 constexpr int kItemSpacing = 12;
 
+int countRemovedNodes(const NodeStore& store) {
+    int removed = 0;
+    for (int i = 0; i < store.size(); ++i) {
+        const NodeRecord& record = store.at(i);
+        if (record.state() == MemberState::Left && record.status.wasRemoved()) {
+            ++removed;
+        }
+    }
+    return removed;
+}
+
 }  // namespace
 
 StateCounts::StateCounts(const NodeTableModel& model, QWidget* parent)
@@ -30,6 +41,13 @@ StateCounts::StateCounts(const NodeTableModel& model, QWidget* parent)
 
 int StateCounts::count(MemberState state) const {
     return m_model.countByState(state);
+}
+
+QString StateCounts::label(MemberState state) const {
+    if (state == MemberState::Left && m_removedCount > 0) {
+        return tr("left (%1 removed)").arg(m_removedCount);
+    }
+    return TextFormat::stateLabel(state);
 }
 
 std::vector<MemberState> StateCounts::visibleStates() const {
@@ -50,7 +68,7 @@ QString StateCounts::staleSinceText() const {
 QString StateCounts::summaryText() const {
     QStringList parts;
     for (const MemberState state : visibleStates()) {
-        parts << QStringLiteral("%1 %2").arg(count(state)).arg(TextFormat::stateLabel(state));
+        parts << QStringLiteral("%1 %2").arg(count(state)).arg(label(state));
     }
     if (const QString when = staleSinceText(); !when.isEmpty()) {
         parts << when;
@@ -72,7 +90,7 @@ int StateCounts::contentWidth(bool withNames) const {
     int width = kGap;
     for (const MemberState state : visibleStates()) {
         width += kCountGlyphSize + kGap + strong.horizontalAdvance(QString::number(count(state)));
-        width += !withNames ? 0 : 4 + body.horizontalAdvance(TextFormat::stateLabel(state));
+        width += !withNames ? 0 : 4 + body.horizontalAdvance(label(state));
         width += kItemSpacing;
     }
     return width + body.horizontalAdvance(staleSinceText());
@@ -103,7 +121,7 @@ void StateCounts::paintEvent(QPaintEvent*) {
         draw(QString::number(nodes), strong, nodes > 0 && !stale ? theme().text : theme().text3);
         if (withNames) {
             left += 4;
-            draw(TextFormat::stateLabel(state), body, stale ? theme().text3 : theme().text2);
+            draw(label(state), body, stale ? theme().text3 : theme().text2);
         }
         left += kItemSpacing;
     }
@@ -111,6 +129,7 @@ void StateCounts::paintEvent(QPaintEvent*) {
 }
 
 void StateCounts::refresh() {
+    m_removedCount = countRemovedNodes(m_model.store());
     setAccessibleName(summaryText());
     setToolTip(summaryText());
     updateGeometry();

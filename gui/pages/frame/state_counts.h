@@ -34,10 +34,13 @@ private:
     /// otherwise.
     QString staleSinceText() const;
     int count(MemberState state) const;
+    QString label(MemberState state) const;
     int contentWidth(bool withNames) const;
     void refresh();
 
     const NodeTableModel& m_model;
+    /// Number of nodes that failed and were then forced to leave.
+    int m_removedCount = 0;
 };
 
 }  // namespace swimscope::gui

@@ -25,6 +25,23 @@ private Q_SLOTS:
         QCOMPARE(counts.toolTip(), counts.summaryText());
     }
 
+    void countsRemovedNodes() {
+        NodeTableModel model;
+        StateCounts counts(model);
+        EventBuilder builder;
+        model.apply(addPollRound(builder, {MemberViewBuilder("a").add("a").add("b")}).take());
+        auto status = std::make_shared<diagnosis::ClusterStatus>(*builder.lastStatus);
+        diagnosis::MemberHistory history;
+        history.failedAt.emplace();
+        diagnosis::NodeEvaluation removed;
+        removed.nodeVerdict.verdict = diagnosis::Verdict::Left;
+        removed.serfStatus = app_protocols::SerfStatus::Left;
+        removed.history = history;
+        status->members.edit(1) = {status->members[1].identity(), std::move(removed)};
+        model.apply(builder.add(events::StatusUpdated{status}).take());
+        QCOMPARE(counts.summaryText(), QStringLiteral("1 alive, 1 left (1 removed)"));
+    }
+
     void showsStatesOnlyIfPresent() {
         namespace poller = swimscope::poller;
         NodeTableModel model;
