@@ -105,11 +105,9 @@ QWidget* FindingCard::makeFooter() {
     m_show = makeButton(footer, QStringLiteral("findingShow"), "primary");
     m_show->setText(tr("Show node"));
     m_show->setAccessibleName(tr("Select the affected nodes on the Cluster page"));
-    m_recheckButton =
-        makeButton(footer, QStringLiteral("findingCheck"), nullptr, QStringLiteral("observe"));
+    m_recheckButton = makeButton(footer, QStringLiteral("findingCheck"));
     m_recheckButton->setText(tr("Check again"));
-    QPushButton* copy =
-        makeButton(footer, QStringLiteral("findingCopy"), nullptr, QStringLiteral("copy"));
+    QPushButton* copy = makeButton(footer, QStringLiteral("findingCopy"));
     copy->setText(tr("Copy report"));
     copy->setAccessibleName(tr("Copy the finding as text"));
     makeRowLayout(footer, {m_show, m_recheckButton, copy, Stretch{}},

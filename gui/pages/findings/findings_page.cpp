@@ -7,6 +7,7 @@
 #include <QPainter>
 #include <QStyledItemDelegate>
 #include <QToolButton>
+#include <algorithm>
 #include <utility>
 
 #include "gui/models/common/saturating.h"
@@ -23,6 +24,9 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kListWidth = 360;
+constexpr int kMinFindingListWidth = 200;
+/// Width that the buttons of the card need. On a narrow page, the list shrinks first.
+constexpr int kMinFindingCardWidth = 370;
 constexpr int kFindingBarHeight = 40;
 constexpr int kFindingGlyphSize = 16;
 constexpr int kTextLeft = 42;
@@ -121,7 +125,10 @@ FindingsPage::FindingsPage(FindingsModel& model, QWidget* parent)
     m_list->setItemDelegate(new FindingDelegate(model, m_list));
     m_list->setFrameShape(QFrame::NoFrame);
     m_list->setMouseTracking(true);
-    m_list->setFixedWidth(kListWidth);
+    onWidgetEvents(*this, {QEvent::Resize}, [this] {
+        m_list->setFixedWidth(
+            std::clamp(width() - kMinFindingCardWidth, kMinFindingListWidth, kListWidth));
+    });
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_list->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     m_list->setResizeMode(QListView::Adjust);

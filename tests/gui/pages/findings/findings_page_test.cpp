@@ -49,6 +49,20 @@ private Q_SLOTS:
         QVERIFY(find<QLabel>(view, "findingsEmpty").text().contains("suspect"));
     }
 
+    void buttonsFitOnANarrowPage() {
+        FindingsModel model;
+        FindingsPage view(model);
+        model.apply(EventBuilder().add(events::StatusUpdated{StatusBuilder().dead("g")}).take());
+        view.setFixedSize(592, 350);
+        view.show();
+        for (const char* name : {"findingShow", "findingCheck", "findingCopy"}) {
+            const auto& button = find<QPushButton>(view, name);
+            QTRY_VERIFY2(button.width() >= button.sizeHint().width(), name);
+        }
+        QTRY_COMPARE(find<QWidget>(view, "findingDetails").x(),
+                     find<QListView>(view, "findingsList").width());
+    }
+
     void showsSelectedFindingAndItsNode() {
         FindingsModel model;
         FindingsPage view(model);
