@@ -27,8 +27,6 @@ constexpr int kConnectivityBarHeight = 40;
 constexpr int kAnomalyNameWidth = 100;
 constexpr int kSideWidth = 292;
 constexpr QMargins kLinkLegendMargins(12, 6, 12, 6);
-/// On a shorter page, a second row of the legend would leave no space for the matrix.
-constexpr int kMinHeightForTwoLegendRows = 380;
 constexpr QSize kHeatSize(168, 26);
 
 /// Legend item that shows either the round-trip color scale or one of the other cell marks.
@@ -107,10 +105,11 @@ ConnectivityPage::ConnectivityPage(ConnectivityModel& model, QWidget* parent)
     m_stack = makeWidget<QStackedWidget>(left, QStringLiteral("linksStack"));
     m_stack->addWidget(makeEmptyView());
     m_stack->addWidget(m_matrix);
-    auto* column = makeColumnLayout(left, {makeToolBar(), {m_stack, 1}});
+    makeColumnLayout(left, {makeToolBar(), {m_stack, 1}});
     m_legend = makeLegend();
-    column->addWidget(m_legend);
-    makeRowLayout(this, {{left, 1}, makeSidePanel()});
+    auto* row = makeRowLayout(nullptr, {{left, 1}, makeSidePanel()});
+    // In a small window, the legend needs the width of the whole page.
+    makeColumnLayout(this, {{row, 1}, m_legend});
     connect(&model, &ConnectivityModel::layoutChanged, this, &ConnectivityPage::refresh);
     connect(m_matrix, &MatrixView::cellSelected, this, &ConnectivityPage::showLinkDetails);
     setAccessibleName(tr("Connectivity"));
@@ -193,32 +192,20 @@ QWidget* ConnectivityPage::makeLegend() {
     QFrame* legend = gui::makePanel(this, QStringLiteral("linksKey"), "foot");
     QLabel* title =
         makeLabel(legend, QStringLiteral("linksKeyTitle"), FontRole::Small, "secondary");
-    auto* scale = makeRowLayout(
-        nullptr, {title, new LinkLegendIcon(LinkLegendIcon::Heat, legend), Spacing{8}, Stretch{}},
-        {.spacing = 8});
-    auto* marks = makeRowLayout(nullptr, {}, {.spacing = 4});
+    auto* row =
+        makeRowLayout(legend, {title, Spacing{4}, new LinkLegendIcon(LinkLegendIcon::Heat, legend)},
+                      {.margins = kLinkLegendMargins, .spacing = 4});
     QList<QLabel*> labels;
     for (const auto kind :
          {LinkLegendIcon::Unreachable, LinkLegendIcon::Unresponsive, LinkLegendIcon::NotMeasured}) {
         labels << makeLabel(legend, QStringLiteral("linkKeyCaption"), FontRole::Small);
-        marks->addWidget(new LinkLegendIcon(kind, legend));
+        row->addSpacing(8);
+        row->addWidget(new LinkLegendIcon(kind, legend));
         // Let long translations shrink instead of overlapping.
         labels.last()->setMinimumWidth(1);
-        marks->addWidget(labels.last());
-        marks->addSpacing(8);
+        row->addWidget(labels.last());
     }
-    marks->addStretch(1);
-    auto* rows =
-        makeRowLayout(legend, {scale, {marks, 1}}, {.margins = kLinkLegendMargins, .spacing = 4});
-    const auto arrange = [this, legend, rows, scale, marks] {
-        const int needed = scale->sizeHint().width() + rows->spacing() + marks->sizeHint().width();
-        const bool fits =
-            needed <= legend->contentsRect().marginsRemoved(kLinkLegendMargins).width();
-        const bool wraps = !fits && height() >= scaled(kMinHeightForTwoLegendRows);
-        rows->setDirection(wraps ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
-    };
-    onWidgetEvents(*legend, {QEvent::Resize, QEvent::LayoutRequest}, arrange);
-    onWidgetEvents(*this, {QEvent::Resize}, arrange);
+    row->addStretch(1);
     title->setText(tr("RTT (ms)"));
     labels[0]->setText(tr("unreachable"));
     labels[1]->setText(tr("no response"));

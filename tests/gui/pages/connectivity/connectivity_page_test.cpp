@@ -78,22 +78,19 @@ private Q_SLOTS:
         QCOMPARE(progress.text(), QStringLiteral("1 of 2 pairs (1 could not be measured)"));
     }
 
-    void wrapsTheLegendInsteadOfElidingIt() {
+    void showsTheWholeLegendOnASmallPage() {
         ConnectivityModel model;
         ConnectivityPage view(model);
-        view.resize(750, 500);
+        view.resize(750, 320);
         view.show();
         EventBuilder builder;
         addProbeResult(builder, "a", "b", Verdict::Reachable);
         model.apply(builder.take());
-        const auto& title = *view.findChild<QLabel*>("linksKeyTitle");
-        const auto captions = view.findChildren<QLabel*>("linkKeyCaption");
-        for (const QLabel* caption : captions) {
-            QTRY_VERIFY(caption->y() > title.geometry().bottom());
-            QVERIFY(caption->width() >= caption->sizeHint().width());
+        QCoreApplication::processEvents();
+        for (const QLabel* caption : view.findChildren<QLabel*>("linkKeyCaption")) {
+            QVERIFY(caption->isVisible());
+            QTRY_VERIFY(caption->width() >= caption->sizeHint().width());
         }
-        view.resize(1100, 500);
-        QTRY_VERIFY(captions.first()->y() < title.geometry().bottom());
     }
 
     void explainsTheMissingLinksOfAPartition() {
