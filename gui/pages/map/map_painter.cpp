@@ -278,8 +278,12 @@ private:
         paintBox(pill, pill.height() / 2, node ? m_colors.accent : m_colors.surface,
                  QPen(m_colors.accent, 1.5));
         const QColor color = node && !isDimmed ? m_colors.onAccent : m_colors.text;
-        const QRectF text = pill.adjusted(10, 0, -10, 0);
-        paintText(isRing() ? findLine(text, 0) : text, m_scene.center.name, m_nameFont, color);
+        constexpr double kTextInset = 7;
+        const QRectF text = pill.adjusted(kTextInset, 0, -kTextInset, 0);
+        // A wider pill would leave no room for packets, so a long name has the smaller font.
+        const bool nameFits = measureMapText(m_scene.center.name, m_nameFont) <= text.width();
+        paintText(isRing() ? findLine(text, 0) : text, m_scene.center.name,
+                  nameFits ? m_nameFont : m_detailFont, color);
         if (isRing()) {
             paintText(findLine(text, 1).translated(0, -1), m_scene.center.role, m_detailFont,
                       color);

@@ -155,6 +155,21 @@ private Q_SLOTS:
         QCOMPARE(device.texts().back().text, "150");
     }
 
+    void showsTheLocalNameInANarrowRing() {
+        QWidget widget;
+        widget.resize(384, 285);
+        MapScene scene = makeScene(7, "zones", widget.size());
+        scene.center.name = "swimscope-vm";
+        scene.layout = layOutMap(scene.map, makeMapMetrics(widget.size(), scene.center));
+        QVERIFY(scene.layout.form == Form::Ring);
+        swimscope::gui::test::TextCaptureDevice device(widget);
+        QPainter painter(&device);
+        paintMap(painter, scene);
+        QCOMPARE(std::ranges::count(device.texts(), scene.center.name,
+                                    &swimscope::gui::test::PaintedText::text),
+                 1);
+    }
+
     void usesTheMostDetailedFormThatFits() {
         for (const char* variant : {"zones", "long", "partition", "flat"}) {
             QVERIFY2(makeScene(6, variant, kPane).layout.form == Form::Ring, variant);
