@@ -12,6 +12,24 @@ constexpr double kPeriodStripHeight = 64;
 /// Leaves room for the selection ring between a node and its glyph.
 constexpr double kNodeGlyphGap = 6;
 
+struct CanvasGeometry {
+    QSizeF size;
+    /// Bounds of the centers of a few nodes.
+    QRectF polygon;
+    /// Bounds of many nodes, including their glyphs.
+    QRectF ellipse;
+};
+
+CanvasGeometry findCanvasGeometry(Canvas canvas) {
+    if (canvas == Canvas::Wide) {
+        return {{960, 400 + kPeriodStripHeight}, {255, 84, 450, 246}, {220, 4, 734, 394}};
+    }
+    if (canvas == Canvas::Compact) {
+        return {{760, 526 + kPeriodStripHeight}, {245, 120, 270, 326}, {220, 4, 534, 520}};
+    }
+    return {{520, 660 + kPeriodStripHeight}, {95, 210, 330, 290}, {4, 110, 512, 548}};
+}
+
 /// Places a few nodes counterclockwise from the top left, so the first half is on the left.
 QPolygonF placeOnPolygon(std::size_t count, const QRectF& area) {
     QPolygonF points;
@@ -53,21 +71,24 @@ QPolygonF placeOnEllipse(std::size_t count, const QRectF& area) {
 
 }  // namespace
 
+double findCanvasScale(Canvas canvas, const QSizeF& available) {
+    const QSizeF size = findCanvasGeometry(canvas).size;
+    return std::min(available.width() / size.width(), available.height() / size.height());
+}
+
 SceneLayout::SceneLayout(Canvas canvas, std::size_t nodeCount) : m_canvas(canvas) {
-    const bool isWide = canvas == Canvas::Wide;
-    m_size = isWide ? QSizeF(960, 400 + kPeriodStripHeight) : QSizeF(520, 660 + kPeriodStripHeight);
+    const CanvasGeometry geometry = findCanvasGeometry(canvas);
+    m_size = geometry.size;
     if (nodeCount <= kMaxNodesWithValues) {
         m_radius = 32;
-        m_positions = placeOnPolygon(
-            nodeCount, isWide ? QRectF(255, 84, 450, 246) : QRectF(95, 210, 330, 290));
+        m_positions = placeOnPolygon(nodeCount, geometry.polygon);
     } else {
         const bool hasNames = nodeCount <= kMaxNodesWithNames;
         // The nodes of a small ring are larger, so that their names are legible on a projector.
         m_radius = hasNames ? std::clamp(480.0 / static_cast<double>(nodeCount), 17.0, 22.0) : 6.5;
         m_glyphSize = hasNames ? 20 : 12;
-        const QRectF area = isWide ? QRectF(220, 4, 734, 394) : QRectF(4, 110, 512, 548);
-        m_positions = placeOnEllipse(nodeCount,
-                                     area - (QMarginsF() + m_radius + kNodeGlyphGap + m_glyphSize));
+        m_positions = placeOnEllipse(
+            nodeCount, geometry.ellipse - (QMarginsF() + m_radius + kNodeGlyphGap + m_glyphSize));
     }
     for (const QPointF& point : std::as_const(m_positions)) {
         m_center += point / static_cast<double>(nodeCount);
@@ -86,18 +107,18 @@ QLineF SceneLayout::findPath(lab::HostId from, lab::HostId to) const {
 
 double SceneLayout::maxValuesHeight() const {
     if (m_positions.size() > 4) {
-        return m_canvas == Canvas::Wide ? 104 : 80;
+        return m_canvas == Canvas::Tall ? 80 : 104;
     }
-    return m_canvas == Canvas::Wide ? 160 : 118;
+    return m_canvas == Canvas::Tall ? 118 : 160;
 }
 
 QRectF SceneLayout::placeValues(lab::HostId host, const QSizeF& size) const {
-    return m_canvas == Canvas::Wide ? placeBeside(host, size, 18)
-                                    : placeAboveOrBelow(host, size, 8);
+    return m_canvas == Canvas::Tall ? placeAboveOrBelow(host, size, 8)
+                                    : placeBeside(host, size, 18);
 }
 
 QRectF SceneLayout::placeStatus(lab::HostId host, const QSizeF& size) const {
-    if (m_canvas == Canvas::Wide) {
+    if (m_canvas != Canvas::Tall) {
         return placeAboveOrBelow(host, size, 7);
     }
     // The outer side has the values, so the status is on the opposite one.

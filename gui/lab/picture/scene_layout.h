@@ -8,8 +8,11 @@
 
 namespace swimscope::gui {
 
-/// The shape of a picture. Tall is for a phone.
-enum class Canvas { Wide, Tall };
+/// The shape of a picture. Compact is for a small window, and Tall is for a phone.
+enum class Canvas { Wide, Compact, Tall };
+
+/// Returns the factor by which a canvas is scaled to fit into `available`.
+double findCanvasScale(Canvas canvas, const QSizeF& available);
 
 /// The positions of the nodes, which depend only on their number. Coordinates are those of the
 /// canvas, before it is scaled to the available space.
@@ -21,6 +24,7 @@ public:
 
     SceneLayout(Canvas canvas, std::size_t nodeCount);
 
+    Canvas canvas() const { return m_canvas; }
     QSizeF size() const { return m_size; }
     /// Returns the part of the canvas without the strip at the bottom for the protocol period.
     QRectF clusterArea() const;

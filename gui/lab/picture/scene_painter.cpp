@@ -544,8 +544,10 @@ private:
             return;
         }
         const lab::Probe& probe = *m_scene.node(m_display.prober).probe;
-        const QRectF bar(m_layout.size().width() / 2 - 220, m_layout.clusterArea().bottom() + 28,
-                         440, 10);
+        // A shorter bar leaves room for the settings beside it.
+        const double width = m_layout.canvas() == Canvas::Compact ? 360 : 440;
+        const QRectF bar((m_layout.size().width() - width) / 2,
+                         m_layout.clusterArea().bottom() + 28, width, 10);
         const auto findX = [&](base::Instant time) {
             const double share =
                 base::toSeconds(time - probe.start) / base::toSeconds(probe.end - probe.start);

@@ -38,6 +38,14 @@ const lab::Packet* findFocusPacket(const lab::Scene& scene) {
     return scene.focus.empty() ? nullptr : scene.findPacket(scene.focus.front());
 }
 
+/// Prefers the wide canvas, which has more room for packets, as long as its text is legible.
+Canvas chooseCanvas(const QSizeF& available) {
+    constexpr double kMinLegibleScale = 0.65;
+    const double wideScale = findCanvasScale(Canvas::Wide, available);
+    const bool isCompactLarger = findCanvasScale(Canvas::Compact, available) > wideScale;
+    return wideScale < kMinLegibleScale && isCompactLarger ? Canvas::Compact : Canvas::Wide;
+}
+
 }  // namespace
 
 SceneView::SceneView(QWidget* parent) : QWidget(parent) {
@@ -72,7 +80,7 @@ void SceneView::showStep(const lab::Step& step, const lab::Step* previous) {
 void SceneView::showScene(lab::Scene scene, lab::Display display, SceneSelection selection) {
     m_animation.stop();
     if (scene.nodes.size() != m_frame.scene.nodes.size()) {
-        m_layout = SceneLayout(Canvas::Wide, scene.nodes.size());
+        m_layout = SceneLayout(m_layout.canvas(), scene.nodes.size());
     }
     m_frame = {std::move(scene), std::move(display)};
     if (!isInteractive()) {
@@ -91,10 +99,14 @@ void SceneView::showScene(lab::Scene scene, lab::Display display, SceneSelection
 
 QTransform SceneView::canvasTransform() const {
     const QSizeF canvas = m_layout.size();
-    const double scale = std::min(width() / canvas.width(), height() / canvas.height());
+    const double scale = findCanvasScale(m_layout.canvas(), size());
     return QTransform::fromTranslate(width() / 2.0, height() / 2.0)
         .scale(scale, scale)
         .translate(-canvas.width() / 2, -canvas.height() / 2);
+}
+
+void SceneView::resizeEvent(QResizeEvent*) {
+    m_layout = SceneLayout(chooseCanvas(size()), scene().nodes.size());
 }
 
 void SceneView::paintEvent(QPaintEvent*) {

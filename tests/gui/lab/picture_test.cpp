@@ -1,4 +1,4 @@
-// Checks the colors of the lab's picture.
+// Checks the colors and the size of the lab's picture.
 
 #include <QPainter>
 
@@ -91,6 +91,21 @@ private Q_SLOTS:
         QCOMPARE(findColor(), packetColor(capture::PacketKind::Probe));
         packet.updates.push_back({1, swim::State::Suspect});
         QCOMPARE(findColor(), packetColor(capture::PacketKind::Suspect));
+    }
+
+    void usesTheHeightOfANarrowView() {
+        for (const std::size_t nodes : {5u, 7u, 40u}) {
+            lab::Scene scene;
+            scene.nodes.resize(nodes);
+            const auto measureNode = [&scene](const QSize& size) {
+                SceneView view;
+                view.showScene(scene, {}, {});
+                view.resize(size);
+                view.grab();
+                return view.itemRect(0).width();
+            };
+            QVERIFY(measureNode({500, 390}) > measureNode({500, 250}));
+        }
     }
 
     void courseIsLightInADarkWindow() {
