@@ -66,7 +66,7 @@ void ConnectivityActivity::endRound(bool ok, base::Phrase text) {
 
 base::Phrase ConnectivityActivity::formatSummary() {
     using enum LinkProbed::Verdict;
-    const base::Phrase text = base::phrase(
+    base::Phrase text = base::phrase(
         "Node pairs: {0} reachable, {1} unreachable, {2} unknown (no response from the source "
         "node)",
         m_round->counts[Reachable], m_round->counts[Unreachable],

@@ -391,7 +391,7 @@ Markup ReportWriter::writeNodes() const {
     for (const NodeHistory& node : std::span(m_incident.nodes).first(count)) {
         rows += writeNode(node);
     }
-    const Markup section =
+    Markup section =
         element("h2", text(phrase("Affected nodes"))) +
         writeTable({phrase("Node"), phrase("States"), phrase("Suspicions"), phrase("Findings")},
                    rows);

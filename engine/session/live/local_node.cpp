@@ -69,7 +69,7 @@ LocalNode::LocalNode(SessionConfig& config, Environment& environment, ClusterMon
       m_monitor(monitor),
       m_outbox(outbox),
       m_crashes(crashes),
-      m_machine(config, environment, options) {}
+      m_machine(config, environment, std::move(options)) {}
 
 base::Status LocalNode::createNode(std::vector<base::Endpoint> listen) {
     const LiveSettings& settings = m_config.settings;

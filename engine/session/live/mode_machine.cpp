@@ -121,8 +121,8 @@ void ModeMachine::setMode(base::Instant now, swim::CommandId id, AccessMode mode
         m_state = Observing{};
         m_outbox.reply(id, true, base::phrase("This mode is already active"));
     } else if (mode == AccessMode::Join) {
-        const base::Status status =
-            enterJoinMode(now, findNameOwner(m_config.settings.name, m_monitor.status()), options);
+        const base::Status status = enterJoinMode(
+            now, findNameOwner(m_config.settings.name, m_monitor.status()), std::move(options));
         m_outbox.reply(id, static_cast<bool>(status),
                        status ? base::phrase("Joining the cluster") : status.error().phrase());
     } else {
@@ -353,7 +353,7 @@ base::Status ModeMachine::enterJoinMode(base::Instant now,
     }
     base::Status status = owner ? pickFreeName(*owner) : base::Status();
     if (status) {
-        status = createNode(options);
+        status = createNode(std::move(options));
     }
     if (!status) {
         m_state = Observing{};

@@ -317,7 +317,9 @@ void ExchangeManager::handlePushPullReply(Exchange& exchange, const wire::PushPu
     const PushPullSize size = measurePushPull(exchange, reply);
     if (!exchange.isFiltered()) {
         mergeResponse(exchange, reply, size);
-    } else if (m_core.hasLeft && exchange.joinId() == 0) {
+        return;
+    }
+    if (m_core.hasLeft && exchange.joinId() == 0) {
         // The reply only confirms that the peer has received the leave.
         m_core.emit(PushPullDone{exchange.peer(), /*initiated=*/true, /*join=*/false, size.nodes,
                                  size.userState});

@@ -280,7 +280,7 @@ std::vector<std::string> listGroupTags(const NodeStore& store) {
 }
 
 std::string findDefaultGroupTag(const NodeStore& store) {
-    for (const std::string key : {"zone", "az", "rack", "dc", "region", "role"}) {
+    for (std::string key : {"zone", "az", "rack", "dc", "region", "role"}) {
         std::set<std::string_view> values;
         for (int i = 0; i < store.size(); ++i) {
             const std::string_view value = readGroupTag(store.at(i), key);

@@ -299,7 +299,7 @@ void NodeStore::updateRecords(const diagnosis::ClusterStatus* before) {
         if (hasOld() && before->members[old].name() == status.name()) {
             ++old;
         }
-        m_recordIndices.push_back(updateRecord(status));
+        m_recordIndices.emplace_back(updateRecord(status));
     }
     while (hasOld()) {
         dropOld();

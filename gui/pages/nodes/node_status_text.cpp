@@ -65,7 +65,7 @@ QString describeDisputedNode(const NodeRecord& record, base::WallTime now) {
 }
 
 QString describeDeadNode(const NodeRecord& record) {
-    const QString since =
+    QString since =
         bold(NodeStatusText::tr("Dead since %1.")
                  .arg(TextFormat::startTime(record.since, record.status.isStartTimeEstimated())));
     NodeNames declaredBy;

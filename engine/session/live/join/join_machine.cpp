@@ -32,8 +32,8 @@ bool isUnmonitored(const poller::MemberView& view, const diagnosis::ClusterStatu
 JoinMachine::JoinMachine(const SessionConfig& config, const Environment& environment,
                          JoinOptions options)
     : m_config(config),
-      m_options(options),
-      m_filter(std::make_shared<ClusterFilter>(config.settings, options.formerMembers)),
+      m_options(std::move(options)),
+      m_filter(std::make_shared<ClusterFilter>(config.settings, m_options.formerMembers)),
       m_address(config, environment),
       m_gate(config, *m_filter, m_actions),
       m_seeds(config.settings.seeds, *m_filter, m_actions),
