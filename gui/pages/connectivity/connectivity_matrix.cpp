@@ -126,7 +126,10 @@ void ConnectivityMatrix::paintLink(QPainter& painter, const QRect& box,
         painter.fillRect(box,
                          theme().heat[static_cast<std::size_t>(level - kHeatThresholds.begin())]);
         if (link.rtt) {
-            paintLinkText(painter, box, TextFormat::rtt(link.rtt), theme().text);
+            QString text = TextFormat::rtt(link.rtt);
+            if (!paintLinkText(painter, box, text, theme().text)) {
+                paintLinkText(painter, box, text.remove(u' '), theme().text);
+            }
         }
         return;
     }
