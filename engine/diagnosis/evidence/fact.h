@@ -145,8 +145,9 @@ enum class Fact : std::uint8_t {
     FailedTogether,
 
     // The links of a node that runs on this host (evidence/host_link_evidence.cpp).
-    BehindHostLink,  ///< Peers reach the node, but neither this host nor the node on it does.
-    HostLinksFail,   ///< Cluster: some node has BehindHostLink.
+    BehindHostLink,     ///< Peers reach the node, but neither this host nor the node on it does.
+    HostLinksFail,      ///< Cluster: some node has BehindHostLink.
+    HostLinksUntested,  ///< Cluster: a node runs on this host, and the first round has not ended.
 
     // Life cycle (evidence/lifecycle_evidence.cpp).
     VerdictDead,       ///< The node's verdict is Dead.
@@ -166,8 +167,7 @@ enum class Fact : std::uint8_t {
     /// The node advertises an address that many hosts have, and has never responded there.
     AddressHostLocal,
     /// The node responds only at an address that it does not advertise. Either other nodes respond
-    /// as
-    /// advertised, or the peers keep failing to reach each other.
+    /// as advertised, or the peers keep failing to reach each other.
     RespondsElsewhere,
     /// Cluster: nodes respond, but none at the address that it advertises.
     NoneRespondsAsAdvertised,

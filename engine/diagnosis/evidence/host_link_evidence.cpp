@@ -128,6 +128,8 @@ void collectHostLinkEvidence(const Observations& observed, Evidence& evidence) {
     if (!local) {
         return;
     }
+    // The poll of a dead node has a short timeout, so it fails before those that test the links.
+    evidence.cluster.add(HostLinksUntested, !snapshot.hasCompletedRound());
     const std::string localName(local->name());
     auto acks = listIndirectAcks(observed);
     for (const NodeEvidence* node : silent) {

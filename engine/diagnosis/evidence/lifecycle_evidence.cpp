@@ -45,7 +45,8 @@ void addContactFacts(const ClusterSnapshot& snapshot, const Facts& cluster, Node
     const bool isUnreachable = !answers && node.facts.has(Fact::NoRoute);
     const bool mayBeNetworkFault =
         isDegraded || isLocalOutage ||
-        (node.facts | cluster).hasAny({Fact::FailedTogether, Fact::HostLinksFail});
+        (node.facts | cluster)
+            .hasAny({Fact::FailedTogether, Fact::HostLinksFail, Fact::HostLinksUntested});
     node.facts.add(Fact::HostSilent, isUnreachable && isConfirmed && !mayBeNetworkFault);
 }
 

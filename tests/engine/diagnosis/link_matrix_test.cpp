@@ -469,6 +469,32 @@ TEST(HostLinks, AnUnverifiedDeathIsAnEffectUnlessItPersists) {
         << scenario.dump();
 }
 
+TEST(HostLinks, AHostIsNotDownUntilTheOtherPollsHaveEnded) {
+    for (const bool areLinksBroken : {false, true}) {
+        AnalyzerFixture scenario;
+        scenario.feed(LocalAddressesFound{{test::addressForName("b").ip}});
+        const auto listNodes = [](test::ViewBuilder& view) {
+            view.row("x", wire::NodeState::Alive, 1);
+            view.row("y", wire::NodeState::Dead, 4);
+        };
+        scenario.pollAll({"a", "b"}, listNodes).feed(makeLinkResult("a", "x", /*reaches=*/true));
+        scenario.wait(1s).feedNoResponse("y", poller::FetchError::TimedOut);
+        EXPECT_FALSE(scenario.find(CauseCode::Dead)) << scenario.dump();
+
+        if (areLinksBroken) {
+            scenario.wait(4s).feedNoResponse("x", poller::FetchError::TimedOut);
+        } else {
+            scenario.pollAll({"a", "b", "x"}, listNodes);
+        }
+        poller::PollProgress progress;
+        progress.done = true;
+        scenario.feed(progress);
+        ASSERT_EQ(scenario.status().findings.size(), 1u) << scenario.dump();
+        EXPECT_TRUE(scenario.find(areLinksBroken ? CauseCode::LinkBroken : CauseCode::Dead))
+            << scenario.dump();
+    }
+}
+
 TEST(HostLinks, OneBrokenLinkAmongManyDoesNotExplainADeadNode) {
     AnalyzerFixture scenario;
     observeCutOffClients(scenario, {"a", "b", "c", "d"});
