@@ -165,7 +165,7 @@ Phrase formatEpisodes(const Finding& finding) {
     std::vector<base::Duration> durations;
     for (const FindingEpisode& episode : finding.episodes) {
         if (episode.duration) {
-            durations.push_back(
+            durations.emplace_back(
                 std::max(std::chrono::round<std::chrono::seconds>(*episode.duration),
                          std::chrono::seconds(1)));
         }

@@ -42,7 +42,7 @@ bool mayAffectAnyNode(const Finding& finding) {
 
 void RunLog::record(Kind kind, std::string_view node, Phrase text) {
     if (m_entries.size() < kMaxTracked) {
-        m_entries.try_emplace({kind, std::string(node)}, std::move(text));
+        m_entries.try_emplace(std::pair(kind, std::string(node)), std::move(text));
     }
 }
 
