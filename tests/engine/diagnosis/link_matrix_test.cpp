@@ -482,7 +482,7 @@ TEST(HostLinks, AHostIsNotDownUntilTheOtherPollsHaveEnded) {
         EXPECT_FALSE(scenario.find(CauseCode::Dead)) << scenario.dump();
 
         if (areLinksBroken) {
-            scenario.wait(4s).feedNoResponse("x", poller::FetchError::TimedOut);
+            scenario.wait(5s).feedNoResponse("x", poller::FetchError::TimedOut);
         } else {
             scenario.pollAll({"a", "b", "x"}, listNodes);
         }
