@@ -68,14 +68,27 @@ base::Duration findStartMargin(const FindingTracker::Context& context, const Mat
     return context.periods.findStartMargin(since, detectionTime);
 }
 
+/// Returns true if each culprit had responded, but no longer did, when the finding began.
+bool beganAfterLastResponse(const ClusterSnapshot& snapshot, const Finding& finding) {
+    const auto hadStopped = [&](const std::string& node) {
+        const MemberStatus* status = findStatus(snapshot, node);
+        return status && status->lastResponseTime() && *status->lastResponseTime() <= finding.since;
+    };
+    return !finding.nodes.empty() && std::ranges::all_of(finding.nodes, hadStopped);
+}
+
 /// Lowers a match that may still be routine operation; see Match::routineTime.
 void applyRoutineTime(const FindingTracker::Context& context, Match& match) {
     Finding& finding = match.finding;
     if (context.now >= finding.since + match.routineTime || match.routineTime == base::Duration()) {
         return;
     }
-    if (findStartMargin(context, match, finding.since, findRule(finding.cause).detection) ==
-        base::Duration()) {
+    Detection detection = findRule(finding.cause).detection;
+    // A stale entry is no older than the exit of its node, so an observed exit dates it.
+    if (beganAfterLastResponse(context.conditions.observations().snapshot, finding)) {
+        detection = Detection::Prompt;
+    }
+    if (findStartMargin(context, match, finding.since, detection) == base::Duration()) {
         match.isTentative = true;
         return;
     }

@@ -188,6 +188,38 @@ TEST(SerfState, ReportsForceLeftMemberStillListedAsFailed) {
                 "Check that db-3 is permanently gone. If it is, run force-leave for it on s-03."));
 }
 
+TEST(SerfState, AnObservedRemovalHasTimeToSpread) {
+    AnalyzerFixture scenario;
+    // The agents up to `lastUninformed` have not received the leave intent of s-05.
+    const auto pollSurvivors = [&scenario](int rounds, const std::string& lastUninformed) {
+        for (int round = 0; round < rounds; ++round) {
+            scenario.wait(5s).feedNoResponse("s-05", poller::FetchError::TimedOut);
+            scenario.feedNoResponse("s-06", poller::FetchError::TimedOut);
+            scenario.feedNoResponse("s-07", poller::FetchError::TimedOut);
+            scenario.pollRound(memberNames("s", 4), [&](test::ViewBuilder& view) {
+                const bool isInformed = view.build()->observer > lastUninformed;
+                view.dead("s-05", 1).dead("s-06", 1).dead("s-07", 1);
+                view.state(isInformed ? makeSerfState(5, {"s-05"})
+                                      : makeSerfState(5, {}, {"s-05"}));
+            });
+            scenario.status();
+        }
+    };
+    for (int round = 0; round < 4; ++round) {
+        pollWithUserState(scenario, memberNames("s", 7), 1,
+                          [](const std::string&) { return makeSerfState(5); });
+        scenario.status();
+    }
+    pollSurvivors(2, "s-04");
+    for (const char* lastUninformed : {"s-02", "s-01"}) {
+        pollSurvivors(3, lastUninformed);
+        EXPECT_EQ(scenario.count(CauseCode::StaleMember), 0u) << scenario.dump();
+        EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    }
+    pollSurvivors(12, "s-01");
+    EXPECT_EQ(scenario.count(CauseCode::StaleMember), 1u) << scenario.dump();
+}
+
 TEST(SerfState, ForceLeftMemberIsNotAFinding) {
     AnalyzerFixture scenario;
     const auto all = memberNames("s", 3);
