@@ -6,6 +6,7 @@
 #include <QPushButton>
 #include <QScreen>
 #include <QScrollArea>
+#include <algorithm>
 
 #include "gui/models/connection/key_store.h"
 #include "gui/pages/connect/connection_check.h"
@@ -41,10 +42,12 @@ ConnectionDialog::ConnectionDialog(ProfileStore& store, KeyStore& keyStore, QWid
     m_scroll->setMinimumWidth(sheet->minimumSizeHint().width() + kScrollBarWidth);
     // The dialog is tall enough for the form without the advanced settings.
     ensurePolished();
-    const int sheetWidth = kConnectionDialogWidth - m_profiles->width() - kScrollBarWidth;
-    const QSize size(kConnectionDialogWidth,
-                     sheet->heightForWidth(sheetWidth) + footer->sizeHint().height());
-    resize(size.boundedTo(screen()->availableGeometry().size() * 9 / 10));
+    const QSize maxSize = screen()->availableGeometry().size() * 9 / 10;
+    const int dialogWidth =
+        std::max(minimumSizeHint().width(), std::min(kConnectionDialogWidth, maxSize.width()));
+    const int sheetWidth = dialogWidth - m_profiles->width() - kScrollBarWidth;
+    const int dialogHeight = sheet->heightForWidth(sheetWidth) + footer->sizeHint().height();
+    resize(dialogWidth, std::min(dialogHeight, maxSize.height()));
 }
 
 QWidget* ConnectionDialog::makeFormPanel() {
