@@ -111,6 +111,8 @@ private Q_SLOTS:
         m_fixture->advance();
         QTRY_VERIFY(!window().isVisible());
         m_fixture->restartIn("en");
+        // Qt limits a restored window to the screen, which may be too narrow for the panes.
+        window().resize(1280, 720);
         QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
         QVERIFY(m_fixture->find<QWidget>("mapPaneExpand").isVisible());
         QVERIFY(m_fixture->find<QWidget>("messagesView").isVisible());
