@@ -127,6 +127,9 @@ private:
                     formatEpisodes(finding).english());
         } else if (event.hasNewStage) {
             logLine(line + finding.stages.back().text.english());
+            for (const base::Phrase& evidence : finding.evidence) {
+                logLine("    " + evidence.english());
+            }
         }
     }
 
