@@ -44,6 +44,14 @@ endforeach()
 add_test(NAME studies.ablation COMMAND swimscope-study ablation --per-cause 5)
 add_test(NAME studies.episodes COMMAND swimscope-study episodes
   --seed 7001 --per-cause 4 --max-nodes 10)
+# Each of these incidents once ended as several findings.
+set(causes crash-loop isolated false-suspicions)
+set(cause_seeds 9103 9103 9101)
+foreach(cause seed IN ZIP_LISTS causes cause_seeds)
+  add_test(NAME studies.episodes.${cause} COMMAND swimscope-study episodes
+    --cause ${cause} --seed ${seed} --per-cause 1 --max-nodes 10)
+  set_tests_properties(studies.episodes.${cause} PROPERTIES LABELS unit TIMEOUT 900)
+endforeach()
 set_tests_properties(studies.program studies.chaos_fixed_seeds PROPERTIES LABELS unit TIMEOUT 1200)
 set_tests_properties(studies.chaos_random_seeds PROPERTIES LABELS "unit;full" TIMEOUT 1200)
 # These are not labeled "unit", because they would take an hour in a sanitizer build.

@@ -100,8 +100,7 @@ public:
 
 private:
     /// Returns true if `time` lies in an episode or recovery. A fault that lasts must not hide
-    /// others, so only
-    /// the onset of the current episode counts.
+    /// others, so only the onset of the current episode counts.
     bool isDuringFault(base::Instant time) const {
         std::optional<base::Instant> end = findRecoveryStart();
         const bool isOnsetObserved =
@@ -253,8 +252,10 @@ private:
             if ((fitsCause || repeatsFailure) && sharesCulprit()) {
                 return Relation::Relapse;
             }
-            return areAllIn(m_culprits, m_tracked.involved) ? Relation::PossibleRelapse
-                                                            : Relation::None;
+            const bool mayBeSpread = m_oldRule.spreadsSuspicions && isOnlyGossip();
+            return mayBeSpread || areAllIn(m_culprits, m_tracked.involved)
+                       ? Relation::PossibleRelapse
+                       : Relation::None;
         }
         // A crash loop, for example, includes the earlier crashes.
         const bool includesOld = isUnexplained(m_old) || m_new.since <= m_old.until ||
@@ -351,6 +352,16 @@ private:
         return relation;
     }
 
+    /// Returns true if the finding's cause, or one that this update has found for it, makes nodes
+    /// suspect healthy peers.
+    bool spreadsSuspicions() const {
+        const auto spreads = [this](const Finding& finding) {
+            return findRule(finding.cause).spreadsSuspicions &&
+                   m_conditions.of(finding.subject) != NodeCondition::Down;
+        };
+        return spreads(m_old) || (!m_assigned.empty() && spreads(m_assigned.front()->finding));
+    }
+
     Relation relateSymptom() const {
         const bool isImpact = m_oldRule.kind == RuleKind::Impact;
         if (m_oldRule.kind == RuleKind::Access) {
@@ -380,10 +391,9 @@ private:
         if (isAffected && beganWithin(kGroupingWindow) && areAkin()) {
             return Relation::SideEffect;
         }
-        const bool spreads =
-            m_oldRule.spreadsSuspicions && m_conditions.of(m_old.subject) != NodeCondition::Down;
+
         const bool isInvolved = isAffected || countIn(m_match.involved, m_tracked.culprits) > 0;
-        if (!spreads && !isInvolved) {
+        if (!spreadsSuspicions() && !isInvolved) {
             return Relation::None;
         }
         return isOnlyGossip() && areAkin() ? Relation::SideEffect : Relation::None;

@@ -11,7 +11,7 @@ namespace swimscope::diagnosis {
 /// Why a match belongs to a finding, from the weakest reason to the strongest.
 enum class Relation : std::uint8_t {
     None,
-    /// The match is a symptom of the culprits of a resolved finding. Its cause is not known yet.
+    /// The match is a symptom that a resolved fault could produce. Its cause is not known yet.
     PossibleRelapse,
     /// The cause of a resolved finding has returned.
     Relapse,
@@ -42,7 +42,8 @@ enum class Relation : std::uint8_t {
 /// | The finding is resolved    | Relapse: the same rule and nodes, or an akin cause of its      |
 /// | and unled                  | culprits that it has stated or that dates from before its end, |
 /// |                            | or an impact or a fitting symptom of its culprits.             |
-/// |                            | PossibleRelapse: another symptom of its nodes.                 |
+/// |                            | PossibleRelapse: another symptom of its nodes, or a suspicion  |
+/// |                            | that its cause spreads.                                        |
 /// | The same rule and subject  | SameRule                                                       |
 /// | Either is an outage, or    | None                                                           |
 /// | only one is info           |                                                                |

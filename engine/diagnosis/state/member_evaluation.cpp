@@ -472,7 +472,10 @@ NodeVerdict decideVerdict(const EvaluationInputs& inputs, const VerdictInputs& v
     }
     // The seed may be the node that is cut off, so its dead peers are contacted first.
     const bool isUncontacted = !update.reach && !update.lastKnown && inputs.isAwaitingFirstContacts;
-    if (result.verdict == Verdict::Dead && isUncontacted) {
+    // The only list with a new node can be discarded before it is evaluated.
+    const bool isUnreported =
+        votes.isRecentJoin && !update.lastKnown && !isKnownToCluster(inputs, votes, update);
+    if (result.verdict == Verdict::Dead && (isUncontacted || isUnreported)) {
         result = {};
     }
     const MemberStatus* before = update.before;
