@@ -7980,6 +7980,10 @@
             <translation>{0} 被报告为失效（未经验证），可能已宕机，也可能只是被隔离</translation>
         </message>
         <message>
+            <source>{0} does not respond to this host, which runs {1}</source>
+            <translation>{0} 不响应运行 {1} 的本机</translation>
+        </message>
+        <message>
             <source>{0} responds to {1}, but not to this host, which runs {2}</source>
             <translation>{0} 响应 {1}，但不响应运行 {2} 的本机</translation>
         </message>

@@ -147,7 +147,7 @@ enum class Fact : std::uint8_t {
     // The links of a node that runs on this host (evidence/host_link_evidence.cpp).
     BehindHostLink,     ///< Peers reach the node, but neither this host nor the node on it does.
     HostLinksFail,      ///< Cluster: some node has BehindHostLink.
-    HostLinksUntested,  ///< Cluster: a node runs on this host, and the first round has not ended.
+    HostLinksUntested,  ///< Cluster: the links of the node on this host may prove broken.
 
     // Life cycle (evidence/lifecycle_evidence.cpp).
     VerdictDead,       ///< The node's verdict is Dead.

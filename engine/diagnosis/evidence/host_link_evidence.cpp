@@ -72,25 +72,17 @@ std::vector<const NodeEvidence*> listUnreachedNodes(const Observations& observed
     return nodes;
 }
 
-/// Returns the nodes that the broken links may have caused to be marked dead. No probe can decide
-/// that, because a dead node gets no indirect probe (see poller::PairingPolicy).
-std::vector<const NodeEvidence*> listUnverifiableNodes(const ClusterSnapshot& snapshot,
-                                                       Evidence& evidence) {
-    using enum Fact;
-    // Indirect probes keep a node alive unless most links fail. The responders include this host.
-    if (evidence.nodesWith({BehindHostLink}).size() + 1 < snapshot.responderCount()) {
-        return {};
-    }
-    std::vector<const NodeEvidence*> nodes;
-    for (const NodeEvidence* node :
-         evidence.nodesWith({NeverResponded, NoRoute}, {BehindHostLink})) {
-        const base::Instant deadline = node->status.verdictSince() + kFalseDeathTime;
-        if (node->status.verdict() == Verdict::Dead && snapshot.now() < deadline) {
-            evidence.rechecks.add(deadline);
-            nodes.push_back(node);
-        }
-    }
-    return nodes;
+/// Returns true if this host cannot reach at least half of the peers that seem to be running.
+bool areMostPeersUnreached(const ClusterSnapshot& snapshot, const Evidence& evidence) {
+    // One failed poll counts, because the failures of a dead node become persistent first.
+    const auto silent = evidence.nodesWith({Fact::NoRoute});
+    const auto running = std::ranges::count_if(silent, [](const NodeEvidence* node) {
+        const bool isListedAsLive = wire::isLiveState(toNodeState(node->status.verdict()));
+        return node->facts.has(Fact::BehindHostLink) ||
+               (isListedAsLive && node->facts.has(Fact::NeverResponded));
+    });
+    // The responders include the node on this host.
+    return running > 0 && static_cast<std::size_t>(running) + 1 >= snapshot.responderCount();
 }
 
 /// Records the failed polls of `node` as a broken link of the node `local`.
@@ -102,6 +94,31 @@ void addHostLink(const NodeEvidence& node, const std::string& local, Phrase text
         {Fact::LinkDown, name, local, std::move(text), *node.reach->failedSince()});
     evidence.connectivity.links.peersOfFaultyNodes[local].push_back(name);
     evidence.probeRequests.push_back({Probe::IndirectProbes, name, node.status.address()});
+}
+
+/// Adds the silent nodes without an indirect ack to the broken links of `local`. If most links
+/// fail, running nodes are marked dead or reaped, and poller::PairingPolicy then allows no indirect
+/// probe.
+void addUntestedHostLinks(base::Instant now, const std::string& local, Evidence& evidence) {
+    using enum Fact;
+    for (const NodeEvidence* node :
+         evidence.nodesWith({NeverResponded, NoRoute}, {BehindHostLink})) {
+        const Verdict verdict = node->status.verdict();
+        const base::Instant deadline = node->status.verdictSince() + kFalseDeathTime;
+        if (wire::isLiveState(toNodeState(verdict))) {
+            addHostLink(
+                *node, local,
+                phrase("{0} does not respond to this host, which runs {1}", node->name(), local),
+                evidence);
+        } else if (verdict == Verdict::Dead && now < deadline) {
+            evidence.rechecks.add(deadline);
+            addHostLink(
+                *node, local,
+                phrase("{0} is reported dead (not verified) and may be down or only cut off",
+                       node->name()),
+                evidence);
+        }
+    }
 }
 
 }  // namespace
@@ -128,8 +145,7 @@ void collectHostLinkEvidence(const Observations& observed, Evidence& evidence) {
     if (!local) {
         return;
     }
-    // The poll of a dead node has a short timeout, so it fails before those that test the links.
-    evidence.cluster.add(HostLinksUntested, !snapshot.hasCompletedRound());
+
     const std::string localName(local->name());
     auto acks = listIndirectAcks(observed);
     for (const NodeEvidence* node : silent) {
@@ -144,14 +160,14 @@ void collectHostLinkEvidence(const Observations& observed, Evidence& evidence) {
                            node->name(), formatList(peers), localName),
                     evidence);
     }
+    const bool areMostUnreached = areMostPeersUnreached(snapshot, evidence);
     if (!evidence.cluster.has(HostLinksFail)) {
+        // The poll of a dead node has a short timeout, so it fails before the others of its round.
+        evidence.cluster.add(HostLinksUntested, areMostUnreached || !snapshot.hasCompletedRound());
         return;
     }
-    for (const NodeEvidence* node : listUnverifiableNodes(snapshot, evidence)) {
-        addHostLink(*node, localName,
-                    phrase("{0} is reported dead (not verified) and may be down or only cut off",
-                           node->name()),
-                    evidence);
+    if (areMostUnreached) {
+        addUntestedHostLinks(snapshot.now(), localName, evidence);
     }
     const auto& unreached = evidence.connectivity.links.peersOfFaultyNodes[localName];
     const std::set<std::string_view> explained(unreached.begin(), unreached.end());

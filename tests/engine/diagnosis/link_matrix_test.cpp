@@ -495,6 +495,26 @@ TEST(HostLinks, AHostIsNotDownUntilTheOtherPollsHaveEnded) {
     }
 }
 
+TEST(HostLinks, OneLateIndirectAckExplainsAllSilentNodes) {
+    AnalyzerFixture scenario;
+    scenario.feed(LocalAddressesFound{{test::addressForName("b").ip}});
+    for (int round = 0; round < 8; ++round) {
+        scenario.pollRound({"a", "b"}, [](test::ViewBuilder& view) {
+            view.alive("x").dead("y", 4).row("z", wire::NodeState::Suspect, 2);
+        });
+        if (round == 5) {
+            scenario.feed(makeLinkResult("a", "x", /*reaches=*/true));
+        }
+        scenario.wait(6s);
+        for (const char* name : {"y", "x", "z"}) {
+            scenario.feedNoResponse(name, poller::FetchError::TimedOut);
+            EXPECT_FALSE(scenario.find(CauseCode::Dead)) << scenario.dump();
+        }
+    }
+    EXPECT_TRUE(scenario.find(CauseCode::LinkBroken)) << scenario.dump();
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+}
+
 TEST(HostLinks, OneBrokenLinkAmongManyDoesNotExplainADeadNode) {
     AnalyzerFixture scenario;
     observeCutOffClients(scenario, {"a", "b", "c", "d"});
