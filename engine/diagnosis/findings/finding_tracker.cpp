@@ -68,27 +68,29 @@ base::Duration findStartMargin(const FindingTracker::Context& context, const Mat
     return context.periods.findStartMargin(since, detectionTime);
 }
 
-/// Returns true if each culprit had responded, but no longer did, when the finding began.
-bool beganAfterLastResponse(const ClusterSnapshot& snapshot, const Finding& finding) {
-    const auto hadStopped = [&](const std::string& node) {
-        const MemberStatus* status = findStatus(snapshot, node);
-        return status && status->lastResponseTime() && *status->lastResponseTime() <= finding.since;
+/// Returns true if `finding` concerns only nodes whose failure was observed and is being reported.
+bool followsObservedFault(const Finding& finding, std::span<const TrackedFinding> findings) {
+    const auto isItsFault = [&finding](const TrackedFinding& other) {
+        const auto isCulprit = [&other](const std::string& node) {
+            return other.allCulprits.contains(node);
+        };
+        const bool isObserved = other.promptStartMargin == base::Duration();
+        return other.finding.isAlarm() && isObserved &&
+               std::ranges::all_of(finding.nodes, isCulprit);
     };
-    return !finding.nodes.empty() && std::ranges::all_of(finding.nodes, hadStopped);
+    return !finding.nodes.empty() && std::ranges::any_of(findings, isItsFault);
 }
 
 /// Lowers a match that may still be routine operation; see Match::routineTime.
-void applyRoutineTime(const FindingTracker::Context& context, Match& match) {
+void applyRoutineTime(const FindingTracker::Context& context,
+                      std::span<const TrackedFinding> findings, Match& match) {
     Finding& finding = match.finding;
     if (context.now >= finding.since + match.routineTime || match.routineTime == base::Duration()) {
         return;
     }
-    Detection detection = findRule(finding.cause).detection;
-    // A stale entry is no older than the exit of its node, so an observed exit dates it.
-    if (beganAfterLastResponse(context.conditions.observations().snapshot, finding)) {
-        detection = Detection::Prompt;
-    }
-    if (findStartMargin(context, match, finding.since, detection) == base::Duration()) {
+    const base::Duration margin =
+        findStartMargin(context, match, finding.since, findRule(finding.cause).detection);
+    if (margin == base::Duration() || followsObservedFault(finding, findings)) {
         match.isTentative = true;
         return;
     }
@@ -207,7 +209,7 @@ void FindingTracker::update(const Context& context, std::vector<Match> matches) 
         return tracked.finding.until && now > *tracked.finding.until + kRelapseWindow;
     });
     for (Match& match : matches) {
-        applyRoutineTime(context, match);
+        applyRoutineTime(context, m_findings, match);
     }
     if (isTroubleWidespread(matches, context.conditions)) {
         m_widespreadAt = now;

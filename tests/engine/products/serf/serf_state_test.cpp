@@ -206,8 +206,8 @@ TEST(SerfState, AnObservedRemovalHasTimeToSpread) {
         }
     };
     for (int round = 0; round < 4; ++round) {
-        pollWithUserState(scenario, memberNames("s", 7), 1,
-                          [](const std::string&) { return makeSerfState(5); });
+        scenario.wait(5s).pollRound(memberNames("s", 7),
+                                    [](test::ViewBuilder& view) { view.state(makeSerfState(5)); });
         scenario.status();
     }
     pollSurvivors(2, "s-04");
