@@ -96,9 +96,8 @@ void addHostLink(const NodeEvidence& node, const std::string& local, Phrase text
     evidence.probeRequests.push_back({Probe::IndirectProbes, name, node.status.address()});
 }
 
-/// Adds the silent nodes without an indirect ack to the broken links of `local`. If most links
-/// fail, running nodes are marked dead or reaped, and poller::PairingPolicy then allows no indirect
-/// probe.
+/// Adds the unreachable nodes without an indirect ack to the broken links of `local`. These links
+/// may be untestable, because poller::PairingPolicy excludes dead and reaped nodes.
 void addUntestedHostLinks(base::Instant now, const std::string& local, Evidence& evidence) {
     using enum Fact;
     for (const NodeEvidence* node :

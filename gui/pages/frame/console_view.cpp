@@ -107,7 +107,7 @@ ConsoleView::ConsoleView(ConsoleModel& model, QWidget* parent) : QFrame(parent),
     m_log->setFrameShape(QFrame::NoFrame);
     m_log->setSelectionMode(QAbstractItemView::ExtendedSelection);
     m_log->setUniformItemSizes(false);
-    // A wrapped row can be taller than the viewport.
+    // A wrapped row can be taller than the viewport, so scrolling by rows would skip text.
     m_log->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     // Lays out the rows again when the width changes.
     m_log->setWordWrap(true);
