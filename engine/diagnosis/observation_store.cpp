@@ -91,6 +91,7 @@ struct InputVisitor {
     bool operator()(const poller::PingSeriesCompleted& event) {
         store.reachability.handleSeries(event);
         store.paths.handleSeries(event);
+        store.localPort.handleSeries(event);
         return true;
     }
     bool operator()(const poller::PaddedPingsCompleted& event) {
@@ -169,6 +170,7 @@ struct InputVisitor {
     }
     bool operator()(const LocalNodeStarted& input) {
         store.self = input.name;
+        store.localPort.reset();
         store.unansweredProbes.clear();
         store.nameConflict = {};
         return true;
@@ -223,6 +225,7 @@ struct InputVisitor {
         if (!report) {
             return false;
         }
+        recordPortTest(event.node, report->rtt.has_value());
         if (report->rtt) {
             const Reachability* reach = store.reachability.find(event.node);
             const bool isRoutine = reach && !reach->hasAnyLoss();
@@ -274,6 +277,7 @@ struct InputVisitor {
 
     bool operator()(const LocalNodeStopped& input) {
         const std::string name = std::exchange(store.self, {});
+        store.localPort.reset();
         store.nameConflict = {};
         store.matrix.removeObserver(input.address);
         store.matrix.removeObserver(name);
@@ -307,12 +311,28 @@ struct InputVisitor {
         return true;
     }
 
-    /// Returns a timed-out ping to the address that the local node has for `node`.
-    poller::PingCompleted makeLostPing(const std::string& node) const {
+    /// Records whether the local node's port has received the direct ack of a running node.
+    void recordPortTest(const std::string& node, bool isAcked) {
+        if (store.reachability.isOnThisHost(findProbedAddress(node))) {
+            return;
+        }
+        if (isAcked) {
+            store.localPort.reset();
+        } else {
+            store.localPort.handleLostPing(now, node);
+        }
+    }
+
+    /// Returns the address that the local node has for `node`, or an empty address.
+    base::Endpoint findProbedAddress(const std::string& node) const {
         const auto localColumn = store.matrix.findObserver(store.self);
         const poller::ViewRow* row =
             localColumn ? store.matrix.view(*localColumn)->find(node) : nullptr;
-        return {node, row ? row->identity->address() : base::Endpoint{}, std::nullopt, {}};
+        return row ? row->identity->address() : base::Endpoint{};
+    }
+
+    poller::PingCompleted makeLostPing(const std::string& node) const {
+        return {node, findProbedAddress(node), std::nullopt, {}};
     }
 };
 

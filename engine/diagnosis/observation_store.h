@@ -13,6 +13,7 @@
 #include "engine/diagnosis/state/address_history.h"
 #include "engine/diagnosis/state/gossip_lag_tracker.h"
 #include "engine/diagnosis/state/link_tracker.h"
+#include "engine/diagnosis/state/local_port_tracker.h"
 #include "engine/diagnosis/state/member_tracker.h"
 #include "engine/diagnosis/state/path_tracker.h"
 #include "engine/diagnosis/state/pod_tracker.h"
@@ -84,6 +85,7 @@ struct ObservationStore {
     SuspicionTracker suspicions;
     AddressHistory names;
     LinkTracker links;
+    LocalPortTracker localPort;
     PollCadence cadence;
     MemberTracker tracker;
     std::set<CauseCode> disabledRules;

@@ -94,8 +94,9 @@ void addUdpFacts(const Observations& observed, Evidence& evidence) {
     }
     const bool worksOnlyOverTcp = isSilent && isConfirmed && evidence.paths.tcpOnlyNodes.size() > 1;
     evidence.cluster.add(Fact::NoNodeAcks, isSilent);
-    evidence.cluster.add(Fact::UdpUnavailable,
-                         observed.store.inboundUdpBlocked || worksOnlyOverTcp);
+    const bool isLocalPortBlocked = observed.store.inboundUdpBlocked ||
+                                    observed.store.localPort.isBlocked(observed.snapshot.now());
+    evidence.cluster.add(Fact::UdpUnavailable, isLocalPortBlocked || worksOnlyOverTcp);
 }
 
 /// Returns true if the only response comes through a loopback port of this host from a node with a

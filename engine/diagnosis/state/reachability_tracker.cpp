@@ -14,6 +14,25 @@ namespace {
 constexpr std::size_t kMaxMissed = 64;
 constexpr std::size_t kMaxOutages = 32;
 
+/// Applies the rule of ReachabilityTracker::isUdpUnavailable() to `nodes`.
+bool areTcpOnly(const std::vector<const ReachabilityTracker::Entry*>& nodes) {
+    std::size_t responding = 0;
+    std::size_t tcpOnlyCount = 0;
+    for (const ReachabilityTracker::Entry* node : nodes) {
+        const Reachability& reach = node->second;
+        if (reach.isAckingPings()) {
+            return false;
+        }
+        if (reach.fetchedAt() && !reach.isFetchFailing()) {
+            ++responding;
+        }
+        if (reach.isTcpOnly()) {
+            ++tcpOnlyCount;
+        }
+    }
+    return tcpOnlyCount > 1 || (responding == 1 && tcpOnlyCount == 1);
+}
+
 }  // namespace
 
 Reachability* ReachabilityTracker::findOrAdd(const std::string& member) {
@@ -88,24 +107,13 @@ void ReachabilityTracker::recordResponse(base::Instant now, const std::string& m
 }
 
 bool ReachabilityTracker::isUdpUnavailable() const {
-    std::size_t responding = 0;
-    std::size_t tcpOnlyCount = 0;
-    for (const auto& [name, reach] : m_members) {
-        if (reach.isAckingPings()) {
-            return false;
-        }
-        if (reach.fetchedAt() && !reach.isFetchFailing()) {
-            ++responding;
-        }
-        if (reach.isTcpOnly()) {
-            ++tcpOnlyCount;
-        }
-    }
-    return tcpOnlyCount > 1 || (responding == 1 && tcpOnlyCount == 1);
+    const auto isAcking = [](const Entry& node) { return node.second.isAckingPings(); };
+    return std::ranges::none_of(m_members, isAcking) && areTcpOnly(referenceNodes());
 }
 
 void ReachabilityTracker::handleUdpRestored(base::Instant now) {
-    if (!isUdpUnavailable()) {
+    // A node on this host may have acked throughout the block, so it does not count.
+    if (!areTcpOnly(referenceNodes())) {
         return;
     }
     for (auto& [name, entry] : m_members) {
@@ -218,7 +226,15 @@ void ReachabilityTracker::handleIndirectAck(base::Instant now, const poller::Pin
     // An indirect ack also shows that this host's network works.
     recordResponse(now, lost.node, reach->address());
     handlePing(now, lost);
-    reach->handleOpenUdpPort();
+
+    // A node on this host relays acks even if a firewall blocks the local node's port. The ack
+    // therefore rules out a block only if a node on another host still acks direct pings.
+    const bool isOwnPortOpen = std::ranges::any_of(referenceNodes(), [reach](const Entry* node) {
+        return node->second.udpAckAt() >= reach->lostSince();
+    });
+    if (isOwnPortOpen) {
+        reach->handleOpenUdpPort();
+    }
 }
 
 void ReachabilityTracker::handleReverseProbe(base::Instant now,

@@ -704,6 +704,44 @@ TEST(Analyzer, IndirectAckRulesOutBlockedUdp) {
     EXPECT_EQ(scenario.loss(), 1.0);
 }
 
+/// Blocks the local node's port for all nodes except a, which runs on this host.
+void expectBlockedLocalPort(bool isPollerPortOpen) {
+    using swim::ProbeKind;
+    JoinedScenario scenario;
+    scenario.feed(LocalAddressesFound{{test::addressForName("a").ip}});
+    scenario.rounds(10, JoinedScenario::makeAck("c"));
+    for (int round = 0; round < 30; ++round) {
+        // An indirect probe succeeds only if its random helpers include a.
+        const ProbeKind kind = round % 3 == 0 ? ProbeKind::Stream : ProbeKind::Indirect;
+        scenario.pollRound({"a", "b", "c", "us"}).feed(JoinedScenario::makeAck("a"));
+        for (const std::string node : {"b", "c"}) {
+            scenario.wait(2500ms).feed(JoinedScenario::makeAck(node, kind));
+            if (round % 4 == 3) {
+                scenario.feed(isPollerPortOpen ? test::makeAckedSeries(scenario.now(), node)
+                                               : test::makeSilentSeries(scenario.now(), node));
+            }
+        }
+        const std::string text = scenario.text(CauseCode::UdpBlocked);
+        if (round >= 10) {
+            ASSERT_EQ(text, "UDP blocked between Swimscope and the cluster") << "round " << round;
+            ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+        }
+    }
+    // After the repair, c must not be singled out only because it is probed later.
+    scenario.wait(1s).feed(JoinedScenario::makeAck("b"));
+    EXPECT_EQ(scenario.dump().find("UDP blocked: c"), std::string::npos) << scenario.dump();
+    scenario.rounds(8, JoinedScenario::makeAck("c"));
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+}
+
+TEST(Analyzer, IndirectAcksThroughThisHostDoNotHideBlockedLocalPort) {
+    expectBlockedLocalPort(/*isPollerPortOpen=*/false);
+}
+
+TEST(Analyzer, AcksAtPortOfPollerDoNotHideBlockedLocalPort) {
+    expectBlockedLocalPort(/*isPollerPortOpen=*/true);
+}
+
 /// The packet loss is first measured in Observe mode. After a join, the local node's probes must
 /// keep updating it.
 TEST(Analyzer, PacketLossKeepsUpdatingAfterJoin) {
