@@ -5,6 +5,7 @@
 #include "engine/app_protocols/serf/serf_codec.h"
 #include "engine/app_protocols/serf/serf_state_codec.h"
 #include "engine/base/format.h"
+#include "engine/base/natural_order.h"
 #include "engine/poller/limits.h"
 #include "engine/session/limits.h"
 
@@ -169,6 +170,9 @@ events::RecipientsUpdated RecipientTracker::Message::makeUpdate(bool isFinal) {
         }
         recipient.hasChanged = false;
     }
+    std::ranges::sort(update.nodes, [](const auto& a, const auto& b) {
+        return base::compareNatural(a.node, b.node) < 0;
+    });
     hasChanged = false;
     wasReported = true;
     return update;

@@ -104,6 +104,14 @@ TEST_F(Recipients, BroadcastIsSentExactlyToTheNodesThatReceiveIt) {
     }
 }
 
+TEST_F(Recipients, TableSortsNumbersByValue) {
+    joinPrograms(11);
+    const auto table = awaitTable(send(BroadcastCommand{payload}));
+    ASSERT_EQ(table.nodes.size(), programs.size());
+    EXPECT_EQ(table.nodes[1].node, "p2");
+    EXPECT_EQ(table.nodes.back().node, "p11");
+}
+
 TEST_F(Recipients, GroupHasOneTable) {
     joinPrograms(2);
     const swim::CommandId group = send(SendCommand{"p1", payload});
