@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/app_protocols/app_protocol.h"
+#include "engine/app_protocols/json_marker.h"
 #include "engine/app_protocols/limits.h"
 #include "engine/app_protocols/message_kind.h"
 #include "engine/app_protocols/msgpack_json.h"
@@ -163,6 +165,13 @@ base::Phrase previewPayload(base::BytesView bytes, std::size_t maxChars) {
                                     ? json::write(decoded.value)
                                     : std::string(base::asText(bytes.subspan(1)));
     return base::phrase("{0} · {1}", formatLine(content, maxChars), decoded.describeFormat());
+}
+
+base::Phrase previewMeta(base::BytesView meta, std::size_t maxChars) {
+    if (isBareJsonMarker(base::asText(meta))) {
+        return {};
+    }
+    return previewPayload(displayableMeta(meta), maxChars);
 }
 
 }  // namespace swimscope::app_protocols

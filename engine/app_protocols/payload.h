@@ -58,4 +58,8 @@ DecodedPayload decodePayload(base::BytesView bytes);
 /// with ASCII. The name of a binary format comes last, so that a narrow column shows the content.
 base::Phrase previewPayload(base::BytesView bytes, std::size_t maxChars);
 
+/// Returns previewPayload() of a node's metadata, or an empty line if `meta` only encodes an empty
+/// set of tags: Serf's empty tag map, or Swimscope's JSON object without fields.
+base::Phrase previewMeta(base::BytesView meta, std::size_t maxChars);
+
 }  // namespace swimscope::app_protocols

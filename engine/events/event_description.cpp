@@ -571,8 +571,7 @@ std::string formatMetadata(base::BytesView meta) {
     if (!text.empty()) {
         return text;
     }
-    const base::BytesView raw = app_protocols::displayableMeta(meta);
-    return app_protocols::previewPayload(raw, app_protocols::kMaxMetaBytes).english();
+    return app_protocols::previewMeta(meta, app_protocols::kMaxMetaBytes).english();
 }
 
 std::optional<EventDescription> describeEvent(const EventRecord& record,

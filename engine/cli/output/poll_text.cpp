@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "engine/app_protocols/app_protocol.h"
-#include "engine/app_protocols/json_marker.h"
 #include "engine/app_protocols/payload.h"
 #include "engine/app_protocols/tags.h"
 #include "engine/base/natural_order.h"
@@ -94,13 +93,10 @@ std::vector<std::string> metadataTexts(const std::vector<NodeMetadata>& nodes,
     }
     std::vector<std::string> texts;
     for (std::size_t i = 0; i < nodes.size(); ++i) {
-        const bool isHidden = nodes[i].isAgent && !style.isVerbose;
-        if (isHidden || app_protocols::isBareJsonMarker(base::asText(nodes[i].meta))) {
+        if (nodes[i].isAgent && !style.isVerbose) {
             texts.emplace_back();
         } else if (tags[i].empty()) {
-            texts.push_back(app_protocols::previewPayload(
-                                app_protocols::displayableMeta(nodes[i].meta), kMaxMetadataChars)
-                                .english());
+            texts.push_back(app_protocols::previewMeta(nodes[i].meta, kMaxMetadataChars).english());
         } else {
             texts.push_back(tagsText(tags[i], shared));
         }

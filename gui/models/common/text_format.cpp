@@ -5,8 +5,6 @@
 #include <QTextDocument>
 #include <algorithm>
 
-#include "engine/app_protocols/app_protocol.h"
-#include "engine/app_protocols/json_marker.h"
 #include "engine/app_protocols/payload.h"
 #include "engine/diagnosis/formatting.h"
 #include "gui/models/common/engine_text.h"
@@ -125,10 +123,7 @@ QString TextFormat::preview(base::BytesView bytes, int maxChars) {
 }
 
 QString TextFormat::metadata(base::BytesView meta, int maxChars) {
-    if (app_protocols::isBareJsonMarker(base::asText(meta))) {
-        return {};
-    }
-    return preview(app_protocols::displayableMeta(meta), maxChars);
+    return translatePhrase(app_protocols::previewMeta(meta, static_cast<std::size_t>(maxChars)));
 }
 
 QString TextFormat::escapeForDisplay(const std::string& raw) {

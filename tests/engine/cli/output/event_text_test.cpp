@@ -24,6 +24,15 @@ TEST(EventText, IncludesTimeNameAndAddress) {
         << text;
 }
 
+TEST(EventText, OmitsMetadataWithoutTags) {
+    const auto formatJoin = [](const std::string& meta) {
+        return eventText(makeRecord(swim::Event(swim::NodeJoined{aliveMember("n1", meta)})));
+    };
+    EXPECT_EQ(formatJoin("{       }"), formatJoin(""));
+    EXPECT_EQ(formatJoin("\xff\x80"), formatJoin(""));
+    EXPECT_NE(formatJoin("{}"), formatJoin(""));
+}
+
 TEST(EventText, RecipientTableIsShortAndStartsWithFailures) {
     events::RecipientsUpdated update{.group = 3, .counts = {.sent = 99, .failed = 1}};
     update.nodes.assign(99, {"a", events::DeliveryEvidence::TcpClosed});
