@@ -40,9 +40,9 @@ bool mayAffectAnyNode(const Finding& finding) {
 
 }  // namespace
 
-void RunLog::record(Kind kind, std::string_view node, Phrase text) {
+void RunLog::record(Kind kind, std::string_view node, const Phrase& text) {
     if (m_entries.size() < kMaxTracked) {
-        m_entries.try_emplace(std::pair(kind, std::string(node)), std::move(text));
+        m_entries.try_emplace({kind, std::string(node)}, text);
     }
 }
 

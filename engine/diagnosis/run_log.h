@@ -49,7 +49,7 @@ private:
     /// By kind and node. The node is empty if the observation concerns no single node.
     using Entries = std::map<std::pair<Kind, std::string>, base::Phrase>;
 
-    void record(Kind kind, std::string_view node, base::Phrase text);
+    void record(Kind kind, std::string_view node, const base::Phrase& text);
     void addMember(const MemberStatus& member, const Tally& tally);
     Entries listUnexplained(const ClusterStatus& last) const;
 
