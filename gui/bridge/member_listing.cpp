@@ -8,6 +8,7 @@
 #include "engine/base/natural_order.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
+#include "gui/models/logs/monospace.h"
 #include "gui/models/nodes/node_table_model.h"
 #include "gui/models/nodes/node_text.h"
 
@@ -35,12 +36,6 @@ Row makeListingRow(const swim::Member& member, const NodeTableModel* nodes) {
             TextFormat::rtt(record ? displayedRtt(*record) : std::nullopt),
             tags.empty() ? TextFormat::metadata(member.identity->meta(), kMetaChars)
                          : TextFormat::tags(tags)};
-}
-
-/// Returns the width in a monospace font, in which a Chinese character takes about two cells.
-qsizetype countMonospaceCells(const QString& text) {
-    return text.size() +
-           std::ranges::count(text, QChar::Script_Han, [](QChar c) { return c.script(); });
 }
 
 /// Returns one line per row. The first row is the header, and all rows have its length.

@@ -9,6 +9,7 @@
 #include <QStyledItemDelegate>
 #include <algorithm>
 
+#include "gui/models/logs/monospace.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/widget_kit.h"
 
@@ -29,6 +30,17 @@ QString consoleLineText(const QModelIndex& index) {
     return index.data().toString().replace(QLatin1Char('-'), QStringLiteral("-\u2060"));
 }
 
+/// Paints each column at its cell. The font for Chinese text is narrower than two cells, so one run
+/// of text would shift the later columns.
+void paintConsoleTableRow(QPainter& painter, QRectF rect, const QString& row) {
+    const QLatin1String gap("  ");
+    const qreal cellWidth = QFontMetricsF(painter.font()).horizontalAdvance(QLatin1Char(' '));
+    for (const QString& column : row.split(gap)) {
+        painter.drawText(rect, Qt::AlignVCenter | Qt::AlignLeft, column);
+        rect.translate(cellWidth * static_cast<qreal>(countMonospaceCells(column) + gap.size()), 0);
+    }
+}
+
 /// Paints input lines with a prompt, and errors in the error color with an exclamation mark.
 class LineDelegate final : public QStyledItemDelegate {
 public:
@@ -46,12 +58,6 @@ public:
         const bool typed = kind == ConsoleModel::Input;
         painter->setPen(failed ? theme().error : theme().text3);
         QRect rect = option.rect.adjusted(12, 0, -8, 0);
-        int flags = Qt::AlignVCenter | Qt::AlignLeft;
-        if (canWrapConsoleLine(index)) {
-            flags |= Qt::TextWordWrap | Qt::TextDontClip;
-            // A long table row makes every row wider than the viewport.
-            rect.setWidth(wrapWidth() + 16);
-        }
         QString mark;
         if (typed) {
             mark = QStringLiteral("›");
@@ -66,7 +72,16 @@ public:
         } else {
             painter->setPen(theme().text2);
         }
-        painter->drawText(rect.adjusted(16, 0, 0, 0), flags, consoleLineText(index));
+        rect.adjust(16, 0, 0, 0);
+        if (canWrapConsoleLine(index)) {
+            // A long table row makes every row wider than the viewport.
+            rect.setWidth(wrapWidth());
+            const int flags =
+                Qt::AlignVCenter | Qt::AlignLeft | Qt::TextWordWrap | Qt::TextDontClip;
+            painter->drawText(rect, flags, consoleLineText(index));
+        } else {
+            paintConsoleTableRow(*painter, rect, index.data().toString());
+        }
         painter->restore();
     }
 
@@ -74,7 +89,10 @@ public:
         const QFontMetrics metrics(fontForRole(FontRole::Mono));
         const QString text = consoleLineText(index);
         QSize size(metrics.horizontalAdvance(text), metrics.height());
-        if (size.width() > wrapWidth() && canWrapConsoleLine(index)) {
+        if (!canWrapConsoleLine(index)) {
+            const QString cells(countMonospaceCells(index.data().toString()), QLatin1Char(' '));
+            size.setWidth(std::max(size.width(), metrics.horizontalAdvance(cells)));
+        } else if (size.width() > wrapWidth()) {
             size = metrics.boundingRect(0, 0, wrapWidth(), 0, Qt::TextWordWrap, text).size();
         }
         return {size.width() + kConsoleMargins, std::max(kConsoleLineHeight, size.height() + 2)};

@@ -49,6 +49,20 @@ private Q_SLOTS:
         QVERIFY(log.visualRect(m_model->index(1, 0)).height() > tableRow.height());
     }
 
+    void alignsColumnsAfterChineseText() {
+        auto* log = m_view->findChild<QListView*>("consoleLog");
+        const auto grabRightHalf = [&](const QString& row) {
+            m_model->clear();
+            m_model->add(ConsoleModel::Output, row);
+            const QImage image = grabImage(*log);
+            return image.copy(image.width() / 2, 0, image.width() / 2, image.height());
+        };
+        const QString lastColumn = QString(40, ' ') + "RTT";
+        const QImage latin = grabRightHalf("NAME  ADDR" + lastColumn);
+        QVERIFY(latin != grabRightHalf("NAME  ADDR"));
+        QCOMPARE(grabRightHalf("名称  地址" + lastColumn), latin);
+    }
+
     void submitsLine() {
         QSignalSpy entered(m_view.get(), &ConsoleView::lineEntered);
         QTest::keyClicks(&input(), "members ");
