@@ -252,7 +252,9 @@ private Q_SLOTS:
 
         QMimeData data;
         data.setUrls({QUrl::fromLocalFile(path)});
-        QDragEnterEvent enter(QPoint(), Qt::CopyAction, &data, Qt::LeftButton, {});
+        // Qt 6.12 deprecates this constructor, and Qt 6.4 has no other.
+        QT_IGNORE_DEPRECATIONS(
+            QDragEnterEvent enter(QPoint(), Qt::CopyAction, &data, Qt::LeftButton, {});)
         QDropEvent drop({}, Qt::CopyAction, &data, Qt::LeftButton, {});
         QCoreApplication::sendEvent(m_fixture->window.get(), &enter);
         QCoreApplication::sendEvent(m_fixture->window.get(), &drop);
