@@ -342,6 +342,9 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     for (const Symptom& symptom : evidence.symptoms) {
         store.discardDistortedSamples(now, symptom.node);
     }
+    if (evidence.cluster.has(Fact::UdpUnavailable)) {
+        store.localPort.confirmBlock();
+    }
     updateConclusions(now, partitions, evidence);
 
     next->connectionLostSince = connectionLostSince;

@@ -37,7 +37,8 @@ void LocalPortTracker::handleSeries(const poller::PingSeriesCompleted& series) {
 }
 
 bool LocalPortTracker::isBlocked(base::Instant now) const {
-    return m_mismatchCount >= kMinPortMismatches && now < m_lastLossAt + kPortEvidenceLifetime;
+    const bool hasEvidence = m_isConfirmed || m_mismatchCount >= kMinPortMismatches;
+    return hasEvidence && now < m_lastLossAt + kPortEvidenceLifetime;
 }
 
 }  // namespace swimscope::diagnosis

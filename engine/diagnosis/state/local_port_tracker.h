@@ -24,6 +24,9 @@ public:
     /// Records a probe of the local node that `node` acked only indirectly or over TCP.
     void handleLostPing(base::Instant now, const std::string& node);
     void handleSeries(const poller::PingSeriesCompleted& series);
+    /// Records that other evidence shows a block. The block then lasts until a direct ack, because
+    /// acks at the poller's port do not show that it has ended.
+    void confirmBlock() { m_isConfirmed = !m_hasAckedSeries.empty(); }
     /// Discards all evidence. Called for a direct ack, and when the local node starts or stops.
     void reset() { *this = {}; }
 
@@ -34,6 +37,7 @@ private:
     /// most kMaxTracked entries.
     std::map<std::string, bool> m_hasAckedSeries;
     std::size_t m_mismatchCount = 0;
+    bool m_isConfirmed = false;
     base::Instant m_lastLossAt{};
 };
 

@@ -742,6 +742,30 @@ TEST(Analyzer, AcksAtPortOfPollerDoNotHideBlockedLocalPort) {
     expectBlockedLocalPort(/*isPollerPortOpen=*/true);
 }
 
+TEST(Analyzer, AcksAtPortOfPollerDoNotEndReportedBlockOfLocalPort) {
+    JoinedScenario scenario;
+    scenario.feed(LocalAddressesFound{{test::addressForName("a").ip}});
+    scenario.rounds(10, JoinedScenario::makeAck("c"));
+    for (int round = 0; round < 10; ++round) {
+        scenario.pollRound({"a", "b", "c", "us"}).feed(JoinedScenario::makeAck("a"));
+        scenario.wait(2500ms).feed(JoinedScenario::makeAck("b", swim::ProbeKind::Stream));
+        scenario.wait(2500ms).feed(JoinedScenario::makeAck("c", swim::ProbeKind::Stream));
+        scenario.status();
+    }
+    ASSERT_EQ(scenario.text(CauseCode::UdpBlocked),
+              "UDP blocked between Swimscope and the cluster");
+
+    scenario.feed(test::makeAckedSeries(scenario.now(), "b"));
+    scenario.feed(test::makeAckedSeries(scenario.now(), "c"));
+    for (int round = 0; round < 4; ++round) {
+        scenario.wait(5s).pollRound({"a", "b", "c", "us"});
+        ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+        ASSERT_EQ(scenario.findings()[0].state, FindingState::Active);
+    }
+    scenario.rounds(8, JoinedScenario::makeAck("c"));
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+}
+
 /// The packet loss is first measured in Observe mode. After a join, the local node's probes must
 /// keep updating it.
 TEST(Analyzer, PacketLossKeepsUpdatingAfterJoin) {
