@@ -106,7 +106,10 @@ struct InputVisitor {
     }
     bool operator()(const poller::ReverseProbeReceived& event) {
         store.timings.handleReverseProbe(now, event);
-        store.reachability.handleReverseProbe(now, event);
+        // The local node is never polled, so its entry would count as a node on another host.
+        if (event.node != store.self) {
+            store.reachability.handleReverseProbe(now, event);
+        }
         store.paths.handleProbeTimeout(event.probeTimeout);
         store.names.handleReverseProbe(now, event);
         return true;
@@ -585,8 +588,18 @@ void ObservationStore::removeNodes(const std::vector<std::string>& nodes) {
 
 std::optional<base::Instant> ObservationStore::connectionLostSince(base::Instant now) const {
     const base::Instant from = freshnessCutoff(now);
+    auto responders = reachability.referenceNodes();
+    // Refused connections show that the network works, so the nodes on this host count too.
+    const auto isRefusing = [](const auto* node) { return node->second.isConnectionRefused(); };
+    if (std::ranges::all_of(responders, isRefusing)) {
+        for (const ReachabilityTracker::Entry& node : reachability.all()) {
+            if (node.first != self && reachability.isOnThisHost(node.second.address())) {
+                responders.push_back(&node);
+            }
+        }
+    }
     base::Instant last{};
-    for (const ReachabilityTracker::Entry* responder : reachability.referenceNodes()) {
+    for (const ReachabilityTracker::Entry* responder : responders) {
         const Reachability& reach = responder->second;
         const auto answer = reach.lastResponseTime();
         if (answer && *answer >= from && !reach.isUnresponsive()) {

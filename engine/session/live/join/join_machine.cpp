@@ -153,8 +153,8 @@ void JoinMachine::handleNodeEvent(const JoinContext& context, const swim::Event&
     if (in<join::Leaving>()) {
         handleLeaveEvent(context, event);
     } else if (result && result->id == kSeedJoinId) {
-        m_seeds.handleResult(context, *result);
-    } else if (in<join::Withdrawing>() && m_peers.isLeaveAck(context.node, event)) {
+        m_seeds.handleResult(context, *result, m_peers.hasOnlyColocatedPeers(context.node));
+    } else if (in<join::Withdrawing>() && m_peers.isLeaveAck(context, event)) {
         m_state = join::Withdrawing{/*isAcked=*/true};
     } else if (in<join::Withdrawing>() && isLeaveDone) {
         restart(m_address.bound().port, /*keepsLostAddress=*/false);
@@ -561,7 +561,7 @@ void JoinMachine::leave(const JoinContext& context, swim::CommandId id) {
 void JoinMachine::handleLeaveEvent(const JoinContext& context, const swim::Event& event) {
     auto& leaving = std::get<join::Leaving>(m_state);
     const auto* result = std::get_if<swim::CommandResult>(&event);
-    if (m_peers.isLeaveAck(context.node, event)) {
+    if (m_peers.isLeaveAck(context, event)) {
         leaving.isAcked = true;
     } else if (result && result->id == kLeaveId && result->final) {
         leaving.result = *result;

@@ -36,10 +36,29 @@ std::size_t PeerTracker::countLive(const swim::Node& node) const {
         }));
 }
 
-bool PeerTracker::isLeaveAck(const swim::Node& node, const swim::Event& event) const {
+bool PeerTracker::hasOnlyColocatedPeers(const swim::Node& node) const {
+    return countLive(node) == 0 && node.liveCount() > 1;
+}
+
+bool PeerTracker::areRemoteNodesDown(const diagnosis::ClusterStatus& status) const {
+    // In an outage of this host, running nodes appear to be dead.
+    if (status.connectionLostSince) {
+        return false;
+    }
+    return std::all_of(status.members.begin(), status.members.end(), [this](const auto& member) {
+        const bool isDown = member.verdict() == diagnosis::Verdict::Dead ||
+                            member.verdict() == diagnosis::Verdict::Left;
+        return isDown || m_address.isOnThisHost(member.address().ip);
+    });
+}
+
+bool PeerTracker::isLeaveAck(const JoinContext& context, const swim::Event& event) const {
     const auto* exchange = std::get_if<swim::PushPullDone>(&event);
-    const bool hasPushedLeave = exchange && exchange->initiated && node.hasLeft();
-    return hasPushedLeave && !isColocated(exchange->peer.ip);
+    const bool hasPushedLeave = exchange && exchange->initiated && context.node.hasLeft();
+    if (!hasPushedLeave) {
+        return false;
+    }
+    return !isColocated(exchange->peer.ip) || areRemoteNodesDown(context.status);
 }
 
 void PeerTracker::addResponding(const JoinContext& context) {
@@ -89,7 +108,7 @@ JoinStateInputs PeerTracker::update(const JoinContext& context) {
     inputs.address = m_address.advertised().toString();
     inputs.online = m_address.isOnline();
     inputs.livePeers = countLive(context.node);
-    inputs.onlyColocatedPeers = inputs.livePeers == 0 && context.node.liveCount() > 1;
+    inputs.onlyColocatedPeers = hasOnlyColocatedPeers(context.node);
     inputs.conflictAddress = m_ownEntry.owner;
     inputs.nameTaken = m_ownEntry.doesOwnerRespond;
     inputs.unrefutable = m_ownEntry.isUnrefutable;

@@ -25,9 +25,12 @@ public:
     /// peer on another host, peers on this host are not counted. Otherwise, nodes on this host that
     /// lose the network together would keep each other as live peers and never rejoin.
     std::size_t countLive(const swim::Node& node) const;
-    /// Returns true if `event` is a push/pull that `node` has completed after leaving. This counts
-    /// as an acknowledgment, because memberlist does not acknowledge the leave message itself.
-    bool isLeaveAck(const swim::Node& node, const swim::Event& event) const;
+    /// Returns true if the node has live peers, but countLive() counts none of them.
+    bool hasOnlyColocatedPeers(const swim::Node& node) const;
+    /// Returns true if `event` is a push/pull that the node has completed after leaving. This
+    /// counts as an acknowledgment, because memberlist does not acknowledge the leave message
+    /// itself. A peer on this host counts only if all other nodes are known to be down.
+    bool isLeaveAck(const JoinContext& context, const swim::Event& event) const;
     bool hadPeers() const { return m_hadPeers; }
     /// Returns the addresses of the most recently seen live peers, which serve as additional seeds.
     const std::vector<std::string>& lastKnown() const { return m_lastKnown; }
@@ -61,6 +64,7 @@ private:
     bool isColocated(const base::IpAddress& ip) const {
         return m_hadRemotePeers && m_address.isOnThisHost(ip);
     }
+    bool areRemoteNodesDown(const diagnosis::ClusterStatus& status) const;
     void updateLastKnown(const swim::Node& node);
     void countListings(const JoinContext& context, JoinStateInputs& inputs) const;
 

@@ -106,8 +106,15 @@ void SeedJoiner::join(std::vector<std::string> targets) {
     m_actions.emplace_back(NodeCommand{swim::Join{std::move(targets), m_allowsMerge}, kSeedJoinId});
 }
 
-void SeedJoiner::handleResult(const JoinContext& context, const swim::CommandResult& result) {
+void SeedJoiner::handleResult(const JoinContext& context, const swim::CommandResult& result,
+                              bool hasOnlyColocatedPeers) {
     if (!result.final || !isActive()) {
+        return;
+    }
+    if (result.ok && hasOnlyColocatedPeers) {
+        // The connection state reports this condition, so it needs no notice or diagnosis.
+        clearRefusal();
+        backOff(context.now);
         return;
     }
     const auto alive = context.node.countByState()[static_cast<std::size_t>(swim::State::Alive)];
@@ -126,10 +133,14 @@ void SeedJoiner::handleResult(const JoinContext& context, const swim::CommandRes
     }
 }
 
-void SeedJoiner::scheduleRetry(base::Instant now, base::LocalizedText failure) {
-    m_failure = std::move(failure);
+void SeedJoiner::backOff(base::Instant now) {
     m_nextAttempt = now + m_backoff;
     m_backoff = std::min(2 * m_backoff, kSeedBackoffMax);
+}
+
+void SeedJoiner::scheduleRetry(base::Instant now, base::LocalizedText failure) {
+    m_failure = std::move(failure);
+    backOff(now);
     diagnose();
 }
 

@@ -44,8 +44,10 @@ public:
     bool isActive() const { return !m_targets.empty(); }
     /// Records that the local node has accepted a connection from itself.
     void handleSelfConnection() { m_hasDialedSelf = true; }
-    /// Handles a result with the ID kSeedJoinId.
-    void handleResult(const JoinContext& context, const swim::CommandResult& result);
+    /// Handles a result with the ID kSeedJoinId. A join after which the node
+    /// `hasOnlyColocatedPeers` has not reached the cluster, so it is retried.
+    void handleResult(const JoinContext& context, const swim::CommandResult& result,
+                      bool hasOnlyColocatedPeers);
     std::optional<base::Instant> deadline() const { return m_nextAttempt; }
     void expire(base::Instant now);
 
@@ -70,6 +72,7 @@ private:
     void finishPolling(base::Instant now);
     std::optional<ClusterFilter::SeedChoice> selectSeed(base::Instant now) const;
     void join(std::vector<std::string> targets);
+    void backOff(base::Instant now);
     void scheduleRetry(base::Instant now, base::LocalizedText failure);
 
     const std::vector<std::string> m_seeds;
