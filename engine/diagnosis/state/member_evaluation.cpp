@@ -391,6 +391,10 @@ void updateLinkFailureCutoff(RowUpdate& update) {
         back = now.since;
     } else if (reach) {
         back = reach->returnedAt();
+        // An ack can end an absence before the next poll has succeeded.
+        if (!now.history->absences.empty()) {
+            back = std::max(back, now.history->absences.back().until);
+        }
     }
     if (back != base::Instant::min()) {
         now.linkFailureCutoff = back + kLinkFailureDelay;

@@ -766,6 +766,19 @@ TEST(Analyzer, AcksAtPortOfPollerDoNotEndReportedBlockOfLocalPort) {
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 
+TEST(Analyzer, DowntimeIsNoLinkFailureIfAnAckPrecedesTheNextPoll) {
+    JoinedScenario scenario;
+    scenario.rounds(10, JoinedScenario::makeAck("c"));
+    scenario.wait(5s).feedNoResponse("c", poller::FetchError::Refused);
+    ASSERT_TRUE(scenario.status().find("c")->history()->currentAbsence);
+    const base::Instant downtime = scenario.wait(2s).now();
+
+    scenario.wait(1s).feed(JoinedScenario::makeAck("c")).wait(1s);
+    const MemberStatus member = *scenario.status().find("c");
+    ASSERT_FALSE(member.history()->currentAbsence);
+    EXPECT_GT(member.evaluation()->linkFailureCutoff, downtime);
+}
+
 /// The packet loss is first measured in Observe mode. After a join, the local node's probes must
 /// keep updating it.
 TEST(Analyzer, PacketLossKeepsUpdatingAfterJoin) {
