@@ -25,7 +25,7 @@ public:
     void handleLostPing(base::Instant now, const std::string& node);
     void handleSeries(const poller::PingSeriesCompleted& series);
     /// Records that other evidence shows a block. The block then lasts until a direct ack, because
-    /// acks at the poller's port do not show that it has ended.
+    /// acks at the poller's port do not show that it has ended. Has no effect without a lost ping.
     void confirmBlock() { m_isConfirmed = !m_hasAckedSeries.empty(); }
     /// Discards all evidence. Called for a direct ack, and when the local node starts or stops.
     void reset() { *this = {}; }

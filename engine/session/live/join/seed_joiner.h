@@ -44,8 +44,8 @@ public:
     bool isActive() const { return !m_targets.empty(); }
     /// Records that the local node has accepted a connection from itself.
     void handleSelfConnection() { m_hasDialedSelf = true; }
-    /// Handles a result with the ID kSeedJoinId. A join after which the node
-    /// `hasOnlyColocatedPeers` has not reached the cluster, so it is retried.
+    /// Handles a result with the ID kSeedJoinId. If `hasOnlyColocatedPeers` is true, the join has
+    /// reached no node outside this host, and is retried without a diagnosis.
     void handleResult(const JoinContext& context, const swim::CommandResult& result,
                       bool hasOnlyColocatedPeers);
     std::optional<base::Instant> deadline() const { return m_nextAttempt; }
