@@ -42,6 +42,7 @@ struct Driver::Impl final : UdpChannel::Owner, TcpChannel::Owner {
 
     void onDatagram(base::Instant now, const base::Endpoint& from, base::BytesView bytes) override;
     void onDatagramBatchEnd() override { armTimer(); }
+    bool canAccept() override { return !acceptCondition || acceptCondition(); }
     void onStreamOpened(io::ExchangeId id) override;
     void onStreamAccepted(io::ExchangeId id, const base::Endpoint& from) override;
     void onStreamData(io::ExchangeId id, base::BytesView bytes) override;
@@ -63,6 +64,7 @@ struct Driver::Impl final : UdpChannel::Owner, TcpChannel::Owner {
     Loop& loop;
     io::StateMachine& machine;
     std::function<void(base::Instant)> onDrained;
+    std::function<bool()> acceptCondition;
     TimerSet deadlineTimer;
     TimerSet drainTimer;
     std::optional<base::Instant> armed;
@@ -216,6 +218,10 @@ Driver::Driver(Loop& loop, std::unique_ptr<Sockets> sockets, io::StateMachine& m
                                     resolvConf)) {}
 
 Driver::~Driver() = default;
+
+void Driver::setAcceptCondition(std::function<bool()> condition) {
+    m_impl->acceptCondition = std::move(condition);
+}
 
 void Driver::start() {
     for (const auto& channel : m_impl->udpChannels) {

@@ -26,6 +26,9 @@ public:
            const std::string& resolvConf = kResolvConf);
     ~Driver();
 
+    /// Applies backpressure: while `condition` returns false, new TCP connections wait in the
+    /// kernel's listen queue. While one is waiting, `condition` is called at least once per second.
+    void setAcceptCondition(std::function<bool()> condition);
     /// Starts receiving.
     void start();
     /// Performs pending actions and re-arms the timer. Call after using the state machine directly,

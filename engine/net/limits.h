@@ -19,13 +19,13 @@ inline constexpr int kReadsPerWakeUp = 8;
 inline constexpr int kUdpKernelBuffer = 4 << 20;
 inline constexpr int kUdpKernelBufferMin = 64 << 10;
 
-/// Maximum number of inbound connections. A new one evicts the connection that has been idle
-/// longest, or waits in the listen queue if all are active.
+/// Maximum number of inbound connections. Further ones wait in the kernel's listen queue.
 inline constexpr std::size_t kMaxInboundConnections = 512;
-/// An inbound connection cannot be evicted for this long after it was accepted or last received
-/// data. The grace period protects a client that opens hundreds of connections before it sends on
-/// any of them.
-inline constexpr base::Duration kIdleGracePeriod = std::chrono::milliseconds(500);
+/// Bytes that all open inbound streams may have delivered before they are read one at a time. With
+/// the largest stream (wire::kMaxStream) added, this stays below swim::kMaxInboundBytes, at which
+/// the node would discard a message.
+inline constexpr std::size_t kInboundReadBudget = 128u << 20;
+/// Initial and maximum delay before another attempt to accept a waiting connection.
 inline constexpr base::Duration kAcceptBackoffMin = std::chrono::milliseconds(5);
 inline constexpr base::Duration kAcceptBackoffMax = std::chrono::seconds(1);
 /// Maximum unsent bytes per stream. Exceeds any valid message but bounds the memory that a slow

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <optional>
 #include <span>
 #include <utility>
 
@@ -39,15 +40,13 @@ struct TcpChannel::State final : TcpStream::Owner, std::enable_shared_from_this<
     }
 
     void streamOpened(TcpStream& stream) override { owner->onStreamOpened(stream.id()); }
-    void streamData(TcpStream& stream, base::BytesView bytes) override {
-        stream.setActivity({/*hasReceivedData=*/true, loop.now()});
-        owner->onStreamData(stream.id(), bytes);
-    }
+    void streamData(TcpStream& stream, base::BytesView bytes) override;
     void streamEnded(TcpStream& stream) override { owner->onStreamEnded(stream.id()); }
     void streamFailed(TcpStream& stream, const io::NetworkError& error) override {
         owner->onStreamFailed(stream.id(), error);
     }
     void streamClosed(TcpStream& stream) override;
+    bool admitRead(TcpStream& stream) override;
     std::span<std::uint8_t> readBuffer() override { return buffer; }
 
     void acceptAll() {
@@ -57,7 +56,8 @@ struct TcpChannel::State final : TcpStream::Owner, std::enable_shared_from_this<
     }
     void accept(std::size_t listener);
     void retryAccept(std::size_t listener);
-    bool ensureAcceptCapacity();
+    bool canAccept() const;
+    void releaseBudget(ExchangeId id);
     void addAccepted(tcp::socket socket);
     std::shared_ptr<TcpStream> find(ExchangeId id) const;
 
@@ -69,6 +69,11 @@ struct TcpChannel::State final : TcpStream::Owner, std::enable_shared_from_this<
     std::map<ExchangeId, std::shared_ptr<TcpStream>> streams;
     std::uint64_t lastAccepted = 0;
     std::size_t acceptedOpen = 0;
+    /// Bytes delivered by each inbound stream that the owner has not closed, and their sum.
+    std::map<ExchangeId, std::size_t> bytesByStream;
+    std::size_t inboundBytes = 0;
+    /// The only inbound stream that is read beyond kInboundReadBudget.
+    std::optional<ExchangeId> priorityStream;
     /// Read buffer shared by all streams. Data is delivered before the next read.
     std::array<std::uint8_t, kReceiveBuffer> buffer;
 };
@@ -93,7 +98,7 @@ void TcpChannel::State::accept(std::size_t listener) {
             if (!self->owner) {
                 return;
             }
-            if (error || !self->ensureAcceptCapacity()) {
+            if (error || !self->canAccept()) {
                 self->retryAccept(listener);
                 return;
             }
@@ -111,29 +116,42 @@ void TcpChannel::State::accept(std::size_t listener) {
         });
 }
 
-/// At the connection limit, evicts the longest-idle inbound stream, preferring streams that never
-/// sent data, so that idle connections cannot lock out peers. Returns false if all streams are
-/// active.
-bool TcpChannel::State::ensureAcceptCapacity() {
-    if (acceptedOpen < kMaxInboundConnections) {
+bool TcpChannel::State::canAccept() const {
+    return acceptedOpen < kMaxInboundConnections && inboundBytes < kInboundReadBudget &&
+           owner->canAccept();
+}
+
+bool TcpChannel::State::admitRead(TcpStream& stream) {
+    if (!isInboundId(stream.id()) || inboundBytes < kInboundReadBudget) {
         return true;
     }
-    std::shared_ptr<TcpStream> idlest;
-    for (const auto& [id, stream] : streams) {
-        if (!isInboundId(id)) {
-            continue;
-        }
-        const bool isLeastActive = !idlest || stream->activity() < idlest->activity();
-        if (isLeastActive && stream->isIdle()) {
-            idlest = stream;
+    if (!priorityStream) {
+        priorityStream = stream.id();
+    }
+    return priorityStream == stream.id();
+}
+
+void TcpChannel::State::streamData(TcpStream& stream, base::BytesView bytes) {
+    if (isInboundId(stream.id())) {
+        bytesByStream[stream.id()] += bytes.size();
+        inboundBytes += bytes.size();
+    }
+    owner->onStreamData(stream.id(), bytes);
+}
+
+void TcpChannel::State::releaseBudget(ExchangeId id) {
+    if (const auto entry = bytesByStream.extract(id)) {
+        inboundBytes -= entry.mapped();
+    }
+    if (!priorityStream) {
+        return;
+    }
+    if (priorityStream == id || inboundBytes < kInboundReadBudget) {
+        priorityStream.reset();
+        for (const auto& entry : streams) {
+            entry.second->resumeReading();
         }
     }
-    if (!idlest || loop.now() < idlest->activity().since + kIdleGracePeriod) {
-        return false;
-    }
-    idlest->reset(
-        {Failure::Other, base::phrase("TCP connection closed: too many open connections")});
-    return true;
 }
 
 void TcpChannel::State::retryAccept(std::size_t listener) {
@@ -158,7 +176,6 @@ void TcpChannel::State::addAccepted(tcp::socket socket) {
     const ExchangeId id{lastAccepted};
     const auto stream = std::make_shared<TcpStream>(*this, id, std::move(socket));
     stream->adopt();
-    stream->setActivity({/*hasReceivedData=*/false, loop.now()});
     streams.emplace(id, stream);
     ++acceptedOpen;
     owner->onStreamAccepted(id, fromAsio(from));
@@ -171,6 +188,7 @@ void TcpChannel::State::streamClosed(TcpStream& stream) {
     const bool wasAccepted = isInboundId(stream.id());
     if (streams.erase(stream.id()) > 0 && wasAccepted) {
         --acceptedOpen;
+        releaseBudget(stream.id());
         acceptAll();
     }
 }
@@ -221,9 +239,16 @@ void TcpChannel::send(ExchangeId id, base::Bytes bytes) {
 }
 
 void TcpChannel::close(ExchangeId id) {
-    if (const auto stream = m_state->find(id)) {
+    const auto stream = m_state->find(id);
+    if (!stream) {
+        return;
+    }
+    if (isInboundId(id) && stream->isAwaitingInput()) {
+        stream->reset();
+    } else {
         stream->close();
     }
+    m_state->releaseBudget(id);
 }
 
 bool TcpChannel::hasOutboundStream(const base::Endpoint& from) const {

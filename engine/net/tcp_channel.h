@@ -17,11 +17,18 @@ namespace swimscope::net {
 /// Accepts and opens TCP streams and transfers their data to and from the owner. The channel
 /// assigns even IDs to accepted streams, and the caller assigns odd IDs to outbound ones. Owner
 /// callbacks are never invoked from inside a call to the channel.
+///
+/// Under load, inbound data waits in the kernel instead of being refused, because a memberlist
+/// sender closes its connection without reading and would never see a refusal. No connection is
+/// accepted at kMaxInboundConnections, beyond kInboundReadBudget, or while the owner is busy.
 class TcpChannel {
 public:
     class Owner {
     public:
         virtual ~Owner() = default;
+        /// Returns false to leave new connections in the listen queue. While one is waiting, the
+        /// call is repeated at least once per kAcceptBackoffMax.
+        virtual bool canAccept() = 0;
         virtual void onStreamOpened(io::ExchangeId id) = 0;
         virtual void onStreamAccepted(io::ExchangeId id, const base::Endpoint& from) = 0;
         /// `bytes` is valid only during the call.
@@ -44,7 +51,8 @@ public:
     /// Queues bytes for sending. Drops them if the stream has failed or been closed.
     void send(io::ExchangeId id, base::Bytes bytes);
     /// Closes a stream gracefully: flushes, shuts down the sending side and waits briefly for the
-    /// peer to close.
+    /// peer to close. An inbound stream that is silent or paused is reset instead, because after a
+    /// graceful close the late write of a slow sender would succeed.
     void close(io::ExchangeId id);
     /// Returns true if an outbound stream has the local address `from`.
     bool hasOutboundStream(const base::Endpoint& from) const;

@@ -21,11 +21,6 @@ tcp::endpoint TcpStream::localEndpoint() const {
     return m_socket.local_endpoint(ignored);
 }
 
-bool TcpStream::isIdle() const {
-    asio::error_code ignored;
-    return m_open && m_queue.empty() && m_socket.available(ignored) == 0;
-}
-
 void TcpStream::dial(const tcp::endpoint& to, base::Duration timeout) {
     if (const asio::error_code error = openSocket(m_socket, to.protocol())) {
         failLater(toNetworkError(error));
@@ -75,9 +70,17 @@ void TcpStream::startReading() {
                         });
 }
 
+void TcpStream::resumeReading() {
+    if (m_paused) {
+        m_paused = false;
+        startReading();
+    }
+}
+
 void TcpStream::read() {
     for (int i = 0; i < kReadsPerWakeUp; ++i) {
-        if (!readOnce()) {
+        m_paused = !m_closing && !m_owner.admitRead(*this);
+        if (m_paused || !readOnce()) {
             return;
         }
     }
@@ -106,6 +109,7 @@ bool TcpStream::readOnce() {
         fail(toNetworkError(error));
         return false;
     }
+    m_hasTraffic = true;
     // After close(), incoming data is discarded.
     if (!m_closing) {
         m_owner.streamData(*this, bytes.first(size));
@@ -122,6 +126,7 @@ void TcpStream::append(base::Bytes bytes) {
             {io::Failure::Other, base::phrase("send queue full (the peer is reading too slowly)")});
         return;
     }
+    m_hasTraffic = true;
     m_queuedBytes += bytes.size();
     m_queue.push_back(std::move(bytes));
     flush();
@@ -211,10 +216,14 @@ void TcpStream::fail(const io::NetworkError& error) {
     }
 }
 
-void TcpStream::reset(const io::NetworkError& error) {
+bool TcpStream::isAwaitingInput() const {
+    return m_paused || (!m_hasTraffic && !m_peerEnded);
+}
+
+void TcpStream::reset() {
     asio::error_code ignored;
     m_socket.set_option(asio::socket_base::linger(/*enabled=*/true, /*timeout=*/0), ignored);
-    fail(error);
+    closeNow();
 }
 
 void TcpStream::failLater(io::NetworkError error) {

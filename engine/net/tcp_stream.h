@@ -33,6 +33,9 @@ public:
         virtual void streamFailed(TcpStream& stream, const io::NetworkError& error) = 0;
         /// Called exactly once, when the socket is closed.
         virtual void streamClosed(TcpStream& stream) = 0;
+        /// Called before each read until close(). Returns false to leave the data in the kernel
+        /// until resumeReading() is called.
+        virtual bool admitRead(TcpStream& stream) = 0;
         /// Returns the buffer for the next read. It can be reused after streamData() returns.
         virtual std::span<std::uint8_t> readBuffer() = 0;
     };
@@ -41,19 +44,6 @@ public:
 
     io::ExchangeId id() const { return m_id; }
     bool isClosed() const { return m_closed; }
-    /// Returns true if the stream is open and has no queued or unread data.
-    bool isIdle() const;
-    /// The peer's last activity. At the connection limit, the owner evicts the stream whose
-    /// Activity compares lowest. Streams that never received data come first, followed by those
-    /// that have been idle longest.
-    struct Activity {
-        bool hasReceivedData = false;
-        base::Instant since{};
-
-        auto operator<=>(const Activity&) const = default;
-    };
-    const Activity& activity() const { return m_activity; }
-    void setActivity(const Activity& activity) { m_activity = activity; }
     /// Returns the local endpoint.
     asio::ip::tcp::endpoint localEndpoint() const;
 
@@ -62,16 +52,19 @@ public:
     void adopt();
     /// Starts reading. Must be called after adopt().
     void startReading();
+    /// Continues reading if Owner::admitRead() has paused the stream.
+    void resumeReading();
     /// Queues bytes for sending. Drops them if the stream is closing.
     void append(base::Bytes bytes);
     /// Flushes, shuts down the sending side and waits briefly for the peer to close. streamClosed()
     /// is the only later callback.
     void close();
+    /// Returns true if the peer has sent data that is paused, or may still send its first data.
+    bool isAwaitingInput() const;
+    /// Like closeNow(), but sends a TCP reset, so that the peer's next write fails.
+    void reset();
     /// Closes the socket immediately and reports `error`, unless close() was called before.
     void fail(const io::NetworkError& error);
-    /// Like fail(), but sends a TCP reset. After a normal close, the peer would wrongly assume that
-    /// all its data had been read.
-    void reset(const io::NetworkError& error);
     /// Like fail(), but deferred to the event loop.
     void failLater(io::NetworkError error);
     /// Closes the socket immediately without calling streamFailed().
@@ -94,8 +87,9 @@ private:
     /// Unsent data, including the entries of the write in progress.
     std::deque<base::Bytes> m_queue;
     std::size_t m_queuedBytes = 0;
-    Activity m_activity;
     bool m_open = false;
+    bool m_hasTraffic = false;
+    bool m_paused = false;
     bool m_writing = false;
     bool m_peerEnded = false;
     bool m_closing = false;

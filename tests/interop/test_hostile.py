@@ -73,7 +73,7 @@ class HostileTest(Case):
         self.assertLess(len(local.events("rejected")), 5)
         self.record(f"{last['suppressed']} lines suppressed")
 
-    def test_idle_connections_do_not_block_joins(self):
+    def test_idle_connections_delay_a_join_only_until_they_time_out(self):
         local = SwimscopeNode("local", self.network.address())
         with contextlib.ExitStack() as idle:
             for _ in range(800):

@@ -1,5 +1,6 @@
 #include "engine/net/tcp_channel.h"
 
+#include <algorithm>
 #include <map>
 #include <optional>
 
@@ -31,6 +32,10 @@ struct Stream {
 };
 
 struct StreamInbox final : TcpChannel::Owner {
+    bool canAccept() override {
+        ++acceptChecks;
+        return !isBusy;
+    }
     void onStreamOpened(ExchangeId id) override { streams[id].opened = true; }
     void onStreamAccepted(ExchangeId id, const base::Endpoint& peer) override {
         streams[id].accepted = true;
@@ -47,6 +52,8 @@ struct StreamInbox final : TcpChannel::Owner {
     }
 
     std::map<ExchangeId, Stream> streams;
+    bool isBusy = false;
+    int acceptChecks = 0;
     ExchangeId last;
     base::Endpoint from;
 };
@@ -192,36 +199,71 @@ TEST_F(TcpChannelTest, ReportsPeerResetAsFailure) {
     EXPECT_TRUE(server.isIdle());
 }
 
-TEST_F(TcpChannelTest, EvictsIdleConnectionsAtLimit) {
+TEST_F(TcpChannelTest, ConnectionWaitsAtLimit) {
     test::raiseDescriptorLimit();
     server.start();
     std::vector<tcp::socket> peers;
-    const auto dial = [&](std::size_t count) {
-        for (std::size_t i = 0; i < count; ++i) {
-            peers.emplace_back(loop.context());
-            peers.back().connect(tcp::endpoint(*toAsio(at.ip), at.port));
+    while (peers.size() < kMaxInboundConnections) {
+        peers.emplace_back(loop.context()).connect({*toAsio(at.ip), at.port});
+        ASSERT_TRUE(runUntil(loop, [&] { return serverInbox.streams.size() == peers.size(); }));
+    }
+    peers.emplace_back(loop.context()).connect({*toAsio(at.ip), at.port});
+    peers.back().send(asio::buffer("late", 4));
+    peers.back().close();
+    // This close follows the late connection, so the channel has seen both when it is reported.
+    peers[kMaxInboundConnections - 1].close();
+    ASSERT_TRUE(runUntil(loop, [&] { return atServer().ended; }));
+    EXPECT_EQ(serverInbox.streams.size(), kMaxInboundConnections);
+    server.close(serverInbox.last);
+    EXPECT_TRUE(runUntil(loop, [&] { return base::asText(atServer().bytes) == "late"; }));
+}
+
+TEST_F(TcpChannelTest, ConnectionWaitsForBusyOwner) {
+    serverInbox.isBusy = true;
+    server.start();
+    client.open(kFirst, at, std::chrono::seconds(60));
+    client.send(kFirst, base::toBytes("kept"));
+    client.close(kFirst);
+    ASSERT_TRUE(runUntil(loop, [&] { return serverInbox.acceptChecks >= 3; }));
+    EXPECT_TRUE(serverInbox.streams.empty());
+    serverInbox.isBusy = false;
+    EXPECT_TRUE(runUntil(loop, [&] { return base::asText(atServer().bytes) == "kept"; }));
+}
+
+TEST_F(TcpChannelTest, SenderThatIsTooLateGetsAnError) {
+    connect();
+    server.close(serverInbox.last);
+    ASSERT_TRUE(runUntil(loop, [&] { return atClient().failure || atClient().ended; }));
+    EXPECT_TRUE(atClient().failure);
+}
+
+TEST_F(TcpChannelTest, ReadsLargeMessagesInTurn) {
+    constexpr std::size_t kStreams = 13;
+    constexpr std::size_t kSize = kInboundReadBudget / 7;
+    server.start();
+    for (std::uint64_t i = 0; i < kStreams; ++i) {
+        client.open({2 * i + 1}, at, std::chrono::seconds(60));
+    }
+    ASSERT_TRUE(runUntil(loop, [&] { return serverInbox.streams.size() == kStreams; }));
+    for (std::uint64_t i = 0; i < kStreams; ++i) {
+        client.send({2 * i + 1}, base::Bytes(kSize, 0));
+    }
+    std::size_t complete = 0;
+    std::size_t peak = 0;
+    ASSERT_TRUE(runUntil(loop, [&] {
+        std::size_t buffered = 0;
+        for (auto& [id, stream] : serverInbox.streams) {
+            buffered += stream.bytes.size();
+            if (stream.bytes.size() == kSize) {
+                ++complete;
+                stream.bytes = base::Bytes();
+                server.close(id);
+            }
         }
-        const std::size_t all = peers.size();
-        ASSERT_TRUE(runUntil(loop, [&] { return serverInbox.streams.size() == all; }));
-    };
-    const auto closed = [&](std::size_t peer) {
-        return std::next(serverInbox.streams.begin(), static_cast<long>(peer))->second.failure;
-    };
-    dial(1);
-    peers[0].send(asio::buffer("x", 1));
-    ASSERT_TRUE(runUntil(loop, [&] { return !atServer().bytes.empty(); }));
-    dial(kMaxInboundConnections - 1);
-    EXPECT_FALSE(closed(1));
-    dial(kMaxInboundConnections - 1);
-    EXPECT_FALSE(closed(0)) << "a connection that sent data is not idle";
-    EXPECT_TRUE(closed(1));
-    EXPECT_TRUE(closed(kMaxInboundConnections - 1));
-    EXPECT_FALSE(closed(kMaxInboundConnections));
-    asio::error_code error;
-    char byte = 0;
-    peers[1].receive(asio::buffer(&byte, 1), 0, error);
-    EXPECT_EQ(error, asio::error::connection_reset)
-        << "a clean close would be mistaken for an acknowledgment";
+        peak = std::max(peak, buffered);
+        return complete == kStreams;
+    }));
+    EXPECT_LE(peak, kInboundReadBudget + kReceiveBuffer + kSize);
 }
 
 TEST_F(TcpChannelTest, DestructionCancelsPendingWork) {

@@ -25,6 +25,7 @@ struct TcpStreamTest : testing::Test, TcpStream::Owner {
         failure = error.reason;
     }
     void streamClosed(TcpStream&) override { ++closeCount; }
+    bool admitRead(TcpStream&) override { return true; }
     std::span<std::uint8_t> readBuffer() override { return buffer; }
 
     std::shared_ptr<TcpStream> dialPeer() {
