@@ -9,6 +9,7 @@
 #include <utility>
 #include <variant>
 
+#include "engine/base/seed.h"
 #include "engine/library/inbox.h"
 #include "engine/library/member_conversion.h"
 #include "engine/library/member_thread.h"
@@ -84,7 +85,7 @@ struct Cluster::Impl {
     }
     void handle(const library::Notice& notice) const {
         if (handlers.onNotice) {
-            handlers.onNotice(base::printable(notice.text));
+            handlers.onNotice(notice.level, base::printable(notice.text));
         }
     }
     void handle(const library::Inbox::Work& work) const { work(); }
@@ -144,9 +145,16 @@ unsigned Cluster::healthScore() const {
     return m_impl->node().healthScore();
 }
 
+Metrics Cluster::metrics() const {
+    return m_impl->node().metrics();
+}
+
+std::size_t Cluster::broadcastLimit() const {
+    return m_impl->node().broadcastLimit();
+}
+
 void Cluster::join(std::vector<std::string> seeds, Callback callback) {
-    m_impl->node().postCommand(swim::Join{std::move(seeds)},
-                               m_impl->wrapCallback(std::move(callback)));
+    m_impl->node().join(std::move(seeds), m_impl->wrapCallback(std::move(callback)));
 }
 
 void Cluster::broadcast(std::string_view bytes, Callback callback) {
@@ -159,13 +167,24 @@ void Cluster::broadcastNamed(std::string_view name, std::string_view bytes, Call
 }
 
 void Cluster::send(std::string_view member, std::string_view bytes, Callback callback) {
-    m_impl->node().postCommand(swim::SendReliable{std::string(member), base::toBytes(bytes)},
-                               m_impl->wrapCallback(std::move(callback)));
+    m_impl->node().send(swim::SendReliable{std::string(member), base::toBytes(bytes)},
+                        m_impl->wrapCallback(std::move(callback)));
 }
 
 void Cluster::sendBestEffort(std::string_view member, std::string_view bytes, Callback callback) {
     m_impl->node().postCommand(swim::SendBestEffort{std::string(member), base::toBytes(bytes)},
                                m_impl->wrapCallback(std::move(callback)));
+}
+
+void Cluster::sendToAddress(std::string_view address, std::string_view bytes, Callback callback) {
+    library::MemberThread& node = m_impl->node();
+    library::CompletionCallback done = m_impl->wrapCallback(std::move(callback));
+    const auto to = base::parseIpPort(address, /*defaults=*/{});
+    if (!to || to->ip.empty() || to->port == 0) {
+        done(library::makeFailure(base::verbatim("Invalid address: expected IP:PORT")));
+        return;
+    }
+    node.postCommand(swim::SendToAddress{*to, base::toBytes(bytes)}, std::move(done));
 }
 
 void Cluster::ping(std::string_view member, Callback callback) {
@@ -200,14 +219,15 @@ void Cluster::removeKey(std::string_view key, Callback callback) {
                              m_impl->wrapCallback(std::move(callback)));
 }
 
+void Cluster::setGossipVerify(bool incoming, bool outgoing, Callback callback) {
+    m_impl->node().postCommand(swim::SetGossipVerify{incoming, outgoing},
+                               m_impl->wrapCallback(std::move(callback)));
+}
+
 bool Cluster::leave(std::chrono::nanoseconds timeout) {
-    // Use at least 1 ns, because the Leave command waits indefinitely if its timeout is 0.
-    timeout = std::max(timeout, std::chrono::nanoseconds(1));
-    std::promise<bool> finished;
-    m_impl->node().postCommand(
-        swim::Leave{timeout, swim::kAnnouncementPushPulls},
-        [&finished](const swim::CommandResult& result) { finished.set_value(result.ok); });
-    return finished.get_future().get();
+    // An extreme timeout would overflow the deadline.
+    timeout = std::clamp(timeout, base::Duration{}, swim::kMaxCommandTimeout);
+    return m_impl->node().leave().wait_for(timeout) == std::future_status::ready;
 }
 
 void Cluster::run() {

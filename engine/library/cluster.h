@@ -1,6 +1,7 @@
 #pragma once
 
 #include <chrono>
+#include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <memory>
@@ -21,6 +22,13 @@ enum class MemberState : std::uint8_t {
     Left,     ///< Left the cluster gracefully.
 };
 
+/// Versions of one protocol that a member supports and uses.
+struct VersionRange {
+    std::uint8_t min = 0;
+    std::uint8_t max = 0;
+    std::uint8_t current = 0;
+};
+
 /// Snapshot of one entry in the local member list.
 struct Member {
     std::string name;
@@ -29,6 +37,10 @@ struct Member {
     /// Application metadata published by the member: up to 512 arbitrary bytes.
     std::string meta;
     MemberState state = MemberState::Alive;
+    /// Versions of memberlist's protocol (PMin, PMax and PCur in Go).
+    VersionRange protocol;
+    /// Versions of the application's protocol (DMin, DMax and DCur). See Config::delegateVersion.
+    VersionRange delegate;
 };
 
 /// A user message from another member. memberlist does not transmit the sender's name, so an
@@ -53,6 +65,45 @@ struct OperationResult {
     std::chrono::nanoseconds elapsed{};
 };
 
+/// Severity of a notice, as in memberlist's log.
+enum class NoticeLevel : std::uint8_t {
+    Info,     ///< Normal operation, such as a failed probe or the suspicion of a peer.
+    Warning,  ///< A possible fault, such as a suspicion of the local node or rejected input.
+    Error,    ///< A fault that keeps a node out of the cluster, such as a name conflict.
+};
+
+/// Snapshot of the local node's counters since Cluster::create(), and of its queue lengths.
+struct Metrics {
+    std::uint64_t udpPacketsReceived = 0;
+    std::uint64_t udpPacketsSent = 0;
+    std::uint64_t udpBytesReceived = 0;
+    std::uint64_t udpBytesSent = 0;
+    /// Received packets or messages that were invalid, or had a wrong key or label.
+    std::uint64_t udpErrors = 0;
+    std::uint64_t tcpAccepted = 0;
+    std::uint64_t tcpDialed = 0;
+    std::uint64_t tcpBytesReceived = 0;
+    std::uint64_t tcpBytesSent = 0;
+    /// Connections on which an invalid or incomplete message was received.
+    std::uint64_t tcpErrors = 0;
+    std::uint64_t probes = 0;
+    std::uint64_t probesFailed = 0;
+    /// Push/pulls that the local node started and that have ended, successfully or not.
+    std::uint64_t pushPulls = 0;
+    /// Alive, suspect and dead messages that were applied. Duplicates are not counted.
+    std::uint64_t aliveMessages = 0;
+    std::uint64_t suspectMessages = 0;
+    std::uint64_t deadMessages = 0;
+    /// Refutations by the local node.
+    std::uint64_t refutations = 0;
+    /// Membership updates and user messages that are still being gossiped.
+    std::uint64_t queuedBroadcasts = 0;
+    /// Messages of Cluster::send() that wait for a connection.
+    std::uint64_t queuedSends = 0;
+    /// Events and results that wait for Cluster::run() or dispatch().
+    std::uint64_t queuedEvents = 0;
+};
+
 /// memberlist's timing presets (probe interval, timeouts and gossip rate) for different networks.
 /// All members of a cluster should use the same preset.
 enum class Timing : std::uint8_t { Lan, Wan, Local };
@@ -69,9 +120,9 @@ struct Config {
     /// Address advertised to peers, such as behind NAT: "IP:PORT" or "IP". If empty, it is derived
     /// from the bind address.
     std::string advertise;
-    /// Members to join through: "HOST:PORT", or "HOST" to use the local bind port. While no peer is
-    /// alive, the join is retried every few seconds, so seeds may start after this node. Seeds are
-    /// tried in order, and an unresponsive one takes ten seconds to time out.
+    /// Members to join through: "HOST:PORT", or "HOST" to use the local bind port. All seeds are
+    /// dialed in parallel. They are retried every 1 to 8 seconds until one other than the local
+    /// node has responded, and again whenever no peer is alive, so seeds may start after this node.
     std::vector<std::string> seeds;
     /// Initial metadata of the local node: at most 512 arbitrary bytes.
     std::string meta;
@@ -84,6 +135,13 @@ struct Config {
     /// Gossip encryption keys of 16, 24 or 32 bytes, in base64 or hexadecimal. The first key
     /// encrypts, and all keys are tried for decryption. If empty, traffic is not encrypted.
     std::vector<std::string> keys;
+    /// If false, plaintext is accepted although there are keys. See Cluster::setGossipVerify().
+    bool gossipVerifyIncoming = true;
+    /// If false, plaintext is sent although there are keys.
+    bool gossipVerifyOutgoing = true;
+    /// Size to which gossip fills a UDP packet, 256 to 65,507 bytes. It determines
+    /// Cluster::broadcastLimit() and does not limit received packets.
+    std::size_t udpBufferSize = 1400;
     Timing timing = Timing::Lan;
     /// Version of the application protocol on top of memberlist (DelegateProtocolVersion). A join
     /// is rejected if any member does not support this version. Serf, Consul and Nomad agents
@@ -141,9 +199,10 @@ struct Config {
     /// Called when a node at `otherAddress` claims the name of a member, which may be the local
     /// node. The member list keeps `existing`.
     std::function<void(const Member& existing, const std::string& otherAddress)> onConflict;
-    /// Called with an English message for the operator, such as unreachable seeds, a name conflict
-    /// or a key mismatch. The text is safe to log, like OperationResult::text.
-    std::function<void(const std::string&)> onNotice;
+    /// Called with an English line for the log, such as a failed probe, a suspicion, a refutation,
+    /// an unreachable seed or a key mismatch. Rejected input, conflicts and blocked UDP are each
+    /// reported at most once per ten seconds. The text is safe to log, like OperationResult::text.
+    std::function<void(NoticeLevel, const std::string&)> onNotice;
 
     /// Checks the peer's member list in a join, whichever side started it. A rejection discards the
     /// list and the application state. As in memberlist, the peer can still become a member through
@@ -169,9 +228,11 @@ struct Config {
 ///
 /// The protocol runs on a background thread, so a slow handler never causes peers to suspect this
 /// node. Handlers and callbacks never run on that thread; events are queued until run() or
-/// dispatch() is called. The queue holds up to 100,000 messages, remote states, acks and conflicts,
-/// totaling 64 MiB. Further ones are dropped, and their count is reported to onNotice. If
-/// membership changes accumulate, only the latest change of each member is delivered.
+/// dispatch() is called. While 100,000 messages and states from inbound TCP connections or 64 MiB
+/// of them are queued, the node accepts no connection, so that senders wait and nothing is dropped.
+/// Other messages, states, acks and conflicts have a separate limit of the same size, beyond which
+/// they are dropped and reported to onNotice. If membership changes accumulate, only the latest
+/// change of each member is delivered.
 ///
 /// All methods may be called from any thread and from handlers, with two exceptions: the object
 /// must not be destroyed while one of its methods is running, and only one thread at a time may be
@@ -191,7 +252,7 @@ public:
     /// is in use or file descriptors are exhausted.
     static std::unique_ptr<Cluster> create(Config config, std::string& error);
     /// Shuts down without leaving, so peers will mark this node as dead. Call leave() first for a
-    /// graceful exit. Pending callbacks are not invoked.
+    /// graceful exit. Unsent messages are discarded, and pending callbacks are not invoked.
     ~Cluster();
 
     std::string name() const;
@@ -201,13 +262,18 @@ public:
     std::vector<Member> members() const;
     /// Returns the Lifeguard health score of the local node. 0 is healthy.
     unsigned healthScore() const;
+    Metrics metrics() const;
+    /// Returns the maximum size of a broadcast in bytes: Config::udpBufferSize minus the overhead
+    /// of framing, the label and encryption. It is 1,395 by default.
+    std::size_t broadcastLimit() const;
 
-    /// Makes one attempt to join through `seeds`. Succeeds if at least one seed responds. A name
-    /// conflict is reported to onNotice. Config::seeds are joined automatically and need no call.
+    /// Makes one attempt to join through all `seeds` in parallel. Succeeds as soon as one responds.
+    /// A name conflict is reported to onNotice. Config::seeds are joined automatically and need no
+    /// call.
     void join(std::vector<std::string> seeds, Callback callback = {});
     /// Gossips `bytes` to a few random members. Receivers do not relay them unless their
-    /// application does, as in the key_value example. The limit is about 1,390 bytes, less with a
-    /// label or encryption. Completes after memberlist's retransmit limit is reached, typically in
+    /// application does, as in the key_value example. The limit is broadcastLimit().
+    /// Completes after memberlist's retransmit limit is reached, typically in
     /// about a second. Broadcasts are queued while there are no peers. Beyond 100,000 broadcasts or
     /// 64 MiB, the most transmitted ones fail.
     void broadcast(std::string_view bytes, Callback callback = {});
@@ -219,9 +285,15 @@ public:
     /// closes the connection within the TCP timeout. The protocol has no acknowledgment, so a
     /// member with a shorter timeout may not have read the data. As in memberlist, the receiver
     /// discards an empty message.
+    ///
+    /// At most 128 messages are in progress, and 16 per member, so they may arrive out of order.
+    /// The others wait, which does not count toward the timeout. Fails if 100,000 messages or 64
+    /// MiB are waiting. A message that has timed out may still be delivered.
     void send(std::string_view member, std::string_view bytes, Callback callback = {});
     /// Sends one UDP packet to the named member. Success does not confirm delivery.
     void sendBestEffort(std::string_view member, std::string_view bytes, Callback callback = {});
+    /// Like sendBestEffort(), but to "IP:PORT", which need not belong to a member.
+    void sendToAddress(std::string_view address, std::string_view bytes, Callback callback = {});
     /// Pings the named member. On success, OperationResult::elapsed is the round-trip time.
     void ping(std::string_view member, Callback callback);
     /// Replaces the local node's metadata and gossips the update. Fails if `meta` exceeds 512
@@ -243,9 +315,12 @@ public:
     void useKey(std::string_view key, Callback callback = {});
     /// Removes a key. Fails for the primary key.
     void removeKey(std::string_view key, Callback callback = {});
+    /// Changes Config::gossipVerifyIncoming and Config::gossipVerifyOutgoing.
+    void setGossipVerify(bool incoming, bool outgoing, Callback callback = {});
 
     /// Leaves the cluster gracefully. Blocks until the leave message has reached its retransmit
-    /// limit; peers do not acknowledge it. Returns false if `timeout` expires first. To rejoin
+    /// limit; peers do not acknowledge it. Returns false if `timeout` expires first. Concurrent and
+    /// repeated calls wait for the same leave. Does not wait for messages of send(). To rejoin
     /// afterward, create a new Cluster.
     bool leave(std::chrono::nanoseconds timeout = std::chrono::seconds(5));
 

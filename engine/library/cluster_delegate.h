@@ -7,7 +7,6 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/library/inbox.h"
 #include "engine/library/user_broadcasts.h"
 #include "engine/swim/delegate.h"
 
@@ -17,8 +16,8 @@ namespace swimscope::library {
 struct ClusterDelegate final : swim::Delegate {
     base::Bytes nodeMeta(std::size_t) override { return base::toBytes(std::string_view(meta)); }
     base::Bytes localState(bool) override { return base::toBytes(std::string_view(state)); }
-    void mergeRemoteState(base::BytesView bytes, bool join) override {
-        remoteStates.push_back({std::string(base::asText(bytes)), join});
+    void mergeRemoteState(base::BytesView bytes, bool) override {
+        remoteState = base::asText(bytes);
     }
     std::optional<base::Bytes> ackPayload() override {
         if (ack.empty()) {
@@ -38,8 +37,8 @@ struct ClusterDelegate final : swim::Delegate {
     UserBroadcasts queue;
     /// Number of transmissions of a broadcast at the current cluster size.
     std::uint32_t transmitLimit = 1;
-    /// States received during the node's current input. The owner removes them afterward.
-    std::vector<RemoteState> remoteStates;
+    /// State of the push/pull that the node's current input has completed. The owner takes it.
+    std::string remoteState;
 };
 
 }  // namespace swimscope::library

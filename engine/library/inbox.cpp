@@ -48,6 +48,14 @@ std::optional<std::size_t> findMessageSize(const Inbox::Item& item) {
     return std::nullopt;
 }
 
+bool isFromInboundConnection(const Inbox::Item& item) {
+    if (const auto* message = std::get_if<swim::MessageReceived>(&item)) {
+        return message->via == swim::MessageTransport::Stream;
+    }
+    const auto* remote = std::get_if<RemoteState>(&item);
+    return remote != nullptr && remote->isInbound;
+}
+
 }  // namespace
 
 Inbox::Inbox() : m_mergeThreshold(kMaxQueuedChanges) {}
@@ -97,9 +105,11 @@ void Inbox::putLocked(Item item) {
 std::optional<Inbox::Item> Inbox::next() {
     const std::lock_guard lock(m_mutex);
     if (const std::uint64_t dropped = std::exchange(m_dropped, 0); dropped > 0) {
-        return Notice{std::to_string(dropped) +
-                      " messages or other events were dropped because the application did not "
-                      "dispatch them in time"};
+        return Notice{
+            NoticeLevel::Warning,
+            std::to_string(dropped) +
+                " UDP messages or other events were dropped because the application did not "
+                "dispatch them in time"};
     }
     if (empty()) {
         return std::nullopt;
@@ -118,6 +128,11 @@ std::size_t Inbox::size() const {
     return m_batchedJoins.size() + m_items.size();
 }
 
+bool Inbox::canAcceptConnection() const {
+    const std::lock_guard lock(m_mutex);
+    return m_reliable.messages < kMaxQueuedMessages && m_reliable.bytes < kMaxQueuedBytes;
+}
+
 void Inbox::clearWakeup() {
     const std::lock_guard lock(m_mutex);
     if (empty()) {
@@ -126,8 +141,12 @@ void Inbox::clearWakeup() {
 }
 
 bool Inbox::hasCapacityFor(const Item& item) const {
+    if (isFromInboundConnection(item)) {
+        return true;
+    }
     if (const auto size = findMessageSize(item)) {
-        return m_messages < kMaxQueuedMessages && m_messageBytes + *size <= kMaxQueuedBytes;
+        return m_droppable.messages < kMaxQueuedMessages &&
+               m_droppable.bytes + *size <= kMaxQueuedBytes;
     }
     return !std::holds_alternative<Notice>(item) || m_notices < kMaxQueuedNotices;
 }
@@ -137,8 +156,9 @@ void Inbox::updateCounters(const Item& item, bool isAdded) {
         counter = isAdded ? counter + by : counter - by;
     };
     if (const auto size = findMessageSize(item)) {
-        change(m_messages, 1);
-        change(m_messageBytes, *size);
+        Usage& usage = isFromInboundConnection(item) ? m_reliable : m_droppable;
+        change(usage.messages, 1);
+        change(usage.bytes, *size);
     }
     change(m_changes, std::holds_alternative<MemberChange>(item));
     change(m_notices, std::holds_alternative<Notice>(item));

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "engine/base/time.h"
+#include "engine/library/cluster.h"
 #include "engine/platform/descriptor.h"
 #include "engine/swim/event.h"
 
@@ -28,6 +29,8 @@ struct MemberChange {
 struct RemoteState {
     std::string state;
     bool join = false;
+    /// True if the peer opened the connection.
+    bool isInbound = false;
 };
 
 /// The arguments of Config::onPingComplete.
@@ -39,12 +42,17 @@ struct CompletedPing {
 
 /// A one-sentence message for the operator.
 struct Notice {
+    NoticeLevel level = NoticeLevel::Info;
     std::string text;
 };
 
-/// Thread-safe queue of events for the application, with an eventfd that signals pending items. The
-/// queue is bounded (see limits.h): new messages and notices are dropped when it is full, and
-/// accumulated changes are merged to one per member.
+/// Thread-safe queue of events for the application, with an eventfd that signals pending items.
+/// Each class of items has its own bound (see limits.h), so none can displace another:
+/// - Messages and states from inbound TCP connections are never dropped. The producer must stop
+///   accepting connections while canAcceptConnection() is false.
+/// - Other messages and states, acks and conflicts are dropped and counted at their limit. So are
+///   notices.
+/// - Accumulated membership changes are merged to one per member.
 class Inbox {
 public:
     using Work = std::function<void()>;
@@ -61,6 +69,8 @@ public:
     /// Removes and returns the oldest item, or nullopt if the queue is empty.
     std::optional<Item> next();
     std::size_t size() const;
+    /// Returns false while the items from inbound TCP connections are at their limit.
+    bool canAcceptConnection() const;
     /// Blocks until an item is pending, wake() is called or `timeout` expires.
     void wait(base::Duration timeout) const { platform::waitReadable({fd()}, timeout); }
     /// Interrupts wait(). Async-signal-safe.
@@ -71,6 +81,11 @@ public:
     int fd() const { return m_wakeup.fd(); }
 
 private:
+    struct Usage {
+        std::size_t messages = 0;
+        std::size_t bytes = 0;
+    };
+
     void putLocked(Item item);
     bool hasCapacityFor(const Item& item) const;
     void updateCounters(const Item& item, bool isAdded);
@@ -85,8 +100,8 @@ private:
     std::vector<swim::Member> m_batchedJoins;
     std::deque<Item> m_items;
     std::size_t m_changes = 0;
-    std::size_t m_messages = 0;
-    std::size_t m_messageBytes = 0;
+    Usage m_reliable;
+    Usage m_droppable;
     std::size_t m_notices = 0;
     /// When more membership changes than this are pending, they are merged to one change per
     /// member.

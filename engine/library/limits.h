@@ -8,10 +8,17 @@
 /// Queue limits, retry intervals and rate limits of the Cluster API.
 namespace swimscope::library {
 
-/// Maximum count and total size of queued messages, which include remote states, acks and name
-/// conflicts. Further ones are dropped and counted. The queue of broadcasts has the same limits.
+/// Count and total size at which a queue of messages is full. The limits apply separately to
+/// broadcasts, outgoing TCP messages, and the two classes of received messages (see Inbox).
 inline constexpr std::size_t kMaxQueuedMessages = 100'000;
 inline constexpr std::size_t kMaxQueuedBytes = 64u << 20;
+/// Maximum number of TCP messages in progress, in total and per member. The total leaves a process
+/// with 1,024 file descriptors room for its own files. The limit per member keeps an unresponsive
+/// member from taking all connections.
+inline constexpr std::size_t kMaxSends = 128;
+inline constexpr std::size_t kMaxSendsPerMember = 16;
+/// Maximum number of seed addresses that are dialed at a time.
+inline constexpr std::size_t kMaxSeedDials = 64;
 /// Maximum number of queued notices. Further notices are dropped.
 inline constexpr std::size_t kMaxQueuedNotices = 1'000;
 /// Above this many queued membership changes, only the latest change of each member is kept.
@@ -23,7 +30,7 @@ inline constexpr std::size_t kMaxAckPayload = 1024;
 /// Upper bounds of the intervals in Config. The timeouts derived from them cannot overflow.
 inline constexpr std::chrono::hours kMaxProbeInterval{1};
 inline constexpr std::chrono::hours kMaxInterval = std::chrono::days(365);
-/// Initial and maximum delay between attempts to join the seeds. The delay doubles after each
+/// Initial and maximum delay between attempts to join a seed. The delay doubles after each
 /// failure.
 inline constexpr base::Duration kSeedBackoffMin = std::chrono::seconds(1);
 inline constexpr base::Duration kSeedBackoffMax = std::chrono::seconds(8);

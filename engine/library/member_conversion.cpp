@@ -1,5 +1,7 @@
 #include "engine/library/member_conversion.h"
 
+#include <numeric>
+
 #include "engine/base/bytes.h"
 
 namespace swimscope::library {
@@ -29,7 +31,34 @@ Member toMember(const swim::Identity& identity, swim::State state) {
     member.address = identity.address().toString();
     member.meta = base::asText(identity.meta());
     member.state = toMemberState(state);
+    const swim::Versions versions = identity.versions();
+    member.protocol = {versions.pMin, versions.pMax, versions.pCur};
+    member.delegate = {versions.dMin, versions.dMax, versions.dCur};
     return member;
+}
+
+Metrics toMetrics(const swim::Counters& counters) {
+    const auto& faults = counters.packetFaults;
+    return {
+        .udpPacketsReceived = counters.packetsIn,
+        .udpPacketsSent = counters.packetsOut,
+        .udpBytesReceived = counters.bytesIn,
+        .udpBytesSent = counters.bytesOut,
+        .udpErrors = std::accumulate(faults.begin(), faults.end(), std::uint64_t{0}),
+        .tcpAccepted = counters.streamsIn,
+        .tcpDialed = counters.streamsOut,
+        .tcpBytesReceived = counters.streamBytesIn,
+        .tcpBytesSent = counters.streamBytesOut,
+        .tcpErrors = counters.streamFaults,
+        .probes = counters.probes,
+        .probesFailed = counters.probesFailed,
+        .pushPulls = counters.pushPullTimes.count,
+        .aliveMessages = counters.aliveApplied,
+        .suspectMessages = counters.suspectApplied,
+        .deadMessages = counters.deadApplied,
+        .refutations = counters.refutations,
+        .queuedBroadcasts = counters.queued,
+    };
 }
 
 }  // namespace swimscope::library

@@ -1,11 +1,13 @@
 #pragma once
 
 #include "engine/library/cluster.h"
+#include "engine/swim/counters.h"
 #include "engine/swim/member.h"
 
 namespace swimscope::library {
 
 /// Copies an entry of the member list into the type of the public API.
 Member toMember(const swim::Identity& identity, swim::State state);
+Metrics toMetrics(const swim::Counters& counters);
 
 }  // namespace swimscope::library

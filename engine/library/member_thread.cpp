@@ -7,8 +7,10 @@
 #include <variant>
 
 #include "engine/base/key_parser.h"
+#include "engine/library/member_conversion.h"
 #include "engine/net/local_address.h"
 #include "engine/platform/process.h"
+#include "engine/swim/limits.h"
 
 namespace swimscope::library {
 
@@ -30,32 +32,6 @@ swim::Command makeKeyCommand(KeyChange change, const base::Bytes& key) {
     }
     return swim::KeyRemove{key};
 }
-
-/// Formats the operator warning for an event. Returns an empty string for events that need none.
-struct WarningFormatter {
-    std::string operator()(const swim::NodeNameConflict& event) const {
-        const std::string name(event.existing.name());
-        return name + " is listed at " + event.existing.identity->address().toString() +
-               ", but a node at " + event.other.toString() + " also claims the name " + name;
-    }
-    std::string operator()(const swim::NameTaken& event) const {
-        return event.holder.ip.empty()
-                   ? "name conflict resolved: the local node has joined the cluster"
-                   : "name conflict: the local node's name is still registered to " +
-                         event.holder.toString() +
-                         ", so the local node cannot join until peers reap that entry";
-    }
-    std::string operator()(const swim::UdpBlocked& event) const {
-        return event.node + " responds over TCP but not UDP; UDP may be blocked";
-    }
-    std::string operator()(const swim::PeerInputRejected& event) const {
-        return "rejected a message from " + event.from.toString() + ": " + event.reason.text();
-    }
-    template <typename Other>
-    std::string operator()(const Other&) const {
-        return {};
-    }
-};
 
 }  // namespace
 
@@ -83,6 +59,9 @@ MemberThread::MemberThread(Config config, Inbox& inbox)
     m_delegate.meta = std::move(m_config.meta);
     m_delegate.state = std::move(m_config.state);
     m_delegate.ack = std::move(m_config.ackPayload);
+    for (const std::string& address : m_config.seeds) {
+        m_seeds.push_back({address});
+    }
 }
 
 MemberThread::~MemberThread() {
@@ -106,6 +85,7 @@ base::Status MemberThread::bind(Settings settings) {
         m_address.ip = net::chooseAdvertiseAddress(bound.ip, settings.routeHint);
         if (m_address.ip.isLoopback()) {
             postNotice(
+                NoticeLevel::Warning,
                 "this host has no network address, so the local node is reachable only from this "
                 "host");
         }
@@ -122,6 +102,9 @@ base::Status MemberThread::bind(Settings settings) {
                                           m_delegate, randomSeed());
     m_driver = std::make_unique<net::Driver>(m_loop, *std::move(sockets), *m_node,
                                              [this](base::Instant) { drain(); });
+    m_driver->setAcceptCondition([this] { return m_inbox.canAcceptConnection(); });
+    m_dialer = std::make_unique<SeedDialer>(m_loop, bound, m_address,
+                                            std::bind_front(&MemberThread::submit, this));
     return {};
 }
 
@@ -129,7 +112,7 @@ void MemberThread::run() {
     m_loop.post([this] {
         m_node->start(m_loop.now());
         m_driver->start();
-        joinSeedsIfIsolated();
+        rejoinIfIsolated();
     });
     m_thread = platform::startThreadWithoutSignals([this] { m_loop.run(); });
 }
@@ -144,6 +127,49 @@ std::vector<swim::Member> MemberThread::liveMembers() {
 
 unsigned MemberThread::healthScore() {
     return invokeBlocking([this] { return m_node->timerSnapshot().health; });
+}
+
+Metrics MemberThread::metrics() {
+    return invokeBlocking([this] {
+        Metrics metrics = toMetrics(m_node->counters());
+        metrics.queuedBroadcasts += m_delegate.queue.size();
+        metrics.queuedSends = m_sends.size();
+        metrics.queuedEvents = m_inbox.size();
+        return metrics;
+    });
+}
+
+std::size_t MemberThread::broadcastLimit() {
+    return invokeBlocking([this] { return m_node->payloadLimits().broadcast; });
+}
+
+std::shared_future<void> MemberThread::leave() {
+    return invokeBlocking([this] {
+        if (!m_node->hasLeft()) {
+            // The command has no timeout, because each caller applies its own.
+            submit(swim::Leave{/*timeout=*/{}, swim::kAnnouncementPushPulls},
+                   [this](const swim::CommandResult&) { m_leaveEnded.set_value(); });
+        }
+        return m_leave;
+    });
+}
+
+void MemberThread::join(std::vector<std::string> seeds, CompletionCallback done) {
+    m_loop.post(
+        [this, seeds = std::move(seeds), done = std::move(done)] { m_dialer->join(seeds, done); });
+}
+
+void MemberThread::send(swim::SendReliable command, CompletionCallback done) {
+    m_loop.post([this, command = std::move(command), done = std::move(done)]() mutable {
+        const base::Status status =
+            m_node->payloadLimits().check(command.bytes.size(), /*isReliable=*/true);
+        if (!status) {
+            done(makeFailure(status.error()));
+            return;
+        }
+        m_sends.add({std::move(command), std::move(done)});
+        m_driver->flush();
+    });
 }
 
 void MemberThread::broadcast(std::string name, base::Bytes bytes, CompletionCallback done) {
@@ -270,22 +296,30 @@ void MemberThread::submit(swim::Command command, CompletionCallback done) {
 
 void MemberThread::drain() {
     std::vector<swim::Event> events;
-    m_node->takeEvents(events);
-    for (swim::Event& event : events) {
-        handleEvent(event);
-    }
-    // Queue the states last, so that onJoin precedes the state of a joining peer.
-    for (RemoteState& remote : m_delegate.remoteStates) {
-        if (m_config.onRemoteState) {
-            m_inbox.put(std::move(remote));
+    // An event can start a command, and a command can fail at once with another event.
+    do {
+        startSends();
+        m_node->takeEvents(events);
+        for (swim::Event& event : events) {
+            handleEvent(event);
         }
-    }
-    m_delegate.remoteStates.clear();
+    } while (!events.empty());
     m_delegate.transmitLimit =
         swim::retransmitLimit(m_node->options().retransmitMult, m_node->liveCount());
 }
 
+void MemberThread::startSends() {
+    while (auto next = m_sends.takeNext()) {
+        submit(std::move(next->command), std::move(next->done));
+    }
+}
+
 void MemberThread::handleEvent(swim::Event& event) {
+    if (m_config.onNotice) {
+        if (auto notice = m_notices.format(m_loop.now(), event)) {
+            m_inbox.put(*std::move(notice));
+        }
+    }
     using Kind = MemberChange::Kind;
     if (auto* joined = std::get_if<swim::NodeJoined>(&event)) {
         enqueue(Kind::Join, m_config.onJoin, joined->member);
@@ -295,10 +329,10 @@ void MemberThread::handleEvent(swim::Event& event) {
         }
     } else if (auto* died = std::get_if<swim::NodeDied>(&event)) {
         enqueue(Kind::Leave, m_config.onLeave, died->member);
-        joinSeedsIfIsolated();
+        rejoinIfIsolated();
     } else if (auto* left = std::get_if<swim::NodeLeft>(&event)) {
         enqueue(Kind::Leave, m_config.onLeave, left->member);
-        joinSeedsIfIsolated();
+        rejoinIfIsolated();
     } else if (auto* updated = std::get_if<swim::NodeUpdated>(&event)) {
         enqueue(Kind::Update, m_config.onUpdate, updated->member);
     } else if (auto* message = std::get_if<swim::MessageReceived>(&event)) {
@@ -313,9 +347,8 @@ void MemberThread::handleEvent(swim::Event& event) {
         if (m_config.onConflict) {
             m_inbox.put(*conflict);
         }
-        warnAbout(event);
-    } else {
-        warnAbout(event);
+    } else if (const auto* pushPull = std::get_if<swim::PushPullDone>(&event)) {
+        handlePushPull(*pushPull);
     }
 }
 
@@ -328,13 +361,11 @@ void MemberThread::handleAck(const swim::ProbeAnswered& ack) {
     }
 }
 
-void MemberThread::warnAbout(const swim::Event& event) {
-    if (std::string text = std::visit(WarningFormatter(), event); !text.empty()) {
-        base::Instant& suppressUntil = m_suppressUntil[event.index()];
-        if (const base::Instant now = m_loop.now(); now >= suppressUntil) {
-            suppressUntil = now + kWarningInterval;
-            postNotice(std::move(text));
-        }
+void MemberThread::handlePushPull(const swim::PushPullDone& pushPull) {
+    std::string state = std::exchange(m_delegate.remoteState, {});
+    if (m_config.onRemoteState && !state.empty()) {
+        m_inbox.put(
+            RemoteState{std::move(state), pushPull.join, /*isInbound=*/!pushPull.initiated});
     }
 }
 
@@ -354,47 +385,53 @@ void MemberThread::enqueue(MemberChange::Kind kind,
     }
 }
 
-void MemberThread::postNotice(std::string text) {
+void MemberThread::postNotice(NoticeLevel level, std::string text) {
     if (m_config.onNotice) {
-        m_inbox.put(Notice{std::move(text)});
+        m_inbox.put(Notice{level, std::move(text)});
     }
 }
 
-void MemberThread::joinSeedsIfIsolated() {
-    if (m_joiningSeeds || m_config.seeds.empty()) {
-        return;
-    }
-    const bool isIsolated = !m_node->hasLeft() && m_node->liveCount() <= 1;
-    if (isIsolated) {
-        m_joiningSeeds = true;
-        submit(swim::Join{m_config.seeds},
-               [this](const swim::CommandResult& result) { handleSeedResult(result); });
-    }
-}
-
-void MemberThread::handleSeedResult(const swim::CommandResult& result) {
+void MemberThread::rejoinIfIsolated() {
     if (m_node->liveCount() > 1) {
-        m_joiningSeeds = false;
-        m_backoff = kSeedBackoffMin;
-        if (!m_lastSeedError.empty()) {
-            m_lastSeedError = {};
-            postNotice(result.text);
-        }
         return;
     }
-    // No peer is alive. This is an error only if the join failed. The first node of a new cluster
-    // may list itself as the only seed, and its join then succeeds without finding a peer.
-    if (!result.ok && m_lastSeedError != result.text.text()) {
-        m_lastSeedError = result.text;
-        const bool isVersionError =
-            m_lastSeedError.find("delegate protocol version") != std::string::npos;
-        postNotice(m_lastSeedError + (isVersionError ? "; see Config::delegateVersion" : ""));
+    m_needsSeed = true;
+    for (Seed& seed : m_seeds) {
+        if (!seed.isActive) {
+            seed = Seed{seed.address};
+            dialSeed(seed);
+        }
     }
-    m_loop.after(m_backoff, [this] {
-        m_joiningSeeds = false;
-        joinSeedsIfIsolated();
-    });
-    m_backoff = std::min(2 * m_backoff, kSeedBackoffMax);
+}
+
+void MemberThread::dialSeed(Seed& seed) {
+    seed.isActive = m_needsSeed && !m_node->hasLeft();
+    if (seed.isActive) {
+        m_dialer->join({seed.address}, [this, &seed](const swim::CommandResult& result) {
+            handleSeedResult(seed, result);
+        });
+    }
+}
+
+void MemberThread::handleSeedResult(Seed& seed, const swim::CommandResult& result) {
+    const std::string text = result.text.text();
+    // A response adds no peer if a veto rejects the seed or a load balancer selects the local node.
+    if (result.ok && m_node->liveCount() > 1) {
+        m_needsSeed = false;
+        seed.isActive = false;
+        postNotice(NoticeLevel::Info, text);
+        return;
+    }
+    // The nodes of a cluster usually share one list of seeds, which includes the local node.
+    const bool isError = !result.ok && !text.ends_with(SeedDialer::kIsLocalNode);
+    if (isError && seed.lastError != text) {
+        seed.lastError = text;
+        const bool isVersionError = text.find("delegate protocol version") != std::string::npos;
+        postNotice(NoticeLevel::Warning,
+                   text + (isVersionError ? "; see Config::delegateVersion" : ""));
+    }
+    m_loop.after(seed.backoff, [this, &seed] { dialSeed(seed); });
+    seed.backoff = std::min(2 * seed.backoff, kSeedBackoffMax);
 }
 
 }  // namespace swimscope::library

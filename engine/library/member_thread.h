@@ -16,6 +16,9 @@
 #include "engine/library/completion.h"
 #include "engine/library/inbox.h"
 #include "engine/library/limits.h"
+#include "engine/library/notices.h"
+#include "engine/library/seed_dialer.h"
+#include "engine/library/send_queue.h"
 #include "engine/library/settings.h"
 #include "engine/net/driver.h"
 #include "engine/net/loop.h"
@@ -26,7 +29,7 @@ namespace swimscope::library {
 enum class KeyChange : std::uint8_t { Add, Use, Remove };
 
 /// Runs a swim::Node on a background thread. Queues the events that the application has handlers
-/// for, and rejoins the seeds whenever no peer is alive. The public methods are meant to be called
+/// for, and retries the seeds as Config::seeds describes. The public methods are meant to be called
 /// from other threads.
 class MemberThread {
 public:
@@ -40,6 +43,12 @@ public:
     /// responds.
     std::vector<swim::Member> liveMembers();
     unsigned healthScore();
+    Metrics metrics();
+    std::size_t broadcastLimit();
+    /// Starts the leave unless it has been started. The future is ready when the leave has ended.
+    std::shared_future<void> leave();
+    void join(std::vector<std::string> seeds, CompletionCallback done);
+    void send(swim::SendReliable command, CompletionCallback done);
     void broadcast(std::string name, base::Bytes bytes, CompletionCallback done);
     void postCommand(swim::Command command, CompletionCallback done);
     void setMeta(std::string meta, CompletionCallback done);
@@ -49,6 +58,16 @@ public:
     void runPeriodically(base::Duration interval, std::function<void()> work);
 
 private:
+    /// An entry of Config::seeds. Each is retried on its own, so that none delays another.
+    struct Seed {
+        std::string address;
+        /// True while an attempt is in progress or scheduled.
+        bool isActive = false;
+        base::Duration backoff = kSeedBackoffMin;
+        /// The last error that was reported, used to suppress repeats.
+        std::string lastError{};
+    };
+
     MemberThread(Config config, Inbox& inbox);
     base::Status bind(Settings settings);
     void run();
@@ -66,17 +85,19 @@ private:
     void submitKeys(KeyChange change, std::vector<base::Bytes> keys,
                     const CompletionCallback& done);
     void drain();
+    void startSends();
     void scheduleRepeating(base::Duration interval,
                            const std::shared_ptr<std::function<void()>>& work);
-    void joinSeedsIfIsolated();
-    void handleSeedResult(const swim::CommandResult& result);
+    void rejoinIfIsolated();
+    void dialSeed(Seed& seed);
+    void handleSeedResult(Seed& seed, const swim::CommandResult& result);
     void handleEvent(swim::Event& event);
     void handleAck(const swim::ProbeAnswered& ack);
-    void warnAbout(const swim::Event& event);
+    void handlePushPull(const swim::PushPullDone& pushPull);
     void completeCommand(const swim::CommandResult& result);
     void enqueue(MemberChange::Kind kind, const std::function<void(const Member&)>& handler,
                  const swim::Member& member);
-    void postNotice(std::string text);
+    void postNotice(NoticeLevel level, std::string text);
 
     Config m_config;
     Inbox& m_inbox;
@@ -87,13 +108,15 @@ private:
     std::unique_ptr<net::Driver> m_driver;
     std::map<swim::CommandId, CompletionCallback> m_callbacks;
     swim::CommandId m_lastId = 0;
-    /// True while a seed join is in progress or scheduled.
-    bool m_joiningSeeds = false;
-    base::Duration m_backoff = kSeedBackoffMin;
-    /// The last seed error that was reported, used to suppress repeats.
-    std::string m_lastSeedError;
-    /// Maps an event type index to the time until which warnings of that type are suppressed.
-    std::map<std::size_t, base::Instant> m_suppressUntil;
+    SendQueue m_sends;
+    std::unique_ptr<SeedDialer> m_dialer;
+    /// Never resized after construction, because callbacks refer to the entries.
+    std::vector<Seed> m_seeds;
+    /// True from the moment at which no peer is alive until a seed has responded.
+    bool m_needsSeed = true;
+    NoticeFormatter m_notices;
+    std::promise<void> m_leaveEnded;
+    const std::shared_future<void> m_leave = m_leaveEnded.get_future();
     std::thread m_thread;
 };
 

@@ -74,6 +74,8 @@ base::Status parseSecurity(const Config& config, Settings& settings) {
             base::phrase("Label too long: {0} bytes (maximum 255)", config.label.size())};
     }
     settings.security.label = config.label;
+    settings.security.verifyIncoming = config.gossipVerifyIncoming;
+    settings.security.verifyOutgoing = config.gossipVerifyOutgoing;
     std::vector<base::Bytes> keys;
     for (const std::string& text : config.keys) {
         auto read = base::parseKeys(text);
@@ -172,6 +174,7 @@ base::Result<Settings> parseConfig(const Config& config) {
     settings.options = swim::Options::preset(toSwimTiming(config.timing));
     settings.options.name = config.name.empty() ? platform::hostName() : config.name;
     settings.options.versions.dCur = config.delegateVersion;
+    settings.options.udpBufferSize = config.udpBufferSize;
     applyCounts(config, settings.options);
     installVetoes(config, settings.options);
     for (const auto read : {parseAddresses, parseSeeds, parseSecurity, parseIntervals}) {

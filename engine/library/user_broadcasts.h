@@ -23,6 +23,7 @@ public:
     /// Implements swim::Delegate::broadcasts().
     void take(std::size_t overhead, std::size_t limit, std::uint32_t transmitLimit,
               std::vector<base::Bytes>& out);
+    std::size_t size() const { return m_queue.size(); }
     bool empty() const { return m_queue.empty(); }
 
 private:

@@ -5,6 +5,7 @@
 #include <chrono>
 #include <csignal>
 #include <functional>
+#include <future>
 #include <memory>
 #include <set>
 #include <stdexcept>
@@ -14,6 +15,9 @@
 #include <vector>
 
 #include <arpa/inet.h>
+#include <asio/io_context.hpp>
+#include <asio/ip/tcp.hpp>
+#include <asio/ip/udp.hpp>
 #include <fcntl.h>
 #include <gtest/gtest.h>
 #include <netinet/in.h>
@@ -23,7 +27,9 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "tests/support/descriptor_limit.h"
+#include "engine/base/seed.h"
+#include "engine/net/asio_address.h"
+#include "engine/wire/message_codec.h"
 #include "tests/support/loopback_address.h"
 
 namespace swimscope {
@@ -41,7 +47,10 @@ public:
         config.onLeave = [this](const Member& member) { departed.push_back(member); };
         config.onUpdate = [this](const Member& member) { updated.push_back(member); };
         config.onMessage = [this](const Message& message) { messages.push_back(message); };
-        config.onNotice = [this](const std::string& notice) { notices.push_back(notice); };
+        config.onNotice = [this](NoticeLevel level, const std::string& notice) {
+            const char* prefixes[] = {"info: ", "warning: ", "error: "};
+            notices.push_back(prefixes[static_cast<int>(level)] + notice);
+        };
         std::string error;
         cluster = Cluster::create(std::move(config), error);
         EXPECT_TRUE(cluster) << error;
@@ -87,6 +96,7 @@ bool dispatchUntil(const std::vector<TestNode*>& nodes, const std::function<bool
 TEST(Cluster, MembersJoinAndSeeEachOther) {
     Config config = TestNode::makeConfig("a");
     config.meta = "blue";
+    config.delegateVersion = 7;
     TestNode a(config);
     TestNode b("b", {a->address()});
     ASSERT_TRUE(
@@ -95,6 +105,9 @@ TEST(Cluster, MembersJoinAndSeeEachOther) {
     EXPECT_EQ(b.joined[0].name, "b");
     EXPECT_EQ(b.joined[1].name, "a");
     EXPECT_EQ(b.joined[1].meta, "blue");
+    EXPECT_EQ(b.joined[1].protocol.max, 5);
+    EXPECT_EQ(b.joined[1].protocol.current, 2);
+    EXPECT_EQ(b.joined[1].delegate.current, 7);
     EXPECT_EQ(b.joined[1].address, a->address());
     const std::vector<Member> members = b->members();
     ASSERT_EQ(members.size(), 2u);
@@ -126,9 +139,7 @@ TEST(Cluster, DeliversMessagesUnchanged) {
     EXPECT_EQ(a.messages[1].from, b->address());
 }
 
-TEST(Cluster, DeliversEverySuccessfulSendOfBurst) {
-    // Raise the descriptor limit, because both ends of every stream are in this process.
-    test::raiseDescriptorLimit();
+TEST(Cluster, DeliversBurstOfSends) {
     // With the 1 s TCP timeout of Timing::Local, every send could fail on a loaded machine.
     TestNode a(TestNode::makeConfig("a"), Timing::Lan);
     TestNode b(TestNode::makeConfig("b", {a->address()}), Timing::Lan);
@@ -145,7 +156,7 @@ TEST(Cluster, DeliversEverySuccessfulSendOfBurst) {
     EXPECT_TRUE(
         dispatchUntil({&a, &b}, [&] { return ended == kBurst && a.messages.size() >= delivered; }))
         << a.messages.size() << " of " << delivered;
-    EXPECT_GT(delivered, 0u);
+    EXPECT_EQ(delivered, kBurst);
 }
 
 TEST(Cluster, AcceptsExtremeDurationsAndEmptyWork) {
@@ -212,6 +223,10 @@ TEST(Cluster, DistinguishesLeaveFromFailure) {
     EXPECT_EQ(a.departed[1].name, "c");
     EXPECT_EQ(a.departed[1].state, MemberState::Dead);
     EXPECT_EQ(a->members().size(), 1u);
+    EXPECT_TRUE(a.hasNotice("info: probe of c failed"));
+    EXPECT_TRUE(a.hasNotice("info: c is suspected by"));
+    EXPECT_TRUE(a.hasNotice("info: c was marked dead by"));
+    EXPECT_GT(a->metrics().probesFailed, 0u);
 }
 
 TEST(Cluster, RetriesSeedThatStartsLater) {
@@ -335,6 +350,156 @@ OperationResult awaitResult(TestNode& node, Method method, Arguments... argument
                 [&results](const OperationResult& result) { results.push_back(result); });
     EXPECT_TRUE(dispatchUntil({&node}, [&] { return !results.empty(); }));
     return results.at(0);
+}
+
+TEST(Cluster, RetriesSeedAfterAnotherPeerHasJoined) {
+    Config config =
+        TestNode::makeConfig("service", {test::closedAddress(1), test::closedAddress(2)});
+    config.bind = config.seeds[0];
+    TestNode service(config);
+    TestNode peer("peer", {service->address()});
+    ASSERT_TRUE(dispatchUntil({&service}, [&] { return service.joined.size() == 2; }));
+    const std::uint64_t dialed = service->metrics().tcpDialed;
+    ASSERT_TRUE(dispatchUntil({&service}, [&] { return service->metrics().tcpDialed > dialed; }));
+    Config late = TestNode::makeConfig("seed");
+    late.bind = config.seeds[1];
+    TestNode seed(late);
+    EXPECT_TRUE(dispatchUntil({&seed}, [&] { return seed.joined.size() == 3; }));
+    EXPECT_FALSE(service.hasNotice("is the local node"));
+}
+
+TEST(Cluster, SilentSeedDoesNotDelayLiveSeed) {
+    asio::io_context context;
+    const asio::ip::tcp::acceptor silent(context, {asio::ip::address_v4::loopback(), 0});
+    Config late = TestNode::makeConfig("late");
+    late.bind = test::closedAddress(2);
+    Config config =
+        TestNode::makeConfig("a", {net::fromAsio(silent.local_endpoint()).toString(), late.bind});
+    config.tcpTimeout = 1h;
+    TestNode a(config);
+    ASSERT_TRUE(dispatchUntil(
+        {&a}, [&] { return a.hasNotice("warning: Cannot join: cannot connect to " + late.bind); }));
+    TestNode seed(late, Timing::Lan);
+    EXPECT_TRUE(dispatchUntil({&a}, [&] { return a.joined.size() == 2; }));
+    EXPECT_TRUE(awaitResult(a, &Cluster::join, config.seeds).ok);
+}
+
+TEST(Cluster, DoesNotJoinItselfAtAnotherAddress) {
+    Config config = TestNode::makeConfig("a");
+    config.bind = test::closedAddress(1);
+    config.advertise = test::closedAddress(2);
+    TestNode a(config);
+    EXPECT_EQ(awaitResult(a, &Cluster::join, std::vector{config.bind}).text,
+              "Cannot join: " + config.bind + " is the local node");
+    EXPECT_EQ(awaitResult(a, &Cluster::join, std::vector<std::string>()).text,
+              "Cannot join: no seed specified");
+}
+
+TEST(Cluster, FullQueueDelaysTcpButNotUdp) {
+    Config config = TestNode::makeConfig("a");
+    config.tcpTimeout = 1h;
+    config.probeInterval = 1h;
+    config.probeTimeout = 1min;
+    TestNode a(config);
+    config.name = "b";
+    config.seeds = {a->address()};
+    TestNode b(config);
+    ASSERT_TRUE(dispatchUntil({&b}, [&] { return b.joined.size() == 2; }));
+    for (int i = 0; i < 4; ++i) {
+        ASSERT_TRUE(awaitResult(b, &Cluster::send, "a", std::string(17'000'000, 'x')).ok);
+    }
+    bool isSent = false;
+    b->send("a", "waiting", [&](const OperationResult& result) { isSent = result.ok; });
+    for (int i = 0; i < 20; ++i) {
+        EXPECT_TRUE(awaitResult(b, &Cluster::ping, "a").ok);
+    }
+    EXPECT_FALSE(isSent);
+    EXPECT_TRUE(dispatchUntil({&a, &b}, [&] { return isSent && a.messages.size() == 5; }));
+}
+
+TEST(Cluster, ReportsSuspicionOfLocalNode) {
+    TestNode a("a");
+    const base::Endpoint to = *base::parseIpPort(a->address(), {});
+    asio::io_context context;
+    asio::ip::udp::socket socket(context, asio::ip::udp::v4());
+    for (const std::uint32_t incarnation : {1u, UINT32_MAX}) {
+        socket.send_to(asio::buffer(wire::encoded(wire::Suspect{incarnation, "a", "b"})),
+                       {*net::toAsio(to.ip), to.port});
+    }
+    ASSERT_TRUE(dispatchUntil({&a}, [&] { return a.notices.size() == 2; }));
+    EXPECT_TRUE(a.hasNotice("warning: the local node refuted a suspicion by b"));
+    EXPECT_TRUE(a.hasNotice("error: cannot refute"));
+    EXPECT_EQ(a->metrics().refutations, 2u);
+    EXPECT_EQ(a->metrics().udpPacketsReceived, 2u);
+}
+
+TEST(Cluster, EveryLeaveCallWaitsForTheLeave) {
+    for (const bool canGossip : {false, true}) {
+        Config config = TestNode::makeConfig("a");
+        config.probeInterval = 0s;
+        config.gossipInterval = canGossip ? 10ms : 0ms;
+        TestNode a(config);
+        config.name = "b";
+        config.seeds = {a->address()};
+        TestNode b(config);
+        ASSERT_TRUE(dispatchUntil({&b}, [&] { return b.joined.size() == 2; }));
+        std::vector<std::future<bool>> calls;
+        for (int i = 0; i < 4; ++i) {
+            calls.push_back(
+                std::async(std::launch::async, [&] { return b->leave(canGossip ? 1min : 10ms); }));
+        }
+        for (std::future<bool>& call : calls) {
+            EXPECT_EQ(call.get(), canGossip);
+        }
+    }
+}
+
+TEST(Cluster, UdpBufferSizeDeterminesBroadcastLimit) {
+    for (const std::size_t size : {300u, 1400u, 8973u}) {
+        TestNode a("a");
+        Config config = TestNode::makeConfig("b", {a->address()});
+        config.udpBufferSize = size;
+        config.ackPayload.assign(1024, 'x');
+        TestNode b(config);
+        EXPECT_EQ(b->broadcastLimit(), size - 5);
+        const std::string largest(b->broadcastLimit(), 'x');
+        EXPECT_FALSE(awaitResult(b, &Cluster::broadcast, largest + "x").ok);
+        b->broadcast(largest);
+        ASSERT_TRUE(dispatchUntil({&a}, [&] { return !a.messages.empty(); }));
+        EXPECT_EQ(a.messages[0].bytes, largest);
+    }
+}
+
+TEST(Cluster, SendsToAddressOfNonMember) {
+    TestNode a("a");
+    TestNode b("b");
+    for (const char* invalid : {"", "a", ":7946", "127.0.0.1"}) {
+        EXPECT_EQ(awaitResult(b, &Cluster::sendToAddress, invalid, "x").text,
+                  "Invalid address: expected IP:PORT");
+    }
+    b->sendToAddress(a->address(), "hello");
+    ASSERT_TRUE(dispatchUntil({&a}, [&] { return !a.messages.empty(); }));
+    EXPECT_EQ(a.messages[0].bytes, "hello");
+}
+
+TEST(Cluster, EnablesEncryptionInSteps) {
+    TestNode plain(TestNode::makeConfig("plain"), Timing::Lan);
+    Config config = TestNode::makeConfig("a");
+    config.keys = {"8jTnC6WzYmdV6QsYsX8DqA=="};
+    config.gossipVerifyIncoming = false;
+    config.gossipVerifyOutgoing = false;
+    TestNode a(config, Timing::Lan);
+    config.name = "b";
+    TestNode b(config, Timing::Lan);
+    const auto canJoin = [&](const TestNode& seed) {
+        return awaitResult(a, &Cluster::join, std::vector{seed->address()}).ok;
+    };
+    EXPECT_TRUE(canJoin(plain));
+    a->setGossipVerify(/*incoming=*/false, /*outgoing=*/true);
+    EXPECT_FALSE(canJoin(plain));
+    EXPECT_TRUE(canJoin(b));
+    a->setGossipVerify(/*incoming=*/true, /*outgoing=*/true);
+    EXPECT_FALSE(canJoin(b));
 }
 
 TEST(Cluster, ExchangesStateInJoinsAndPeriodically) {

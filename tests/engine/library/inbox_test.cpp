@@ -36,10 +36,10 @@ std::vector<std::string> drainAsText(Inbox& inbox) {
 TEST(Inbox, DeliversInFifoOrder) {
     Inbox inbox;
     inbox.put(change(Kind::Join, "a"));
-    inbox.put(Notice{"one"});
-    inbox.put(Notice{"two"});
+    inbox.put(Notice{NoticeLevel::Info, "one"});
+    inbox.put(Notice{NoticeLevel::Info, "two"});
     inbox.put(change(Kind::Leave, "a"));
-    inbox.put(Notice{"three"});
+    inbox.put(Notice{NoticeLevel::Info, "three"});
     EXPECT_EQ(drainAsText(inbox),
               (std::vector<std::string>{"join a", "one", "two", "leave a", "three"}));
     EXPECT_EQ(inbox.size(), 0u);
@@ -72,18 +72,36 @@ TEST(Inbox, CountsDroppedMessages) {
     Inbox inbox;
     const base::Bytes large(kMaxQueuedBytes / 4, 0);
     for (int i = 0; i < 7; ++i) {
-        inbox.put(swim::MessageReceived{{}, swim::MessageTransport::Stream, large});
+        inbox.put(swim::MessageReceived{{}, swim::MessageTransport::Packet, large});
     }
     EXPECT_EQ(inbox.size(), 4u);
     const auto first = inbox.next();
     ASSERT_TRUE(first);
     const auto* notice = std::get_if<Notice>(&*first);
     ASSERT_NE(notice, nullptr);
-    EXPECT_EQ(notice->text.find("3 messages"), 0u) << notice->text;
+    EXPECT_EQ(notice->text.find("3 UDP messages"), 0u) << notice->text;
+    EXPECT_TRUE(inbox.canAcceptConnection());
     // Taking a message frees capacity for another.
     inbox.next();
-    inbox.put(swim::MessageReceived{{}, swim::MessageTransport::Stream, large});
+    inbox.put(swim::MessageReceived{{}, swim::MessageTransport::Packet, large});
     EXPECT_EQ(inbox.size(), 4u);
+}
+
+TEST(Inbox, KeepsEverythingFromInboundConnections) {
+    const std::string large(kMaxQueuedBytes / 2, 'x');
+    Inbox inbox;
+    for (int i = 0; i < 2; ++i) {
+        inbox.put(swim::MessageReceived{
+            {}, swim::MessageTransport::Stream, base::Bytes(large.size(), 0)});
+        inbox.put(RemoteState{large, /*join=*/true, /*isInbound=*/true});
+    }
+    inbox.put(swim::MessageReceived{{}, swim::MessageTransport::Packet, {1}});
+    EXPECT_EQ(inbox.size(), 5u);
+    for (int i = 0; i < 3; ++i) {
+        EXPECT_FALSE(inbox.canAcceptConnection());
+        inbox.next();
+    }
+    EXPECT_TRUE(inbox.canAcceptConnection());
 }
 
 TEST(Inbox, BoundsStatesAcksAndConflicts) {
@@ -95,7 +113,7 @@ TEST(Inbox, BoundsStatesAcksAndConflicts) {
             inbox.put(item);
         }
         EXPECT_EQ(inbox.size(), capacity);
-        EXPECT_TRUE(drainAsText(inbox).at(0).starts_with("2 messages"));
+        EXPECT_TRUE(drainAsText(inbox).at(0).starts_with("2 UDP messages"));
         inbox.put(item);
         EXPECT_EQ(inbox.size(), 1u);
     };
@@ -123,7 +141,7 @@ TEST(Inbox, ExpandsBatchedJoinsInOrder) {
             inbox.put(std::move(arrived));
             ASSERT_TRUE(inbox.next());
             expected.erase(expected.begin());
-            inbox.put(Notice{"then"});
+            inbox.put(Notice{NoticeLevel::Info, "then"});
             inbox.put(change(Kind::Leave, "7"));
             expected.insert(expected.end(), {"then", "leave 7"});
         }

@@ -19,7 +19,9 @@ int main(int argc, char** argv) {
     config.onJoin = [](const swimscope::Member& member) {
         std::cout << member.name << " joined" << std::endl;
     };
-    config.onNotice = [](const std::string& notice) { std::cerr << notice << std::endl; };
+    config.onNotice = [](swimscope::NoticeLevel, const std::string& notice) {
+        std::cerr << notice << std::endl;
+    };
     std::string error;
     const auto cluster = swimscope::Cluster::create(config, error);
     if (!cluster) {

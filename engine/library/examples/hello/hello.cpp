@@ -29,7 +29,9 @@ int main(int argc, char** argv) {
     config.onMessage = [](const swimscope::Message& message) {
         std::cout << "received: " << message.bytes << std::endl;
     };
-    config.onNotice = [](const std::string& notice) { std::cerr << notice << std::endl; };
+    config.onNotice = [](swimscope::NoticeLevel, const std::string& notice) {
+        std::cerr << notice << std::endl;
+    };
 
     std::string error;
     cluster = swimscope::Cluster::create(config, error);

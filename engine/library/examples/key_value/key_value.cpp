@@ -58,7 +58,9 @@ int main(int argc, char** argv) {
     config.seeds.assign(argv + 3, argv + argc);
     config.onMessage = [&](const swimscope::Message& message) { receive(message.bytes); };
     config.onRemoteState = [&](const std::string& state, bool) { receive(state); };
-    config.onNotice = [](const std::string& notice) { std::cerr << notice << "\n"; };
+    config.onNotice = [](swimscope::NoticeLevel, const std::string& notice) {
+        std::cerr << notice << "\n";
+    };
 
     std::string error;
     cluster = swimscope::Cluster::create(config, error);
