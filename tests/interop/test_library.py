@@ -3,7 +3,7 @@
 import os
 import signal
 
-from support.harness import Case, Process, built, in_default_suite
+from support.harness import Case, Process, built, in_default_suite, wait_until
 from support.peers import PORT, GoPeer, SerfAgent
 
 
@@ -78,6 +78,37 @@ class LibraryTest(Case):
                 node.wait_line(f"{key} = {value}")
             changes = node.seen(lambda line: " = " in line)
             self.assertEqual(dict(line.split(" = ") for line in changes), expected)
+
+    def test_no_reliable_message_is_lost_under_load(self):
+        # The first 3,000 messages exceed the 64 MiB of the handlers' queue.
+        sizes = [1_000_003 if i % 31 == 0 and i < 3100 else 17 + i * i % 9973
+                 for i in range(10_000)]
+        peer = GoPeer("go", self.network.address(), timing="lan", burst=True)
+        local = Example("stress_member", "local", self.network.address(), peer.address)
+        peer.wait_event("join", node="local")
+        local.write_line("go " + " ".join(map(str, sizes)))
+        peer.write_line("burst local " + ",".join(map(str, sizes)))
+        peer.wait_event("sent", index=3000)
+        local.write_line("")
+        peer.wait_event("done")
+
+        def lines(kind):
+            return [line.split(" ", 2)[1:] for line in local.seen(lambda x: x.startswith(kind))]
+
+        wait_until(lambda: len(lines(("sent", "failed"))) == len(sizes), "a result for each send")
+        sent_by_local = {(index, sizes[int(index)]) for index, _ in lines("sent")}
+        self.assertGreater(len(sent_by_local), 9000)
+        wait_until(
+            lambda: sent_by_local <= {(e["index"], e["size"]) for e in peer.events("message")},
+            "the Go peer has received what was reported as sent")
+        sent_by_go = {(e["index"], sizes[e["index"]]) for e in peer.events("sent", ok=True)}
+        self.assertGreater(len(sent_by_go), 9000)
+        wait_until(lambda: sent_by_go <= {(int(i), int(size)) for i, size in lines("received")},
+                   "the library has delivered what the Go peer reported as sent")
+        self.assertEqual(lines("starved"), [])
+        self.assertEqual(local.seen(lambda line: "suspect" in line or "refute" in line), [])
+        self.assertEqual(peer.seen(lambda entry: "suspect" in str(entry).lower()), [])
+        self.record(f"{len(sent_by_local)} sent to Go, {len(sent_by_go)} sent by Go")
 
     def test_serf_agent_accepts_the_node_and_detects_its_exit(self):
         agent = SerfAgent("serf", self.network.address())

@@ -24,9 +24,11 @@ foreach(example hello key_value custom_loop custom_transport)
     -DFROM=${PROJECT_SOURCE_DIR}/engine/library/examples/${example} -DTO=${examples}/${example}
     "-DFLAGS=${CMAKE_CXX_FLAGS} ${strict}" -DPREFIX=${installed} -P ${script})
 endforeach()
-add_step(serf_member installed_library example_programs ${CMAKE_COMMAND} ${project}
-  -DFROM=${CMAKE_CURRENT_SOURCE_DIR}/serf_member -DTO=${examples}/serf_member
-  "-DFLAGS=${CMAKE_CXX_FLAGS} ${strict}" -DPREFIX=${installed} -P ${script})
+foreach(program serf_member stress_member)
+  add_step(${program} installed_library example_programs ${CMAKE_COMMAND} ${project}
+    -DFROM=${CMAKE_CURRENT_SOURCE_DIR}/${program} -DTO=${examples}/${program}
+    "-DFLAGS=${CMAKE_CXX_FLAGS} ${strict}" -DPREFIX=${installed} -P ${script})
+endforeach()
 # Checks that every low-level API name in the migration guide exists.
 set(guide ${PROJECT_SOURCE_DIR}/docs/guides/library.md)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${guide})

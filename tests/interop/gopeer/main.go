@@ -183,7 +183,7 @@ func (p *peer) updateMeta(meta string) error {
 func (p *peer) run(args []string) error {
 	argCounts := map[string]int{"members": 1, "join": 2, "send-reliable": 3, "send-best": 3,
 		"sized-reliable": 3, "sized-best": 3, "update": 2, "leave": 1, "addkey": 2, "usekey": 2,
-		"removekey": 2, "health": 1, "set": 4, "partition": 1, "heal": 1}
+		"removekey": 2, "health": 1, "set": 4, "partition": 1, "heal": 1, "burst": 3}
 	if count, known := argCounts[args[0]]; !known || len(args) != count {
 		return fmt.Errorf("invalid command: %s", strings.Join(args, " "))
 	}
@@ -197,6 +197,8 @@ func (p *peer) run(args []string) error {
 		return p.sendHex(args[0] == "send-reliable", args[1], args[2])
 	case "sized-reliable", "sized-best":
 		return p.sendSized(args[0] == "sized-reliable", args[1], args[2])
+	case "burst":
+		return p.burst(args[1], args[2])
 	case "update":
 		return p.updateMeta(args[1])
 	case "leave":
@@ -270,6 +272,7 @@ func main() {
 	extra := flag.Int("extra", 0, "number of extra in-process nodes on the following ports")
 	relay := flag.Bool("relay", false, "broadcast each new user message again")
 	isStore := flag.Bool("store", false, "run a key-value store; enables set, partition and heal")
+	isBurst := flag.Bool("burst", false, "print only the index and size of each message")
 	flag.Parse()
 
 	p := &peer{meta: []byte(*meta), state: *state, relay: *relay}
@@ -281,6 +284,9 @@ func main() {
 		fail(err)
 	}
 	config.Delegate, config.Events, config.Conflict = p, p, p
+	if *isBurst {
+		config.Delegate = burstReceiver{p}
+	}
 	if *isStore {
 		p.store, p.link = &store{peer: p, entries: map[string]entry{}}, newLink(*bind, *port)
 		config.Delegate, config.Transport = p.store, p.link

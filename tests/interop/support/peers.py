@@ -246,7 +246,7 @@ class GoPeer(JsonProcess):
 
     def __init__(self, name, address, join=None, key=None, meta=None, timing="local", label=None,
                  skip_label_check=False, state=0, extra=0, port=PORT, generation=None, relay=False,
-                 store=False):
+                 store=False, burst=False):
         self.name = name
         self.address = endpoint(address, port)
         self.generation = generation or generation_of_this_run()
@@ -262,6 +262,8 @@ class GoPeer(JsonProcess):
                 command += [option, str(value)]
         if relay:
             command.append("-relay")
+        if burst:
+            command.append("-burst")
         if store:
             command.append("-store")
         if skip_label_check:
