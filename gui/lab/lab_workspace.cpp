@@ -318,7 +318,6 @@ lab::Display LabWorkspace::chooseDisplay() const {
         display.items = {Incarnation};
     }
     const lab::HostId selected = m_playback.selection().node;
-    const bool exists = selected != lab::kNoHost && selected <= m_playback.scene().nodes.size();
     if (m_mode == Mode::FreeLab) {
         for (const lab::Display::Item item : {Lists, Heartbeats, Probes, Suspicions}) {
             display.items.erase(item);
@@ -332,7 +331,7 @@ lab::Display LabWorkspace::chooseDisplay() const {
         display.settings = readGossipSettings(m_playback.run());
         display.subjects.clear();
     }
-    if (exists && !display.subjects.contains(selected)) {
+    if (selected != lab::kNoHost && !display.subjects.contains(selected)) {
         display.subjects = {selected};
     }
     // After a rewind, the lesson may not have added a subject yet.

@@ -39,7 +39,7 @@ void ActionMenu::rebuild() {
         addFault(*this, sim::DropPacket{packet->serial});
         return;
     }
-    if (selection.node == lab::kNoHost || selection.node > scene.nodes.size()) {
+    if (selection.node == lab::kNoHost) {
         addFault(*this, sim::AddHost{});
         addFault(*this, sim::Heal{});
         return;

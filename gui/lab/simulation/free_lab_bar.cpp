@@ -193,7 +193,7 @@ void FreeLabBar::refresh() {
     }
     showCaption();
     const lab::Run& run = m_playback.run();
-    const SceneSelection& selection = m_playback.selection();
+    const SceneSelection selection = m_playback.selection();
     const QString node = SceneLabels(m_playback.scene(), {}).nameOf(selection.node);
     m_actions->setText(node.isEmpty() || selection.packet != 0 ? tr("Actions")
                                                                : tr("Actions on %1").arg(node));

@@ -25,6 +25,10 @@ constexpr base::Duration kCaptionReadingTime = std::chrono::seconds(4);
 constexpr std::size_t kMaxFocusPackets = 8;
 constexpr base::Instant kLastRunInstant(lab::kMaxRunTime);
 
+bool isInScene(const lab::Scene& scene, lab::HostId host) {
+    return host != lab::kNoHost && host <= scene.nodes.size();
+}
+
 }  // namespace
 
 Playback::Playback(QObject* parent) : QObject(parent) {
@@ -73,9 +77,19 @@ void Playback::select(const SceneSelection& selection) {
     publish();
 }
 
-lab::HostId Playback::inspectedNode() const {
+SceneSelection Playback::selection() const {
     const lab::Moment* moment = findFollowedMoment();
-    return moment ? moment->actor : m_selection.node;
+    const lab::HostId host = moment ? moment->subject : m_selection.node;
+    return {isInScene(m_scene, host) ? host : lab::kNoHost, m_selection.packet};
+}
+
+lab::HostId Playback::inspectedNode() const {
+    const lab::HostId selected = selection().node;
+    const lab::Moment* moment = findFollowedMoment();
+    if (selected != lab::kNoHost && moment && isInScene(m_scene, moment->actor)) {
+        return moment->actor;
+    }
+    return selected;
 }
 
 void Playback::setNarrated(bool isNarrated) {
@@ -200,17 +214,15 @@ void Playback::publish() {
     if (m_run->narrator().moments().size() > m_moments.size()) {
         m_moments = m_run->narrator().moments();
     }
-    if (const lab::Moment* moment = findFollowedMoment()) {
-        m_selection.node = moment->subject;
-    }
     if (m_run->now() >= kLastRunInstant) {
         m_isPlaying = false;
     }
     if (!m_scene.findPacket(m_selection.packet)) {
         m_selection.packet = 0;
     }
-    if (m_selection.node > m_scene.nodes.size() && !isSeeking()) {
-        m_selection.node = lab::kNoHost;
+    if (!isSeeking()) {
+        // The subject stays selected after an undo has removed its moments.
+        m_selection = selection();
     }
     chooseFocus();
     if (!m_isPlaying && !isSeeking()) {

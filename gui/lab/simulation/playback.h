@@ -36,11 +36,14 @@ public:
     base::Instant end() const { return m_end; }
     bool isSeeking() const { return m_seekTarget.has_value(); }
 
-    const SceneSelection& selection() const { return m_selection; }
+    /// Returns the selection, whose node is in scene() or is kNoHost. While the narration is
+    /// followed, its subject is selected.
+    SceneSelection selection() const;
     /// Selecting a packet pauses the run. Any other selection stops following the narration.
     void select(const SceneSelection& selection);
     /// Returns the node whose member list, decisions and probe are shown. While the narration is
-    /// followed, its subject is selected, and this is the node at which the latest moment occurred.
+    /// followed, this is the node at which the latest moment occurred. The node is in scene(), or
+    /// is kNoHost if no node is selected.
     lab::HostId inspectedNode() const;
 
     /// Sets whether steps, slow motion and the selection follow the narration.
@@ -88,6 +91,7 @@ private:
     std::shared_ptr<const lab::Lesson> m_lesson;
     std::unique_ptr<lab::Run> m_run;
     lab::Scene m_scene;
+    /// During a seek, the node may not exist yet. selection() accounts for that.
     SceneSelection m_selection;
     bool m_isNarrated = false;
     bool m_isFollowing = false;

@@ -89,11 +89,10 @@ void SidePanel::refresh() {
     const lab::Scene& scene = m_playback.scene();
     const lab::HostId host = m_playback.inspectedNode();
     const lab::Packet* packet = scene.findPacket(m_playback.selection().packet);
-    const lab::Node* node =
-        !packet && host != lab::kNoHost && host <= scene.nodes.size() ? &scene.node(host) : nullptr;
+    const bool showsNode = !packet && host != lab::kNoHost;
     if (packet) {
         showPacket(*packet);
-    } else if (node) {
+    } else if (showsNode) {
         showNode(host);
     } else {
         m_title->setText(tr("No selection"));
@@ -103,9 +102,9 @@ void SidePanel::refresh() {
         showEntries({});
     }
     m_drop->setVisible(packet && packet->serial != 0);
-    m_decisionsTitle->setVisible(node);
-    m_decisions->setVisible(node);
-    const lab::Node* subject = node ? &scene.node(m_playback.selection().node) : nullptr;
+    m_decisionsTitle->setVisible(showsNode);
+    m_decisions->setVisible(showsNode);
+    const lab::Node* subject = showsNode ? &scene.node(m_playback.selection().node) : nullptr;
     const bool hasSpread = subject && subject->spread && !isAlreadyListed(*subject->spread);
     if (hasSpread) {
         showSpread(*subject->spread);

@@ -146,6 +146,21 @@ private Q_SLOTS:
         }
     }
 
+    void everyAnswerContinuesInTheFreeLab() {
+        for (int index = 0; index < m_lab->lessonCount(); ++index) {
+            QCOMPARE(m_lab->window.openLesson(index), QString());
+            for (std::size_t i = 0; lesson().exercise && i < lesson().exercise->offers.size();
+                 ++i) {
+                m_lab->workspace().showExercise();
+                QVERIFY(m_lab->waitForSeek());
+                m_lab->click(QStringLiteral("exerciseAction%1").arg(i));
+                QVERIFY(m_lab->runFor(5s));
+                m_lab->click("exerciseExplore");
+                QVERIFY(m_lab->text("labPanelTitle").startsWith("Member list of"));
+            }
+        }
+    }
+
     void wrongAnswersEndInAnotherPictureThanTheSolution() {
         for (const LibraryLesson& entry : m_lab->library.lessons()) {
             const std::optional<lab::Exercise>& exercise = entry.lesson.exercise;
