@@ -109,6 +109,8 @@ if(TARGET swimscope_gui_app)
     add_test(NAME gui.random_actions.seed_${seed} COMMAND gui_random_actions_test ${seed} 150)
     set_tests_properties(gui.random_actions.seed_${seed} PROPERTIES LABELS gui TIMEOUT 300)
   endforeach()
+  add_test(NAME gui.random_actions.lab COMMAND gui_random_actions_test 1 400 lab)
+  set_tests_properties(gui.random_actions.lab PROPERTIES LABELS gui TIMEOUT 300)
 endif()
 
 # A high-DPI scale factor changes the text layout.

@@ -25,6 +25,7 @@ namespace {
 
 using namespace swimscope;
 using namespace swimscope::gui;
+using Scope = gui::test::RandomUser::Scope;
 
 void abortOnWarning(QtMsgType type, const QMessageLogContext&, const QString& message) {
     // The offscreen platform warns about each window manager function that it lacks.
@@ -95,10 +96,10 @@ void launch(gui::test::WindowFixture& fixture, gui::test::RandomFaults& faults,
     user.run(windows);
 }
 
-void runActions(std::uint64_t seed, int steps) {
+void runActions(std::uint64_t seed, int steps, Scope scope) {
     gui::test::WindowFixture fixture(gui::test::WindowFixture::Closed{});
     gui::test::RandomFaults faults(fixture.cluster, seed);
-    gui::test::RandomUser user(seed, steps);
+    gui::test::RandomUser user(seed, steps, scope);
     while (!user.isDone()) {
         launch(fixture, faults, user);
         reopenSavedFiles();
@@ -108,15 +109,17 @@ void runActions(std::uint64_t seed, int steps) {
 }  // namespace
 
 int main(int argc, char** argv) {
-    if (argc != 3) {
-        std::fputs("Usage: gui_random_actions_test SEED|random STEPS\n", stderr);
+    const bool isLabOnly = argc == 4 && qstrcmp(argv[3], "lab") == 0;
+    if (argc != 3 && !isLabOnly) {
+        std::fputs("Usage: gui_random_actions_test SEED|random STEPS [lab]\n", stderr);
         return 2;
     }
     const std::uint64_t seed = qstrcmp(argv[1], "random") == 0 ? std::random_device()()
                                                                : QByteArray(argv[1]).toULongLong();
     const int steps = QByteArray(argv[2]).toInt();
     const QByteArray repeat = "repeat with: gui_random_actions_test " +
-                              QByteArray::number(qulonglong{seed}) + ' ' + argv[2];
+                              QByteArray::number(qulonglong{seed}) + ' ' + argv[2] +
+                              (isLabOnly ? " lab" : "");
     std::puts(repeat.constData());
     std::fflush(stdout);
     const QTemporaryDir folder;
@@ -132,7 +135,7 @@ int main(int argc, char** argv) {
     applyBodyFont();
     installWheelGuard();
     ThemeNotifier::instance().apply(parseThemeChoice({}));
-    runActions(seed, steps);
+    runActions(seed, steps, isLabOnly ? Scope::Lab : Scope::All);
     std::puts("Passed");
     return 0;
 }

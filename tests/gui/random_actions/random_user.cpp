@@ -4,6 +4,7 @@
 #include <QAccessible>
 #include <QApplication>
 #include <QClipboard>
+#include <QComboBox>
 #include <QDesktopServices>
 #include <QDirIterator>
 #include <QFileDialog>
@@ -19,7 +20,7 @@
 #include <QTimer>
 #include <cstdio>
 
-#include "gui/lab/lab_window.h"
+#include "gui/lab/lab_workspace.h"
 #include "gui/widgets/style/zoom.h"
 
 namespace swimscope::gui::test {
@@ -46,7 +47,8 @@ QList<QAction*> listUsableActions(const QWidget& menu) {
 
 }  // namespace
 
-RandomUser::RandomUser(std::uint64_t seed, int steps) : m_random(seed), m_steps(steps) {
+RandomUser::RandomUser(std::uint64_t seed, int steps, Scope scope)
+    : m_random(seed), m_steps(steps), m_scope(scope) {
     for (const char* scheme : kUrlSchemes) {
         QDesktopServices::setUrlHandler(QLatin1String(scheme), this, "ignoreUrl");
     }
@@ -191,21 +193,73 @@ void RandomUser::openOrCloseWindow() {
     }
 }
 
-void RandomUser::operateLab(QMainWindow& lab) {
-    const int choice = draw(10);
-    if (choice < 2) {
+void RandomUser::operateLab(LabWindow& lab) {
+    const bool isInLesson =
+        lab.workspace().isVisible() && lab.workspace().mode() != LabWorkspace::Mode::FreeLab;
+    if (isInLesson && draw(4) != 0) {
+        playLesson(lab);
+        return;
+    }
+    const int choice = draw(20);
+    if (choice < 1) {
         queueKey(lab, Qt::CTRL | Qt::Key_S);
-    } else if (choice < 4) {
+    } else if (choice < 3) {
         triggerMenuAction(lab);
+    } else if (choice < 11) {
+        switchLesson(lab);
     } else {
         operateWidget(lab);
     }
 }
 
+/// Opens the free lab, the contents or a lesson.
+void RandomUser::switchLesson(LabWindow& lab) {
+    QComboBox& list = *lab.findChild<QComboBox*>(QStringLiteral("labLessonList"));
+    list.setCurrentIndex(draw(4) == 0 ? list.findData(-1) : draw(list.count()));
+    log(QStringLiteral("choose ") + list.currentText(), &list);
+    Q_EMIT list.activated(list.currentIndex());
+}
+
+/// Skips ahead or clicks a button below the picture, where most answers are wrong.
+void RandomUser::playLesson(LabWindow& lab) {
+    LabWorkspace& workspace = lab.workspace();
+    const bool isExercise = workspace.mode() == LabWorkspace::Mode::Exercise;
+    const int choice = draw(4);
+    if (isExercise && choice == 0) {
+        const int seconds = draw(30);
+        log(QStringLiteral("run for %1 s").arg(seconds));
+        workspace.playback().seek(workspace.playback().run().now() + std::chrono::seconds(seconds));
+    } else if (choice == 0) {
+        const int step = draw(std::ssize(workspace.lesson().steps));
+        log(QStringLiteral("go to step %1").arg(step + 1));
+        workspace.showStep(step);
+    } else if (!isExercise && choice == 1) {
+        log(QStringLiteral("go to the exercise"));
+        workspace.showExercise();
+    } else {
+        const QLatin1String bar(isExercise ? "exerciseBar" : "stepBar");
+        QList<QPushButton*> buttons = lab.findChild<QWidget*>(bar)->findChildren<QPushButton*>();
+        buttons.removeIf(
+            [](const QPushButton* button) { return !button->isVisible() || !button->isEnabled(); });
+        if (!buttons.isEmpty()) {
+            QPushButton* button = draw(buttons);
+            log(QStringLiteral("click ") + button->text(), button);
+            button->click();
+        }
+    }
+}
+
 void RandomUser::operateWindow() {
     MainWindow& window = *m_current.widget;
-    if (LabWindow* lab = window.lab().window(); lab && lab->isVisible() && draw(2) == 0) {
+    LabWindow* lab = window.lab().window();
+    const bool isLabOpen = lab && lab->isVisible();
+    if (isLabOpen && (m_scope == Scope::Lab || draw(2) == 0)) {
         operateLab(*lab);
+        return;
+    }
+    if (m_scope == Scope::Lab || (window.isEnabled() && draw(100) == 0)) {
+        log(QStringLiteral("open the lab"));
+        window.lab().open({});
         return;
     }
     const int choice = draw(100);

@@ -11,6 +11,7 @@
 
 #include "engine/base/random.h"
 #include "gui/app/window/window_list.h"
+#include "gui/lab/lab_window.h"
 
 class QFileDialog;
 class QWidget;
@@ -24,7 +25,10 @@ class RandomUser final : public QObject {
     Q_OBJECT
 
 public:
-    RandomUser(std::uint64_t seed, int steps);
+    /// With Lab, the user opens the lab and operates no main window.
+    enum class Scope { All, Lab };
+
+    RandomUser(std::uint64_t seed, int steps, Scope scope);
     ~RandomUser() override;
 
     /// Opens a window in `windows`, and runs the event loop until all windows have closed. The last
@@ -58,7 +62,9 @@ private:
     /// Keeps the current window or selects another one. Returns false if none is visible.
     bool selectWindow();
     void openOrCloseWindow();
-    void operateLab(QMainWindow& lab);
+    void operateLab(LabWindow& lab);
+    void switchLesson(LabWindow& lab);
+    void playLesson(LabWindow& lab);
     void operateWindow();
     void operateWidget(QWidget& window);
     void answerFileDialog(QFileDialog& dialog);
@@ -78,6 +84,7 @@ private:
     Window m_current;
     base::Random m_random;
     const int m_steps;
+    const Scope m_scope;
     int m_step = 0;
     /// The remaining input events of the current action. Any of them may open a nested event loop,
     /// so each one is sent by its own tick().
