@@ -52,7 +52,7 @@ class ConsoleTest(Case):
         self.peer.wait_event("left", node="local")
         self.terminal.wait_ending("shell$")
         self.assertEqual(self.terminal.modes(), self.original_modes)
-        self.terminal.type("echo status $?\n")
+        self.terminal.paste(b"echo status $?\n")
         self.terminal.wait("status 0")
 
     @in_default_suite
@@ -73,6 +73,16 @@ class ConsoleTest(Case):
         self.expect_line("send web-1 caféx点!")
         self.terminal.press("Enter", "m", "C-r")
         self.expect_line("mode")
+
+    @in_default_suite
+    def test_pasted_bytes_arrive_unchanged(self):
+        self.join()
+        self.expect_line("")
+        self.terminal.paste(b"send web-1 w\t42\tend\nsend web-1 caf\xe9s\t!")
+        self.peer.wait_text("w\t42\tend")
+        self.expect_line("send web-1 caf\ufffds\u2409!")
+        self.terminal.press("Enter")
+        self.peer.wait_event("message", hex=b"caf\xe9s\t!".hex())
 
     @in_default_suite
     def test_completion(self):
@@ -176,7 +186,7 @@ class ConsoleTest(Case):
             self.terminal.press("C-z")
             self.terminal.wait_ending("shell$")
             self.assertEqual(self.terminal.modes(), self.original_modes)
-            self.terminal.type(commands)
+            self.terminal.paste(commands.encode())
             self.expect_line("pi")
         self.terminal.press("Tab")
         self.expect_line("ping")

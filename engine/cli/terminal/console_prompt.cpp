@@ -25,6 +25,9 @@ constexpr const char* kEraseBelow = "\x1b[J";
 constexpr const char* kClearScreen = "\x1b[H\x1b[2J";
 constexpr char kCursorUp = 'A';
 constexpr char kCursorRight = 'C';
+/// Private mode 2004 of xterm.
+constexpr const char* kEnableBracketedPaste = "\x1b[?2004h";
+constexpr const char* kDisableBracketedPaste = "\x1b[?2004l";
 
 std::string moveCursor(char direction, std::size_t count) {
     return count == 0 ? "" : "\x1b[" + std::to_string(count) + direction;
@@ -49,7 +52,7 @@ ScreenCell locateCharacter(std::wstring_view text, std::size_t index, std::size_
     return cell;
 }
 
-/// The input line shows text unescaped, so a peer's control characters must never reach that line.
+/// A peer's control characters could split a command or hide a part of it.
 bool isUnsafeToInsert(const std::string& name) {
     return base::printable(name) != name || name.find('\t') != std::string::npos;
 }
@@ -103,8 +106,10 @@ std::size_t ConsolePrompt::width() const {
 void ConsolePrompt::show() {
     if (!m_mode) {
         m_mode.emplace(m_stdio.input);
+        m_output.write(kEnableBracketedPaste);
     }
-    Display line{label() + editor().text() + L' ', label().size() + editor().cursor()};
+    Display line{label() + toVisibleText(editor().text()) + L' ',
+                 label().size() + editor().cursor()};
     if (line == m_shown) {
         return;
     }
@@ -129,7 +134,19 @@ std::string ConsolePrompt::takeErasure() {
 
 void ConsolePrompt::close() {
     erase();
+    if (m_mode) {
+        m_output.write(kDisableBracketedPaste);
+    }
     release();
+}
+
+void ConsolePrompt::suspend() {
+    if (m_mode && platform::isForeground(m_stdio.input)) {
+        // Queued output might be written only after the process continues.
+        platform::writeAll(m_stdio.output, kDisableBracketedPaste);
+    }
+    release();
+    platform::suspendProcess();
 }
 
 void ConsolePrompt::release() {
@@ -150,20 +167,24 @@ void ConsolePrompt::setQuestion(std::string_view question) {
 
 bool ConsolePrompt::readLine(LineReader& lines) {
     while (const auto key = m_keys.next()) {
-        if (*key == L"\n" || *key == L"\r") {
+        if (key->text == L"\n" || key->text == L"\r") {
             lines.feed(acceptLine());
             return true;
         }
-        if (*key == kCtrlD && editor().text().empty()) {
+        if (key->isPasted) {
+            editor().replace(0, key->text);
+            continue;
+        }
+        if (key->text == kCtrlD && editor().text().empty()) {
             lines.markEndOfInput();
             return true;
         }
-        if (*key == kCtrlL) {
+        if (key->text == kCtrlL) {
             print(kClearScreen);
-        } else if (*key == L"\t" && m_question.empty()) {
+        } else if (key->text == L"\t" && m_question.empty()) {
             complete();
         } else {
-            editor().press(*key);
+            editor().press(key->text);
         }
     }
     return false;
@@ -175,7 +196,7 @@ std::string ConsolePrompt::acceptLine() {
         editor().addToHistory(line);
     }
     editor().clear();
-    print(toUtf8Text(label() + line) + "\n");
+    print(toUtf8Text(label() + toVisibleText(line)) + "\n");
     return toUtf8Text(line) + "\n";
 }
 

@@ -22,7 +22,9 @@ namespace swimscope::cli {
 /// - The prompt is open from show() until close() or release(). Only then is the terminal in cbreak
 ///   mode, so that the shell and a password prompt of ssh find the original mode.
 /// - All output must pass through print(), which erases the line. The next show() redraws it.
-/// - The echo is queued on the same stream as the output, so a stalled terminal blocks no method.
+/// - The echo is queued on the same stream as the output, so a stalled terminal does not block.
+/// - Pasted text is inserted unchanged, if the terminal has a bracketed paste mode. Only its line
+///   breaks act as keys.
 /// - A question has its own line. A partly typed command never becomes the answer, and returns
 ///   afterward.
 class ConsolePrompt {
@@ -42,6 +44,8 @@ public:
     void close();
     /// Like close(), but writes nothing, because the shell uses the terminal.
     void release();
+    /// Restores the terminal's mode and stops the process. Blocks until the process continues.
+    void suspend();
 
     /// Prints complete lines above the input line.
     void print(std::string_view text);

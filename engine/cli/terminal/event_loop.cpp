@@ -61,8 +61,7 @@ void EventLoop::awaitPromptSignal() {
         }
         if (signal == SIGTSTP) {
             m_input.setPaused(true);
-            m_prompt->release();
-            platform::suspendProcess();
+            m_prompt->suspend();
         } else if (signal == SIGWINCH) {
             m_prompt->erase();
         } else if (!isPromptInBackground()) {

@@ -2,6 +2,8 @@
 
 #include <array>
 #include <climits>
+#include <cwchar>
+#include <cwctype>
 #include <utility>
 
 namespace swimscope::cli {
@@ -9,18 +11,38 @@ namespace swimscope::cli {
 namespace {
 
 constexpr auto kInvalidCharacter = static_cast<std::size_t>(-1);
+constexpr auto kIncompleteCharacter = static_cast<std::size_t>(-2);
+constexpr wchar_t kFirstEscapedByte = 0xdc00;
+constexpr std::wstring_view kPasteStart = L"\033[200~";
+constexpr std::wstring_view kPasteEnd = L"\033[201~";
 
-std::wstring decodeCharacters(std::string_view bytes, std::mbstate_t& state) {
+wchar_t escapeByte(char byte) {
+    return static_cast<wchar_t>(kFirstEscapedByte + static_cast<unsigned char>(byte));
+}
+
+bool isEscapedByte(wchar_t character) {
+    return character >= kFirstEscapedByte && character <= kFirstEscapedByte + UCHAR_MAX;
+}
+
+/// Decodes and removes `bytes`, except for an incomplete character at the end.
+std::wstring takeCharacters(std::string& bytes) {
     std::wstring text;
-    for (const char byte : bytes) {
+    std::size_t offset = 0;
+    while (offset < bytes.size()) {
         wchar_t character = 0;
-        const std::size_t result = std::mbrtowc(&character, &byte, 1, &state);
-        if (result == 1) {
-            text += character;
-        } else if (result == kInvalidCharacter) {
-            state = {};
+        std::mbstate_t state{};
+        std::size_t size = std::mbrtowc(&character, &bytes[offset], bytes.size() - offset, &state);
+        if (size == kIncompleteCharacter) {
+            break;
         }
+        if (size == kInvalidCharacter || size == 0) {
+            character = escapeByte(bytes[offset]);
+            size = 1;
+        }
+        text += character;
+        offset += size;
     }
+    bytes.erase(0, offset);
     return text;
 }
 
@@ -35,13 +57,21 @@ bool isCompleteKey(std::wstring_view key) {
 }  // namespace
 
 std::wstring toWideText(std::string_view text) {
-    std::mbstate_t state{};
-    return decodeCharacters(text, state);
+    std::string rest(text);
+    std::wstring decoded = takeCharacters(rest);
+    for (const char byte : rest) {
+        decoded += escapeByte(byte);
+    }
+    return decoded;
 }
 
 std::string toUtf8Text(std::wstring_view text) {
     std::string bytes;
     for (const wchar_t character : text) {
+        if (isEscapedByte(character)) {
+            bytes += static_cast<char>(character - kFirstEscapedByte);
+            continue;
+        }
         std::array<char, MB_LEN_MAX> encoded{};
         std::mbstate_t state{};
         const std::size_t size = std::wcrtomb(encoded.data(), character, &state);
@@ -52,24 +82,49 @@ std::string toUtf8Text(std::wstring_view text) {
     return bytes;
 }
 
-void KeyReader::feed(std::string_view bytes) {
-    for (const wchar_t character : decodeCharacters(bytes, m_state)) {
-        // A control character cancels a sequence, so that Enter works after a stray Escape.
+std::wstring toVisibleText(std::wstring text) {
+    constexpr wchar_t kFirstControlPicture = 0x2400;
+    constexpr wchar_t kReplacementCharacter = 0xfffd;
+    for (wchar_t& character : text) {
         if (character < L' ') {
-            m_incomplete.clear();
+            character += kFirstControlPicture;
+        } else if (isEscapedByte(character) || std::iswcntrl(character)) {
+            character = kReplacementCharacter;
         }
-        m_incomplete += character;
-        if (isCompleteKey(m_incomplete)) {
-            m_keys.push_back(std::exchange(m_incomplete, {}));
+    }
+    return text;
+}
+
+void KeyReader::feed(std::string_view bytes) {
+    m_undecoded += bytes;
+    for (const wchar_t character : takeCharacters(m_undecoded)) {
+        // A control character ends a sequence, so that Enter works after a stray Escape.
+        if (character < L' ' && !m_incomplete.text.empty()) {
+            finishKey();
+        }
+        m_incomplete.text += character;
+        if (isCompleteKey(m_incomplete.text)) {
+            finishKey();
         }
     }
 }
 
-std::optional<std::wstring> KeyReader::next() {
+void KeyReader::finishKey() {
+    const std::wstring& text = m_incomplete.text;
+    const bool isCtrlSpace = text.front() == escapeByte('\0');
+    if (text == kPasteStart || text == kPasteEnd) {
+        m_incomplete.isPasted = text == kPasteStart;
+    } else if (m_incomplete.isPasted || (isCompleteKey(text) && !isCtrlSpace)) {
+        m_keys.push_back(m_incomplete);
+    }
+    m_incomplete.text.clear();
+}
+
+std::optional<KeyReader::Key> KeyReader::next() {
     if (m_keys.empty()) {
         return std::nullopt;
     }
-    std::wstring key = std::move(m_keys.front());
+    Key key = std::move(m_keys.front());
     m_keys.pop_front();
     return key;
 }

@@ -27,6 +27,11 @@ class Terminal:
     def type(self, text):
         self._run("send-keys", "-l", "--", text)
 
+    def paste(self, data):
+        """Pastes bytes, with the markers of a bracketed paste if the program has enabled them."""
+        subprocess.run([*self._tmux, "load-buffer", "-"], input=data, timeout=TIMEOUT, check=True)
+        self._run("paste-buffer", "-p")
+
     def press(self, *keys):
         self._run("send-keys", *keys)
 
