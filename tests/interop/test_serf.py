@@ -147,6 +147,13 @@ class SerfTest(Case):
                    b"apples and pears".hex() in str(e), "the payload", since=since)
         self.record("deploy/version-7 out, restock/apples and pears in")
 
+    def test_a_burst_of_events_exceeds_the_event_buffer_without_loss(self):
+        agent, local = self.pair()
+        names = [f"e{number:03}" for number in range(800)]
+        local.write_line("\n".join(f"event {name}" for name in names))
+        for name in names:
+            agent.wait_log(f"Received event: user-event: {name}")
+
     def test_messages_are_refused_and_events_arrive(self):
         agent = self.agent("agent", handler="user=cat")
         local = self.local("local", [agent.address])

@@ -91,6 +91,9 @@ public:
 private:
     void handleLine(const std::string& text);
     void execute(session::ConsoleLine line);
+    bool mustWait(const session::ConsoleLine& line) const {
+        return m_loop.isInteractive() ? m_gate.mustThrottle(line) : m_gate.mustWait(line);
+    }
     void resumeScript();
     std::vector<std::string> listNodeNames() const;
     /// Stops reading a terminal while the --via command may read a password from it.
@@ -118,7 +121,7 @@ private:
     std::optional<ConsoleText> m_console;
     std::string m_name;
     ScriptGate m_gate;
-    /// The command of a script that waits for the gate, and the time at which it runs regardless.
+    /// The command that waits for the gate, and the time at which it runs regardless.
     std::optional<session::ConsoleLine> m_waiting;
     base::Instant m_waitDeadline{};
     bool m_hasStarted = false;
@@ -139,9 +142,10 @@ int NodeProgram::run(const session::LiveSettings& settings) {
     m_session = *std::move(session);
     m_loop.enablePrompt([this] { return listNodeNames(); });
     yieldTerminal(settings.hasExternalEngine());
-    const int error = m_loop.run(
-        *m_session, {[this](const auto& record) { handleEvent(record); },
-                     [this](const auto& line) { handleLine(line); }, [this] { quit(); }});
+    const int error =
+        m_loop.run(*m_session, {[this](const auto& record) { handleEvent(record); },
+                                [this](const auto& line) { handleLine(line); }, [this] { quit(); },
+                                [this] { return m_waiting.has_value(); }});
     return exitCodeAfterWrite(error, m_stdio.errors, m_exitCode);
 }
 
@@ -156,13 +160,12 @@ void NodeProgram::handleLine(const std::string& text) {
         m_loop.printWrapped(session::formatHelp(std::get<session::HelpRequest>(*line)));
         return;
     }
-    if (m_loop.isInteractive() || !m_gate.mustWait(*line)) {
+    if (!mustWait(*line)) {
         execute(*std::move(line));
         return;
     }
     m_waiting = *std::move(line);
     m_waitDeadline = m_loop.now() + kScriptWait;
-    m_loop.setInputPaused(true);
     m_loop.after(kScriptWait, [this] { resumeScript(); });
 }
 
@@ -178,8 +181,8 @@ void NodeProgram::resumeScript() {
     if (m_waiting && m_loop.now() >= m_waitDeadline) {
         m_gate.giveUp();
     }
-    if (m_waiting && !m_gate.mustWait(*m_waiting)) {
-        m_loop.setInputPaused(false);
+    if (m_waiting && !mustWait(*m_waiting)) {
+        m_loop.wake();
         execute(*std::exchange(m_waiting, std::nullopt));
     }
 }

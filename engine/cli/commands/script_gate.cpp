@@ -6,6 +6,11 @@ namespace {
 
 using ConnectionKind = events::ConnectionState::Kind;
 
+/// Serf drops a user event that is 512 Lamport times behind the latest one, and gossip sends the
+/// newest broadcast first (protocol.md 8.3). With LAN timing, the rate is about 30 events per
+/// second, so that a push/pull can often still deliver an event that gossip has missed.
+constexpr std::size_t kMaxEventsInFlight = 8;
+
 template <typename... Commands>
 bool isAnyOf(const session::SessionCommand* command) {
     return (std::get_if<Commands>(command) || ...);
@@ -35,7 +40,7 @@ bool isJoining(ConnectionKind kind) {
 }  // namespace
 
 bool ScriptGate::mustWait(const session::ConsoleLine& line) const {
-    if (m_joinId || m_isLeaving) {
+    if (m_joinId || m_isLeaving || mustThrottle(line)) {
         return true;
     }
     const auto* command = std::get_if<session::SessionCommand>(&line);
@@ -43,6 +48,11 @@ bool ScriptGate::mustWait(const session::ConsoleLine& line) const {
         return !m_pending.empty() || !m_trackedEvents.empty();
     }
     return m_isStarting && (needsPeers(command) || isAnyOf<session::AcceptJoinCommand>(command));
+}
+
+bool ScriptGate::mustThrottle(const session::ConsoleLine& line) const {
+    return isAnyOf<session::UserEventCommand>(std::get_if<session::SessionCommand>(&line)) &&
+           m_pending.size() >= kMaxEventsInFlight;
 }
 
 void ScriptGate::giveUp() {

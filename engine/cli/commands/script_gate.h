@@ -17,6 +17,9 @@ public:
     /// leaves the cluster waits for the results of such commands and for the recipients of user
     /// events.
     bool mustWait(const session::ConsoleLine& line) const;
+    /// Returns true for a user event while too many commands have no result. Unlike the rest of
+    /// mustWait(), this rule also applies to a terminal, where a paste can contain many events.
+    bool mustThrottle(const session::ConsoleLine& line) const;
     /// Stops waiting for the current join and the current results.
     void giveUp();
 

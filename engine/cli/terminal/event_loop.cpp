@@ -227,7 +227,8 @@ bool EventLoop::wantsInput() const {
 }
 
 bool EventLoop::canDispatchLine() const {
-    return wantsInput() && !isBacklogged();
+    const bool isBusy = !m_onAnswer && m_handlers.isBusy && m_handlers.isBusy();
+    return wantsInput() && !isBacklogged() && !isBusy;
 }
 
 void EventLoop::dispatchLines() {

@@ -32,6 +32,8 @@ public:
         std::function<void(const std::string&)> onLine;
         /// Called once, by the first interrupt(). It must lead to stop().
         std::function<void()> onInterrupt;
+        /// Delays `onLine` while it returns true. The prompt stays open. Call wake() afterward.
+        std::function<bool()> isBusy = {};
     };
 
     /// Installs the signal handlers. Throws std::system_error if no file descriptor is available.
