@@ -1,25 +1,30 @@
 #pragma once
 
-#include <QMimeData>
+#include <QCoreApplication>
 #include <QPlainTextEdit>
 
 namespace swimscope::gui {
 
 /// Multi-line text editor. Use it for all editable text, because a QPlainTextEdit of Qt 6.4 crashes
-/// if the user pastes from an empty clipboard.
+/// if the user pastes from an empty clipboard, and blocks for seconds on a large paste.
 class TextEditor final : public QPlainTextEdit {
+    Q_DECLARE_TR_FUNCTIONS(TextEditor)
+
 public:
-    explicit TextEditor(QWidget* parent = nullptr) : QPlainTextEdit(parent) {
-        // Wrapping at word boundaries takes quadratic time in a long line without spaces.
-        setWordWrapMode(QTextOption::WrapAnywhere);
-    }
+    /// A longer paste or drop is refused with an error. Qt needs about 1 s and 65 MB to lay out a
+    /// million characters.
+    static constexpr int kMaxPastedCharacters = 250'000;
+
+    explicit TextEditor(QWidget* parent = nullptr);
+
+    /// Sets a sentence that follows the error about a paste that is too long.
+    void setLongTextAdvice(const QString& advice) { m_longTextAdvice = advice; }
 
 protected:
-    void insertFromMimeData(const QMimeData* source) override {
-        if (source != nullptr && !source->formats().isEmpty()) {
-            QPlainTextEdit::insertFromMimeData(source);
-        }
-    }
+    void insertFromMimeData(const QMimeData* source) override;
+
+private:
+    QString m_longTextAdvice;
 };
 
 }  // namespace swimscope::gui

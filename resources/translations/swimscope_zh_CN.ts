@@ -12450,6 +12450,10 @@ Samples: %4 (latest %5 ago)</source>
             <translation>文件：%1</translation>
         </message>
         <message>
+            <source>Save the payload to a file, and select the format “File…”.</source>
+            <translation>请将载荷保存为文件，然后选择“文件…”格式。</translation>
+        </message>
+        <message>
             <source>Cannot read %1: %2</source>
             <translation>无法读取 %1：%2</translation>
         </message>
@@ -13813,6 +13817,17 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Connect to a cluster or start the demo cluster</source>
             <translation>请连接集群或启动演示集群</translation>
+        </message>
+    </context>
+    <context>
+        <name>TextEditor</name>
+        <message>
+            <source>The text has more than %L1 characters.</source>
+            <translation>文本超过 %L1 个字符。</translation>
+        </message>
+        <message>
+            <source>Cannot paste</source>
+            <translation>无法粘贴</translation>
         </message>
     </context>
     <context>

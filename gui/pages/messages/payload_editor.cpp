@@ -51,7 +51,9 @@ PayloadEditor::PayloadEditor(QWidget* parent, const QString& name, const QString
 
 QWidget* PayloadEditor::makeTextPane(const QString& name, const QString& title) {
     auto* pane = makeWidget<QWidget>(this, name + QLatin1String("TextPane"));
-    m_text = makeWidget<TextEditor>(pane, name + QLatin1String("Text"));
+    auto* editor = makeWidget<TextEditor>(pane, name + QLatin1String("Text"));
+    editor->setLongTextAdvice(tr("Save the payload to a file, and select the format “File…”."));
+    m_text = editor;
     m_text->setFrameShape(QFrame::NoFrame);
     m_text->setFont(fontForRole(FontRole::Mono));
     m_text->setTabChangesFocus(true);

@@ -1,14 +1,18 @@
 #include "gui/pages/messages/payload_editor.h"
 
+#include <QApplication>
 #include <QCheckBox>
+#include <QClipboard>
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QRandomGenerator>
 #include <QTemporaryFile>
+#include <QTimer>
 #include <QToolButton>
 #include <ctime>
 #include <memory>
 
+#include "gui/widgets/text_editor.h"
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope::gui;
@@ -182,6 +186,24 @@ private Q_SLOTS:
         const QByteArray strings = "\xdc\x4e\x20" + QByteArray("\xa7payload").repeated(20'000);
         QVERIFY(measureEditing(strings) < 8 * withSpaces);
         QVERIFY(button(Json).isChecked());
+    }
+
+    void refusesAPasteThatIsTooLong() {
+        const QByteArray longest(TextEditor::kMaxPastedCharacters, 'a');
+        for (const QByteArray& pasted : {longest, QByteArray(longest + 'b')}) {
+            QApplication::clipboard()->setText(QString::fromLatin1(pasted));
+            m_editor->textEdit().selectAll();
+            m_editor->textEdit().paste();
+            QCOMPARE(bytes(), longest);
+        }
+        QString title;
+        QTimer::singleShot(0, m_editor, [&title] {
+            if (QWidget* dialog = QApplication::activeModalWidget()) {
+                title = dialog->windowTitle();
+                dialog->close();
+            }
+        });
+        QTRY_COMPARE(title, "Cannot paste");
     }
 
     void showsBinaryDataInShortLines() {
