@@ -6798,8 +6798,12 @@
             <translation>集群将名称 {0} 列为已失效或已离开，而查询其所有者的 UDP 请求已超时。</translation>
         </message>
         <message>
-            <source>Sample</source>
-            <translation>采样</translation>
+            <source>Sample: a node may miss it</source>
+            <translation>采样：可能漏收</translation>
+        </message>
+        <message>
+            <source>Observing takes broadcasts from this program, because its acks carry them to Swimscope. Unless the program relays broadcasts, a node can miss one permanently. TCP only mode avoids this (CLI: --tcp-only).</source>
+            <translation>观察会占用此程序的广播，因为广播随应答发给了 Swimscope。除非程序转发广播，否则节点可能永久漏收。仅 TCP 模式可避免此问题。</translation>
         </message>
         <message numerus="yes">
             <source>{0} copies from {1} nodes</source>
@@ -13851,6 +13855,10 @@ Samples: %4 (latest %5 ago)</source>
     </context>
     <context>
         <name>BannerController</name>
+        <message>
+            <source>Use TCP only</source>
+            <translation>改用仅 TCP</translation>
+        </message>
         <message>
             <source>Retry</source>
             <translation>重试</translation>

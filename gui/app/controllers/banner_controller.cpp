@@ -59,7 +59,23 @@ BannerController::BannerController(SessionBridge& bridge, ConnectionController& 
     connect(&connections.joinPrompt(), &JoinPrompt::openChanged, this, &BannerController::refresh);
     connect(&connections, &ConnectionController::diagnosingChanged, this,
             &BannerController::refresh);
+    addSamplingBanner();
     refresh();
+}
+
+/// The warning has its own banner, so that it neither hides another notice nor returns after one.
+void BannerController::addSamplingBanner() {
+    Banner* banner = m_widgets.addBanner(QStringLiteral("samplingBanner"));
+    QAction* useTcp = banner->addButton("useTcpOnly", tr("Use TCP only"));
+    connect(useTcp, &QAction::triggered, this,
+            [this] { m_connections.setAccessMode(AccessMode::ObserveTcp); });
+    connect(&m_status, &SessionStatus::changed, this, [this, banner, useTcp] {
+        const bool isLive = m_bridge.isRunning() && m_status.phase() != SessionStatus::Phase::Ended;
+        setDisabledReason(*useTcp, m_status.commandBlockReason());
+        banner->setMessage({.severity = Banner::Severity::Warning,
+                            .text = isLive ? m_status.notices().samplingWarning() : QString(),
+                            .isDismissible = true});
+    });
 }
 
 const diagnosis::EndpointDiagnosis* BannerController::findFailure() const {

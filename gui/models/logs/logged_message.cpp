@@ -27,7 +27,7 @@ base::Phrase describeReceipt(const LoggedMessage& message) {
         text = text.empty() ? part : base::phrase("{0}, {1}", text, part);
     };
     if (message.isSample) {
-        append(base::phrase("Sample"));
+        append(base::phrase("Sample: a node may miss it"));
     }
     if (message.copies > 1) {
         const auto senders = static_cast<std::size_t>(message.senders.size());

@@ -7,6 +7,7 @@
 #include "engine/app_protocols/message_kind.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/member_conversion.h"
+#include "engine/events/sampling_warning.h"
 #include "engine/products/products.h"
 #include "engine/session/live/message_nodes.h"
 
@@ -388,9 +389,8 @@ void ClusterMonitor::handleView(base::Instant now, const poller::MemberViewRef& 
         m_config.clusterIp = view->address.ip;
         updateAddresses(now);
     }
-    if (view->tcpOnly && !m_hasReportedTcpOnly) {
-        m_hasReportedTcpOnly = true;
-        m_outbox.notify(
+    if (view->tcpOnly) {
+        notifyOnce(
             events::SessionNotice::Severity::Info,
             base::phrase("This cluster uses only TCP, like Loki, Mimir, Tempo and Cortex. Pings "
                          "and connectivity measurements are unavailable."));
@@ -410,12 +410,19 @@ void ClusterMonitor::handleView(base::Instant now, const poller::MemberViewRef& 
 void ClusterMonitor::explainIgnoredPlaintext(const poller::EndpointCheckResult& check) {
     const poller::CheckResponse* response = check.find(poller::CheckKind::AsConfigured);
     const bool isPlaintext = response && response->reply == poller::CheckReply::Plaintext;
-    if (isPlaintext && m_history.requiresEncryption() && !m_hasExplainedPlaintext) {
-        m_hasExplainedPlaintext = true;
-        m_outbox.notify(events::SessionNotice::Severity::Warning,
-                        base::phrase("Plaintext responses are ignored, because this cluster was "
-                                     "encrypted in an earlier session. If encryption has been "
-                                     "disabled, connect once without a key."));
+    if (isPlaintext && m_history.requiresEncryption()) {
+        notifyOnce(events::SessionNotice::Severity::Warning,
+                   base::phrase("Plaintext responses are ignored, because this cluster was "
+                                "encrypted in an earlier session. If encryption has been "
+                                "disabled, connect once without a key."));
+    }
+}
+
+void ClusterMonitor::notifyOnce(events::SessionNotice::Severity severity,
+                                const base::Phrase& text) {
+    if (std::ranges::count(m_reportedNotices, text) == 0) {
+        m_reportedNotices.push_back(text);
+        m_outbox.notify(severity, text);
     }
 }
 
@@ -424,6 +431,12 @@ void ClusterMonitor::reportSample(const poller::GossipReceived& gossip) {
         gossip.senderAddress, gossip.bytes, m_analyzer.product().traits().usesSerfProtocol());
     if (!sample) {
         return;
+    }
+    // The known products relay their broadcasts. Detecting a product requires a member list.
+    const bool isUnknownProgram = m_hasView && !m_config.settings.isDemo() &&
+                                  &m_analyzer.product() == &products::all().plain();
+    if (isUnknownProgram && m_config.settings.mode == AccessMode::Observe) {
+        notifyOnce(events::SessionNotice::Severity::Warning, events::makeSamplingWarning());
     }
     std::vector<app_protocols::AppEvent> decoded;
     if (gossip.isFirst || std::holds_alternative<app_protocols::AppMessage>(*sample)) {

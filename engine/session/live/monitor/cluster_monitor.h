@@ -97,6 +97,7 @@ private:
     void handleView(base::Instant now, const poller::MemberViewRef& view);
     void explainIgnoredPlaintext(const poller::EndpointCheckResult& check);
     void reportSample(const poller::GossipReceived& gossip);
+    void notifyOnce(events::SessionNotice::Severity severity, const base::Phrase& text);
     void handleResult(base::Instant now, const poller::PollerResult& result);
     bool isFromIgnoredNode(const poller::PollerEvent& event) const;
     bool isForeignCluster(const poller::MemberView& view) const;
@@ -124,8 +125,7 @@ private:
     bool m_hasView = false;
     /// True if the first member list came with the state of Serf.
     bool m_isSerf = false;
-    bool m_hasReportedTcpOnly = false;
-    bool m_hasExplainedPlaintext = false;
+    std::vector<base::Phrase> m_reportedNotices;
 };
 
 }  // namespace swimscope::session

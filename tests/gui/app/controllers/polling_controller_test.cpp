@@ -44,6 +44,28 @@ private Q_SLOTS:
         QVERIFY(fixture.bannerMessage("pollingBanner").text.contains("750"));
         QVERIFY(fixture.find<QWidget>("includeSkippedButton").isVisible());
     }
+
+    void sampledBroadcastOffersTcpOnly() {
+        WindowFixture fixture;
+        ConnectionSettings settings;
+        settings.mode = AccessMode::Observe;
+        settings.seeds = {fixture.cluster.seed()};
+        QCOMPARE(fixture.window->startSession(settings), QString());
+        fixture.advance();
+        const QWidget& banner = fixture.find<QWidget>("samplingBanner");
+        QVERIFY(!banner.isVisible());
+
+        // The backlog lasts until an ack carries a part of it.
+        for (int i = 0; i < 500; ++i) {
+            QVERIFY(fixture.cluster.apply(sim::BroadcastText{1, base::Bytes(800, 'x')}));
+        }
+        fixture.advance(std::chrono::seconds(30));
+        QVERIFY(banner.isVisible());
+        fixture.find<QAbstractButton>("useTcpOnlyButton").click();
+        fixture.advance();
+        QVERIFY(fixture.action("actionModeTcpOnly").isChecked());
+        QVERIFY(!banner.isVisible());
+    }
 };
 
 SWIMSCOPE_GUI_TEST(PollingControllerTest)

@@ -65,8 +65,9 @@ private Q_SLOTS:
         applyEvents(events);
         addCopy(events, 1, 2);
         applyEvents(events);
-        QCOMPARE(rows(*m_model, {Log::Delivery, Log::Result}),
-                 (QStringList{"Packet 3 copies from 2 nodes", "Broadcast Sample"}));
+        QCOMPARE(
+            rows(*m_model, {Log::Delivery, Log::Result}),
+            (QStringList{"Packet 3 copies from 2 nodes", "Broadcast Sample: a node may miss it"}));
         QCOMPARE(m_model->unreadCount(), 2);
     }
 
