@@ -3,6 +3,7 @@
 #include <QGuiApplication>
 #include <QSysInfo>
 
+#include "engine/base/redactor.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/logging/log.h"
 #include "engine/session/session_log.h"
@@ -38,7 +39,7 @@ std::string describeActiveFindings(const diagnosis::ClusterStatus* status) {
         text += std::string(diagnosis::severityName(finding.severity)) + " " + finding.code() +
                 ": " + session::redact(finding.text, status) + "\n";
     }
-    return text;
+    return base::maskKnownKeys(text);
 }
 
 }  // namespace
@@ -61,9 +62,9 @@ QString collectDiagnostics(const ConnectionSettings& settings,
                                         " (" + session::redact(connection.text, status) + ")";
     return versions +
            QString::fromStdString("Settings: " + session::describeSettings(settings) +
-                                  "\nConnection state: " + state + "\n\nActive findings:\n" +
-                                  describeActiveFindings(status) + "\nRecent log:\n" +
-                                  logging::recentLines());
+                                  "\nConnection state: " + base::maskKnownKeys(state) +
+                                  "\n\nActive findings:\n" + describeActiveFindings(status) +
+                                  "\nRecent log:\n" + logging::recentLines());
 }
 
 }  // namespace swimscope::gui

@@ -7,6 +7,7 @@
 #include <QSettings>
 #include <algorithm>
 
+#include "engine/base/redactor.h"
 #include "engine/platform/file.h"
 #include "gui/app/platform/translator.h"
 #include "gui/app/window/window_menus.h"
@@ -38,6 +39,12 @@ constexpr QSize kFrameAllowance(16, 48);
 bool restrictToOwner(const QSettings& settings) {
     return QDir().mkpath(QFileInfo(settings.fileName()).path()) &&
            !platform::createPrivateFile(QFile::encodeName(settings.fileName()).toStdString());
+}
+
+QStringList dropLinesWithKeys(QStringList lines) {
+    lines.removeIf(
+        [](const QString& line) { return base::containsPossibleKey(line.toStdString()); });
+    return lines;
 }
 
 }  // namespace
@@ -174,12 +181,14 @@ void WindowAppearance::save(const ClusterPage& cluster, const ConsoleModel& cons
     settings.setValue(QStringLiteral("window/state"), m_window.saveState(kLayoutVersion));
     settings.setValue(QStringLiteral("nodes/version"), kColumnsVersion);
     settings.setValue(QStringLiteral("nodes/columns"), nodes.table().columnStates());
-    settings.setValue(QStringLiteral("nodes/filters"), nodes.traits().filterBar->history());
+    settings.setValue(QStringLiteral("nodes/filters"),
+                      dropLinesWithKeys(nodes.traits().filterBar->history()));
     settings.setValue(QStringLiteral("window/panes"), cluster.saveLayout());
-    settings.setValue(QStringLiteral("console/history"),
-                      restrictToOwner(settings)
-                          ? selectStorableLines(console.history(), HistoryPreferences::load())
-                          : QStringList());
+    settings.setValue(
+        QStringLiteral("console/history"),
+        restrictToOwner(settings)
+            ? selectStorableLines(dropLinesWithKeys(console.history()), HistoryPreferences::load())
+            : QStringList());
     settings.setValue(QStringLiteral("zoom"), zoomWithoutProjector());
     settings.setValue(QStringLiteral("motion"),
                       MotionSettings::preferenceName(MotionSettings::instance().preference()));

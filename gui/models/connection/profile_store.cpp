@@ -12,6 +12,7 @@
 #include <QUuid>
 #include <algorithm>
 
+#include "engine/base/redactor.h"
 #include "engine/json/json.h"
 #include "engine/session/setting_table.h"
 #include "gui/models/common/engine_text.h"
@@ -279,6 +280,17 @@ QStringList describeTarget(const ConnectionSettings& settings) {
     return lines;
 }
 
+bool hasMisplacedKey(const ConnectionSettings& settings) {
+    // A profile can be saved before any session has used its keys.
+    base::registerKeys(settings.keys);
+    for (const auto& [name, texts] : session::listSettings(settings, kProfileRoute)) {
+        if (std::ranges::any_of(texts, base::containsKnownKey)) {
+            return true;
+        }
+    }
+    return std::ranges::any_of(settings.seeds, base::hasKeyAsHost);
+}
+
 QByteArray profileToJson(const ClusterProfile& profile) {
     json::Value object{json::Type::Object};
     object.add("swimscopeProfile", json::makeNumber(std::to_string(kFormat)));
@@ -424,6 +436,9 @@ QString ProfileStore::save(ClusterProfile& profile) {
     if (profile.settings.isDemo()) {
         profile.settings.source = session::DirectSource{};
     }
+    if (hasMisplacedKey(profile.settings) || base::containsKnownKey(profile.name.toStdString())) {
+        return tr("Cannot save the profile: a field other than the keys contains a gossip key");
+    }
     QString error = checkRoundTrip(profile);
     if (!error.isEmpty()) {
         return error;
@@ -467,6 +482,11 @@ void ProfileStore::approveCommand(const QString& id, const QString& command) {
 void ProfileStore::saveJoinConsent(const ClusterProfile& profile, const JoinConsent& consent) {
     if (find(profile.id) == nullptr) {
         return;
+    }
+    for (const auto& bytes : {consent.meta, consent.ackPayload}) {
+        if (bytes && base::containsKnownKey(base::asText(*bytes))) {
+            return;
+        }
     }
     QVariantMap stored{{"target", digestJoinTarget(profile.settings)}};
     if (consent.meta) {

@@ -33,6 +33,9 @@ QString profileDisplayName(const ClusterProfile& cluster);
 /// Returns the details of a connection for a tooltip: the seeds and the command.
 QStringList describeTarget(const ConnectionSettings& settings);
 
+/// Returns true if a gossip key is in a setting that profileToJson() writes, such as a tag.
+bool hasMisplacedKey(const ConnectionSettings& settings);
+
 /// Serializes a profile, without its keys, its ID and any approval.
 QByteArray profileToJson(const ClusterProfile& profile);
 /// Parses the output of profileToJson(), or the format of Swimscope 0.2. Sets `error` to a message

@@ -126,10 +126,12 @@ void RecentClusters::restore() {
 void RecentClusters::save() const {
     QSettings settings;
     settings.remove(settingsKey("recent"));
-    settings.beginWriteArray(settingsKey("recent"), static_cast<int>(m_recent.size()));
-    for (int i = 0; i < m_recent.size(); ++i) {
+    QList<RecentCluster> storable = m_recent;
+    storable.removeIf([](const RecentCluster& recent) { return hasMisplacedKey(recent.settings); });
+    settings.beginWriteArray(settingsKey("recent"), static_cast<int>(storable.size()));
+    for (int i = 0; i < storable.size(); ++i) {
         settings.setArrayIndex(i);
-        const RecentCluster& recent = m_recent[i];
+        const RecentCluster& recent = storable[i];
         settings.setValue(settingsKey("profile"), recent.profile);
         const qint64 at = recent.lastUsedAt ? base::toUnixMilliseconds(*recent.lastUsedAt) : 0;
         settings.setValue(settingsKey("at"), at);

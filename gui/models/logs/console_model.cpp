@@ -5,7 +5,7 @@
 #include <iterator>
 #include <utility>
 
-#include "engine/base/key_parser.h"
+#include "engine/base/redactor.h"
 
 namespace swimscope::gui {
 
@@ -13,12 +13,6 @@ namespace {
 
 /// Maximum number of input lines in the command history, which persists across runs.
 constexpr qsizetype kMaxHistory = 500;
-
-bool isPossibleEncryptionKey(const QString& word) {
-    // A key can also be the value of a tag or an option.
-    return base::parseKeys(word.toStdString()) ||
-           base::parseKeys(word.section(QLatin1Char('='), 1).toStdString());
-}
 
 }  // namespace
 
@@ -86,7 +80,8 @@ bool ConsoleModel::containsSecret(const QString& line) {
         return false;
     }
     return tokens.first().startsWith(QLatin1String("key"), Qt::CaseInsensitive) ||
-           std::any_of(tokens.begin(), tokens.end(), isPossibleEncryptionKey);
+           base::containsPossibleKey(line.toStdString()) ||
+           base::containsPossibleKey(unquoted.toStdString());
 }
 
 void ConsoleModel::clear() {

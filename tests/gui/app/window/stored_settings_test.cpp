@@ -3,6 +3,8 @@
 #include <QFileInfo>
 #include <QSettings>
 
+#include "gui/models/connection/recent_clusters.h"
+#include "gui/widgets/tables/filter_bar.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/window_fixture.h"
 
@@ -44,12 +46,47 @@ private Q_SLOTS:
         const QString key = QByteArray(32, 'k').toBase64();
         for (const QString& line :
              QStringList{"members", "send a text", "broadcast text", "event a text", "query a text",
-                         "sned a text", "keys install " + key, "tags secret=" + key}) {
+                         "sned a text", "keys install " + key, "tags secret=" + key,
+                         "broadcast {\"a\":1,\"secret\":\"" + key + "\"}"}) {
             fixture.bridge->submitLine(line);
         }
         restart(fixture);
         QCOMPARE(QSettings().value("console/history").toStringList(), stored);
         QCOMPARE(fixture.bridge->console().history(), stored);
+    }
+
+    void storesNoMisplacedKey() {
+        WindowFixture fixture;
+        const char* const key = "key-in-plaintext";
+        ClusterProfile profile = makeDefaultProfile();
+        profile.name = "production";
+        profile.settings.seeds = {"10.0.0.1"};
+        profile.settings.keys = {swimscope::base::toBytes(key)};
+        ClusterProfile tagged = profile;
+        tagged.settings.seeds = {"10.0.0.2"};
+        tagged.settings.tags = {{"encrypt", key}};
+        QVERIFY(fixture.profiles->save(tagged).contains("gossip key"));
+        QCOMPARE(fixture.profiles->save(profile), QString());
+        JoinConsent consent;
+        consent.meta = swimscope::base::toBytes(key);
+        fixture.profiles->saveJoinConsent(profile, consent);
+        fixture.bridge->submitLine(QString("ping ") + key);
+        for (FilterBar* bar : fixture.window->findChildren<FilterBar*>()) {
+            bar->setHistory({"role=web", QString("encrypt=") + key});
+        }
+        restart(fixture);
+        RecentClusters recent(*fixture.profiles);
+        recent.add({}, profile.settings, {});
+        recent.add({}, tagged.settings, {});
+        recent.save();
+
+        QSettings().sync();
+        QFile file(QSettings().fileName());
+        QVERIFY(file.open(QFile::ReadOnly));
+        const QByteArray stored = file.readAll();
+        QVERIFY(stored.contains("role=web"));
+        QVERIFY(stored.contains("10.0.0.1"));
+        QVERIFY2(!stored.contains(key), stored.constData());
     }
 
     void restrictsNewAndExistingFilesToTheOwner() {
