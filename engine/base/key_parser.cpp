@@ -135,36 +135,7 @@ Error makeKeyError(const Phrase& reason, bool mayBeUnencoded) {
         "{0}. To convert the text of a Go SecretKey, run: printf %s 'TEXT' | base64", reason)};
 }
 
-/// `word` consists of Base64 digits. `isPadded` is true if "=" follows it.
-bool resemblesKey(std::string_view word, bool isPadded) {
-    constexpr std::size_t kShortestKey = 22;
-    if (Bytes key; fromHex(word, key) && isValidKeyLength(key.size())) {
-        return true;
-    }
-    if (isPadded) {
-        return word.size() >= kShortestKey;
-    }
-    // A random key almost certainly contains an uppercase letter, and a path rarely does.
-    const bool isPath = word.find('/') != word.npos &&
-                        std::ranges::none_of(word, [](char c) { return c >= 'A' && c <= 'Z'; });
-    return (word.size() == 32 || word.size() == 43) && !isPath;
-}
-
 }  // namespace
-
-std::string maskKeys(std::string text) {
-    constexpr std::string_view kDigits =
-        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-    for (std::size_t from = text.find_first_of(kDigits); from != std::string::npos;) {
-        const std::size_t end = std::min(text.find_first_not_of(kDigits, from), text.size());
-        const std::size_t length = end - from;
-        if (resemblesKey(std::string_view(text).substr(from, length), text[end] == '=')) {
-            text.replace(from, length, length, '*');
-        }
-        from = text.find_first_of(kDigits, end);
-    }
-    return text;
-}
 
 Result<std::vector<Bytes>> parseKeys(std::string_view text) {
     const std::string plain = withoutByteOrderMark(text);

@@ -26,8 +26,4 @@ constexpr bool isValidKeyLength(std::size_t bytes) {
 /// mark is skipped. Fails if the text contains no key. Error messages never include key material.
 Result<std::vector<Bytes>> parseKeys(std::string_view text);
 
-/// Replaces each word that has the form of a Base64 or hex key with asterisks. Use it for text that
-/// is stored or printed as an error, and that may quote a key that was entered in the wrong place.
-std::string maskKeys(std::string text);
-
 }  // namespace swimscope::base

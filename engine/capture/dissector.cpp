@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "engine/app_protocols/message_kind.h"
+#include "engine/base/redactor.h"
 #include "engine/capture/limits.h"
 #include "engine/wire/packet_codec.h"
 #include "engine/wire/stream_codec.h"
@@ -98,7 +99,7 @@ base::Phrase validateBody(wire::MessageType type, base::BytesView body) {
 /// Builds the parts of one packet.
 class PartCollector final : public wire::PacketSink {
 public:
-    PartCollector(base::BytesView packet, const wire::Security& security) : m_security(security) {
+    explicit PartCollector(base::BytesView packet) {
         m_open.push_back(addPart(Kind::Packet, packet));
     }
 
@@ -126,13 +127,14 @@ public:
     /// `userPayload` is empty unless `message` is a user message.
     void addMessage(base::BytesView message, base::BytesView userPayload) {
         addPart(Kind::Message, message);
-        if (app_protocols::containsKeys(userPayload) || containsConfiguredKey(message)) {
+        if (app_protocols::containsKeys(userPayload) ||
+            base::containsKnownKey(base::asText(message))) {
             withholdLastPart();
         }
     }
     void addFailure(Kind kind, base::BytesView bytes, base::Phrase error) {
         m_parts[addPart(kind, bytes)].error = std::move(error);
-        if (m_isDecrypted || containsConfiguredKey(bytes)) {
+        if (m_isDecrypted || base::containsKnownKey(base::asText(bytes))) {
             withholdLastPart();
         }
     }
@@ -149,13 +151,6 @@ private:
                            base::toBytes(bytes.first(kept))});
         return m_parts.size() - 1;
     }
-    bool containsConfiguredKey(base::BytesView bytes) const {
-        const std::string_view text = base::asText(bytes);
-        return std::ranges::any_of(m_security.keyring.keys(), [text](base::BytesView key) {
-            return text.find(base::asText(key)) != text.npos ||
-                   text.find(base::toBase64(key)) != text.npos;
-        });
-    }
     void withholdLastPart() {
         const auto withhold = [](Part& part) {
             part.bytes = {};
@@ -167,7 +162,6 @@ private:
         }
     }
 
-    const wire::Security& m_security;
     std::vector<Part> m_parts;
     /// Indexes of the parts that enclose the next one.
     std::vector<std::size_t> m_open;
@@ -176,7 +170,7 @@ private:
 };
 
 std::vector<Part> decodeDatagram(base::BytesView bytes, const wire::Security& security) {
-    PartCollector collector(bytes, security);
+    PartCollector collector(bytes);
     wire::PacketDecoder().decode(bytes, security, collector);
     return collector.takeParts();
 }
@@ -201,7 +195,7 @@ std::vector<Part> dissectDatagram(base::BytesView bytes, const wire::Security& s
 std::vector<Part> dissectStream(base::BytesView bytes, StreamSide sender,
                                 const wire::Security& security) {
     using Decoder = wire::StreamDecoder;
-    PartCollector collector(bytes, security);
+    PartCollector collector(bytes);
     const bool isRequest = sender == StreamSide::Dialer;
     const bool isDskit = isRequest && !bytes.empty() && bytes.front() == kDskitStreamType;
     Decoder decoder(security, isRequest ? Decoder::Role::Acceptor : Decoder::Role::Dialer,

@@ -10,7 +10,7 @@
 ///
 /// A part is withheld, together with every part that encloses it, if it is
 ///  - a Serf message that carries keys (app_protocols::containsKeys()),
-///  - a message that contains one of the keys in `security`, as bytes or in Base64, or
+///  - a message that contains a known key (base::containsKnownKey()), or
 ///  - rejected after its decryption, because its contents are then unknown.
 namespace swimscope::capture {
 

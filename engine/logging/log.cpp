@@ -14,6 +14,7 @@
 #include <spdlog/sinks/rotating_file_sink.h>
 
 #include "engine/base/bytes.h"
+#include "engine/base/redactor.h"
 #include "engine/platform/file.h"
 #include "engine/platform/terminal.h"
 
@@ -164,7 +165,8 @@ void write(Level level, std::string_view component, std::string_view text) {
         return;
     }
     const std::string line =
-        std::string(component) + ": " + base::truncateText(base::printable(text), kMaxLineBytes);
+        std::string(component) + ": " +
+        base::truncateText(base::printable(base::maskKnownKeys(text)), kMaxLineBytes);
     Log& log = processLog();
     log.recent.log({"", toSpdlog(level), line});
     const std::lock_guard lock(log.outputMutex);

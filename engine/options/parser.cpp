@@ -6,7 +6,7 @@
 #include <cstdlib>
 #include <sstream>
 
-#include "engine/base/key_parser.h"
+#include "engine/base/redactor.h"
 #include "engine/logging/log.h"
 #include "engine/platform/terminal.h"
 
@@ -166,8 +166,9 @@ std::optional<EarlyExit> parseArguments(CLI::App& app, Arguments arguments,
         return EarlyExit{0, std::string(version.what()) + "\n", {}};
     } catch (const CLI::ParseError& error) {
         const std::string program = app.get_name().substr(0, app.get_name().find(' '));
-        return EarlyExit{
-            kExitUsage, {}, program + ": " + base::maskKeys(rewordError(error.what())) + "\n"};
+        return EarlyExit{kExitUsage,
+                         {},
+                         program + ": " + base::maskPossibleKeys(rewordError(error.what())) + "\n"};
     }
 }
 

@@ -14,7 +14,7 @@
 #define TOML_ENABLE_FORMATTERS 0
 #include <toml++/toml.h>
 
-#include "engine/base/key_parser.h"
+#include "engine/base/redactor.h"
 #include "engine/base/seed.h"
 #include "engine/base/text_file.h"
 #include "engine/base/text_list.h"
@@ -186,7 +186,7 @@ void readSettings(TableReader& table, session::LiveSettings& settings) {
         // The error quotes a path, which must not be a key that was pasted here.
         const std::string text = node->value_or(std::string());
         if (setting.codec.type == session::Setting::Type::Path &&
-            (text.empty() || base::parseKeys(text))) {
+            (text.empty() || base::containsPossibleKey(text))) {
             table.reject(setting.key, "the path of a file");
         }
         rejectAt(node->source(), status.error());

@@ -1,7 +1,5 @@
 #include "engine/session/session_log.h"
 
-#include <algorithm>
-#include <cctype>
 #include <cstdlib>
 #include <set>
 #include <sstream>
@@ -10,6 +8,7 @@
 #include <cxxabi.h>
 
 #include "engine/base/format.h"
+#include "engine/base/redactor.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/logging/log.h"
 #include "engine/session/settings.h"
@@ -46,17 +45,6 @@ bool isModeOrStateName(const std::string& text) {
         }
     }
     return events::parseAccessMode(text).has_value();
-}
-
-/// Redacts text that may contain a gossip key, because a key can be passed to the wrong option.
-std::string redactKey(const std::string& text) {
-    // A key of 16 bytes has 22 Base64 digits. Hex digits are a subset of those.
-    constexpr int kMinKeyLength = 22;
-    const auto isKeyDigit = [](unsigned char c, bool) {
-        return std::isalnum(c) != 0 || c == '+' || c == '/';
-    };
-    const auto key = std::search_n(text.begin(), text.end(), kMinKeyLength, true, isKeyDigit);
-    return key == text.end() ? text : "[redacted]";
 }
 
 bool isLoggableArgument(const std::string& text, const diagnosis::ClusterStatus* status) {
@@ -239,17 +227,17 @@ std::string describeSettings(const LiveSettings& settings) {
     std::ostringstream out;
     out << std::boolalpha << "mode=" << events::accessModeName(settings.mode);
     for (const std::string& seed : settings.seeds) {
-        out << " seed=" << redactKey(seed);
+        out << " seed=" << seed;
     }
-    out << " bind=" << redactKey(settings.bind) << " advertise=" << redactKey(settings.advertise)
-        << " name=" << redactKey(settings.name) << " app=" << redactKey(settings.app)
-        << " label=" << redactKey(settings.label) << " protocol=" << int{settings.protocolVersion}
+    out << " bind=" << settings.bind << " advertise=" << settings.advertise
+        << " name=" << settings.name << " app=" << settings.app << " label=" << settings.label
+        << " protocol=" << int{settings.protocolVersion}
         << " timing=" << (settings.timing ? timingName(*settings.timing) : "auto")
         << " interval=" << base::toSeconds(settings.pollInterval) << "s"
         << " keys=" << settings.keys.size() << " verifyIncoming=" << settings.verifyIncoming
         << " verifyOutgoing=" << settings.verifyOutgoing << " tags=" << settings.tags.size()
         << " metaBytes=" << (settings.meta ? settings.meta->size() : 0);
-    return base::printable(out.str());
+    return base::printable(base::maskPossibleKeys(out.str()));
 }
 
 }  // namespace swimscope::session

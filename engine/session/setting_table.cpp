@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "engine/base/duration_parser.h"
-#include "engine/base/key_parser.h"
+#include "engine/base/redactor.h"
 #include "engine/base/text_list.h"
 #include "engine/diagnosis/limits.h"
 #include "engine/products/products.h"
@@ -654,9 +654,9 @@ base::Status applySettings(const SettingValues& values, SettingRoute route, Live
                            const std::function<std::string(const Setting&)>& nameOf) {
     for (const auto& value : values) {
         if (const Setting* row = findSetting(value.first); !row || !row->isAcceptedBy(route)) {
-            return base::Error{
-                base::phrase("Unknown setting \"{0}\"",
-                             base::truncateText(base::maskKeys(value.first), kMaxQuotedLength))};
+            return base::Error{base::phrase(
+                "Unknown setting \"{0}\"",
+                base::truncateText(base::maskPossibleKeys(value.first), kMaxQuotedLength))};
         }
     }
     const setting_rows::NameOf findName = nameOf ? nameOf : setting_rows::NameOf(&Setting::key);

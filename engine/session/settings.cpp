@@ -8,6 +8,7 @@
 
 #include "engine/app_protocols/app_protocol.h"
 #include "engine/base/key_parser.h"
+#include "engine/base/redactor.h"
 #include "engine/base/seed.h"
 #include "engine/platform/process.h"
 #include "engine/products/products.h"
@@ -158,6 +159,7 @@ void addSeeds(LiveSettings& settings, const std::vector<std::string>& seeds) {
 
 base::Result<wire::Security> makeSecurity(const std::vector<base::Bytes>& keys,
                                           const std::string& label) {
+    base::registerKeys(keys);
     for (const base::Bytes& key : keys) {
         if (!base::isValidKeyLength(key.size())) {
             return base::Error{base::phrase(
@@ -300,10 +302,10 @@ std::optional<std::uint64_t> parseByteRate(std::string_view text) {
 }
 
 base::Status checkNotAKey(const std::string& address) {
-    if (base::maskKeys(address) != address && base::parseKeys(address)) {
+    if (base::hasKeyAsHost(address)) {
         return base::Error{base::phrase(
             "Invalid seed: expected an address, not a gossip key. If it is a host name, add "
-            "the port.")};
+            "the domain or use the IP address.")};
     }
     return {};
 }

@@ -5558,8 +5558,8 @@
             <translation>已有 {0} 未收到最新结果</translation>
         </message>
         <message>
-            <source>Invalid seed: expected an address, not a gossip key. If it is a host name, add the port.</source>
-            <translation>种子节点无效：应为地址，而不是 Gossip 密钥。如果是主机名，请加上端口。</translation>
+            <source>Invalid seed: expected an address, not a gossip key. If it is a host name, add the domain or use the IP address.</source>
+            <translation>种子节点无效：应为地址，而不是 Gossip 密钥。如果是主机名，请加上域名或改用 IP 地址。</translation>
         </message>
         <message>
             <source>new nodes and application state are ignored in plaintext</source>
@@ -9533,6 +9533,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Cannot create directory %1</source>
             <translation>无法创建目录 %1</translation>
+        </message>
+        <message>
+            <source>Cannot save the profile: a field other than the keys contains a gossip key</source>
+            <translation>无法保存连接配置：密钥以外的字段中含有 Gossip 密钥</translation>
         </message>
         <message>
             <source>Profile not found</source>

@@ -3,14 +3,11 @@
 If SWIMSCOPE_KEEP_RECORDING names a file, the recording of the incidents is copied there."""
 
 import base64
-import contextlib
 import copy
-import ctypes
 import json
 import os
 import shutil
 import signal
-import sqlite3
 import subprocess
 from datetime import datetime
 from pathlib import Path
@@ -20,38 +17,16 @@ from support.diagnosis_case import DiagnosisCase, active_findings, active_proble
 from support.harness import TIMEOUT, built, wait_until
 from support.partitioned_cluster import LEFT, RIGHT, PartitionedCluster
 from support.peers import wait_converged
+from support.recordings import all_contents
 
 KEY = b"thirty-two bytes of a gossip key"
 KEY_TEXT = base64.b64encode(KEY).decode()
 PAYLOAD = "confidential-payload"
-ZSTD_MAGIC = b"\x28\xb5\x2f\xfd"
 TIME_KEYS = ("at", "since", "until", "occurredAt")
 
 
 def seconds(text):
     return datetime.fromisoformat(text.replace("Z", "+00:00")).timestamp()
-
-
-def decompress(frame):
-    zstd = ctypes.CDLL("libzstd.so.1")
-    zstd.ZSTD_decompress.restype = ctypes.c_ssize_t
-    output = ctypes.create_string_buffer(1 << 24)
-    size = zstd.ZSTD_decompress(output, ctypes.c_size_t(len(output)), frame,
-                                ctypes.c_size_t(len(frame)))
-    assert size >= 0, "invalid zstd frame"
-    return output.raw[:size]
-
-
-def all_contents(path):
-    """Returns the bytes of the file, followed by every blob in decompressed form."""
-    contents = path.read_bytes()
-    with contextlib.closing(sqlite3.connect(f"{path.as_uri()}?mode=ro", uri=True)) as database:
-        tables = database.execute("SELECT name FROM sqlite_master WHERE type = 'table'").fetchall()
-        for (table,) in tables:
-            for row in database.execute(f"SELECT * FROM {table}"):
-                for blob in (value for value in row if isinstance(value, bytes)):
-                    contents += decompress(blob) if blob.startswith(ZSTD_MAGIC) else blob
-    return contents
 
 
 def replay(path, *options):

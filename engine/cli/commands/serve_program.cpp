@@ -8,6 +8,7 @@
 #include <asio/signal_set.hpp>
 
 #include "engine/base/format.h"
+#include "engine/base/redactor.h"
 #include "engine/cli/commands/subcommands.h"
 #include "engine/cli/output/wall_time.h"
 #include "engine/cli/terminal/async_stream.h"
@@ -82,8 +83,8 @@ private:
                 ? kPriorities[static_cast<std::size_t>(level)]
                 : base::formatTime(std::chrono::system_clock::now(), base::TimeStyle::Iso) + " ";
         if (m_output.pending() < kMaxServiceLogBacklog) {
-            m_output.write(prefix + base::truncateText(base::printable(text), kMaxServiceLogLine) +
-                           "\n");
+            const std::string line = base::printable(base::maskKnownKeys(text));
+            m_output.write(prefix + base::truncateText(line, kMaxServiceLogLine) + "\n");
         }
     }
 

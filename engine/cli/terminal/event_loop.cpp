@@ -5,7 +5,7 @@
 #include <iterator>
 #include <utility>
 
-#include "engine/base/key_parser.h"
+#include "engine/base/redactor.h"
 #include "engine/cli/output/event_json.h"
 #include "engine/cli/output/text_wrap.h"
 #include "engine/platform/process.h"
@@ -315,7 +315,7 @@ void EventLoop::scheduleSummaries() {
 }
 
 void EventLoop::printInputError(const std::string& reason) {
-    const std::string masked = base::maskKeys(reason);
+    const std::string masked = base::maskPossibleKeys(reason);
     if (m_json) {
         print(inputErrorJson(masked, std::chrono::system_clock::now()));
     } else {

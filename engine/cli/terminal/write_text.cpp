@@ -6,7 +6,7 @@
 #include <system_error>
 
 #include "engine/base/bytes.h"
-#include "engine/base/key_parser.h"
+#include "engine/base/redactor.h"
 #include "engine/logging/log.h"
 #include "engine/platform/terminal.h"
 
@@ -39,7 +39,7 @@ int writeText(int descriptor, std::string_view text) {
 }
 
 std::string formatErrorLine(std::string_view message) {
-    return "swimscope-node: " + base::printable(base::maskKeys(std::string(message))) + "\n";
+    return "swimscope-node: " + base::printable(base::maskPossibleKeys(message)) + "\n";
 }
 
 void printError(int descriptor, std::string_view message) {

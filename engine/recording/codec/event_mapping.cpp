@@ -1,6 +1,6 @@
 #include <algorithm>
 
-#include "engine/base/key_parser.h"
+#include "engine/base/redactor.h"
 #include "engine/recording/codec/mapping.h"
 
 namespace swimscope::recording::codec {
@@ -10,7 +10,7 @@ namespace {
 base::Phrase maskKeys(const base::Phrase& phrase) {
     std::vector<base::Argument> arguments = phrase.arguments();
     for (base::Argument& argument : arguments) {
-        argument.text = base::maskKeys(argument.text);
+        argument.text = base::maskPossibleKeys(argument.text);
         argument.nested = maskKeys(argument.nested);
     }
     if (arguments == phrase.arguments()) {

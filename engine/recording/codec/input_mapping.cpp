@@ -367,7 +367,7 @@ void map(Mapper& mapper, pb::RuleDisabled& pb, diagnosis::RuleDisabled& value) {
 
 void map(Mapper& mapper, pb::FetchSucceeded& pb, poller::MemberView& value) {
     const std::uint64_t start = mapper.expansion();
-    PB_FIELD(observer, observer);
+    pb.set_observer(convertNodeName(mapper, pb.observer(), value.observer));
     PB_FIELD(address, address);
     PB_FIELD(expected_name, expectedName);
     PB_FIELD(name_before, nameBefore);

@@ -27,6 +27,9 @@ double convert(Mapper& mapper, double stored, double& value);
 std::int64_t convert(Mapper& mapper, std::int64_t stored, base::Duration& value);
 std::int64_t convert(Mapper& mapper, std::int64_t stored, base::Instant& value);
 std::int64_t convert(Mapper& mapper, std::int64_t stored, base::WallTime& value);
+/// Stores the name of a row or column unmasked, because the deltas depend on the order of names.
+Reference convertNodeName(Mapper& mapper, Reference stored, std::string& value);
+/// The encoder masks the known gossip keys in text and bytes.
 Reference convert(Mapper& mapper, Reference stored, std::string& value);
 Reference convert(Mapper& mapper, Reference stored, base::Bytes& value);
 Reference convert(Mapper& mapper, Reference stored, base::Endpoint& value);

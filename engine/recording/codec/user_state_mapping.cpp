@@ -2,6 +2,7 @@
 
 #include "engine/app_protocols/display_tags.h"
 #include "engine/app_protocols/message_kind.h"
+#include "engine/base/redactor.h"
 #include "engine/recording/codec/list_mapping.h"
 #include "engine/recording/codec/mapping.h"
 #include "engine/wire/limits.h"
@@ -24,9 +25,9 @@ void encodeRecords(Mapper& mapper, pb::List& pb, ListKind kind, std::size_t slot
     for (const poller::StateRecord record : records) {
         const bool isOmitted =
             mapper.omitsPayloads() || app_protocols::containsKeys(base::asBytes(record.payload));
-        message.mutable_key()->assign(record.key);
-        message.mutable_value()->assign(record.value);
-        message.mutable_payload()->assign(isOmitted ? std::string_view() : record.payload);
+        message.set_key(base::maskKnownKeys(record.key));
+        message.set_value(base::maskKnownKeys(record.value));
+        message.set_payload(isOmitted ? std::string() : base::maskKnownKeys(record.payload));
         bytes = message.SerializeAsString();
         mapper.require(bytes.size() <= kMaxMessageBytes);
         items.push_back({mapper.define(bytes), record.version});
@@ -57,12 +58,17 @@ poller::RecordList decodeRecords(Mapper& mapper, const pb::List& pb, ListKind ki
 void encodeTables(Mapper& mapper, pb::DecodedState& pb, ListKind kind,
                   const std::vector<poller::RecordTable>& tables) {
     mapper.charge(tables.size(), sizeof(poller::RecordTable));
-    for (std::size_t i = 0; i < tables.size(); ++i) {
-        const poller::RecordTable& table = tables[i];
+    // Masking can change the order of the scopes, which the decoder requires to be ascending.
+    std::map<std::pair<std::string, std::string>, const poller::RecordList*> sorted;
+    for (const poller::RecordTable& table : tables) {
+        sorted.try_emplace({table.kind, base::maskKnownKeys(table.scope)}, &table.records);
+    }
+    for (const auto& [id, records] : sorted) {
+        const std::size_t slot = static_cast<std::size_t>(pb.tables_size()) % kRecordListSlots;
         pb::RecordTable& stored = *pb.add_tables();
-        stored.set_kind(mapper.define(table.kind));
-        stored.set_scope(mapper.define(table.scope));
-        encodeRecords(mapper, *stored.mutable_records(), kind, i % kRecordListSlots, table.records);
+        stored.set_kind(mapper.define(id.first));
+        stored.set_scope(mapper.define(id.second));
+        encodeRecords(mapper, *stored.mutable_records(), kind, slot, *records);
     }
 }
 

@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "engine/base/redactor.h"
 #include "engine/diagnosis/thresholds.h"
 #include "engine/products/products.h"
 #include "engine/recording/codec/mapping.h"
@@ -45,7 +46,7 @@ struct IdentityFields {
 };
 
 void map(Mapper& mapper, pb::Identity& pb, IdentityFields& value) {
-    PB_FIELD(name, name);
+    pb.set_name(convertNodeName(mapper, pb.name(), value.name));
     PB_FIELD(address, address);
     PB_FIELD(meta, meta);
     PB_FIELD(versions, versions);
@@ -145,9 +146,13 @@ std::int64_t convert(Mapper& mapper, std::int64_t stored, base::WallTime& value)
     return convertTime(mapper, stored, value, {}, kMinWallTime, kMaxWallTime);
 }
 
+Reference convertNodeName(Mapper& mapper, Reference stored, std::string& value) {
+    return mapper.isEncoding() ? mapper.define(value) : convert(mapper, stored, value);
+}
+
 Reference convert(Mapper& mapper, Reference stored, std::string& value) {
     if (mapper.isEncoding()) {
-        return mapper.define(value);
+        return mapper.define(base::maskKnownKeys(value));
     }
     value = mapper.resolve(stored);
     return stored;
@@ -164,7 +169,7 @@ Reference convert(Mapper& mapper, Reference stored,
 
 Reference convert(Mapper& mapper, Reference stored, base::Bytes& value) {
     if (mapper.isEncoding()) {
-        return mapper.define(base::asText(value));
+        return mapper.define(base::maskKnownKeys(base::asText(value)));
     }
     value = base::toBytes(mapper.resolve(stored));
     return stored;

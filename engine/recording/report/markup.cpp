@@ -1,11 +1,12 @@
 #include "engine/recording/report/markup.h"
 
 #include "engine/base/bytes.h"
+#include "engine/base/redactor.h"
 
 namespace swimscope::recording::report {
 
 Markup::Markup(std::string_view text) {
-    for (const char c : base::printable(text)) {
+    for (const char c : base::printable(base::maskKnownKeys(text))) {
         switch (c) {
             case '&':
                 m_source += "&amp;";

@@ -8,6 +8,7 @@
 
 #include <sqlite3.h>
 
+#include "engine/base/redactor.h"
 #include "engine/recording/store/files.h"
 
 namespace swimscope::recording::storage {
@@ -54,7 +55,9 @@ struct Binder {
         return sqlite3_bind_int64(statement, index, number);
     }
     int operator()(const std::string& text) const {
-        return sqlite3_bind_text64(statement, index, text.data(), text.size(), nullptr,
+        // The codec masks the contents of the blobs.
+        const std::string masked = base::maskKnownKeys(text);
+        return sqlite3_bind_text64(statement, index, masked.data(), masked.size(), SQLITE_TRANSIENT,
                                    SQLITE_UTF8);
     }
     int operator()(const base::Bytes& bytes) const {

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "engine/app_protocols/display_tags.h"
+#include "engine/base/redactor.h"
 #include "engine/recording/codec/text_codec.h"
 #include "engine/recording/store/schema.h"
 
@@ -100,7 +101,9 @@ void NodeSummarizer::writeIdentity(const diagnosis::MemberStatus& member) {
         m_batch.push_back({"DELETE FROM node_tags WHERE node = ?", {member.name()}});
     }
     for (const auto& [key, value] : tags) {
-        m_batch.push_back({"INSERT INTO node_tags VALUES (?, ?, ?)", {member.name(), key, value}});
+        // Two tag names can be equal after gossip keys are masked.
+        m_batch.push_back(
+            {"INSERT OR REPLACE INTO node_tags VALUES (?, ?, ?)", {member.name(), key, value}});
     }
 }
 
@@ -115,8 +118,10 @@ void NodeSummarizer::saveMember(base::WallTime now, const diagnosis::MemberStatu
         base::toBytes(member.identity()->meta()),
         member.isAcknowledged(),
         successor == m_successors.end() ? std::string() : successor->second};
+    // A masked name would be restored as another node.
+    const bool canRestore = !member.isSwimscopeNode() && !base::containsKnownKey(member.name());
     m_batch.push_back({"UPDATE nodes SET data = ? WHERE name = ?",
-                       {member.isSwimscopeNode() ? Value() : encodeMember(saved), member.name()}});
+                       {canRestore ? encodeMember(saved) : Value(), member.name()}});
 }
 
 void NodeSummarizer::openInterval(base::WallTime now, std::string_view node, MemberState state) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/redactor.h"
 #include "engine/wire/packet_codec.h"
 
 namespace swimscope::session {
@@ -57,6 +58,7 @@ void KeyReloader::reload(base::Instant now) {
         return;
     }
     std::size_t count = 0;
+    base::registerKeys(*keys);
     for (const base::Bytes& key : *keys) {
         if (m_knownKeys.emplace(base::asText(key)).second) {
             install(now, key, /*isPrimary=*/false);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/redactor.h"
 #include "engine/poller/limits.h"
 #include "engine/products/products.h"
 #include "engine/session/limits.h"
@@ -211,6 +212,7 @@ void LocalNode::releaseNode() {
 void LocalNode::storeSecurity() {
     const wire::Security& security = node().security();
     m_config.settings.keys = security.keyring.keys();
+    base::registerKeys(m_config.settings.keys);
     m_config.settings.verifyIncoming = security.verifyIncoming;
     m_config.settings.verifyOutgoing = security.verifyOutgoing;
 }

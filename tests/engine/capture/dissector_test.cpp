@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/app_protocols/serf/serf_codec.h"
+#include "engine/base/redactor.h"
 #include "engine/capture/limits.h"
 #include "engine/capture/packet_description.h"
 #include "engine/wire/packet_codec.h"
@@ -126,6 +127,7 @@ TEST(Dissector, NamesTheLayerThatFailed) {
 }
 
 TEST(Dissector, WithholdsKeysAndEveryEnclosingLayer) {
+    base::registerKeys(makeSecurity().keyring.keys());
     app_protocols::SerfQuery query;
     query.name = "_serf_install-key";
     query.payload = base::toBytes("a new secret key");

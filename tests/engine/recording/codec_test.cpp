@@ -7,6 +7,7 @@
 #include "engine/app_protocols/serf/coordinate.h"
 #include "engine/app_protocols/serf/serf_codec.h"
 #include "engine/app_protocols/serf/serf_state_codec.h"
+#include "engine/base/redactor.h"
 #include "engine/products/products.h"
 #include "engine/recording/codec/segment_codec.h"
 #include "engine/recording/codec/text_codec.h"
@@ -353,6 +354,21 @@ TEST(SegmentCodec, NeverWritesKeys) {
         const base::Bytes bytes = encodeAll({makeEntry(SessionEvent(result))});
         EXPECT_TRUE(containsText(bytes, "use ***"));
         EXPECT_FALSE(containsText(bytes, "kk"));
+    }
+}
+
+TEST(SegmentCodec, MasksKnownKeysInEveryPayloadAndStaysReadable) {
+    const base::Bytes key = base::toBytes("the key of codec");
+    base::registerKeys({&key, 1});
+    for (const std::string& text :
+         {std::string(base::asText(key)), base::toBase64(key), base::toHex(key)}) {
+        Entries entries = makePayloadEntries(base::toBytes("{\"encrypt\":\"" + text + "\"}"));
+        entries.push_back(makeFetch(ViewBuilder("a").state(
+            test::RingBuilder(text).instance(text, "10.0.0.1:9095", 0, text, 1).build())));
+        const base::Bytes bytes = encodeAll(entries);
+        EXPECT_FALSE(containsText(bytes, text));
+        EXPECT_TRUE(containsText(bytes, "{\"encrypt\":\"****"));
+        EXPECT_EQ(decodeAll(bytes).size(), entries.size());
     }
 }
 

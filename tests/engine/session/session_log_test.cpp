@@ -56,8 +56,9 @@ TEST_F(SessionLogTest, KeepsModeAndStateNames) {
 TEST_F(SessionLogTest, RedactsAKeyGivenAsASeed) {
     LiveSettings settings;
     settings.seeds = {"AAECAwQFBgcI/QoLDA0ODw==", std::string(32, 'f'), "consul.example.com:8301"};
-    EXPECT_NE(describeSettings(settings).find(
-                  " seed=[redacted] seed=[redacted] seed=consul.example.com:8301 "),
+    EXPECT_NE(describeSettings(settings).find(" seed=" + std::string(22, '*') +
+                                              "== seed=" + std::string(32, '*') +
+                                              " seed=consul.example.com:8301 "),
               std::string::npos);
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/redactor.h"
 #include "engine/base/seed.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/limits.h"
@@ -53,7 +54,8 @@ std::optional<RaftTarget> parseRaftUrl(std::string_view url) {
     }
     const std::string_view authority = url.substr(0, url.find('/'));
     const auto host = base::parseSeed(authority, kHttpPort);
-    if (!host) {
+    // A key that contains a slash extends into the path.
+    if (!host || base::hasKeyAsHost(authority) || base::hasKeyAsHost(url)) {
         return std::nullopt;
     }
     RaftTarget target{.pathPrefix = std::string(url.substr(authority.size()))};
