@@ -13,6 +13,7 @@
 #include "engine/swim/command.h"
 #include "engine/swim/delegate.h"
 #include "engine/swim/payload_limits.h"
+#include "engine/swim/queue_sample.h"
 #include "engine/wire/keyring.h"
 
 namespace swimscope::app_protocols {
@@ -86,6 +87,8 @@ public:
 
     /// Returns zeros if the protocol has no Lamport clocks.
     virtual LamportTimes lamportTimes() const { return {}; }
+    /// Returns up to `maxEntries` of the user messages that are queued for broadcasts().
+    virtual swim::QueueSample sampleQueue(std::size_t /*maxEntries*/) const { return {}; }
 
     /// Gives the protocol read access to the local node's keyring for answering key queries. The
     /// keyring must stay valid while in use. Not called if there is no local node.

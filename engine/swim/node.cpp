@@ -286,6 +286,9 @@ TimerSnapshot Node::timerSnapshot() const {
 PayloadLimits Node::payloadLimits() const {
     return m_impl->commands.payloadLimits();
 }
+QueueSample Node::sampleQueue(std::size_t maxEntries) const {
+    return m_impl->gossip.sampleQueue(maxEntries);
+}
 bool Node::hasLeft() const {
     return m_impl->core.hasLeft;
 }

@@ -14,6 +14,7 @@
 #include "engine/swim/event.h"
 #include "engine/swim/options.h"
 #include "engine/swim/payload_limits.h"
+#include "engine/swim/queue_sample.h"
 #include "engine/wire/message.h"
 #include "engine/wire/security.h"
 
@@ -82,6 +83,9 @@ public:
     bool hasLeft() const;
     TimerSnapshot timerSnapshot() const;
     PayloadLimits payloadLimits() const;
+    /// Returns up to `maxEntries` queued broadcasts, each starting with its wire::MessageType.
+    /// Excludes those of Delegate::broadcasts().
+    QueueSample sampleQueue(std::size_t maxEntries) const;
 
     /// Handles an alive, suspect, dead or user message that arrived on another socket, such as that
     /// of Swimscope's poller. `body` excludes the type byte, and `from` is the original sender.

@@ -47,6 +47,12 @@ std::size_t RebroadcastQueue::size() const {
     return size;
 }
 
+void RebroadcastQueue::addToSample(swim::QueueSample& sample, std::size_t maxEntries) const {
+    for (const swim::BroadcastQueue& queue : m_queues) {
+        queue.addToSample(sample, maxEntries);
+    }
+}
+
 bool RebroadcastQueue::isFinished(swim::BroadcastQueue::Ticket ticket) {
     bool finished = false;
     for (swim::BroadcastQueue& queue : m_queues) {

@@ -20,6 +20,8 @@ public:
                        std::vector<base::Bytes>& out);
     bool empty() const;
     std::size_t size() const;
+    /// See swim::BroadcastQueue::addToSample().
+    void addToSample(swim::QueueSample& sample, std::size_t maxEntries) const;
     /// Returns true if the message with this ticket has finished its retransmissions.
     bool isFinished(swim::BroadcastQueue::Ticket ticket);
 

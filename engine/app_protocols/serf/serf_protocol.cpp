@@ -256,6 +256,13 @@ void SerfProtocol::broadcasts(std::size_t overhead, std::size_t limit,
     m_intents.checkLeaveBroadcast();
 }
 
+swim::QueueSample SerfProtocol::sampleQueue(std::size_t maxEntries) const {
+    swim::QueueSample sample;
+    sample.transmitLimit = swim::retransmitLimit(m_retransmitMult, members().size());
+    m_broadcasts.addToSample(sample, maxEntries);
+    return sample;
+}
+
 SerfPushPull SerfProtocol::makeState() {
     SerfPushPull state;
     state.eventLTime = m_eventClock.now();

@@ -281,6 +281,25 @@ void BroadcastQueue::prune(std::size_t max, std::size_t maxBytes) {
     }
 }
 
+void BroadcastQueue::addToSample(QueueSample& sample, std::size_t maxEntries) const {
+    sample.size += m_size;
+    for (const BroadcastBucket& bucket : m_buckets) {
+        bucket.forEach([&](std::uint32_t slot) {
+            if (sample.entries.size() >= maxEntries) {
+                return;
+            }
+            const Entry& entry = m_entries[slot];
+            base::Bytes message;
+            if (entry.message != nullptr) {
+                message = *entry.message;
+            } else {
+                encodeEntry(slot, message);
+            }
+            sample.entries.push_back({std::move(message), entry.transmitCount});
+        });
+    }
+}
+
 void BroadcastQueue::prefetch() const {
     // Number of buckets (one per transmit count) to prefetch. A transmission rarely accesses more,
     // even counting the bucket that receives the requeued entries.

@@ -9,6 +9,7 @@
 
 #include "engine/base/bytes.h"
 #include "engine/swim/gossip/broadcast_bucket.h"
+#include "engine/swim/queue_sample.h"
 #include "engine/swim/shared_bytes.h"
 
 namespace swimscope::swim {
@@ -84,6 +85,8 @@ public:
     /// Returns the total size of all queued messages.
     std::size_t bytes() const { return m_bytes; }
     bool empty() const { return m_size == 0; }
+    /// Adds the queue's size to `sample`, and appends messages until `sample` has `maxEntries`.
+    void addToSample(QueueSample& sample, std::size_t maxEntries) const;
 
     /// Prefetches the buckets that the next takeForTransmit() reads first. See Node::prefetch().
     void prefetch() const;

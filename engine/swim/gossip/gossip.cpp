@@ -155,6 +155,13 @@ std::size_t Gossip::packetCapacity() const {
     return m_core.options.udpBufferSize > reserved ? m_core.options.udpBufferSize - reserved : 0;
 }
 
+QueueSample Gossip::sampleQueue(std::size_t maxEntries) const {
+    QueueSample sample;
+    sample.transmitLimit = retransmitLimit(m_core.options.retransmitMult, m_core.table.size());
+    m_queue.addToSample(sample, maxEntries);
+    return sample;
+}
+
 bool Gossip::hasPendingBroadcasts() const {
     // Without peers, broadcasts stay queued and no timer is needed.
     const bool hasTargets = m_core.table.size() > 1 || !m_restrictedTargets.empty();

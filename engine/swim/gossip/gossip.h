@@ -72,6 +72,7 @@ public:
     /// Returns the bytes available in a gossip packet for messages and their per-part overhead.
     std::size_t packetCapacity() const;
     std::size_t queueLength() const { return m_queue.size(); }
+    QueueSample sampleQueue(std::size_t maxEntries) const;
     /// Returns the time of the next round, or nullopt if no broadcasts are pending.
     std::optional<base::Instant> nextRound() const { return m_next; }
     void prefetch() const { m_queue.prefetch(); }
