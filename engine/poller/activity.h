@@ -1,5 +1,6 @@
 #pragma once
 
+#include <deque>
 #include <functional>
 #include <optional>
 #include <span>
@@ -91,6 +92,8 @@ struct PollerContext {
     ViewBudget viewBudget;
     LocalNodeSource localNode;
     FallbackNodes fallback;
+    /// The members of Poller::pingFirst() that have not been pinged yet.
+    std::deque<std::string> priorityTargets;
     /// Activities wait for TrafficBudget::availableAt() before they start a request.
     TrafficBudget budget{options.bytesPerSecond};
     /// Bytes of the user's messages that await sending. They are not charged to the budget, because

@@ -176,6 +176,11 @@ void Poller::setRateLimit(base::Instant now, double bytesPerSecond) {
     expire(now);
 }
 
+void Poller::pingFirst(base::Instant now, const std::vector<std::string>& names) {
+    m_impl->context.priorityTargets.assign(names.begin(), names.end());
+    expire(now);
+}
+
 void Poller::setLocalAddresses(const base::Endpoint& self, std::optional<base::Endpoint> other) {
     m_impl->context.options.self = self;
     m_impl->context.options.otherSelf = other;

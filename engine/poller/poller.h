@@ -57,6 +57,10 @@ public:
     FallbackNodes replaceFallbackNodes(FallbackNodes nodes);
     /// Replaces PollerOptions::bytesPerSecond.
     void setRateLimit(base::Instant now, double bytesPerSecond);
+    /// Pings each of these members once, ahead of its turn, and emits PingCompleted. Replaces the
+    /// previous list. The pings take the place of those of SampleGossip. Without that command, they
+    /// have the rate PollerOptions::samplesPerSecond. StopPolling clears the list.
+    void pingFirst(base::Instant now, const std::vector<std::string>& names);
     /// Updates the addresses at which members can ping this host.
     void setLocalAddresses(const base::Endpoint& self, std::optional<base::Endpoint> other);
     /// Registers the local node. Poll rounds call `read` instead of connecting to `address`. `read`

@@ -133,6 +133,7 @@ void GossipSampler::stop(base::Instant) {
     m_sent.clear();
     m_missed.clear();
     m_retryQueue.clear();
+    context().priorityTargets.clear();
 }
 
 /// Returns the next member to ping. Retries for members that missed an ack alternate with the
@@ -147,6 +148,17 @@ const KnownMember* GossipSampler::nextTarget(base::Instant now) {
             m_lastWasRetry = true;
             return retry;
         }
+    }
+    for (std::deque<std::string>& names = context().priorityTargets; !names.empty();) {
+        const KnownMember* member = context().knownMembers.find(names.front());
+        names.pop_front();
+        if (member != nullptr && context().knownMembers.canPing(*member) &&
+            member->address() != context().localNode.address) {
+            return member;
+        }
+    }
+    if (!m_id) {
+        return nullptr;
     }
     const KnownMember* next = context().knownMembers.nextPingable(m_last);
     std::erase_if(m_recentPings, [&](const auto& entry) {
@@ -265,12 +277,14 @@ void GossipSampler::expire(base::Instant now) {
         m_symptomEnd = now + kSymptomTime;
         context().emitEvent(PingCompleted{std::move(lost->name), lost->to, std::nullopt, {}});
     }
-    if (m_id && now >= std::max(m_next, context().budget.availableAt())) {
+    if (hasTargets() && now >= std::max(m_next, context().budget.availableAt())) {
         pingNext(now);
+        const base::Duration interval =
+            m_id ? m_interval : intervalForRate(context().options.samplesPerSecond);
         // Skip missed intervals to avoid a burst after a suspend.
-        m_next = std::max(m_next + m_interval, now);
+        m_next = std::max(m_next + interval, now);
         if (m_next == now) {
-            m_next = now + m_interval;
+            m_next = now + interval;
         }
     }
 }
@@ -280,7 +294,7 @@ std::optional<base::Instant> GossipSampler::deadline() const {
     if (const auto requested = m_requested.deadline()) {
         lost = std::min(*requested, lost.value_or(*requested));
     }
-    if (!m_id) {
+    if (!hasTargets()) {
         return lost;
     }
     const base::Instant next = std::max(m_next, context().budget.availableAt());

@@ -49,6 +49,7 @@ private:
     void pingOnce(base::Instant now, PollerCommandId id, const std::string& name);
     void pingNext(base::Instant now);
     const KnownMember* nextTarget(base::Instant now);
+    bool hasTargets() const { return m_id || !context().priorityTargets.empty(); }
     void recordMiss(const std::string& name);
 
     std::optional<PollerCommandId> m_id;
