@@ -16,7 +16,7 @@ bool holdsAnyOf(const Variant* event) {
 /// Returns true if the event makes earlier events of its kind obsolete.
 bool describesState(const SessionEvent& event) {
     return holdsAnyOf<SessionStarted, ConnectionState, PollingState, PollerMetrics, NodeMetrics,
-                      StatusUpdated, diagnosis::SuspectedNode>(&event) ||
+                      LocalNodeSample, StatusUpdated, diagnosis::SuspectedNode>(&event) ||
            holdsAnyOf<poller::FetchSucceeded>(std::get_if<poller::PollerEvent>(&event));
 }
 

@@ -90,6 +90,9 @@ std::size_t estimateSize(const EventRecord& record) {
     if (const auto* update = std::get_if<RecipientsUpdated>(&record.event)) {
         return update->nodes.size() * sizeof(RecipientResult);
     }
+    if (const auto* local = std::get_if<LocalNodeSample>(&record.event)) {
+        return local->queue.size() * sizeof(QueuedBroadcast);
+    }
     if (const auto* notice = std::get_if<SessionNotice>(&record.event)) {
         return notice->text.text().size();
     }

@@ -16,6 +16,7 @@
 #include "engine/diagnosis/endpoint/endpoint_diagnosis.h"
 #include "engine/diagnosis/suspicion_record.h"
 #include "engine/events/connection_state.h"
+#include "engine/events/local_node_sample.h"
 #include "engine/events/recipients.h"
 #include "engine/poller/event.h"
 #include "engine/swim/counters.h"
@@ -150,7 +151,7 @@ using SessionEvent =
                  MemberListing, SessionEnded, poller::PollerEvent, StatusUpdated, diagnosis::Change,
                  diagnosis::SuspectedNode, EndpointDiagnosed, PollerMetrics, ConnectionState,
                  PollingState, MessageSent, diagnosis::FindingEvent, RecipientsUpdated,
-                 CopyReceived>;
+                 CopyReceived, LocalNodeSample>;
 
 /// An event with its timestamp and the ID of the node that it comes from. Thousands may be queued,
 /// so large, rare payloads are stored out of line (base::Shared).

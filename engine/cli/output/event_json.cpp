@@ -312,6 +312,7 @@ public:
     std::string operator()(const diagnosis::SuspectedNode&) { return {}; }
     std::string operator()(const events::PollerMetrics&) { return {}; }
     std::string operator()(const events::PollingState&) { return {}; }
+    std::string operator()(const events::LocalNodeSample&) { return {}; }
 
 private:
     JsonLine beginLine(const char* event) { return cli::beginLine(event, m_wall); }

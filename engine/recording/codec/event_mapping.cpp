@@ -92,6 +92,27 @@ void map(Mapper& mapper, pb::PollingState& pb, events::PollingState& value) {
     PB_FIELD(rate_limit, rateLimit);
 }
 
+void map(Mapper& mapper, pb::QueuedBroadcast& pb, events::QueuedBroadcast& value) {
+    PB_FIELD(type, type);
+    PB_FIELD(content, content);
+    PB_FIELD(transmits, transmits);
+    PB_FIELD(transmit_limit, transmitLimit);
+}
+
+void map(Mapper& mapper, pb::LocalNodeSample& pb, events::LocalNodeSample& value) {
+    PB_FIELD(push_pull_state, pushPullState);
+    PB_FIELD(ack_payload, ackPayload);
+    PB_FIELD(probe_interval, probeInterval);
+    PB_FIELD(gossip_interval, gossipInterval);
+    PB_FIELD(gossip_nodes, gossipNodes);
+    PB_FIELD(health_score, healthScore);
+    PB_FIELD(max_health_score, maxHealthScore);
+    PB_FIELD(key_count, keyCount);
+    PB_FIELD(queued_count, queueSize);
+    PB_REPEATED_MESSAGE(queue, queue);
+    mapper.require(value.queue.size() <= events::kMaxSampledBroadcasts);
+}
+
 void map(Mapper& mapper, pb::PollerMetrics& pb, events::PollerMetrics& value) {
     PB_DELTA(fetches, fetches);
     PB_DELTA(failed, failed);
@@ -460,6 +481,7 @@ bool map(Mapper& mapper, pb::SessionEvent& pb, events::SessionEvent& value) {
         return false;
     }
     PB_ALTERNATIVE(member_listing, events::MemberListing);
+    PB_ALTERNATIVE(local_node_sample, events::LocalNodeSample);
     return mapInputEvent(mapper, pb, value);
 }
 
