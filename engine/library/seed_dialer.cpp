@@ -7,6 +7,7 @@
 #include "engine/base/seed.h"
 #include "engine/base/text_list.h"
 #include "engine/library/limits.h"
+#include "engine/library/settings.h"
 #include "engine/net/driver.h"
 #include "engine/net/local_address.h"
 
@@ -69,9 +70,9 @@ void SeedDialer::join(const std::vector<std::string>& seeds, CompletionCallback 
 }
 
 void SeedDialer::resolve(const std::shared_ptr<Attempt>& attempt, const std::string& text) {
-    const auto seed = base::parseSeed(text, m_bound.port);
+    const auto seed = parseSeed(text, m_bound.port);
     if (!seed) {
-        attempt->fail("invalid seed: " + seed.error().text());
+        attempt->fail(seed.error().text());
         return;
     }
     const auto dialAll = [this, attempt, text](std::vector<base::Endpoint> addresses,

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "engine/base/key_parser.h"
-#include "engine/base/seed.h"
+#include "engine/base/redactor.h"
 #include "engine/library/limits.h"
 #include "engine/library/veto.h"
 #include "engine/platform/process.h"
@@ -55,11 +55,9 @@ base::Status parseAddresses(const Config& config, Settings& settings) {
 
 base::Status parseSeeds(const Config& config, Settings& settings) {
     for (const std::string& text : config.seeds) {
-        const auto seed = base::parseSeed(text, kDefaultPort);
+        const auto seed = parseSeed(text, kDefaultPort);
         if (!seed) {
-            return base::Error{
-                base::phrase("Invalid seed \"{0}\": {1}. Use HOST, HOST:PORT or NAME/HOST:PORT.",
-                             text, seed.error().phrase())};
+            return base::Error{seed.error()};
         }
         if (!settings.routeHint) {
             settings.routeHint = seed->ip;
@@ -148,6 +146,21 @@ void applyCounts(const Config& config, swim::Options& options) {
 }
 
 }  // namespace
+
+base::Result<base::Seed> parseSeed(const std::string& text, std::uint16_t defaultPort) {
+    if (base::hasKeyAsHost(text)) {
+        return base::Error{base::phrase(
+            "Invalid seed: expected an address, not a gossip key. If it is a host name, add "
+            "the domain or use the IP address.")};
+    }
+    auto seed = base::parseSeed(text, defaultPort);
+    if (!seed) {
+        return base::Error{
+            base::phrase("Invalid seed \"{0}\": {1}. Use HOST, HOST:PORT or NAME/HOST:PORT.", text,
+                         seed.error().phrase())};
+    }
+    return seed;
+}
 
 base::Status checkSize(const std::string& what, std::size_t size, std::size_t limit) {
     if (size <= limit) {

@@ -7,6 +7,7 @@
 
 #include "engine/base/address.h"
 #include "engine/base/result.h"
+#include "engine/base/seed.h"
 #include "engine/library/cluster.h"
 #include "engine/swim/options.h"
 #include "engine/wire/security.h"
@@ -28,6 +29,9 @@ struct Settings {
 
 /// Parses `config` and validates everything that does not require the network.
 base::Result<Settings> parseConfig(const Config& config);
+
+/// Like base::parseSeed(), but rejects a gossip key, which would be sent to the DNS server.
+base::Result<base::Seed> parseSeed(const std::string& text, std::uint16_t defaultPort);
 
 /// Fails if `meta` is too large for an alive message.
 base::Status checkMeta(std::string_view meta);

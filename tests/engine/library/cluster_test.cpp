@@ -807,6 +807,9 @@ TEST(Cluster, ErrorNamesInvalidSetting) {
     EXPECT_NE(createError([](Config& c) { c.seeds = {"a:b:c"}; }).find("a:b:c"), std::string::npos);
     EXPECT_NE(createError([](Config& c) { c.advertise = "0.0.0.0"; }).find("0.0.0.0"),
               std::string::npos);
+    EXPECT_TRUE(createError([](Config& c) {
+                    c.seeds = {"8jTnC6WzYmdV6QsYsX8DqA==:8301"};
+                }).starts_with("Invalid seed: expected an address, not a gossip key"));
     for (const char* multicast : {"224.0.0.1", "255.255.255.255", "[ff02::1]:7946"}) {
         EXPECT_NE(createError([&](Config& c) {
                       c.advertise = multicast;
