@@ -8,6 +8,7 @@
 #include "engine/app_protocols/message_kind.h"
 #include "engine/app_protocols/msgpack_json.h"
 #include "engine/app_protocols/protobuf_json.h"
+#include "engine/base/redactor.h"
 
 namespace swimscope::app_protocols {
 
@@ -159,7 +160,10 @@ base::Phrase previewPayload(base::BytesView bytes, std::size_t maxChars) {
     const DecodedPayload decoded =
         bytes.size() <= maxBytes ? decodePayload(bytes) : DecodedPayload();
     if (decoded.format == Format::Binary) {
-        return formatBinary(bytes, maxChars);
+        // The redactor cannot recognize a key by its printable bytes alone, so it runs first.
+        constexpr std::size_t kLongestKeyText = 64;
+        const std::string_view start = base::asText(bytes).substr(0, maxChars + kLongestKeyText);
+        return formatBinary(base::asBytes(base::maskKnownKeys(start)), maxChars);
     }
     const std::string content = decoded.isStructured()
                                     ? json::write(decoded.value)

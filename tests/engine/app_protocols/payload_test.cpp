@@ -4,6 +4,7 @@
 
 #include "engine/app_protocols/display_tags.h"
 #include "engine/app_protocols/serf/serf_codec.h"
+#include "engine/base/redactor.h"
 
 namespace swimscope::app_protocols {
 namespace {
@@ -16,6 +17,12 @@ base::Bytes parseHex(std::string_view hex) {
 
 std::string previewHex(std::string_view hex) {
     return previewPayload(parseHex(hex), 200).english();
+}
+
+TEST(Payload, BinaryPreviewOmitsPrintablePartOfKey) {
+    const std::string key = "ff736563726574fe736563726574fdfc";
+    base::registerKeys(std::vector<base::Bytes>{parseHex(key)});
+    EXPECT_TRUE(previewHex("c1c1" + key).ends_with("|..****************|"));
 }
 
 TEST(Payload, DecodesEachFormatAfterATypeByte) {
