@@ -26,7 +26,7 @@ LabController::LabController(WindowMenus& menus, WelcomePage& welcome, Translato
     const auto section = WindowMenus::Section::LabStart;
     QAction* freeLab = menus.add(section, {"actionFreeLab", tr("Open free &lab"), "Ctrl+L", "lab"},
                                  [this] { showError(open({})); });
-    m_lessonsMenu = &menus.addSubmenu(section, {"lessonsMenu", tr("L&essons")});
+    m_lessonsMenu = &menus.addSubmenu(section, {"lessonsMenu", tr("Le&ssons")});
     connect(&welcome, &WelcomePage::simulationRequested, freeLab, &QAction::trigger);
     connect(&welcome, &WelcomePage::lessonsRequested, this, [this] {
         showWindow([](LabWindow& window) {

@@ -1,11 +1,9 @@
 #include "gui/app/controllers/polling_controller.h"
 
 #include <QMenu>
-#include <QToolButton>
 #include <algorithm>
 #include <chrono>
 
-#include "gui/app/window/main_tool_bar.h"
 #include "gui/app/window/window_menus.h"
 #include "gui/app/window/window_widgets.h"
 #include "gui/bridge/session_bridge.h"
@@ -61,11 +59,11 @@ void PollingController::addActions(WindowMenus& menus) {
                             reasonIf(!status.metrics().pollingState(),
                                      tr("Available only while connected to a real cluster"))});
     };
-    m_refresh = menus.add(
+    menus.add(
         section, {"actionRefresh", tr("Re&fresh now"), "F5", "restart"},
         [this] { m_bridge.pollNow(); },
         [&status, notPolling] { return firstReason({status.commandBlockReason(), notPolling()}); });
-    QAction* pause = menus.add(
+    menus.add(
         section, {"actionPausePolling", tr("Pa&use polling"), "Shift+F5", "pause"},
         [this] { m_bridge.setPolling({.paused = !state().isPaused}); }, notPolling,
         [this] { return state().isPaused; });
@@ -88,12 +86,6 @@ void PollingController::addActions(WindowMenus& menus) {
             [this, limit] { m_bridge.setPolling({.rateLimit = limit}); },
             [this, limit] { return state().rateLimit == limit; });
     }
-    QToolButton& button = *m_widgets.toolBar->refreshButton;
-    bindButton(button, *m_refresh);
-    auto* settings = makeWidget<QMenu>(&button, QStringLiteral("pollingMenu"));
-    settings->addActions({pause, intervals.menuAction(), limits.menuAction()});
-    button.setMenu(settings);
-    button.setPopupMode(QToolButton::MenuButtonPopup);
 }
 
 events::PollingState PollingController::state() const {
@@ -102,11 +94,6 @@ events::PollingState PollingController::state() const {
 
 void PollingController::refresh() {
     const SessionStatus& status = m_bridge.status();
-    m_refresh->setIconText(state().isPaused
-                               ? tr("Refresh: paused")
-                               : tr("Refresh: %1").arg(formatPollInterval(state().interval)));
-    m_widgets.toolBar->refreshButton->setVisible(status.metrics().pollingState() &&
-                                                 !status.remote().isAttached());
     const QString blocked = status.commandBlockReason();
     const bool polling =
         m_bridge.memberViews().isPolling() && m_bridge.isRunning() && blocked.isEmpty();

@@ -3,8 +3,6 @@
 #include <QObject>
 #include <QTimer>
 
-class QAction;
-
 #include "engine/events/event_record.h"
 
 class QAction;
@@ -35,7 +33,6 @@ private:
 
     SessionBridge& m_bridge;
     const WindowWidgets& m_widgets;
-    QAction* m_refresh = nullptr;
     Banner* m_banner;
     QAction* m_resume;
     QAction* m_includeSkipped;

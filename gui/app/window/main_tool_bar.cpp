@@ -58,10 +58,6 @@ MainToolBar::MainToolBar(NodeTableModel& nodes, const FindingsModel& findings,
         tr("This profile is marked as production. Sending messages requires confirmation."));
     QLabel* attached = makeAttachedBadge(row, status);
     modeSwitch = new ModeSwitch(status, row);
-    auto* refreshSlot = new QWidget(row);
-    refreshButton =
-        makeToolButton(refreshSlot, QStringLiteral("pollingControls"), Qt::ToolButtonTextOnly);
-    makeRowLayout(refreshSlot, {refreshButton});
     disconnectButton =
         makeToolButton(row, QStringLiteral("actionDisconnectButton"), Qt::ToolButtonTextOnly);
     demoButton = makeToolButton(row, QStringLiteral("demoButton"), Qt::ToolButtonTextOnly);
@@ -76,7 +72,6 @@ MainToolBar::MainToolBar(NodeTableModel& nodes, const FindingsModel& findings,
                    {m_production, 0, Qt::AlignVCenter},
                    {attached, 0, Qt::AlignVCenter},
                    modeSwitch,
-                   refreshSlot,
                    disconnectButton,
                    demoButton,
                    Stretch{},
@@ -86,15 +81,6 @@ MainToolBar::MainToolBar(NodeTableModel& nodes, const FindingsModel& findings,
                    detailsButton},
                   {.margins = {12, 0, 12, 0}, .spacing = 8});
     addWidget(row);
-    // In a narrow window, the demo's menu replaces Refresh, which the Cluster menu also has.
-    onWidgetEvents(*row, {QEvent::Resize, QEvent::LayoutRequest}, [this, row, refreshSlot] {
-        int neededWidth = row->minimumSizeHint().width();
-        if (refreshSlot->isHidden()) {
-            neededWidth += refreshSlot->sizeHint().width() + row->layout()->spacing();
-        }
-        const bool hasRoom = width() >= qMax(neededWidth, scaled(kMinWidthForDockButtons));
-        refreshSlot->setVisible(demoButton->isHidden() || hasRoom);
-    });
 }
 
 void MainToolBar::resizeEvent(QResizeEvent* event) {

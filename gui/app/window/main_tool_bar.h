@@ -16,8 +16,7 @@ class ModeSwitch;
 class NodeTableModel;
 class SessionStatus;
 
-/// Top tool bar, with the cluster menu, the mode switch, Refresh, Disconnect, the status and the
-/// node counts.
+/// Top tool bar, with the cluster menu, the mode switch, Disconnect and the node counts.
 class MainToolBar final : public QToolBar {
     Q_DECLARE_TR_FUNCTIONS(MainToolBar)
 
@@ -31,7 +30,6 @@ public:
     ModeSwitch* modeSwitch;
     HealthButton* healthButton;
     /// The owner of each action binds its button with bindButton().
-    QToolButton* refreshButton;
     QToolButton* disconnectButton;
     QToolButton* demoButton;
     QToolButton* consoleButton;

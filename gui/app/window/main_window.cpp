@@ -184,21 +184,20 @@ void MainWindow::addSessionActions() {
         close();
     });
 
-    QMenu& modes = m_menus.addSubmenu(Section::Mode, {"modeMenu", tr("M&ode")});
-    const auto addMode = [&](const WindowMenus::Label& label, AccessMode mode) {
-        m_menus.addChoice(
-            modes, label, [this, mode] { m_connections.setAccessMode(mode); },
-            [this, &status, mode] {
-                return m_bridge.isRunning() && !status.isJoinRefused() &&
-                       status.connectionState().mode == mode;
-            },
-            [this, &status] {
-                return m_bridge.isRunning() ? status.commandBlockReason() : tr("Not connected");
-            });
+    const auto isTcpOnly = [this, &status] {
+        return m_bridge.isRunning() && status.connectionState().mode == AccessMode::ObserveTcp;
     };
-    addMode({"actionModeObserve", tr("&Observe")}, AccessMode::Observe);
-    addMode({"actionModeTcpOnly", tr("Observe (&TCP only)")}, AccessMode::ObserveTcp);
-    addMode({"actionModeJoin", tr("&Join")}, AccessMode::Join);
+    m_menus.add(
+        Section::Mode, {"actionTcpOnly", tr("TCP &only")},
+        [this, isTcpOnly] {
+            m_connections.setAccessMode(isTcpOnly() ? AccessMode::Observe : AccessMode::ObserveTcp);
+        },
+        [this, &status] {
+            return firstReason(
+                {reasonIf(!m_bridge.isRunning(), tr("Not connected")), status.commandBlockReason(),
+                 reasonIf(!status.isObserving(), tr("Available only in Observe mode"))});
+        },
+        isTcpOnly);
     connect(m_widgets.toolBar->modeSwitch, &ModeSwitch::modeRequested, &m_connections,
             &ConnectionController::setAccessMode);
     m_menus.add(

@@ -83,7 +83,7 @@ void WindowAppearance::addThemeMenu(WindowMenus& menus) {
 
 void WindowAppearance::addLanguageMenu(WindowMenus& menus) {
     QMenu& menu =
-        menus.addSubmenu(WindowMenus::Section::Appearance, {"languageMenu", tr("&Language")});
+        menus.addSubmenu(WindowMenus::Section::Appearance, {"languageMenu", tr("Lan&guage")});
     const auto addLanguage = [&](const WindowMenus::Label& label, const QString& code) {
         menus.addChoice(
             menu, label, [this, code] { chooseLanguage(code); },
@@ -136,7 +136,7 @@ void WindowAppearance::addZoomActions(WindowMenus& menus) {
     zoomIn->setShortcuts({zoomIn->shortcut(), QKeySequence(QStringLiteral("Ctrl+="))});
     menus.add(section, {"actionZoomOut", tr("Zoom o&ut"), "Ctrl+-"},
               [&zoom] { zoom.setPercent(zoom.percent() - Zoom::kStep); });
-    menus.add(section, {"actionZoomReset", tr("Actual &size"), "Ctrl+0"},
+    menus.add(section, {"actionZoomReset", tr("Actua&l size"), "Ctrl+0"},
               [&zoom] { zoom.setPercent(100); });
 }
 

@@ -48,16 +48,16 @@ WindowMenus::WindowMenus(QMainWindow& window) : QObject(&window), m_window(windo
         bar.addMenu(&menu);
         addSections(menu, sections);
     };
-    addMenu({"fileMenu", tr("&File")},
-            {Section::Connect, Section::Open, Section::Disconnect, Section::Quit});
+    addMenu({"fileMenu", tr("&File")}, {Section::Connect, Section::Open, Section::LabStart,
+                                        Section::Disconnect, Section::Quit});
     addMenu({"editMenu", tr("&Edit")}, {Section::Find, Section::Copy, Section::Console});
-    addMenu({"viewMenu", tr("&View")},
-            {Section::Pages, Section::Docks, Section::Appearance, Section::Zoom, Section::Screen});
+    addMenu({"viewMenu", tr("&View")}, {Section::Pages, Section::Docks, Section::History,
+                                        Section::Appearance, Section::Zoom, Section::Screen});
     addMenu({"clusterMenu", tr("&Cluster")}, {Section::Mode, Section::Polling, Section::Selection,
                                               Section::Node, Section::LocalNode, Section::Alerts});
-    addMenu({"historyMenu", tr("Hi&story")}, {Section::Playback, Section::HistorySettings});
-    addMenu({"labMenu", tr("&Lab")}, {Section::LabStart});
     addMenu({"helpMenu", tr("&Help")}, {Section::Help});
+    addSections(addSubmenu(Section::History, {"historyMenu", tr("Hi&story")}),
+                {Section::Playback, Section::HistorySettings});
     QMenu& exports = addSubmenu(Section::Open, {"exportMenu", tr("&Export"), "", "export"});
     addSections(exports, {Section::ExportHistory, Section::ExportPage});
     // The submenu stays at the end of its section.

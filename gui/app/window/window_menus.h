@@ -24,6 +24,7 @@ public:
         Open,
         ExportHistory,
         ExportPage,
+        LabStart,
         Disconnect,
         Quit,
         // Edit
@@ -33,6 +34,9 @@ public:
         // View
         Pages,
         Docks,
+        History,
+        Playback,
+        HistorySettings,
         Appearance,
         Zoom,
         Screen,
@@ -43,11 +47,6 @@ public:
         Node,
         LocalNode,
         Alerts,
-        // History
-        Playback,
-        HistorySettings,
-        // Lab
-        LabStart,
         // Help
         Help,
     };

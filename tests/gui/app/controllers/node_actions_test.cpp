@@ -77,7 +77,7 @@ private Q_SLOTS:
     void pingsAndFetchesInObserveMode() {
         const NodeName peer = m_app->peer();
         select(peer);
-        m_app->action("actionModeObserve").trigger();
+        m_app->find<QAbstractButton>("modeSwitch0").click();
         m_app->advance();
         QVERIFY(m_app->bridge->status().isObserving());
         QVERIFY(button("pingButton").isEnabled());
@@ -89,7 +89,7 @@ private Q_SLOTS:
         m_app->advance();
         QVERIFY(label("statusLocalNode").contains("returned"));
         QCOMPARE(m_app->bridge->console().rowCount(), 0);
-        m_app->action("actionModeTcpOnly").trigger();
+        m_app->action("actionTcpOnly").trigger();
         m_app->advance();
         QVERIFY(button("pingButton").toolTip().contains("TCP only"));
     }

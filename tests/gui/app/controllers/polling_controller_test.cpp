@@ -19,14 +19,13 @@ private Q_SLOTS:
         QVERIFY(!fixture.action("actionRefresh").isEnabled());
         QCOMPARE(fixture.startDemo(), QString());
         fixture.advance();
-        QVERIFY(fixture.find<QWidget>("pollingControls").isVisible());
         QVERIFY(fixture.action("rateLimitMenu256000").isChecked());
 
         fixture.action("pollIntervalMenu15000").trigger();
         fixture.action("rateLimitMenu64000").trigger();
         fixture.advance();
         QVERIFY(status.metrics().pollingState()->rateLimit == 64'000);
-        QCOMPARE(fixture.action("actionRefresh").iconText(), QStringLiteral("Refresh: 15 s"));
+        QVERIFY(fixture.action("pollIntervalMenu15000").isChecked());
 
         fixture.action("actionPausePolling").trigger();
         fixture.advance();
@@ -63,8 +62,12 @@ private Q_SLOTS:
         QVERIFY(banner.isVisible());
         fixture.find<QAbstractButton>("useTcpOnlyButton").click();
         fixture.advance();
-        QVERIFY(fixture.action("actionModeTcpOnly").isChecked());
+        QVERIFY(fixture.action("actionTcpOnly").isChecked());
         QVERIFY(!banner.isVisible());
+        fixture.action("actionTcpOnly").trigger();
+        fixture.advance();
+        QCOMPARE(fixture.bridge->status().connectionState().mode, AccessMode::Observe);
+        QVERIFY(!fixture.action("actionTcpOnly").isChecked());
     }
 };
 

@@ -389,7 +389,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->window->startSession(settings), QString());
         establish(AccessMode::Observe);
         QVERIFY(m_fixture->window->windowTitle().contains("prod"));
-        QVERIFY(isShown("attachedBadge") && !isShown("modeSwitch") && !isShown("pollingControls"));
+        QVERIFY(isShown("attachedBadge") && !isShown("modeSwitch"));
         QVERIFY(m_fixture->action("actionRefresh").toolTip().contains("read-only"));
         QVERIFY(m_fixture->find<QWidget>("headlineAcknowledge").toolTip().contains("read-only"));
         QCOMPARE(m_fixture->bridge->submit(session::RefreshCommand{}), 0u);

@@ -153,13 +153,13 @@ private Q_SLOTS:
 
     void continuesAcrossAModeSwitch() {
         startDemo();
-        m_fixture->action("actionModeObserve").trigger();
+        m_fixture->find<QAbstractButton>("modeSwitch0").click();
         QTRY_VERIFY_WITH_TIMEOUT(bridge().status().isObserving(), kTimeoutMs);
         m_fixture->window->selectNode("db-1");
         findItem("demoKill")->trigger();
         QTRY_COMPARE_WITH_TIMEOUT(shownState("db-1"), QString("dead"), kTimeoutMs);
         findItem("demoRestart")->trigger();
-        m_fixture->action("actionModeJoin").trigger();
+        m_fixture->find<QAbstractButton>("modeSwitch1").click();
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kNodeCount, kTimeoutMs);
     }
 

@@ -156,8 +156,10 @@ private Q_SLOTS:
     void lastChosenModeWins() {
         const auto level = [this] { return m_fixture->bridge->status().connectionState().mode; };
         startWithoutPeers(false);
-        m_fixture->action("actionModeTcpOnly").trigger();
-        m_fixture->action("actionModeObserve").trigger();
+        m_fixture->find<QAbstractButton>("modeSwitch0").click();
+        m_fixture->advance();
+        m_fixture->action("actionTcpOnly").trigger();
+        m_fixture->find<QAbstractButton>("modeSwitch0").click();
         m_fixture->advance();
         QCOMPARE(level(), AccessMode::Observe);
     }
@@ -170,10 +172,10 @@ private Q_SLOTS:
         settings.timing = swimscope::swim::Timing::Local;
         settings.seeds = {SimulatedCluster::spareAddress(1).toStdString()};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
-        m_fixture->action("actionModeJoin").trigger();
+        m_fixture->find<QAbstractButton>("modeSwitch1").click();
         QCOMPARE(level(), AccessMode::ObserveTcp);
         const QSignalSpy results(m_fixture->bridge.get(), &SessionBridge::commandFinished);
-        m_fixture->action("actionModeTcpOnly").trigger();
+        m_fixture->find<QAbstractButton>("modeSwitch0").click();
         m_fixture->advance();
         QCOMPARE(results.count(), 2);
         QCOMPARE(level(), AccessMode::ObserveTcp);
@@ -194,7 +196,6 @@ private Q_SLOTS:
         QVERIFY(m_peer->nodes().record("scope") == nullptr);
         QVERIFY(!m_fixture->find<Banner>("connectionBanner").isVisible());
         QVERIFY(!m_fixture->find<QAbstractButton>("modeSwitch1").isChecked());
-        QVERIFY(!m_fixture->action("actionModeJoin").isChecked());
         const HistoryModel& history = m_fixture->bridge->history();
         QVERIFY(history.summary()->nodes.size() == 1 && history.summary()->nodes[0].name == "peer");
         QCOMPARE(m_fixture->find<QLabel>("statusLocalNode").text(),

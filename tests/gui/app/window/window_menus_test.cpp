@@ -19,6 +19,14 @@ class WindowMenusTest : public QObject {
     swimscope::gui::test::WindowFixture m_fixture;
 
 private Q_SLOTS:
+    void hasFiveMenus() {
+        QStringList titles;
+        for (const QAction* menu : m_fixture.window->menuBar()->actions()) {
+            titles << menu->iconText();
+        }
+        QCOMPARE(titles.join(' '), "File Edit View Cluster Help");
+    }
+
     void shortcutsAreUnique() {
         QStringList seen;
         for (const QAction* action :
