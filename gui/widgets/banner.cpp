@@ -8,6 +8,7 @@
 #include <QToolButton>
 #include <utility>
 
+#include "gui/models/common/text_format.h"
 #include "gui/widgets/style/state_glyph.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
@@ -19,8 +20,8 @@ namespace {
 constexpr qsizetype kMaxBannerTextLength = 500;
 constexpr int kBannerDetailsHeight = 112;
 constexpr int kBannerLineHeight = 24;
-/// Allowance for the margins, the glyph, the dismiss button and the bold title.
-constexpr int kBannerFrameWidth = 120;
+/// Allowance for the margins, the glyph and the dismiss button.
+constexpr int kBannerFrameWidth = 100;
 
 Glyph bannerGlyph(Banner::Severity severity) {
     switch (severity) {
@@ -40,6 +41,19 @@ QString toBannerHtml(const QString& text) {
                               ? text.left(kMaxBannerTextLength) + QStringLiteral("…")
                               : text;
     return shown.toHtmlEscaped().replace(QLatin1Char('\n'), QLatin1String("<br>"));
+}
+
+QFont makeBannerTitleFont(QFont font) {
+    font.setBold(true);
+    return font;
+}
+
+/// Includes the gap before the text.
+int measureBannerTitle(const QString& title, const QFont& font) {
+    if (title.isEmpty()) {
+        return 0;
+    }
+    return QFontMetrics(makeBannerTitleFont(font)).horizontalAdvance(title + QLatin1String("  "));
 }
 
 }  // namespace
@@ -73,10 +87,11 @@ Banner::Banner(const QString& objectName, QWidget* parent) : QFrame(parent) {
                   {glyphCell,
                    {makeColumnLayout(nullptr, {m_body, m_details}, {.spacing = 6}), 1},
                    {m_dismiss, 0, Qt::AlignTop}},
-                  {.margins = {20, 4, 12, 4}, .spacing = 10});
+                  {.margins = {20, 3, 12, 3}, .spacing = 10});
     connect(m_toggle, &QPushButton::clicked, this,
             [this] { setDetailsVisible(m_details->isHidden()); });
     connect(m_dismiss, &QToolButton::clicked, this, &QWidget::hide);
+    onWidgetEvents(*m_text, {QEvent::Resize, QEvent::FontChange}, [this] { updateText(); });
     hide();
 }
 
@@ -86,11 +101,6 @@ void Banner::setMessage(const Message& message) {
     }
     const Message previous = std::exchange(m_message, message);
     const QString fullText = (message.title + QLatin1Char(' ') + message.text).trimmed();
-    QString html = toBannerHtml(message.text);
-    if (!message.title.isEmpty()) {
-        html.prepend(QStringLiteral("<b>%1</b>&nbsp; ").arg(toBannerHtml(message.title)));
-    }
-    m_text->setText(html);
     m_text->setAccessibleName(fullText);
     setAccessibleName(fullText);
     const char* severity = QMetaEnum::fromType<Severity>().valueToKey(int(message.severity));
@@ -103,12 +113,59 @@ void Banner::setMessage(const Message& message) {
     const QString details =
         isTruncated ? fullText + QLatin1Char('\n') + message.details : message.details;
     m_details->setPlainText(details);
-    m_toggle->setVisible(!details.isEmpty());
+    m_toggle->setVisible(!details.isEmpty() && !isSingleLine());
+    updateText();
     if (message.title != previous.title || message.text != previous.text) {
         setDetailsVisible(false);
         setVisible(!fullText.isEmpty());
     }
     arrangeButtons();
+}
+
+void Banner::updateText() {
+    QString title = m_message.title;
+    QString text = m_message.text;
+    if (isSingleLine()) {
+        const QFont font = m_text->font();
+        const int rest = m_text->width() - measureBannerTitle(title, font);
+        title = QFontMetrics(makeBannerTitleFont(font))
+                    .elidedText(title.simplified(), Qt::ElideRight, m_text->width());
+        text = QFontMetrics(font).elidedText(text.simplified(), Qt::ElideRight, qMax(0, rest));
+    }
+    QString html = toBannerHtml(text);
+    if (!title.isEmpty()) {
+        html.prepend(QStringLiteral("<b>%1</b>&nbsp; ").arg(toBannerHtml(title)));
+    }
+    m_text->setText(html);
+    m_text->setToolTip(isSingleLine() ? TextFormat::toolTip(accessibleName()) : QString());
+}
+
+void Banner::setSingleLine(bool singleLine) {
+    if (singleLine == isSingleLine()) {
+        return;
+    }
+    m_text->setWordWrap(!singleLine);
+    m_toggle->setVisible(!singleLine && !m_details->document()->isEmpty());
+    setDetailsVisible(false);
+    updateText();
+    arrangeButtons();
+}
+
+bool Banner::isSingleLine() const {
+    return !m_text->wordWrap();
+}
+
+int Banner::controlsWidth() const {
+    return m_buttons->sizeHint().width() + scaled(kBannerFrameWidth);
+}
+
+int Banner::textWidth() const {
+    return measureBannerTitle(m_message.title, m_text->font()) +
+           m_text->fontMetrics().horizontalAdvance(m_message.text);
+}
+
+bool Banner::fitsOnLine(int lineWidth) const {
+    return m_details->document()->isEmpty() && textWidth() + controlsWidth() <= lineWidth;
 }
 
 void Banner::addWidget(QWidget* widget) {
@@ -142,9 +199,8 @@ void Banner::setDetailsVisible(bool visible) {
 void Banner::arrangeButtons() {
     m_buttons->invalidate();
     const int buttonsWidth = m_buttons->sizeHint().width();
-    const int textWidth = fontMetrics().horizontalAdvance(m_text->accessibleName());
-    const bool fitsOnOneLine = textWidth + buttonsWidth + scaled(kBannerFrameWidth) <= width();
-    const bool isStacked = 3 * buttonsWidth > width() && !fitsOnOneLine;
+    const bool wraps = !isSingleLine() && textWidth() + controlsWidth() > width();
+    const bool isStacked = wraps && 3 * buttonsWidth > width();
     m_body->setDirection(isStacked ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
 }
 

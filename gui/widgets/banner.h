@@ -46,11 +46,20 @@ public:
     QAction* addButton(const char* name, const QString& text);
     /// Adds a widget after the buttons that exist so far.
     void addWidget(QWidget* widget);
+    /// A single line elides the text and omits the details.
+    void setSingleLine(bool singleLine);
+    bool isSingleLine() const;
+    /// Returns the width of everything but the text, in pixels.
+    int controlsWidth() const;
+    /// Returns true if a single line of `lineWidth` pixels would show the whole message.
+    bool fitsOnLine(int lineWidth) const;
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
+    void updateText();
+    int textWidth() const;
     void setDetailsVisible(bool visible);
     /// Moves the buttons below the text if they would take more than a third of the width and make
     /// the text wrap.

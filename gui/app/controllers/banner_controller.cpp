@@ -42,6 +42,7 @@ BannerController::BannerController(SessionBridge& bridge, ConnectionController& 
     connect(&m_bridge.history(), &HistoryModel::summaryChanged, this, &BannerController::refresh);
     connect(&bridge, &SessionBridge::findingChanged, this, &BannerController::refresh,
             Qt::QueuedConnection);
+    connect(&bridge.findings(), &FindingsModel::statusUpdated, this, &BannerController::refresh);
     connect(m_editor, &QLineEdit::textEdited, this, &BannerController::refresh);
     connect(m_editor, &QLineEdit::returnPressed, m_retry, &QAction::trigger);
     connect(m_retry, &QAction::triggered, this, &BannerController::retry);
@@ -178,7 +179,8 @@ void BannerController::refresh() {
     const bool isHeadlineRedundant =
         m_status.remote().state() == RemoteStatus::State::Reconnecting &&
         !m_status.clock().isReplaying() && !isCauseKnown;
-    m_widgets.headline->parentWidget()->setVisible(!isEmpty && !isHeadlineRedundant);
+    m_widgets.headline->setVisible(m_bridge.findings().headline().isAvailable() && !isEmpty &&
+                                   !isHeadlineRedundant);
     const bool hasHistory = !m_bridge.history().summary()->nodes.empty();
     m_widgets.pages->timeline().setContentVisible(!isEmpty || hasHistory);
 

@@ -3,7 +3,6 @@
 #include <QItemSelection>
 #include <utility>
 
-#include "gui/app/window/main_tool_bar.h"
 #include "gui/app/window/window_layout.h"
 #include "gui/app/window/window_menus.h"
 #include "gui/app/window/window_widgets.h"
@@ -13,7 +12,6 @@
 #include "gui/pages/events/events_page.h"
 #include "gui/pages/findings/findings_page.h"
 #include "gui/pages/frame/headline_bar.h"
-#include "gui/pages/frame/health_button.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/frame/side_bar.h"
 #include "gui/pages/member_views/member_views_page.h"
@@ -103,8 +101,6 @@ void PageNavigator::connectPages() {
     connect(m_widgets.details, &NodeDetailsView::memberViewRequested, this,
             &PageNavigator::showReportedState);
     connect(m_widgets.headline, &HeadlineBar::clicked, this, &PageNavigator::showHeadlinePage);
-    connect(m_widgets.toolBar->healthButton, &HealthButton::clicked, this,
-            &PageNavigator::showHeadlinePage);
 }
 
 void PageNavigator::connectTimeline() {

@@ -7,7 +7,6 @@
 
 #include "gui/app/window/cluster_menus.h"
 #include "gui/models/status/session_status.h"
-#include "gui/pages/frame/health_button.h"
 #include "gui/pages/frame/mode_switch.h"
 #include "gui/pages/frame/state_counts.h"
 #include "gui/widgets/style/zoom.h"
@@ -37,9 +36,8 @@ QLabel* makeAttachedBadge(QWidget* parent, const SessionStatus& status) {
 
 }  // namespace
 
-MainToolBar::MainToolBar(NodeTableModel& nodes, const FindingsModel& findings,
-                         const SessionStatus& status, ConnectionController& connections,
-                         QWidget* parent)
+MainToolBar::MainToolBar(NodeTableModel& nodes, const SessionStatus& status,
+                         ConnectionController& connections, QWidget* parent)
     : QToolBar(parent) {
     auto* row = makeWidget<QFrame>(this, QStringLiteral("toolRow"));
     setScaledHeight(*row, kToolBarHeight);
@@ -61,7 +59,6 @@ MainToolBar::MainToolBar(NodeTableModel& nodes, const FindingsModel& findings,
     disconnectButton =
         makeToolButton(row, QStringLiteral("actionDisconnectButton"), Qt::ToolButtonTextOnly);
     demoButton = makeToolButton(row, QStringLiteral("demoButton"), Qt::ToolButtonTextOnly);
-    healthButton = new HealthButton(findings, row);
     auto* counts = new StateCounts(nodes, row);
     consoleButton =
         makeToolButton(row, QStringLiteral("actionConsoleButton"), Qt::ToolButtonIconOnly);
@@ -75,7 +72,6 @@ MainToolBar::MainToolBar(NodeTableModel& nodes, const FindingsModel& findings,
                    disconnectButton,
                    demoButton,
                    Stretch{},
-                   healthButton,
                    counts,
                    consoleButton,
                    detailsButton},

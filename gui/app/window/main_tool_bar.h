@@ -10,8 +10,6 @@ class QToolButton;
 namespace swimscope::gui {
 
 class ConnectionController;
-class FindingsModel;
-class HealthButton;
 class ModeSwitch;
 class NodeTableModel;
 class SessionStatus;
@@ -21,14 +19,13 @@ class MainToolBar final : public QToolBar {
     Q_DECLARE_TR_FUNCTIONS(MainToolBar)
 
 public:
-    MainToolBar(NodeTableModel& nodes, const FindingsModel& findings, const SessionStatus& status,
+    MainToolBar(NodeTableModel& nodes, const SessionStatus& status,
                 ConnectionController& connections, QWidget* parent);
     QPushButton& clusterButton() const { return *m_cluster; }
     /// Shows or hides the badge that marks a production cluster.
     void setProduction(bool isProduction);
 
     ModeSwitch* modeSwitch;
-    HealthButton* healthButton;
     /// The owner of each action binds its button with bindButton().
     QToolButton* disconnectButton;
     QToolButton* demoButton;

@@ -12,11 +12,11 @@
 #include "gui/pages/connect/welcome_page.h"
 #include "gui/pages/frame/console_view.h"
 #include "gui/pages/frame/headline_bar.h"
+#include "gui/pages/frame/notice_bar.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/frame/side_bar.h"
 #include "gui/pages/frame/status_line.h"
 #include "gui/pages/nodes/node_details_view.h"
-#include "gui/widgets/banner.h"
 #include "gui/widgets/dock_title_bar.h"
 #include "gui/widgets/widget_kit.h"
 
@@ -45,9 +45,9 @@ QDockWidget* makeDock(QMainWindow& window, Qt::DockWidgetArea area, const QStrin
 
 WindowWidgets::WindowWidgets(QMainWindow& window, SessionBridge& bridge,
                              ConnectionController& connections) {
-    toolBar =
-        new MainToolBar(bridge.nodes(), bridge.findings(), bridge.status(), connections, &window);
+    toolBar = new MainToolBar(bridge.nodes(), bridge.status(), connections, &window);
     addFixedToolBar(window, Qt::TopToolBarArea, toolBar, QStringLiteral("mainToolBar"));
+    centralStack = makeWidget<QStackedWidget>(&window, QStringLiteral("middle"));
     makeWindowBars(window, bridge);
     makeCentralWidget(window, bridge);
     makeDocks(window, bridge);
@@ -66,22 +66,9 @@ void WindowWidgets::makeWindowBars(QMainWindow& window, SessionBridge& bridge) {
     window.addToolBarBreak(Qt::TopToolBarArea);
     bannerBar = new QToolBar(&window);
     addFixedToolBar(window, Qt::TopToolBarArea, bannerBar, QStringLiteral("stripBar"));
-    auto* container = makeWidget<QWidget>(bannerBar, QStringLiteral("modeBars"));
-    container->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    auto* headlineRow = new QWidget(container);
-    headline = new HeadlineBar(bridge.findings(), headlineRow);
-    makeColumnLayout(headlineRow, {headline});
-    QLayout* column = makeColumnLayout(container, {headlineRow});
-    // The layout of a tool bar ignores heightForWidth(), so the height must be fixed.
-    onWidgetEvents(*container, {QEvent::Resize, QEvent::LayoutRequest},
-                   [bar = bannerBar, container, column] {
-                       container->setFixedHeight(column->hasHeightForWidth()
-                                                     ? column->heightForWidth(container->width())
-                                                     : column->sizeHint().height());
-                       // An empty tool bar would otherwise keep a minimum height.
-                       bar->setFixedHeight(container->height());
-                   });
-    bannerBar->addWidget(container);
+    headline = new HeadlineBar(bridge.findings());
+    notices = new NoticeBar(headline, *centralStack);
+    bannerBar->addWidget(notices);
     sideToolBar = new QToolBar(&window);
     addFixedToolBar(window, Qt::LeftToolBarArea, sideToolBar, QStringLiteral("sideBarMenu"));
     sideBar = new SideBar(sideToolBar);
@@ -96,7 +83,6 @@ void WindowWidgets::makeWindowBars(QMainWindow& window, SessionBridge& bridge) {
 }
 
 void WindowWidgets::makeCentralWidget(QMainWindow& window, SessionBridge& bridge) {
-    centralStack = makeWidget<QStackedWidget>(&window, QStringLiteral("middle"));
     welcome = new WelcomePage(centralStack);
     pages = new SessionPages(
         {bridge.nodes(), bridge.memberViews(), bridge.connectivity(), bridge.findings(),
@@ -128,11 +114,7 @@ void WindowWidgets::makeDocks(QMainWindow& window, SessionBridge& bridge) {
 }
 
 Banner* WindowWidgets::addBanner(const QString& objectName) const {
-    QWidget* container = headline->parentWidget()->parentWidget();
-    auto* banner = new Banner(objectName, container);
-    auto* column = static_cast<QBoxLayout*>(container->layout());
-    column->insertWidget(column->count() - 1, banner);
-    return banner;
+    return notices->addBanner(objectName);
 }
 
 }  // namespace swimscope::gui

@@ -15,6 +15,7 @@ class ConnectionController;
 class ConsoleView;
 class HeadlineBar;
 class MainToolBar;
+class NoticeBar;
 class NodeDetailsView;
 class SessionBridge;
 class SessionPages;
@@ -29,13 +30,13 @@ class WindowWidgets final {
 
 public:
     WindowWidgets(QMainWindow& window, SessionBridge& bridge, ConnectionController& connections);
-    /// Creates a banner above the headline and below the existing banners.
+    /// Creates a banner in the row of the headline.
     Banner* addBanner(const QString& objectName) const;
 
     MainToolBar* toolBar;
     /// Second row, shown during a session: the banners and the cluster headline.
     QToolBar* bannerBar;
-    /// Its parent contains nothing else, so hiding the parent suppresses the headline.
+    NoticeBar* notices;
     HeadlineBar* headline;
     /// Page navigation on the left.
     QToolBar* sideToolBar;

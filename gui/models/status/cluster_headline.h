@@ -25,7 +25,7 @@ struct Acknowledgment {
     bool isOnlyInHistory = false;
 };
 
-/// One-sentence summary of the cluster, shown in or below the toolbar, in the window title and
+/// One-sentence summary of the cluster, shown below the toolbar, in the window title and
 /// in the tray. Text is translated on each call. Copies share the underlying status.
 class ClusterHeadline {
     Q_DECLARE_TR_FUNCTIONS(ClusterHeadline)
@@ -44,8 +44,8 @@ public:
     /// Returns the translated name of health(), such as "Warning".
     QString healthLabel() const;
     bool isAlarm() const { return isAvailable() && headline().isAlarm(); }
-    /// Returns true for an alarm, stale data, a failing check and a quorum in doubt. A banner shows
-    /// such a headline, and the toolbar shows any other.
+    /// Returns true for an alarm, stale data, a failing check and a quorum in doubt. Only such a
+    /// headline has a colored background.
     bool isProblem() const;
     bool isAcknowledged() const { return isAvailable() && headline().isAcknowledged; }
     QString text() const;

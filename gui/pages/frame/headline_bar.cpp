@@ -2,7 +2,6 @@
 
 #include <QPainter>
 #include <QPushButton>
-#include <QTextLayout>
 
 #include "gui/models/common/text_format.h"
 #include "gui/models/status/findings_model.h"
@@ -17,12 +16,13 @@
 namespace swimscope::gui {
 namespace {
 
-constexpr int kHeadlineHeight = 32;
 constexpr int kHeadlineMarkLeft = 20;
 constexpr int kHeadlineMark = 16;
 constexpr int kHeadlineTextLeft = 46;
 constexpr int kHeadlineRight = 12;
 constexpr int kHeadlineGap = 16;
+/// In a narrower bar, the button would displace the summary. The Findings page also has the button.
+constexpr int kMinWidthForAcknowledge = 420;
 
 using diagnosis::Health;
 using Target = diagnosis::Headline::Page;
@@ -36,7 +36,7 @@ struct HeadlineColors {
 /// Returns the colors for a status. Only the critical status has a saturated background.
 HeadlineColors headlineColors(const ClusterHeadline& headline) {
     const Theme& t = theme();
-    if (headline.isAcknowledged()) {
+    if (headline.isAcknowledged() || !headline.isProblem()) {
         return {t.window, t.text, t.text2};
     }
     switch (headline.health()) {
@@ -49,11 +49,16 @@ HeadlineColors headlineColors(const ClusterHeadline& headline) {
     }
 }
 
-QFont headlineFont(Health health) {
-    if (health == Health::Critical) {
+QFont headlineFont(const ClusterHeadline& headline) {
+    if (headline.health() == Health::Critical) {
         return fontForRole(FontRole::Heading);
     }
-    return fontForRole(FontRole::BodyStrong);
+    return fontForRole(headline.isProblem() ? FontRole::BodyStrong : FontRole::Body);
+}
+
+Glyph headlineGlyph(const ClusterHeadline& headline) {
+    const bool isInDoubt = headline.isProblem() || headline.hasEnded();
+    return isInDoubt && !headline.isAlarm() ? Glyph::Notice : severityGlyph(headline.health());
 }
 
 QString targetIconName(Target target) {
@@ -79,7 +84,6 @@ HeadlineBar::HeadlineBar(const FindingsModel& model, QWidget* parent)
     setFocusPolicy(Qt::TabFocus);
     setAttribute(Qt::WA_Hover);
     setCursor(Qt::PointingHandCursor);
-    setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     m_acknowledge = makeButton(this, QStringLiteral("headlineAcknowledge"), "link");
     m_acknowledge->hide();
     connect(m_acknowledge, &QPushButton::clicked, this, [this] {
@@ -89,12 +93,8 @@ HeadlineBar::HeadlineBar(const FindingsModel& model, QWidget* parent)
         }
     });
     connect(&model, &FindingsModel::statusUpdated, this, &HeadlineBar::refresh);
-    connect(&Zoom::instance(), &Zoom::changed, this, &HeadlineBar::fitHeight);
+    connect(&Zoom::instance(), &Zoom::changed, this, &HeadlineBar::refresh);
     refresh();
-}
-
-QSize HeadlineBar::sizeHint() const {
-    return {600, scaled(kHeadlineHeight)};
 }
 
 QString HeadlineBar::targetPageName() const {
@@ -117,7 +117,6 @@ void HeadlineBar::refresh() {
     const ClusterHeadline& headline = m_model.headline();
     const QString fullText =
         QStringList{headline.text(), headline.timeText()}.join(QLatin1Char(' '));
-    setVisible(headline.isProblem());
     // A headline without an alarm already starts with its status.
     const QString labeled =
         fullText.startsWith(headline.healthLabel())
@@ -130,7 +129,6 @@ void HeadlineBar::refresh() {
     setStyleProperty(*m_acknowledge, "onDanger",
                      headline.health() == Health::Critical && !headline.isAcknowledged());
     placeAcknowledgeButton();
-    fitHeight();
     update();
 }
 
@@ -141,49 +139,43 @@ void HeadlineBar::setAcknowledgeDisabledReason(const QString& reason) {
 
 void HeadlineBar::placeAcknowledgeButton() {
     RowMenu::updateAcknowledgeButton(*m_acknowledge, m_model.headline().acknowledgment());
+    if (width() < scaled(kMinWidthForAcknowledge)) {
+        m_acknowledge->hide();
+    }
     const QSize size = m_acknowledge->sizeHint();
-    m_acknowledge->setGeometry(width() - pageLinkWidth() - size.width(),
-                               (scaled(kHeadlineHeight) - size.height()) / 2, size.width(),
-                               size.height());
+    m_acknowledge->setGeometry(width() - kHeadlineRight - pageLinkWidth() - size.width(),
+                               (height() - size.height()) / 2, size.width(), size.height());
+}
+
+int HeadlineBar::acknowledgeWidth() const {
+    return m_acknowledge->isHidden() ? 0 : m_acknowledge->sizeHint().width() + kHeadlineGap;
+}
+
+int HeadlineBar::textWidth() const {
+    const ClusterHeadline& headline = m_model.headline();
+    return QFontMetrics(headlineFont(headline)).horizontalAdvance(headline.text()) + kHeadlineGap +
+           QFontMetrics(fontForRole(FontRole::Body)).horizontalAdvance(headline.timeText());
 }
 
 int HeadlineBar::pageLinkWidth() const {
-    return kHeadlineRight +
-           QFontMetrics(fontForRole(FontRole::Body)).horizontalAdvance(targetPageName()) + 6 +
-           kHeadlineMark + kHeadlineGap;
+    const int link = QFontMetrics(fontForRole(FontRole::Body)).horizontalAdvance(targetPageName()) +
+                     6 + kHeadlineMark + kHeadlineGap;
+    const int rest = kHeadlineTextLeft + textWidth() + acknowledgeWidth() + kHeadlineRight;
+    return rest + link <= width() ? link : 0;
 }
 
 QRect HeadlineBar::textRect() const {
-    const QFontMetrics body(fontForRole(FontRole::Body));
-    const QString when = m_model.headline().timeText();
-    const int right = pageLinkWidth() +
-                      (m_acknowledge->isHidden() ? 0 : m_acknowledge->width() + kHeadlineGap) +
-                      (when.isEmpty() ? 0 : body.horizontalAdvance(when) + kHeadlineGap);
-    return rect().adjusted(kHeadlineTextLeft, 0, -right, 0);
+    return rect().adjusted(kHeadlineTextLeft, 0,
+                           -(acknowledgeWidth() + pageLinkWidth() + kHeadlineRight), 0);
 }
 
-QStringList HeadlineBar::elidedLines() const {
-    const ClusterHeadline& headline = m_model.headline();
-    const QFont font = headlineFont(headline.health());
-    const QFontMetrics metrics(font);
-    const int available = qMax(40, textRect().width());
-    const QString text = headline.text();
-    if (metrics.horizontalAdvance(text) <= available) {
-        return {text};
-    }
-    QTextLayout layout(text, font);
-    layout.beginLayout();
-    QTextLine first = layout.createLine();
-    first.setLineWidth(available);
-    const int cut = first.textLength();
-    layout.endLayout();
-    return {text.left(cut).trimmed(), elideText(text.mid(cut), font, available)};
-}
-
-void HeadlineBar::fitHeight() {
-    const int more =
-        elidedLines().size() > 1 ? QFontMetrics(fontForRole(FontRole::Body)).height() : 0;
-    setFixedHeight(scaled(kHeadlineHeight) + more);
+void HeadlineBar::paintPageLink(QPainter& painter, const QColor& color) const {
+    const QRect area(width() - kHeadlineRight - pageLinkWidth(), 0, pageLinkWidth(), height());
+    painter.setPen(color);
+    painter.drawText(area, Qt::AlignVCenter | Qt::AlignRight, targetPageName());
+    painter.drawPixmap(area.left() + kHeadlineGap, (height() - kHeadlineMark) / 2,
+                       iconPixmap(targetIconName(m_model.headline().targetPage()), color,
+                                  kHeadlineMark, devicePixelRatioF()));
 }
 
 void HeadlineBar::paintEvent(QPaintEvent*) {
@@ -192,8 +184,8 @@ void HeadlineBar::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     painter.fillRect(rect(), colors.background);
     const bool isCritical = headline.health() == Health::Critical && !headline.isAcknowledged();
-    const QRectF mark(kHeadlineMarkLeft, (scaled(kHeadlineHeight) - kHeadlineMark) / 2.0,
-                      kHeadlineMark, kHeadlineMark);
+    const QRectF mark(kHeadlineMarkLeft, (height() - kHeadlineMark) / 2.0, kHeadlineMark,
+                      kHeadlineMark);
     if (isCritical) {
         // The red glyph needs a contrasting background.
         painter.setRenderHint(QPainter::Antialiasing);
@@ -204,37 +196,23 @@ void HeadlineBar::paintEvent(QPaintEvent*) {
     } else {
         painter.fillRect(QRect(0, height() - 1, width(), 1), theme().border);
     }
-    paintGlyph(painter, mark,
-               headline.isAlarm() ? severityGlyph(headline.health()) : Glyph::Notice);
+    paintGlyph(painter, mark, headlineGlyph(headline));
 
-    const QStringList textLines = elidedLines();
-    const QFontMetrics metrics(headlineFont(headline.health()));
-    const QRect available = textRect();
-    const int top = (height() - metrics.height() * static_cast<int>(textLines.size())) / 2;
-    painter.setFont(headlineFont(headline.health()));
+    QRect area = textRect();
+    painter.setFont(headlineFont(headline));
     painter.setPen(colors.text);
-    int widest = 0;
-    for (int i = 0; i < textLines.size(); ++i) {
-        const QRect line(available.left(), top + i * metrics.height(), available.width(),
-                         metrics.height());
-        painter.drawText(line, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextSingleLine, textLines[i]);
-        widest = qMax(widest, metrics.horizontalAdvance(textLines[i]));
+    painter.drawText(area, Qt::AlignVCenter | Qt::TextSingleLine,
+                     elideText(headline.text(), painter.font(), area.width()));
+    painter.setFont(fontForRole(FontRole::Body));
+    if (textWidth() <= area.width()) {
+        area.setWidth(textWidth());
+        painter.setPen(colors.secondaryText);
+        painter.drawText(area, Qt::AlignVCenter | Qt::AlignRight, headline.timeText());
     }
-    const QFont body = fontForRole(FontRole::Body);
-    painter.setFont(body);
-    painter.setPen(colors.secondaryText);
-    painter.drawText(QRect(available.left() + widest + 12, top, width(), metrics.height()),
-                     Qt::AlignLeft | Qt::AlignVCenter, headline.timeText());
-
-    const int nameWidth = QFontMetrics(body).horizontalAdvance(targetPageName());
-    const QRect target(width() - kHeadlineRight - nameWidth, 0, nameWidth, scaled(kHeadlineHeight));
-    const QColor link =
-        !isCritical && (underMouse() || hasFocus()) ? theme().link : colors.secondaryText;
-    painter.setPen(link);
-    painter.drawText(target, Qt::AlignVCenter | Qt::AlignLeft, targetPageName());
-    painter.drawPixmap(target.left() - kHeadlineMark - 6, (target.height() - kHeadlineMark) / 2,
-                       iconPixmap(targetIconName(headline.targetPage()), link, kHeadlineMark,
-                                  devicePixelRatioF()));
+    if (pageLinkWidth() > 0) {
+        const bool isActive = !isCritical && (underMouse() || hasFocus());
+        paintPageLink(painter, isActive ? theme().link : colors.secondaryText);
+    }
     if (hasFocus()) {
         painter.setPen(QPen(isCritical ? colors.text : theme().focus, 2));
         painter.drawRect(rect().adjusted(1, 1, -1, -1));
@@ -244,7 +222,6 @@ void HeadlineBar::paintEvent(QPaintEvent*) {
 void HeadlineBar::resizeEvent(QResizeEvent* event) {
     QAbstractButton::resizeEvent(event);
     placeAcknowledgeButton();
-    fitHeight();
 }
 
 }  // namespace swimscope::gui

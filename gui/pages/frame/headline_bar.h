@@ -13,16 +13,12 @@ class FindingsModel;
 /// One-sentence cluster summary, shown on every page below the tool bar. The glyph and
 /// background show the severity, and the text is followed by the start time and a link to the most
 /// relevant page. Clicking the bar requests that page. A button acknowledges the finding that
-/// the summary names. The bar wraps to a second line if needed and is hidden unless
-/// ClusterHeadline::isProblem() is true.
+/// the summary names. A narrow bar omits the link, then the time, and then elides the summary.
 class HeadlineBar final : public QAbstractButton {
     Q_OBJECT
 
 public:
     explicit HeadlineBar(const FindingsModel& model, QWidget* parent = nullptr);
-    QSize sizeHint() const override;
-    /// Returns the lines of the summary as painted. Text that does not fit is elided.
-    QStringList elidedLines() const;
     /// Disables the Acknowledge button with `reason` as its tooltip. An empty string enables it.
     void setAcknowledgeDisabledReason(const QString& reason);
 
@@ -35,12 +31,15 @@ protected:
 
 private:
     void refresh();
-    void fitHeight();
     void placeAcknowledgeButton();
-    /// Returns the area for the summary text, between the glyph and the items on the right.
+    /// Returns the area for the summary and the time, between the glyph and the items on the right.
     QRect textRect() const;
+    /// Returns the width that the summary and the time need.
+    int textWidth() const;
+    int acknowledgeWidth() const;
+    void paintPageLink(QPainter& painter, const QColor& color) const;
     QString targetPageName() const;
-    /// Returns the width of the page link at the right edge.
+    /// Returns the width of the page link at the right edge, or 0 if it does not fit.
     int pageLinkWidth() const;
 
     const FindingsModel& m_model;

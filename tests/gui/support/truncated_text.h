@@ -197,7 +197,10 @@ inline QStringList findTruncatedText(QWidget& root, Tooltips tooltips = Tooltips
             const QString key = QStringLiteral("%1 %2").arg(column).arg(line.text);
             const bool isUnique = !isName || names.value(key, tip) == tip;
             names.insert(key, tip);
-            const bool isFreeText = isInStretchColumn(*widget, line);
+            // The notice bar has one line for text of any length.
+            const bool isNotice =
+                widget->objectName() == "headlineBar" || widget->objectName() == "bannerText";
+            const bool isFreeText = (whole && isNotice) || isInStretchColumn(*widget, line);
             const bool mayBeElided = isFreeText || tooltips == Tooltips::AllowedForShortText ||
                                      !mustBeComplete(*widget, visible.center().toPoint());
             if (tooltips != Tooltips::NotAllowed

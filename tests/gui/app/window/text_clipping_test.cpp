@@ -370,6 +370,7 @@ private Q_SLOTS:
             "keyring -list' on a node. A wrong label also causes decryption to fail.");
         failure.bytes.assign(111, 0xA5);
         m_fixture->bridge->status().notices().setFailure(failure);
+        m_fixture->find<QAbstractButton>("noticeToggle").click();
         m_fixture->find<QWidget>("connectionBanner")
             .findChild<QPushButton*>("bannerToggle")
             ->click();

@@ -4,11 +4,11 @@
 #include <QSignalSpy>
 
 #include "gui/models/status/findings_model.h"
-#include "gui/pages/frame/health_button.h"
 #include "gui/widgets/style/style_sheet.h"
 #include "gui/widgets/style/theme.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/images.h"
+#include "tests/gui/support/painted_text.h"
 #include "tests/gui/support/status_builder.h"
 #include "tests/gui/support/test_program.h"
 
@@ -28,6 +28,7 @@ class HeadlineBarTest : public QObject {
     void applyStatus(const StatusBuilder& status) {
         m_model.apply(m_builder.add(events::StatusUpdated{status}).take());
     }
+    QColor background() const { return grabImage(*m_bar).pixelColor(4, 4); }
 
 private Q_SLOTS:
     void init() {
@@ -35,34 +36,20 @@ private Q_SLOTS:
         m_page = std::make_unique<QWidget>();
         m_bar = new HeadlineBar(m_model, m_page.get());
         m_page->resize(700, 100);
-        m_bar->resize(700, m_bar->height());
+        m_bar->resize(700, 32);
         m_page->show();
     }
 
-    void leavesAStatusWithoutAProblemToTheToolbar() {
-        using enum diagnosis::Health;
-        const HealthButton button(m_model, m_page.get());
-        QVERIFY(m_bar->isHidden() && button.isHidden());
-        for (const diagnosis::Health health :
-             {Critical, Warning, Converging, Incomplete, Alone, Healthy}) {
-            applyStatus(StatusBuilder().headline(health, base::phrase("sample headline")));
-            QCOMPARE(m_bar->isVisible(), health == Critical || health == Warning);
-            QCOMPARE(button.isVisible(), m_bar->isHidden());
-        }
-        QCOMPARE(button.text(), "Gossip healthy");
-        QCOMPARE(button.accessibleName(), "Sample headline");
-        m_model.markEnded();
-        QVERIFY(button.isHidden());
-    }
-
-    void showsStaleDataAndAQuorumInDoubt() {
+    void tintsStaleDataAndAQuorumInDoubt() {
+        applyStatus(StatusBuilder().healthy());
+        QCOMPARE(background(), theme().window);
         applyStatus(StatusBuilder().connectionLost({}).headline(diagnosis::Health::Incomplete,
                                                                 base::phrase("sample headline")));
-        QVERIFY(m_bar->isVisible());
+        QCOMPARE(background(), theme().infoTint);
         applyStatus(StatusBuilder()
                         .finding(diagnosis::CauseCode::ServerLost, "s1", Severity::Info)
                         .healthy());
-        QVERIFY(m_bar->isVisible());
+        QCOMPARE(background(), theme().infoTint);
     }
 
     void disabledButtonIsReadableOnTheCriticalBackground() {
@@ -93,8 +80,6 @@ private Q_SLOTS:
     }
 
     void onlyACriticalHeadlineIsSaturated() {
-        const auto background = [this] { return grabImage(*m_bar).pixelColor(4, 4); };
-
         applyStatus(
             StatusBuilder().headline(diagnosis::Health::Warning, base::phrase("sample headline")));
         QCOMPARE(background(), theme().warningTint);
@@ -134,19 +119,16 @@ private Q_SLOTS:
         QCOMPARE(m_bar->findChild<QPushButton*>("headlineAcknowledge")->text(), QString("Forget"));
     }
 
-    void wrapsLongHeadline() {
-        applyStatus(StatusBuilder().headline(diagnosis::Health::Critical,
-                                             base::phrase("network partition")));
-        const int singleLine = m_bar->height();
+    void elidesLongHeadline() {
         std::string names = "db-1";
         for (int i = 2; i < 60; ++i) {
             names += ", db-" + std::to_string(i);
         }
         applyStatus(StatusBuilder().headline(diagnosis::Health::Critical,
                                              base::phrase("network partition: {0}", names)));
-        QVERIFY(m_bar->height() > singleLine);
-        QCOMPARE(m_bar->elidedLines().size(), 2);
-        QVERIFY(m_bar->elidedLines().last().endsWith(QStringLiteral("…")));
+        const auto texts = paintedTexts(*m_bar);
+        QCOMPARE(texts.size(), 1);
+        QVERIFY(texts.front().text.endsWith(QStringLiteral("…")));
         QVERIFY(m_bar->accessibleName().contains("db-59"));
     }
 

@@ -1,0 +1,67 @@
+#include <QAbstractButton>
+#include <QLabel>
+
+#include "gui/pages/frame/notice_bar.h"
+#include "tests/gui/support/test_program.h"
+#include "tests/gui/support/window_fixture.h"
+
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+
+class StableLayoutTest : public QObject {
+    Q_OBJECT
+
+    static QRect findArea(const QWidget& widget) {
+        return {widget.mapTo(widget.window(), QPoint()), widget.size()};
+    }
+    static bool isClickable(const QWidget& button) {
+        return button.window()->childAt(findArea(button).center()) == &button;
+    }
+
+private Q_SLOTS:
+    void findingsAndNoticesLeaveThePageInPlace_data() {
+        QTest::addColumn<QSize>("size");
+        QTest::newRow("normal") << QSize(1280, 720);
+        QTest::newRow("small") << QSize(760, 480);
+    }
+
+    void findingsAndNoticesLeaveThePageInPlace() {
+        QFETCH(QSize, size);
+        WindowFixture app;
+        app.window->resize(size);
+        QCOMPARE(app.joinDemo(), kDemoMembers);
+        const auto& page = app.find<QWidget>("viewStack");
+        const auto& panel = app.find<QWidget>("noticePanel");
+        const auto& resume = app.find<QWidget>("resumePollingButton");
+        const QRect place = findArea(page);
+
+        app.cluster.kill("db-1");
+        QVERIFY(app.cluster.advanceUntil([&] { return app.bridge->liveHeadline().isAlarm(); }));
+        app.action("actionPausePolling").trigger();
+        app.advance();
+        QTRY_VERIFY(isClickable(resume));
+        QVERIFY(isClickable(app.find<QWidget>("headlineBar")));
+        QCOMPARE(findArea(page), place);
+
+        Banner& notice = *static_cast<NoticeBar&>(app.find<QFrame>("noticeBar")).addBanner("long");
+        notice.setMessage({.text = QString("word ").repeated(80) + "end"});
+        auto& toggle = app.find<QAbstractButton>("noticeToggle");
+        QTRY_VERIFY(isClickable(toggle));
+        QCOMPARE(toggle.text(), "1 more");
+        QVERIFY(!findArea(panel).intersects(place));
+
+        toggle.click();
+        const auto& text = *notice.findChild<QLabel*>("bannerText");
+        QTRY_VERIFY(isClickable(resume) && text.heightForWidth(text.width()) <= text.height());
+        QVERIFY(text.text().endsWith("end"));
+        QCOMPARE(findArea(page), place);
+
+        toggle.click();
+        notice.setMessage({});
+        QTRY_VERIFY(isClickable(resume));
+        QVERIFY(!findArea(panel).intersects(place));
+    }
+};
+
+SWIMSCOPE_GUI_TEST(StableLayoutTest)
+#include "stable_layout_test.moc"
