@@ -393,7 +393,6 @@ void MainWindow::resizeEvent(QResizeEvent* event) {
 
 /// Updates everything that depends on the session state.
 void MainWindow::refresh() {
-    m_widgets.pages->nodes().table().setAccessMode(m_bridge.status().connectionState().mode);
     m_title.refresh();
     m_sending.refresh();
     m_menus.refresh();

@@ -218,7 +218,6 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
      .headerToolTip = [] { return NodeColumns::tr("Round-trip time of Swimscope's pings"); },
      .isNumber = true,
      .isTimeDependent = true,
-     .hiddenIn = NodeColumn::ObserveTcp,
      .text = &rttText,
      .toolTip = &rttToolTip,
      .number =
@@ -235,7 +234,7 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
          },
      .isNumber = true,
      .isTimeDependent = true,
-     .hiddenIn = NodeColumn::Observe | NodeColumn::ObserveTcp,
+     .visibility = NodeColumn::Hidden,
      .text = &lossText,
      .toolTip = &rttToolTip,
      .number = [](const Node& node, base::WallTime) { return displayedLoss(node); },
@@ -249,7 +248,6 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
          },
      .isNumber = true,
      .changeFlag = NodeStore::Agreement,
-     .hiddenIn = NodeColumn::Join,
      .text = &agreementText,
      .toolTip = &agreementToolTip,
      .accessibleText = &agreementToolTip,
@@ -271,7 +269,6 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
          },
      .isFreeText = true,
      .changeFlag = NodeStore::Suspicion,
-     .hiddenIn = NodeColumn::Join,
      .text = [](const Node& node, base::WallTime) { return suspectedByText(node); },
      .toolTip = &suspectedByToolTip,
      .sortKey = [](const Node& node) -> double { return -node.suspecterCount; },
@@ -285,7 +282,7 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
      .headerToolTip = [] { return NodeColumns::tr("Time since the last state change"); },
      .isNumber = true,
      .isTimeDependent = true,
-     .hiddenIn = NodeColumn::Observe,
+     .visibility = NodeColumn::Hidden,
      .text = &ageText,
      .toolTip = &ageToolTip,
      .sortKey =
@@ -303,7 +300,7 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
          },
      .isNumber = true,
      .isTimeDependent = true,
-     .hiddenIn = NodeColumn::Join | NodeColumn::Observe | NodeColumn::Product,
+     .visibility = NodeColumn::Hidden,
      .text = &lastSeenText,
      .toolTip = &lastSeenToolTip,
      .number = [](const Node& node, base::WallTime now) -> std::optional<double> {
@@ -323,7 +320,7 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
                  "session");
          },
      .isNumber = true,
-     .hiddenIn = NodeColumn::AllModes,
+     .visibility = NodeColumn::Hidden,
      .text = [](const Node& node, base::WallTime) { return TextFormat::number(flapCount(node)); },
      .number = [](const Node& node,
                   base::WallTime) { return std::optional<double>(flapCount(node)); },
@@ -339,7 +336,7 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
          },
      .isNumber = true,
      .changeFlag = NodeStore::Incarnation,
-     .hiddenIn = NodeColumn::Observe | NodeColumn::ObserveTcp,
+     .visibility = NodeColumn::Hidden,
      .text =
          [](const Node& node, base::WallTime) {
              // The incarnation is unknown until a member list has the node.
@@ -359,7 +356,7 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
          [] { return NodeColumns::tr("Tags, or raw metadata if the node has no tags"); },
      .isFreeText = true,
      .changeFlag = NodeStore::Metadata,
-     .hiddenIn = NodeColumn::Product,
+     .visibility = NodeColumn::HiddenForProducts,
      .text = [](const Node& node, base::WallTime) { return tagsText(node); },
      .toolTip =
          [](const Node& node, base::WallTime) {

@@ -12,8 +12,8 @@ namespace swimscope::gui {
 /// Definition of one node table column. Optional functions may be null.
 struct NodeColumn {
     using Text = QString (*)(const NodeRecord& record, base::WallTime now);
-    /// Flags for the column layouts: one per access mode, and one for Consul and Nomad clusters.
-    enum Layout : unsigned { Join = 1, Observe = 2, ObserveTcp = 4, AllModes = 7, Product = 8 };
+    /// Default visibility. The products are Consul and Nomad, whose tags have their own columns.
+    enum Visibility { Shown, Hidden, HiddenForProducts };
 
     /// The position in the table. Set it only if NodeTableModel::Column has a name for the column.
     int column = -1;
@@ -29,8 +29,7 @@ struct NodeColumn {
     unsigned changeFlag = 0;
     /// True if the text changes with the time or with each ping. Every tick repaints the column.
     bool isTimeDependent = false;
-    /// The Layout flags of the layouts in which the column is hidden by default.
-    unsigned hiddenIn = 0;
+    Visibility visibility = Shown;
     /// If set, the column is also hidden by default until this returns true for some node.
     bool (*hasData)(const NodeRecord& record) = nullptr;
     /// If set, `text` is exported under this field name. Fields with other types, such as numbers

@@ -252,37 +252,23 @@ bool isLongTagValue(const std::string& value) {
     return value.size() >= kMinLength;
 }
 
-std::size_t totalTagLength(const app_protocols::Tags& tags) {
-    std::size_t length = 0;
-    for (const auto& [key, value] : tags) {
-        length += key.size() + value.size();
-    }
-    return length;
-}
-
-/// Returns the width that the tags need with their keys, except for long and `common` ones.
-int distinguishingTagsWidth(const app_protocols::Tags& tags, const app_protocols::Tags& common) {
-    int width = common.empty() ? 0 : tagOverflowWidth();
+/// Returns the width that shows all tags with their keys.
+int measureTagChips(const app_protocols::Tags& tags) {
+    int width = 0;
     for (const auto& tag : tags) {
-        if (!containsTag(common, tag) && !isLongTagValue(tag.second)) {
-            const TagChip chip = toTagChip(tag);
-            width += chipWidth(chip.key, chip.value) + kChipGap;
-        }
+        const TagChip chip = toTagChip(tag);
+        width += chipWidth(chip.key, chip.value) + kChipGap;
     }
     return width;
 }
 
 /// Returns the chips of a node, with the `common` and then the long tags last.
-std::vector<TagChip> makeTagChips(Record record, const app_protocols::Tags& common,
-                                  bool showsKeys) {
+std::vector<TagChip> makeTagChips(Record record, const app_protocols::Tags& common) {
     std::vector<TagChip> chips;
     std::vector<TagChip> commonChips;
     std::vector<TagChip> longChips;
     for (const auto& tag : record.tags) {
-        TagChip chip = toTagChip(tag);
-        if (!showsKeys) {
-            chip.key.clear();
-        }
+        const TagChip chip = toTagChip(tag);
         if (isLongTagValue(tag.second)) {
             longChips.push_back(chip);
         } else if (containsTag(common, tag)) {
@@ -299,10 +285,10 @@ std::vector<TagChip> makeTagChips(Record record, const app_protocols::Tags& comm
 /// Paints the tag chips that fit, followed by the count of the rest. If the first chip does not
 /// fit, only its value is shown.
 void paintTags(QPainter& painter, const QRect& content, Record record,
-               const app_protocols::Tags& common, bool showsKeys) {
+               const app_protocols::Tags& common) {
     int left = content.left();
     std::size_t paintedCount = 0;
-    for (TagChip& chip : makeTagChips(record, common, showsKeys)) {
+    for (TagChip& chip : makeTagChips(record, common)) {
         const bool isLast = paintedCount + 1 == record.tags.size();
         const int overflowWidth = isLast ? 0 : tagOverflowWidth();
         const auto fits = [&] {
@@ -331,10 +317,9 @@ void paintTags(QPainter& painter, const QRect& content, Record record,
 }
 
 void paintMeta(QPainter& painter, const QRect& content, Record record,
-               const app_protocols::Tags& common, const app_protocols::Tags& longest) {
+               const app_protocols::Tags& common) {
     if (!record.tags.empty()) {
-        const bool showsKeys = distinguishingTagsWidth(longest, common) <= content.width();
-        paintTags(painter, content, record, common, showsKeys);
+        paintTags(painter, content, record, common);
         return;
     }
     paintRuns(painter, content, {{tagsText(record), theme().text2, fontForRole(FontRole::Small)}});
@@ -344,15 +329,11 @@ void paintMeta(QPainter& painter, const QRect& content, Record record,
 
 void NodeDelegate::updateCommonTags(const NodeTableModel& model) {
     std::optional<app_protocols::Tags> common;
-    m_longestTags.clear();
     const int step = model.rowCount() / kTagSampleRows + 1;
     for (int row = 0; row < model.rowCount(); row += step) {
         Record record = *recordOfCell(model.index(row, 0));
         if (record.isLocal || record.tags.empty()) {
             continue;
-        }
-        if (totalTagLength(record.tags) > totalTagLength(m_longestTags)) {
-            m_longestTags = record.tags;
         }
         if (!common) {
             common = record.tags;
@@ -404,7 +385,7 @@ void NodeDelegate::paintContent(QPainter& painter, const QRect& content,
                         record->status.flapCount() > 0 ? theme().suspectText : theme().text3);
             return;
         case NodeTableModel::Tags:
-            paintMeta(painter, content, *record, m_commonTags, m_longestTags);
+            paintMeta(painter, content, *record, m_commonTags);
             return;
         default:
             if (index.column() < NodeTableModel::ColumnCount &&
@@ -421,6 +402,9 @@ QSize NodeDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelInd
     QSize size = RowDelegate::sizeHint(option, index);
     if (index.column() == NodeTableModel::Name) {
         size = textCellSize(index.data().toString(), fontForRole(FontRole::BodyStrong));
+    }
+    if (index.column() == NodeTableModel::Tags && !recordOfCell(index)->tags.empty()) {
+        size.setWidth(measureTagChips(recordOfCell(index)->tags) + 2 * kCellPadding);
     }
     // A name can get a mark at any time.
     if (index.column() == NodeTableModel::StateColumn || index.column() == NodeTableModel::Name) {

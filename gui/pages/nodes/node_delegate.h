@@ -27,8 +27,6 @@ protected:
 
 private:
     app_protocols::Tags m_commonTags;
-    /// The longest sampled tags. They determine whether the column has space for the keys.
-    app_protocols::Tags m_longestTags;
 };
 
 }  // namespace swimscope::gui

@@ -13,18 +13,11 @@
 namespace swimscope::gui {
 namespace {
 
-NodeColumn::Layout layoutForMode(AccessMode mode) {
-    if (mode == AccessMode::Join) {
-        return NodeColumn::Join;
-    }
-    return mode == AccessMode::Observe ? NodeColumn::Observe : NodeColumn::ObserveTcp;
-}
-
 /// The row order is unfrozen after the pointer has been idle this long.
 constexpr std::chrono::seconds kUnfreezeDelay{4};
 /// Interval of the highlight timer. A changed value stays highlighted for between one and two
 /// intervals.
-constexpr std::chrono::milliseconds kHighlightInterval{250};
+constexpr std::chrono::milliseconds kHighlightInterval{1500};
 /// Limits of the menu of tag columns: the number of keys, and the width of a key in pixels.
 constexpr int kMaxOfferedTags = 100;
 constexpr int kMaxTagMenuWidth = 320;
@@ -89,13 +82,12 @@ void NodeTableView::setNodeModel(NodeTableModel* model) {
 }
 
 void NodeTableView::resetColumns() {
-    unsigned layout = layoutForMode(m_columnLayoutId.mode);
-    if (m_model->hasColumnData(NodeTableModel::Type)) {
-        layout |= NodeColumn::Product;
-    }
     for (const NodeColumn& spec : nodeColumns()) {
         const bool lacksData = spec.hasData != nullptr && !m_model->hasColumnData(spec.column);
-        setColumnHidden(spec.column, (spec.hiddenIn & layout) != 0 || lacksData);
+        const bool isReplaced = spec.visibility == NodeColumn::HiddenForProducts &&
+                                m_model->hasColumnData(NodeTableModel::Type);
+        setColumnHidden(spec.column,
+                        spec.visibility == NodeColumn::Hidden || isReplaced || lacksData);
     }
     // The Tags column takes the unused width, so it comes last.
     QHeaderView& header = *horizontalHeader();
@@ -104,8 +96,8 @@ void NodeTableView::resetColumns() {
 
 QString NodeTableView::ColumnLayoutId::key() const {
     // The key includes the column count, so that a state saved for different columns is ignored.
-    return QStringLiteral("%1-%2%3%4")
-        .arg(QLatin1String(events::accessModeName(mode)))
+    // Release 0.4.0 stored a layout per mode. The prefix keeps that of its default mode.
+    return QStringLiteral("observe-%1%2%3")
         .arg(NodeTableModel::ColumnCount)
         .arg(product ? QStringLiteral("-product") : QString(),
              pods ? QStringLiteral("-pods") : QString());
@@ -124,15 +116,6 @@ void NodeTableView::updateAppSpecificColumns() {
         m_columnLayoutId.pods = pods;
         restoreColumns();
     }
-}
-
-void NodeTableView::setAccessMode(AccessMode mode) {
-    if (mode == m_columnLayoutId.mode) {
-        return;
-    }
-    m_columnStates = columnStates();
-    m_columnLayoutId.mode = mode;
-    restoreColumns();
 }
 
 void NodeTableView::restoreColumns() {

@@ -6,7 +6,6 @@
 #include <optional>
 
 #include "gui/models/common/node_name.h"
-#include "gui/models/connection/connection_settings.h"
 
 class QMenu;
 
@@ -23,11 +22,7 @@ public:
     explicit NodeTableView(QWidget* parent = nullptr);
     void setNodeModel(NodeTableModel* model);
 
-    /// Sets the access mode. Column visibility, widths and order are stored per mode, because each
-    /// mode provides data for different columns.
-    void setAccessMode(AccessMode mode);
-    /// Returns the column layout for saving in the settings: one header state per mode, plus the
-    /// user's manual adjustments.
+    /// Returns the visibility, order and widths of the columns, for saving in the settings.
     QVariantMap columnStates() const;
     void setColumnStates(const QVariantMap& states);
 
@@ -66,7 +61,6 @@ private:
     ColumnFitter* m_fitter = nullptr;
     /// Identifies a stored column layout.
     struct ColumnLayoutId {
-        AccessMode mode = AccessMode::Join;
         /// True for a Consul or Nomad cluster.
         bool product = false;
         /// True if the name of some node differs from that of its pod.

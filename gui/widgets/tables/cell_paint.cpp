@@ -216,8 +216,8 @@ void RowDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
     background.state &= ~QStyle::State_HasFocus;
     background.index = index;
     paintRowBackground(*painter, background, index.column() == 0);
-    if (isRecentlyChanged(index) && !option.state.testFlag(QStyle::State_Selected)) {
-        painter->fillRect(option.rect.adjusted(0, 0, 0, -1), theme().hover);
+    if (isRecentlyChanged(index)) {
+        painter->fillRect(option.rect.adjusted(0, 0, 0, -1), theme().warningTint);
     }
     paintContent(*painter, cellContentRect(option.rect), index);
     painter->restore();

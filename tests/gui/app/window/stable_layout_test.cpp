@@ -1,5 +1,6 @@
 #include <QAbstractButton>
 #include <QLabel>
+#include <QTableView>
 
 #include "gui/pages/frame/notice_bar.h"
 #include "tests/gui/support/test_program.h"
@@ -19,6 +20,27 @@ class StableLayoutTest : public QObject {
     }
 
 private Q_SLOTS:
+    void columnsAreTheSameInEveryMode() {
+        WindowFixture app;
+        app.window->resize(1000, 720);
+        QCOMPARE(app.joinDemo(), kDemoMembers);
+        const auto listHidden = [&app] {
+            app.advance();
+            QList<bool> hidden;
+            for (int column = 0; column < NodeTableModel::ColumnCount; ++column) {
+                hidden << app.find<QTableView>("nodeTable").isColumnHidden(column);
+            }
+            return hidden;
+        };
+        const QList<bool> joined = listHidden();
+        QVERIFY(!app.action("actionTcpOnly").isEnabled());
+        app.find<QAbstractButton>("modeSwitch0").click();
+        QCOMPARE(listHidden(), joined);
+        app.action("actionTcpOnly").trigger();
+        QCOMPARE(listHidden(), joined);
+        QCOMPARE(app.bridge->status().connectionState().mode, AccessMode::ObserveTcp);
+    }
+
     void findingsAndNoticesLeaveThePageInPlace_data() {
         QTest::addColumn<QSize>("size");
         QTest::newRow("normal") << QSize(1280, 720);

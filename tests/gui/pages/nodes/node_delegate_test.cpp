@@ -125,6 +125,17 @@ private Q_SLOTS:
                  cell(m_model->findRow("y"), NodeTableModel::Tags, 280));
     }
 
+    void highlightsChangedMetadata() {
+        EventBuilder builder;
+        m_model->apply(builder.joined("x", 1, "role=web").take());
+        const auto tint = [this] {
+            return cell(m_model->findRow("x"), NodeTableModel::Tags).pixelColor(150, 2);
+        };
+        QVERIFY(tint() != theme().warningTint);
+        m_model->apply(builder.joined("x", 2, "role=drained").take());
+        QCOMPARE(tint(), theme().warningTint);
+    }
+
     void shortHistoryFillsTheSparkline() {
         const QImage start = cell(m_model->findRow("web-1"), NodeTableModel::Rtt, 130)
                                  .copy(0, 0, 25, kRowHeight - 2);

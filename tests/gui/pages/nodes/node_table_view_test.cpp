@@ -12,6 +12,7 @@
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/member_view_builder.h"
+#include "tests/gui/support/painted_text.h"
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope;
@@ -57,18 +58,18 @@ private Q_SLOTS:
         m_view->show();
     }
 
-    void storesColumnsPerMode() {
-        using Model = NodeTableModel;
-        QVERIFY(m_view->isColumnHidden(Model::Agreement) && !m_view->isColumnHidden(Model::Rtt));
-        m_view->setAccessMode(AccessMode::ObserveTcp);
-        QVERIFY(!m_view->isColumnHidden(Model::Agreement) && m_view->isColumnHidden(Model::Rtt));
-        QVERIFY(!m_view->isColumnHidden(Model::SuspectedBy));
-        QVERIFY(!m_view->isColumnHidden(Model::LastSeen));
-        m_view->setColumnHidden(Model::Agreement, true);
-        m_view->setAccessMode(AccessMode::Observe);
-        QVERIFY(!m_view->isColumnHidden(Model::Agreement) && !m_view->isColumnHidden(Model::Rtt));
-        m_view->setAccessMode(AccessMode::ObserveTcp);
-        QVERIFY(m_view->isColumnHidden(Model::Agreement));
+    void showsTagKeysBesideANodeWithManyTags() {
+        EventBuilder builder;
+        applyEvents(builder.joined("d", 1, "{\"role\":\"drained\",\"rev\":1}")
+                        .joined("e", 1,
+                                "datacenter=northamerica environment=production "
+                                "application=storefront team=payments"));
+        QTRY_VERIFY(!m_view->horizontalHeader()->stretchLastSection());
+        QString shown;
+        for (const PaintedText& line : paintedTexts(*m_view->viewport())) {
+            shown += line.text;
+        }
+        QVERIFY2(shown.remove(' ').contains("rev1roledrained"), qPrintable(shown));
     }
 
     void shortensTagsBeforeNamesAndBeforeScrolling() {
@@ -123,7 +124,6 @@ private Q_SLOTS:
 
     void keepsUserColumnWidth() {
         constexpr int kSuspectedBy = NodeTableModel::SuspectedBy;
-        m_view->setAccessMode(AccessMode::ObserveTcp);
         const QHeaderView& header = *m_view->horizontalHeader();
         QTRY_VERIFY(!header.stretchLastSection());
         const auto edge = [&] {
@@ -148,7 +148,6 @@ private Q_SLOTS:
         NodeTableView next;
         next.setNodeModel(m_model.get());
         next.setColumnStates(m_view->columnStates());
-        next.setAccessMode(AccessMode::ObserveTcp);
         next.resize(1400, 300);
         next.show();
         QTRY_COMPARE(next.horizontalHeader()->length(), next.viewport()->width());
@@ -161,14 +160,11 @@ private Q_SLOTS:
     }
 
     void savesAndRestoresColumns() {
-        m_view->setAccessMode(AccessMode::ObserveTcp);
         m_view->setColumnHidden(NodeTableModel::Tags, true);
         const QVariantMap states = m_view->columnStates();
         NodeTableView other;
         other.setNodeModel(m_model.get());
         other.setColumnStates(states);
-        QVERIFY(!other.isColumnHidden(NodeTableModel::Tags));
-        other.setAccessMode(AccessMode::ObserveTcp);
         QVERIFY(other.isColumnHidden(NodeTableModel::Tags));
     }
 
@@ -243,18 +239,25 @@ private Q_SLOTS:
         QCOMPARE(rows(*m_model, {NodeTableModel::Name, kPort}), QStringList({"b 80", "a 443"}));
     }
 
-    void sharesTagColumnsBetweenModes() {
+    void sharesTagColumnsBetweenLayouts() {
+        const auto show = [this](const std::string& meta) {
+            m_model->clear();
+            EventBuilder builder;
+            applyEvents(addPollRound(
+                builder,
+                {MemberViewBuilder("a").add("a", swimscope::wire::NodeState::Alive, 1, meta)}));
+        };
         const int kFixed = NodeTableModel::ColumnCount;
         const QHeaderView& header = *m_view->horizontalHeader();
         m_view->setColumnStates({{"tags", QStringList{"zone", "team"}}});
         m_view->sortByColumn(kFixed + 1, Qt::AscendingOrder);
-        m_view->setAccessMode(AccessMode::Observe);
+        show(consulTags());
         QCOMPARE(header.count(), kFixed + 2);
         m_model->setTagColumnShown("zone", false);
-        m_view->setAccessMode(AccessMode::Join);
+        show({});
         QCOMPARE(header.count(), kFixed + 1);
         m_model->setTagColumnShown("rack", true);
-        m_view->setAccessMode(AccessMode::Observe);
+        show(consulTags());
         QCOMPARE(header.count(), kFixed + 2);
         for (const int column : {kFixed, kFixed + 1}) {
             QCOMPARE(header.logicalIndex(header.visualIndex(column)), column);
