@@ -59,6 +59,12 @@ bool hasSharedSection(const QStringList& names, QChar separator, int first, int 
     });
 }
 
+bool isDepartedLocalNode(const NodeRecord* record) {
+    const bool hasEnded =
+        record->state() == MemberState::Left || record->state() == MemberState::Dead;
+    return hasEnded && record->wasLocal && !record->isLocal;
+}
+
 class MapSnapshotBuilder {
 public:
     MapSnapshotBuilder(const NodeTableModel& model, const std::string& groupTag)
@@ -67,6 +73,7 @@ public:
         for (int i = 0; i < store.size(); ++i) {
             m_records[store.nameRanks()[static_cast<std::size_t>(i)]] = &store.at(i);
         }
+        m_records.removeIf(&isDepartedLocalNode);
     }
 
     MapSnapshot build(const ConnectivityModel& connectivity,
@@ -89,7 +96,7 @@ public:
     }
 
 private:
-    bool canHaveLabels() const { return m_records.size() <= kMaxLabeledMapNodes; }
+    bool canHaveLabels() const { return m_model.totalCount() <= kMaxLabeledMapNodes; }
 
     void addNodes(base::WallTime now) {
         const bool isFiltered = m_model.rowCount() < m_model.totalCount();
@@ -280,7 +287,7 @@ std::vector<std::string> listGroupTags(const NodeStore& store) {
 }
 
 std::string findDefaultGroupTag(const NodeStore& store) {
-    for (std::string key : {"zone", "az", "rack", "dc", "region", "role"}) {
+    for (std::string key : {"zone", "az", "rack", "dc", "region"}) {
         std::set<std::string_view> values;
         for (int i = 0; i < store.size(); ++i) {
             const std::string_view value = readGroupTag(store.at(i), key);

@@ -92,7 +92,7 @@ struct MapPartition {
 
 /// The cluster as the map shows it at one instant. An `int` that denotes a node indexes `nodes`.
 struct MapSnapshot {
-    /// All nodes of the table, in natural name order.
+    /// All nodes of the table except a former local node, in natural name order.
     QList<MapNode> nodes;
     /// The local node is in no group. Every other node is in exactly one.
     std::optional<int> localNode;
@@ -119,7 +119,8 @@ QStringList shortenNodeNames(QStringList names);
 
 /// Returns a bounded, sorted list of the tag keys of the peers.
 std::vector<std::string> listGroupTags(const NodeStore& store);
-/// Returns a conventional key, such as "zone", that has several values, or an empty string.
+/// Returns a location key, such as "zone", that has several values, or an empty string. Other tags
+/// can change while a node runs, which would rearrange the map.
 std::string findDefaultGroupTag(const NodeStore& store);
 
 }  // namespace swimscope::gui

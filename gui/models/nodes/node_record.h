@@ -77,6 +77,8 @@ struct NodeRecord {
     /// Start of `verdict`. If status.isStartTimeEstimated(), the actual start may be earlier.
     base::WallTime since{};
     bool isLocal = false;
+    /// True if the node was the local node before a change of the mode.
+    bool wasLocal = false;
     /// Tags or fields of meta() (see app_protocols::readDisplayTags()). For products such as Loki,
     /// the tags also describe the node's membership in the product's hash rings.
     app_protocols::Tags tags;

@@ -441,6 +441,9 @@ void NodeStore::applySuspicions(const diagnosis::SuspectedNode& event) {
 void NodeStore::setLocalName(const std::string& name) {
     m_localName = NodeName::fromOptionalField(name);
     for (NodeRecord& record : m_records) {
+        if (record.isLocal) {
+            record.wasLocal = true;
+        }
         record.isLocal = isLocalNode(record);
     }
 }

@@ -35,15 +35,28 @@ ClusterMap::ClusterMap(const PageModels& models, NodesPane& nodes, QWidget* pare
     makeControls();
     m_refreshTimer.setSingleShot(true);
     connect(&m_refreshTimer, &QTimer::timeout, this, &ClusterMap::refresh);
-    const auto schedule = [this] { scheduleRefresh(kMapRefreshDelay); };
-    connect(&models.nodes, &NodeTableModel::countsChanged, this, &ClusterMap::followTable);
-    connect(&models.nodes, &NodeTableModel::dataChanged, this, &ClusterMap::followTable);
-    connect(&models.nodes, &NodeTableModel::layoutChanged, this, &ClusterMap::followTable);
-    connect(&models.connectivity, &ConnectivityModel::layoutChanged, this, schedule);
-    connect(&models.findings, &FindingsModel::statusUpdated, this, schedule);
-    connect(&models.status, &SessionStatus::changed, this, schedule);
-    connect(&models.status.clock(), &SessionClock::replayingChanged, this, schedule);
-    connect(&models.packets, &PacketLogModel::stateChanged, this, schedule);
+    connect(&models.nodes, &NodeTableModel::countsChanged, this, &ClusterMap::followStates);
+    connect(&models.nodes, &NodeTableModel::layoutChanged, this,
+            [this] { scheduleRefresh(kMapRefreshDelay); });
+    connect(&models.nodes, &NodeTableModel::dataChanged, this, &ClusterMap::followCells);
+    // A row that is repainted between two ticks, for example under the pointer, has a newer RTT.
+    onWidgetEvents(*nodes.table().viewport(), {QEvent::Paint}, [this] {
+        if (m_isShown && hasOutdatedRtt()) {
+            scheduleRefresh(std::chrono::milliseconds::zero());
+        }
+    });
+    connect(&models.connectivity, &ConnectivityModel::layoutChanged, this, [this] {
+        if (!isLarge() || scene().map.partition) {
+            scheduleRefresh(kMapRefreshDelay);
+        }
+    });
+    connect(&models.findings, &FindingsModel::statusUpdated, this, [this] {
+        scheduleRefresh(isLarge() ? kMapRefreshDelay : std::chrono::milliseconds::zero());
+    });
+    connect(&models.status, &SessionStatus::changed, this, &ClusterMap::followSession);
+    connect(&models.status.clock(), &SessionClock::replayingChanged, this,
+            &ClusterMap::followSession);
+    connect(&models.packets, &PacketLogModel::stateChanged, this, &ClusterMap::followSession);
     connect(&models.packets, &PacketLogModel::modelReset, this, [this] { m_chosenTag.reset(); });
     connect(nodes.traits().filterBar, &FilterBar::filterChanged, this, &ClusterMap::refresh);
     connect(nodes.table().selectionModel(), &QItemSelectionModel::selectionChanged, this,
@@ -110,10 +123,44 @@ void ClusterMap::scheduleRefresh(std::chrono::milliseconds delay) {
     }
 }
 
-/// Labels repeat the table's values, so they change at the same time.
-void ClusterMap::followTable() {
-    const bool isLarge = scene().map.nodes.size() > kMaxLabeledMapNodes;
-    scheduleRefresh(isLarge ? kMapRefreshDelay : std::chrono::milliseconds::zero());
+bool ClusterMap::isLarge() const {
+    return m_models.nodes.totalCount() > kMaxLabeledMapNodes;
+}
+
+/// Labels repeat the table's values, so they must change before the next frame is painted.
+void ClusterMap::followStates() {
+    if (isLarge()) {
+        scheduleRefresh(kMapCountdownInterval);
+    } else if (m_models.nodes.totalCount() == 0) {
+        // A jump in the history empties the model and then fills it.
+        scheduleRefresh(std::chrono::milliseconds::zero());
+    } else {
+        refresh();
+    }
+}
+
+/// A large map has no labels, so it ignores the ticks of the table.
+void ClusterMap::followCells(const QModelIndex& first, const QModelIndex& last) {
+    const bool includesRtt =
+        first.column() <= NodeTableModel::Rtt && NodeTableModel::Rtt <= last.column();
+    if (includesRtt && !isLarge()) {
+        refresh();
+    }
+}
+
+void ClusterMap::followSession() {
+    if (m_isShown) {
+        setSnapshot(scene().map, describeCenter(scene().map));
+        updatePacketSource();
+    }
+}
+
+bool ClusterMap::hasOutdatedRtt() const {
+    return !isLarge() && std::ranges::any_of(scene().map.nodes, [this](const MapNode& node) {
+        const NodeRecord* record = m_models.nodes.record(node.name);
+        const auto rtt = record ? displayedRtt(*record) : std::nullopt;
+        return node.rttText != (rtt ? TextFormat::rtt(rtt) : QString());
+    });
 }
 
 void ClusterMap::refresh() {
@@ -130,7 +177,7 @@ void ClusterMap::refresh() {
     const bool hasTimer =
         std::ranges::any_of(map.nodes, [](const MapNode& node) { return node.timer.has_value(); });
     const bool hasChanged = map != scene().map;
-    if (hasChanged) {
+    if (hasOutdatedRtt()) {
         // The model announces new RTTs only once per second, so the table could show older ones.
         const NodeTableView& table = m_nodes.table();
         table.viewport()->update(table.columnViewportPosition(NodeTableModel::Rtt), 0,

@@ -44,7 +44,11 @@ private:
     std::string findGroupTag() const;
     MapCenter describeCenter(const MapSnapshot& map) const;
     void scheduleRefresh(std::chrono::milliseconds delay);
-    void followTable();
+    bool isLarge() const;
+    void followStates();
+    void followCells(const QModelIndex& first, const QModelIndex& last);
+    void followSession();
+    bool hasOutdatedRtt() const;
     void updateSelection();
     /// Returns an empty string if the map shows packets.
     QString explainMissingPackets() const;

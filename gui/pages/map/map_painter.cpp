@@ -5,6 +5,7 @@
 #include <array>
 #include <cmath>
 #include <map>
+#include <utility>
 
 #include "gui/models/common/text_format.h"
 #include "gui/models/nodes/node_order.h"
@@ -17,6 +18,9 @@
 
 namespace swimscope::gui {
 namespace {
+
+constexpr std::array kMapGroupHues{&Theme::series1, &Theme::series2, &Theme::series3,
+                                   &Theme::series6};
 
 /// The painter is scaled to the zoom, so the fonts have fixed sizes and unhinted widths.
 QFont makeMapFont(int pixels, QFont::Weight weight) {
@@ -114,15 +118,14 @@ private:
     }
 
     void paintRingBackground() {
-        const std::array hues{m_colors.series1, m_colors.series2, m_colors.series3,
-                              m_colors.series6};
         if (m_layout.groups.size() != 1 && !m_map.partition) {
             m_painter.setPen(QPen(m_colors.border, 1, Qt::DashLine));
             m_painter.setBrush(Qt::NoBrush);
             m_painter.drawEllipse(m_layout.orbit);
         }
-        for (int i = 0; i < m_layout.groups.size(); ++i) {
-            paintBand(m_layout.groups[i], hues[static_cast<std::size_t>(i) % hues.size()]);
+        for (const PlacedGroup& placed : m_layout.groups) {
+            paintBand(placed,
+                      m_colors.*kMapGroupHues.at(m_scene.groupColors.value(placed.group.title)));
         }
         for (const MapLink& link : m_map.brokenLinks) {
             using Arrows = BrokenLinkStyle::Arrows;
@@ -236,7 +239,7 @@ private:
             paintGlyph(m_painter, makeRectAround(body.topLeft(), kBadge),
                        severityGlyph(node.findingSeverity));
         }
-        if (m_scene.recipients.contains(node.name)) {
+        if (m_scene.recipients.contains(node.name) && !node.hasEnded()) {
             paintReceiptGlyph(m_painter, makeRectAround(body.topRight(), kBadge),
                               m_scene.recipients[node.name].status());
         }
@@ -318,7 +321,7 @@ private:
                      withOpacity(m_map.isStale ? colors.outline : colors.fill, kAliveOpacity));
         }
         const Status receipt = m_scene.recipients.value(node.name).status();
-        if (receipt != Status::Unknown && !node.isUnhealthy()) {
+        if (receipt != Status::Unknown && !node.isUnhealthy() && !node.hasEnded()) {
             paintReceiptGlyph(m_painter, mark, receipt);
         }
         if (m_scene.selection.contains(node.name)) {
@@ -420,6 +423,27 @@ private:
 };
 
 }  // namespace
+
+void assignGroupColors(MapScene& scene) {
+    QMap<QString, std::size_t> colors;
+    std::array<int, kMapGroupHues.size()> uses{};
+    const auto assign = [&](const QString& title, std::size_t color) {
+        colors[title] = color;
+        ++uses.at(color);
+    };
+    for (const MapGroup& group : std::as_const(scene.map.groups)) {
+        if (scene.groupColors.contains(group.title)) {
+            assign(group.title, scene.groupColors[group.title]);
+        }
+    }
+    for (const MapGroup& group : std::as_const(scene.map.groups)) {
+        if (!colors.contains(group.title)) {
+            assign(group.title,
+                   static_cast<std::size_t>(std::ranges::min_element(uses) - uses.begin()));
+        }
+    }
+    scene.groupColors = colors;
+}
 
 MapMetrics makeMapMetrics(const QSizeF& size, const MapCenter& center) {
     return {size,

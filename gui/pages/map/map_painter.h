@@ -30,10 +30,14 @@ struct MapScene {
     QSet<NodeName> selection;
     /// The recipients of the selected message.
     MapRecipients recipients;
+    /// Color indexes by group title. See assignGroupColors().
+    QMap<QString, std::size_t> groupColors;
     /// Below 1 while the nodes move to new groups.
     double groupOpacity = 1;
 };
 
+/// Gives each new group of `scene` the least used color. The other groups keep their colors.
+void assignGroupColors(MapScene& scene);
 /// Returns the metrics of the fonts that paintMap() uses.
 MapMetrics makeMapMetrics(const QSizeF& size, const MapCenter& center);
 void paintMap(QPainter& painter, const MapScene& scene);

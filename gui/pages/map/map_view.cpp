@@ -109,6 +109,7 @@ void MapView::setSnapshot(MapSnapshot map, MapCenter center) {
     }
     m_scene.map = std::move(map);
     m_scene.center = std::move(center);
+    assignGroupColors(m_scene);
     updateLayout();
 }
 

@@ -148,6 +148,30 @@ private Q_SLOTS:
         QCOMPARE(expand.text(), "Nodes");
     }
 
+    void omitsTheLocalNodeAfterAReturnToObserve() {
+        join();
+        m_fixture->find<QAbstractButton>("modeSwitch0").click();
+        m_fixture->advance();
+        QVERIFY(!snapshot().find("scope"));
+        m_fixture->find<QAbstractButton>("modeSwitch1").click();
+        m_fixture->advance();
+        QVERIFY(snapshot().localNode);
+    }
+
+    void changesAStateTogetherWithTheTable() {
+        join();
+        const NodeTableModel& table = m_fixture->bridge->nodes();
+        const QObject context;
+        connect(&table, &NodeTableModel::countsChanged, &context, [&] {
+            for (const MapNode& drawn : map().scene().map.nodes) {
+                QCOMPARE(drawn.state, table.record(drawn.name)->state());
+            }
+        });
+        m_fixture->cluster.kill("db-1");
+        QVERIFY(m_fixture->cluster.advanceUntil(
+            [&] { return table.countByState(MemberState::Dead) == 1; }));
+    }
+
     void countsASuspicionDown() {
         join();
         m_fixture->cluster.kill("db-1");

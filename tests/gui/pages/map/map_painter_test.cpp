@@ -2,6 +2,7 @@
 
 #include "gui/pages/map/map_view.h"
 #include "gui/widgets/style/theme.h"
+#include "tests/gui/support/images.h"
 #include "tests/gui/support/painted_text.h"
 #include "tests/gui/support/test_program.h"
 
@@ -41,6 +42,7 @@ class MapPainterTest : public QObject {
         if (variant == "partition" && groups > 1) {
             map.partition = {2, 12, 12};
         }
+        assignGroupColors(scene);
         scene.layout = layOutMap(map, makeMapMetrics(size, scene.center));
         return scene;
     }
@@ -177,6 +179,29 @@ private Q_SLOTS:
             QVERIFY2(makeScene(200, variant, kPane).layout.form == Form::Squares, variant);
             QVERIFY2(makeScene(5000, variant, kPane).layout.form == Form::Summary, variant);
         }
+    }
+
+    void keepsTheColorsWhenAGroupAppears() {
+        MapScene scene = makeScene(7, "zones", kPane);
+        const auto before = scene.groupColors;
+        scene.map.groups.prepend({"drained", {}});
+        assignGroupColors(scene);
+        QVERIFY(!before.values().contains(scene.groupColors.take("drained")));
+        QCOMPARE(scene.groupColors, before);
+    }
+
+    void showsNoReceiptOnADeadNode() {
+        MapScene scene = makeScene(7, "zones", kPane);
+        scene.map.nodes[1].state = MemberState::Dead;
+        const auto render = [&scene] {
+            return swimscope::gui::test::renderImage(
+                kPane, theme().surface, [&scene](QPainter& painter) { paintMap(painter, scene); });
+        };
+        const QImage plain = render();
+        scene.recipients.insert(scene.map.nodes[1].name, {});
+        QCOMPARE(render(), plain);
+        scene.recipients.insert(scene.map.nodes[2].name, {});
+        QVERIFY(render() != plain);
     }
 
     void keepsThePlaceOfAFailedNode() {
