@@ -16,7 +16,10 @@
 #include "gui/bridge/session_bridge.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/pages/connect/welcome_page.h"
+#include "gui/pages/frame/session_pages.h"
 #include "gui/pages/frame/status_line.h"
+#include "gui/pages/row_menu.h"
+#include "gui/pages/table_page.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
@@ -44,6 +47,7 @@ DemoController::DemoController(SessionBridge& bridge, ConnectionController& conn
     m_menu->setToolTipsVisible(true);
     m_examples->setTitle(tr("Copy example"));
     connect(m_menu, &QMenu::aboutToShow, this, &DemoController::fillMenu);
+    connect(&widgets.pages->rowMenu(), &RowMenu::aboutToShow, this, &DemoController::fillRowMenu);
     connect(&bridge, &SessionBridge::started, this, &DemoController::updateButton);
     connect(&bridge, &SessionBridge::sessionDestroyed, this, &DemoController::updateButton);
     connect(&bridge.status(), &SessionStatus::changed, this, &DemoController::updateButton);
@@ -76,14 +80,10 @@ void DemoController::fillMenu() {
     if (m_bridge.demoCluster() == nullptr) {
         return;
     }
-    addFault("demoKill", NodeState::Killed, tr("Kill %1"),
-             tr("Stop the node without a graceful leave"));
-    addFault("demoFreeze", NodeState::Frozen, tr("Freeze %1"),
-             tr("Pause the node, which then accepts connections but handles nothing"));
-    addFault("demoLoss", NodeState::Lossy, tr("Add packet loss to %1"),
-             tr("Drop about a third of the node's UDP packets"));
+    addFaults(*m_menu, /*node=*/nullptr);
     QAction* partition = addItem(
-        "demoPartition", tr("Partition zone %1").arg(QLatin1String(session::kDemoZoneA.name)),
+        *m_menu, "demoPartition",
+        tr("Partition zone %1").arg(QLatin1String(session::kDemoZoneA.name)),
         tr("Cut the links to the other zones. Swimscope still reaches both sides."), [this] {
             cluster().partition();
             showResult({},
@@ -98,18 +98,51 @@ void DemoController::fillMenu() {
     addExamples();
 }
 
-void DemoController::addFault(const char* objectName, NodeState fault, const QString& text,
-                              const QString& toolTip) {
-    const std::optional<NodeName> target = findTarget(fault);
-    if (!target) {
+void DemoController::fillRowMenu(QMenu* menu, const TablePage* page) {
+    if (m_bridge.demoCluster() == nullptr || !m_widgets.toolBar->demoButton->isEnabled()) {
         return;
     }
-    addItem(objectName, text.arg(target->escaped()), toolTip, [this, target, fault] {
-        showResult(cluster().degrade(target->wireBytes(), fault),
-                   tr("Applied the fault to %1. Waiting for the cluster to detect it.")
-                       .arg(target->escaped()));
-        m_navigator.selectNode(target);
-    });
+    connect(&m_bridge, &SessionBridge::sessionDestroyed, menu, &QMenu::close);
+    for (const session::DemoNode& node : cluster().nodes()) {
+        if (page->rowContext().members == NodeNames{NodeName(node.name)}) {
+            menu->addSeparator();
+            addFaults(*menu, &node);
+            addRestart(*menu, node);
+        }
+    }
+}
+
+void DemoController::addFaults(QMenu& menu, const session::DemoNode* node) {
+    const auto addFault = [&](const char* objectName, NodeState fault, const QString& text,
+                              const QString& toolTip) {
+        const std::optional<NodeName> target = node ? NodeName(node->name) : findTarget(fault);
+        if (!target || (node && node->state >= fault)) {
+            return;
+        }
+        addItem(menu, objectName, text.arg(target->escaped()), toolTip, [this, target, fault] {
+            showResult(cluster().degrade(target->wireBytes(), fault),
+                       tr("Applied the fault to %1. Waiting for the cluster to detect it.")
+                           .arg(target->escaped()));
+            m_navigator.selectNode(target);
+        });
+    };
+    addFault("demoKill", NodeState::Killed, tr("Kill %1"),
+             tr("Stop the node without a graceful leave"));
+    addFault("demoFreeze", NodeState::Frozen, tr("Freeze %1"),
+             tr("Pause the node, which then accepts connections but handles nothing"));
+    addFault("demoLoss", NodeState::Lossy, tr("Add packet loss to %1"),
+             tr("Drop about a third of the node's UDP packets"));
+}
+
+void DemoController::addRestart(QMenu& menu, const session::DemoNode& node) {
+    if (node.state < NodeState::Frozen) {
+        return;
+    }
+    addItem(menu, "demoRestart", tr("Restart %1").arg(NodeName(node.name).escaped()),
+            tr("Start the node again at its previous address"), [this, node] {
+                showResult(cluster().restart(node.name),
+                           tr("Restarted %1").arg(NodeName(node.name).escaped()));
+            });
 }
 
 void DemoController::addRepairs() {
@@ -118,16 +151,10 @@ void DemoController::addRepairs() {
         if (node.state == NodeState::Lossy || node.state == NodeState::Frozen) {
             canHeal = true;
         }
-        if (node.state >= NodeState::Frozen) {
-            addItem("demoRestart", tr("Restart %1").arg(NodeName(node.name).escaped()),
-                    tr("Start the node again at its previous address"), [this, node] {
-                        showResult(cluster().restart(node.name),
-                                   tr("Restarted %1").arg(NodeName(node.name).escaped()));
-                    });
-        }
+        addRestart(*m_menu, node);
     }
     QAction* heal = addItem(
-        "demoHeal", tr("Heal"),
+        *m_menu, "demoHeal", tr("Heal"),
         tr("End the partition and the packet loss, and resume frozen nodes"), [this] {
             cluster().heal();
             showResult({}, tr("Healed. The findings resolve when probes confirm the recovery."));
@@ -139,7 +166,7 @@ void DemoController::addRepairs() {
 
 void DemoController::addExamples() {
     const QString address = QString::fromStdString(cluster().joinAddress().toString());
-    addItem("demoAddress", tr("Copy join address %1").arg(address),
+    addItem(*m_menu, "demoAddress", tr("Copy join address %1").arg(address),
             tr("Your own program can join at %1.").arg(address),
             [address] { QGuiApplication::clipboard()->setText(address); });
     m_examples->clear();
@@ -152,9 +179,9 @@ void DemoController::addExamples() {
     }
 }
 
-QAction* DemoController::addItem(const char* objectName, const QString& text,
+QAction* DemoController::addItem(QMenu& menu, const char* objectName, const QString& text,
                                  const QString& toolTip, std::function<void()> run) {
-    QAction* item = m_menu->addAction(text, this, std::move(run));
+    QAction* item = menu.addAction(text, this, std::move(run));
     item->setObjectName(QLatin1String(objectName));
     item->setToolTip(toolTip);
     return item;

@@ -16,13 +16,14 @@ namespace swimscope::gui {
 class ConnectionController;
 class PageNavigator;
 class SessionBridge;
+class TablePage;
 class WindowMenus;
 class WindowWidgets;
 
-/// Owns the action that starts the demo cluster, and the toolbar menu that causes its faults.
+/// Owns the action that starts the demo cluster, and the menu items that cause its faults.
 ///
-/// A fault applies to the selected node if that node is in a suitable state, and otherwise to the
-/// last of the healthiest nodes. The item's text names the node.
+/// In the toolbar, a fault applies to the selected node if that node is in a suitable state, and
+/// otherwise to the last of the healthiest nodes. The item's text names the node.
 class DemoController final : public QObject {
     Q_OBJECT
 
@@ -37,12 +38,14 @@ private:
     void updateButton();
     /// Fills the menu from the current state of the cluster.
     void fillMenu();
-    void addFault(const char* objectName, NodeState fault, const QString& text,
-                  const QString& toolTip);
+    void fillRowMenu(QMenu* menu, const TablePage* page);
+    /// Adds the faults that apply to `node`, or without a node those of findTarget().
+    void addFaults(QMenu& menu, const session::DemoNode* node);
+    void addRestart(QMenu& menu, const session::DemoNode& node);
     void addRepairs();
     void addExamples();
-    QAction* addItem(const char* objectName, const QString& text, const QString& toolTip,
-                     std::function<void()> run);
+    QAction* addItem(QMenu& menu, const char* objectName, const QString& text,
+                     const QString& toolTip, std::function<void()> run);
     /// Returns the node to which `fault` would apply, if there is one.
     std::optional<NodeName> findTarget(NodeState fault) const;
     void showResult(const base::Status& status, const QString& success);

@@ -80,6 +80,7 @@ MainWindow::MainWindow(SessionBridge& bridge, Translator& translator, ProfileSto
     connectStartPage();
     addSessionActions();
     new NodeActions(bridge, m_menus, m_widgets, m_layout, m_navigator, *this);
+    new DemoController(bridge, m_connections, m_menus, m_widgets, m_navigator, this);
     new PollingController(bridge, m_menus, m_widgets, this);
     addPageActions();
     connectAlerts(persistence == Persistence::Enabled);
@@ -129,7 +130,7 @@ void MainWindow::connectSession() {
     ticker->start(kTickInterval);
 }
 
-/// Connects the start page, the demo menu and the banner of a failed connection.
+/// Connects the start page and the banner of a failed connection.
 void MainWindow::connectStartPage() {
     const WelcomePage* welcome = m_widgets.welcome;
     connect(welcome, &WelcomePage::sessionRequested, this,
@@ -155,7 +156,6 @@ void MainWindow::connectStartPage() {
     connect(welcome, &WelcomePage::openFileRequested, this, &MainWindow::openFile);
     connect(&m_connections.recents(), &RecentClusters::changed, this,
             &MainWindow::updateRecentClusters);
-    new DemoController(m_bridge, m_connections, m_menus, m_widgets, m_navigator, this);
     new BannerController(m_bridge, m_connections, m_widgets, this);
 }
 

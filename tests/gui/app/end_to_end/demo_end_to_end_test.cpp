@@ -9,6 +9,7 @@
 #include <QTreeWidget>
 
 #include "gui/widgets/tables/filter_bar.h"
+#include "tests/gui/support/context_menu.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/window_fixture.h"
@@ -149,6 +150,18 @@ private Q_SLOTS:
         const QString sequenceNumber = summary().section(' ', 1, 1);
         m_fixture->find<QPushButton>("packetCounterpart").click();
         QCOMPARE(summary().section(' ', 0, 1), "ack " + sequenceNumber);
+    }
+
+    void offersFaultsInTheMenuOfANode() {
+        startDemo();
+        m_fixture->window->selectNode("db-1");
+        auto& table = m_fixture->find<QTableView>("nodeTable");
+        for (const char* item : {"Kill db-1", "Restart db-1", "Freeze db-1"}) {
+            QVERIFY(withMenu(rightClick(table), [item](QMenu& menu) {
+                QVERIFY2(findAction(menu, item), item);
+                findAction(menu, item)->trigger();
+            }));
+        }
     }
 
     void continuesAcrossAModeSwitch() {
