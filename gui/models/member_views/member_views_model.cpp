@@ -77,8 +77,9 @@ void MemberViewsModel::apply(const std::vector<events::EventRecord>& reports) {
     bool polling = m_polling;
     for (const events::EventRecord& report : reports) {
         if (const auto* update = std::get_if<events::StatusUpdated>(&report.event)) {
-            scheduleBuild([status = update->status, clock = WallClock::fromEvent(report)] {
-                return buildMemberViewsSnapshot(status, clock);
+            scheduleBuild([status = update->status, clock = WallClock::fromEvent(report),
+                           order = m_snapshot->nodesByName] {
+                return buildMemberViewsSnapshot(status, clock, order);
             });
         } else if (const auto* suspected = std::get_if<diagnosis::SuspectedNode>(&report.event)) {
             if (suspected->suspicions.empty()) {

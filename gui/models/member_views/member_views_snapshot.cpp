@@ -92,12 +92,17 @@ std::vector<std::size_t> mapObserversToGroups(const MemberViews& views) {
 
 /// Returns the indices of `names` in natural name order.
 template <typename Names>
-std::vector<std::size_t> listIndicesByName(const Names& names) {
+std::vector<std::size_t> listIndicesByName(const Names& names,
+                                           const std::vector<std::size_t>& hint = {}) {
+    const auto isBefore = [&names](std::size_t a, std::size_t b) {
+        return base::compareNatural(names[a], names[b]) < 0;
+    };
+    if (hint.size() == names.size() && std::ranges::is_sorted(hint, isBefore)) {
+        return hint;
+    }
     std::vector<std::size_t> indices(names.size());
     std::iota(indices.begin(), indices.end(), std::size_t{0});
-    std::ranges::sort(indices, [&names](std::size_t a, std::size_t b) {
-        return base::compareNatural(names[a], names[b]) < 0;
-    });
+    std::ranges::sort(indices, isBefore);
     return indices;
 }
 
@@ -145,7 +150,7 @@ void arrangeRows(MemberViewsSnapshot& snapshot, const std::vector<DisputedNode>&
             appendRow(*row);
         }
     }
-    const std::vector<std::size_t> members = listIndicesByName(snapshot.matrix().members());
+    const std::vector<std::size_t>& members = snapshot.nodesByName;
     for (const std::size_t member : members) {
         appendRow(member);
     }
@@ -190,11 +195,13 @@ void computePartitionBlocks(MemberViewsSnapshot& snapshot,
 }  // namespace
 
 std::shared_ptr<MemberViewsSnapshot> buildMemberViewsSnapshot(
-    const diagnosis::ClusterStatusRef& status, const WallClock& clock) {
+    const diagnosis::ClusterStatusRef& status, const WallClock& clock,
+    const std::vector<std::size_t>& orderHint) {
     auto snapshot = std::make_shared<MemberViewsSnapshot>();
     snapshot->views = {status->matrix, status->members, status->partitions};
     snapshot->responses = diagnosis::countResponses(*status);
     snapshot->clock = clock;
+    snapshot->nodesByName = listIndicesByName(status->matrix.members(), orderHint);
     const std::vector<DisputedNode> disputed = findDisputedNodes(*snapshot);
     const std::vector<std::size_t> groupIndices = mapObserversToGroups(snapshot->views);
     arrangeColumns(*snapshot, disputed, groupIndices);

@@ -45,6 +45,8 @@ struct MemberViewsSnapshot {
     std::vector<std::size_t> rows;
     std::vector<std::size_t> columns;
     std::vector<std::optional<std::size_t>> observerNodeIndices;
+    /// The node indices in natural name order.
+    std::vector<std::size_t> nodesByName;
     /// Partition groups: two or more, or empty if the cluster is not partitioned.
     std::vector<PartitionBlock> groups;
     /// Number of leading rows that are disputed or belong to a partition group.
@@ -79,8 +81,10 @@ struct MemberViewsSnapshot {
 };
 
 /// Sorts the rows and columns for display. This visits every cell of the disputed rows,
-/// which is too slow for the GUI thread with thousands of nodes.
+/// which is too slow for the GUI thread with thousands of nodes. `orderHint` is `nodesByName` of an
+/// earlier snapshot, which saves the sorting while the names are the same.
 std::shared_ptr<MemberViewsSnapshot> buildMemberViewsSnapshot(
-    const diagnosis::ClusterStatusRef& status, const WallClock& clock);
+    const diagnosis::ClusterStatusRef& status, const WallClock& clock,
+    const std::vector<std::size_t>& orderHint = {});
 
 }  // namespace swimscope::gui

@@ -150,8 +150,12 @@ void NodeTableModel::tick(base::WallTime now) {
     if (hasNewSamples) {
         m_scale = computeSparklineScale(m_store).value_or(m_scale);
     }
-    if (hasNewSamples || m_orderStale || m_filter.isTimeDependent()) {
-        // The RTT and the last-seen time affect the order and the filter.
+    const bool isSortedBySamples =
+        m_sortColumn < ColumnCount && nodeColumn(m_sortColumn).isTimeDependent;
+    if (hasNewSamples && (isSortedBySamples || !m_filter.isEmpty())) {
+        m_orderStale = true;
+    }
+    if (m_orderStale || m_filter.isTimeDependent()) {
         m_orderStale = m_frozen;
         setRows(m_frozen ? visibleRecords(allRecords()) : sortRecords(matchingRecords()));
     }

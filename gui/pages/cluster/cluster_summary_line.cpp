@@ -15,6 +15,8 @@ namespace swimscope::gui {
 namespace {
 
 constexpr std::chrono::seconds kSummaryLineInterval{1};
+/// A refresh reads every node, but the share of nodes with a new RTT falls with the cluster size.
+constexpr std::chrono::milliseconds kSummaryDelayPerNode{2};
 constexpr int kSlowestNameWidth = 90;
 
 }  // namespace
@@ -55,7 +57,7 @@ void ClusterSummaryLine::refresh() {
     setText(describe(scaled(kSlowestNameWidth)));
     const bool isElided = text().contains(u'…');
     setToolTip(isElided ? TextFormat::toolTip(describe(QWIDGETSIZE_MAX)) : QString());
-    m_timer.start(kSummaryLineInterval);
+    m_timer.start(kSummaryLineInterval + kSummaryDelayPerNode * m_nodes.totalCount());
 }
 
 QString ClusterSummaryLine::describeServers() const {

@@ -195,10 +195,13 @@ void NodeTableView::currentChanged(const QModelIndex& current, const QModelIndex
 
 void NodeTableView::dataChanged(const QModelIndex& first, const QModelIndex& last,
                                 const QList<int>& roles) {
-    // For a hidden column, QTableView would repaint the adjacent columns.
-    if (first.column() != last.column() || !isColumnHidden(first.column())) {
+    if (first.column() != last.column()) {
         QTableView::dataChanged(first, last, roles);
+        return;
     }
+    // A tick changes whole columns. QTableView would also repaint the adjacent columns.
+    viewport()->update(columnViewportPosition(first.column()), 0, columnWidth(first.column()),
+                       viewport()->height());
 }
 
 void NodeTableView::focusInEvent(QFocusEvent* event) {

@@ -129,8 +129,8 @@ void paintRowBackground(QPainter& painter, const QStyleOptionViewItem& option, b
     QColor hairline = theme().border;
     hairline.setAlphaF(static_cast<float>(kHairlineOpacity));
     const QRect row = option.rect;
-    painter.setPen(QPen(hairline, 0));
-    painter.drawLine(row.bottomLeft(), row.bottomRight());
+    // Qt would split a line into one span per pixel and blend them in its thread pool.
+    painter.fillRect(QRect(row.bottomLeft(), row.bottomRight()), hairline);
     if (firstColumn && option.state.testFlag(QStyle::State_Selected)) {
         painter.fillRect(QRect(row.left(), row.top(), kBarWidth, row.height()), theme().accent);
     } else if (isUnselectedCurrentRow(option)) {
