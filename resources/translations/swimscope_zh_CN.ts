@@ -5215,7 +5215,7 @@
         </message>
         <message>
             <source>Timeline</source>
-            <translation>时间轴</translation>
+            <translation>时间线</translation>
         </message>
         <message>
             <source>Not observed: {0}</source>
@@ -8972,22 +8972,6 @@
             <translation>退出(&amp;Q)</translation>
         </message>
         <message>
-            <source>M&amp;ode</source>
-            <translation>模式(&amp;O)</translation>
-        </message>
-        <message>
-            <source>&amp;Observe</source>
-            <translation>观察(&amp;O)</translation>
-        </message>
-        <message>
-            <source>Observe (&amp;TCP only)</source>
-            <translation>观察（仅 TCP）(&amp;T)</translation>
-        </message>
-        <message>
-            <source>&amp;Join</source>
-            <translation>加入(&amp;J)</translation>
-        </message>
-        <message>
             <source>Copy join &amp;address</source>
             <translation>复制加入地址(&amp;A)</translation>
         </message>
@@ -9074,6 +9058,14 @@
         <message>
             <source>Recordings, lab runs and scripts (*.swimscope *.run *.demo)</source>
             <translation>录制文件、实验室运行记录和脚本 (*.swimscope *.run *.demo)</translation>
+        </message>
+        <message>
+            <source>TCP &amp;only</source>
+            <translation>仅 TCP(&amp;O)</translation>
+        </message>
+        <message>
+            <source>Available only in Observe mode</source>
+            <translation>仅在观察模式下可用</translation>
         </message>
     </context>
     <context>
@@ -10050,10 +10042,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Hi&amp;story</source>
             <translation>历史记录(&amp;S)</translation>
-        </message>
-        <message>
-            <source>&amp;Lab</source>
-            <translation>实验室(&amp;L)</translation>
         </message>
         <message>
             <source>&amp;Export</source>
@@ -12508,14 +12496,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>仅在连接真实集群时可用</translation>
         </message>
         <message>
-            <source>Refresh: %1</source>
-            <translation>刷新：%1</translation>
-        </message>
-        <message>
-            <source>Refresh: paused</source>
-            <translation>刷新：已暂停</translation>
-        </message>
-        <message>
             <source>Re&amp;fresh now</source>
             <translation>立即刷新(&amp;F)</translation>
         </message>
@@ -13091,7 +13071,7 @@ Samples: %4 (latest %5 ago)</source>
         </message>
         <message>
             <source>Timeline</source>
-            <translation>时间轴</translation>
+            <translation>时间线</translation>
         </message>
         <message>
             <source>Group nodes by tag</source>
@@ -13303,7 +13283,7 @@ Samples: %4 (latest %5 ago)</source>
         <name>TimelineView</name>
         <message>
             <source>Timeline</source>
-            <translation>时间轴</translation>
+            <translation>时间线</translation>
         </message>
         <message>
             <source>Up and Down select a finding or a node. Left and Right move the cursor to its changes, and Enter opens it. Plus and Minus zoom.</source>
@@ -13594,10 +13574,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>深色</translation>
         </message>
         <message>
-            <source>&amp;Language</source>
-            <translation>语言(&amp;L)</translation>
-        </message>
-        <message>
             <source>Animati&amp;ons</source>
             <translation>动画(&amp;O)</translation>
         </message>
@@ -13618,12 +13594,16 @@ Samples: %4 (latest %5 ago)</source>
             <translation>缩小(&amp;U)</translation>
         </message>
         <message>
-            <source>Actual &amp;size</source>
-            <translation>实际大小(&amp;S)</translation>
-        </message>
-        <message>
             <source>Later</source>
             <translation>稍后</translation>
+        </message>
+        <message>
+            <source>Lan&amp;guage</source>
+            <translation>语言(&amp;G)</translation>
+        </message>
+        <message>
+            <source>Actua&amp;l size</source>
+            <translation>实际大小(&amp;L)</translation>
         </message>
     </context>
     <context>
@@ -14708,10 +14688,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>打开自由实验(&amp;L)</translation>
         </message>
         <message>
-            <source>L&amp;essons</source>
-            <translation>课程(&amp;E)</translation>
-        </message>
-        <message>
             <source>Cannot open lab</source>
             <translation>无法打开实验室</translation>
         </message>
@@ -14734,6 +14710,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Invalid lesson “%1”: %2</source>
             <translation>课程“%1”无效：%2</translation>
+        </message>
+        <message>
+            <source>Le&amp;ssons</source>
+            <translation>课程(&amp;S)</translation>
         </message>
     </context>
     <context>
@@ -15718,25 +15698,6 @@ Samples: %4 (latest %5 ago)</source>
         </message>
     </context>
     <context>
-        <name>HealthButton</name>
-        <message>
-            <source>Gossip healthy</source>
-            <translation>Gossip 健康</translation>
-        </message>
-        <message>
-            <source>Checks</source>
-            <translation>检查项</translation>
-        </message>
-        <message>
-            <source>Checking…</source>
-            <translation>正在检查…</translation>
-        </message>
-        <message>
-            <source>Healthy</source>
-            <translation>健康</translation>
-        </message>
-    </context>
-    <context>
         <name>ClusterMap</name>
         <message>
             <source>No groups</source>
@@ -15951,6 +15912,21 @@ links down</source>
         <message>
             <source>This protocol only piggybacks updates, and sends no gossip packets</source>
             <translation>此协议只捎带更新，不发送 Gossip 数据包</translation>
+        </message>
+    </context>
+    <context>
+        <name>NoticeBar</name>
+        <message>
+            <source>More</source>
+            <translation>展开</translation>
+        </message>
+        <message>
+            <source>Less</source>
+            <translation>收起</translation>
+        </message>
+        <message>
+            <source>%1 more</source>
+            <translation>另有 %1 条</translation>
         </message>
     </context>
 </TS>
