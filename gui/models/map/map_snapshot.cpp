@@ -62,7 +62,11 @@ bool hasSharedSection(const QStringList& names, QChar separator, int first, int 
 bool isDepartedLocalNode(const NodeRecord* record) {
     const bool hasEnded =
         record->state() == MemberState::Left || record->state() == MemberState::Dead;
-    return hasEnded && record->wasLocal && !record->isLocal;
+    // A replay or a later session has not seen the change of the mode.
+    const bool isDepartedMonitor =
+        record->state() == MemberState::Left && record->status.isSwimscopeNode();
+    const bool hasDeparted = isDepartedMonitor || (hasEnded && record->wasLocal);
+    return hasDeparted && !record->isLocal;
 }
 
 class MapSnapshotBuilder {

@@ -153,6 +153,13 @@ private Q_SLOTS:
         m_fixture->find<QAbstractButton>("modeSwitch0").click();
         m_fixture->advance();
         QVERIFY(!snapshot().find("scope"));
+        m_fixture->advance(std::chrono::seconds(10));
+        m_fixture->bridge->history().seek(swimscope::base::WallTime::max());
+        m_fixture->cluster.drain();
+        QVERIFY(m_fixture->bridge->status().clock().isReplaying());
+        QVERIFY(m_fixture->bridge->nodes().record("scope") && !snapshot().find("scope"));
+        m_fixture->bridge->history().goLive();
+        m_fixture->advance();
         m_fixture->find<QAbstractButton>("modeSwitch1").click();
         m_fixture->advance();
         QVERIFY(snapshot().localNode);
