@@ -15,7 +15,7 @@ base::Phrase formatEvidenceKind(DeliveryEvidence evidence) {
         case DeliveryEvidence::TcpWritten:
             return base::phrase("Not closed normally by the TCP peer");
         case DeliveryEvidence::TcpClosed:
-            return base::phrase("Closed normally by the TCP peer");
+            return base::phrase("Sent over TCP without error");
         case DeliveryEvidence::CopyReceived:
             return base::phrase("Relayed a copy");
         case DeliveryEvidence::InPolledState:

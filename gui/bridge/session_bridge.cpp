@@ -6,12 +6,8 @@
 #include <variant>
 
 #include "engine/capture/packet_queue.h"
-#include "engine/events/event_description.h"
-#include "engine/session/console.h"
-#include "engine/session/sent_message.h"
 #include "engine/session/settings.h"
 #include "gui/bridge/background_task.h"
-#include "gui/bridge/member_listing.h"
 #include "gui/bridge/settings_mapping.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/event_access.h"
@@ -28,19 +24,6 @@ constexpr std::chrono::milliseconds kDrainInterval{50};
 
 /// Slightly longer than the engine's own timeout for a graceful leave.
 constexpr std::chrono::seconds kLeaveTimeout{7};
-
-/// Unescapes the node name in a console command. The user may have typed the escaped form that the
-/// GUI displays.
-void unescapeNodeName(session::SessionCommand& command) {
-    std::visit(
-        [](auto& which) {
-            if constexpr (requires { which.node; }) {
-                which.node =
-                    NodeName::fromUserInput(TextFormat::escapeForDisplay(which.node)).wireBytes();
-            }
-        },
-        command);
-}
 
 /// Checks `settings` without starting a session. Returns an error message, or an empty string if
 /// they are valid.
@@ -94,9 +77,7 @@ std::shared_ptr<capture::PacketQueue> makePacketQueue(PacketLogModel::Source sou
 
 /// Returns true if `command` neither acts on the cluster nor depends on what the pages show.
 bool isAllowedDuringReplay(const session::SessionCommand& command) {
-    const bool isReadOnly = std::holds_alternative<session::MembersCommand>(command) ||
-                            std::holds_alternative<session::HealthCommand>(command);
-    return isReadOnly || std::holds_alternative<session::LeaveCommand>(command) ||
+    return std::holds_alternative<session::LeaveCommand>(command) ||
            std::holds_alternative<session::SetPollingCommand>(command);
 }
 
@@ -111,23 +92,6 @@ QString refusalReason(const SessionStatus& status, const session::SessionCommand
 
 const char* contentType(bool text) {
     return text ? "text/plain" : "application/octet-stream";
-}
-
-QString translateConsoleHelp(const session::HelpRequest& request) {
-    const auto translate = [](const base::Phrase& text) {
-        return translatePhrase(text).toStdString();
-    };
-    return QString::fromStdString(session::formatHelp(request, translate));
-}
-
-QString formatQueryReply(const events::EventRecord& record) {
-    constexpr int kMaxChars = 1024;
-    const events::EventDescription reply = *events::describeEvent(record);
-    QStringList parts{TextFormat::escapeName(reply.node), translatePhrase(reply.text())};
-    if (reply.payload) {
-        parts << TextFormat::preview(*reply.payload, kMaxChars);
-    }
-    return parts.join(QStringLiteral(": "));
 }
 
 }  // namespace
@@ -161,6 +125,7 @@ void SessionBridge::connectHistory() {
             [this] { m_historyBridge.open(m_recorder.state().location); });
     const auto showHistory = [this] {
         m_models.findings.setHistory(m_history);
+        m_models.messages.setHistory(m_history);
         m_models.eventLog.setHistory(m_history);
     };
     connect(&m_history, &HistoryModel::summaryChanged, this, showHistory);
@@ -267,8 +232,6 @@ void SessionBridge::resetModels(const ConnectionSettings& settings) {
     m_packets.reset(findPacketSource(settings));
     m_recorder.reset();
     m_historyBridge.open({});
-    m_consoleCommands.clear();
-    m_consoleMessages.clear();
     m_feed.clear();
     m_status.setStarting(settings);
 }
@@ -357,66 +320,6 @@ void SessionBridge::setAcknowledged(const NodeNames& nodes, bool acknowledged) {
 
 void SessionBridge::setFindingAcknowledged(const std::string& findingId, bool acknowledged) {
     submit(session::AcknowledgeCommand{findingId, acknowledged});
-}
-
-void SessionBridge::submitLine(const QString& line, const CommandFilter& approve) {
-    if (line.trimmed().isEmpty()) {
-        return;
-    }
-    m_console.add(ConsoleModel::Input, line);
-    const auto parsed = session::parseConsoleLine(line.toStdString());
-    if (!parsed) {
-        // Do not print the parse error if the line may contain an encryption key, because the error
-        // quotes the input.
-        m_console.add(ConsoleModel::Failure,
-                      ConsoleModel::containsSecret(line)
-                          ? tr("Invalid command. Details are hidden because the input may contain "
-                               "a key. Run “help” for the syntax.")
-                          : translatePhrase(parsed.error().phrase()));
-    } else if (const auto* help = std::get_if<session::HelpRequest>(&*parsed)) {
-        m_console.add(ConsoleModel::Output, translateConsoleHelp(*help));
-    } else if (std::holds_alternative<session::QuitRequest>(*parsed)) {
-        Q_EMIT quitRequested();
-    } else {
-        runConsoleCommand(line, std::get<session::SessionCommand>(*parsed), approve);
-    }
-}
-
-ConsoleCompletion SessionBridge::completionsForLine(const QString& line) const {
-    std::vector<std::string> names;
-    for (const NodeName& name : m_models.nodes.nodeNames()) {
-        names.push_back(name.escaped().toStdString());
-    }
-    const std::string typed = line.toStdString();
-    const session::Completion found = session::completeConsoleLine(typed, names);
-    ConsoleCompletion completion;
-    completion.from = QString::fromStdString(typed.substr(0, found.from)).size();
-    for (const std::string& word : found.candidates) {
-        completion.candidates.append(QString::fromStdString(word));
-    }
-    return completion;
-}
-
-void SessionBridge::runConsoleCommand(const QString& line, session::SessionCommand command,
-                                      const CommandFilter& approve) {
-    if (!isRunning()) {
-        m_console.add(ConsoleModel::Failure, tr("Not connected. Connect to a cluster first."));
-        return;
-    }
-    if (const QString reason = refusalReason(m_status, command); !reason.isEmpty()) {
-        m_console.add(ConsoleModel::Failure, reason);
-        return;
-    }
-    if (approve && !approve(command)) {
-        return;
-    }
-    unescapeNodeName(command);
-    const bool sendsMessage = session::describeSentMessage(0, command).has_value();
-    const swim::CommandId id = submit(std::move(command));
-    m_consoleCommands.insert(id);
-    if (sendsMessage) {
-        m_consoleMessages[id] = line;
-    }
 }
 
 swim::CommandId SessionBridge::submit(session::SessionCommand command) {
@@ -524,7 +427,6 @@ void SessionBridge::applyEvents(const std::vector<events::EventRecord>& records)
 
 void SessionBridge::handleEvent(const events::EventRecord& record) {
     if (const auto* result = eventAs<swim::CommandResult>(record)) {
-        printResult(*result);
         if (result->final) {
             Q_EMIT commandFinished(*result);
         }
@@ -533,49 +435,7 @@ void SessionBridge::handleEvent(const events::EventRecord& record) {
     } else if (const auto* event = eventAs<diagnosis::FindingEvent>(record)) {
         m_historyBridge.noteChange(wallTime(record));
         Q_EMIT findingChanged(*event);
-    } else if (const auto* update = eventAs<events::RecipientsUpdated>(record)) {
-        printRecipients(*update);
-    } else if (const auto* listing = eventAs<events::MemberListing>(record)) {
-        if (m_consoleCommands.count(listing->id) > 0) {
-            // The listing is live, so it omits the RTTs of a replayed instant.
-            const NodeTableModel* liveNodes = m_history.cursor() ? nullptr : &m_models.nodes;
-            m_console.add(ConsoleModel::Output, formatMemberList(listing->members, liveNodes));
-        }
-    } else if (const auto* reply = std::get_if<app_protocols::QueryResponse>(
-                   eventAs<app_protocols::AppEvent>(record))) {
-        // The table of recipients lists the acks.
-        if (!reply->isAck && m_consoleCommands.contains(reply->id)) {
-            m_console.add(ConsoleModel::Output, formatQueryReply(record));
-        }
     }
-}
-
-void SessionBridge::printResult(const swim::CommandResult& result) {
-    if (m_consoleCommands.count(result.id) == 0) {
-        return;
-    }
-    if (!result.text.empty()) {
-        const bool isPartial = result.coverage && result.coverage->sentTo > 0;
-        m_console.add(result.ok || isPartial ? ConsoleModel::Output : ConsoleModel::Failure,
-                      translatePhrase(result.text.phrase()));
-    }
-    if (result.final) {
-        m_consoleCommands.erase(result.id);
-    }
-}
-
-void SessionBridge::printRecipients(const events::RecipientsUpdated& update) {
-    const auto message = m_consoleMessages.find(update.group);
-    if (!update.isFinal || message == m_consoleMessages.end()) {
-        return;
-    }
-    // The table can follow the output of later commands, so name its command.
-    if (!ConsoleModel::containsSecret(message->second)) {
-        m_console.add(ConsoleModel::Output, tr("Recipients of “%1”:").arg(message->second));
-    }
-    m_console.add(update.counts.failed > 0 ? ConsoleModel::Failure : ConsoleModel::Output,
-                  formatRecipientList(update));
-    m_consoleMessages.erase(message);
 }
 
 void SessionBridge::shutdownAsync() {

@@ -5,10 +5,8 @@
 #include <QThreadPool>
 #include <QTimer>
 #include <functional>
-#include <map>
 #include <memory>
 #include <optional>
-#include <set>
 #include <thread>
 #include <utility>
 
@@ -23,7 +21,6 @@
 #include "gui/models/connection/connection_settings.h"
 #include "gui/models/connection/outgoing_message.h"
 #include "gui/models/history/history_model.h"
-#include "gui/models/logs/console_model.h"
 #include "gui/models/logs/packet_log_model.h"
 #include "gui/models/status/session_status.h"
 
@@ -31,7 +28,7 @@ namespace swimscope::gui {
 
 /// Connects the GUI to a session. It starts and stops the session, delivers
 /// its events to the models in batches, and turns requests from the views into commands. While the
-/// history has a cursor, the models show that instant, but status(), console() and packets() stay
+/// history has a cursor, the models show that instant, but status() and packets() stay
 /// live. GUI thread only.
 class SessionBridge final : public QObject {
     Q_OBJECT
@@ -42,8 +39,6 @@ public:
         std::function<base::Result<std::unique_ptr<session::Session>>(const ConnectionSettings&)>;
     /// Starts the nodes of a demo session, or returns an error.
     using DemoFactory = std::function<decltype(session::DemoCluster::start)>;
-    /// Returns true if a parsed console command may be submitted. May modify the command.
-    using CommandFilter = std::function<bool(session::SessionCommand&)>;
 
     explicit SessionBridge(QObject* parent = nullptr);
     ~SessionBridge() override;
@@ -57,7 +52,6 @@ public:
     EventLogModel& events() { return m_models.eventLog; }
     MessageLogModel& messages() { return m_models.messages; }
     PacketLogModel& packets() { return m_packets; }
-    ConsoleModel& console() { return m_console; }
     SessionStatus& status() { return m_status; }
     MemberViewsModel& memberViews() { return m_models.memberViews; }
     FindingsModel& findings() { return m_models.findings; }
@@ -108,9 +102,6 @@ public:
     /// Sets or clears the acknowledgment of dead nodes.
     void setAcknowledged(const NodeNames& nodes, bool acknowledged);
     void setFindingAcknowledged(const std::string& findingId, bool acknowledged);
-    /// Executes one console line. The output appears in the console model.
-    void submitLine(const QString& line, const CommandFilter& approve = {});
-    ConsoleCompletion completionsForLine(const QString& line) const;
 
 Q_SIGNALS:
     void started();
@@ -129,8 +120,6 @@ Q_SIGNALS:
     void commandRefused(const QString& reason);
     /// Emitted for the final result of each command.
     void commandFinished(const swim::CommandResult& result);
-    /// Emitted when the user enters "quit" in the console.
-    void quitRequested();
 
 private:
     /// Life cycle of a session, in order. The two leave states can be skipped.
@@ -158,10 +147,6 @@ private:
     void updateCapture();
     void applyEvents(const std::vector<events::EventRecord>& records);
     void handleEvent(const events::EventRecord& record);
-    void printResult(const swim::CommandResult& result);
-    void printRecipients(const events::RecipientsUpdated& update);
-    void runConsoleCommand(const QString& line, session::SessionCommand command,
-                           const CommandFilter& approve);
     /// Destroys the session on a separate thread, because a graceful leave can take seconds.
     void shutdownAsync();
     void onShutdownFinished();
@@ -175,7 +160,6 @@ private:
     /// Null if the session cannot capture. It outlives the session, because the packets of a
     /// background capture can be requested later.
     std::shared_ptr<capture::PacketQueue> m_packetQueue;
-    ConsoleModel m_console;
     SessionStatus m_status;
     HistoryModel m_history;
     HistoryBridge m_historyBridge{m_history};
@@ -191,10 +175,6 @@ private:
     std::unique_ptr<session::DemoCluster> m_demoCluster;
     std::unique_ptr<session::Session> m_session;
     EventFeed m_feed;
-    /// Console commands that are still waiting for their final result.
-    std::set<swim::CommandId> m_consoleCommands;
-    /// Input lines of the console's messages whose recipients have not been printed yet.
-    std::map<swim::CommandId, QString> m_consoleMessages;
     State m_state = State::Idle;
     std::thread m_shutdownThread;
     std::optional<ConnectionSettings> m_pendingSettings;

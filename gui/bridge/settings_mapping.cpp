@@ -7,8 +7,6 @@
 #include <QTimer>
 
 #include "engine/recording/store/store_reader.h"
-#include "engine/session/console.h"
-#include "engine/session/sent_message.h"
 #include "engine/session/settings.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
@@ -89,20 +87,6 @@ QString checkRecordingFile(const QString& path) {
     }
     return info->extent ? QString()
                         : Mapping::tr("Cannot open %1: the recording is empty").arg(path);
-}
-
-QStringList selectStorableLines(QStringList lines, const HistoryPreferences& preferences) {
-    if (!preferences.isEnabled) {
-        return {};
-    }
-    if (!preferences.includePayloads) {
-        lines.removeIf([](const QString& line) {
-            const auto parsed = session::parseConsoleLine(line.toStdString());
-            const auto* command = parsed ? std::get_if<session::SessionCommand>(&*parsed) : nullptr;
-            return !parsed || (command != nullptr && session::describeSentMessage(0, *command));
-        });
-    }
-    return lines;
 }
 
 }  // namespace swimscope::gui

@@ -3,7 +3,6 @@
 #include "engine/base/result.h"
 #include "engine/session/session.h"
 #include "gui/models/connection/connection_settings.h"
-#include "gui/models/history/history_preferences.h"
 
 namespace swimscope::gui {
 
@@ -19,8 +18,5 @@ bool hasUnconfirmedServerRole(const ConnectionSettings& settings);
 /// Returns a translated error if `path` is not a readable recording with data, or an empty string.
 /// Blocks on I/O.
 QString checkRecordingFile(const QString& path);
-/// Returns the console lines that `preferences` allow on disk. Unless payloads are stored, this
-/// omits the lines that send a message, and invalid lines, which may be mistyped messages.
-QStringList selectStorableLines(QStringList lines, const HistoryPreferences& preferences);
 
 }  // namespace swimscope::gui

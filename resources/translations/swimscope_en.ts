@@ -2,44 +2,6 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="en">
     <context>
-        <name>EventsPage</name>
-        <message numerus="yes">
-            <source>%1 of %n event(s)</source>
-            <translation>
-                <numerusform>%1 of %n event</numerusform>
-                <numerusform>%1 of %n events</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%1 of the last %n event(s)</source>
-            <translation>
-                <numerusform>%1 of the last %n event</numerusform>
-                <numerusform>%1 of the last %n events</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n event(s)</source>
-            <translation>
-                <numerusform>%n event</numerusform>
-                <numerusform>%n events</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Last %n event(s)</source>
-            <translation>
-                <numerusform>Last %n event</numerusform>
-                <numerusform>Last %n events</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n new</source>
-            <translation>
-                <numerusform>%n new</numerusform>
-                <numerusform>%n new</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
         <name>NodesPane</name>
         <message numerus="yes">
             <source>%n node(s)</source>

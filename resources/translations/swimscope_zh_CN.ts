@@ -2710,10 +2710,6 @@
             <translation>未正常关闭（TCP 对端）</translation>
         </message>
         <message>
-            <source>Closed normally by the TCP peer</source>
-            <translation>已正常关闭（TCP 对端）</translation>
-        </message>
-        <message>
             <source>Relayed a copy</source>
             <translation>转发了副本</translation>
         </message>
@@ -8519,6 +8515,30 @@
             <source>All commands: {0}</source>
             <translation>所有命令：{0}</translation>
         </message>
+        <message>
+            <source>Sent over TCP without error</source>
+            <translation>已通过 TCP 发送，未出错</translation>
+        </message>
+        <message>
+            <source>Ack after {0}</source>
+            <translation>{0} 后收到应答</translation>
+        </message>
+        <message>
+            <source>{0}; sent to {1} more</source>
+            <translation>{0}；另已发送给 {1} 个节点</translation>
+        </message>
+        <message numerus="yes">
+            <source>Sent to {0} nodes; no copy came back</source>
+            <translation>
+                <numerusform>已发送给 {0} 个节点；未收到副本</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>Relayed by {0} of {1} nodes</source>
+            <translation>
+                <numerusform>{1} 个节点中有 {0} 个已转发</numerusform>
+            </translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
@@ -8624,59 +8644,6 @@
     <context>
         <name>ConsoleModel</name>
         <message>
-            <source>Error: %1</source>
-            <translation>错误：%1</translation>
-        </message>
-        <message>
-            <source>(input hidden because it may contain a key)</source>
-            <translation>（输入可能包含密钥，已隐藏）</translation>
-        </message>
-    </context>
-    <context>
-        <name>ConsoleView</name>
-        <message>
-            <source>No completions</source>
-            <translation>没有补全项</translation>
-        </message>
-        <message>
-            <source>Console</source>
-            <translation>控制台</translation>
-        </message>
-        <message>
-            <source>Console log</source>
-            <translation>控制台记录</translation>
-        </message>
-        <message>
-            <source>Command</source>
-            <translation>命令</translation>
-        </message>
-        <message>
-            <source>Enter a command, e.g. members or help. Press Tab to complete.</source>
-            <translation>输入命令，例如 members 或 help。按 Tab 键补全。</translation>
-        </message>
-        <message>
-            <source>Completions</source>
-            <translation>补全候选</translation>
-        </message>
-        <message>
-            <source>Prompt</source>
-            <translation>提示符</translation>
-        </message>
-    </context>
-    <context>
-        <name>DockTitleBar</name>
-        <message>
-            <source>Close</source>
-            <translation>关闭</translation>
-        </message>
-        <message>
-            <source>Close %1</source>
-            <translation>关闭“%1”</translation>
-        </message>
-    </context>
-    <context>
-        <name>EventLogModel</name>
-        <message>
             <source>Time</source>
             <translation>时间</translation>
         </message>
@@ -8693,101 +8660,23 @@
             <translation>详情</translation>
         </message>
         <message>
-            <source>Source</source>
-            <translation>来源</translation>
+            <source>Result or source</source>
+            <translation>结果或来源</translation>
+        </message>
+        <message>
+            <source>Call</source>
+            <translation>调用</translation>
         </message>
     </context>
     <context>
-        <name>EventsPage</name>
-        <message numerus="yes">
-            <source>%1 of %n event(s)</source>
-            <translation>
-                <numerusform>显示 %1 / %n 个事件</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%1 of the last %n event(s)</source>
-            <translation>
-                <numerusform>显示 %1 / 最近 %n 个事件</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n event(s)</source>
-            <translation>
-                <numerusform>%n 个事件</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Last %n event(s)</source>
-            <translation>
-                <numerusform>最近 %n 个事件</numerusform>
-            </translation>
+        <name>DockTitleBar</name>
+        <message>
+            <source>Close</source>
+            <translation>关闭</translation>
         </message>
         <message>
-            <source>No events yet.</source>
-            <translation>暂无事件。</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n new</source>
-            <translation>
-                <numerusform>%n 条新事件</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>Scroll to the latest event</source>
-            <translation>滚动到最新事件</translation>
-        </message>
-        <message>
-            <source>Events</source>
-            <translation>事件</translation>
-        </message>
-        <message>
-            <source>All</source>
-            <translation>全部</translation>
-        </message>
-        <message>
-            <source>Nodes</source>
-            <translation>节点</translation>
-        </message>
-        <message>
-            <source>Findings</source>
-            <translation>诊断</translation>
-        </message>
-        <message>
-            <source>Messages</source>
-            <translation>消息</translation>
-        </message>
-        <message>
-            <source>Show: %1</source>
-            <translation>显示：%1</translation>
-        </message>
-        <message>
-            <source>Events, oldest first</source>
-            <translation>事件（按时间从早到晚排序）</translation>
-        </message>
-        <message>
-            <source>No rows to show</source>
-            <translation>没有可显示的行</translation>
-        </message>
-        <message>
-            <source>Filter, e.g. node:db-1</source>
-            <translation>过滤，例如 node:db-1</translation>
-        </message>
-        <message>
-            <source>No events match the filter and the time range.</source>
-            <translation>没有符合过滤条件和时间范围的事件。</translation>
-        </message>
-        <message>
-            <source>Events until %1 are from the history, which lists only node changes and the start and end of findings. Replay that time to see gossip, polls and messages.</source>
-            <translation>%1 及之前的事件来自历史记录，其中只列出节点变化以及诊断的开始和结束。回放该时段可查看 gossip、轮询和消息。</translation>
-        </message>
-        <message>
-            <source>Routine</source>
-            <translation>常规事件</translation>
-        </message>
-        <message>
-            <source>Show periodic push/pulls, health scores, repeated poll failures and duplicate gossip</source>
-            <translation>显示周期性 push/pull、健康分数、重复的轮询失败和重复的 gossip</translation>
+            <source>Close %1</source>
+            <translation>关闭“%1”</translation>
         </message>
     </context>
     <context>
@@ -8898,10 +8787,6 @@
             <translation>清除过滤条件；若已为空则返回表格</translation>
         </message>
         <message>
-            <source>Autocomplete a console command</source>
-            <translation>自动补全控制台命令</translation>
-        </message>
-        <message>
             <source>About Swimscope</source>
             <translation>关于 Swimscope</translation>
         </message>
@@ -8920,6 +8805,14 @@
         <message>
             <source>The diagnostics are on the clipboard. They contain node names and addresses, but no keys or payloads. Check the text before you paste it into a bug report.</source>
             <translation>诊断信息已复制到剪贴板，其中包含节点名称和地址，但不含密钥或载荷。粘贴到问题报告之前，请先检查内容。</translation>
+        </message>
+        <message>
+            <source>Add a line to the message</source>
+            <translation>在消息中换行</translation>
+        </message>
+        <message>
+            <source>Recall a sent message</source>
+            <translation>调出已发送的消息</translation>
         </message>
     </context>
     <context>
@@ -8996,10 +8889,6 @@
             <translation>导出表格(&amp;B)…</translation>
         </message>
         <message>
-            <source>Clear con&amp;sole</source>
-            <translation>清空控制台(&amp;S)</translation>
-        </message>
-        <message>
             <source>&amp;Desktop notifications</source>
             <translation>桌面通知(&amp;D)</translation>
         </message>
@@ -9069,45 +8958,6 @@
         </message>
     </context>
     <context>
-        <name>MemberListing</name>
-        <message>
-            <source>NAME</source>
-            <translation>名称</translation>
-        </message>
-        <message>
-            <source>ADDRESS</source>
-            <translation>地址</translation>
-        </message>
-        <message>
-            <source>STATUS</source>
-            <translation>状态</translation>
-        </message>
-        <message>
-            <source>TIME</source>
-            <translation>耗时</translation>
-        </message>
-        <message>
-            <source>EVIDENCE</source>
-            <translation>证据</translation>
-        </message>
-        <message>
-            <source>STATE</source>
-            <translation>状态</translation>
-        </message>
-        <message>
-            <source>INC</source>
-            <translation>INC</translation>
-        </message>
-        <message>
-            <source>TAGS</source>
-            <translation>标签</translation>
-        </message>
-        <message>
-            <source>RTT</source>
-            <translation>RTT</translation>
-        </message>
-    </context>
-    <context>
         <name>MessageComposer</name>
         <message>
             <source>Message payload</source>
@@ -9120,10 +8970,6 @@
         <message>
             <source>Uses UDP. Delivery is not confirmed.</source>
             <translation>使用 UDP。不确认是否送达。</translation>
-        </message>
-        <message>
-            <source>Send to all nodes</source>
-            <translation>发送到所有节点</translation>
         </message>
         <message>
             <source>Send</source>
@@ -9144,10 +8990,6 @@
         <message>
             <source>Wrap the payload in an envelope with the sender, a timestamp and an ID. Only Swimscope nodes can decode it. If unchecked, the payload is sent unchanged.</source>
             <translation>将载荷封装在包含发送方、时间戳和 ID 的信封中。只有 Swimscope 节点能解码。未勾选时，载荷将原样发送。</translation>
-        </message>
-        <message>
-            <source>Connect to a cluster to send messages.</source>
-            <translation>连接集群后才能发送消息。</translation>
         </message>
         <message numerus="yes">
             <source>Send to %n node(s)</source>
@@ -9184,24 +9026,12 @@
             <translation>使用 gossip。agent 通过 UDP 发送应答和响应。</translation>
         </message>
         <message>
-            <source>memberlist guarantees neither delivery nor uniqueness: a broadcast can miss a node or arrive several times.</source>
-            <translation>memberlist 既不保证送达，也不保证不重复：广播可能漏掉节点，也可能多次到达。</translation>
-        </message>
-        <message>
             <source>Uses gossip. Relayed only if the application re-queues the message.</source>
             <translation>使用 gossip。仅当应用将消息重新入队时才会转发。</translation>
         </message>
         <message>
-            <source>Join the cluster to send a broadcast.</source>
-            <translation>加入集群后才能发送广播。</translation>
-        </message>
-        <message>
             <source>Delivery method</source>
             <translation>发送方式</translation>
-        </message>
-        <message>
-            <source>Payload (%1 sends)</source>
-            <translation>载荷（按 %1 发送）</translation>
         </message>
         <message>
             <source>Format and options</source>
@@ -9219,87 +9049,76 @@
             <source>Join</source>
             <translation>加入</translation>
         </message>
-    </context>
-    <context>
-        <name>MessageLogModel</name>
         <message>
-            <source>Time</source>
-            <translation>时间</translation>
+            <source>Connect…</source>
+            <translation>连接…</translation>
         </message>
         <message>
-            <source>Bytes</source>
-            <translation>字节</translation>
+            <source>Allow sending…</source>
+            <translation>允许发送…</translation>
         </message>
         <message>
-            <source>Result</source>
-            <translation>结果</translation>
+            <source>Payload (Enter sends)</source>
+            <translation>载荷（按 Enter 发送）</translation>
         </message>
         <message>
-            <source>out</source>
-            <translation>发出</translation>
-        </message>
-        <message>
-            <source>in</source>
-            <translation>收到</translation>
-        </message>
-        <message>
-            <source>Direction</source>
-            <translation>方向</translation>
-        </message>
-        <message>
-            <source>Node</source>
-            <translation>节点</translation>
-        </message>
-        <message>
-            <source>Payload</source>
-            <translation>载荷</translation>
-        </message>
-        <message>
-            <source>Kind</source>
-            <translation>类型</translation>
+            <source>A broadcast is sent to a few nodes. It reaches the others only if the program relays it, and can arrive several times.</source>
+            <translation>广播只发送给少数节点。仅当程序转发时，其余节点才会收到，且可能收到多次。</translation>
         </message>
     </context>
     <context>
         <name>MessagesPane</name>
         <message>
-            <source>No messages yet.</source>
-            <translation>暂无消息。</translation>
-        </message>
-        <message>
-            <source>No messages match the filter.</source>
-            <translation>没有符合过滤条件的消息。</translation>
-        </message>
-        <message>
             <source>Messages</source>
             <translation>消息</translation>
         </message>
         <message>
-            <source>Older messages were discarded</source>
-            <translation>较早的消息已丢弃</translation>
+            <source>Console</source>
+            <translation>控制台</translation>
         </message>
         <message>
-            <source>Sent and received messages, oldest first</source>
-            <translation>已发送和已接收的消息（按时间从早到晚排序）</translation>
+            <source>Filter, e.g. node:db-1</source>
+            <translation>过滤，例如 node:db-1</translation>
         </message>
         <message>
-            <source>Filter, e.g. from:db-1 flush</source>
-            <translation>过滤，例如 from:db-1 flush</translation>
+            <source>Events and messages, oldest first</source>
+            <translation>事件和消息，最早的在前</translation>
         </message>
         <message>
-            <source>All</source>
-            <translation>全部</translation>
+            <source>Show or hide these rows. Warnings are always shown.</source>
+            <translation>显示或隐藏这些行。警告始终显示。</translation>
         </message>
         <message>
-            <source>Sent</source>
-            <translation>已发送</translation>
+            <source>Nodes</source>
+            <translation>节点</translation>
         </message>
         <message>
-            <source>Received</source>
-            <translation>已接收</translation>
+            <source>Findings</source>
+            <translation>诊断</translation>
         </message>
         <message>
-            <source>Direction</source>
-            <translation>方向</translation>
+            <source>Routine</source>
+            <translation>常规事件</translation>
+        </message>
+        <message>
+            <source>Show pings, periodic push/pulls, health scores and repetitions</source>
+            <translation>显示 ping、定期推拉同步、本地健康系数和重复事件</translation>
+        </message>
+        <message>
+            <source>Rows until %1 are from the history. Replay that time to see its messages.</source>
+            <translation>%1 之前的行来自历史记录。回放该时段可查看其消息。</translation>
+        </message>
+        <message>
+            <source>Older rows were discarded.</source>
+            <translation>较早的行已丢弃。</translation>
+        </message>
+        <message>
+            <source>No rows match the filter and the time range.</source>
+            <translation>没有符合过滤条件和时间范围的行。</translation>
+        </message>
+        <message>
+            <source>No events or messages yet.</source>
+            <translation>暂无事件或消息。</translation>
         </message>
     </context>
     <context>
@@ -9575,21 +9394,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         </message>
     </context>
     <context>
-        <name>SessionBridge</name>
-        <message>
-            <source>Invalid command. Details are hidden because the input may contain a key. Run “help” for the syntax.</source>
-            <translation>命令无效。输入可能包含密钥，因此不显示详情。运行“help”查看语法。</translation>
-        </message>
-        <message>
-            <source>Recipients of “%1”:</source>
-            <translation>“%1”的接收方：</translation>
-        </message>
-        <message>
-            <source>Not connected. Connect to a cluster first.</source>
-            <translation>未连接。请先连接集群。</translation>
-        </message>
-    </context>
-    <context>
         <name>SessionPages</name>
         <message>
             <source>Pages</source>
@@ -9850,10 +9654,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>集群</translation>
         </message>
         <message>
-            <source>Activity</source>
-            <translation>活动</translation>
-        </message>
-        <message>
             <source>Member views</source>
             <translation>成员视图</translation>
         </message>
@@ -9866,20 +9666,12 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>诊断</translation>
         </message>
         <message>
-            <source>Events</source>
-            <translation>事件</translation>
-        </message>
-        <message>
             <source>Timeline</source>
             <translation>时间线</translation>
         </message>
         <message>
             <source>Packets</source>
             <translation>数据包</translation>
-        </message>
-        <message>
-            <source>Compare</source>
-            <translation>比较</translation>
         </message>
         <message>
             <source>Application state</source>
@@ -10849,22 +10641,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>断开与集群的连接？</translation>
         </message>
         <message>
-            <source>Merge clusters</source>
-            <translation>合并集群</translation>
-        </message>
-        <message>
-            <source>Merge %1 with the cluster of these seeds?</source>
-            <translation>是否将 %1 与这些种子节点所在的集群合并？</translation>
-        </message>
-        <message>
-            <source>The clusters stay merged after Swimscope leaves.</source>
-            <translation>Swimscope 离开后，集群仍保持合并状态。</translation>
-        </message>
-        <message>
-            <source>Merge</source>
-            <translation>合并</translation>
-        </message>
-        <message>
             <source>Connect</source>
             <translation>连接</translation>
         </message>
@@ -11427,14 +11203,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>连接集群后才能发送消息。</translation>
         </message>
         <message>
-            <source>Connect…</source>
-            <translation>连接…</translation>
-        </message>
-        <message>
-            <source>Allow sending…</source>
-            <translation>允许发送…</translation>
-        </message>
-        <message>
             <source>There are no other live nodes to send to.</source>
             <translation>没有其他存活节点可接收消息。</translation>
         </message>
@@ -11463,8 +11231,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>消息发送已锁定。点击可在本次会话中解锁。</translation>
         </message>
         <message>
-            <source>Join</source>
-            <translation>加入</translation>
+            <source>Join the cluster to send a broadcast.</source>
+            <translation>加入集群后才能发送广播。</translation>
         </message>
     </context>
     <context>
@@ -11472,10 +11240,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Node details</source>
             <translation>节点详情</translation>
-        </message>
-        <message>
-            <source>Console</source>
-            <translation>控制台</translation>
         </message>
         <message>
             <source>Toolbar</source>
@@ -12781,10 +12545,6 @@ Samples: %4 (latest %5 ago)</source>
             </translation>
         </message>
         <message>
-            <source>all nodes</source>
-            <translation>所有节点</translation>
-        </message>
-        <message>
             <source>Reliable</source>
             <translation>可靠</translation>
         </message>
@@ -12813,8 +12573,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>%1：%2</translation>
         </message>
         <message>
-            <source>Packet</source>
-            <translation>数据包</translation>
+            <source>UDP message</source>
+            <translation>UDP 消息</translation>
         </message>
     </context>
     <context>
@@ -12861,6 +12621,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Response: %1</source>
             <translation>响应：%1</translation>
+        </message>
+        <message>
+            <source>Reached only if the program relays broadcasts</source>
+            <translation>仅当程序转发广播时才会收到</translation>
         </message>
     </context>
     <context>
@@ -12921,10 +12685,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>表中列出了 %2 个节点中的 %1 个。</translation>
         </message>
         <message>
-            <source>Resend to %1 unknown…</source>
-            <translation>重发给 %1 个未知节点…</translation>
-        </message>
-        <message>
             <source>%1 B</source>
             <translation>%1 B</translation>
         </message>
@@ -12967,6 +12727,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Senders</source>
             <translation>发送方</translation>
+        </message>
+        <message>
+            <source>Send to %1 more</source>
+            <translation>发送给另外 %1 个节点</translation>
         </message>
     </context>
     <context>
@@ -13748,14 +13512,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>诊断(&amp;I)</translation>
         </message>
         <message>
-            <source>&amp;Events</source>
-            <translation>事件(&amp;E)</translation>
-        </message>
-        <message>
-            <source>&amp;Messages</source>
-            <translation>消息(&amp;M)</translation>
-        </message>
-        <message>
             <source>&amp;Find</source>
             <translation>查找(&amp;F)</translation>
         </message>
@@ -13783,16 +13539,16 @@ Samples: %4 (latest %5 ago)</source>
             <source>&amp;Application state</source>
             <translation>应用状态(&amp;A)</translation>
         </message>
+        <message>
+            <source>&amp;Console</source>
+            <translation>控制台(&amp;C)</translation>
+        </message>
     </context>
     <context>
         <name>WindowLayout</name>
         <message>
             <source>Node &amp;details</source>
             <translation>节点详情(&amp;D)</translation>
-        </message>
-        <message>
-            <source>&amp;Console</source>
-            <translation>控制台(&amp;C)</translation>
         </message>
         <message>
             <source>&amp;Full screen</source>
@@ -15674,12 +15430,12 @@ Samples: %4 (latest %5 ago)</source>
             <translation>最大化%1</translation>
         </message>
         <message>
-            <source>Messages (%1 unread)</source>
-            <translation>消息（%1 条未读）</translation>
-        </message>
-        <message>
             <source>Nodes (filter: %1 of %2)</source>
             <translation>节点（过滤：%1 / %2）</translation>
+        </message>
+        <message>
+            <source>Console (%1 unread)</source>
+            <translation>控制台（%1 条未读）</translation>
         </message>
     </context>
     <context>

@@ -43,15 +43,6 @@ bool confirmAllowSending(const ConfirmationContext& cluster, QWidget* window) {
         window);
 }
 
-bool confirmMerge(const ConfirmationContext& cluster, QWidget* window) {
-    return ConfirmDialog::confirm(
-        {Confirmations::tr("Merge clusters"),
-         Confirmations::tr("Merge %1 with the cluster of these seeds?").arg(cluster.name),
-         Confirmations::tr("The clusters stay merged after Swimscope leaves."),
-         Confirmations::tr("Merge"), cluster.production ? cluster.name : QString()},
-        window);
-}
-
 bool confirmRunCommand(const ConfirmationContext& cluster, QWidget* window) {
     if (!cluster.kubeTarget.isEmpty()) {
         Confirmation question{

@@ -29,8 +29,6 @@ struct ConfirmationContext {
 
 /// Asks before sending is unlocked for a production cluster.
 bool confirmAllowSending(const ConfirmationContext& cluster, QWidget* window);
-/// Asks before the console command that merges two clusters.
-bool confirmMerge(const ConfirmationContext& cluster, QWidget* window);
 /// Asks before running a command that the user has not typed, and shows the command.
 bool confirmRunCommand(const ConfirmationContext& cluster, QWidget* window);
 /// Asks before connecting without a key to a cluster that was encrypted.

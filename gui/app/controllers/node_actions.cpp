@@ -151,7 +151,6 @@ void NodeActions::updateActions() {
                               tr("Pings require UDP, but this cluster uses only TCP")),
                      reasonIf(status.connectionState().mode == AccessMode::ObserveTcp,
                               tr("Pings require UDP, but the mode is Observe (TCP only)"))});
-    const QString notJoined = reasonIf(status.isObserving(), status.nonMemberSendReason());
     const QString noLocalNode =
         reasonIf(local == nullptr || !local->isLocal || status.isObserving(),
                  tr("Only Join mode has a local node"));
@@ -162,7 +161,7 @@ void NodeActions::updateActions() {
     setDisabledReason(*m_fetch, firstReason({noNode, noAddress, noSession}));
     setDisabledReason(*m_copyAddress, firstReason({noNode, noAddress}));
     setDisabledReason(*m_ping, noPing);
-    setDisabledReason(*m_message, firstReason({noPeer, notJoined}));
+    setDisabledReason(*m_message, noPeer);
     setDisabledReason(*m_editMetadata, firstReason({noSession, noLocalNode}));
 }
 

@@ -9,7 +9,6 @@
 #include "gui/bridge/session_bridge.h"
 #include "gui/pages/cluster/cluster_page.h"
 #include "gui/pages/connectivity/connectivity_page.h"
-#include "gui/pages/events/events_page.h"
 #include "gui/pages/findings/findings_page.h"
 #include "gui/pages/frame/headline_bar.h"
 #include "gui/pages/frame/session_pages.h"
@@ -54,13 +53,12 @@ void PageNavigator::addActions(WindowMenus& menus) {
     addPage(SideBar::MemberViews, tr("Member &views"), "member-views");
     addPage(SideBar::Connectivity, tr("Connectivit&y"), "connectivity");
     addPage(SideBar::State, tr("&Application state"), "state");
-    addPage(SideBar::Events, tr("&Events"), "events");
     addPage(SideBar::Packets, tr("Pac&kets"), "packets");
     menus.add(
         Section::Docks, {"actionShowNodes", tr("&Nodes"), "Ctrl+T", "nodes"},
         [this] { showPane(ClusterPane::Nodes); }, noPages);
     menus.add(
-        Section::Docks, {"actionShowMessages", tr("&Messages"), "Ctrl+M", "messages"},
+        Section::Docks, {"actionShowMessages", tr("&Console"), "Ctrl+M", "console"},
         [this] { showPane(ClusterPane::Messages); }, noPages);
     const auto filterBar = [this] { return m_widgets.pages->currentPage().traits().filterBar; };
     menus.add(
@@ -83,8 +81,8 @@ void PageNavigator::connectPages() {
     SessionPages& pages = *m_widgets.pages;
     connect(m_widgets.sideBar, &SideBar::viewSelected, this, &PageNavigator::showPage);
     connect(&pages.nodes().table(), &NodeTableView::nodeSelected, this, &PageNavigator::selectNode);
-    connect(&pages.events(), &EventsPage::nodeActivated, this, &PageNavigator::selectNode);
-    connect(&pages.events(), &EventsPage::findingsRequested, this,
+    connect(&pages.messages(), &MessagesPane::nodeActivated, this, &PageNavigator::selectNode);
+    connect(&pages.messages(), &MessagesPane::findingsRequested, this,
             [this] { showPage(SideBar::Findings); });
     connect(&pages.messages().inspector(), &MessageInspector::packetsRequested, this,
             [this](const LoggedMessage& message) {

@@ -4,10 +4,8 @@
 #include <QStatusBar>
 #include <QToolButton>
 #include <utility>
-#include <variant>
 
 #include "engine/products/products.h"
-#include "engine/session/sent_message.h"
 #include "gui/app/controllers/confirmations.h"
 #include "gui/app/controllers/connection_controller.h"
 #include "gui/app/window/window_widgets.h"
@@ -18,7 +16,6 @@
 #include "gui/pages/cluster/cluster_page.h"
 #include "gui/pages/connectivity/connectivity_page.h"
 #include "gui/pages/findings/findings_page.h"
-#include "gui/pages/frame/console_view.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/messages/message_composer.h"
 #include "gui/pages/messages/messages_pane.h"
@@ -56,21 +53,11 @@ SendController::SendController(SessionBridge& bridge, const WindowWidgets& parts
         return record != nullptr && filter.matches(*record, currentWallTime());
     });
     connect(&composer, &MessageComposer::sendRequested, this, &SendController::send);
-    connect(&composer, &MessageComposer::unlockRequested, this,
-            &SendController::promptToEnableSending);
-    connect(&composer, &MessageComposer::joinRequested, this,
-            [this] { m_connections.setAccessMode(AccessMode::Join); });
+    connect(&composer, &MessageComposer::unlockRequested, this, &SendController::applyRemedy);
     connect(&parts.pages->connectivity(), &ConnectivityPage::measureRequested, this,
             &SendController::measureConnectivity);
     connect(&parts.pages->findings(), &FindingsPage::measureRequested, this,
             &SendController::measureConnectivity);
-    connect(parts.console, &ConsoleView::lineEntered, this, [this](const QString& line) {
-        m_bridge.submitLine(line, [this](session::SessionCommand& command) {
-            return approveConsoleCommand(command);
-        });
-    });
-    parts.console->setCompleter(
-        [&bridge](const QString& line) { return bridge.completionsForLine(line); });
     connect(&bridge.nodes(), &NodeTableModel::countsChanged, this,
             &SendController::updateRecipients);
     // The peers' application (such as Serf) is detected only after the node list has arrived, so
@@ -85,16 +72,8 @@ SendController::SendController(SessionBridge& bridge, const WindowWidgets& parts
         }
     });
     connect(&bridge, &SessionBridge::started, this, [this] {
-        m_widgets.pages->cluster().setMessagesDeferred(true);
+        m_widgets.pages->cluster().openConsole();
         setSendingAllowed(false);
-    });
-    connect(&bridge, &SessionBridge::updated, this, [this] {
-        // The application, which determines what a non-member can send, arrives with the first
-        // nodes.
-        const bool isApplicationKnown = m_bridge.nodes().totalCount() > 0;
-        if (isApplicationKnown && canSend() && m_bridge.status().commandBlockReason().isEmpty()) {
-            m_widgets.pages->cluster().setMessagesDeferred(false);
-        }
     });
     connect(&connections, &ConnectionController::started, &composer,
             [&composer](bool isSameCluster) {
@@ -107,7 +86,9 @@ SendController::SendController(SessionBridge& bridge, const WindowWidgets& parts
 void SendController::refresh() {
     const SessionStatus& status = m_bridge.status();
     const bool isAllowed = m_allowSending->isChecked();
-    m_allowSending->setVisible(isProduction() && canSend() && !status.remote().isAttached());
+    const std::optional<SendLock> lock = findLock(events::Delivery::Reliable);
+    const bool isLockedByUser = lock && lock->remedy == SendLock::Remedy::Allow;
+    m_allowSending->setVisible(isLockedByUser || (isAllowed && m_bridge.isRunning()));
     m_allowSending->setText(isAllowed ? tr("Sending allowed") : tr("Allow sending"));
     m_allowSending->setToolTip(
         isAllowed ? tr("Message sending is unlocked. Click to lock it.")
@@ -115,61 +96,44 @@ void SendController::refresh() {
 
     MessageComposer& composer = m_widgets.pages->messages().composer();
     composer.setPayloadLimits(status.rawPayloadLimits(), status.envelopePayloadLimits());
-    composer.setMember(!isNonMember());
-    if (status.clock().isReplaying()) {
-        composer.setSendingAllowed(false, tr("Sending is off while viewing the past."));
-    } else if (m_bridge.isRunning() && !status.commandBlockReason().isEmpty()) {
-        composer.setSendingAllowed(false, status.commandBlockReason());
-    } else if (isNonMember() && !canSend()) {
-        composer.setSendingAllowed(
-            false, status.nonMemberSendReason(),
-            status.cluster().product().traits().usesSerfProtocol() ? tr("Join") : QString());
-    } else if (!isNonMember() && status.phase() != SessionStatus::Phase::Joined) {
-        composer.setSendingAllowed(false, tr("Connect to a cluster to send messages."),
-                                   tr("Connect…"));
-    } else if (const QString reason = noRecipientsReason(); !reason.isEmpty()) {
-        composer.setSendingAllowed(false, reason);
-    } else {
-        composer.setSendingAllowed(lockReason().isEmpty(), lockReason(), tr("Allow sending…"));
-    }
+    composer.setLocks(lock, findLock(events::Delivery::Broadcast));
 }
 
 bool SendController::isProduction() const {
     return m_connections.clusterProfile().production;
 }
 
-QString SendController::lockReason() const {
-    return reasonIf(isProduction() && !m_allowSending->isChecked(),
-                    tr("Sending is locked. Click “Allow sending” in the status bar."));
-}
-
-bool SendController::canSend() const {
+std::optional<SendLock> SendController::findLock(events::Delivery method) const {
+    using Remedy = SendLock::Remedy;
     const SessionStatus& status = m_bridge.status();
-    return isNonMember() ? status.nonMemberSendReason().isEmpty() : status.isMember();
-}
-
-/// Returns true if the session is in Observe mode or its join was refused.
-bool SendController::isNonMember() const {
-    const SessionStatus& status = m_bridge.status();
-    return m_bridge.isRunning() &&
-           (status.isObserving() ||
-            status.connectionState().kind == events::ConnectionState::Kind::Refused);
-}
-
-/// Returns the reason why a message from the running local node would reach no peer, or an empty
-/// string.
-QString SendController::noRecipientsReason() const {
-    const SessionStatus& status = m_bridge.status();
-    if (status.phase() != SessionStatus::Phase::Joined || isNonMember()) {
-        return {};
-    }
     const events::ConnectionState& state = status.connectionState();
-    const QString notJoinedReason = state.kind == events::ConnectionState::Kind::Joined
-                                        ? QString()
-                                        : translatePhrase(state.text);
-    return !notJoinedReason.isEmpty() || m_connections.confirmationContext().livePeers > 0
-               ? notJoinedReason
-               : tr("There are no other live nodes to send to.");
+    if (status.clock().isReplaying()) {
+        return SendLock{tr("Sending is off while viewing the past.")};
+    }
+    if (!m_bridge.isRunning()) {
+        return SendLock{tr("Connect to a cluster to send messages."), Remedy::Connect};
+    }
+    if (!status.commandBlockReason().isEmpty()) {
+        return SendLock{status.commandBlockReason()};
+    }
+    if (status.isObserving() || state.kind == events::ConnectionState::Kind::Refused) {
+        if (const QString reason = status.nonMemberSendReason(); !reason.isEmpty()) {
+            const bool isSerf = status.cluster().product().traits().usesSerfProtocol();
+            return SendLock{reason, isSerf ? Remedy::Join : Remedy::None};
+        }
+        if (!isDirectDelivery(method)) {
+            return SendLock{tr("Join the cluster to send a broadcast."), Remedy::Join};
+        }
+    } else if (state.kind != events::ConnectionState::Kind::Joined && !state.text.empty()) {
+        return SendLock{translatePhrase(state.text)};
+    } else if (m_connections.confirmationContext().livePeers == 0) {
+        return SendLock{tr("There are no other live nodes to send to.")};
+    }
+    if (isProduction() && !m_allowSending->isChecked()) {
+        return SendLock{tr("Sending is locked. Click “Allow sending” in the status bar."),
+                        Remedy::Allow};
+    }
+    return std::nullopt;
 }
 
 void SendController::updateRecipients() {
@@ -199,13 +163,19 @@ void SendController::setSendingAllowed(bool allowed) {
     refresh();
 }
 
-void SendController::promptToEnableSending() {
-    if (canSend()) {
-        setSendingAllowed(true);
-    } else if (isNonMember()) {
-        m_connections.setAccessMode(AccessMode::Join);
-    } else {
-        m_connections.editCurrentConnection();
+void SendController::applyRemedy(SendLock::Remedy remedy) {
+    switch (remedy) {
+        case SendLock::Remedy::None:
+            break;
+        case SendLock::Remedy::Connect:
+            m_connections.editCurrentConnection();
+            break;
+        case SendLock::Remedy::Join:
+            m_connections.setAccessMode(AccessMode::Join);
+            break;
+        case SendLock::Remedy::Allow:
+            setSendingAllowed(true);
+            break;
     }
 }
 
@@ -228,45 +198,6 @@ void SendController::measureConnectivity() {
     if (m_connections.confirmMeasurement()) {
         m_bridge.submit(session::ConnectivityCommand{/*confirmed=*/true});
     }
-}
-
-bool SendController::approveConsoleCommand(session::SessionCommand& command) {
-    if (auto* measure = std::get_if<session::ConnectivityCommand>(&command)) {
-        measure->confirmed = measure->confirmed || m_connections.confirmMeasurement();
-        return measure->confirmed;
-    }
-    if (const auto* setMode = std::get_if<session::SetModeCommand>(&command)) {
-        if (setMode->mode) {
-            m_connections.noteAccessMode(*setMode->mode);
-        }
-        return true;
-    }
-    if (const auto* join = std::get_if<session::JoinCommand>(&command)) {
-        if (join->allowMerge && !confirmMerge(m_connections.confirmationContext(), &m_window)) {
-            return false;
-        }
-        m_connections.noteAccessMode(AccessMode::Join);
-        return true;
-    }
-    if (std::holds_alternative<session::AcceptJoinCommand>(command) && isProduction()) {
-        // A production cluster is joined only through the dialog, which asks for its name.
-        if (m_bridge.status().isJoinRefused()) {
-            m_connections.noteAccessMode(AccessMode::Join);
-            return false;
-        }
-        return m_bridge.status().isMember();
-    }
-    const auto message = session::describeSentMessage(0, command);
-    if (!message) {
-        return true;
-    }
-    if (const QString reason = firstReason({lockReason(), noRecipientsReason()});
-        !reason.isEmpty()) {
-        m_bridge.console().add(ConsoleModel::Failure, reason);
-        return false;
-    }
-    // In Observe mode, the session accepts only a message to one node.
-    return m_bridge.status().isObserving() || confirmRecipients(std::ssize(message->nodes));
 }
 
 }  // namespace swimscope::gui

@@ -2,8 +2,7 @@
 
 #include <QObject>
 
-#include "engine/session/command.h"
-#include "gui/models/connection/outgoing_message.h"
+#include "gui/pages/messages/message_composer.h"
 
 class QMainWindow;
 class QToolButton;
@@ -14,7 +13,7 @@ class ConnectionController;
 class SessionBridge;
 class WindowWidgets;
 
-/// Submits messages from the composer, commands from the console and connectivity measurements, and
+/// Submits messages from the composer and connectivity measurements, and
 /// asks for the confirmations that they need. For a profile marked as production, sending is locked
 /// until the user allows it.
 class SendController final : public QObject {
@@ -29,22 +28,14 @@ public:
 
 private:
     void send(const OutgoingMessage& message);
-    /// Starts whichever step is still required before the user can send: joining the cluster,
-    /// allowing sending, or opening the connection dialog.
-    void promptToEnableSending();
-    bool isNonMember() const;
-    /// Returns true if the session can send some kind of message, apart from the production lock.
-    bool canSend() const;
-    QString noRecipientsReason() const;
+    /// Decides whether a message may be sent with `method`. Returns nullopt if so.
+    std::optional<SendLock> findLock(events::Delivery method) const;
+    void applyRemedy(SendLock::Remedy remedy);
     bool isProduction() const;
-    /// Returns why sending is locked, or an empty string.
-    QString lockReason() const;
     /// Allowing requires confirmation.
     void setSendingAllowed(bool allowed);
     void updateRecipients();
     void measureConnectivity();
-    /// Returns true if the command may be submitted, and records a confirmation in it.
-    bool approveConsoleCommand(session::SessionCommand& command);
     /// Returns true if a message may be sent to `count` nodes, where 0 means all nodes. Asks for
     /// confirmation only for several recipients in a production cluster.
     bool confirmRecipients(qsizetype count);

@@ -65,13 +65,15 @@ void showShortcuts(const WindowMenus& menus, QWidget* parent) {
     for (const QAction* action : menus.actionsWithShortcuts()) {
         lines.append({nameKeys(action->shortcut()), stripMnemonic(*action)});
     }
-    lines.append({nameKeys(Qt::CTRL | Qt::Key_Enter), HelpDialogs::tr("Send the message")});
+    lines.append({nameKeys(Qt::Key_Enter), HelpDialogs::tr("Send the message")});
+    lines.append(
+        {nameKeys(Qt::SHIFT | Qt::Key_Enter), HelpDialogs::tr("Add a line to the message")});
+    lines.append({nameKeys(Qt::Key_Up), HelpDialogs::tr("Recall a sent message")});
     lines.append({nameKeys(QKeySequence::Copy), HelpDialogs::tr("Copy the selected rows")});
     lines.append({nameKeys(Qt::SHIFT | Qt::Key_F10),
                   HelpDialogs::tr("Open the context menu for the selected row")});
     lines.append({nameKeys(Qt::Key_Escape),
                   HelpDialogs::tr("Clear the filter or, if already empty, return to the table")});
-    lines.append({QStringLiteral("Tab"), HelpDialogs::tr("Autocomplete a console command")});
     for (int row = 0; row < lines.size(); ++row) {
         auto* key = makeLabel(&dialog, QStringLiteral("shortcutKey"), FontRole::Mono);
         auto* description =

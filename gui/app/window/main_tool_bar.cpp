@@ -60,8 +60,6 @@ MainToolBar::MainToolBar(NodeTableModel& nodes, const SessionStatus& status,
         makeToolButton(row, QStringLiteral("actionDisconnectButton"), Qt::ToolButtonTextOnly);
     demoButton = makeToolButton(row, QStringLiteral("demoButton"), Qt::ToolButtonTextOnly);
     auto* counts = new StateCounts(nodes, row);
-    consoleButton =
-        makeToolButton(row, QStringLiteral("actionConsoleButton"), Qt::ToolButtonIconOnly);
     detailsButton =
         makeToolButton(row, QStringLiteral("actionDetailsButton"), Qt::ToolButtonIconOnly);
     makeRowLayout(row,
@@ -73,7 +71,6 @@ MainToolBar::MainToolBar(NodeTableModel& nodes, const SessionStatus& status,
                    demoButton,
                    Stretch{},
                    counts,
-                   consoleButton,
                    detailsButton},
                   {.margins = {12, 0, 12, 0}, .spacing = 8});
     addWidget(row);
@@ -81,7 +78,7 @@ MainToolBar::MainToolBar(NodeTableModel& nodes, const SessionStatus& status,
 
 void MainToolBar::resizeEvent(QResizeEvent* event) {
     QToolBar::resizeEvent(event);
-    for (QToolButton* button : {consoleButton, detailsButton}) {
+    for (QToolButton* button : {detailsButton}) {
         button->setVisible(width() >= scaled(kMinWidthForDockButtons));
     }
 }

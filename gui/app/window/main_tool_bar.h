@@ -29,7 +29,6 @@ public:
     /// The owner of each action binds its button with bindButton().
     QToolButton* disconnectButton;
     QToolButton* demoButton;
-    QToolButton* consoleButton;
     QToolButton* detailsButton;
 
 protected:

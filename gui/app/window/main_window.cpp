@@ -89,7 +89,7 @@ MainWindow::MainWindow(SessionBridge& bridge, Translator& translator, ProfileSto
     m_recordings = new RecordingController(bridge, m_menus, m_widgets, *history, m_title,
                                            persistence == Persistence::Enabled, *this);
     if (persistence == Persistence::Enabled) {
-        m_appearance.restore(m_widgets.pages->cluster(), bridge.console());
+        m_appearance.restore(m_widgets.pages->cluster());
         m_connections.restore();
     }
     connect(m_widgets.sideBar, &SideBar::lessonsRequested, m_widgets.welcome,
@@ -112,7 +112,6 @@ void MainWindow::connectSession() {
     });
     connect(&m_bridge, &SessionBridge::timeChanged, this, &MainWindow::tick);
     connect(&m_bridge, &SessionBridge::stopped, this, &MainWindow::refresh);
-    connect(&m_bridge, &SessionBridge::quitRequested, this, &QWidget::close);
     connect(&m_bridge.status(), &SessionStatus::changed, this, &MainWindow::refresh);
     connect(&m_layout, &WindowLayout::sessionVisibilityChanged, this, &MainWindow::refresh);
     connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, this, &MainWindow::refresh);
@@ -236,8 +235,6 @@ void MainWindow::addPageActions() {
     m_menus.add(
         Section::ExportPage, {"actionExportImage", tr("&Export as image…"), "Ctrl+Shift+E"},
         [this] { exportImage(); }, [this] { return m_layout.noPagesReason(); });
-    m_menus.add(Section::Console, {"actionClearConsole", tr("Clear con&sole")},
-                [this] { m_bridge.console().clear(); });
 }
 
 void MainWindow::connectAlerts(bool persistent) {
@@ -371,7 +368,7 @@ void MainWindow::closeEvent(QCloseEvent* event) {
         lab->close();
     }
     if (m_persistence == Persistence::Enabled) {
-        m_appearance.save(m_widgets.pages->cluster(), m_bridge.console());
+        m_appearance.save(m_widgets.pages->cluster());
     }
     Q_EMIT closed();
 }

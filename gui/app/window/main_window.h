@@ -41,7 +41,6 @@ public:
     LabController& lab() { return m_lab; }
     void showView(int view) { m_navigator.showPage(view); }
     void selectNode(const std::optional<NodeName>& name) { m_navigator.selectNode(name); }
-    void setConsoleVisible(bool visible) { m_layout.setConsoleVisible(visible); }
     /// Refreshes all time-dependent text.
     void tick();
     ConnectionController& connections() { return m_connections; }

@@ -24,7 +24,7 @@ namespace {
 
 /// File name of each page's screenshot, indexed by SideBar::View.
 constexpr const char* kPageFiles[] = {"cluster",      "timeline", "findings", "member-views",
-                                      "connectivity", "state",    "events",   "packets"};
+                                      "connectivity", "state",    "packets"};
 static_assert(std::size(kPageFiles) == SideBar::ViewCount);
 
 constexpr int kEventLines = 20;
@@ -121,8 +121,6 @@ void ScreenshotTour::start() {
 void ScreenshotTour::runScenario() {
     // A remote session captures packets only after the Packets page has been opened.
     m_window.showView(SideBar::Packets);
-    m_bridge.submitLine(QStringLiteral("members"));
-    m_bridge.submitLine(QStringLiteral("health"));
     session::DemoCluster* demo = m_bridge.demoCluster();
     // Send nothing to a real cluster.
     if (demo == nullptr) {
@@ -140,7 +138,6 @@ void ScreenshotTour::runScenario() {
                    /*isText=*/false});
     m_bridge.ping(peer);
     m_bridge.send({{}, QByteArrayLiteral("deploy v42"), events::Delivery::Broadcast});
-    m_bridge.submitLine(QStringLiteral("send no-such-node hello"));
 }
 
 void ScreenshotTour::captureAll() {
@@ -179,9 +176,6 @@ void ScreenshotTour::captureTheme(const QString& theme) {
         capture(QStringLiteral("%1-%2").arg(QLatin1String(kPageFiles[page]), theme));
     }
     m_window.showView(SideBar::Cluster);
-    m_window.setConsoleVisible(true);
-    capture(QStringLiteral("console-") + theme);
-    m_window.setConsoleVisible(false);
     // Use an empty profile store, so that the user's profiles do not appear in screenshots.
     const QTemporaryDir empty;
     ProfileStore profiles(empty.path());

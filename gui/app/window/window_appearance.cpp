@@ -11,8 +11,6 @@
 #include "engine/platform/file.h"
 #include "gui/app/platform/translator.h"
 #include "gui/app/window/window_menus.h"
-#include "gui/bridge/settings_mapping.h"
-#include "gui/models/logs/console_model.h"
 #include "gui/pages/cluster/cluster_page.h"
 #include "gui/pages/nodes/node_table_view.h"
 #include "gui/pages/nodes/nodes_pane.h"
@@ -157,7 +155,7 @@ void WindowAppearance::restoreGeometry(const QByteArray& geometry) {
         within(m_window.y(), available.top(), available.bottom() + 1 - m_window.height()));
 }
 
-void WindowAppearance::restore(ClusterPage& cluster, ConsoleModel& console) {
+void WindowAppearance::restore(ClusterPage& cluster) {
     NodesPane& nodes = cluster.nodes();
     const QSettings settings;
     restrictToOwner(settings);
@@ -171,10 +169,9 @@ void WindowAppearance::restore(ClusterPage& cluster, ConsoleModel& console) {
     nodes.traits().filterBar->setHistory(
         settings.value(QStringLiteral("nodes/filters")).toStringList());
     cluster.restoreLayout(settings.value(QStringLiteral("window/panes")).toMap());
-    console.setHistory(settings.value(QStringLiteral("console/history")).toStringList());
 }
 
-void WindowAppearance::save(const ClusterPage& cluster, const ConsoleModel& console) const {
+void WindowAppearance::save(const ClusterPage& cluster) const {
     NodesPane& nodes = cluster.nodes();
     QSettings settings;
     settings.setValue(QStringLiteral("window/geometry"), m_window.saveGeometry());
@@ -184,11 +181,9 @@ void WindowAppearance::save(const ClusterPage& cluster, const ConsoleModel& cons
     settings.setValue(QStringLiteral("nodes/filters"),
                       dropLinesWithKeys(nodes.traits().filterBar->history()));
     settings.setValue(QStringLiteral("window/panes"), cluster.saveLayout());
-    settings.setValue(
-        QStringLiteral("console/history"),
-        restrictToOwner(settings)
-            ? selectStorableLines(dropLinesWithKeys(console.history()), HistoryPreferences::load())
-            : QStringList());
+    // Version 0.4.0 saved command lines, which can contain payloads.
+    settings.remove(QStringLiteral("console"));
+    restrictToOwner(settings);
     settings.setValue(QStringLiteral("zoom"), zoomWithoutProjector());
     settings.setValue(QStringLiteral("motion"),
                       MotionSettings::preferenceName(MotionSettings::instance().preference()));

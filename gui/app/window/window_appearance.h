@@ -6,7 +6,6 @@ class QMainWindow;
 
 namespace swimscope::gui {
 
-class ConsoleModel;
 class ClusterPage;
 class Translator;
 class WindowMenus;
@@ -19,8 +18,8 @@ class WindowAppearance final : public QObject {
 public:
     WindowAppearance(WindowMenus& menus, const Translator& translator, QMainWindow& window);
 
-    void restore(ClusterPage& cluster, ConsoleModel& console);
-    void save(const ClusterPage& cluster, const ConsoleModel& console) const;
+    void restore(ClusterPage& cluster);
+    void save(const ClusterPage& cluster) const;
 
 Q_SIGNALS:
     void restartRequested();

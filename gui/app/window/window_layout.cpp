@@ -12,7 +12,6 @@
 #include "gui/app/window/window_menus.h"
 #include "gui/app/window/window_widgets.h"
 #include "gui/pages/cluster/cluster_page.h"
-#include "gui/pages/frame/console_view.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/frame/side_bar.h"
 #include "gui/pages/nodes/node_table_view.h"
@@ -54,12 +53,7 @@ void WindowLayout::addActions() {
         Section::Docks, {"actionDetails", tr("Node &details"), "F9", "details"},
         [this] { setDetailsVisible(m_widgets.detailsDock->isHidden()); }, noPages,
         [this] { return !m_widgets.detailsDock->isHidden(); });
-    QAction* console = m_menus.add(
-        Section::Docks, {"actionConsole", tr("&Console"), "Ctrl+`", "console"},
-        [this] { setConsoleVisible(m_widgets.consoleDock->isHidden()); }, {},
-        [this] { return !m_widgets.consoleDock->isHidden(); });
     bindButton(*m_widgets.toolBar->detailsButton, *details);
-    bindButton(*m_widgets.toolBar->consoleButton, *console);
     m_menus.add(
         Section::Screen, {"actionFullScreen", tr("&Full screen"), "F11"},
         [this] { setFullScreen(!m_window.isFullScreen()); }, {},
@@ -71,7 +65,7 @@ void WindowLayout::addActions() {
 }
 
 void WindowLayout::connectDocks() {
-    for (const QDockWidget* dock : {m_widgets.detailsDock, m_widgets.consoleDock}) {
+    for (const QDockWidget* dock : {m_widgets.detailsDock}) {
         connect(dock, &QDockWidget::visibilityChanged, &m_menus, &WindowMenus::refresh);
     }
     connect(m_widgets.detailsDock, &QDockWidget::visibilityChanged, this,
@@ -124,13 +118,6 @@ void WindowLayout::fitToWidth() {
     m_widgets.sideBar->setCompact(compact);
     m_widgets.pages->cluster().setCompact(compact);
     updateDocks();
-}
-
-void WindowLayout::setConsoleVisible(bool visible) {
-    m_widgets.consoleDock->setVisible(visible);
-    if (visible) {
-        m_widgets.console->focusInput();
-    }
 }
 
 void WindowLayout::setDetailsVisible(bool visible) {

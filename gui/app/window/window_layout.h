@@ -30,7 +30,6 @@ public:
     /// Switches between the compact and normal layout after the width or zoom changes.
     void fitToWidth();
 
-    void setConsoleVisible(bool visible);
     void setDetailsVisible(bool visible);
 
     /// Toggles projector mode: large text, high contrast, and only the page, the connection banner

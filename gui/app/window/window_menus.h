@@ -30,7 +30,6 @@ public:
         // Edit
         Find,
         Copy,
-        Console,
         // View
         Pages,
         Docks,

@@ -10,7 +10,6 @@
 #include "gui/app/window/main_tool_bar.h"
 #include "gui/bridge/session_bridge.h"
 #include "gui/pages/connect/welcome_page.h"
-#include "gui/pages/frame/console_view.h"
 #include "gui/pages/frame/headline_bar.h"
 #include "gui/pages/frame/notice_bar.h"
 #include "gui/pages/frame/session_pages.h"
@@ -56,7 +55,6 @@ WindowWidgets::WindowWidgets(QMainWindow& window, SessionBridge& bridge,
         dock.setAccessibleName(title);
     };
     name(*detailsDock, tr("Node details"));
-    name(*consoleDock, tr("Console"));
     toolBar->setAccessibleName(tr("Toolbar"));
     bannerBar->setAccessibleName(tr("Connection status"));
     sideToolBar->setAccessibleName(tr("Navigation"));
@@ -88,7 +86,7 @@ void WindowWidgets::makeCentralWidget(QMainWindow& window, SessionBridge& bridge
         {bridge.nodes(), bridge.memberViews(), bridge.connectivity(), bridge.findings(),
          bridge.events(), bridge.messages(), bridge.packets(), bridge.status(), bridge.history()},
         centralStack);
-    // The welcome view needs to scroll when the console is open.
+    // The welcome view needs to scroll in a short window.
     centralStack->addWidget(makeScrollArea(centralStack, QStringLiteral("welcomeScroll"), welcome));
     centralStack->addWidget(pages);
     setTabOrderFromLayout(*centralStack);
@@ -103,14 +101,7 @@ void WindowWidgets::makeDocks(QMainWindow& window, SessionBridge& bridge) {
     details->setHistory(bridge.history());
     detailsDock->setWidget(details);
     new DockTitleBar(detailsDock);
-    consoleDock = makeDock(window, Qt::BottomDockWidgetArea, QStringLiteral("consoleDock"));
-    console = new ConsoleView(bridge.console(), consoleDock);
-    console->setMinimumHeight(64);
-    consoleDock->setWidget(console);
-    new DockTitleBar(consoleDock);
-    consoleDock->hide();
     window.resizeDocks({detailsDock}, {332}, Qt::Horizontal);
-    window.resizeDocks({consoleDock}, {180}, Qt::Vertical);
 }
 
 Banner* WindowWidgets::addBanner(const QString& objectName) const {

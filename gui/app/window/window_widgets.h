@@ -12,7 +12,6 @@ namespace swimscope::gui {
 
 class Banner;
 class ConnectionController;
-class ConsoleView;
 class HeadlineBar;
 class MainToolBar;
 class NoticeBar;
@@ -48,8 +47,6 @@ public:
     /// Docks, on the right and at the bottom by default.
     QDockWidget* detailsDock;
     NodeDetailsView* details;
-    QDockWidget* consoleDock;
-    ConsoleView* console;
     StatusLine* status;
 
 private:

@@ -2,11 +2,13 @@
 
 #include <QCoreApplication>
 
+#include "engine/diagnosis/tag_changes.h"
 #include "engine/events/event_description.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/event_access.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/common/wall_clock.h"
+#include "gui/models/logs/logged_message.h"
 
 namespace swimscope::gui {
 
@@ -20,14 +22,12 @@ constexpr std::size_t kMaxEventPayloadBytes = 2100;
 
 EventLogModel::Group toLogGroup(EventDescription::Category category) {
     switch (category) {
-        case EventDescription::Category::Members:
-            return EventLogModel::Members;
         case EventDescription::Category::Findings:
             return EventLogModel::Findings;
         case EventDescription::Category::Messages:
             return EventLogModel::Messages;
         default:
-            return EventLogModel::All;
+            return EventLogModel::Members;
     }
 }
 
@@ -40,23 +40,92 @@ bool isOmittedFromLog(const events::EventRecord& report) {
         // A restored finding already has its line in the history.
         return finding->kind == diagnosis::FindingEvent::Kind::Restored;
     }
-    if (const auto* appEvent = eventAs<app_protocols::AppEvent>(report)) {
-        // The Messages pane lists the replies to a query, of which there can be thousands.
-        return std::holds_alternative<app_protocols::QueryResponse>(*appEvent);
-    }
-    if (eventAs<events::RecipientsUpdated>(report)) {
-        // The counts arrive seconds later and would appear to belong to another message.
+    if (LoggedMessage::isMessage(report) || eventAs<events::RecipientsUpdated>(report)) {
         return true;
     }
-    if (eventAs<swim::NodeUpdated>(report)) {
-        // The diagnosis reports a metadata update with the old and new values.
-        return true;
+    if (const auto* result = eventAs<swim::CommandResult>(report)) {
+        // The row of a broadcast shows how many nodes it was sent to.
+        return result->coverage && result->coverage->sentTo > 0;
+    }
+    if (const auto* update = eventAs<swim::NodeUpdated>(report)) {
+        // Without the old metadata, only the diagnosis can report what changed.
+        return !update->before;
     }
     // The status line shows the session's state and the poller's traffic.
     const bool isSessionState = eventAs<events::ConnectionState>(report) ||
                                 eventAs<events::SessionStarted>(report) ||
                                 eventAs<events::SessionEnded>(report);
     return isSessionState || eventAs<poller::InputRejected>(report);
+}
+
+/// Returns the name that memberlist has for an event of the local node, or "".
+const char* findCallName(const events::EventRecord& report) {
+    if (eventAs<swim::NodeJoined>(report)) {
+        return "NotifyJoin";
+    }
+    if (eventAs<swim::NodeDied>(report) || eventAs<swim::NodeLeft>(report)) {
+        return "NotifyLeave";
+    }
+    if (eventAs<swim::NodeUpdated>(report)) {
+        return "NotifyUpdate";
+    }
+    if (eventAs<swim::NodeNameConflict>(report)) {
+        return "NotifyConflict";
+    }
+    if (const auto* ack = eventAs<swim::ProbeAnswered>(report)) {
+        if (ack->kind == swim::ProbeKind::Application) {
+            return "Ping";
+        }
+        // probeNode() in state.go calls the delegate only for a direct ack.
+        return ack->kind == swim::ProbeKind::Direct ? "NotifyPingComplete" : "";
+    }
+    if (const auto* pushPull = eventAs<swim::PushPullDone>(report)) {
+        if (pushPull->initiated && pushPull->join) {
+            return "Join";
+        }
+        return pushPull->userStateBytes > 0 ? "MergeRemoteState" : "";
+    }
+    const auto* appEvent = eventAs<app_protocols::AppEvent>(report);
+    const bool isMessage = std::get_if<app_protocols::AppMessage>(appEvent) ||
+                           std::get_if<app_protocols::QueryReceived>(appEvent);
+    return isMessage ? "NotifyMsg" : "";
+}
+
+bool isRoutineLine(const events::EventRecord& report) {
+    if (const auto* pushPull = eventAs<swim::PushPullDone>(report)) {
+        return !pushPull->join;
+    }
+    if (const auto* ack = eventAs<swim::ProbeAnswered>(report)) {
+        return ack->kind != swim::ProbeKind::Application;
+    }
+    if (const auto* gossip = eventAs<poller::GossipReceived>(report)) {
+        // The message log has the sample, unless it is protocol traffic of Serf.
+        return gossip->kind == poller::GossipKind::User;
+    }
+    return eventAs<swim::HealthChanged>(report) != nullptr;
+}
+
+/// Extends events::describeEvent() with acks and with the changes of metadata, which must not reach
+/// the diagnostic log.
+std::optional<EventDescription> describeForConsole(const events::EventRecord& report,
+                                                   const std::string& reporter) {
+    if (const auto* ack = eventAs<swim::ProbeAnswered>(report)) {
+        base::Phrase summary = base::phrase("Ack received");
+        if (ack->rtt) {
+            summary = base::phrase("Ack after {0}",
+                                   base::verbatim(TextFormat::rtt(ack->rtt).toStdString()));
+        }
+        return EventDescription{.kind = base::verbatim("ping"),
+                                .node = ack->node,
+                                .source = base::phrase("local probe"),
+                                .summary = summary};
+    }
+    std::optional<EventDescription> event = events::describeEvent(report, reporter);
+    if (const auto* update = eventAs<swim::NodeUpdated>(report)) {
+        event->summary =
+            diagnosis::formatTagChanges(update->before->meta(), update->member.identity->meta());
+    }
+    return event;
 }
 
 /// Adds a note to `text` if the time of the line is not when the finding began or ended.
@@ -124,8 +193,7 @@ std::optional<EventLine> makeEventLine(const events::EventRecord& report,
     if (isOmittedFromLog(report)) {
         return std::nullopt;
     }
-    const auto event =
-        events::describeEvent(report, reporter ? reporter->wireBytes() : std::string());
+    const auto event = describeForConsole(report, reporter ? reporter->wireBytes() : std::string());
     if (!event) {
         return std::nullopt;
     }
@@ -136,17 +204,17 @@ std::optional<EventLine> makeEventLine(const events::EventRecord& report,
     line.group = toLogGroup(event->category);
     line.state = event->state;
     line.isMergeable = event->isRepeatable;
-    const auto* pushPull = eventAs<swim::PushPullDone>(report);
-    line.isRoutine =
-        (pushPull != nullptr && !pushPull->join) || eventAs<swim::HealthChanged>(report) != nullptr;
+    line.isRoutine = isRoutineLine(report);
+    line.call = QLatin1String(findCallName(report));
     line.kind = translatePhrase(event->kind);
     line.source = translatePhrase(event->source);
     if (!event->peer.ip.empty() && line.source.toStdString() == event->peer.toString()) {
         line.peer = event->peer;
     }
     const auto* change = std::get_if<diagnosis::Change>(&report.event);
+    const bool startsInLowercase = change || eventAs<swim::NodeUpdated>(report);
     line.detail =
-        change != nullptr ? translateCapitalized(event->text()) : translatePhrase(event->text());
+        startsInLowercase ? translateCapitalized(event->text()) : translatePhrase(event->text());
     if (event->payload) {
         line.payload = QByteArray::fromStdString(
             base::truncateText(base::asText(*event->payload), kMaxEventPayloadBytes));

@@ -25,18 +25,20 @@ public:
     /// Without the payload; see detailText().
     QString detail;
     QString source;
+    /// The memberlist function or callback that the event stands for. Can be empty.
+    QLatin1String call;
     /// The address that is or was the `source`; see namePeer().
     std::optional<base::Endpoint> peer;
     /// The nodes that the event concerns. A finding can name several.
     NodeNames nodeNames;
     EventLogModel::Severity severity = EventLogModel::Severity::Info;
-    EventLogModel::Group group = EventLogModel::All;
+    EventLogModel::Group group = EventLogModel::Members;
     /// The state that the node entered, if the event is a state change.
     std::optional<swim::State> state;
     /// True for events that peers can trigger at any rate. Such lines are merged if their source
     /// and detail text are equal.
     bool isMergeable = false;
-    /// True for a successful periodic push/pull, a health score and a repetition; see
+    /// True for a successful ping or periodic push/pull, a health score and a repetition; see
     /// RepetitionTracker.
     bool isRoutine = false;
     /// True if the line comes from the history instead of the event stream.
@@ -68,7 +70,7 @@ private:
 
 /// Converts an event to a log line. `reporter` is the name of the node that reported the event. It
 /// is used to distinguish that node's own probe results from gossip that it received. Returns
-/// nullopt for events that are too frequent or shown elsewhere: successful probes, traffic and
+/// nullopt for events that are too frequent or shown elsewhere: messages, traffic and
 /// command replies.
 std::optional<EventLine> makeEventLine(const events::EventRecord& report,
                                        const std::optional<NodeName>& reporter);

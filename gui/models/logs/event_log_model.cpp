@@ -102,6 +102,7 @@ std::vector<ExportField<EventLine>> eventFields() {
          }},
         {"text", [](const EventLine& line) { return line.detailText(); }},
         {"source", [](const EventLine& line) { return line.source; }},
+        {"call", [](const EventLine& line) { return makeTextCell(line.call); }},
         {"count",
          [](const EventLine& line) {
              return line.repeatCount > 1 ? QVariant(line.repeatCount) : QVariant();
@@ -155,7 +156,7 @@ QVariant EventLogModel::data(const QModelIndex& index, int role) const {
             if (index.column() == Time) {
                 return TextFormat::dateAndTime(line.at);
             }
-            if (index.column() == Source) {
+            if (index.column() == Note) {
                 return TextFormat::toolTip(line.peer ? line.peerAddress() : line.source);
             }
             return TextFormat::toolTip(index.column() == Node ? line.node : line.detailText());
@@ -180,16 +181,13 @@ QString EventLogModel::cellText(const EventLine& line, int column) const {
             return line.node;
         case Detail:
             return line.detailText();
-        default:
+        case Note:
             return line.source;
+        case Call:
+            return line.call;
+        default:
+            return {};
     }
-}
-
-FilterFields EventLogModel::filterFields() {
-    return {{Kind, QStringLiteral("type")},
-            {Node, QStringLiteral("node")},
-            {Detail, QStringLiteral("details")},
-            {Source, QStringLiteral("source")}};
 }
 
 QString EventLogModel::makeCellTerm(const EventLine& line, int column) const {
@@ -201,14 +199,6 @@ QString EventLogModel::makeCellTerm(const EventLine& line, int column) const {
         }
     }
     return makeFilterTerm({}, {}, value);
-}
-
-QVariant EventLogModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (orientation != Qt::Horizontal || role != Qt::DisplayRole) {
-        return {};
-    }
-    const QStringList titles{tr("Time"), tr("Type"), tr("Node"), tr("Details"), tr("Source")};
-    return titles.value(section);
 }
 
 void EventLogModel::apply(const std::vector<events::EventRecord>& reports) {
@@ -247,6 +237,9 @@ void EventLogModel::apply(const std::vector<events::EventRecord>& reports) {
                 continue;
             }
         }
+        if (line->isRoutine) {
+            ++m_routineCount;
+        }
         if (line->instant < report.instant) {
             late.push_back(std::move(*line));
         } else {
@@ -267,12 +260,25 @@ void EventLogModel::apply(const std::vector<events::EventRecord>& reports) {
     for (const std::uint64_t number : std::exchange(m_updatedLines, {})) {
         emitLineChanged(number);
     }
+    if (m_routineCount >= kRoutineRows) {
+        dropOldRoutineLines();
+    }
+}
+
+void EventLogModel::dropOldRoutineLines() {
+    changeLines([this] {
+        m_log->dropIf([this](const EventLine& line) {
+            return line.isRoutine && line.instant <= m_routineStart;
+        });
+    });
+    m_routineStart = m_clock.instant;
+    m_routineCount = 0;
 }
 
 void EventLogModel::setHistory(const HistoryModel& history) {
     if (m_range != history.listedRange()) {
         m_range = history.listedRange();
-        changeLines([this] { m_log->setFilter(std::bind_front(&EventLogModel::matches, this)); });
+        reapplyFilter();
     }
     const base::WallTime end = std::min(m_streamStart, m_clock.wall);
     const std::vector<events::EventRecord> records = collectRecordedEvents(
@@ -304,11 +310,14 @@ void EventLogModel::setHistory(const HistoryModel& history) {
 }
 
 bool EventLogModel::isDuplicate(const events::EventRecord& report, const EventLine& line) {
-    if (!line.state) {
+    const auto* change = eventAs<diagnosis::Change>(report);
+    const bool isUpdate = eventAs<swim::NodeUpdated>(report) ||
+                          (change && change->kind == diagnosis::Change::Kind::TagsChanged);
+    if (!line.state && !isUpdate) {
         return false;
     }
-    const std::pair key(line.nodeNames, *line.state);
-    if (!std::holds_alternative<diagnosis::Change>(report.event)) {
+    const std::pair key(line.nodeNames, line.state);
+    if (change == nullptr) {
         m_localStateTimes[key] = line.at;
         return false;
     }
@@ -372,7 +381,7 @@ void EventLogModel::nameRecentPeers() {
 void EventLogModel::emitLineChanged(std::uint64_t number) {
     const int row = m_log->findRow(number);
     if (row >= 0) {
-        Q_EMIT dataChanged(index(row, Detail), index(row, Source));
+        Q_EMIT dataChanged(index(row, Detail), index(row, Note));
     }
 }
 
@@ -380,6 +389,8 @@ void EventLogModel::clear() {
     beginResetModel();
     m_log->clear();
     m_repeatGroups.clear();
+    m_routineCount = 0;
+    m_routineStart = base::Instant::min();
     m_repetitions = {};
     m_peerNames = {};
     m_unnamedLines.clear();
@@ -398,11 +409,13 @@ FilterError EventLogModel::setFilter(const QString& text) {
     return m_filter.error();
 }
 
-void EventLogModel::setGroup(Group group) {
-    if (group != m_group) {
-        m_group = group;
-        reapplyFilter();
+void EventLogModel::setGroupVisible(Group group, bool visible) {
+    if (visible) {
+        m_hiddenGroups.erase(group);
+    } else {
+        m_hiddenGroups.insert(group);
     }
+    reapplyFilter();
 }
 
 void EventLogModel::setRoutineVisible(bool visible) {
@@ -414,7 +427,6 @@ void EventLogModel::setRoutineVisible(bool visible) {
 
 void EventLogModel::reapplyFilter() {
     changeLines([this] { m_log->setFilter(std::bind_front(&EventLogModel::matches, this)); });
-    Q_EMIT filterChanged();
 }
 
 void EventLogModel::changeLines(const std::function<void()>& change) {
@@ -448,18 +460,19 @@ ExportTable EventLogModel::exportRows(const QList<int>& rows) const {
 }
 
 bool EventLogModel::matches(const EventLine& line) const {
-    const bool isInGroup = m_group == All || line.group == m_group;
-    const bool isHiddenRoutine = line.isRoutine && !m_isRoutineVisible;
-    if (!isInGroup || isHiddenRoutine || !m_range.contains(line.at)) {
+    const bool isInShownGroup =
+        line.severity >= Severity::Warning || !m_hiddenGroups.contains(line.group);
+    const bool isSelected = line.isRoutine ? m_isRoutineVisible : isInShownGroup;
+    if (!isSelected || !m_range.contains(line.at)) {
         return false;
     }
     return m_filter.matches([&](const FilterTerm& term) {
         if (!term.field) {
-            return term.matchesAny({line.detailText(), line.node, line.kind, line.source,
+            return term.matchesAny({line.detailText(), line.node, line.kind, line.source, line.call,
                                     line.peerAddress()}) ||
                    term.matchesText(cellText(line, Time));
         }
-        if (term.field == Source && line.peer) {
+        if (term.field == Note && line.peer) {
             return term.matchesAny({line.source, line.peerAddress()});
         }
         return term.field == Node ? term.matchesAny(escapeAll(line.nodeNames))

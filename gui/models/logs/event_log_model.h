@@ -16,6 +16,7 @@
 #include "gui/models/export/export_table.h"
 #include "gui/models/filter/filter.h"
 #include "gui/models/history/history_model.h"
+#include "gui/models/logs/console_columns.h"
 #include "gui/models/logs/peer_names.h"
 #include "gui/models/logs/repetition_tracker.h"
 
@@ -28,14 +29,12 @@ class FilteredLog;
 /// Bounded table of events, oldest first. Rejected packets with the same source and reason are
 /// merged into one line per minute. When there are too many sources, the additional sources share a
 /// single line.
-class EventLogModel final : public KeyedModel<QAbstractTableModel> {
+class EventLogModel final : public KeyedModel<QAbstractTableModel>, public ConsoleColumns {
     Q_OBJECT
 
 public:
-    enum Column { Time, Kind, Node, Detail, Source, ColumnCount };
     using Severity = events::EventDescription::Severity;
-    /// Category by which lines can be filtered. Uncategorized lines appear only under All.
-    enum Group { All, Members, Findings, Messages };
+    enum Group { Members, Findings, Messages };
     enum Role {
         SeverityRole = Qt::UserRole + 1,
         /// NodeNames: the nodes that the line refers to. A finding can name several.
@@ -49,6 +48,8 @@ public:
         FilterRole
     };
     static constexpr int kMaxRows = 100000;
+    /// The log keeps up to twice this number of routine lines, so they do not displace the others.
+    static constexpr int kRoutineRows = 5000;
     static constexpr std::size_t kMaxBytes = 128u << 20;
     /// Maximum number of distinct repeating lines, such as rejections, tracked within a minute.
     static constexpr std::size_t kMaxRepeatGroups = 50;
@@ -58,20 +59,19 @@ public:
     int rowCount(const QModelIndex& parent = {}) const override;
     int columnCount(const QModelIndex& parent = {}) const override;
     QVariant data(const QModelIndex& index, int role) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
     void apply(const std::vector<events::EventRecord>& reports);
     /// Hides the lines outside the range of `history`, and adds its changes and findings from
     /// before the applied events.
     void setHistory(const HistoryModel& history);
     void clear();
-    /// Returns a filter field for each column except the time. Free text matches any column.
-    static FilterFields filterFields();
     /// Sets the filter expression. An invalid expression shows all rows.
     FilterError setFilter(const QString& text);
-    void setGroup(Group group);
-    /// Shows or hides successful periodic push/pulls, which are hidden by default.
+    /// Shows or hides the lines of a group, except its warnings and errors.
+    void setGroupVisible(Group group, bool visible);
+    /// See EventLine::isRoutine. Such lines are hidden by default.
     void setRoutineVisible(bool visible);
+    const FilteredLog<EventLine>& lines() const { return *m_log; }
     int totalCount() const;
     /// Returns true if old lines were dropped to stay within the size limits.
     bool hasDroppedLines() const;
@@ -79,10 +79,6 @@ public:
     /// and findings of the history. Nullopt if it has no such lines.
     std::optional<base::WallTime> recordedUntil() const;
     ExportTable exportRows(const QList<int>& rows) const;
-
-Q_SIGNALS:
-    /// Emitted after the user has changed a filter.
-    void filterChanged();
 
 private:
     /// Refers to a log line into which later repetitions are merged.
@@ -98,6 +94,7 @@ private:
     /// Returns the text of a cell, without the repeat count.
     QString cellText(const EventLine& line, int column) const;
     void changeLines(const std::function<void()>& change);
+    void dropOldRoutineLines();
     void reapplyFilter();
     /// Returns true if `line` describes a change that another event reports in more detail.
     bool isDuplicate(const events::EventRecord& report, const EventLine& line);
@@ -126,14 +123,18 @@ private:
     std::size_t m_recordedCount = 0;
     recording::TimeRange m_range{base::WallTime::min(), base::WallTime::max()};
     Filter m_filter;
-    Group m_group = All;
+    std::set<Group> m_hiddenGroups;
+    /// The number of routine lines since m_routineStart; see dropOldRoutineLines().
+    int m_routineCount = 0;
+    base::Instant m_routineStart = base::Instant::min();
     RepetitionTracker m_repetitions;
     PeerNames m_peerNames;
     /// Numbers of the lines since the last status whose peer has no name.
     std::vector<std::uint64_t> m_unnamedLines;
     bool m_isRoutineVisible = false;
-    /// Time at which the local node last reported each node and state.
-    std::map<std::pair<NodeNames, swim::State>, base::WallTime> m_localStateTimes;
+    /// Time at which the local node last reported each node and state. No state stands for an
+    /// update of the metadata.
+    std::map<std::pair<NodeNames, std::optional<swim::State>>, base::WallTime> m_localStateTimes;
     std::optional<NodeName> m_localName;
 };
 

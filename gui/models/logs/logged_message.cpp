@@ -7,6 +7,7 @@
 #include "gui/models/common/event_access.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/common/wall_clock.h"
+#include "gui/models/connection/message_draft.h"
 
 namespace swimscope::gui {
 
@@ -37,13 +38,38 @@ base::Phrase describeReceipt(const LoggedMessage& message) {
     return text;
 }
 
+base::Phrase describeBroadcastResult(const events::RecipientCounts& counts) {
+    if (counts.confirmed == 0) {
+        return base::counted(counts.sent, "Sent to {0} node; no copy came back",
+                             "Sent to {0} nodes; no copy came back");
+    }
+    const base::Phrase relayed =
+        base::plural(counts.total(), "Relayed by {0} of {1} node", "Relayed by {0} of {1} nodes",
+                     counts.confirmed, counts.total());
+    return counts.sent == 0 ? relayed : base::phrase("{0}; sent to {1} more", relayed, counts.sent);
+}
+
 }  // namespace
+
+bool LoggedMessage::isMessage(const events::EventRecord& record) {
+    const auto* appEvent = eventAs<app_protocols::AppEvent>(record);
+    if (const auto* message = std::get_if<app_protocols::AppMessage>(appEvent)) {
+        return !message->bytes.empty() || message->omitted > 0 || message->hasEnvelope;
+    }
+    if (const auto* query = std::get_if<app_protocols::QueryReceived>(appEvent)) {
+        return !query->name.starts_with("_serf_");
+    }
+    if (const auto* reply = std::get_if<app_protocols::QueryResponse>(appEvent)) {
+        return !reply->isAck;
+    }
+    return std::get_if<app_protocols::UserEvent>(appEvent) || eventAs<events::MessageSent>(record);
+}
 
 std::optional<LoggedMessage> LoggedMessage::fromEvent(const events::EventRecord& record) {
     using events::Delivery;
     const auto* appEvent = eventAs<app_protocols::AppEvent>(record);
     const auto* sent = eventAs<events::MessageSent>(record);
-    if (appEvent == nullptr && sent == nullptr) {
+    if (!isMessage(record)) {
         return std::nullopt;
     }
     LoggedMessage row;
@@ -60,10 +86,6 @@ std::optional<LoggedMessage> LoggedMessage::fromEvent(const events::EventRecord&
         row.content.nodes = toNodeNames(sent->nodes);
         row.remark = base::phrase("Sending");
     } else if (const auto* message = std::get_if<app_protocols::AppMessage>(appEvent)) {
-        if (message->bytes.empty() && message->omitted == 0 && !message->hasEnvelope) {
-            // Empty messages have nothing to display. The event log counts them instead.
-            return std::nullopt;
-        }
         const bool isTcp = message->via == swim::MessageTransport::Stream;
         row.content.delivery = isTcp ? Delivery::Reliable : Delivery::BestEffort;
         row.content.envelope = message->hasEnvelope;
@@ -96,9 +118,7 @@ std::optional<LoggedMessage> LoggedMessage::fromEvent(const events::EventRecord&
             row.remark =
                 base::phrase("{0} event ({1})", user->envelope->product, user->envelope->filters);
         }
-    } else if (const auto* query = std::get_if<app_protocols::QueryReceived>(appEvent);
-               query != nullptr && !query->name.starts_with("_serf_")) {
-        // Serf's internal queries are protocol traffic, so only the event log lists them.
+    } else if (const auto* query = std::get_if<app_protocols::QueryReceived>(appEvent)) {
         row.content = {.delivery = Delivery::Query, .name = QString::fromStdString(query->name)};
         if (!query->from.empty()) {
             row.content.nodes << NodeName(query->from);
@@ -108,16 +128,13 @@ std::optional<LoggedMessage> LoggedMessage::fromEvent(const events::EventRecord&
         if (query->isAcked) {
             row.remark = base::phrase("Ack sent");
         }
-    } else if (const auto* reply = std::get_if<app_protocols::QueryResponse>(appEvent);
-               reply != nullptr && !reply->isAck) {
+    } else if (const auto* reply = std::get_if<app_protocols::QueryResponse>(appEvent)) {
         row.content = {.nodes = {NodeName(reply->node)}, .delivery = Delivery::Query};
         row.isResponse = true;
         row.setPayload(reply->payload, reply->omitted);
         row.remark =
             base::phrase("Response after {0}",
                          base::formatDuration(reply->elapsed, base::DurationStyle::Milliseconds));
-    } else {
-        return std::nullopt;
     }
     return row;
 }
@@ -136,6 +153,7 @@ void LoggedMessage::applyResult(const swim::CommandResult& result) {
         m_hasStarted = true;
         return;
     }
+    m_hasFinished = true;
     if (hasCommandFailed) {
         // A send to several nodes has one command per node. Keep the first failure.
         return;
@@ -187,14 +205,41 @@ bool LoggedMessage::hasFailed() const {
     return counts ? counts->failed > 0 : hasCommandFailed;
 }
 
-NodeNames LoggedMessage::unknownRecipients() const {
-    NodeNames names;
+std::optional<OutgoingMessage> LoggedMessage::makeFollowUp() const {
+    if (content.delivery != events::Delivery::Broadcast || !m_hasFinished || isTruncated()) {
+        return std::nullopt;
+    }
+    OutgoingMessage message = content;
+    message.delivery = events::Delivery::Reliable;
     for (const events::RecipientResult& result : recipients) {
-        if (result.status() == events::RecipientStatus::Unknown) {
-            names << NodeName(result.node);
+        if (result.status() == events::RecipientStatus::Unknown &&
+            message.nodes.size() < MessageDraft::kMaxRecipients) {
+            message.nodes << NodeName(result.node);
         }
     }
-    return names;
+    if (message.nodes.isEmpty()) {
+        return std::nullopt;
+    }
+    return message;
+}
+
+QString LoggedMessage::callName() const {
+    if (!outgoing) {
+        // A sample reached the poller, and a user event without copies came in a push/pull.
+        const bool isNotified = !isSample && (copies > 0 || isResponse);
+        return isNotified ? QStringLiteral("NotifyMsg") : QString();
+    }
+    if (!isFromLocalNode) {
+        return {};
+    }
+    switch (content.delivery) {
+        case events::Delivery::Reliable:
+            return QStringLiteral("SendReliable");
+        case events::Delivery::BestEffort:
+            return QStringLiteral("SendBestEffort");
+        default:
+            return QStringLiteral("QueueBroadcast");
+    }
 }
 
 QString LoggedMessage::nodeText() const {
@@ -208,9 +253,6 @@ QString LoggedMessage::nodeText() const {
     if (!content.tags.empty()) {
         return TextFormat::tags(content.tags);
     }
-    if (outgoing) {
-        return tr("all nodes");
-    }
     return address.isEmpty() ? TextFormat::placeholder() : address;
 }
 
@@ -219,11 +261,11 @@ QString LoggedMessage::deliveryText() const {
         case events::Delivery::Reliable:
             return tr("Reliable");
         case events::Delivery::BestEffort:
-            if (isSample) {
+            if (isSample || senders.size() > 1) {
                 return tr("Broadcast");
             }
-            // A received packet can be a direct message or a broadcast.
-            return outgoing ? tr("Best effort") : tr("Packet");
+            // A packet from a single sender can be a direct message or a broadcast.
+            return outgoing ? tr("Best effort") : tr("UDP message");
         case events::Delivery::Broadcast:
             return tr("Broadcast");
         case events::Delivery::UserEvent:
@@ -249,7 +291,13 @@ base::Phrase LoggedMessage::describeResult() const {
     if (!outgoing) {
         return describeReceipt(*this);
     }
-    return counts ? events::formatRecipientCounts(*counts) : remark;
+    if (!counts) {
+        return remark;
+    }
+    if (content.delivery != events::Delivery::Broadcast || counts->failed > 0) {
+        return events::formatRecipientCounts(*counts);
+    }
+    return counts->sent + counts->confirmed > 0 ? describeBroadcastResult(*counts) : remark;
 }
 
 std::size_t LoggedMessage::memoryUsage() const {

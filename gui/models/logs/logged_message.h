@@ -32,6 +32,9 @@ public:
     /// Copies from further addresses are only counted.
     static constexpr qsizetype kMaxSenders = 256;
 
+    /// Returns true if `record` is a message or a further copy of one. Empty messages and Serf's
+    /// internal queries are events instead.
+    static bool isMessage(const events::EventRecord& record);
     /// Returns the row that `record` starts, or nullopt if the record is not a message.
     static std::optional<LoggedMessage> fromEvent(const events::EventRecord& record);
 
@@ -45,7 +48,11 @@ public:
     bool isTruncated() const { return content.payload.size() < size; }
     /// Returns true if the session refused the message or could not send it to a recipient.
     bool hasFailed() const;
-    NodeNames unknownRecipients() const;
+    /// Returns a reliable message to the nodes that a finished broadcast may have missed, if there
+    /// are any and the payload is complete.
+    std::optional<OutgoingMessage> makeFollowUp() const;
+    /// Returns the memberlist function or callback that the row stands for, or an empty string.
+    QString callName() const;
     QString nodeText() const;
     QString deliveryText() const;
     QString payloadPreview() const;
@@ -57,6 +64,8 @@ public:
     base::WallTime at{};
     base::Instant instant{};
     bool outgoing = false;
+    /// True for a message that was sent in Join mode.
+    bool isFromLocalNode = false;
     /// True for a response to a query of the local node.
     bool isResponse = false;
     /// See app_protocols::AppMessage::isSample.
@@ -93,6 +102,7 @@ private:
 
     /// True if the command has reported progress.
     bool m_hasStarted = false;
+    bool m_hasFinished = false;
 };
 
 }  // namespace swimscope::gui

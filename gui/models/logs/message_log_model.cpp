@@ -12,8 +12,6 @@ namespace swimscope::gui {
 
 namespace {
 
-enum MessageField { AnyNodeField, FromField, ToField };
-
 const char* exportedDeliveryName(events::Delivery delivery) {
     switch (delivery) {
         case events::Delivery::BestEffort:
@@ -47,6 +45,7 @@ std::vector<ExportField<LoggedMessage>> messageExportFields() {
         {"via", [](const Message& m) { return exportedDeliveryName(m.content.delivery); }},
         {"kind",
          [](const Message& m) { return makeTextCell(m.kind.isEmpty() ? m.content.name : m.kind); }},
+        {"call", [](const Message& m) { return makeTextCell(m.callName()); }},
         {"bytes", [](const Message& m) { return m.size; }},
         {"result", [](const Message& m) { return makeTextCell(englishText(m.describeResult())); }},
         {"text",
@@ -89,8 +88,6 @@ QVariant MessageLogModel::data(const QModelIndex& index, int role) const {
             return TextFormat::toolTip(index.column() == Time
                                            ? TextFormat::dateAndTime(logged.at)
                                            : displayText(logged, index.column()));
-        case Qt::TextAlignmentRole:
-            return headerData(index.column(), Qt::Horizontal, role);
         case OutgoingRole:
             return logged.outgoing;
         case FailedRole:
@@ -98,24 +95,6 @@ QVariant MessageLogModel::data(const QModelIndex& index, int role) const {
         default:
             return {};
     }
-}
-
-QVariant MessageLogModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (orientation != Qt::Horizontal) {
-        return {};
-    }
-    if (role == Qt::TextAlignmentRole) {
-        return QVariant::fromValue(static_cast<int>(
-            (section == Bytes ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter));
-    }
-    const QStringList titles{tr("Time"),  tr("Direction"), tr("Node"),  tr("Kind"),
-                             tr("Bytes"), tr("Payload"),   tr("Result")};
-    // The Direction column is only as wide as an arrow.
-    if (role == Qt::DisplayRole && section == Direction) {
-        return QString();
-    }
-    const bool isText = role == Qt::DisplayRole || role == Qt::AccessibleTextRole;
-    return isText ? titles.value(section) : QVariant();
 }
 
 void MessageLogModel::apply(const std::vector<events::EventRecord>& reports) {
@@ -137,6 +116,12 @@ void MessageLogModel::handleEvent(const events::EventRecord& record) {
         updateSent(update->group, [&](LoggedMessage& logged) { logged.applyUpdate(*update); });
     } else if (const auto* response = std::get_if<app_protocols::QueryResponse>(appEvent)) {
         updateSent(response->id, [&](LoggedMessage& logged) { logged.addResponse(*response); });
+    } else if (const auto* state = eventAs<events::ConnectionState>(record)) {
+        m_hasLocalNode = state->mode == events::AccessMode::Join &&
+                         state->kind != events::ConnectionState::Kind::Refused;
+    } else if (eventAs<swim::NodeJoined>(record) != nullptr) {
+        // After a jump in time, the events include only the last connection state.
+        m_hasLocalNode = true;
     } else if (eventAs<events::SessionEnded>(record) != nullptr) {
         markPendingAsUnknown();
     }
@@ -163,6 +148,7 @@ void MessageLogModel::handleSent(const events::EventRecord& record,
     }
     m_sentLines[sent.group] = m_log.nextLineNumber(m_added.size());
     m_added.push_back(*LoggedMessage::fromEvent(record));
+    m_added.back().isFromLocalNode = m_hasLocalNode;
     if (sent.delivery == events::Delivery::Broadcast) {
         m_lastBroadcast = m_added.back().content.payload;
     }
@@ -249,26 +235,37 @@ void MessageLogModel::clear() {
     m_sentLines.clear();
     m_lastBroadcast.clear();
     m_copyLines.clear();
+    m_hasLocalNode = false;
     endResetModel();
     markRead();
 }
 
-FilterFields MessageLogModel::filterFields() {
-    return {{AnyNodeField, QStringLiteral("node")},
-            {FromField, QStringLiteral("from")},
-            {ToField, QStringLiteral("to")}};
+FilterError MessageLogModel::setFilter(const QString& text) {
+    m_filter = Filter(text, filterFields());
+    reapplyFilter();
+    return m_filter.error();
 }
 
-FilterError MessageLogModel::setFilter(const QString& text, Scope scope) {
-    const Filter filter(text, filterFields());
-    const auto accepts = [this, filter, scope](const LoggedMessage& logged) {
-        return (scope == Scope::All || logged.outgoing == (scope == Scope::Sent)) &&
-               filter.matches([&](const FilterTerm& term) { return matches(logged, term); });
+void MessageLogModel::setVisible(bool visible) {
+    m_isVisible = visible;
+    reapplyFilter();
+}
+
+void MessageLogModel::setHistory(const HistoryModel& history) {
+    if (m_range != history.listedRange()) {
+        m_range = history.listedRange();
+        reapplyFilter();
+    }
+}
+
+void MessageLogModel::reapplyFilter() {
+    const auto accepts = [this](const LoggedMessage& logged) {
+        return m_isVisible && m_range.contains(logged.at) &&
+               m_filter.matches([&](const FilterTerm& term) { return matches(logged, term); });
     };
     changeRows([&] { m_log.setFilter(accepts); },
                [this](int row) { return m_log.lineNumberAt(row); },
                [this](std::uint64_t number) { return m_log.findRow(number); });
-    return filter.error();
 }
 
 ExportTable MessageLogModel::exportRows(const QList<int>& rows) const {
@@ -294,18 +291,17 @@ void MessageLogModel::markRead() {
 QString MessageLogModel::displayText(const LoggedMessage& logged, int column) const {
     switch (column) {
         case Time:
-            return TextFormat::timeOfDay(logged.at, /*withMilliseconds=*/true);
-        case Direction:
-            return logged.outgoing ? tr("out") : tr("in");
-        case Peer:
+            return TextFormat::dayPrefix(logged.at) +
+                   TextFormat::timeOfDay(logged.at, /*withMilliseconds=*/true);
+        case Node:
             return logged.nodeText();
-        case Delivery:
+        case Kind:
             return logged.deliveryText();
-        case Bytes:
-            return TextFormat::number(logged.size);
-        case Preview:
+        case Call:
+            return logged.callName();
+        case Detail:
             return logged.payloadPreview();
-        case Result: {
+        case Note: {
             const base::Phrase text = logged.describeResult();
             return text.empty() ? TextFormat::placeholder() : translatePhrase(text);
         }
@@ -314,10 +310,16 @@ QString MessageLogModel::displayText(const LoggedMessage& logged, int column) co
 }
 
 bool MessageLogModel::matches(const LoggedMessage& logged, const FilterTerm& term) const {
+    if (term.field == DirectionField) {
+        return term.matchesText(logged.outgoing ? QStringLiteral("out") : QStringLiteral("in"));
+    }
+    if (term.field == Kind || term.field == Detail || term.field == Call) {
+        return term.matchesText(displayText(logged, *term.field));
+    }
     if (term.field) {
         const bool isPeer = term.matchesAny(escapeAll(logged.content.nodes));
         if (logged.outgoing) {
-            return isPeer && term.field != FromField;
+            return isPeer && (term.field == Node || term.field == ToField);
         }
         const bool isSender =
             isPeer || term.matchesAny({logged.address, logged.address.section(u':', 0, -2)});

@@ -12,25 +12,26 @@
 #include "gui/models/common/node_name.h"
 #include "gui/models/export/export_table.h"
 #include "gui/models/filter/filter.h"
+#include "gui/models/history/history_model.h"
+#include "gui/models/logs/console_columns.h"
 #include "gui/models/logs/filtered_log.h"
 #include "gui/models/logs/logged_message.h"
 
 namespace swimscope::gui {
 
 /// Table of sent and received messages, oldest first, derived only from session events. A send to
-/// several nodes is one row, and so are the copies of a broadcast. The Result column shows the
+/// several nodes is one row, and so are the copies of a broadcast. The Note column shows the
 /// session's counts of the recipients of a sent message.
-class MessageLogModel final : public KeyedModel<QAbstractTableModel> {
+class MessageLogModel final : public KeyedModel<QAbstractTableModel>, public ConsoleColumns {
     Q_OBJECT
 
 public:
-    enum Column { Time, Direction, Peer, Delivery, Bytes, Preview, Result, ColumnCount };
     enum Role {
-        OutgoingRole = Qt::UserRole + 1,
+        /// The values differ from those of EventLogModel::Role.
+        OutgoingRole = Qt::UserRole + 100,
         /// bool: see LoggedMessage::hasFailed().
         FailedRole,
     };
-    enum class Scope { All, Sent, Received };
     static constexpr int kMaxRows = 20000;
     static constexpr std::size_t kMaxBytes = 64u << 20;
 
@@ -38,7 +39,6 @@ public:
     int rowCount(const QModelIndex& parent = {}) const override;
     int columnCount(const QModelIndex& parent = {}) const override;
     QVariant data(const QModelIndex& index, int role) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
     /// Returns the message of a valid row. The next change of the model invalidates the reference.
     const LoggedMessage& message(int row) const { return m_log.at(row); }
 
@@ -46,11 +46,12 @@ public:
     /// Marks the result of all pending messages as unknown. Call when the session ends.
     void markPendingAsUnknown();
     void clear();
-    /// Returns the fields `from`, `to` and `node`, which matches either. Free text is searched in
-    /// the columns and the payload.
-    static FilterFields filterFields();
-    /// Shows the messages in `scope` that match the filter expression, unless it is invalid.
-    FilterError setFilter(const QString& text, Scope scope = Scope::All);
+    /// Free text is searched in the columns and the payload. An invalid expression shows all rows.
+    FilterError setFilter(const QString& text);
+    void setVisible(bool visible);
+    /// Hides the messages outside the range of `history`.
+    void setHistory(const HistoryModel& history);
+    const FilteredLog<LoggedMessage>& lines() const { return m_log; }
     /// Returns true if old messages, sent or received, were dropped to stay within the size limits.
     bool hasDroppedLines() const { return m_log.hasDroppedLines(); }
     int unreadCount() const;
@@ -71,6 +72,7 @@ private:
     void countCopy(const events::CopyReceived& copy, base::Instant now);
     /// Adds the new rows and announces the changed ones.
     void flush();
+    void reapplyFilter();
     QString displayText(const LoggedMessage& logged, int column) const;
     bool matches(const LoggedMessage& logged, const FilterTerm& term) const;
 
@@ -86,6 +88,10 @@ private:
     QByteArray m_lastBroadcast;
     /// Line numbers by app_protocols::AppMessage::copyGroup, for the latest kMaxRows groups.
     std::map<std::uint64_t, std::uint64_t> m_copyLines;
+    Filter m_filter;
+    recording::TimeRange m_range{base::WallTime::min(), base::WallTime::max()};
+    bool m_isVisible = true;
+    bool m_hasLocalNode = false;
     int m_unread = 0;
 };
 

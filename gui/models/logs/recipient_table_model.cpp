@@ -65,6 +65,7 @@ void RecipientTableModel::setMessage(const LoggedMessage& message) {
         const bool mayBeHung = result.evidence == events::DeliveryEvidence::TcpWritten;
         return std::tuple(!hasFailed, !mayBeHung, result.status());
     });
+    m_isBroadcast = message.content.delivery == events::Delivery::Broadcast;
     if (results == m_results && message.responses == m_responses) {
         return;
     }
@@ -94,6 +95,9 @@ QString RecipientTableModel::displayText(int row, int column) const {
         case Elapsed:
             return TextFormat::rtt(result.elapsed);
         case Evidence:
+            if (m_isBroadcast && result.status() == events::RecipientStatus::Unknown) {
+                return tr("Reached only if the program relays broadcasts");
+            }
             if (m_responses.contains(node)) {
                 return tr("Response: %1").arg(m_responses.value(node));
             }

@@ -33,6 +33,7 @@ private:
     QString displayText(int row, int column) const;
 
     QList<events::RecipientResult> m_results;
+    bool m_isBroadcast = false;
     QMap<NodeName, QString> m_responses;
 };
 

@@ -22,14 +22,6 @@ bool storeLatest(Map& map, const typename Map::key_type& key, typename Map::mapp
 }  // namespace
 
 bool RepetitionTracker::add(const events::EventRecord& record) {
-    const auto* message =
-        std::get_if<app_protocols::AppMessage>(std::get_if<app_protocols::AppEvent>(&record.event));
-    if (message != nullptr && message->copyGroup != 0) {
-        if (message->copyGroup <= m_lastCopyGroup) {
-            return true;
-        }
-        m_lastCopyGroup = message->copyGroup;
-    }
     if (const auto* fetched = eventAs<poller::FetchSucceeded>(record)) {
         m_pollErrors.erase(fetched->view->address);
     } else if (const auto* failed = eventAs<poller::FetchFailed>(record)) {

@@ -10,7 +10,7 @@
 namespace swimscope::gui {
 
 /// Recognizes the events that add nothing to an earlier one: a poll that fails again with the same
-/// error, gossip about a node with the same kind and incarnation, and a further copy of a message.
+/// error, and gossip about a node with the same kind and incarnation.
 /// Its memory is bounded.
 class RepetitionTracker {
 public:
@@ -20,8 +20,6 @@ public:
 private:
     std::map<base::Endpoint, poller::FetchError> m_pollErrors;
     std::map<std::pair<std::string, poller::GossipKind>, std::uint32_t> m_incarnations;
-    /// Copy groups increase in the order of their first arrival.
-    std::uint64_t m_lastCopyGroup = 0;
 };
 
 }  // namespace swimscope::gui

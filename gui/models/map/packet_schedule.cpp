@@ -12,7 +12,7 @@
 namespace swimscope::gui {
 namespace {
 
-/// Serf's intents are user messages to memberlist, but the Messages pane does not list them.
+/// Serf's intents are user messages to memberlist, but the Console does not list them.
 QString nameUserPacket(const capture::Packet& packet) {
     const auto isIntent = [](base::BytesView payload) {
         const bool hasIntentType =

@@ -46,7 +46,8 @@ void labelPaneButton(QAbstractButton& button, const QString& text) {
 
 }  // namespace
 
-ClusterPage::ClusterPage(NodeTableModel& nodeModel, MessageLogModel& messageModel, QWidget* parent)
+ClusterPage::ClusterPage(NodeTableModel& nodeModel, EventLogModel& eventModel,
+                         MessageLogModel& messageModel, QWidget* parent)
     : Page(parent), m_messageModel(messageModel) {
     setObjectName(QStringLiteral("clusterView"));
     setAccessibleName(tr("Cluster"));
@@ -77,7 +78,7 @@ ClusterPage::ClusterPage(NodeTableModel& nodeModel, MessageLogModel& messageMode
 
     QWidget* map = makeMapPane();
     m_nodes = new NodesPane(nodeModel, m_columns);
-    m_messages = new MessagesPane(messageModel, m_rows);
+    m_messages = new MessagesPane(eventModel, messageModel, m_rows);
     addPane(ClusterPane::Map, map, map, *m_mapHeader);
     addPane(ClusterPane::Nodes, m_nodes, m_nodes->traits().mainView,
             m_nodes->traits().filterBar->row());
@@ -217,11 +218,9 @@ void ClusterPage::setCompact(bool isCompact) {
     updateTabbed();
 }
 
-void ClusterPage::setMessagesDeferred(bool isDeferred) {
-    if (m_layout.isMessagesDeferred() != isDeferred) {
-        m_layout.setMessagesDeferred(isDeferred);
-        applyLayout();
-    }
+void ClusterPage::openConsole() {
+    m_layout.expand(ClusterPane::Messages);
+    applyLayout();
 }
 
 QVariantMap ClusterPage::saveLayout() const {
@@ -297,7 +296,7 @@ void ClusterPage::applyLayout() {
 void ClusterPage::updateUnreadCount() {
     const PaneWidgets& pane = m_panes.at(ClusterPane::Messages);
     const int unread = m_messageModel.unreadCount();
-    const QString text = unread > 0 ? tr("Messages (%1 unread)").arg(unread) : pane.title->text();
+    const QString text = unread > 0 ? tr("Console (%1 unread)").arg(unread) : pane.title->text();
     setPaneCaption(ClusterPane::Messages, text);
 }
 

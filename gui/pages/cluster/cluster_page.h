@@ -15,6 +15,7 @@ class QToolButton;
 
 namespace swimscope::gui {
 
+class EventLogModel;
 class MessageLogModel;
 class MessagesPane;
 class NodesPane;
@@ -28,7 +29,7 @@ class ClusterPage final : public Page {
     Q_OBJECT
 
 public:
-    ClusterPage(NodeTableModel& nodeModel, MessageLogModel& messageModel,
+    ClusterPage(NodeTableModel& nodeModel, EventLogModel& eventModel, MessageLogModel& messageModel,
                 QWidget* parent = nullptr);
     ~ClusterPage() override;
 
@@ -50,8 +51,8 @@ public:
 
     /// Shows the panes as tabs, even if the page has space for all of them.
     void setCompact(bool isCompact);
-    /// See PaneLayout.
-    void setMessagesDeferred(bool isDeferred);
+    /// Expands the Console without moving the focus or changing the tab.
+    void openConsole();
     QVariantMap saveLayout() const;
     void restoreLayout(const QVariantMap& state);
 

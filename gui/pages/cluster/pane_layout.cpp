@@ -16,20 +16,15 @@ QString storedPaneName(ClusterPane pane) {
 
 }  // namespace
 
-bool PaneLayout::isDeferred(ClusterPane pane) const {
-    return pane == ClusterPane::Messages && m_isMessagesDeferred;
-}
-
 QList<ClusterPane> PaneLayout::visiblePanes() const {
     if (m_isTabbed) {
-        return {isDeferred(m_current) ? ClusterPane::Map : m_current};
+        return {m_current};
     }
-    if (m_maximized && !isDeferred(*m_maximized)) {
+    if (m_maximized) {
         return {*m_maximized};
     }
     QList<ClusterPane> panes(kClusterPanes.begin(), kClusterPanes.end());
-    panes.removeIf(
-        [this](ClusterPane pane) { return m_collapsed.contains(pane) || isDeferred(pane); });
+    panes.removeIf([this](ClusterPane pane) { return m_collapsed.contains(pane); });
     if (panes.isEmpty()) {
         return {ClusterPane::Nodes};
     }
@@ -43,13 +38,16 @@ ClusterPane PaneLayout::current() const {
 
 void PaneLayout::show(ClusterPane pane) {
     m_current = pane;
-    if (pane == ClusterPane::Messages) {
-        m_isMessagesDeferred = false;
-    }
     if (!visiblePanes().contains(pane)) {
-        m_maximized.reset();
-        m_collapsed.removeAll(pane);
+        expand(pane);
     }
+}
+
+void PaneLayout::expand(ClusterPane pane) {
+    if (m_maximized != pane) {
+        m_maximized.reset();
+    }
+    m_collapsed.removeAll(pane);
 }
 
 void PaneLayout::collapse(ClusterPane pane) {

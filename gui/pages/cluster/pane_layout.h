@@ -14,8 +14,6 @@ inline constexpr std::array kClusterPanes{ClusterPane::Map, ClusterPane::Nodes,
 /// Determines the visible panes of the Cluster page.
 ///
 /// - The user can collapse panes and maximize one pane. Both choices are saved.
-/// - Messages is *deferred* until the session can send or the user opens the pane. A deferred pane
-///   is treated as collapsed, but the saved choices do not change.
 /// - The *current* pane had the focus last. A tabbed layout shows only that pane.
 ///
 /// Invariant: the current pane is visible, so the page is never empty.
@@ -25,27 +23,24 @@ public:
     ClusterPane current() const;
     /// Makes `pane` visible and current.
     void show(ClusterPane pane);
+    /// Reverts the choices that hide `pane`.
+    void expand(ClusterPane pane);
     void collapse(ClusterPane pane);
     /// Maximizes `pane`, or restores the other panes if no other pane is visible.
     void toggleMaximized(ClusterPane pane);
 
     bool isTabbed() const { return m_isTabbed; }
     void setTabbed(bool tabbed) { m_isTabbed = tabbed; }
-    bool isMessagesDeferred() const { return m_isMessagesDeferred; }
-    void setMessagesDeferred(bool deferred) { m_isMessagesDeferred = deferred; }
 
     QVariantMap save() const;
     /// Ignores invalid values.
     void restore(const QVariantMap& state);
 
 private:
-    bool isDeferred(ClusterPane pane) const;
-
     QList<ClusterPane> m_collapsed;
     std::optional<ClusterPane> m_maximized;
     ClusterPane m_current = ClusterPane::Map;
     bool m_isTabbed = false;
-    bool m_isMessagesDeferred = false;
 };
 
 }  // namespace swimscope::gui

@@ -12,7 +12,6 @@
 #include "gui/pages/cluster/cluster_summary_line.h"
 #include "gui/pages/connectivity/connectivity_matrix.h"
 #include "gui/pages/connectivity/connectivity_page.h"
-#include "gui/pages/events/events_page.h"
 #include "gui/pages/findings/findings_page.h"
 #include "gui/pages/frame/side_bar.h"
 #include "gui/pages/map/cluster_map.h"
@@ -39,14 +38,12 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(
     setObjectName(QStringLiteral("sessionPages"));
     m_stack = makeWidget<QStackedWidget>(this, QStringLiteral("viewStack"));
     m_stack->setAccessibleName(tr("Pages"));
-    // In a short window, the console must shrink before the pages do.
     m_stack->setMinimumHeight(kMinPageHeight);
-    m_cluster = new ClusterPage(models.nodes, models.messages, m_stack);
+    m_cluster = new ClusterPage(models.nodes, models.events, models.messages, m_stack);
     m_memberViews = new MemberViewsPage(models.memberViews, m_stack);
     m_connectivity = new ConnectivityPage(models.connectivity, m_stack);
     m_state = new StatePage(models.findings, models.status.clock(), m_stack);
     m_findings = new FindingsPage(models.findings, m_stack);
-    m_events = new EventsPage(models.events, m_stack);
     m_packets = new PacketsPage(models.packets, m_stack);
     auto* map = new ClusterMap(models, nodes(), m_cluster);
     m_cluster->setMap(map, map->controls());
@@ -58,7 +55,6 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(
     m_rowMenu->attach(m_connectivity->matrix(), *m_connectivity);
     m_rowMenu->attach(m_state->table(), *m_state);
     m_rowMenu->attach(m_findings->list(), *m_findings);
-    m_rowMenu->attach(m_events->table(), *m_events);
     m_rowMenu->attach(messages().table(), messages());
     m_rowMenu->attach(m_packets->table(), *m_packets);
     m_selectionSummary = new SelectionSummary(models.nodes, this);
@@ -69,7 +65,6 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(
     m_stack->addWidget(m_memberViews);
     m_stack->addWidget(m_connectivity);
     m_stack->addWidget(m_state);
-    m_stack->addWidget(m_events);
     m_stack->addWidget(m_packets);
     makeColumnLayout(this, {{m_stack, 1}});
     m_cluster->setSelectionSummary(m_selectionSummary);

@@ -10,7 +10,6 @@ class ClusterPage;
 class MemberViewsModel;
 class MemberViewsPage;
 class EventLogModel;
-class EventsPage;
 class FindingsModel;
 class FindingsPage;
 class HistoryModel;
@@ -58,7 +57,6 @@ public:
     ConnectivityPage& connectivity() { return *m_connectivity; }
     StatePage& state() { return *m_state; }
     FindingsPage& findings() { return *m_findings; }
-    EventsPage& events() { return *m_events; }
     MessagesPane& messages();
     PacketsPage& packets() { return *m_packets; }
     SelectionSummary& selectionSummary() { return *m_selectionSummary; }
@@ -78,7 +76,6 @@ private:
     ConnectivityPage* m_connectivity;
     StatePage* m_state;
     FindingsPage* m_findings;
-    EventsPage* m_events;
     PacketsPage* m_packets;
     RowMenu* m_rowMenu;
     QStackedWidget* m_stack;

@@ -1,6 +1,5 @@
 #include "gui/pages/frame/side_bar.h"
 
-#include <QLabel>
 #include <QPainter>
 
 #include "gui/widgets/style/theme.h"
@@ -14,7 +13,6 @@ constexpr int kWideWidth = 176;
 constexpr int kCompactWidth = 48;
 constexpr int kItemHeight = 30;
 constexpr int kIconSize = 18;
-constexpr int kSectionTitleHeight = 22;
 constexpr int kMarkSize = 12;
 
 QColor badgeBackground(std::optional<Glyph> mark) {
@@ -119,12 +117,9 @@ SideBar::SideBar(QWidget* parent) : QFrame(parent) {
     addPage("sideBarCluster", "cluster", tr("Cluster"));
     addPage("sideBarTimeline", "timeline", tr("Timeline"));
     addPage("sideBarFindings", "findings", tr("Findings"));
-    addSection("sideBarCompare", tr("Compare"));
     addPage("sideBarMemberViews", "member-views", tr("Member views"));
     addPage("sideBarConnectivity", "connectivity", tr("Connectivity"));
     addPage("sideBarState", "state", tr("Application state"));
-    addSection("sideBarActivity", tr("Activity"));
-    addPage("sideBarEvents", "events", tr("Events"));
     addPage("sideBarPackets", "packets", tr("Packets"));
     m_column->addStretch(1);
     connect(addItem("sideBarLearn", "lab", tr("Learn SWIM")), &QAbstractButton::clicked, this,
@@ -154,17 +149,6 @@ void SideBar::addPage(const char* name, const char* iconName, const QString& tex
     m_items << item;
 }
 
-void SideBar::addSection(const char* name, const QString& text) {
-    QLabel* title = makeLabel(this, QLatin1String(name), FontRole::TinyStrong, "secondary");
-    title->setText(text);
-    // Use setIndent() instead of contents margins, because a hidden label loses its margins when
-    // the style sheet changes.
-    title->setIndent(16);
-    title->setMinimumHeight(scaled(kSectionTitleHeight));
-    m_column->addSpacing(6);
-    m_column->addWidget(title);
-}
-
 void SideBar::setView(int view) {
     m_items.at(view)->setChecked(true);
 }
@@ -185,9 +169,6 @@ void SideBar::setBadge(int view, int count, std::optional<Glyph> mark) {
 void SideBar::setCompact(bool compact) {
     m_compact = compact;
     setFixedWidth(compact ? kCompactWidth : scaled(kWideWidth));
-    for (QLabel* title : findChildren<QLabel*>()) {
-        title->setVisible(!compact);
-    }
     for (SideBarItem* item : findChildren<SideBarItem*>()) {
         item->setCompact(compact);
     }

@@ -42,17 +42,7 @@ class SideBar final : public QFrame {
     Q_OBJECT
 
 public:
-    enum View {
-        Cluster,
-        Timeline,
-        Findings,
-        MemberViews,
-        Connectivity,
-        State,
-        Events,
-        Packets,
-        ViewCount
-    };
+    enum View { Cluster, Timeline, Findings, MemberViews, Connectivity, State, Packets, ViewCount };
 
     explicit SideBar(QWidget* parent = nullptr);
     void setView(int view);
@@ -69,7 +59,6 @@ private:
     SideBarItem* addItem(const char* name, const char* iconName, const QString& text);
     /// Adds the item of the next View.
     void addPage(const char* name, const char* iconName, const QString& text);
-    void addSection(const char* name, const QString& text);
 
     QBoxLayout* m_column;
     /// Indexed by View.

@@ -20,6 +20,21 @@ namespace {
 
 /// In pixels at 100% zoom. The form wraps if less width remains for the payload and its buttons.
 constexpr int kMinPayloadRowWidth = 460;
+constexpr qsizetype kMaxRecalledPayloads = 100;
+
+QString labelRemedy(SendLock::Remedy remedy) {
+    switch (remedy) {
+        case SendLock::Remedy::None:
+            break;
+        case SendLock::Remedy::Connect:
+            return MessageComposer::tr("Connect…");
+        case SendLock::Remedy::Join:
+            return MessageComposer::tr("Join");
+        case SendLock::Remedy::Allow:
+            return MessageComposer::tr("Allow sending…");
+    }
+    return {};
+}
 
 bool hasRecipientList(events::Delivery method) {
     return isDirectDelivery(method) || method == events::Delivery::Query;
@@ -36,9 +51,7 @@ bool acceptsDirectMessages(const diagnosis::Recipient& peer) {
 
 /// Omits the shortcut in a narrow field, where Qt would wrap and clip the placeholder.
 void fitPayloadPlaceholder(QPlainTextEdit& field) {
-    const QKeySequence sendKeys(Qt::CTRL | Qt::Key_Enter);
-    const QString text =
-        MessageComposer::tr("Payload (%1 sends)").arg(sendKeys.toString(QKeySequence::NativeText));
+    const QString text = MessageComposer::tr("Payload (Enter sends)");
     const double available = field.contentsRect().width() - 2 * field.document()->documentMargin();
     const bool fits = field.fontMetrics().horizontalAdvance(text) <= available;
     field.setPlaceholderText(fits ? text : MessageComposer::tr("Payload"));
@@ -46,8 +59,7 @@ void fitPayloadPlaceholder(QPlainTextEdit& field) {
 
 }  // namespace
 
-MessageComposer::MessageComposer(QWidget* parent)
-    : QFrame(parent), m_sendLock(SendLock{tr("Connect to a cluster to send messages."), {}}) {
+MessageComposer::MessageComposer(QWidget* parent) : QFrame(parent) {
     setObjectName(QStringLiteral("messageComposer"));
     setProperty("panel", QStringLiteral("foot"));
     // The wide layout must not prevent the window from shrinking to the narrow one.
@@ -124,10 +136,8 @@ QLayout* MessageComposer::makePayloadRow() {
     m_send = makeButton(this, QStringLiteral("sendButton"), "primary", QStringLiteral("send"));
     connect(m_send, &QPushButton::clicked, this, &MessageComposer::sendDraft);
     connect(m_unlock, &QPushButton::clicked, this, [this] {
-        if (m_sendLock) {
-            Q_EMIT unlockRequested();
-        } else {
-            Q_EMIT joinRequested();
+        if (const auto lock = findLock(delivery())) {
+            Q_EMIT unlockRequested(lock->remedy);
         }
     });
     return makeRowLayout(nullptr,
@@ -168,15 +178,16 @@ void MessageComposer::setMessage(const OutgoingMessage& message) {
 
 void MessageComposer::clearDraft() {
     setMessage({});
+    m_history.clear();
     m_recipients->clear();
     selectOfferedDelivery(/*isReset=*/true);
 }
 
-void MessageComposer::setSendingAllowed(bool allowed, const QString& reason,
-                                        const QString& unlockLabel) {
-    const auto lock = allowed ? std::nullopt : std::optional(SendLock{reason, unlockLabel});
-    if (m_sendLock != lock) {
-        m_sendLock = lock;
+void MessageComposer::setLocks(const std::optional<SendLock>& direct,
+                               const std::optional<SendLock>& gossip) {
+    if (m_directLock != direct || m_gossipLock != gossip) {
+        m_directLock = direct;
+        m_gossipLock = gossip;
         refresh();
         Q_EMIT conditionsChanged();
     }
@@ -194,19 +205,8 @@ void MessageComposer::setPayloadLimits(const MessageSizeLimits& raw,
     Q_EMIT conditionsChanged();
 }
 
-void MessageComposer::setMember(bool isMember) {
-    if (m_isMember != isMember) {
-        m_isMember = isMember;
-        refresh();
-        Q_EMIT conditionsChanged();
-    }
-}
-
-std::optional<MessageComposer::SendLock> MessageComposer::findLock(events::Delivery method) const {
-    if (m_sendLock || m_isMember || isDirectDelivery(method)) {
-        return m_sendLock;
-    }
-    return SendLock{tr("Join the cluster to send a broadcast."), tr("Join")};
+std::optional<SendLock> MessageComposer::findLock(events::Delivery method) const {
+    return isDirectDelivery(method) ? m_directLock : m_gossipLock;
 }
 
 events::Delivery MessageComposer::delivery() const {
@@ -239,10 +239,6 @@ QList<events::Delivery> MessageComposer::offeredDeliveries() const {
         methods << Delivery::Reliable << Delivery::BestEffort;
     }
     return methods;
-}
-
-bool MessageComposer::offersDirectMessages() const {
-    return offeredDeliveries().contains(events::Delivery::Reliable);
 }
 
 bool MessageComposer::canUseEnvelope() const {
@@ -306,18 +302,45 @@ QString MessageComposer::checkMessage(const OutgoingMessage& message) const {
 }
 
 void MessageComposer::send(const OutgoingMessage& message) {
-    if (!m_sendLock && checkMessage(message).isEmpty()) {
+    if (checkMessage(message).isEmpty()) {
         Q_EMIT sendRequested(message);
     }
 }
 
 void MessageComposer::sendDraft() {
-    if (validationError().isEmpty()) {
-        m_editor->textEdit().document()->setModified(false);
-        // The payload stays for another attempt, and typing replaces it.
-        m_editor->textEdit().selectAll();
-        send(draft().message);
+    if (!validationError().isEmpty()) {
+        return;
     }
+    const OutgoingMessage message = draft().message;
+    if (const auto& input = m_editor->input(); input && !input->text.empty()) {
+        m_history.removeAll(*input);
+        m_history << *input;
+        if (m_history.size() > kMaxRecalledPayloads) {
+            m_history.removeFirst();
+        }
+    }
+    m_editor->clear();
+    send(message);
+}
+
+bool MessageComposer::recall(int step) {
+    QPlainTextEdit& field = m_editor->textEdit();
+    const auto& input = m_editor->input();
+    if (!input || field.textCursor().movePosition(step < 0 ? QTextCursor::Up : QTextCursor::Down)) {
+        return false;
+    }
+    const qsizetype current = input->text.empty() ? m_history.size() : m_history.indexOf(*input);
+    const qsizetype next = current + step;
+    if (current < 0 || next < 0) {
+        return false;
+    }
+    if (next < m_history.size()) {
+        m_editor->setInput(m_history[next]);
+        field.moveCursor(QTextCursor::End);
+    } else {
+        m_editor->clear();
+    }
+    return true;
 }
 
 void MessageComposer::refresh() {
@@ -331,7 +354,7 @@ void MessageComposer::refresh() {
     refreshOptions(current.message);
     refreshNote(current, error);
     const auto lock = findLock(method);
-    m_unlock->setText(lock ? lock->unlockLabel : QString());
+    m_unlock->setText(lock ? labelRemedy(lock->remedy) : QString());
     m_unlock->setAccessibleDescription(error);
     m_unlock->setVisible(!m_unlock->text().isEmpty());
     m_send->setText(sendButtonText(current.message));
@@ -365,8 +388,8 @@ void MessageComposer::refreshNote(const MessageDraft& current, const QString& er
         m_note->setText(SerfFields::describe(current));
     } else if (method == events::Delivery::Broadcast) {
         m_note->setText(
-            tr("memberlist guarantees neither delivery nor uniqueness: a "
-               "broadcast can miss a node or arrive several times."));
+            tr("A broadcast is sent to a few nodes. It reaches the others only if the program "
+               "relays it, and can arrive several times."));
     } else {
         m_note->setText(describeDelivery(method));
     }
@@ -390,8 +413,7 @@ QString MessageComposer::sendButtonText(const OutgoingMessage& message) const {
     if (count > 0) {
         return tr("Send to %n node(s)", nullptr, count);
     }
-    const bool isForAll = !hasRecipientList(message.delivery) || m_recipients->recipients().isAll;
-    return isForAll ? tr("Send to all nodes") : tr("Send");
+    return tr("Send");
 }
 
 QString MessageComposer::deliveryName(events::Delivery method) {
@@ -435,17 +457,32 @@ void MessageComposer::focusInEvent(QFocusEvent*) {
     }
 }
 
-/// Sends the message when Ctrl+Enter is pressed in any field.
+/// Enter sends from the payload and the name. Ctrl+Enter also sends from the other fields, where
+/// Enter has its own function.
 bool MessageComposer::eventFilter(QObject* watched, QEvent* event) {
-    if (event->type() == QEvent::KeyPress) {
-        const auto* key = static_cast<QKeyEvent*>(event);
-        const bool enter = key->key() == Qt::Key_Return || key->key() == Qt::Key_Enter;
-        if (enter && key->modifiers().testFlag(Qt::ControlModifier)) {
-            sendDraft();
-            return true;
-        }
+    if (event->type() != QEvent::KeyPress) {
+        return false;
     }
-    return QFrame::eventFilter(watched, event);
+    const auto& press = static_cast<const QKeyEvent&>(*event);
+    const Qt::KeyboardModifiers modifiers = press.modifiers() & ~Qt::KeypadModifier;
+    const bool isInPayload = watched == &m_editor->textEdit();
+    if (press.key() == Qt::Key_Up || press.key() == Qt::Key_Down) {
+        const int step = press.key() == Qt::Key_Up ? -1 : 1;
+        return isInPayload && !modifiers && recall(step);
+    }
+    if (press.key() != Qt::Key_Return && press.key() != Qt::Key_Enter) {
+        return false;
+    }
+    if (isInPayload && modifiers == Qt::ShiftModifier) {
+        m_editor->textEdit().insertPlainText(QStringLiteral("\n"));
+        return true;
+    }
+    const bool isSendKey =
+        isInPayload || watched == m_serfFields->nameField() || modifiers == Qt::ControlModifier;
+    if (isSendKey && !press.isAutoRepeat()) {
+        sendDraft();
+    }
+    return isSendKey;
 }
 
 }  // namespace swimscope::gui

@@ -4,6 +4,7 @@
 #include <QList>
 #include <optional>
 
+#include "engine/app_protocols/payload_source.h"
 #include "gui/models/common/node_name.h"
 #include "gui/models/connection/message_draft.h"
 #include "gui/pages/messages/recipient_field.h"
@@ -18,6 +19,16 @@ namespace swimscope::gui {
 
 class PayloadEditor;
 class SerfFields;
+
+/// The reason why a message cannot be sent now, and the step that the user can take.
+struct SendLock {
+    enum class Remedy { None, Connect, Join, Allow };
+
+    QString reason;
+    Remedy remedy = Remedy::None;
+
+    bool operator==(const SendLock&) const = default;
+};
 
 /// Form for composing a message: recipients, delivery method and payload. If the message cannot be
 /// sent, the form shows the reason before the user tries. The form offers only the delivery methods
@@ -39,16 +50,11 @@ public:
     /// Replaces the whole draft.
     void setMessage(const OutgoingMessage& message);
     void clearDraft();
-    /// Enables or disables sending. `reason` explains why sending is disabled: either it is locked
-    /// in the status bar, or there is no session. `unlockLabel` is the text of the button
-    /// that enables sending. An empty label hides the button.
-    void setSendingAllowed(bool allowed, const QString& reason, const QString& unlockLabel = {});
+    /// Sets the locks of direct and of gossiped messages. Nullopt allows sending.
+    void setLocks(const std::optional<SendLock>& direct, const std::optional<SendLock>& gossip);
     /// Sets the payload size limits without and with the envelope (Swimscope's optional message
     /// wrapper).
     void setPayloadLimits(const MessageSizeLimits& raw, const MessageSizeLimits& envelope);
-    /// A non-member can send only direct messages. For any other, the form offers to join.
-    void setMember(bool isMember);
-    bool offersDirectMessages() const;
     /// Returns why the draft cannot be sent, or an empty string if it can.
     QString validationError() const;
     /// Like validationError(), for a message other than the draft.
@@ -58,8 +64,7 @@ public:
 
 Q_SIGNALS:
     /// Emitted when the user clicks the unlock button.
-    void unlockRequested();
-    void joinRequested();
+    void unlockRequested(SendLock::Remedy remedy);
     void sendRequested(const OutgoingMessage& message);
     /// Emitted when the result of checkMessage() may have changed.
     void conditionsChanged();
@@ -69,14 +74,6 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    /// The reason why sending is disabled, and the label of the button that enables it.
-    struct SendLock {
-        QString reason;
-        QString unlockLabel;
-
-        bool operator==(const SendLock&) const = default;
-    };
-
     std::optional<SendLock> findLock(events::Delivery method) const;
     void makeNoteRow();
     void makeOptionsRow();
@@ -95,6 +92,9 @@ private:
     MessageDraft toDraft(const OutgoingMessage& message) const;
     MessageDraft draft() const;
     void sendDraft();
+    /// Shows the previous (-1) or next (1) sent payload. Returns false if the key must move the
+    /// cursor instead, or if an edit would be lost.
+    bool recall(int step);
     void refresh();
     void refreshOptions(const OutgoingMessage& message);
     void refreshNote(const MessageDraft& current, const QString& error);
@@ -119,8 +119,10 @@ private:
     MessageSizeLimits m_rawLimits;
     MessageSizeLimits m_envelopeLimits;
     NodeApplicationMap m_applications;
-    std::optional<SendLock> m_sendLock;
-    bool m_isMember = true;
+    std::optional<SendLock> m_directLock;
+    std::optional<SendLock> m_gossipLock;
+    /// The sent payloads without duplicates, oldest first. They are never saved.
+    QList<app_protocols::PayloadSource> m_history;
 };
 
 }  // namespace swimscope::gui

@@ -30,6 +30,10 @@ constexpr int kInspectorHeaderHeight = 41;
 class RecipientDelegate final : public RowDelegate {
 public:
     using RowDelegate::RowDelegate;
+    QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override {
+        const QSize size = RowDelegate::sizeHint(option, index);
+        return index.column() == RecipientTableModel::Node ? limitNameWidth(size) : size;
+    }
 
 protected:
     void paintContent(QPainter& painter, const QRect& content,
@@ -61,8 +65,21 @@ bool isRepeatedOrRelayed(const LoggedMessage& message) {
 
 }  // namespace
 
+QSize limitNameWidth(const QSize& cell) {
+    constexpr int kMaxNameWidth = 140;
+    return {std::min(cell.width(), scaled(kMaxNameWidth)), cell.height()};
+}
+
 TextRun makeResultRun(const QString& text, bool hasFailed) {
     return {text, hasFailed ? theme().error : theme().text2, fontForRole(FontRole::Body)};
+}
+
+QString labelFollowUp(const LoggedMessage& message, const MessageComposer& composer) {
+    const std::optional<OutgoingMessage> followUp = message.makeFollowUp();
+    if (!followUp || !composer.checkMessage(*followUp).isEmpty()) {
+        return {};
+    }
+    return MessageInspector::tr("Send to %1 more").arg(followUp->nodes.size());
 }
 
 MessageInspector::MessageInspector(MessageComposer& composer, QWidget* parent)
@@ -87,7 +104,11 @@ MessageInspector::MessageInspector(MessageComposer& composer, QWidget* parent)
 
     makeColumnLayout(this,
                      {header, {makeScrollArea(this, QStringLiteral("inspectorScroll"), body), 1}});
-    connect(m_resendToUnknown, &QPushButton::clicked, this, &MessageInspector::editForUnknownNodes);
+    connect(m_resendToUnknown, &QPushButton::clicked, this, [this] {
+        if (const auto followUp = m_message->makeFollowUp()) {
+            m_composer.send(*followUp);
+        }
+    });
     connect(m_edit, &QPushButton::clicked, this, [this] {
         m_composer.setMessage(m_message->content);
         m_composer.setFocus();
@@ -143,7 +164,6 @@ void MessageInspector::makeNodeTables() {
     m_recipients = new RecipientTableModel(this);
     m_recipientTable = makeInspectorTable(this, QStringLiteral("recipientTable"), m_recipients);
     m_recipientTable->setAccessibleName(tr("Result per node"));
-    m_recipientTable->horizontalHeader()->hide();
     auto* fitter = new ColumnFitter(
         *m_recipientTable, [](int column) { return column == RecipientTableModel::Evidence; });
     fitter->setOptionalColumns({RecipientTableModel::Elapsed});
@@ -178,23 +198,6 @@ void MessageInspector::setMessage(const LoggedMessage* message, const QString& t
 void MessageInspector::showRecipients() {
     m_sentTab = NodesTab;
     refresh();
-}
-
-NodeNames MessageInspector::resendTargets() const {
-    const bool isBroadcast =
-        m_message && m_message->content.delivery == events::Delivery::Broadcast;
-    if (!isBroadcast || !m_composer.offersDirectMessages()) {
-        return {};
-    }
-    return m_message->unknownRecipients().mid(0, MessageDraft::kMaxRecipients);
-}
-
-void MessageInspector::editForUnknownNodes() {
-    OutgoingMessage message = m_message->content;
-    message.delivery = events::Delivery::Reliable;
-    message.nodes = resendTargets();
-    m_composer.setMessage(message);
-    m_composer.setFocus();
 }
 
 QString MessageInspector::replyError() const {
@@ -297,17 +300,16 @@ void MessageInspector::refreshButtons() {
     if (!m_message) {
         return;
     }
-    const qsizetype unknown = resendTargets().size();
-    m_resendToUnknown->setText(tr("Resend to %1 unknown…").arg(unknown));
-    m_resendToUnknown->setVisible(unknown > 0 && m_tabs->currentIndex() == NodesTab);
+    m_resendToUnknown->setText(labelFollowUp(*m_message, m_composer));
+    m_resendToUnknown->setVisible(!m_resendToUnknown->text().isEmpty() &&
+                                  m_tabs->currentIndex() == NodesTab);
     m_send->setText(m_message->outgoing ? tr("Resend") : tr("Reply"));
     const OutgoingMessage& content = m_message->content;
     const QString incomplete =
         m_message->isTruncated() ? tr("The complete payload is not available") : QString();
-    // The composer has no field for the tag filter of a console query.
+    // The composer has no field for the tag filter of a query from the CLI.
     m_edit->setVisible(content.tags.empty() && m_resendToUnknown->isHidden());
     setDisabledReason(*m_edit, incomplete);
-    setDisabledReason(*m_resendToUnknown, incomplete);
     if (!m_message->outgoing) {
         setDisabledReason(*m_send, replyError());
     } else if (!incomplete.isEmpty()) {

@@ -18,8 +18,14 @@ class RecipientTableModel;
 class SenderTableModel;
 struct TextRun;
 
+/// Limits a cell with a node name, so that names such as UUIDs leave space for the other columns.
+QSize limitNameWidth(const QSize& cell);
 /// Returns the result text. Only a failure is colored.
 TextRun makeResultRun(const QString& text, bool hasFailed);
+
+/// Returns the label of the action that sends LoggedMessage::makeFollowUp(), or an empty string if
+/// `composer` cannot send such a message.
+QString labelFollowUp(const LoggedMessage& message, const MessageComposer& composer);
 
 /// Shows one message in two tabs: its recipients or senders, and its payload with the origin.
 class MessageInspector final : public QFrame {
@@ -46,10 +52,6 @@ private:
 
     QWidget* makeHeader();
     void makeNodeTables();
-    /// Returns the recipients for editForUnknownNodes(), or none if the action does not apply.
-    NodeNames resendTargets() const;
-    /// Replaces the draft with a reliable message to the nodes that a broadcast may have missed.
-    void editForUnknownNodes();
     QString replyError() const;
     QString describeOrigin() const;
     QString describeResult() const;

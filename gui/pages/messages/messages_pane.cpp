@@ -1,17 +1,20 @@
 #include "gui/pages/messages/messages_pane.h"
 
-#include <QComboBox>
+#include <QHeaderView>
 #include <QKeyEvent>
 #include <QLabel>
+#include <QPainter>
 #include <QScrollBar>
 #include <QSplitter>
 #include <QTableView>
+#include <QToolButton>
 #include <algorithm>
 
 #include "gui/models/common/text_format.h"
-#include "gui/models/logs/message_log_model.h"
+#include "gui/models/logs/console_model.h"
 #include "gui/pages/messages/message_composer.h"
 #include "gui/pages/messages/message_inspector.h"
+#include "gui/widgets/style/state_glyph.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/tables/cell_paint.h"
@@ -28,71 +31,165 @@ constexpr QSize kStackedInspectorSize(900, 340);
 /// Initial proportions, which QSplitter uses as weights.
 constexpr int kMessageLogWeight = 5500;
 constexpr int kMessageInspectorWeight = 4500;
-/// The remark on a received message takes at most this much space from the payloads.
-constexpr int kMaxRemarkWidth = 180;
-/// The height of the log's filter, its header and one row.
+constexpr int kMinDetailsWidth = 320;
+constexpr int kRowGlyphSize = 14;
+constexpr int kRowGlyphWidth = kRowGlyphSize + 6;
+/// The height of the log's filter and two rows.
 constexpr int kMinLogHeight = 100;
 
-/// Paints a message row: the direction as an arrow, the payload in a monospace font and a failure
-/// in the error color.
-class MessageDelegate final : public RowDelegate {
+Glyph findEventGlyph(const QModelIndex& index) {
+    const QVariant state = index.data(EventLogModel::StateRole);
+    if (state.isValid()) {
+        return severityGlyph(static_cast<swim::State>(state.toInt()));
+    }
+    switch (static_cast<EventLogModel::Severity>(index.data(EventLogModel::SeverityRole).toInt())) {
+        case EventLogModel::Severity::Error:
+            return Glyph::Error;
+        case EventLogModel::Severity::Warning:
+            return Glyph::Warning;
+        case EventLogModel::Severity::Notice:
+            return Glyph::Info;
+        default:
+            return Glyph::Notice;
+    }
+}
+
+/// Paints the type after a glyph or an arrow. The payload of a message shares its cell with the
+/// result and with a link that sends a broadcast to the remaining nodes.
+class ConsoleDelegate final : public RowDelegate {
 public:
-    using RowDelegate::RowDelegate;
-    QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override {
-        if (index.column() == MessageLogModel::Preview) {
-            return textCellSize(index.data().toString(), fontForRole(FontRole::Mono));
+    ConsoleDelegate(const ConsoleModel& model, MessageComposer& composer, QObject* parent)
+        : RowDelegate(parent), m_model(model), m_composer(composer) {}
+
+    QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex& index) const override {
+        if (index.column() == ConsoleModel::Detail) {
+            // The column takes the remaining width, so its texts need not be measured.
+            return {scaled(kMinDetailsWidth), kRowHeight};
         }
-        QSize size = RowDelegate::sizeHint(option, index);
-        const bool isRemark = index.column() == MessageLogModel::Result &&
-                              !index.data(MessageLogModel::OutgoingRole).toBool();
-        if (isRemark) {
-            size.setWidth(std::min(size.width(), scaled(kMaxRemarkWidth)));
+        const TextRun run = makeRun(index);
+        const QSize size = textCellSize(run.text, run.font);
+        if (index.column() == ConsoleModel::Node) {
+            return limitNameWidth(size);
         }
-        return size;
+        return size + QSize(index.column() == ConsoleModel::Kind ? kRowGlyphWidth : 0, 0);
     }
 
 protected:
     void paintContent(QPainter& painter, const QRect& content,
                       const QModelIndex& index) const override {
-        const QString text = index.data(Qt::DisplayRole).toString();
-        const QFont body = fontForRole(FontRole::Body);
-        switch (index.column()) {
-            case MessageLogModel::Time:
-                paintRuns(painter, content, {{text, theme().text2, body}});
-                return;
-            case MessageLogModel::Direction:
-                paintRuns(painter, content,
-                          {index.data(MessageLogModel::OutgoingRole).toBool()
-                               ? TextRun{QStringLiteral("→"), theme().series2, body}
-                               : TextRun{QStringLiteral("←"), theme().series3, body}});
-                return;
-            case MessageLogModel::Bytes:
-                paintRunsRightAligned(painter, content, {{text, theme().text, body}});
-                return;
-            case MessageLogModel::Preview: {
+        if (index.column() == ConsoleModel::Kind) {
+            paintSymbol(painter, content, index);
+            paintRuns(painter, content.adjusted(kRowGlyphWidth, 0, 0, 0), {makeRun(index)});
+        } else if (const std::optional<MessageCell> cell = layOutMessage(content, index)) {
+            for (const Part& part : {cell->payload, cell->result, cell->link}) {
                 // paintRuns() would elide the middle of a single word, as it does for names.
-                const QFont mono = fontForRole(FontRole::Mono);
-                const QString start =
-                    QFontMetrics(mono).elidedText(text, Qt::ElideRight, content.width());
-                paintRuns(painter, content, {{start, theme().text, mono}});
-                return;
+                TextRun run = part.run;
+                run.text = QFontMetrics(run.font).elidedText(run.text, Qt::ElideRight,
+                                                             part.rect.width() - kCellPadding);
+                paintRuns(painter, part.rect, {run});
             }
-            case MessageLogModel::Result: {
-                const bool hasFailed = index.data(MessageLogModel::FailedRole).toBool();
-                paintRuns(painter, content, {makeResultRun(text, hasFailed)});
-                return;
-            }
-            default:
-                paintRuns(painter, content, {{text, theme().text, body}});
-                return;
+        } else {
+            paintRuns(painter, content, {makeRun(index)});
         }
     }
+
+    bool editorEvent(QEvent* event, QAbstractItemModel*, const QStyleOptionViewItem& option,
+                     const QModelIndex& index) override {
+        const bool isRelease = event->type() == QEvent::MouseButtonRelease;
+        if (!isRelease && event->type() != QEvent::MouseButtonPress) {
+            return false;
+        }
+        const auto& click = static_cast<const QMouseEvent&>(*event);
+        const auto cell = layOutMessage(cellContentRect(option.rect), index);
+        const bool isOnLink =
+            cell && click.button() == Qt::LeftButton && cell->link.rect.contains(click.pos());
+        if (isOnLink && isRelease) {
+            m_composer.send(*m_model.message(index.row())->makeFollowUp());
+        }
+        return isOnLink;
+    }
+
+private:
+    struct Part {
+        TextRun run;
+        QRect rect{};
+    };
+    struct MessageCell {
+        Part payload;
+        Part result;
+        Part link;
+    };
+
+    TextRun makeRun(const QModelIndex& index) const {
+        const QString text = index.data().toString();
+        const LoggedMessage* message = m_model.message(index.row());
+        switch (index.column()) {
+            case ConsoleModel::Node:
+                return {text, theme().text, fontForRole(FontRole::BodyStrong)};
+            case ConsoleModel::Detail:
+                return {text, theme().text, fontForRole(message ? FontRole::Mono : FontRole::Body)};
+            case ConsoleModel::Note:
+                return makeResultRun(text == TextFormat::placeholder() ? QString() : text,
+                                     index.data(MessageLogModel::FailedRole).toBool());
+            case ConsoleModel::Call:
+                return {text, theme().text2, fontForRole(FontRole::Mono)};
+            case ConsoleModel::Kind:
+                return {text.left(1).toUpper() + text.mid(1), theme().text2,
+                        fontForRole(FontRole::Body)};
+            default:
+                return {text, theme().text2, fontForRole(FontRole::Body)};
+        }
+    }
+
+    static void paintSymbol(QPainter& painter, const QRect& content, const QModelIndex& index) {
+        const QVariant isOutgoing = index.data(MessageLogModel::OutgoingRole);
+        const QFont font = fontForRole(FontRole::Body);
+        if (!isOutgoing.isValid()) {
+            const double top = content.center().y() - kRowGlyphSize / 2.0 + 1;
+            paintGlyph(painter, QRectF(content.left(), top, kRowGlyphSize, kRowGlyphSize),
+                       findEventGlyph(index));
+        } else if (isOutgoing.toBool()) {
+            paintRuns(painter, content, {{QStringLiteral("→"), theme().series2, font}});
+        } else {
+            paintRuns(painter, content, {{QStringLiteral("←"), theme().series3, font}});
+        }
+    }
+
+    /// Returns nullopt unless `index` is the details of a message. A long payload is shortened
+    /// first, but keeps a third of the cell.
+    std::optional<MessageCell> layOutMessage(const QRect& content, const QModelIndex& index) const {
+        const LoggedMessage* message = m_model.message(index.row());
+        if (message == nullptr || index.column() != ConsoleModel::Detail) {
+            return std::nullopt;
+        }
+        const TextRun link{labelFollowUp(*message, m_composer), theme().link,
+                           fontForRole(FontRole::Body)};
+        MessageCell cell{
+            {makeRun(index)}, {makeRun(index.siblingAtColumn(ConsoleModel::Note))}, {link}};
+        const auto measure = [](const TextRun& run) {
+            return run.text.isEmpty() ? 0 : textCellSize(run.text, run.font).width();
+        };
+        QRect rest = content;
+        const auto place = [&](Part& part, int maxWidth) {
+            part.rect = rest;
+            part.rect.setWidth(std::clamp(maxWidth, 0, measure(part.run)));
+            rest.adjust(part.rect.width(), 0, 0, 0);
+        };
+        place(cell.payload,
+              std::max(rest.width() / 3, rest.width() - measure(cell.result.run) - measure(link)));
+        place(cell.result, rest.width() - measure(link));
+        place(cell.link, rest.width());
+        return cell;
+    }
+
+    const ConsoleModel& m_model;
+    MessageComposer& m_composer;
 };
 
 }  // namespace
 
-MessagesPane::MessagesPane(MessageLogModel& model, QWidget* parent)
-    : TablePage(parent), m_model(model) {
+MessagesPane::MessagesPane(EventLogModel& eventLog, MessageLogModel& messageLog, QWidget* parent)
+    : TablePage(parent), m_events(eventLog), m_messages(messageLog) {
     setObjectName(QStringLiteral("messagesView"));
     m_splitter = makeWidget<QSplitter>(this, QStringLiteral("messagesSplitter"));
     m_composer = new MessageComposer(this);
@@ -106,85 +203,131 @@ MessagesPane::MessagesPane(MessageLogModel& model, QWidget* parent)
     m_splitter->setMinimumHeight(kMinLogHeight);
     makeColumnLayout(this, {{m_splitter, 1}, m_composer});
 
-    connect(&model, &QAbstractItemModel::rowsAboutToBeInserted, this, [this] {
-        m_isAtEnd =
-            m_table->verticalScrollBar()->value() == m_table->verticalScrollBar()->maximum();
-    });
-    connect(&model, &QAbstractItemModel::rowsInserted, this,
-            [this](const QModelIndex&, int first, int last) { handleNewRows(first, last); });
-    connect(&model, &QAbstractItemModel::modelReset, this, &MessagesPane::refresh);
-    connect(&model, &QAbstractItemModel::layoutChanged, this, &MessagesPane::refresh);
-    connect(&model, &QAbstractItemModel::rowsRemoved, this, &MessagesPane::refresh);
-    connect(&model, &QAbstractItemModel::dataChanged, this, &MessagesPane::refresh);
+    followNewRows();
+    connect(&messageLog, &QAbstractItemModel::rowsInserted, this,
+            [this](const QModelIndex&, int first, int last) { selectSentMessage(first, last); });
+    connect(m_model, &QAbstractItemModel::modelReset, this, &MessagesPane::refresh);
+    connect(m_model, &QAbstractItemModel::rowsInserted, this, &MessagesPane::refresh);
+    connect(m_model, &QAbstractItemModel::layoutChanged, this, &MessagesPane::refresh);
+    connect(m_model, &QAbstractItemModel::dataChanged, this, &MessagesPane::inspectCurrentRow);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &MessagesPane::inspectCurrentRow);
-    connect(m_table, &QTableView::doubleClicked, m_inspector, &MessageInspector::reply);
+    connect(m_table, &QTableView::pressed, this, [this] {
+        m_sentRow = QModelIndex();
+        inspectCurrentRow();
+    });
+    onRowActivated(*m_table, [this] { activateCurrentRow(); });
+    connect(m_composer, &MessageComposer::conditionsChanged, m_table->viewport(),
+            qOverload<>(&QWidget::update));
     connect(m_composer, &MessageComposer::sendRequested, this,
             [this] { m_isAwaitingSentRow = true; });
     const auto markRead = [this] {
         if (isVisible()) {
-            m_model.markRead();
+            m_messages.markRead();
         }
     };
-    connect(&model, &MessageLogModel::unreadChanged, this, markRead);
+    connect(&messageLog, &MessageLogModel::unreadChanged, this, markRead);
     onWidgetEvents(*this, {QEvent::Show}, markRead);
-    setAccessibleName(tr("Messages"));
+    setAccessibleName(tr("Console"));
     refresh();
     setTraits({.mainView = m_composer, .filterBar = m_filter});
+}
+
+MessagesPane::~MessagesPane() {
+    // The table scrolls in ~QWidget(), after the members have been destroyed.
+    m_table->verticalScrollBar()->disconnect(this);
 }
 
 QWidget* MessagesPane::makeLogPane() {
     QFrame* pane = makePanel(this, QStringLiteral("historyPane"), "surface");
     m_filter = new FilterBar(pane);
     m_filter->setObjectName(QStringLiteral("messageFilterBar"));
-    m_filter->setPlaceholder(tr("Filter, e.g. from:db-1 flush"));
-    m_filter->setFields(&MessageLogModel::filterFields);
+    m_filter->setPlaceholder(tr("Filter, e.g. node:db-1"));
+    m_filter->setFields(&ConsoleModel::filterFields);
     connect(m_filter, &FilterBar::filterChanged, this, &MessagesPane::applyFilter);
-    m_scope = makeWidget<QComboBox>(m_filter, QStringLiteral("messageScope"));
-    m_scope->setAccessibleName(tr("Direction"));
-    m_scope->addItems({tr("All"), tr("Sent"), tr("Received")});
-    m_filter->addTrailingWidget(m_scope);
-    connect(m_scope, &QComboBox::currentIndexChanged, this, &MessagesPane::applyFilter);
-    m_truncatedNote = makeLabel(pane, QStringLiteral("historyOlder"), FontRole::Small, "secondary");
-    m_truncatedNote->setContentsMargins(12, 4, 12, 4);
-    m_truncatedNote->setText(tr("Older messages were discarded"));
+    addToggles();
+    m_note = makeParagraph(pane, QStringLiteral("historyOlder"), FontRole::Small, "secondary");
+    m_note->setContentsMargins(12, 4, 12, 4);
     m_table = new QTableView(pane);
-    m_table->setAccessibleName(tr("Sent and received messages, oldest first"));
+    m_table->setAccessibleName(tr("Events and messages, oldest first"));
     setUpTable(*m_table, QStringLiteral("messageTable"));
-    m_table->setModel(&m_model);
-    m_table->setItemDelegate(new MessageDelegate(m_table));
-    m_table->setSelectionMode(QAbstractItemView::SingleSelection);
+    m_model = new ConsoleModel(m_events, m_messages, m_table);
+    m_table->setModel(m_model);
+    m_table->horizontalHeader()->hide();
+    m_table->setItemDelegate(new ConsoleDelegate(*m_model, *m_composer, m_table));
+    m_table->setSelectionMode(QAbstractItemView::ExtendedSelection);
+    m_table->hideColumn(ConsoleModel::Note);
     auto* fitter =
-        new ColumnFitter(*m_table, [](int column) { return column >= MessageLogModel::Preview; });
-    fitter->setLowPriorityColumn(MessageLogModel::Preview);
-    fitter->setOptionalColumns(
-        {MessageLogModel::Bytes, MessageLogModel::Delivery, MessageLogModel::Time});
-    // The result of a sent message gets shorter as the nodes confirm it.
-    connect(&m_model, &QAbstractItemModel::dataChanged, fitter, [fitter](const QModelIndex& first) {
-        if (first.data(MessageLogModel::OutgoingRole).toBool()) {
-            fitter->restart();
+        new ColumnFitter(*m_table, [](int column) { return column == ConsoleModel::Detail; });
+    fitter->setOptionalColumns({ConsoleModel::Call, ConsoleModel::Time});
+    // Qt would put the focus on the first row, which has usually scrolled out of view.
+    onWidgetEvents(*m_table, {QEvent::FocusIn}, [this] {
+        if (!m_table->currentIndex().isValid()) {
+            const QModelIndex cell = m_table->indexAt(m_table->viewport()->rect().center());
+            m_table->selectionModel()->setCurrentIndex(cell, QItemSelectionModel::NoUpdate);
         }
     });
     m_table->setMinimumHeight(1);
     m_empty = makePlaceholderLabel(*m_table, QStringLiteral("messagesEmpty"));
     connect(m_filter, &FilterBar::escapePressed, m_table, qOverload<>(&QWidget::setFocus));
-    makeColumnLayout(pane, {m_filter, m_truncatedNote, {m_table, 1}});
+    makeColumnLayout(pane, {m_filter, m_note, {m_table, 1}});
     return pane;
 }
 
+void MessagesPane::addToggles() {
+    const auto add = [this](const char* name, const QString& text, bool isChecked,
+                            const std::function<void(bool)>& apply) {
+        auto* toggle = makeWidget<QToolButton>(m_filter, QLatin1String(name));
+        toggle->setProperty("kind", QStringLiteral("chip"));
+        toggle->setFont(fontForRole(FontRole::Small));
+        toggle->setFocusPolicy(Qt::TabFocus);
+        toggle->setText(text);
+        toggle->setToolTip(tr("Show or hide these rows. Warnings are always shown."));
+        toggle->setCheckable(true);
+        toggle->setChecked(isChecked);
+        connect(toggle, &QToolButton::toggled, this, apply);
+        m_filter->addTrailingWidget(toggle);
+        return toggle;
+    };
+    add("showNodes", tr("Nodes"), /*isChecked=*/true,
+        [this](bool on) { m_events.setGroupVisible(EventLogModel::Members, on); });
+    add("showMessages", tr("Messages"), /*isChecked=*/true, [this](bool on) {
+        m_events.setGroupVisible(EventLogModel::Messages, on);
+        m_messages.setVisible(on);
+    });
+    add("showFindings", tr("Findings"), /*isChecked=*/true,
+        [this](bool on) { m_events.setGroupVisible(EventLogModel::Findings, on); });
+    QToolButton* routine = add("showRoutine", tr("Routine"), /*isChecked=*/false,
+                               [this](bool on) { m_events.setRoutineVisible(on); });
+    routine->setToolTip(tr("Show pings, periodic push/pulls, health scores and repetitions"));
+}
+
+void MessagesPane::followNewRows() {
+    QScrollBar* bar = m_table->verticalScrollBar();
+    connect(bar, &QScrollBar::valueChanged, this,
+            [this, bar](int value) { m_isAtEnd = value >= bar->maximum(); });
+    connect(bar, &QScrollBar::rangeChanged, this, [this, bar](int, int maximum) {
+        if (m_isAtEnd) {
+            bar->setValue(maximum);
+        }
+    });
+    connect(m_model, &QAbstractItemModel::modelReset, this, [this] { m_isAtEnd = true; });
+}
+
 ExportTable MessagesPane::exportRows(RowScope which) const {
-    return m_model.exportRows(rowIndexes(*m_table, which));
+    return m_model->exportRows(rowIndexes(*m_table, which));
 }
 
 TablePage::RowContext MessagesPane::rowContext() const {
     const QModelIndex cell = m_table->currentIndex();
-    NodeNames members;
-    if (cell.isValid()) {
-        const LoggedMessage& message = m_model.message(cell.row());
-        members = message.content.nodes.size() == 1 ? message.content.nodes : NodeNames();
+    const LoggedMessage* message = m_model->message(cell.row());
+    if (message == nullptr) {
+        return {cell.data(EventLogModel::MembersRole).value<NodeNames>(),
+                cell.data(EventLogModel::FilterRole).toString()};
     }
+    NodeNames members = message->content.nodes.size() == 1 ? message->content.nodes : NodeNames();
     members.removeAll(NodeName());
-    if (cell.column() == MessageLogModel::Peer && !members.isEmpty()) {
+    if (cell.column() == ConsoleModel::Node && !members.isEmpty()) {
         return {members,
                 makeFilterTerm(QStringLiteral("node"), QStringLiteral(":"), members[0].escaped())};
     }
@@ -192,46 +335,74 @@ TablePage::RowContext MessagesPane::rowContext() const {
     return {members, text == TextFormat::placeholder() ? QString() : makeFilterTerm({}, {}, text)};
 }
 
-void MessagesPane::handleNewRows(int first, int last) {
+void MessagesPane::selectSentMessage(int first, int last) {
     for (int row = first; row <= last && m_isAwaitingSentRow; ++row) {
-        if (m_model.message(row).outgoing) {
+        if (m_messages.message(row).outgoing) {
             m_isAwaitingSentRow = false;
-            m_isAtEnd = true;
+            const QModelIndex cell =
+                m_model->index(m_model->findMessage(row), ConsoleModel::Detail);
+            m_sentRow = cell;
             // Avoid selectRow(), which behaves differently while Ctrl is still pressed.
             m_table->selectionModel()->setCurrentIndex(
-                m_model.index(row, MessageLogModel::Preview),
-                QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+                cell, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
             m_inspector->showRecipients();
+            m_table->scrollToBottom();
         }
     }
-    if (m_isAtEnd) {
-        m_table->scrollToBottom();
+}
+
+void MessagesPane::activateCurrentRow() {
+    const QModelIndex cell = m_table->currentIndex();
+    if (m_model->message(cell.row()) != nullptr) {
+        m_sentRow = QModelIndex();
+        inspectCurrentRow();
+        m_inspector->reply();
+        return;
     }
-    refresh();
+    const auto time = cell.data(EventLogModel::ReportedAtRole).value<base::WallTime>();
+    if (cell.data(EventLogModel::GroupRole).toInt() == EventLogModel::Findings) {
+        Q_EMIT findingsRequested();
+    } else {
+        Q_EMIT nodeActivated(firstNode(cell.data(EventLogModel::MembersRole).value<NodeNames>()));
+    }
+    Q_EMIT timeRequested(time);
 }
 
 void MessagesPane::applyFilter() {
-    const auto scope = static_cast<MessageLogModel::Scope>(m_scope->currentIndex());
-    m_filter->setError(m_model.setFilter(m_filter->text(), scope));
+    m_events.setFilter(m_filter->text());
+    m_filter->setError(m_messages.setFilter(m_filter->text()));
     if (m_table->currentIndex().isValid()) {
         m_table->scrollTo(m_table->currentIndex());
     }
 }
 
 void MessagesPane::inspectCurrentRow() {
-    const QModelIndex cell = m_table->selectionModel()->selectedIndexes().value(0);
-    const LoggedMessage* message = cell.isValid() ? &m_model.message(cell.row()) : nullptr;
-    m_inspector->setMessage(message, cell.siblingAtColumn(MessageLogModel::Time).data().toString());
+    const QItemSelection selection = m_table->selectionModel()->selection();
+    const int row = selection.size() == 1 && selection[0].height() == 1 ? selection[0].top() : -1;
+    if (row != m_sentRow.row()) {
+        m_sentRow = QModelIndex();
+    }
+    const LoggedMessage* message = m_model->message(row);
+    m_inspector->setMessage(m_sentRow.isValid() ? nullptr : message,
+                            m_model->index(row, ConsoleModel::Time).data().toString());
     Q_EMIT messageSelected(message);
 }
 
 void MessagesPane::refresh() {
     inspectCurrentRow();
-    m_truncatedNote->setVisible(m_model.hasDroppedLines());
-    m_empty->setVisible(m_model.rowCount() == 0);
-    m_empty->setText(m_filter->text().isEmpty() && m_scope->currentIndex() == 0
-                         ? tr("No messages yet.")
-                         : tr("No messages match the filter."));
+    QStringList notes;
+    if (const std::optional<base::WallTime> until = m_events.recordedUntil()) {
+        notes << tr("Rows until %1 are from the history. Replay that time to see its messages.")
+                     .arg(TextFormat::dayAndTime(*until));
+    }
+    if (m_events.hasDroppedLines() || m_messages.hasDroppedLines()) {
+        notes << tr("Older rows were discarded.");
+    }
+    setTextOrHide(*m_note, notes.join(u' '));
+    const bool hasRows = m_events.totalCount() > 0 || m_messages.lines().size() > 0;
+    m_empty->setText(hasRows ? tr("No rows match the filter and the time range.")
+                             : tr("No events or messages yet."));
+    m_empty->setVisible(m_model->rowCount() == 0);
 }
 
 /// A QShortcut would conflict with the one that ends the projector mode.

@@ -1,25 +1,30 @@
 #pragma once
 
+#include <QPersistentModelIndex>
+
 #include "gui/pages/table_page.h"
 
-class QComboBox;
 class QLabel;
 class QSplitter;
 class QTableView;
 
 namespace swimscope::gui {
 
+class ConsoleModel;
+class EventLogModel;
 class MessageComposer;
 class MessageInspector;
 class MessageLogModel;
 struct LoggedMessage;
 
-/// The Messages pane, with the message log and the inspector above the composer.
+/// The Console: the list of events and messages and the inspector of a message, above the composer.
+/// The list follows new rows until the user scrolls up.
 class MessagesPane final : public TablePage {
     Q_OBJECT
 
 public:
-    explicit MessagesPane(MessageLogModel& model, QWidget* parent = nullptr);
+    MessagesPane(EventLogModel& eventLog, MessageLogModel& messageLog, QWidget* parent = nullptr);
+    ~MessagesPane() override;
     MessageComposer& composer() { return *m_composer; }
     MessageInspector& inspector() { return *m_inspector; }
     QTableView& table() { return *m_table; }
@@ -30,6 +35,10 @@ Q_SIGNALS:
     /// Emitted when the selection or the selected message may have changed. `message` is null
     /// without a selection, and is valid only during the call.
     void messageSelected(const swimscope::gui::LoggedMessage* message);
+    void nodeActivated(const std::optional<NodeName>& name);
+    void findingsRequested();
+    /// Emitted to go to the time of an activated event.
+    void timeRequested(base::WallTime time);
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;
@@ -37,24 +46,30 @@ protected:
 
 private:
     QWidget* makeLogPane();
-    void handleNewRows(int first, int last);
+    void addToggles();
+    void followNewRows();
+    /// The arguments are new rows of the message log.
+    void selectSentMessage(int first, int last);
+    void activateCurrentRow();
     void applyFilter();
     void inspectCurrentRow();
     void refresh();
 
-    MessageLogModel& m_model;
+    EventLogModel& m_events;
+    MessageLogModel& m_messages;
+    ConsoleModel* m_model;
     MessageComposer* m_composer;
     MessageInspector* m_inspector;
     QSplitter* m_splitter;
     FilterBar* m_filter;
-    /// Indexed by MessageLogModel::Scope.
-    QComboBox* m_scope;
-    QLabel* m_truncatedNote;
+    /// Explains why older rows are missing.
+    QLabel* m_note;
     QTableView* m_table;
     QLabel* m_empty;
     /// True from a send until its row appears. That row is then selected to show its results.
     bool m_isAwaitingSentRow = false;
-    /// True if the last row was visible before the latest insertion.
+    /// The row that a send has selected. It opens the inspector only when the user selects it.
+    QPersistentModelIndex m_sentRow;
     bool m_isAtEnd = true;
 };
 

@@ -7,6 +7,7 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QRegularExpressionValidator>
+#include <QScrollBar>
 #include <QToolButton>
 #include <algorithm>
 #include <utility>
@@ -145,9 +146,15 @@ void PayloadEditor::fitHeightToText() {
     // The font of the widgets is taller than the monospace font, as are the CJK fallback fonts.
     const int lineHeight =
         std::max(fontMetrics().lineSpacing(), m_text->fontMetrics().lineSpacing());
-    m_text->setFixedHeight(lines * lineHeight + kInlineExtraHeight);
+    // QPlainTextEdit scrolls several lines unless they fit with both margins.
+    const int extraHeight = lines == 1 ? kInlineExtraHeight : 3 * kInlineTextMargin;
+    m_text->setFixedHeight(lines * lineHeight + extraHeight);
     m_text->setVerticalScrollBarPolicy(document.lineCount() > lines ? Qt::ScrollBarAsNeeded
                                                                     : Qt::ScrollBarAlwaysOff);
+    if (document.lineCount() <= lines) {
+        // The field scrolled to the new line before it grew.
+        m_text->verticalScrollBar()->setValue(0);
+    }
 }
 
 QString PayloadEditor::viewName() const {
@@ -165,6 +172,20 @@ std::optional<QByteArray> PayloadEditor::payload() const {
 void PayloadEditor::setPayload(const QByteArray& bytes) {
     m_content = {.bytes = bytes, .source = app_protocols::toReadableSource(toBytesView(bytes))};
     showSource(*m_content.source);
+}
+
+void PayloadEditor::setInput(const Source& source) {
+    const app_protocols::EncodedPayload encoded = app_protocols::encodePayload(source);
+    m_content = {toByteArray(encoded.bytes), translatePhrase(encoded.error), source};
+    showSource(source);
+}
+
+void PayloadEditor::clear() {
+    if (m_view == File) {
+        removeFile();
+    } else {
+        m_text->clear();
+    }
 }
 
 void PayloadEditor::setError(const QString& text, bool highlighted) {
@@ -226,11 +247,8 @@ PayloadEditor::View PayloadEditor::viewOf(const Source& source) {
 void PayloadEditor::selectView(View view) {
     if (view == Text && !m_content.error.isEmpty()) {
         // Invalid input has no bytes to preserve, so its characters become the payload.
-        const Source text{
-            .syntax = Source::Syntax::Text, .text = m_shown.text, .typeByte = m_shown.typeByte};
-        const app_protocols::EncodedPayload encoded = app_protocols::encodePayload(text);
-        m_content = {toByteArray(encoded.bytes), translatePhrase(encoded.error), text};
-        showSource(text);
+        setInput(
+            {.syntax = Source::Syntax::Text, .text = m_shown.text, .typeByte = m_shown.typeByte});
     } else if (const auto source = findSource(view)) {
         showSource(*source);
     }

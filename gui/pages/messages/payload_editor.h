@@ -40,6 +40,11 @@ public:
     QString inputError() const { return m_content.error; }
     /// Shows `bytes` in the most readable view.
     void setPayload(const QByteArray& bytes);
+    /// Returns the input with its format. Nullopt for a file.
+    const std::optional<app_protocols::PayloadSource>& input() const { return m_content.source; }
+    void setInput(const app_protocols::PayloadSource& source);
+    /// Removes the text or the file, and keeps the format.
+    void clear();
     /// Reads the payload from a regular file. Later changes of the file have no effect.
     void loadFile(const QString& path);
     /// Shows `text` below the payload. `highlighted` selects the error color.

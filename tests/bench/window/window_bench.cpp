@@ -147,7 +147,6 @@ int main(int argc, char** argv) {
         measure(capture, gui::SideBar::Timeline, "Timeline");
         measure(capture, gui::SideBar::Cluster, "Cluster");
         measure(capture, gui::SideBar::MemberViews, "Member views");
-        measure(capture, gui::SideBar::Events, "Events");
     }
     std::puts("Goals: 5% of a core when healthy, and pauses of at most 100 ms");
 }

@@ -43,6 +43,7 @@ class PacketCaptureTest : public QObject {
     }
     void showPacketsOfMessage(int row) const {
         m_fixture->action("actionShowMessages").trigger();
+        m_fixture->find<FilterBar>("messageFilterBar").setText("dir:in | dir:out");
         m_fixture->window->findChild<MessagesPane*>()->table().selectRow(row);
         m_fixture->find<QPushButton>("showPacketsButton").click();
         QVERIFY(m_fixture->find<QTableView>("packetTable").isVisible());
@@ -104,7 +105,7 @@ private Q_SLOTS:
 
     void searchesStateMetadataAndAckPayloads() {
         joinSerf();
-        m_fixture->bridge->submitLine("tag color=crimson");
+        m_fixture->bridge->submit(swimscope::session::SetTagsCommand{{{"color", "crimson"}}});
         m_fixture->advance();
         QVERIFY(countRows("type:alive crimson") > 0);
         QVERIFY(countRows("type:push/pull StatusLTimes") > 0);
@@ -113,7 +114,8 @@ private Q_SLOTS:
 
     void namesASerfEventInItsRow() {
         joinSerf();
-        m_fixture->bridge->submitLine("event deploy v2");
+        m_fixture->bridge->send(
+            {.payload = "v2", .delivery = Delivery::UserEvent, .name = "deploy"});
         m_fixture->advance();
         QVERIFY(countRows("type:user deploy") > 0);
         const QString summary = packets().index(0, PacketLogModel::Summary).data().toString();

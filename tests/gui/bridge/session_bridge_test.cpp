@@ -41,17 +41,10 @@ class SessionBridgeTest : public QObject {
         }
         return {};
     }
-    bool consoleContains(const QString& text) {
-        return rows(m_bridge->console(), {0}).join('\n').contains(text);
-    }
-    int lastConsoleKind() {
-        const auto& console = m_bridge->console();
-        return console.index(console.rowCount() - 1, 0).data(ConsoleModel::KindRole).toInt();
-    }
     /// Returns the rows of the sent messages. The log also contains received messages.
     QModelIndexList sentMessages() {
         const auto& log = m_bridge->messages();
-        return log.match(log.index(0, MessageLogModel::Result), MessageLogModel::OutgoingRole, true,
+        return log.match(log.index(0, MessageLogModel::Note), MessageLogModel::OutgoingRole, true,
                          /*hits=*/-1, Qt::MatchExactly);
     }
     QString lastResult() {
@@ -99,7 +92,7 @@ private Q_SLOTS:
         QVERIFY(!sent[0].data(MessageLogModel::FailedRole).toBool());
         m_cluster->send(peer().escaped(), "scope", "reply");
         m_cluster->advance();
-        QVERIFY(rows(m_bridge->messages(), {MessageLogModel::Preview}).contains("reply"));
+        QVERIFY(rows(m_bridge->messages(), {MessageLogModel::Detail}).contains("reply"));
     }
 
     void measuresPing() {
@@ -112,76 +105,6 @@ private Q_SLOTS:
         m_cluster->advance(std::chrono::milliseconds(100));
         QVERIFY(m_bridge->nodes().record(other)->lastRtt().has_value());
         QVERIFY(m_bridge->nodes().record(other)->rtt.size() > samples);
-        m_bridge->submitLine("members");
-        m_cluster->advance();
-        QVERIFY(consoleContains("ms  "));
-    }
-
-    void runsConsoleCommands() {
-        QCOMPARE(m_bridge->start(demo()), QString());
-        m_cluster->advance();
-        QCOMPARE(aliveCount(), kDemoMembers);
-        m_bridge->submitLine("members");
-        m_cluster->advance();
-        QVERIFY(consoleContains(peer().escaped() + " "));
-        m_bridge->submitLine("health");
-        m_cluster->advance();
-        QVERIFY(consoleContains("Health score"));
-        m_bridge->submitLine("send no-such-node hello");
-        m_cluster->advance();
-        QCOMPARE(lastConsoleKind(), int(ConsoleModel::Failure));
-        QCOMPARE(m_bridge->messages().rowCount(), 1);
-    }
-
-    void printsTheRecipientsOfConsoleMessagesOnly() {
-        QCOMPARE(m_bridge->start(demo()), QString());
-        m_cluster->advance();
-        m_bridge->send({{peer()}, "from the composer"});
-        m_bridge->submitLine("broadcast hello");
-        m_cluster->advance(std::chrono::minutes(1));
-        const QStringList lines = rows(m_bridge->console(), {0});
-        QVERIFY(lines.contains("Recipients of “broadcast hello”:"));
-        QCOMPARE(lines.filter("EVIDENCE").size(), 1);
-        QVERIFY(consoleContains(peer().escaped() + "  "));
-        QCOMPARE(lines.last(), lastResult());
-    }
-
-    void printsQueryResponsesButNotAcks() {
-        using swimscope::app_protocols::QueryResponse;
-        Script script;
-        SessionBridge bridge;
-        bridge.setSessionFactory([&script](const auto&) -> SimulatedCluster::SessionResult {
-            return std::unique_ptr<swimscope::session::Session>(
-                std::make_unique<ScriptedSession>(script));
-        });
-        ConnectionSettings settings = demo();
-        settings.source = {};
-        QCOMPARE(bridge.start(settings), QString());
-        bridge.submitLine("query load");
-        EventBuilder events;
-        events.addAppEvent(QueryResponse{1, "a", /*isAck=*/true});
-        events.addAppEvent(QueryResponse{1, "a", /*isAck=*/false, {}, {'4', '2'}});
-        script.records = events.take();
-        QTRY_COMPARE(bridge.console().rowCount(), 2);
-        QVERIFY(rows(bridge.console(), {0}).last().endsWith(": 42"));
-    }
-
-    void handlesLocalCommandsWithoutSession() {
-        m_bridge->submitLine("   ");
-        QCOMPARE(m_bridge->console().rowCount(), 0);
-        m_bridge->submitLine("help");
-        QVERIFY(consoleContains("All commands: members"));
-        QVERIFY(!consoleContains("--best-effort"));
-        m_bridge->submitLine("help send");
-        QVERIFY(consoleContains("--best-effort"));
-        m_bridge->submitLine("no-such-command");
-        QCOMPARE(lastConsoleKind(), int(ConsoleModel::Failure));
-        m_bridge->submitLine("members");
-        QVERIFY(consoleContains("Not connected"));
-        QSignalSpy quit(m_bridge.get(), &SessionBridge::quitRequested);
-        m_bridge->submitLine("quit");
-        QCOMPARE(quit.count(), 1);
-        QVERIFY(m_bridge->completionsForLine("mem").candidates.contains("members"));
     }
 
     void ignoresRequestsWithoutSession() {
@@ -225,27 +148,6 @@ private Q_SLOTS:
         QCOMPARE(aliveCount(), kDemoMembers);
     }
 
-    void parseErrorDoesNotRevealKey() {
-        const QString key = QString::fromLatin1(QByteArray(16, 'k').toBase64());
-        m_bridge->submitLine("key add " + key);
-        m_bridge->submitLine(key);
-        m_bridge->submitLine("keys " + key);
-        QVERIFY(consoleContains("Invalid command"));
-        QVERIFY(!consoleContains(key));
-    }
-
-    void completesNamesWithSpaces() {
-        ConnectionSettings settings = demo();
-        settings.name = "my scope";
-        QCOMPARE(m_bridge->start(settings), QString());
-        m_cluster->advance();
-        QCOMPARE(aliveCount(), kDemoMembers);
-        const ConsoleCompletion found =
-            m_bridge->completionsForLine(QString::fromUtf8("ping \"my"));
-        QCOMPARE(found.from, 5);
-        QCOMPARE(found.candidates, QStringList{"\"my scope\""});
-    }
-
     void reportsPayloadLimits() {
         // Only another Swimscope node accepts messages in a Serf cluster.
         SessionBridge other;
@@ -273,10 +175,12 @@ private Q_SLOTS:
         m_cluster->advance();
         QCOMPARE(lastResult(), "1 sent");
         const auto& log = m_bridge->messages();
-        m_bridge->submitLine("event deploy v42");
+        m_bridge->send({.payload = "v42",
+                        .delivery = swimscope::events::Delivery::UserEvent,
+                        .name = "deploy"});
         m_cluster->advance();
         QCOMPARE(log.rowCount(), 2);
-        QCOMPARE(log.index(1, MessageLogModel::Preview).data().toString(),
+        QCOMPARE(log.index(1, MessageLogModel::Detail).data().toString(),
                  QStringLiteral("deploy: v42"));
     }
 
@@ -295,12 +199,12 @@ private Q_SLOTS:
         QVERIFY(m_bridge->status().notices().text().isEmpty());
     }
 
-    void endsWhenLeaveIsTyped() {
+    void endsWhenLeaveIsSubmitted() {
         QSignalSpy stopped(m_bridge.get(), &SessionBridge::stopped);
         QCOMPARE(m_bridge->start(demo()), QString());
         m_cluster->advance();
         QCOMPARE(aliveCount(), kDemoMembers);
-        m_bridge->submitLine("leave");
+        m_bridge->submit(swimscope::session::LeaveCommand{});
         m_cluster->advance();
         QCOMPARE(stopped.count(), 1);
         QVERIFY(!m_bridge->isRunning());

@@ -115,11 +115,11 @@ private Q_SLOTS:
     void arrowKeysSelectPage() {
         SideBar sideBar;
         QSignalSpy selected(&sideBar, &SideBar::viewSelected);
-        sideBar.setView(SideBar::Events);
+        sideBar.setView(SideBar::State);
         open(sideBar);
         sideBar.findChild<QWidget*>("sideBarConnectivity")->setFocus();
         sideBar.findChild<QWidget*>("sideBarCluster")->setFocus(Qt::TabFocusReason);
-        QCOMPARE(focused(), QStringLiteral("sideBarEvents"));
+        QCOMPARE(focused(), QStringLiteral("sideBarState"));
         press(Qt::Key_Down);
         QCOMPARE(sideBar.view(), int(SideBar::Packets));
         QCOMPARE(selected.count(), 1);

@@ -104,9 +104,9 @@ private Q_SLOTS:
     }
 
     void disablesFilterForEmptyCell() {
-        m_window->messages.apply(m_builder.message("a", "hello").take());
+        m_window->messages.apply(m_builder.userEvent("a", "hello").take());
         QTableView& table = m_window->pages.messages().table();
-        table.setCurrentIndex(m_window->messages.index(0, MessageLogModel::Result));
+        table.setCurrentIndex(table.model()->index(0, MessageLogModel::Node));
         QVERIFY(withMenu(rightClick(table), [](QMenu& menu) {
             const QAction* filter = findAction(menu, "Filter by this value");
             QCOMPARE(filter->text(), QStringLiteral("&Filter by this value"));

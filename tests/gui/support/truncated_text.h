@@ -14,7 +14,6 @@
 #include <QTextDocumentFragment>
 #include <QToolTip>
 
-#include "gui/models/logs/event_log_model.h"
 #include "gui/models/logs/message_log_model.h"
 #include "gui/models/logs/recipient_table_model.h"
 #include "gui/models/nodes/node_table_model.h"
@@ -142,8 +141,7 @@ enum class Tooltips { Allowed, NotAllowed, AllowedForShortText };
 /// gets only the width that the other columns leave.
 inline bool isInStretchColumn(const QWidget& widget, const PaintedText& line) {
     static const QHash<QString, QList<int>> columns{
-        {"eventTable", {EventLogModel::Detail}},
-        {"messageTable", {MessageLogModel::Result, MessageLogModel::Preview}},
+        {"messageTable", {MessageLogModel::Node, MessageLogModel::Note, MessageLogModel::Detail}},
         {"recipientTable", {RecipientTableModel::Evidence}},
         {"nodeTable", {NodeTableModel::SuspectedBy, NodeTableModel::Tags}}};
     const auto* table = qobject_cast<const QTableView*>(widget.parentWidget());

@@ -273,6 +273,7 @@ func main() {
 	relay := flag.Bool("relay", false, "broadcast each new user message again")
 	isStore := flag.Bool("store", false, "run a key-value store; enables set, partition and heal")
 	isBurst := flag.Bool("burst", false, "print only the index and size of each message")
+	isTraced := flag.Bool("trace", false, "print only the name of each callback")
 	flag.Parse()
 
 	p := &peer{meta: []byte(*meta), state: *state, relay: *relay}
@@ -284,6 +285,10 @@ func main() {
 		fail(err)
 	}
 	config.Delegate, config.Events, config.Conflict = p, p, p
+	if *isTraced {
+		t := tracer{p}
+		config.Delegate, config.Events, config.Conflict, config.Ping = t, t, t, t
+	}
 	if *isBurst {
 		config.Delegate = burstReceiver{p}
 	}

@@ -263,7 +263,7 @@ private Q_SLOTS:
         verifyPeerIsPolled();
         QCOMPARE(editor.text(), QString());
 
-        m_fixture->window->showView(SideBar::Events);
+        m_fixture->window->showView(SideBar::State);
         HistoryModel& history = m_fixture->bridge->history();
         QVERIFY(history.info().extent.has_value());
         history.seek(history.info().extent->from);
@@ -274,7 +274,7 @@ private Q_SLOTS:
         QCOMPARE(labelText("statusCluster"), QString());
         press(strip(), "reconnectButton");
         verifyPeerIsPolled();
-        QCOMPARE(m_fixture->find<SessionPages>("sessionPages").currentIndex(), SideBar::Events);
+        QCOMPARE(m_fixture->find<SessionPages>("sessionPages").currentIndex(), SideBar::State);
         disconnectFromPeer();
         auto& recent = m_fixture->find<QMenu>("recentMenu");
         Q_EMIT recent.aboutToShow();

@@ -88,7 +88,6 @@ private Q_SLOTS:
         m_app->action("actionFetch").trigger();
         m_app->advance();
         QVERIFY(label("statusLocalNode").contains("returned"));
-        QCOMPARE(m_app->bridge->console().rowCount(), 0);
         m_app->action("actionTcpOnly").trigger();
         m_app->advance();
         QVERIFY(button("pingButton").toolTip().contains("TCP only"));

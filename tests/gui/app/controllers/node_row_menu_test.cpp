@@ -1,11 +1,11 @@
 #include <QClipboard>
 #include <QListView>
 
-#include "gui/pages/events/events_page.h"
 #include "gui/pages/findings/findings_page.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/member_views/member_views_matrix.h"
 #include "gui/pages/member_views/member_views_page.h"
+#include "gui/pages/messages/messages_pane.h"
 #include "gui/pages/nodes/node_table_view.h"
 #include "gui/pages/nodes/nodes_pane.h"
 #include "tests/gui/support/context_menu.h"
@@ -114,8 +114,8 @@ private Q_SLOTS:
 
     void eventWithoutNodeDisablesNodeActions() {
         deliver(m_builder.joined("a").notice(events::SessionNotice::Severity::Info, "healthy"));
-        m_fixture->window->showView(SideBar::Events);
-        QTableView& table = pages().events().table();
+        m_fixture->action("actionShowMessages").trigger();
+        QTableView& table = pages().messages().table();
         table.selectionModel()->setCurrentIndex(
             table.model()->index(1, 0),
             QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);

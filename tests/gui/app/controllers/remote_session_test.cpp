@@ -408,7 +408,7 @@ private Q_SLOTS:
         establish(AccessMode::Observe);
         m_events.message("web", "after");
         deliver();
-        QCOMPARE(rows(m_fixture->bridge->messages(), {MessageLogModel::Preview}),
+        QCOMPARE(rows(m_fixture->bridge->messages(), {MessageLogModel::Detail}),
                  QStringList{"after"});
     }
 

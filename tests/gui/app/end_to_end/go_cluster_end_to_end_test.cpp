@@ -1,13 +1,17 @@
 #include <QComboBox>
+#include <QJsonDocument>
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QProcess>
 #include <QPushButton>
+#include <QTableView>
 #include <QToolButton>
 #include <QtTest>
 
+#include "gui/models/logs/console_model.h"
 #include "gui/models/status/findings_model.h"
 #include "gui/pages/frame/side_bar.h"
+#include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/window_fixture.h"
 
@@ -36,7 +40,8 @@ private Q_SLOTS:
         m_peer.start(program, {"-name", "go", "-bind", ownHost(1), "-meta", "zone=a"});
         QVERIFY2(m_peer.waitForStarted(), "the target swimscope_gopeer is not built");
         QTRY_VERIFY_WITH_TIMEOUT(hasPeerPrinted("started"), kTimeoutMs);
-        m_otherPeer.start(program, {"-name", "other", "-bind", ownHost(3), "-join", ownHost(1)});
+        m_otherPeer.start(program,
+                          {"-name", "other", "-bind", ownHost(3), "-join", ownHost(1), "-trace"});
         QTRY_VERIFY_WITH_TIMEOUT(hasPeerPrinted("other"), kTimeoutMs);
         m_fixture = std::make_unique<WindowFixture>(WindowFixture::RealTime{});
         ConnectionSettings settings;
@@ -78,6 +83,50 @@ private Q_SLOTS:
             QTest::mouseClick(&send, Qt::LeftButton);
             QTRY_VERIFY_WITH_TIMEOUT(hasPeerPrinted('"' + typed.toHex() + '"'), kTimeoutMs);
         }
+    }
+
+    /// A further Go node acts on the local node and on "other", which logs its callbacks.
+    void namesTheCallbacksThatAGoNodeLogs() {
+        m_fixture->find<QToolButton>("showRoutine").click();
+        const QAbstractItemModel& console = *m_fixture->find<QTableView>("messageTable").model();
+        const auto toSet = [](QStringList names) {
+            names.removeAll(QString());
+            // The program calls this function, so it is not a callback.
+            names.removeAll("Join");
+            names.removeDuplicates();
+            names.sort();
+            return names;
+        };
+        QStringList logged;
+        const auto expect = [&](int count) {
+            const auto readLog = [&] {
+                while (m_otherPeer.canReadLine()) {
+                    logged
+                        << QJsonDocument::fromJson(m_otherPeer.readLine())["callback"].toString();
+                }
+                return toSet(logged);
+            };
+            QTRY_COMPARE_WITH_TIMEOUT(readLog().size(), count, kTimeoutMs);
+            QTRY_COMPARE_WITH_TIMEOUT(toSet(rows(console, {ConsoleModel::Call})), readLog(),
+                                      kTimeoutMs);
+        };
+        expect(2);
+        QProcess actor;
+        actor.start(m_peer.program(),
+                    {"-name", "actor", "-bind", ownHost(4), "-join", ownHost(3), "-state", "8"});
+        // The push/pulls deliver each change even if gossip misses a node.
+        const QByteArray sync = QString("join %1\njoin %2\n")
+                                    .arg(m_fixture->bridge->status().address(), ownHost(3))
+                                    .toUtf8();
+        actor.write(sync);
+        expect(3);
+        actor.write("send-reliable scope 6869\nsend-reliable other 6869\n");
+        expect(4);
+        actor.write("update zone=b\n" + sync);
+        expect(5);
+        actor.kill();
+        actor.waitForFinished();
+        expect(6);
     }
 
     void acknowledgingACrashKeepsTheNodeDead() {

@@ -184,16 +184,6 @@ private Q_SLOTS:
         const QSignalSpy refused(&bridge(), &SessionBridge::commandRefused);
         bridge().ping(m_killed);
         QCOMPARE(refused.count(), 1);
-        const ConsoleModel& console = bridge().console();
-        const auto lastLine = [&] { return console.index(console.rowCount() - 1, 0).data(); };
-        bridge().submitLine("broadcast hello");
-        QCOMPARE(lastLine().toString(), refused[0][0].toString());
-        bridge().submitLine("members");
-        m_fixture->advance();
-        QVERIFY(!console
-                     .match(console.index(0, 0), Qt::DisplayRole, m_killed.escaped(), 1,
-                            Qt::MatchContains)
-                     .isEmpty());
         QVERIFY(bridge().status().isMember());
 
         endSession();
@@ -207,13 +197,13 @@ private Q_SLOTS:
     void keepsMessagesAndMeasurementsAcrossReplay() {
         recordHealthyDemo();
         // The Cluster page would mark the reply as read.
-        m_fixture->window->showView(SideBar::Events);
-        bridge().submitLine("connectivity --yes");
+        m_fixture->window->showView(SideBar::State);
+        bridge().submit(swimscope::session::ConnectivityCommand{/*confirmed=*/true});
         m_fixture->advance(std::chrono::seconds(20));
         QVERIFY(!bridge().connectivity().isMeasuring());
         const QSet<QString> measured = listMeasuredNodes();
         QVERIFY(!measured.isEmpty());
-        bridge().submitLine("send " + m_killed.escaped() + " hello");
+        bridge().send({{m_killed}, "hello"});
         m_fixture->cluster.send(m_killed.escaped(), "scope", "reply");
         m_fixture->advance();
         QCOMPARE(bridge().messages().unreadCount(), 1);

@@ -7,6 +7,7 @@
 #include "gui/pages/messages/messages_pane.h"
 #include "gui/pages/nodes/node_table_view.h"
 #include "gui/pages/nodes/nodes_pane.h"
+#include "gui/widgets/tables/filter_bar.h"
 #include "tests/gui/support/context_menu.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/window_fixture.h"
@@ -193,6 +194,7 @@ private Q_SLOTS:
         join();
         m_fixture->bridge->send({{"db-1"}, "hello"});
         m_fixture->advance();
+        m_fixture->find<FilterBar>("messageFilterBar").setText("dir:in | dir:out");
         m_fixture->window->findChild<MessagesPane*>()->table().selectRow(0);
         QCOMPARE(map().scene().recipients.keys(), NodeNames{"db-1"});
     }
@@ -203,7 +205,7 @@ private Q_SLOTS:
         for (const PacketFlight& flight : map().flights()) {
             QVERIFY(!flight.packet.isMeasurement);
         }
-        m_fixture->window->showView(SideBar::Events);
+        m_fixture->window->showView(SideBar::State);
         m_fixture->advance();
         QVERIFY(map().flights().empty());
     }

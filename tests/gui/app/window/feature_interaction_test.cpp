@@ -126,7 +126,7 @@ private Q_SLOTS:
     void dropsTheSelectedCellOfAHiddenMatrix() {
         QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
         window().showView(SideBar::Connectivity);
-        m_fixture->bridge->submitLine("connectivity");
+        m_fixture->bridge->submit(swimscope::session::ConnectivityCommand{});
         auto& matrix = m_fixture->find<MatrixView>("linksMatrix");
         m_fixture->advance();
         QVERIFY(matrix.rows() >= 2);

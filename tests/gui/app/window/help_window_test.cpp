@@ -64,7 +64,7 @@ private Q_SLOTS:
 
     void opensAtTopicOfModalDialog() {
         QWidget window;
-        DialogHelpFilter keys([] { return int(SideBar::Events); }, &window);
+        DialogHelpFilter keys([] { return int(SideBar::State); }, &window);
         const auto firstTopic = [&](const char* name) {
             QDialog dialog;
             dialog.setObjectName(QLatin1String(name));
@@ -84,7 +84,7 @@ private Q_SLOTS:
         };
         QCOMPARE(firstTopic("connectionDialog"), QStringLiteral("Connecting to a cluster"));
         QCOMPARE(firstTopic("confirmDialog"), QStringLiteral("Confirmations"));
-        QCOMPARE(firstTopic("anyOther"), QStringLiteral("Events"));
+        QCOMPARE(firstTopic("anyOther"), QStringLiteral("Application state"));
     }
 
     void hasSameSectionsInBothLanguages() {

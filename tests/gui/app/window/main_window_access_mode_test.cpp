@@ -70,11 +70,12 @@ class MainWindowAccessModeTest : public QObject {
         QCOMPARE(kind(), Kind::Joined);
         QCOMPARE(m_fixture->aliveCount(), 2);
     }
-    void type(const char* line) {
-        m_fixture->window->setConsoleVisible(true);
-        auto& input = m_fixture->find<QLineEdit>("consoleInput");
-        input.setText(QLatin1String(line));
-        QTest::keyClick(&input, Qt::Key_Return);
+    void sendToPeer(const char* payload) {
+        m_fixture->find<QLineEdit>("recipientText").setText("peer");
+        auto& field = m_fixture->find<QPlainTextEdit>("payloadText");
+        field.setPlainText(payload);
+        QTest::keyClick(&field, Qt::Key_Return);
+        m_fixture->advance();
     }
 
 private Q_SLOTS:
@@ -106,12 +107,12 @@ private Q_SLOTS:
         m_fixture->window->startProfile(profile);
         m_fixture->advance();
         QCOMPARE(m_fixture->aliveCount(), 1);
-        type("send peer locked");
+        sendToPeer("locked");
         onNextDialog([](QWidget& dialog) { press(dialog, "confirmDo"); });
         press(*m_fixture->window, "unlockButton");
-        type("send peer unlocked");
+        sendToPeer("unlocked");
         m_fixture->advance();
-        QCOMPARE(rows(m_peer->messages(), {MessageLogModel::Preview}), QStringList{"unlocked"});
+        QCOMPARE(rows(m_peer->messages(), {MessageLogModel::Detail}), QStringList{"unlocked"});
         QVERIFY(m_peer->nodes().record("scope") == nullptr);
     }
 
@@ -218,7 +219,7 @@ private Q_SLOTS:
         const auto& send = m_fixture->find<QPushButton>("sendButton");
         QVERIFY(!send.isEnabled());
         QVERIFY2(send.toolTip().contains("only cluster member"), qPrintable(send.toolTip()));
-        type("broadcast hello");
+        sendToPeer("hello");
         QCOMPARE(QApplication::activeModalWidget(), nullptr);
         QCOMPARE(m_fixture->bridge->messages().rowCount(), 0);
     }
@@ -230,34 +231,13 @@ private Q_SLOTS:
         onNextDialog([](QWidget& dialog) { press(dialog, "confirmCancel"); });
         pill.click();
         QVERIFY(!pill.isChecked());
-        for (const char* line : {"broadcast hi", "se\"nd\" peer hi", "event\tdeploy"}) {
-            m_fixture->bridge->console().clear();
-            type(line);
-            QVERIFY2(rows(m_fixture->bridge->console(), {0}).last().contains("Sending is locked"),
-                     line);
-        }
+        sendToPeer("locked");
+        QCOMPARE(m_fixture->bridge->messages().rowCount(), 0);
         onNextDialog([](QWidget& dialog) { press(dialog, "confirmDo"); });
         press(*m_fixture->window, "unlockButton");
         QVERIFY(pill.isChecked());
-        type(qPrintable("send " + m_fixture->peer().escaped() + " hi"));
-        m_fixture->advance();
+        sendToPeer("hi");
         QCOMPARE(m_fixture->bridge->messages().rowCount(), 1);
-    }
-
-    void consoleJoinOfProductionRequiresTheName() {
-        startWithPeer(true);
-        type("mode observe");
-        const SessionStatus& status = m_fixture->bridge->status();
-        m_fixture->advance();
-        QVERIFY(status.isObserving());
-        type(qPrintable("join " + m_peer->status().address()));
-        QVERIFY(m_fixture->cluster.advanceUntil(
-            [] { return QApplication::activeModalWidget() != nullptr; }));
-        QVERIFY(!m_fixture->find<QPushButton>("confirmDo").isEnabled());
-        m_fixture->find<QLineEdit>("confirmTyped").setText("prod-eu");
-        press(*m_fixture->window, "confirmDo");
-        m_fixture->advance();
-        QCOMPARE(kind(), Kind::Joined);
     }
 
     void showsEachStateOfTenKillsInTheTableAndTheLane() {
@@ -314,7 +294,7 @@ private Q_SLOTS:
     void broadcastOutsideProductionNeedsNoConfirmation() {
         startWithPeer(false);
         QVERIFY(!m_fixture->find<QToolButton>("sendingPill").isVisible());
-        type("broadcast hello");
+        sendToPeer("hello");
         m_fixture->advance();
         QVERIFY(m_fixture->bridge->messages().rowCount() > 0);
     }

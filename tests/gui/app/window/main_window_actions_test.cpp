@@ -11,7 +11,6 @@
 #include <QToolButton>
 
 #include "gui/app/window/main_window.h"
-#include "gui/models/logs/console_model.h"
 #include "gui/pages/frame/side_bar.h"
 #include "gui/pages/nodes/node_table_view.h"
 #include "gui/pages/nodes/nodes_pane.h"

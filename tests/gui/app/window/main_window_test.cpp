@@ -45,7 +45,7 @@ private Q_SLOTS:
     }
 
     void landsOnTheClusterPage() {
-        window().showView(SideBar::Events);
+        window().showView(SideBar::State);
         ConnectionSettings settings;
         settings.mode = AccessMode::ObserveTcp;
         settings.seeds = {SimulatedCluster::spareAddress(1).toStdString()};
@@ -72,7 +72,7 @@ private Q_SLOTS:
         press(Qt::Key_4, Qt::ControlModifier);
         QCOMPARE(view(), int(SideBar::MemberViews));
         press(Qt::Key_7, Qt::ControlModifier);
-        QCOMPARE(view(), int(SideBar::Events));
+        QCOMPARE(view(), int(SideBar::Packets));
         press(Qt::Key_1, Qt::ControlModifier);
         QCOMPARE(view(), int(SideBar::Cluster));
         press(Qt::Key_2, Qt::ControlModifier);
@@ -98,7 +98,6 @@ private Q_SLOTS:
         press(Qt::Key_F9);
         QVERIFY(dock.isVisible());
         dock.close();
-        window().showView(SideBar::Events);
         QVERIFY(!dock.isVisible());
         QVERIFY(m_fixture->find<QWidget>("selectionSummary").isVisible());
     }
@@ -106,6 +105,7 @@ private Q_SLOTS:
     void remembersThePanesAfterARestart() {
         window().resize(1280, 720);
         QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
+        m_fixture->find<QAbstractButton>("messagesViewCollapse").click();
         m_fixture->find<QAbstractButton>("mapPaneCollapse").click();
         window().close();
         m_fixture->advance();

@@ -5,10 +5,10 @@
 #include "gui/models/common/text_format.h"
 #include "gui/pages/connectivity/connectivity_matrix.h"
 #include "gui/pages/connectivity/connectivity_page.h"
-#include "gui/pages/events/events_page.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/member_views/member_views_matrix.h"
 #include "gui/pages/member_views/member_views_page.h"
+#include "gui/pages/messages/messages_pane.h"
 #include "gui/pages/nodes/node_table_view.h"
 #include "gui/pages/nodes/nodes_pane.h"
 #include "gui/widgets/tables/filter_bar.h"
@@ -26,8 +26,8 @@ using namespace swimscope::gui::test;
 class PageTablesTest : public QObject {
     Q_OBJECT
 
-    /// The actions that show the nodes, the events and the messages.
-    static constexpr const char* kFilteredTableActions[] = {"actionShowNodes", "actionView6",
+    /// The actions that show the nodes and the Console.
+    static constexpr const char* kFilteredTableActions[] = {"actionShowNodes",
                                                             "actionShowMessages"};
 
     Script m_script;
@@ -132,12 +132,13 @@ private Q_SLOTS:
         QVERIFY(QTest::qWaitForWindowActive(m_fixture->window.get(), kTimeoutMs));
         for (const std::string& raw : names) {
             const NodeName name(raw);
-            show(SideBar::Events);
+            m_fixture->action("actionShowMessages").trigger();
             setFilter(makeFilterTerm("node", ":", name.escaped()));
             QCOMPARE(visibleRowCount(), 1);
-            pages().events().table().selectRow(0);
-            QTest::keyClick(&pages().events().table(), Qt::Key_Return);
-            show(SideBar::Cluster);
+            pages().messages().table().selectRow(0);
+            pages().messages().table().setFocus();
+            QTest::keyClick(&pages().messages().table(), Qt::Key_Return);
+            m_fixture->action("actionShowNodes").trigger();
             QCOMPARE(selectedNodes(), NodeNames{name});
             QCOMPARE(m_fixture->bridge->nodes().record(name)->status.name(), raw);
         }
@@ -145,13 +146,13 @@ private Q_SLOTS:
 
     void selectionSurvivesFilters() {
         deliver(m_events.joined("a").joined("b").joined("c"));
-        show(SideBar::Events);
-        pages().events().table().selectRow(2);
+        m_fixture->action("actionShowMessages").trigger();
+        pages().messages().table().selectRow(2);
         setFilter("!node:a");
-        QCOMPARE(pages().events().table().currentIndex().row(), 1);
+        QCOMPARE(pages().messages().table().currentIndex().row(), 1);
         QCOMPARE(selectedNodes(), NodeNames{"c"});
 
-        show(SideBar::Cluster);
+        m_fixture->action("actionShowNodes").trigger();
         pages().nodes().table().selectRow(1);
         setFilter("!node:b");
         QCOMPARE(selectedNodes(), NodeNames());

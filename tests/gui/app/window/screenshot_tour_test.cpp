@@ -26,8 +26,8 @@ private Q_SLOTS:
         fixture.advance(std::chrono::seconds(5));
         const QDir shots(directory.filePath("shots"));
         QTRY_VERIFY_WITH_TIMEOUT(shots.exists("summary.txt"), kTimeoutMs);
-        for (const char* name : {"timeline", "cluster", "state", "events", "packets", "console",
-                                 "connection", "welcome"}) {
+        for (const char* name :
+             {"timeline", "cluster", "state", "packets", "connection", "welcome"}) {
             for (const char* theme : {"light", "dark"}) {
                 const QImage image(shots.filePath(QString("%1-%2.png").arg(name, theme)));
                 QVERIFY2(image.width() > 400, name);

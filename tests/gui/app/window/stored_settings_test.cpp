@@ -27,32 +27,11 @@ class StoredSettingsTest : public QObject {
     }
 
 private Q_SLOTS:
-    void consoleHistoryFollowsTheHistorySettings_data() {
-        QTest::addColumn<bool>("isEnabled");
-        QTest::addColumn<bool>("includePayloads");
-        QTest::addColumn<QStringList>("stored");
-        QTest::newRow("default") << true << false << QStringList{"members"};
-        QTest::newRow("payloads") << true << true
-                                  << QStringList{"members",      "send a text",  "broadcast text",
-                                                 "event a text", "query a text", "sned a text"};
-        QTest::newRow("off") << false << true << QStringList();
-    }
-    void consoleHistoryFollowsTheHistorySettings() {
-        QFETCH(bool, isEnabled);
-        QFETCH(bool, includePayloads);
-        QFETCH(QStringList, stored);
+    void removesTheCommandHistoryOfEarlierVersions() {
         WindowFixture fixture;
-        HistoryPreferences{.isEnabled = isEnabled, .includePayloads = includePayloads}.save();
-        const QString key = QByteArray(32, 'k').toBase64();
-        for (const QString& line :
-             QStringList{"members", "send a text", "broadcast text", "event a text", "query a text",
-                         "sned a text", "keys install " + key, "tags secret=" + key,
-                         "broadcast {\"a\":1,\"secret\":\"" + key + "\"}"}) {
-            fixture.bridge->submitLine(line);
-        }
+        QSettings().setValue("console/history", QStringList{"send a text"});
         restart(fixture);
-        QCOMPARE(QSettings().value("console/history").toStringList(), stored);
-        QCOMPARE(fixture.bridge->console().history(), stored);
+        QVERIFY(!QSettings().contains("console/history"));
     }
 
     void storesNoMisplacedKey() {
@@ -70,7 +49,6 @@ private Q_SLOTS:
         JoinConsent consent;
         consent.meta = swimscope::base::toBytes(key);
         fixture.profiles->saveJoinConsent(profile, consent);
-        fixture.bridge->submitLine(QString("ping ") + key);
         for (FilterBar* bar : fixture.window->findChildren<FilterBar*>()) {
             bar->setHistory({"role=web", QString("encrypt=") + key});
         }

@@ -30,6 +30,7 @@
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/type_scale.h"
 #include "gui/widgets/style/zoom.h"
+#include "gui/widgets/tables/filter_bar.h"
 #include "tests/gui/support/member_view_builder.h"
 #include "tests/gui/support/session_settings.h"
 #include "tests/gui/support/status_builder.h"
@@ -171,8 +172,6 @@ class TextClippingTest : public QObject {
             "{0} is marked dead, but {1} still reports it as alive", nodeName(5), nodeName(6));
         events.add(events::StatusUpdated{status});
         applyEvents(events);
-        bridge.console().add(ConsoleModel::Input, QStringLiteral("ping missing"));
-        bridge.console().add(ConsoleModel::Failure, QStringLiteral("Unknown node: missing"));
         Q_EMIT bridge.started();
         processEvents();
         window().selectNode(NodeName(nodeName(3)));
@@ -323,11 +322,6 @@ private Q_SLOTS:
         m_fixture->action("actionShowNodes").trigger();
         window().findChild<QDockWidget*>("detailsDock")->show();
         checkWidget(QStringLiteral("details"), window());
-        window().setConsoleVisible(true);
-        for (int view = 0; view < SideBar::ViewCount; ++view) {
-            window().showView(view);
-            checkWidget(QStringLiteral("page %1 over the console").arg(view), window());
-        }
         verifyNoViolations();
     }
 
@@ -336,6 +330,8 @@ private Q_SLOTS:
         m_fixture->action("actionShowNodes").trigger();
         checkWidget(QStringLiteral("nodes"), window());
         m_fixture->action("actionShowMessages").trigger();
+        checkWidget(QStringLiteral("console"), window());
+        m_fixture->find<FilterBar>("messageFilterBar").setText("dir:in | dir:out");
         m_fixture->find<QTableView>("messageTable").selectRow(0);
         m_fixture->find<QPushButton>("payloadOptionsButton").click();
         checkWidget(QStringLiteral("messages"), window());

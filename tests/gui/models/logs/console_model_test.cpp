@@ -7,97 +7,110 @@
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope::gui;
-using swimscope::gui::test::rows;
+using namespace swimscope::gui::test;
 
 class ConsoleModelTest : public QObject {
     Q_OBJECT
 
-    std::unique_ptr<ConsoleModel> m_model;
-    std::unique_ptr<QAbstractItemModelTester> m_tester;
+    EventLogModel m_events;
+    MessageLogModel m_messages;
+    ConsoleModel m_console{m_events, m_messages};
+
+    void apply(EventBuilder& builder) {
+        const auto records = builder.take();
+        m_events.apply(records);
+        m_messages.apply(records);
+    }
+    QString column(int which) const { return rows(m_console, {which}).join('|'); }
+    void setFilter(const QString& text) {
+        m_events.setFilter(text);
+        m_messages.setFilter(text);
+    }
 
 private Q_SLOTS:
     void init() {
-        m_tester.reset();
-        m_model = std::make_unique<ConsoleModel>();
-        m_tester = std::make_unique<QAbstractItemModelTester>(
-            m_model.get(), QAbstractItemModelTester::FailureReportingMode::QtTest);
+        m_events.clear();
+        m_messages.clear();
+        m_events.setRoutineVisible(false);
+        setFilter({});
     }
 
-    void showsInputAndOutputLines() {
-        m_model->add(ConsoleModel::Input, "members");
-        m_model->add(ConsoleModel::Output, "NAME\nweb-1\n");
-        m_model->add(ConsoleModel::Failure, "no such node");
-        QCOMPARE(rows(*m_model, {0}), (QStringList{"members", "NAME", "web-1", "no such node"}));
-        QCOMPARE(m_model->index(0, 0).data(ConsoleModel::KindRole).toInt(),
-                 int(ConsoleModel::Input));
-        QCOMPARE(m_model->index(2, 0).data(ConsoleModel::KindRole).toInt(),
-                 int(ConsoleModel::Output));
-        QCOMPARE(m_model->index(3, 0).data(Qt::AccessibleTextRole).toString(),
-                 QStringLiteral("Error: no such node"));
+    void listsEachRowOnceInOrderOfTime() {
+        const QAbstractItemModelTester tester(&m_console);
+        EventBuilder builder;
+        builder.joined("a").after(1).message("b", "x").after(1).left("c").after(1).sent(1, "d",
+                                                                                        "y");
+        apply(builder);
+        QCOMPARE(column(ConsoleModel::Node), "a|b|c|d");
+        const QPersistentModelIndex result = m_console.index(3, ConsoleModel::Note);
+        setFilter("call:NotifyLeave | dir:out");
+        apply(builder.recipients(1, {.sent = 1}));
+        QCOMPARE(column(ConsoleModel::Node), "c|d");
+        QCOMPARE(result.data().toString(), "1 sent");
+
+        const ExportTable table = m_console.exportRows({0, 1});
+        QCOMPARE(table.row(0)[table.fields.indexOf("node")].toString(), "c");
+        QCOMPARE(table.row(1)[table.fields.indexOf("text")].toString(), "y");
+        QVERIFY(!table.row(0)[table.fields.indexOf("to")].isValid());
     }
 
-    void historySkipsConsecutiveDuplicates() {
-        for (const char* line : {"members", "members", "health", "members", " "}) {
-            m_model->add(ConsoleModel::Input, QString::fromLatin1(line));
+    void pingsDisplaceNeitherMessagesNorNodeEvents() {
+        EventBuilder builder;
+        apply(builder.joined("a").message("b", "x"));
+        for (int i = 1; i <= EventLogModel::kMaxRows; ++i) {
+            builder.after(1).probeAcked("a", 1);
+            if (i % 1000 == 0) {
+                apply(builder);
+            }
         }
-        m_model->add(ConsoleModel::Output, "no input");
-        QCOMPARE(m_model->history(), (QStringList{"members", "health", "members"}));
+        QCOMPARE(column(ConsoleModel::Node), "a|b");
+        m_events.setRoutineVisible(true);
+        QCOMPARE(m_console.index(2, ConsoleModel::Call).data().toString(), "NotifyPingComplete");
     }
 
-    void redactsKeys() {
-        m_model->add(ConsoleModel::Input, "keys add c2VjcmV0c2VjcmV0");
-        m_model->add(ConsoleModel::Input, "keys list");
-        QCOMPARE(rows(*m_model, {0}),
-                 (QStringList{"(input hidden because it may contain a key)", "keys list"}));
-        QCOMPARE(m_model->history(), QStringList{"keys list"});
-    }
-
-    void detectsKeysInAnySyntax() {
-        const QString key = QString::fromLatin1(QByteArray(16, 'k').toBase64());
-        for (const QString& line : QStringList{
-                 "keys " + key, "\"keys\" add " + key, "keys\tadd\t" + key, "key add " + key,
-                 "KEYS use short", "ke\"ys\" add x", key, "send web-1 " + key,
-                 "send web-1 \"" + QString::fromLatin1(QByteArray(32, 'x').toBase64()) + "\"",
-                 QString("keys add \"not closed")}) {
-            m_model->add(ConsoleModel::Input, line);
-            QVERIFY2(ConsoleModel::containsSecret(line), qPrintable(line));
+    void keepsTheEventsBetweenDiscardedMessages() {
+        EventBuilder builder;
+        apply(builder.message("old", "x").after(1).joined("a").after(1).message("old", "x"));
+        for (int i = 0; i < MessageLogModel::kMaxRows; ++i) {
+            builder.message("b", "x");
         }
-        QVERIFY(m_model->history().isEmpty());
-        QVERIFY(!rows(*m_model, {0}).join('\n').contains(key));
-        for (const char* line : {"keys", "keys list", "members", "send web-1 hello", "send k hi"}) {
-            QVERIFY2(!ConsoleModel::containsSecret(line), line);
+        apply(builder);
+        QVERIFY(column(ConsoleModel::Node).startsWith("a|b|b"));
+    }
+
+    void showsWhatAnUpdateChangedOnce() {
+        using swimscope::diagnosis::Change;
+        const auto node = [](const char* meta) {
+            return member("a", swimscope::swim::State::Alive, 1, meta);
+        };
+        EventBuilder builder;
+        builder.addSwimEvent(swimscope::swim::NodeUpdated{node(R"({"v":"2","z":"a"})"),
+                                                          node(R"({"v":"1","z":"a"})").identity});
+        apply(builder.add(Change{Change::Kind::TagsChanged, builder.instant(), "a", {}, {}}));
+        QCOMPARE(column(ConsoleModel::Detail), "Changed v from 1 to 2");
+        QCOMPARE(column(ConsoleModel::Call), "NotifyUpdate");
+    }
+
+    void namesCallsOnlyInJoinMode() {
+        using namespace swimscope::events;
+        EventBuilder builder;
+        for (const auto mode :
+             {swimscope::events::AccessMode::Join, swimscope::events::AccessMode::Observe}) {
+            ConnectionState state;
+            state.mode = mode;
+            builder.add(state).sent(1, "a", "x").sent(2, "a", "x", Delivery::BestEffort);
         }
+        swimscope::app_protocols::AppMessage sample;
+        sample.bytes = {'x'};
+        sample.isSample = true;
+        apply(builder.addAppEvent(sample));
+        QCOMPARE(column(ConsoleModel::Call), "SendReliable|SendBestEffort|||");
+        QVERIFY(column(ConsoleModel::Note).endsWith("Sample: a node may miss it"));
     }
 
-    void removesKeysFromRestoredHistory() {
-        m_model->setHistory({"members", "keys c2VjcmV0c2VjcmV0", "health"});
-        QCOMPARE(m_model->history(), (QStringList{"members", "health"}));
-    }
-
-    void appendsToRestoredHistory() {
-        m_model->setHistory({"a", "b"});
-        m_model->add(ConsoleModel::Input, "b");
-        m_model->add(ConsoleModel::Input, "c");
-        QCOMPARE(m_model->history(), (QStringList{"a", "b", "c"}));
-    }
-
-    void enforcesLineLimit() {
-        m_tester.reset();
-        for (int i = 0; i < ConsoleModel::kMaxLines; ++i) {
-            m_model->add(ConsoleModel::Output, "line");
-        }
-        m_model->add(ConsoleModel::Output, "two\nlines");
-        QCOMPARE(m_model->rowCount(), ConsoleModel::kMaxLines);
-        QCOMPARE(rows(*m_model, {0}).last(), QStringLiteral("lines"));
-        m_model->add(ConsoleModel::Output, QString("x\n").repeated(ConsoleModel::kMaxLines + 10));
-        QCOMPARE(m_model->rowCount(), ConsoleModel::kMaxLines);
-    }
-
-    void clears() {
-        m_model->add(ConsoleModel::Input, "members");
-        m_model->clear();
-        QCOMPARE(m_model->rowCount(), 0);
-        QCOMPARE(m_model->history(), QStringList{"members"});
+    void showsLineBreaksOfAPayload() {
+        apply(EventBuilder().sent(1, "a", "one\ntwo\n"));
+        QCOMPARE(column(ConsoleModel::Detail), "one\\ntwo\\n");
     }
 };
 

@@ -181,13 +181,7 @@ private Q_SLOTS:
                                 "returned a nack in time / local probe / 1"));
     }
 
-    void describesMessagesAndUserEvents() {
-        QCOMPARE(line(EventBuilder().message("web-1", "hi")),
-                 QStringLiteral("message / web-1 / 2 bytes: hi / web-1 / 0"));
-        QCOMPARE(line(EventBuilder().message("", "hi")),
-                 QStringLiteral("message /  / 2 bytes: hi / 10.0.0.7:7946 / 0"));
-        QCOMPARE(line(EventBuilder().userEvent("deploy", "v42")),
-                 QStringLiteral("user event /  / deploy: v42 / gossip / 0"));
+    void describesSerfStatus() {
         QCOMPARE(line(EventBuilder().status("a", swimscope::app_protocols::SerfStatus::Failed)),
                  QStringLiteral("status / a / Serf status: failed / Serf / 1"));
     }
@@ -198,9 +192,12 @@ private Q_SLOTS:
             array[0] = '\xdc';
             array[1] = static_cast<char>((size - 3) >> 8);
             array[2] = static_cast<char>(size - 3);
-            const auto logged = makeEventLine(EventBuilder().userEvent("a", array).take()[0], {});
-            QCOMPARE(logged->detail, QStringLiteral("a"));
-            QCOMPARE(logged->detailText(), "a: " + TextFormat::preview(base::asBytes(array), 120));
+            const swimscope::app_protocols::QueryReceived query{
+                "_serf_a", "a", base::toBytes(std::string_view(array))};
+            const auto logged = makeEventLine(EventBuilder().addAppEvent(query).take()[0], {});
+            QCOMPARE(logged->detail, QStringLiteral("_serf_a"));
+            QCOMPARE(logged->detailText(),
+                     "_serf_a: " + TextFormat::preview(base::asBytes(array), 120));
             QVERIFY(logged->memoryUsage() < 4000);
         }
     }
@@ -224,7 +221,6 @@ private Q_SLOTS:
     }
 
     void skipsFrequentAndUnrelatedEvents() {
-        QCOMPARE(line(EventBuilder().probeAcked("a", 1)), QStringLiteral("no line"));
         QCOMPARE(line(EventBuilder().add(events::NodeMetrics{})), QStringLiteral("no line"));
         QCOMPARE(line(EventBuilder().add(events::MemberListing{})), QStringLiteral("no line"));
     }

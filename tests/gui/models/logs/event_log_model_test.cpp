@@ -46,26 +46,6 @@ private Q_SLOTS:
         QCOMPARE(inserted.count(), 1);
     }
 
-    void treatsFurtherCopiesOfAMessageAsRoutine() {
-        for (const std::uint64_t group : {1U, 2U, 1U, 2U, 0U}) {
-            swimscope::app_protocols::AppMessage message;
-            message.bytes = {1};
-            message.copyGroup = group;
-            applyEvents(EventBuilder().add(swimscope::app_protocols::AppEvent(message)));
-        }
-        QCOMPARE(m_model->rowCount(), 3);
-        m_model->setRoutineVisible(true);
-        QCOMPARE(m_model->rowCount(), 5);
-    }
-
-    void listsSentMessagesWithoutTheirCounts() {
-        const events::RecipientsUpdated counts{.group = 1, .isFinal = true};
-        applyEvents(EventBuilder().sent(1, "a", "flush").add(counts));
-        QCOMPARE(log(), QStringList{"send a"});
-        QCOMPARE(rows(*m_model, {EventLogModel::Detail}),
-                 QStringList{"Reliable message (5 bytes): flush"});
-    }
-
     void providesDelegateRoles() {
         EventBuilder events;
         applyEvents(events.after(250).died("a"));
@@ -77,10 +57,6 @@ private Q_SLOTS:
                  kStart + 250ms);
         QCOMPARE(cell.data(EventLogModel::StateRole).toInt(), int(swim::State::Dead));
         QVERIFY(m_model->index(0, EventLogModel::Time).data().toString().endsWith(":05.250"));
-        for (int column = 0; column < EventLogModel::ColumnCount; ++column) {
-            QVERIFY(
-                !m_model->headerData(column, Qt::Horizontal, Qt::DisplayRole).toString().isEmpty());
-        }
     }
 
     void exportsRawValues() {
@@ -131,7 +107,7 @@ private Q_SLOTS:
     void attributesLocalProbes() {
         EventBuilder events;
         applyEvents(events.started("me").suspected("a", "me"));
-        QCOMPARE(rows(*m_model, {EventLogModel::Source}), (QStringList{"local probe"}));
+        QCOMPARE(rows(*m_model, {EventLogModel::Note}), (QStringList{"local probe"}));
     }
 
     void filtersAllColumnsIgnoringCase() {
@@ -289,20 +265,12 @@ private Q_SLOTS:
         QCOMPARE(rows(*m_model, {EventLogModel::Detail}), QStringList{"Tags updated"});
     }
 
-    void filtersByGroup() {
-        EventBuilder events;
-        applyEvents(events.joined("a")
-                        .userEvent("deploy", "1")
-                        .probeFailed("a")
-                        .add(diagnosis::FindingEvent{}));
-        m_model->setGroup(EventLogModel::Members);
-        QCOMPARE(log(), QStringList{"join a"});
-        m_model->setGroup(EventLogModel::Findings);
-        QCOMPARE(log(), QStringList{"finding "});
-        m_model->setGroup(EventLogModel::Messages);
-        QCOMPARE(log(), QStringList{"user event "});
-        m_model->setGroup(EventLogModel::All);
-        QCOMPARE(m_model->rowCount(), 4);
+    void hidesGroupsExceptTheirWarnings() {
+        applyEvents(EventBuilder().joined("a").died("b").probeFailed("a"));
+        m_model->setGroupVisible(EventLogModel::Findings, false);
+        QCOMPARE(m_model->rowCount(), 3);
+        m_model->setGroupVisible(EventLogModel::Members, false);
+        QCOMPARE(log(), QStringList{"dead b"});
     }
 
     void dropsOldestLinesAtLimit() {
@@ -390,7 +358,7 @@ private Q_SLOTS:
         applyEvents(events.joined("b"));
         applyEvents(events.addSwimEvent(join));
         m_model->setFilter("source:10.0.0.1:7946");
-        QCOMPARE(rows(*m_model, {EventLogModel::Source}), (QStringList{"a", "a", "10.0.0.1:7946"}));
+        QCOMPARE(rows(*m_model, {EventLogModel::Note}), (QStringList{"a", "a", "10.0.0.1:7946"}));
         QVERIFY(rows(*m_model, {EventLogModel::Detail}).first().contains("with a completed"));
     }
 };

@@ -26,7 +26,7 @@ class MessageLogModelTest : public QObject {
                  Delivery delivery = Delivery::Reliable, const std::string& name = {}) {
         applyEvents(EventBuilder().sent(id, node, text, delivery, name));
     }
-    QString result(int row) { return m_model->index(row, Log::Result).data().toString(); }
+    QString result(int row) { return m_model->index(row, Log::Note).data().toString(); }
     bool hasFailed(int row) { return m_model->index(row, 0).data(Log::FailedRole).toBool(); }
 
 private Q_SLOTS:
@@ -43,9 +43,8 @@ private Q_SLOTS:
         addSent(2, "web-1", "\x01\x02", Delivery::BestEffort);
         addSent(3, "", "all", Delivery::Broadcast);
         QCOMPARE(
-            rows(*m_model, {Log::Direction, Log::Peer, Log::Delivery, Log::Bytes, Log::Preview}),
-            (QStringList{"out web-1 Reliable 5 hello", "out web-1 Best effort 2 01 02",
-                         "out all nodes Broadcast 3 all"}));
+            rows(*m_model, {Log::Node, Log::Kind, Log::Detail}),
+            (QStringList{"web-1 Reliable hello", "web-1 Best effort 01 02", "– Broadcast all"}));
         QCOMPARE(m_model->unreadCount(), 0);
     }
 
@@ -65,9 +64,9 @@ private Q_SLOTS:
         applyEvents(events);
         addCopy(events, 1, 2);
         applyEvents(events);
-        QCOMPARE(
-            rows(*m_model, {Log::Delivery, Log::Result}),
-            (QStringList{"Packet 3 copies from 2 nodes", "Broadcast Sample: a node may miss it"}));
+        QCOMPARE(rows(*m_model, {Log::Kind, Log::Note}),
+                 (QStringList{"Broadcast 3 copies from 2 nodes",
+                              "Broadcast Sample: a node may miss it"}));
         QCOMPARE(m_model->unreadCount(), 2);
     }
 
@@ -83,7 +82,7 @@ private Q_SLOTS:
         applyEvents(events);
         events.add(CopyReceived{1, {host, 2}, "b"}).add(CopyReceived{2, {host, 1}, "a"});
         applyEvents(events.add(CopyReceived{3, {host, 1}, "a"}));
-        QCOMPARE(rows(*m_model, {Log::Delivery, Log::Result}),
+        QCOMPARE(rows(*m_model, {Log::Kind, Log::Note}),
                  (QStringList{"User event 2 copies from 2 nodes", "Query 2 copies from 1 node"}));
     }
 
@@ -124,10 +123,10 @@ private Q_SLOTS:
         applyEvents(events.recipients(41, {.sent = 3, .unknown = 3})
                         .commandResult(41, true, "Broadcast")
                         .recipients(40, {.failed = 1}));
-        QCOMPARE(result(0), "3 sent, 3 unknown");
+        QCOMPARE(result(0), "Sent to 3 nodes; no copy came back");
         QCOMPARE(changed.count(), 1);
         applyEvents(events.recipients(41, {.confirmed = 4, .sent = 1, .unknown = 1}));
-        QCOMPARE(result(0), "4 confirmed, 1 sent, 1 unknown");
+        QCOMPARE(result(0), "Relayed by 4 of 6 nodes; sent to 1 more");
         QVERIFY(!hasFailed(0));
     }
 
@@ -154,11 +153,10 @@ private Q_SLOTS:
                         .message("", "raw")
                         .userEvent("deploy", "v42")
                         .addAppEvent(silence));
-        QCOMPARE(
-            rows(*m_model, {Log::Direction, Log::Peer, Log::Delivery, Log::Result, Log::Preview}),
-            (QStringList{"in web-1 Packet – hi", "in 10.0.0.7:7946 Reliable – raw",
-                         "in – User event – deploy: v42",
-                         "in ?:0 Packet – Alertmanager silence: 0a ff"}));
+        QCOMPARE(rows(*m_model, {Log::Node, Log::Kind, Log::Note, Log::Detail}),
+                 (QStringList{"web-1 UDP message – hi", "10.0.0.7:7946 Reliable – raw",
+                              "– User event – deploy: v42",
+                              "?:0 UDP message – Alertmanager silence: 0a ff"}));
     }
 
     void showsIncomingQueriesExceptInternalOnes() {
@@ -166,7 +164,7 @@ private Q_SLOTS:
         applyEvents(EventBuilder()
                         .addAppEvent(QueryReceived{"load", "db-1", {'5'}, {}, /*isAcked=*/true})
                         .addAppEvent(QueryReceived{"_serf_ping", "db-1", {}}));
-        QCOMPARE(rows(*m_model, {Log::Peer, Log::Delivery, Log::Preview, Log::Result}),
+        QCOMPARE(rows(*m_model, {Log::Node, Log::Kind, Log::Detail, Log::Note}),
                  QStringList{"db-1 Query load: 5 Ack sent"});
     }
 
@@ -191,7 +189,7 @@ private Q_SLOTS:
         EventBuilder events;
         applyEvents(events.commandResult(1, true, "written to web-1"));
         applyEvents(events.add(swimscope::events::SessionEnded{}));
-        QCOMPARE(rows(*m_model, {Log::Result}), (QStringList{"Sent", "Unknown (session ended)"}));
+        QCOMPARE(rows(*m_model, {Log::Note}), (QStringList{"Sent", "Unknown (session ended)"}));
     }
 
     void countsUnreadMessages() {
@@ -210,12 +208,12 @@ private Q_SLOTS:
         addSent(1, "web-1", "first");
         addSent(2, "db-1", "second");
         m_model->setFilter("DB");
-        QCOMPARE(rows(*m_model, {Log::Preview}), QStringList{"second"});
+        QCOMPARE(rows(*m_model, {Log::Detail}), QStringList{"second"});
         EventBuilder events;
         applyEvents(events.commandResult(1, true, "written to web-1 in 1.2 ms")
                         .commandResult(2, true, "written to db-1 in 1.2 ms")
                         .message("other", "x"));
-        QCOMPARE(rows(*m_model, {Log::Result}), QStringList{"Sent"});
+        QCOMPARE(rows(*m_model, {Log::Note}), QStringList{"Sent"});
         m_model->setFilter("");
         QCOMPARE(result(0), QStringLiteral("Sent"));
         QCOMPARE(m_model->rowCount(), 3);
@@ -230,7 +228,7 @@ private Q_SLOTS:
         }
         applyEvents(events);
         QCOMPARE(m_model->rowCount(), Log::kMaxRows);
-        QCOMPARE(m_model->index(0, Log::Direction).data().toString(), QStringLiteral("in"));
+        QVERIFY(!m_model->message(0).outgoing);
         applyEvents(events.commandResult(1, true, "late"));
         QCOMPARE(result(0), QStringLiteral("–"));
         addSent(2, "web-2", "last");
@@ -241,8 +239,8 @@ private Q_SLOTS:
 
     void showsSentUserEvents() {
         addSent(1, "", "v42", Delivery::UserEvent, "deploy");
-        QCOMPARE(rows(*m_model, {Log::Direction, Log::Peer, Log::Delivery, Log::Preview}),
-                 QStringList{"out all nodes User event deploy: v42"});
+        QCOMPARE(rows(*m_model, {Log::Node, Log::Kind, Log::Detail}),
+                 QStringList{"– User event deploy: v42"});
         EventBuilder events;
         applyEvents(events.recipients(
             1, {.confirmed = 20, .unknown = 480, .checked = 20, .checkedConfirmed = 20}));
@@ -257,7 +255,7 @@ private Q_SLOTS:
         QCOMPARE(first.content.payload.size(), LoggedMessage::kMaxPayload);
         QVERIFY(first.isTruncated());
         QVERIFY(!m_model->message(1).isTruncated());
-        QCOMPARE(m_model->index(0, Log::Bytes).data().toString(), QStringLiteral("262,244"));
+        QCOMPARE(m_model->message(0).size, 262244);
     }
 
     void showsFullSizeOfTruncatedMessage() {
@@ -266,7 +264,7 @@ private Q_SLOTS:
         cut.omitted = 998;
         EventBuilder events;
         applyEvents(events.addAppEvent(cut));
-        QCOMPARE(m_model->index(0, Log::Bytes).data().toString(), QStringLiteral("1,000"));
+        QCOMPARE(m_model->message(0).size, 1000);
         QVERIFY(m_model->message(0).isTruncated());
     }
 
@@ -292,7 +290,7 @@ private Q_SLOTS:
             for (std::size_t i = 0; i < (isOneBatch ? 1 : records.size()); ++i) {
                 m_model->apply(isOneBatch ? records : std::vector{records[i]});
             }
-            QCOMPARE(rows(*m_model, {Log::Preview, Log::Result}),
+            QCOMPARE(rows(*m_model, {Log::Detail, Log::Note}),
                      (QStringList{"deploy 2 sent, 1 failed", "between –"}));
             QCOMPARE(m_model->message(0).at, events.now());
             QCOMPARE(m_model->message(0).content.nodes, (NodeNames{"a", "b", "c"}));
@@ -318,7 +316,7 @@ private Q_SLOTS:
             .addAppEvent(swimscope::app_protocols::QueryResponse{3, "a", /*isAck=*/true})
             .commandResult(3, false, "No reply from b");
         applyEvents(events);
-        QCOMPARE(rows(*m_model, {Log::Result}), (QStringList{"a has left", "No reply from b"}));
+        QCOMPARE(rows(*m_model, {Log::Note}), (QStringList{"a has left", "No reply from b"}));
         QVERIFY(hasFailed(0));
         QVERIFY(!hasFailed(1));
     }
@@ -329,24 +327,23 @@ private Q_SLOTS:
                         .message("db-1", "flush 2")
                         .message("db-10", "flush 3")
                         .message("", std::string(500, ' ') + "needle"));
-        const auto matching = [this](const char* text, Log::Scope scope = Log::Scope::All) {
-            m_model->setFilter(text, scope);
-            return rows(*m_model, {Log::Direction, Log::Peer}).join(", ");
+        const auto matching = [this](const char* text) {
+            m_model->setFilter(text);
+            return rows(*m_model, {Log::Node, Log::Call}).join(", ");
         };
-        QCOMPARE(matching("from:db-1 FLUSH"), "in db-1");
-        QCOMPARE(matching("to:db-1"), "out db-1");
-        QCOMPARE(matching("node:db-1"), "out db-1, in db-1");
-        QCOMPARE(matching("!to:db-1 (\"flush 1\" | \"flush 3\")"), "in db-10");
-        QCOMPARE(matching("from:10.0.0.7 needle"), "in 10.0.0.7:7946");
-        QCOMPARE(matching("", Log::Scope::Sent), "out db-1");
-        QCOMPARE(matching("flush", Log::Scope::Received), "in db-1, in db-10");
+        QCOMPARE(matching("from:db-1 FLUSH"), "db-1 NotifyMsg");
+        QCOMPARE(matching("to:db-1"), "db-1 ");
+        QCOMPARE(matching("node:db-1"), "db-1 , db-1 NotifyMsg");
+        QCOMPARE(matching("!to:db-1 (\"flush 1\" | \"flush 3\")"), "db-10 NotifyMsg");
+        QCOMPARE(matching("from:10.0.0.7 needle"), "10.0.0.7:7946 NotifyMsg");
+        QCOMPARE(matching("dir:out"), "db-1 ");
+        QCOMPARE(matching("flush dir:in"), "db-1 NotifyMsg, db-10 NotifyMsg");
     }
 
     void marksPayloadThatWasNotRecorded() {
         applyEvents(
             EventBuilder().add(swimscope::events::MessageSent{.nodes = {"a"}, .omitted = 7}));
-        QCOMPARE(rows(*m_model, {Log::Bytes, Log::Preview}),
-                 QStringList{"7 (payload not recorded)"});
+        QCOMPARE(rows(*m_model, {Log::Detail}), QStringList{"(payload not recorded)"});
     }
 
     void sortsNumberedRecipientsNaturally() {
@@ -365,11 +362,6 @@ private Q_SLOTS:
         m_model->clear();
         QCOMPARE(m_model->rowCount(), 0);
         QCOMPARE(m_model->unreadCount(), 0);
-        for (int column = 0; column < Log::ColumnCount; ++column) {
-            QVERIFY(!m_model->headerData(column, Qt::Horizontal, Qt::AccessibleTextRole)
-                         .toString()
-                         .isEmpty());
-        }
     }
 };
 

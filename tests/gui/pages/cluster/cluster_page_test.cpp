@@ -5,6 +5,7 @@
 #include <QTabBar>
 #include <memory>
 
+#include "gui/models/logs/event_log_model.h"
 #include "gui/models/logs/message_log_model.h"
 #include "gui/models/nodes/node_table_model.h"
 #include "gui/pages/messages/messages_pane.h"
@@ -20,6 +21,7 @@ class ClusterPageTest : public QObject {
     Q_OBJECT
 
     NodeTableModel m_nodes;
+    EventLogModel m_events;
     MessageLogModel m_messages;
     std::unique_ptr<ClusterPage> m_page;
 
@@ -42,7 +44,7 @@ private Q_SLOTS:
                 .take());
     }
     void init() {
-        m_page = std::make_unique<ClusterPage>(m_nodes, m_messages);
+        m_page = std::make_unique<ClusterPage>(m_nodes, m_events, m_messages);
         // The page of a 1280x720 window with a banner.
         m_page->resize(1104, 590);
         m_page->show();
@@ -52,7 +54,7 @@ private Q_SLOTS:
     void cleanup() { m_page.reset(); }
 
     void showsTheEssentialColumnsWithoutScrolling() {
-        QCOMPARE(visiblePanes(), "Map Nodes Messages");
+        QCOMPARE(visiblePanes(), "Map Nodes Console");
         const NodeTableView& table = m_page->nodes().table();
         QTRY_COMPARE(table.horizontalScrollBar()->maximum(), 0);
         using enum NodeTableModel::Column;
@@ -69,12 +71,12 @@ private Q_SLOTS:
         const QVariantMap state = m_page->saveLayout();
         init();
         m_page->restoreLayout(state);
-        QCOMPARE(visiblePanes(), "Messages");
+        QCOMPARE(visiblePanes(), "Console");
         button("messagesViewMaximize").click();
-        QCOMPARE(visiblePanes(), "Nodes Messages");
+        QCOMPARE(visiblePanes(), "Nodes Console");
         QTRY_COMPARE(m_page->messages().height(), height);
         button("mapPaneExpand").click();
-        QCOMPARE(visiblePanes(), "Map Nodes Messages");
+        QCOMPARE(visiblePanes(), "Map Nodes Console");
     }
 
     void isNeverEmpty() {
@@ -83,14 +85,14 @@ private Q_SLOTS:
                                {"paneRows", "x"}});
         QCOMPARE(visiblePanes(), "Nodes");
         button("nodesViewMaximize").click();
-        QCOMPARE(visiblePanes(), "Map Nodes Messages");
+        QCOMPARE(visiblePanes(), "Map Nodes Console");
     }
 
     void countsUnreadMessagesWhileCollapsed() {
-        m_page->setMessagesDeferred(true);
+        button("messagesViewCollapse").click();
         m_messages.apply(EventBuilder().message("a", "1").message("a", "2").take());
         QCOMPARE(visiblePanes(), "Map Nodes");
-        QCOMPARE(button("messagesViewExpand").text(), "Messages (2 unread)");
+        QCOMPARE(button("messagesViewExpand").text(), "Console (2 unread)");
         button("messagesViewExpand").click();
         QCOMPARE(m_messages.unreadCount(), 0);
     }
@@ -98,17 +100,17 @@ private Q_SLOTS:
     void showsTheFocusedPaneAsATab() {
         m_page->messages().table().setFocus();
         m_page->setCompact(true);
-        QCOMPARE(visiblePanes(), "Messages");
+        QCOMPARE(visiblePanes(), "Console");
         m_page->findChild<QTabBar*>("paneTabs")->setCurrentIndex(1);
         QCOMPARE(visiblePanes(), "Nodes");
         QCOMPARE(m_page->nodes().table().selectedNode(), std::nullopt);
         m_page->setCompact(false);
-        QCOMPARE(visiblePanes(), "Map Nodes Messages");
+        QCOMPARE(visiblePanes(), "Map Nodes Console");
     }
 
     void findAndExportFollowTheFocus() {
         m_page->messages().table().setFocus();
-        QCOMPARE(m_page->currentTable().exportRows(TablePage::RowScope::Visible).name, "messages");
+        QCOMPARE(m_page->currentTable().exportRows(TablePage::RowScope::Visible).name, "console");
         m_page->focusFilter();
         QVERIFY(m_page->messages().findChild<QWidget*>("filterField")->hasFocus());
         button("mapPaneMaximize").click();

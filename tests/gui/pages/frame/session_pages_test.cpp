@@ -10,7 +10,6 @@
 #include "gui/models/status/findings_model.h"
 #include "gui/models/status/session_status.h"
 #include "gui/pages/connectivity/connectivity_page.h"
-#include "gui/pages/events/events_page.h"
 #include "gui/pages/findings/findings_page.h"
 #include "gui/pages/frame/side_bar.h"
 #include "gui/pages/member_views/member_views_page.h"
@@ -47,8 +46,7 @@ private Q_SLOTS:
         QVERIFY(pages.timeline().isVisible());
         pages.setCurrentIndex(SideBar::Cluster);
         QVERIFY(pages.nodes().isVisible());
-        pages.setCurrentIndex(SideBar::Events);
-        QVERIFY(pages.events().isVisible());
+        pages.setCurrentIndex(SideBar::State);
         QVERIFY(!pages.nodes().isVisible());
         pages.setCurrentIndex(SideBar::MemberViews);
         QVERIFY(pages.memberViews().isVisible());

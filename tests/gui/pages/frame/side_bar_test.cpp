@@ -24,15 +24,15 @@ private Q_SLOTS:
 
     void selectsPageByMouse() {
         QSignalSpy selected(m_sideBar.get(), &SideBar::viewSelected);
-        QTest::mouseClick(&item("sideBarEvents"), Qt::LeftButton);
-        QCOMPARE(selected.at(0).at(0).toInt(), int(SideBar::Events));
-        QCOMPARE(m_sideBar->view(), int(SideBar::Events));
+        QTest::mouseClick(&item("sideBarState"), Qt::LeftButton);
+        QCOMPARE(selected.at(0).at(0).toInt(), int(SideBar::State));
+        QCOMPARE(m_sideBar->view(), int(SideBar::State));
     }
 
     void selectsPageByKeyboard() {
         QSignalSpy selected(m_sideBar.get(), &SideBar::viewSelected);
         for (const char* name : {"sideBarCluster", "sideBarMemberViews", "sideBarConnectivity",
-                                 "sideBarFindings", "sideBarEvents", "sideBarPackets"}) {
+                                 "sideBarFindings", "sideBarState", "sideBarPackets"}) {
             QVERIFY(item(name).focusPolicy() & Qt::TabFocus);
         }
         QTest::keyClick(&item("sideBarPackets"), Qt::Key_Space);
@@ -44,7 +44,7 @@ private Q_SLOTS:
         m_sideBar->setView(SideBar::Packets);
         QVERIFY(!item("sideBarCluster").isChecked());
         QVERIFY(item("sideBarPackets").isChecked());
-        QVERIFY(item("sideBarPackets").toolTip().contains("Ctrl+8"));
+        QVERIFY(item("sideBarPackets").toolTip().contains("Ctrl+7"));
     }
 
     void showsBadges() {

@@ -62,6 +62,9 @@ class MessageComposerTest : public QObject {
         }
         return kinds;
     }
+    void lock(const QString& reason, SendLock::Remedy remedy = {}) {
+        m_composer->setLocks(SendLock{reason, remedy}, SendLock{reason, remedy});
+    }
     void pressCtrlEnter() { QTest::keyClick(&editor(), Qt::Key_Return, Qt::ControlModifier); }
 
 private Q_SLOTS:
@@ -69,7 +72,7 @@ private Q_SLOTS:
     void init() {
         m_composer = std::make_unique<MessageComposer>();
         m_composer->setNodes({"db-1", "web-1"});
-        m_composer->setSendingAllowed(true, {});
+        m_composer->setLocks({}, {});
         m_composer->setTarget("db-1");
         m_composer->show();
     }
@@ -86,6 +89,31 @@ private Q_SLOTS:
         QTRY_COMPARE(rowCount(), 1);
         editor().setPlainText("a\nb\nc");
         QTRY_VERIFY(rowCount() > 1);
+    }
+
+    void enterSendsAndClearsAndUpRecalls() {
+        QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);
+        const auto press = [this](Qt::Key key) {
+            QTest::keyClick(&editor(), key);
+            return editor().toPlainText();
+        };
+        QTest::keyClicks(&editor(), "a");
+        QTest::keyClick(&editor(), Qt::Key_Return, Qt::ShiftModifier);
+        QTest::keyClicks(&editor(), "b");
+        QCOMPARE(press(Qt::Key_Return), "");
+        QCOMPARE(press(Qt::Key_Return), "");
+        QCOMPARE(sent.count(), 1);
+        QCOMPARE(first(sent).payload, "a\nb");
+        QTest::keyClicks(&editor(), "c");
+        QCOMPARE(press(Qt::Key_Up), "c");
+        QCOMPARE(press(Qt::Key_Enter), "");
+        QCOMPARE(press(Qt::Key_Up), "c");
+        QCOMPARE(press(Qt::Key_Up), "a\nb");
+        QCOMPARE(press(Qt::Key_Down), "c");
+        lock("Locked");
+        QCOMPARE(press(Qt::Key_Return), "c");
+        QCOMPARE(sent.count(), 2);
+        QCOMPARE(press(Qt::Key_Down), "");
     }
 
     void indicatesHiddenOptions() {
@@ -107,8 +135,8 @@ private Q_SLOTS:
     }
 
     void offersANonMemberToJoinForABroadcast() {
-        QSignalSpy joins(m_composer.get(), &MessageComposer::joinRequested);
-        m_composer->setMember(false);
+        QSignalSpy joins(m_composer.get(), &MessageComposer::unlockRequested);
+        m_composer->setLocks({}, SendLock{"Join first.", SendLock::Remedy::Join});
         editor().setPlainText("hello");
         QVERIFY(sendButton().isEnabled());
         selectBroadcast();
@@ -189,7 +217,7 @@ private Q_SLOTS:
         sendButton().click();
         QCOMPARE(first(sent).nodes, NodeNames());
         QCOMPARE(first(sent).delivery, Delivery::Broadcast);
-        QVERIFY(text("composerNote").contains("neither delivery nor uniqueness"));
+        QVERIFY(text("composerNote").contains("only if the program relays it"));
         QVERIFY(!recipients().isVisible());
     }
 
@@ -340,6 +368,7 @@ private Q_SLOTS:
         m_composer->setNodes({"web-1"});
         QCOMPARE(m_composer->validationError(), "There are no other nodes to send to.");
         m_composer->setTarget("web-1");
+        editor().setPlainText("again");
         QCOMPARE(m_composer->validationError(), QString());
         m_composer->setNodeMatcher({});
     }
@@ -403,20 +432,20 @@ private Q_SLOTS:
     void explainsWhySendingIsDisabled() {
         editor().setPlainText("x");
         QVERIFY(sendButton().isEnabled());
-        m_composer->setSendingAllowed(false, "Sending is locked.");
+        lock("Sending is locked.");
         QVERIFY(!sendButton().isEnabled());
         QCOMPARE(sendButton().toolTip(), QStringLiteral("Sending is locked."));
         QCOMPARE(sendButton().accessibleDescription(), QStringLiteral("Sending is locked."));
         QCOMPARE(text("composerNote"), QStringLiteral("Sending is locked."));
         auto* unlockButton = m_composer->findChild<QPushButton*>("unlockButton");
         QVERIFY(unlockButton->isHidden());
-        m_composer->setSendingAllowed(false, "Sending is locked.", "Connect…");
+        lock("Sending is locked.", SendLock::Remedy::Connect);
         QVERIFY(!unlockButton->isHidden());
         QCOMPARE(unlockButton->text(), QStringLiteral("Connect…"));
         QSignalSpy requested(m_composer.get(), &MessageComposer::unlockRequested);
         unlockButton->click();
         QCOMPARE(requested.count(), 1);
-        m_composer->setSendingAllowed(true, {});
+        m_composer->setLocks({}, {});
         QVERIFY(unlockButton->isHidden());
         editor().clear();
         QVERIFY(m_composer->validationError().contains("empty"));
@@ -430,7 +459,7 @@ private Q_SLOTS:
         };
         editor().setPlainText("hello");
         selectBroadcast();
-        m_composer->setSendingAllowed(false, "Observe mode is read-only.", "Join");
+        lock("Observe mode is read-only.", SendLock::Remedy::Join);
         m_composer->setPayloadLimits({0, 0, 0, false}, {0, 0, 0, false});
         QCOMPARE(editor().toPlainText(), QStringLiteral("hello"));
         QCOMPARE(text("sizeMeter"), QStringLiteral("5 B, sent exactly as entered"));

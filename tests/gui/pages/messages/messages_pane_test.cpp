@@ -4,15 +4,17 @@
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QScrollBar>
 #include <QSignalSpy>
 #include <QTabBar>
 #include <QTableView>
 #include <QToolButton>
 
-#include "gui/models/logs/message_log_model.h"
+#include "gui/models/logs/console_model.h"
 #include "gui/pages/messages/message_composer.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/images.h"
+#include "tests/gui/support/painted_text.h"
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope::gui;
@@ -24,6 +26,7 @@ using swimscope::events::DeliveryEvidence;
 class MessagesPaneTest : public QObject {
     Q_OBJECT
 
+    std::unique_ptr<EventLogModel> m_events;
     std::unique_ptr<MessageLogModel> m_model;
     std::unique_ptr<MessagesPane> m_view;
 
@@ -37,13 +40,23 @@ class MessagesPaneTest : public QObject {
     QString inspected() {
         return m_view->findChild<QPlainTextEdit*>("inspectorPayload")->toPlainText();
     }
+    /// Returns the position at which the list paints the whole of `text`.
+    std::optional<QPoint> findText(const QString& text) {
+        for (const PaintedText& line : paintedTexts(*table().viewport())) {
+            if (line.text == text) {
+                return line.bounds.center().toPoint();
+            }
+        }
+        return std::nullopt;
+    }
     bool showsPlaceholder() { return !m_view->findChild<QLabel*>("messagesEmpty")->isHidden(); }
 
 private Q_SLOTS:
     void init() {
         m_view.reset();
+        m_events = std::make_unique<EventLogModel>();
         m_model = std::make_unique<MessageLogModel>();
-        m_view = std::make_unique<MessagesPane>(*m_model);
+        m_view = std::make_unique<MessagesPane>(*m_events, *m_model);
         m_view->composer().setNodes({"db-1", "web-1"});
         m_view->resize(900, 600);
         m_view->show();
@@ -63,13 +76,11 @@ private Q_SLOTS:
                            .sent(1, "web-1", std::string(200, 'x'))
                            .recipients(1, {.confirmed = 2, .sent = 2, .unknown = 1})
                            .take());
-        const QModelIndex result = m_model->index(0, MessageLogModel::Result);
-        QTRY_VERIFY(table().columnWidth(result.column()) >=
-                    table().sizeHintForIndex(result).width());
+        QTRY_VERIFY(findText("2 confirmed, 2 sent, 1 unknown"));
         m_view->resize(712, 300);
         table().selectRow(0);
-        QTRY_VERIFY(table().isColumnHidden(MessageLogModel::Delivery));
-        QVERIFY(table().columnWidth(MessageLogModel::Preview) >= 100);
+        QTRY_VERIFY(table().isColumnHidden(MessageLogModel::Call));
+        QVERIFY(table().columnWidth(MessageLogModel::Detail) >= 100);
     }
 
     void listsAPeerThatDidNotCloseTheConnectionFirst() {
@@ -83,12 +94,14 @@ private Q_SLOTS:
         QCOMPARE(recipients->model()->index(0, 0).data().toString(), "b");
     }
 
-    void showsTheRecipientsOfAMessageJustSent() {
-        m_view->composer().setSendingAllowed(true, {});
+    void showsTheRecipientsOfAMessageJustSentAfterAClick() {
         for (const swimscope::swim::CommandId id : {1u, 2u}) {
             m_view->composer().send({{"db-1"}, "x"});
             m_model->apply(EventBuilder().sent(id, "db-1", "x").take());
             m_model->apply(EventBuilder().recipients(id, {.unknown = 1}, {{"db-1"}}).take());
+            QVERIFY(!recipientTable().isVisible());
+            QTest::mouseClick(table().viewport(), Qt::LeftButton, {},
+                              table().visualRect(table().currentIndex()).center());
             QVERIFY(recipientTable().isVisible());
             m_view->findChild<QTabBar*>()->setCurrentIndex(1);
             QVERIFY(!recipientTable().isVisible());
@@ -104,14 +117,60 @@ private Q_SLOTS:
         }
     }
 
-    void typingReplacesTheSentPayload() {
-        m_view->composer().setSendingAllowed(true, {});
-        m_view->composer().setTarget("db-1");
-        QTest::keyClicks(&editor(), "first");
-        QTest::keyClick(&editor(), Qt::Key_Return, Qt::ControlModifier);
-        QCOMPARE(editor().toPlainText(), "first");
-        QTest::keyClicks(&editor(), "second");
-        QCOMPARE(editor().toPlainText(), "second");
+    void followsNewRowsUnlessScrolledUp() {
+        QScrollBar& bar = *table().verticalScrollBar();
+        EventBuilder builder;
+        const auto addRows = [&] {
+            const int before = bar.maximum();
+            for (int i = 0; i < 50; ++i) {
+                builder.left("a");
+            }
+            m_events->apply(builder.take());
+            QTRY_VERIFY(bar.maximum() > before);
+        };
+        addRows();
+        QCOMPARE(bar.value(), bar.maximum());
+        bar.setValue(0);
+        addRows();
+        QCOMPARE(bar.value(), 0);
+        bar.setValue(bar.maximum());
+        addRows();
+        QCOMPARE(bar.value(), bar.maximum());
+    }
+
+    void togglesSelectRows() {
+        const auto records =
+            EventBuilder().joined("a").died("b").probeAcked("c", 1).message("d", "x").take();
+        m_events->apply(records);
+        m_model->apply(records);
+        for (const auto& [toggle, nodes] :
+             {std::pair{"showNodes", "bd"}, {"showRoutine", "bcd"}, {"showMessages", "bc"}}) {
+            m_view->findChild<QToolButton*>(toggle)->click();
+            QCOMPARE(rows(*table().model(), {ConsoleModel::Node}).join(""), nodes);
+        }
+    }
+
+    void activatingAnEventSeeksToIt() {
+        m_events->apply(
+            EventBuilder().joined("a").add(swimscope::diagnosis::FindingEvent{}).take());
+        const QSignalSpy times(m_view.get(), &MessagesPane::timeRequested);
+        const QSignalSpy findings(m_view.get(), &MessagesPane::findingsRequested);
+        for (const int row : {0, 1}) {
+            table().selectRow(row);
+            Q_EMIT table().doubleClicked(table().currentIndex());
+            QCOMPARE(times.count(), row + 1);
+            QCOMPARE(findings.count(), row);
+        }
+    }
+
+    void uuidNamesLeaveSpaceForThePayload() {
+        m_view->resize(1100, 300);
+        m_model->apply(EventBuilder()
+                           .message("0b7e7dee-87b4-4c5e-9f1a-3d2c6a51e0aa", std::string(80, 'x'))
+                           .take());
+        table().selectRow(0);
+        QTRY_VERIFY(table().columnWidth(ConsoleModel::Detail) >
+                    table().columnWidth(ConsoleModel::Node));
     }
 
     void shortensThePlaceholderOfANarrowPayloadField() {
@@ -135,7 +194,7 @@ private Q_SLOTS:
     void doubleClickRepliesAndKeepsTheDraft() {
         m_model->apply(EventBuilder().message("web-1", "pong").take());
         editor().setPlainText("my draft");
-        const QPoint row = table().visualRect(m_model->index(0, 0)).center();
+        const QPoint row = table().visualRect(table().model()->index(0, 0)).center();
         QTest::mouseClick(table().viewport(), Qt::LeftButton, {}, row);
         QTest::mouseDClick(table().viewport(), Qt::LeftButton, {}, row);
         QCOMPARE(editor().toPlainText(), QStringLiteral("my draft"));
@@ -155,8 +214,9 @@ private Q_SLOTS:
                            .take());
         QSignalSpy sent(&m_view->composer(), &MessageComposer::sendRequested);
         table().selectRow(0);
+        m_view->composer().setLocks(SendLock{"Locked"}, {});
         QVERIFY(!replyButton().isEnabled());
-        m_view->composer().setSendingAllowed(true, {});
+        m_view->composer().setLocks({}, {});
         replyButton().click();
         QCOMPARE(sent.count(), 1);
         QCOMPARE(sent[0][0].value<OutgoingMessage>().payload, QByteArray("hello"));
@@ -215,10 +275,10 @@ private Q_SLOTS:
         events.sent(1, "", "flush", Delivery::Broadcast)
             .recipients(1, {.sent = 1, .unknown = 1},
                         {{"db-1", DeliveryEvidence::PacketSent}, {"web-1"}})
+            .commandResult(1, true, "")
             .sent(2, "", "", Delivery::UserEvent, "deploy")
             .recipients(2, {.unknown = 1}, {{"web-1"}});
         m_model->apply(events.take());
-        m_view->composer().setSendingAllowed(true, {});
         QSignalSpy sent(&m_view->composer(), &MessageComposer::sendRequested);
         auto& resend = *m_view->findChild<QPushButton*>("resendToUnknownButton");
         table().selectRow(1);
@@ -226,13 +286,16 @@ private Q_SLOTS:
         table().selectRow(0);
         QVERIFY(!resend.isHidden());
         resend.click();
-        QCOMPARE(sent.count(), 0);
-        m_view->findChild<QPushButton*>("sendButton")->click();
         QCOMPARE(sent.count(), 1);
         const auto message = sent[0][0].value<OutgoingMessage>();
         QCOMPARE(message.nodes, NodeNames{"web-1"});
         QCOMPARE(message.payload, QByteArray("flush"));
         QCOMPARE(message.delivery, Delivery::Reliable);
+
+        table().clearSelection();
+        QTRY_VERIFY(findText("Sent to 1 node; no copy came back") && findText("Send to 1 more"));
+        QTest::mouseClick(table().viewport(), Qt::LeftButton, {}, *findText("Send to 1 more"));
+        QCOMPARE(sent.count(), 2);
     }
 
     void listsTheSendersOfCopies() {
