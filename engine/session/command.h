@@ -135,12 +135,23 @@ struct RefreshCommand {};
 /// Approves the step that events::ConnectionState::approval names. An approved upload also covers
 /// the later connections of the session.
 struct ApproveCommand {};
+/// Describes what a user interface displays, and replaces the previous WatchCommand. This command
+/// has no result. An attached session ignores it.
+struct WatchCommand {
+    /// Requests events::LocalNodeSample whenever the session has a local node.
+    bool localNode = false;
+    /// Nodes to ping once, ahead of their turn and within the rate limits. Ignored in TCP only mode
+    /// and while polling is paused.
+    std::vector<std::string> unmeasuredNodes{};
+
+    bool operator==(const WatchCommand&) const = default;
+};
 
 using SessionCommand =
     std::variant<JoinCommand, LeaveCommand, MembersCommand, SendCommand, BroadcastCommand,
                  UserEventCommand, QueryCommand, PingCommand, SetMetaCommand, SetTagsCommand,
                  HealthCommand, KeysCommand, SetVerificationCommand, SetModeCommand,
                  AcknowledgeCommand, ConnectivityCommand, SetPollingCommand, RefreshCommand,
-                 ApproveCommand, AcceptJoinCommand, poller::PollerCommand>;
+                 ApproveCommand, AcceptJoinCommand, WatchCommand, poller::PollerCommand>;
 
 }  // namespace swimscope::session

@@ -52,7 +52,10 @@ public:
     swim::CommandId submit(SessionCommand command) override {
         const swim::CommandId id = ++m_lastId;
         m_loop.post([this, id, command = std::move(command)]() mutable {
-            m_log.logCommand(id, command);
+            // Scrolling would otherwise fill the log.
+            if (!std::holds_alternative<WatchCommand>(command)) {
+                m_log.logCommand(id, command);
+            }
             m_engine.execute(id, std::move(command));
         });
         return id;

@@ -8539,6 +8539,10 @@
                 <numerusform>{1} 个节点中有 {0} 个已转发</numerusform>
             </translation>
         </message>
+        <message>
+            <source>{0}, incarnation {1}</source>
+            <translation>{0}，incarnation {1}</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>

@@ -583,6 +583,16 @@ void CommandRunner::operator()(const ApproveCommand&) {
     reply(false, base::phrase("No step is waiting for an approval"));
 }
 
+void CommandRunner::operator()(const WatchCommand& watch) {
+    m_sampler.setEnabled(watch.localNode);
+    const bool canUseUdp = m_modes.localNode() ? !localNode().machine().isUdpBlocked()
+                                               : m_settings.mode == AccessMode::Observe;
+    if (canUseUdp && m_monitor.polls().isRunning()) {
+        m_monitor.poller().poller().pingFirst(m_now, watch.unmeasuredNodes);
+        m_monitor.poller().transport().flush();
+    }
+}
+
 void CommandRunner::operator()(const RefreshCommand&) {
     m_monitor.submitInternal(poller::PollCluster{});
     reply(true, base::phrase("Polling every node"));

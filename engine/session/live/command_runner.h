@@ -6,21 +6,23 @@
 
 #include "engine/diagnosis/product/recipient.h"
 #include "engine/session/command.h"
+#include "engine/session/live/local_node_sampler.h"
 #include "engine/session/live/mode_machine.h"
 
 namespace swimscope::session {
 
 /// Executes the commands of a live session. If a command is passed to the local node or the poller,
-/// its result comes from there. For every other command, this class reports exactly one result.
-/// Commands that need the local node fail outside Join mode.
+/// its result comes from there. For every other command except WatchCommand, this class reports
+/// exactly one result. Commands that need the local node fail outside Join mode.
 class CommandRunner {
 public:
     CommandRunner(LiveSettings& settings, Environment& environment, ClusterMonitor& monitor,
-                  ModeMachine& modes, EventOutbox& outbox)
+                  ModeMachine& modes, LocalNodeSampler& sampler, EventOutbox& outbox)
         : m_settings(settings),
           m_environment(environment),
           m_monitor(monitor),
           m_modes(modes),
+          m_sampler(sampler),
           m_outbox(outbox) {}
 
     void run(base::Instant now, swim::CommandId id, SessionCommand command);
@@ -45,6 +47,7 @@ public:
     void operator()(const SetPollingCommand& set);
     void operator()(const RefreshCommand&);
     void operator()(const ApproveCommand&);
+    void operator()(const WatchCommand& watch);
     void operator()(const poller::PollerCommand& command);
 
 private:
@@ -79,6 +82,7 @@ private:
     Environment& m_environment;
     ClusterMonitor& m_monitor;
     ModeMachine& m_modes;
+    LocalNodeSampler& m_sampler;
     EventOutbox& m_outbox;
     /// The command that is being executed.
     base::Instant m_now{};

@@ -13,7 +13,7 @@ LiveEngine::LiveEngine(base::Instant now, SessionConfig config, Environment& env
       m_outbox(environment),
       m_monitor(now, m_config, environment, m_outbox),
       m_modes(m_config, environment, m_monitor, m_outbox),
-      m_commands(m_config.settings, environment, m_monitor, m_modes, m_outbox),
+      m_commands(m_config.settings, environment, m_monitor, m_modes, m_sampler, m_outbox),
       m_keys(m_config, m_monitor, m_modes, m_outbox),
       m_clocks(environment.clocksAt(now)) {}
 
@@ -35,6 +35,7 @@ void LiveEngine::execute(base::Instant now, swim::CommandId id, SessionCommand c
     m_lastActivity = now;
     m_commands.run(now, id, std::move(command));
     drain(now);
+    m_sampler.sample(now);
 }
 
 void LiveEngine::restore(base::Instant now, const diagnosis::HistoryRestored& history) {
@@ -78,6 +79,7 @@ void LiveEngine::drain(base::Instant now) {
 base::Instant LiveEngine::deadline() const {
     return std::min({m_nextTick, m_modes.deadline().value_or(m_nextTick),
                      m_monitor.deadline().value_or(m_nextTick),
+                     m_sampler.deadline().value_or(m_nextTick),
                      m_outbox.deadline().value_or(m_nextTick),
                      m_outbox.recipients().deadline().value_or(m_nextTick)});
 }
@@ -100,6 +102,10 @@ void LiveEngine::expire(base::Instant now) {
     }
     if (isDue(m_monitor.deadline())) {
         m_monitor.analyzer().evaluate(now);
+    }
+    // The tick detects a new local node.
+    if (isDue(m_sampler.deadline().value_or(m_nextTick))) {
+        m_sampler.sample(now);
     }
     if (isDue(m_nextTick)) {
         tick(now);

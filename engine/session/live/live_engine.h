@@ -56,6 +56,7 @@ private:
     EventOutbox m_outbox;
     ClusterMonitor m_monitor;
     ModeMachine m_modes;
+    LocalNodeSampler m_sampler{m_modes, m_outbox};
     CommandRunner m_commands;
     KeyReloader m_keys;
     ClockJumpDetector m_clocks;

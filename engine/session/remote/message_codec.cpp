@@ -426,8 +426,13 @@ void map(Mapper& mapper, pb::AcceptJoinCommand& pb, AcceptJoinCommand& value) {
     MAP_IF_PRESENT(MAP_FIELD, ack_payload, ackPayload);
 }
 
+void map(Mapper& mapper, pb::WatchCommand& pb, WatchCommand& value) {
+    MAP_FIELD(local_node, localNode);
+    MAP_NESTED(unmeasured_nodes, unmeasuredNodes);
+}
+
 void mapCommand(Mapper& mapper, pb::CommandRequest& pb, SessionCommand& value) {
-    static_assert(std::variant_size_v<SessionCommand> == 21, "Map the new command");
+    static_assert(std::variant_size_v<SessionCommand> == 22, "Map the new command");
     MAP_ALTERNATIVE(join, JoinCommand);
     MAP_ALTERNATIVE(leave, LeaveCommand);
     MAP_ALTERNATIVE(members, MembersCommand);
@@ -448,6 +453,7 @@ void mapCommand(Mapper& mapper, pb::CommandRequest& pb, SessionCommand& value) {
     MAP_ALTERNATIVE(refresh, RefreshCommand);
     MAP_ALTERNATIVE(approve, ApproveCommand);
     MAP_ALTERNATIVE(accept_join, AcceptJoinCommand);
+    MAP_ALTERNATIVE(watch, WatchCommand);
     MAP_ALTERNATIVE(poller, poller::PollerCommand);
     mapper.require(false);
 }

@@ -167,6 +167,9 @@ void RemoteDriver::sendRequest() {
     updateCapture();
     m_request.sentAt = readWallClock();
     m_launcher->send(m_request);
+    if (m_watch != WatchCommand()) {
+        m_launcher->send(CommandRequest{kInternalIds, m_watch});
+    }
     // These commands were submitted during the first attempt to connect.
     for (const auto& [id, command] : m_pending.all()) {
         m_launcher->send(CommandRequest{id, command});
@@ -370,6 +373,13 @@ void RemoteDriver::execute(swim::CommandId id, SessionCommand command) {
         return;
     }
     const bool isConnected = m_phase == Phase::Requested || m_phase == Phase::Streaming;
+    if (const auto* watch = std::get_if<WatchCommand>(&command)) {
+        m_watch = *watch;
+        if (isConnected && !settings().attach()) {
+            m_launcher->send(CommandRequest{id, m_watch});
+        }
+        return;
+    }
     const bool isStarting = m_phase == Phase::Launching && !m_hasConnected;
     if (!isConnected && m_phase != Phase::Ended && std::holds_alternative<LeaveCommand>(command)) {
         endByLeave(id);

@@ -79,6 +79,8 @@ private:
     /// The last CaptureRequest of this connection.
     bool m_isCapturing = false;
     PendingCommands m_pending;
+    /// Sent again to each new engine.
+    WatchCommand m_watch;
     /// Outlives the recorder that writes to it.
     AttachedHistory m_history;
     const std::unique_ptr<Recorder> m_recorder;

@@ -264,6 +264,22 @@ TEST(RemoteSession, KeepsKeysMetadataAndSeedsAfterReconnection) {
         << "the added key is not the primary key";
 }
 
+TEST(RemoteSession, SamplesTheLocalNodeAlsoAfterReconnection) {
+    const RemoteHost host;
+    host.install();
+    SessionHarness peer(memberSettings("peer"));
+    SessionHarness session(host.route(joinerSettings(peer)));
+    session.submit(WatchCommand{.localNode = true});
+    ASSERT_TRUE(awaitConnection(session, ConnectionKind::Joined));
+    ASSERT_TRUE(rejoin(host, session));
+    session.submit(BroadcastCommand{base::toBytes("hello")});
+    EXPECT_TRUE(session.awaitEvent<events::LocalNodeSample>([](const auto& sample) {
+        return std::ranges::any_of(sample.queue, [](const events::QueuedBroadcast& queued) {
+            return queued.content.english() == "hello" && queued.transmitLimit > 0;
+        });
+    }));
+}
+
 TEST(RemoteSession, StaysPausedAfterReconnection) {
     const RemoteHost host;
     host.install();
