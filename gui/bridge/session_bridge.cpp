@@ -83,7 +83,8 @@ bool isAllowedDuringReplay(const session::SessionCommand& command) {
 
 /// Returns why `command` must not be submitted, or an empty string.
 QString refusalReason(const SessionStatus& status, const session::SessionCommand& command) {
-    if (std::holds_alternative<session::ApproveCommand>(command)) {
+    if (std::holds_alternative<session::ApproveCommand>(command) ||
+        std::holds_alternative<session::WatchCommand>(command)) {
         return {};
     }
     return isAllowedDuringReplay(command) ? status.remote().commandBlockReason()
@@ -435,6 +436,8 @@ void SessionBridge::handleEvent(const events::EventRecord& record) {
     } else if (const auto* event = eventAs<diagnosis::FindingEvent>(record)) {
         m_historyBridge.noteChange(wallTime(record));
         Q_EMIT findingChanged(*event);
+    } else if (const auto* sample = eventAs<events::LocalNodeSample>(record)) {
+        Q_EMIT localNodeSampled(*sample);
     }
 }
 

@@ -115,6 +115,8 @@ Q_SIGNALS:
     void timeChanged();
     /// Emitted for the findings of the live session, also during a replay.
     void findingChanged(const diagnosis::FindingEvent& event);
+    /// Emitted while a session::WatchCommand requests samples.
+    void localNodeSampled(const events::LocalNodeSample& sample);
     /// Emitted instead of submitting a command that acts on the cluster, if
     /// SessionStatus::commandBlockReason() applies.
     void commandRefused(const QString& reason);

@@ -6,7 +6,7 @@ namespace swimscope::gui {
 
 class FilterBar;
 
-/// A page of the main window, or a pane of a page. The window derives its actions and docks from
+/// A page of the main window, or a pane of a page. The window derives its actions from
 /// traits(). A page whose rows can be copied and exported derives from TablePage.
 class Page : public QFrame {
 public:
@@ -15,8 +15,6 @@ public:
         QWidget* mainView = nullptr;
         /// The target of Find. Null if the page has no filter.
         FilterBar* filterBar = nullptr;
-        /// True if the page has space for the summary or the details of the selected node.
-        bool showsSelectedNode = false;
     };
 
     using QFrame::QFrame;

@@ -243,4 +243,21 @@
             </translation>
         </message>
     </context>
+    <context>
+        <name>LocalNodeSection</name>
+        <message numerus="yes">
+            <source>Probe every %1; gossip to %n node(s) every %2</source>
+            <translation>
+                <numerusform>Probe every %1; gossip to %n node every %2</numerusform>
+                <numerusform>Probe every %1; gossip to %n nodes every %2</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%n key(s)</source>
+            <translation>
+                <numerusform>%n key</numerusform>
+                <numerusform>%n keys</numerusform>
+            </translation>
+        </message>
+    </context>
 </TS>

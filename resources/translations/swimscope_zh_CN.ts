@@ -8543,6 +8543,10 @@
             <source>{0}, incarnation {1}</source>
             <translation>{0}，incarnation {1}</translation>
         </message>
+        <message>
+            <source>Serf network coordinate</source>
+            <translation>Serf 网络坐标</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
@@ -8670,17 +8674,6 @@
         <message>
             <source>Call</source>
             <translation>调用</translation>
-        </message>
-    </context>
-    <context>
-        <name>DockTitleBar</name>
-        <message>
-            <source>Close</source>
-            <translation>关闭</translation>
-        </message>
-        <message>
-            <source>Close %1</source>
-            <translation>关闭“%1”</translation>
         </message>
     </context>
     <context>
@@ -9134,6 +9127,14 @@
         <message>
             <source>Select a node to see its RTT, state history and metadata.</source>
             <translation>选择节点以查看其 RTT、状态历史和元数据。</translation>
+        </message>
+        <message>
+            <source>‹ Nodes</source>
+            <translation>‹ 节点</translation>
+        </message>
+        <message>
+            <source>Show the node table (Esc)</source>
+            <translation>显示节点表（Esc）</translation>
         </message>
     </context>
     <context>
@@ -11242,10 +11243,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
     <context>
         <name>WindowWidgets</name>
         <message>
-            <source>Node details</source>
-            <translation>节点详情</translation>
-        </message>
-        <message>
             <source>Toolbar</source>
             <translation>工具栏</translation>
         </message>
@@ -11976,10 +11973,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Round-trip time</source>
             <translation>往返时延</translation>
-        </message>
-        <message>
-            <source>Not measured for the local node</source>
-            <translation>不测量本地节点</translation>
         </message>
         <message>
             <source>No samples</source>
@@ -13405,20 +13398,12 @@ Samples: %4 (latest %5 ago)</source>
             <translation>向节点发送消息(&amp;M)…</translation>
         </message>
         <message>
-            <source>Edit local node &amp;tags…</source>
-            <translation>编辑本地节点标签(&amp;T)…</translation>
-        </message>
-        <message>
             <source>Ping</source>
             <translation>Ping</translation>
         </message>
         <message>
             <source>Message…</source>
             <translation>消息…</translation>
-        </message>
-        <message>
-            <source>Edit tags…</source>
-            <translation>编辑标签…</translation>
         </message>
         <message>
             <source>Not connected</source>
@@ -13492,6 +13477,26 @@ Samples: %4 (latest %5 ago)</source>
             <source>This node is not in the node table</source>
             <translation>节点表中没有此节点</translation>
         </message>
+        <message>
+            <source>Show local &amp;node</source>
+            <translation>显示本地节点(&amp;N)</translation>
+        </message>
+        <message>
+            <source>Edit metadata…</source>
+            <translation>编辑元数据…</translation>
+        </message>
+        <message>
+            <source>Change keys…</source>
+            <translation>更改密钥…</translation>
+        </message>
+        <message>
+            <source>Edit…</source>
+            <translation>编辑…</translation>
+        </message>
+        <message>
+            <source>Keys…</source>
+            <translation>密钥…</translation>
+        </message>
     </context>
     <context>
         <name>PageNavigator</name>
@@ -13547,13 +13552,13 @@ Samples: %4 (latest %5 ago)</source>
             <source>&amp;Console</source>
             <translation>控制台(&amp;C)</translation>
         </message>
-    </context>
-    <context>
-        <name>WindowLayout</name>
         <message>
             <source>Node &amp;details</source>
             <translation>节点详情(&amp;D)</translation>
         </message>
+    </context>
+    <context>
+        <name>WindowLayout</name>
         <message>
             <source>&amp;Full screen</source>
             <translation>全屏(&amp;F)</translation>
@@ -15687,6 +15692,126 @@ links down</source>
         <message>
             <source>%1 more</source>
             <translation>另有 %1 条</translation>
+        </message>
+    </context>
+    <context>
+        <name>BroadcastQueueView</name>
+        <message>
+            <source>Broadcast queue</source>
+            <translation>广播队列</translation>
+        </message>
+        <message>
+            <source>Next %1 of %2 queued</source>
+            <translation>%2 条排队中，显示前 %1 条</translation>
+        </message>
+        <message>
+            <source>%1 queued</source>
+            <translation>%1 条排队中</translation>
+        </message>
+        <message>
+            <source>%1 of %2 sent</source>
+            <translation>已发送 %1/%2 次</translation>
+        </message>
+        <message>
+            <source>Finished</source>
+            <translation>已结束</translation>
+        </message>
+    </context>
+    <context>
+        <name>KeysDialog</name>
+        <message>
+            <source>Keys of the local node</source>
+            <translation>本地节点的密钥</translation>
+        </message>
+        <message>
+            <source>The primary key encrypts, and every key decrypts. Add a key on all nodes before making it primary. Changes apply only to this session.</source>
+            <translation>主密钥用于加密，所有密钥都可用于解密。请先在所有节点上添加密钥，再将其设为主密钥。更改仅对本次会话有效。</translation>
+        </message>
+        <message>
+            <source>Key in Base64 or hex</source>
+            <translation>Base64 或十六进制密钥</translation>
+        </message>
+        <message>
+            <source>Add</source>
+            <translation>添加</translation>
+        </message>
+        <message>
+            <source>Make primary</source>
+            <translation>设为主密钥</translation>
+        </message>
+        <message>
+            <source>Remove</source>
+            <translation>移除</translation>
+        </message>
+        <message>
+            <source>Close</source>
+            <translation>关闭</translation>
+        </message>
+        <message>
+            <source>Invalid key: expected one key of 16, 24 or 32 bytes in Base64 or hex</source>
+            <translation>密钥无效：应为一个 16、24 或 32 字节的 Base64 或十六进制密钥</translation>
+        </message>
+    </context>
+    <context>
+        <name>LocalNodeSection</name>
+        <message>
+            <source>None</source>
+            <translation>无</translation>
+        </message>
+        <message>
+            <source>Metadata</source>
+            <translation>元数据</translation>
+        </message>
+        <message>
+            <source>Push/pull state</source>
+            <translation>推拉同步状态</translation>
+        </message>
+        <message>
+            <source>Ack payload</source>
+            <translation>应答载荷</translation>
+        </message>
+        <message>
+            <source>Timing</source>
+            <translation>时间参数</translation>
+        </message>
+        <message>
+            <source>Encryption</source>
+            <translation>加密</translation>
+        </message>
+        <message>
+            <source>Health score</source>
+            <translation>本地健康系数</translation>
+        </message>
+        <message numerus="yes">
+            <source>Probe every %1; gossip to %n node(s) every %2</source>
+            <translation>
+                <numerusform>每 %1探测一次；每 %2向 %n 个节点发送 gossip</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>Off</source>
+            <translation>关闭</translation>
+        </message>
+        <message numerus="yes">
+            <source>%n key(s)</source>
+            <translation>
+                <numerusform>%n 个密钥</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>%1 of %2 (healthy)</source>
+            <translation>%1/%2（健康）</translation>
+        </message>
+        <message>
+            <source>%1 of %2 (degraded, so probes are slower)</source>
+            <translation>%1/%2（已降级，探测变慢）</translation>
+        </message>
+    </context>
+    <context>
+        <name>WatchController</name>
+        <message>
+            <source>The broadcast queue and the internal state are shown only live in Join mode. They are not recorded.</source>
+            <translation>广播队列和内部状态仅在加入模式下实时显示，不会被记录。</translation>
         </message>
     </context>
 </TS>

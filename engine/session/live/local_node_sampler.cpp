@@ -5,6 +5,7 @@
 #include "engine/app_protocols/envelope/envelope.h"
 #include "engine/app_protocols/message_kind.h"
 #include "engine/app_protocols/payload.h"
+#include "engine/app_protocols/serf/coordinate.h"
 #include "engine/app_protocols/serf/serf_codec.h"
 #include "engine/base/format.h"
 #include "engine/base/redactor.h"
@@ -31,6 +32,13 @@ base::Phrase previewWithoutKeys(base::BytesView bytes) {
         return base::phrase("(gossip keys, withheld)");
     }
     return app_protocols::previewPayload(bytes, kSamplePreviewChars);
+}
+
+base::Phrase previewAckPayload(base::BytesView payload) {
+    if (app_protocols::decodeAckPayload(payload)) {
+        return base::phrase("Serf network coordinate");
+    }
+    return previewWithoutKeys(payload);
 }
 
 base::Phrase previewName(std::string_view name) {
@@ -101,7 +109,7 @@ events::LocalNodeSample takeSample(const swim::Node& node, app_protocols::AppPro
     const swim::Options& options = node.options();
     events::LocalNodeSample sample{
         .pushPullState = previewWithoutKeys(protocol.localState(/*join=*/false)),
-        .ackPayload = previewWithoutKeys(protocol.ackPayload().value_or(base::Bytes())),
+        .ackPayload = previewAckPayload(protocol.ackPayload().value_or(base::Bytes())),
         .probeInterval = options.probeInterval,
         .gossipInterval = options.gossipInterval,
         .gossipNodes = options.gossipNodes,

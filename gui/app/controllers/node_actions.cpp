@@ -11,7 +11,6 @@
 #include <utility>
 
 #include "gui/app/controllers/page_navigator.h"
-#include "gui/app/window/window_layout.h"
 #include "gui/app/window/window_menus.h"
 #include "gui/app/window/window_widgets.h"
 #include "gui/bridge/session_bridge.h"
@@ -20,6 +19,8 @@
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/frame/side_bar.h"
 #include "gui/pages/frame/status_line.h"
+#include "gui/pages/nodes/keys_dialog.h"
+#include "gui/pages/nodes/local_node_section.h"
 #include "gui/pages/nodes/metadata_dialog.h"
 #include "gui/pages/nodes/node_details_view.h"
 #include "gui/pages/nodes/nodes_pane.h"
@@ -48,7 +49,7 @@ QPoint findToolTipPosition(const QWidget* focus) {
 }  // namespace
 
 NodeActions::NodeActions(SessionBridge& bridge, WindowMenus& menus, const WindowWidgets& widgets,
-                         WindowLayout& layout, PageNavigator& navigator, QWidget& window)
+                         PageNavigator& navigator, QWidget& window)
     : QObject(&window),
       m_bridge(bridge),
       m_widgets(widgets),
@@ -63,7 +64,7 @@ NodeActions::NodeActions(SessionBridge& bridge, WindowMenus& menus, const Window
         };
     };
     m_showDetails = menus.createAction({"actionShowDetails", tr("Show d&etails"), "", "details"},
-                                       [&layout] { layout.setDetailsVisible(true); });
+                                       [this] { m_navigator.showDetails(); });
     m_showInNodes = menus.createAction(
         {"actionShowInNodes", tr("Show in &Nodes"), "", "nodes"},
         withTarget([this](const NodeName& node) { m_navigator.showNode(node); }));
@@ -84,14 +85,22 @@ NodeActions::NodeActions(SessionBridge& bridge, WindowMenus& menus, const Window
     m_message =
         menus.add(Section::Node, {"actionMessage", tr("Send &message to node…"), "", "messages"},
                   withTarget([this](const NodeName& node) { m_navigator.composeMessage(node); }));
-    m_editMetadata =
-        menus.add(Section::LocalNode, {"actionEditMetadata", tr("Edit local node &tags…")},
-                  [this] { editMetadata(); });
+    m_showLocalNode =
+        menus.add(Section::LocalNode, {"actionShowLocalNode", tr("Show local &node")}, [this] {
+            m_navigator.selectNode(m_bridge.status().nodeName());
+            m_navigator.showDetails();
+        });
+    m_editMetadata = menus.createAction({"actionEditMetadata", tr("Edit metadata…")},
+                                        [this] { editMetadata(); });
+    m_changeKeys =
+        menus.createAction({"actionChangeKeys", tr("Change keys…")}, [this] { changeKeys(); });
     // Buttons show the icon text.
     m_ping->setIconText(tr("Ping"));
     m_message->setIconText(tr("Message…"));
-    m_editMetadata->setIconText(tr("Edit tags…"));
-    widgets.details->setActions(*m_ping, *m_message, *m_editMetadata);
+    m_editMetadata->setIconText(tr("Edit…"));
+    m_changeKeys->setIconText(tr("Keys…"));
+    widgets.details->setActions(*m_ping, *m_message);
+    widgets.details->localNode().setActions(*m_editMetadata, *m_changeKeys);
 
     connect(&m_widgets.pages->state(), &StatePage::fetchRequested, this,
             [this](const QString& address) {
@@ -162,6 +171,8 @@ void NodeActions::updateActions() {
     setDisabledReason(*m_copyAddress, firstReason({noNode, noAddress}));
     setDisabledReason(*m_ping, noPing);
     setDisabledReason(*m_message, noPeer);
+    setDisabledReason(*m_showLocalNode, noLocalNode);
+    setDisabledReason(*m_changeKeys, firstReason({noSession, noLocalNode}));
     setDisabledReason(*m_editMetadata, firstReason({noSession, noLocalNode}));
 }
 
@@ -243,6 +254,31 @@ void NodeActions::fetchMemberList(const NodeName& name) {
         m_fetchCommand = m_bridge.submit(poller::FetchMembers{node->addressText().toStdString()});
         m_navigator.showReportedState(name, name);
     }
+}
+
+void NodeActions::changeKeys() {
+    using Action = session::KeysCommand::Action;
+    auto* dialog = new KeysDialog(&m_window);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    const auto submitAs = [this](Action action) {
+        return [this, action](const base::Bytes& key) {
+            m_keysCommand = m_bridge.submit(session::KeysCommand{action, key});
+        };
+    };
+    m_keysCommand = 0;
+    connect(dialog, &KeysDialog::addRequested, this, submitAs(Action::Add));
+    connect(dialog, &KeysDialog::useRequested, this, submitAs(Action::Use));
+    connect(dialog, &KeysDialog::removeRequested, this, submitAs(Action::Remove));
+    connect(&m_bridge, &SessionBridge::commandFinished, dialog,
+            [this, dialog](const swim::CommandResult& result) {
+                if (result.id == m_keysCommand) {
+                    dialog->showResult(translateCapitalized(result.text.phrase()), !result.ok);
+                }
+            });
+    connect(&m_bridge, &SessionBridge::commandRefused, dialog,
+            [dialog](const QString& reason) { dialog->showResult(reason, /*failed=*/true); });
+    connect(&m_bridge, &SessionBridge::stopped, dialog, &QDialog::reject);
+    dialog->open();
 }
 
 void NodeActions::editMetadata() {

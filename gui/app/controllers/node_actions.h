@@ -16,7 +16,6 @@ class MetadataDialog;
 class PageNavigator;
 class SessionBridge;
 class TablePage;
-class WindowLayout;
 class WindowMenus;
 class WindowWidgets;
 struct MetadataChange;
@@ -32,7 +31,7 @@ class NodeActions final : public QObject {
 public:
     /// `window` becomes the parent.
     NodeActions(SessionBridge& bridge, WindowMenus& menus, const WindowWidgets& widgets,
-                WindowLayout& layout, PageNavigator& navigator, QWidget& window);
+                PageNavigator& navigator, QWidget& window);
 
 private:
     struct PendingCommand {
@@ -52,6 +51,7 @@ private:
 
     void ping(const NodeName& name);
     void fetchMemberList(const NodeName& name);
+    void changeKeys();
     void editMetadata();
     void applyMetadata(const MetadataChange& change);
     void handleResult(const swim::CommandResult& result);
@@ -73,11 +73,14 @@ private:
     QAction* m_copyAddress;
     QAction* m_ping;
     QAction* m_message;
+    QAction* m_showLocalNode;
     QAction* m_editMetadata;
+    QAction* m_changeKeys;
 
     /// The latest command of each kind. The results of earlier ones are not shown.
     PendingCommand m_pingCommand;
     swim::CommandId m_fetchCommand = 0;
+    swim::CommandId m_keysCommand = 0;
     swim::CommandId m_metadataCommand = 0;
     /// The raw metadata that was cleared for the pending tags. It is restored if they are rejected.
     std::optional<base::Bytes> m_clearedMetadata;

@@ -55,10 +55,20 @@ void PageNavigator::addActions(WindowMenus& menus) {
     addPage(SideBar::State, tr("&Application state"), "state");
     addPage(SideBar::Packets, tr("Pac&kets"), "packets");
     menus.add(
-        Section::Docks, {"actionShowNodes", tr("&Nodes"), "Ctrl+T", "nodes"},
-        [this] { showPane(ClusterPane::Nodes); }, noPages);
+        Section::Panes, {"actionShowNodes", tr("&Nodes"), "Ctrl+T", "nodes"},
+        [this] { showNodeTable(); }, noPages);
     menus.add(
-        Section::Docks, {"actionShowMessages", tr("&Console"), "Ctrl+M", "console"},
+        Section::Panes, {"actionDetails", tr("Node &details"), "F9", "details"},
+        [this] {
+            if (m_widgets.details->isVisible()) {
+                m_widgets.pages->nodes().setShowingDetails(false);
+            } else {
+                showDetails();
+            }
+        },
+        noPages);
+    menus.add(
+        Section::Panes, {"actionShowMessages", tr("&Console"), "Ctrl+M", "console"},
         [this] { showPane(ClusterPane::Messages); }, noPages);
     const auto filterBar = [this] { return m_widgets.pages->currentPage().traits().filterBar; };
     menus.add(
@@ -96,6 +106,12 @@ void PageNavigator::connectPages() {
             &SessionBridge::setFindingAcknowledged);
     connect(m_widgets.headline, &HeadlineBar::acknowledgeRequested, &m_bridge,
             &SessionBridge::setFindingAcknowledged);
+    connect(&pages.selectionSummary(), &SelectionSummary::detailsRequested, this,
+            &PageNavigator::showDetails);
+    connect(&pages.nodes().table(), &NodeTableView::detailsRequested, this,
+            &PageNavigator::showDetails);
+    connect(m_widgets.details, &NodeDetailsView::stepRequested, this,
+            &PageNavigator::moveSelection);
     connect(m_widgets.details, &NodeDetailsView::memberViewRequested, this,
             &PageNavigator::showReportedState);
     connect(m_widgets.headline, &HeadlineBar::clicked, this, &PageNavigator::showHeadlinePage);
@@ -132,7 +148,6 @@ void PageNavigator::connectSession() {
 void PageNavigator::showPage(int page) {
     m_widgets.pages->setCurrentIndex(page);
     m_widgets.sideBar->setView(page);
-    m_layout.updateDocks();
     m_widgets.pages->currentPage().focusMainView();
     Q_EMIT pageShown();
 }
@@ -148,13 +163,26 @@ void PageNavigator::selectNode(const std::optional<NodeName>& name) {
     m_widgets.details->setNode(name);
     m_widgets.pages->selectionSummary().setNode(name);
     if (!name) {
-        m_layout.setDetailsVisible(false);
+        m_widgets.pages->nodes().setShowingDetails(false);
     }
     Q_EMIT nodeSelected();
 }
 
-void PageNavigator::showNode(const NodeName& name) {
+void PageNavigator::showDetails() {
+    m_widgets.pages->nodes().setShowingDetails(true);
+    // Otherwise the focus stays, so that the arrow keys continue to move on the map.
+    if (!m_widgets.details->isVisible()) {
+        showPane(ClusterPane::Nodes);
+    }
+}
+
+void PageNavigator::showNodeTable() {
+    m_widgets.pages->nodes().setShowingDetails(false);
     showPane(ClusterPane::Nodes);
+}
+
+void PageNavigator::showNode(const NodeName& name) {
+    showNodeTable();
     m_widgets.pages->nodes().revealNode(name);
     selectNode(name);
 }
@@ -204,6 +232,7 @@ void PageNavigator::showHeadlinePage() {
 
 void PageNavigator::showAffectedNodes(const NodeNames& names) {
     showPage(SideBar::Cluster);
+    m_widgets.pages->nodes().setShowingDetails(false);
     m_widgets.pages->cluster().showNodes();
     if (names.isEmpty()) {
         return;

@@ -30,6 +30,8 @@ public:
     /// Switches to the Cluster page and focuses `pane`.
     void showPane(ClusterPane pane);
     void selectNode(const std::optional<NodeName>& name);
+    /// Shows the selected node's details in place of the node table.
+    void showDetails();
     /// Shows the node's row on the Cluster page, even if a filter hides it.
     void showNode(const NodeName& name);
     /// Opens the Member views page at the cell that shows the state that `observer` reports for
@@ -49,6 +51,7 @@ Q_SIGNALS:
 
 private:
     void addActions(WindowMenus& menus);
+    void showNodeTable();
     void connectPages();
     void connectTimeline();
     void connectSession();

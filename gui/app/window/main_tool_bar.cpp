@@ -16,8 +16,6 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kToolBarHeight = 40;
-/// In a narrower window, the buttons of the two docks yield their space. The View menu has both.
-constexpr int kMinWidthForDockButtons = 860;
 
 QLabel* makeAttachedBadge(QWidget* parent, const SessionStatus& status) {
     QLabel* badge =
@@ -60,8 +58,6 @@ MainToolBar::MainToolBar(NodeTableModel& nodes, const SessionStatus& status,
         makeToolButton(row, QStringLiteral("actionDisconnectButton"), Qt::ToolButtonTextOnly);
     demoButton = makeToolButton(row, QStringLiteral("demoButton"), Qt::ToolButtonTextOnly);
     auto* counts = new StateCounts(nodes, row);
-    detailsButton =
-        makeToolButton(row, QStringLiteral("actionDetailsButton"), Qt::ToolButtonIconOnly);
     makeRowLayout(row,
                   {m_cluster,
                    {m_production, 0, Qt::AlignVCenter},
@@ -70,17 +66,9 @@ MainToolBar::MainToolBar(NodeTableModel& nodes, const SessionStatus& status,
                    disconnectButton,
                    demoButton,
                    Stretch{},
-                   counts,
-                   detailsButton},
+                   counts},
                   {.margins = {12, 0, 12, 0}, .spacing = 8});
     addWidget(row);
-}
-
-void MainToolBar::resizeEvent(QResizeEvent* event) {
-    QToolBar::resizeEvent(event);
-    for (QToolButton* button : {detailsButton}) {
-        button->setVisible(width() >= scaled(kMinWidthForDockButtons));
-    }
 }
 
 void MainToolBar::setProduction(bool isProduction) {

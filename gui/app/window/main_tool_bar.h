@@ -29,10 +29,6 @@ public:
     /// The owner of each action binds its button with bindButton().
     QToolButton* disconnectButton;
     QToolButton* demoButton;
-    QToolButton* detailsButton;
-
-protected:
-    void resizeEvent(QResizeEvent* event) override;
 
 private:
     QPushButton* m_cluster;

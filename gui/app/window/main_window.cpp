@@ -3,7 +3,6 @@
 #include <QApplication>
 #include <QClipboard>
 #include <QCloseEvent>
-#include <QDockWidget>
 #include <QMenu>
 #include <QTimer>
 
@@ -16,6 +15,7 @@
 #include "gui/app/controllers/recording_controller.h"
 #include "gui/app/controllers/row_export.h"
 #include "gui/app/controllers/task_dialog.h"
+#include "gui/app/controllers/watch_controller.h"
 #include "gui/app/platform/desktop_alerts.h"
 #include "gui/app/platform/diagnostics.h"
 #include "gui/app/window/closing_window.h"
@@ -79,7 +79,8 @@ MainWindow::MainWindow(SessionBridge& bridge, Translator& translator, ProfileSto
     connectSession();
     connectStartPage();
     addSessionActions();
-    new NodeActions(bridge, m_menus, m_widgets, m_layout, m_navigator, *this);
+    new NodeActions(bridge, m_menus, m_widgets, m_navigator, *this);
+    new WatchController(bridge, m_widgets.pages->nodes(), this);
     new DemoController(bridge, m_connections, m_menus, m_widgets, m_navigator, this);
     new PollingController(bridge, m_menus, m_widgets, this);
     addPageActions();
@@ -345,7 +346,7 @@ void MainWindow::tick() {
     const base::WallTime now = m_bridge.status().clock().now();
     m_bridge.nodes().tick(now);
     const base::WallTime clock = m_bridge.nodes().referenceTime();
-    if (m_widgets.detailsDock->isVisible()) {
+    if (m_widgets.details->isVisible()) {
         m_widgets.details->tick(clock);
     }
     SessionPages& pages = *m_widgets.pages;

@@ -24,7 +24,7 @@
 namespace swimscope::gui {
 namespace {
 
-/// Increment when docks or columns change so much that a saved layout no longer fits.
+/// Increment when panes or columns change so much that a saved layout no longer fits.
 constexpr int kLayoutVersion = 2;
 /// Increment when the node table's columns or their widths change.
 constexpr int kColumnsVersion = 5;

@@ -1,6 +1,5 @@
 #include "gui/app/window/window_layout.h"
 
-#include <QDockWidget>
 #include <QMainWindow>
 #include <QMenuBar>
 #include <QShortcut>
@@ -14,10 +13,8 @@
 #include "gui/pages/cluster/cluster_page.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/frame/side_bar.h"
-#include "gui/pages/nodes/node_table_view.h"
 #include "gui/pages/nodes/nodes_pane.h"
 #include "gui/pages/nodes/selection_summary.h"
-#include "gui/pages/page.h"
 #include "gui/widgets/style/projector_style.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
@@ -25,8 +22,7 @@
 namespace swimscope::gui {
 namespace {
 
-/// Window width, in pixels at normal zoom, below which the layout hides the details dock and long
-/// labels.
+/// Window width, in pixels at normal zoom, below which the layout hides long labels.
 constexpr int kCompactWidth = 1100;
 
 }  // namespace
@@ -42,18 +38,14 @@ WindowLayout::WindowLayout(const WindowWidgets& parts, WindowMenus& menus, QMain
     connect(m_exitProjectorShortcut, &QShortcut::activated, this,
             [this] { setProjectorMode(false); });
     addActions();
-    connectDocks();
+    connect(&parts.pages->nodes(), &NodesPane::showingDetailsChanged, this,
+            &WindowLayout::updateSelectionSummary);
     connect(&Zoom::instance(), &Zoom::changed, this, &WindowLayout::fitToWidth);
 }
 
 void WindowLayout::addActions() {
     using Section = WindowMenus::Section;
     const auto noPages = [this] { return noPagesReason(); };
-    QAction* details = m_menus.add(
-        Section::Docks, {"actionDetails", tr("Node &details"), "F9", "details"},
-        [this] { setDetailsVisible(m_widgets.detailsDock->isHidden()); }, noPages,
-        [this] { return !m_widgets.detailsDock->isHidden(); });
-    bindButton(*m_widgets.toolBar->detailsButton, *details);
     m_menus.add(
         Section::Screen, {"actionFullScreen", tr("&Full screen"), "F11"},
         [this] { setFullScreen(!m_window.isFullScreen()); }, {},
@@ -62,20 +54,6 @@ void WindowLayout::addActions() {
         Section::Screen, {"actionProjector", tr("&Projector mode"), "Shift+F11"},
         [this] { setProjectorMode(!isProjectorMode()); }, noPages,
         [this] { return isProjectorMode(); });
-}
-
-void WindowLayout::connectDocks() {
-    for (const QDockWidget* dock : {m_widgets.detailsDock}) {
-        connect(dock, &QDockWidget::visibilityChanged, &m_menus, &WindowMenus::refresh);
-    }
-    connect(m_widgets.detailsDock, &QDockWidget::visibilityChanged, this,
-            &WindowLayout::updateSelectionSummary);
-    onWidgetEvents(*m_widgets.detailsDock, {QEvent::Close},
-                   [this] { m_areDetailsRequested = false; });
-    const auto showDetails = [this] { setDetailsVisible(true); };
-    SessionPages& pages = *m_widgets.pages;
-    connect(&pages.selectionSummary(), &SelectionSummary::detailsRequested, this, showDetails);
-    connect(&pages.nodes().table(), &NodeTableView::detailsRequested, this, showDetails);
 }
 
 QString WindowLayout::noPagesReason() const {
@@ -88,26 +66,14 @@ void WindowLayout::setSessionVisible(bool visible) {
     m_widgets.bannerBar->setVisible(visible);
     m_widgets.toolBar->setVisible(visible && !m_isProjectorMode);
     m_widgets.sideToolBar->setVisible(visible && !m_isProjectorMode);
-    updateDocks();
-    Q_EMIT sessionVisibilityChanged();
-}
-
-void WindowLayout::updateDocks() {
-    m_widgets.detailsDock->setVisible(m_sessionVisible && shouldShowDetails());
     updateSelectionSummary();
-}
-
-bool WindowLayout::shouldShowDetails() const {
-    const bool hasRoom = !m_isProjectorMode && m_window.width() >= scaled(kCompactWidth);
-    return m_areDetailsRequested && hasRoom &&
-           m_widgets.pages->currentPage().traits().showsSelectedNode;
+    Q_EMIT sessionVisibilityChanged();
 }
 
 /// Shows the one-line summary of the selected node unless the page already shows that information.
 void WindowLayout::updateSelectionSummary() {
-    const bool pageHasSummary = m_widgets.pages->currentPage().traits().showsSelectedNode;
-    m_widgets.pages->selectionSummary().setDetailsOpen(
-        m_isProjectorMode || m_widgets.detailsDock->isVisible() || !pageHasSummary);
+    m_widgets.pages->selectionSummary().setDetailsOpen(m_isProjectorMode ||
+                                                       m_widgets.pages->nodes().isShowingDetails());
 }
 
 void WindowLayout::fitToWidth() {
@@ -117,12 +83,6 @@ void WindowLayout::fitToWidth() {
     }
     m_widgets.sideBar->setCompact(compact);
     m_widgets.pages->cluster().setCompact(compact);
-    updateDocks();
-}
-
-void WindowLayout::setDetailsVisible(bool visible) {
-    m_areDetailsRequested = visible;
-    m_widgets.detailsDock->setVisible(visible);
 }
 
 void WindowLayout::setProjectorMode(bool on) {

@@ -25,12 +25,8 @@ public:
     void setSessionVisible(bool visible);
     /// Returns why actions on the session pages are disabled, or an empty string.
     QString noPagesReason() const;
-    /// Updates the details dock after a page change. Only some pages have space for it.
-    void updateDocks();
     /// Switches between the compact and normal layout after the width or zoom changes.
     void fitToWidth();
-
-    void setDetailsVisible(bool visible);
 
     /// Toggles projector mode: large text, high contrast, and only the page, the connection banner
     /// and the time controls.
@@ -43,17 +39,13 @@ Q_SIGNALS:
 
 private:
     void addActions();
-    void connectDocks();
     void setFullScreen(bool on);
-    bool shouldShowDetails() const;
     void updateSelectionSummary();
 
     const WindowWidgets& m_widgets;
     WindowMenus& m_menus;
     QMainWindow& m_window;
     bool m_sessionVisible = false;
-    /// The details dock opens only on request, because it takes space from the map.
-    bool m_areDetailsRequested = false;
     bool m_isProjectorMode = false;
     QShortcut* m_exitProjectorShortcut;
 };

@@ -51,7 +51,7 @@ WindowMenus::WindowMenus(QMainWindow& window) : QObject(&window), m_window(windo
     addMenu({"fileMenu", tr("&File")}, {Section::Connect, Section::Open, Section::LabStart,
                                         Section::Disconnect, Section::Quit});
     addMenu({"editMenu", tr("&Edit")}, {Section::Find, Section::Copy});
-    addMenu({"viewMenu", tr("&View")}, {Section::Pages, Section::Docks, Section::History,
+    addMenu({"viewMenu", tr("&View")}, {Section::Pages, Section::Panes, Section::History,
                                         Section::Appearance, Section::Zoom, Section::Screen});
     addMenu({"clusterMenu", tr("&Cluster")}, {Section::Mode, Section::Polling, Section::Selection,
                                               Section::Node, Section::LocalNode, Section::Alerts});

@@ -32,7 +32,7 @@ public:
         Copy,
         // View
         Pages,
-        Docks,
+        Panes,
         History,
         Playback,
         HistorySettings,

@@ -1,6 +1,5 @@
 #include "gui/app/window/window_widgets.h"
 
-#include <QDockWidget>
 #include <QMainWindow>
 #include <QScrollArea>
 #include <QStackedWidget>
@@ -16,7 +15,7 @@
 #include "gui/pages/frame/side_bar.h"
 #include "gui/pages/frame/status_line.h"
 #include "gui/pages/nodes/node_details_view.h"
-#include "gui/widgets/dock_title_bar.h"
+#include "gui/pages/nodes/nodes_pane.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
@@ -33,13 +32,6 @@ void addFixedToolBar(QMainWindow& window, Qt::ToolBarArea area, QToolBar* bar,
     window.addToolBar(area, bar);
 }
 
-QDockWidget* makeDock(QMainWindow& window, Qt::DockWidgetArea area, const QString& objectName) {
-    auto* dock = makeWidget<QDockWidget>(&window, objectName);
-    dock->setFeatures(QDockWidget::DockWidgetClosable);
-    window.addDockWidget(area, dock);
-    return dock;
-}
-
 }  // namespace
 
 WindowWidgets::WindowWidgets(QMainWindow& window, SessionBridge& bridge,
@@ -49,12 +41,6 @@ WindowWidgets::WindowWidgets(QMainWindow& window, SessionBridge& bridge,
     centralStack = makeWidget<QStackedWidget>(&window, QStringLiteral("middle"));
     makeWindowBars(window, bridge);
     makeCentralWidget(window, bridge);
-    makeDocks(window, bridge);
-    const auto name = [](QWidget& dock, const QString& title) {
-        dock.setWindowTitle(title);
-        dock.setAccessibleName(title);
-    };
-    name(*detailsDock, tr("Node details"));
     toolBar->setAccessibleName(tr("Toolbar"));
     bannerBar->setAccessibleName(tr("Connection status"));
     sideToolBar->setAccessibleName(tr("Navigation"));
@@ -89,19 +75,10 @@ void WindowWidgets::makeCentralWidget(QMainWindow& window, SessionBridge& bridge
     // The welcome view needs to scroll in a short window.
     centralStack->addWidget(makeScrollArea(centralStack, QStringLiteral("welcomeScroll"), welcome));
     centralStack->addWidget(pages);
+    details = &pages->nodes().details();
+    details->setHistory(bridge.history());
     setTabOrderFromLayout(*centralStack);
     window.setCentralWidget(centralStack);
-}
-
-void WindowWidgets::makeDocks(QMainWindow& window, SessionBridge& bridge) {
-    window.setCorner(Qt::BottomRightCorner, Qt::RightDockWidgetArea);
-    window.setDockOptions({});
-    detailsDock = makeDock(window, Qt::RightDockWidgetArea, QStringLiteral("detailsDock"));
-    details = new NodeDetailsView(bridge.nodes(), detailsDock);
-    details->setHistory(bridge.history());
-    detailsDock->setWidget(details);
-    new DockTitleBar(detailsDock);
-    window.resizeDocks({detailsDock}, {332}, Qt::Horizontal);
 }
 
 Banner* WindowWidgets::addBanner(const QString& objectName) const {

@@ -2,7 +2,6 @@
 
 #include <QCoreApplication>
 
-class QDockWidget;
 class QMainWindow;
 class QStackedWidget;
 class QToolBar;
@@ -44,15 +43,12 @@ public:
     QStackedWidget* centralStack;
     WelcomePage* welcome;
     SessionPages* pages;
-    /// Docks, on the right and at the bottom by default.
-    QDockWidget* detailsDock;
     NodeDetailsView* details;
     StatusLine* status;
 
 private:
     void makeWindowBars(QMainWindow& window, SessionBridge& bridge);
     void makeCentralWidget(QMainWindow& window, SessionBridge& bridge);
-    void makeDocks(QMainWindow& window, SessionBridge& bridge);
 };
 
 }  // namespace swimscope::gui

@@ -11,6 +11,7 @@
 #include "gui/models/logs/message_log_model.h"
 #include "gui/models/nodes/node_table_model.h"
 #include "gui/pages/messages/messages_pane.h"
+#include "gui/pages/nodes/node_details_view.h"
 #include "gui/pages/nodes/nodes_pane.h"
 #include "gui/pages/nodes/selection_summary.h"
 #include "gui/widgets/style/zoom.h"
@@ -20,16 +21,15 @@
 namespace swimscope::gui {
 namespace {
 
-/// Sizes in pixels at 100% zoom. A page below kMinSplitPageSize shows tabs, which happens next to
-/// the console or the node details even in a wide window.
+/// Sizes in pixels at 100% zoom. A page below kMinSplitPageSize shows tabs.
 constexpr QSize kMinSplitPageSize(770, 400);
 constexpr int kMinClusterPaneWidth = 384;
 constexpr int kPaneHeaderHeight = 41;
 /// Initial proportions. The values exceed any window size, so QSplitter uses them as weights.
 constexpr int kMapPaneWeight = 4800;
 constexpr int kNodesPaneWeight = 5200;
-constexpr int kUpperPanesWeight = 6300;
-constexpr int kMessagesPaneWeight = 3700;
+constexpr int kUpperPanesWeight = 5700;
+constexpr int kMessagesPaneWeight = 4300;
 
 QSplitter* makePaneSplitter(QWidget* parent, const QString& name, Qt::Orientation orientation) {
     auto* splitter = makeWidget<QSplitter>(parent, name);
@@ -91,6 +91,7 @@ ClusterPage::ClusterPage(NodeTableModel& nodeModel, EventLogModel& eventModel,
         m_layout.show(static_cast<ClusterPane>(tab));
         applyLayout();
     });
+    connect(m_nodes, &NodesPane::showingDetailsChanged, this, &ClusterPage::followNodesView);
     connect(qApp, &QApplication::focusChanged, this,
             [this](const QWidget*, const QWidget* focused) { trackFocus(focused); });
     connect(&messageModel, &MessageLogModel::unreadChanged, this, &ClusterPage::updateUnreadCount);
@@ -129,6 +130,7 @@ void ClusterPage::addPane(ClusterPane pane, QWidget* content, QWidget* mainView,
         .content = content,
         .mainView = mainView,
         .title = makeLabel(content, name + QLatin1String("Title"), FontRole::Heading),
+        .buttons = makeWidget<QWidget>(content, name + QLatin1String("Buttons")),
         .collapse =
             makeIconButton(content, name + QLatin1String("Collapse"), QStringLiteral("minus")),
         .maximize =
@@ -141,7 +143,8 @@ void ClusterPage::addPane(ClusterPane pane, QWidget* content, QWidget* mainView,
     widgets.expand->setToolTip(tr("Show %1").arg(title));
     labelPaneButton(*widgets.collapse, tr("Collapse %1").arg(title));
     header.insertWidget(0, widgets.title);
-    header.addLayout(makeRowLayout(nullptr, {widgets.collapse, widgets.maximize}));
+    makeRowLayout(widgets.buttons, {widgets.collapse, widgets.maximize});
+    header.addWidget(widgets.buttons);
     m_expandButtons->addWidget(widgets.expand);
     m_tabs->addTab(title);
     m_panes[pane] = widgets;
@@ -203,6 +206,15 @@ void ClusterPage::focusFilter() {
         showPane(ClusterPane::Nodes);
     }
     currentTable().focusFilter();
+}
+
+void ClusterPage::followNodesView() {
+    PaneWidgets& pane = m_panes.at(ClusterPane::Nodes);
+    pane.mainView = m_nodes->traits().mainView;
+    QBoxLayout& header = m_nodes->isShowingDetails() ? m_nodes->details().header()
+                                                     : m_nodes->traits().filterBar->row();
+    header.addWidget(pane.buttons);
+    setTabOrderFromLayout(*this);
 }
 
 void ClusterPage::trackFocus(const QWidget* focused) {

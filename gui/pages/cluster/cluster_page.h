@@ -61,6 +61,8 @@ private:
         QWidget* content = nullptr;
         QWidget* mainView = nullptr;
         QLabel* title = nullptr;
+        /// Contains `collapse` and `maximize`.
+        QWidget* buttons = nullptr;
         QToolButton* collapse = nullptr;
         QToolButton* maximize = nullptr;
         /// Represents the pane while it is hidden.
@@ -70,6 +72,8 @@ private:
     QWidget* makeMapPane();
     /// Adds the title and the buttons of a pane to its `header`.
     void addPane(ClusterPane pane, QWidget* content, QWidget* mainView, QBoxLayout& header);
+    /// Moves the buttons of the Nodes pane to the header of the table or of the details.
+    void followNodesView();
     void trackFocus(const QWidget* focused);
     void updateTabbed();
     void placeStatistics();

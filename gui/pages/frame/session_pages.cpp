@@ -96,12 +96,6 @@ void SessionPages::setCurrentIndex(int view) {
         setFocus();
     }
     m_stack->setCurrentIndex(view);
-    if (view == SideBar::Cluster) {
-        m_cluster->setSelectionSummary(m_selectionSummary);
-    } else {
-        auto* column = static_cast<QBoxLayout*>(layout());
-        column->insertWidget(column->indexOf(m_stack) + 1, m_selectionSummary);
-    }
     setTabOrderFromLayout(*this);
 }
 

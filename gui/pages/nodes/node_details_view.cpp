@@ -1,14 +1,19 @@
 #include "gui/pages/nodes/node_details_view.h"
 
 #include <QAction>
+#include <QKeyEvent>
 #include <QLabel>
+#include <QPushButton>
 #include <QScrollArea>
+#include <QShortcut>
 #include <QToolButton>
 
 #include "gui/models/common/text_format.h"
 #include "gui/models/history/node_history.h"
 #include "gui/models/nodes/node_table_model.h"
 #include "gui/pages/nodes/node_report_view.h"
+#include "gui/widgets/style/state_glyph.h"
+#include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
@@ -26,11 +31,21 @@ NodeDetailsView::NodeDetailsView(const NodeTableModel& model, QWidget* parent)
                     Q_EMIT memberViewRequested(NodeName(*m_node), observer);
                 }
             });
-    QScrollArea* scroll = makeScrollArea(this, QStringLiteral("nodeDetailsScroll"), m_body);
+    m_scroll = makeScrollArea(this, QStringLiteral("nodeDetailsScroll"), m_body);
+    enableKeyboardScrolling(*m_scroll);
+    m_scroll->setAccessibleName(tr("Node details"));
+    setFocusProxy(m_scroll);
+    new QShortcut(
+        Qt::Key_Up, m_scroll, this, [this] { Q_EMIT stepRequested(-1); }, Qt::WidgetShortcut);
+    new QShortcut(
+        Qt::Key_Down, m_scroll, this, [this] { Q_EMIT stepRequested(1); }, Qt::WidgetShortcut);
+    m_pingResult = makeParagraph(this, QStringLiteral("pingResult"));
+    m_pingResult->setContentsMargins(12, 8, 12, 0);
+    m_pingResult->hide();
     m_empty = makeParagraph(this, QStringLiteral("nodeDetailsEmpty"), FontRole::Body, "secondary");
     m_empty->setContentsMargins(12, 12, 12, 12);
     m_empty->setText(tr("Select a node to see its RTT, state history and metadata."));
-    makeColumnLayout(this, {m_empty, {scroll, 1}, makeFooter()});
+    makeColumnLayout(this, {makeHeader(), m_pingResult, m_empty, {m_scroll, 1}});
     connect(&model, &NodeTableModel::nodeChanged, this, [this](const NodeName& name) {
         if (name == m_node) {
             tick(m_model.referenceTime());
@@ -40,34 +55,42 @@ NodeDetailsView::NodeDetailsView(const NodeTableModel& model, QWidget* parent)
     tick(m_model.referenceTime());
 }
 
-QSize NodeDetailsView::minimumSizeHint() const {
-    constexpr int kMinWidth = 300;
-    return QFrame::minimumSizeHint().expandedTo({kMinWidth, 0});
+QWidget* NodeDetailsView::makeHeader() {
+    constexpr int kDetailsHeaderHeight = 41;
+    QFrame* bar = makePanel(this, QStringLiteral("nodeDetailsHeader"), "bar");
+    setScaledHeight(*bar, kDetailsHeaderHeight);
+    QPushButton* back = makeButton(bar, QStringLiteral("nodeDetailsBack"), "link");
+    back->setText(tr("‹ Nodes"));
+    back->setToolTip(tr("Show the node table (Esc)"));
+    back->setAccessibleName(back->toolTip());
+    connect(back, &QPushButton::clicked, this, &NodeDetailsView::closeRequested);
+    m_glyph = new GlyphLabel(Glyph::Unknown, 14, bar);
+    m_name = makeLabel(bar, QStringLiteral("nodeName"), FontRole::Heading);
+    m_name->setMinimumWidth(1);
+    m_localSummary = makeLabel(bar, QStringLiteral("localSummary"), FontRole::Small, "secondary");
+    m_localSummary->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    m_ping = makeToolButton(bar, QStringLiteral("pingButton"), Qt::ToolButtonTextOnly);
+    m_message = makeToolButton(bar, QStringLiteral("messageButton"), Qt::ToolButtonTextOnly);
+    m_header = makeRowLayout(bar, {back, m_glyph, m_name, {m_localSummary, 1}, m_ping, m_message},
+                             {.margins = {10, 0, 12, 0}, .spacing = 8});
+    return bar;
 }
 
-QWidget* NodeDetailsView::makeFooter() {
-    QFrame* footer = makePanel(this, QStringLiteral("nodeFooter"), "foot");
-    m_pingResult = makeParagraph(footer, QStringLiteral("pingResult"));
-    m_pingResult->hide();
-    m_editMetadata =
-        makeToolButton(footer, QStringLiteral("editMetadataButton"), Qt::ToolButtonTextOnly);
-    m_ping = makeToolButton(footer, QStringLiteral("pingButton"), Qt::ToolButtonTextOnly);
-    m_message = makeToolButton(footer, QStringLiteral("messageButton"), Qt::ToolButtonTextOnly);
-    auto* row = makeRowLayout(nullptr, {m_ping, m_message, Stretch{}}, {.spacing = 6});
-    m_disabledReason =
-        makeParagraph(footer, QStringLiteral("nodeFooterHint"), FontRole::Small, "secondary");
-    makeColumnLayout(footer,
-                     {m_pingResult, {m_editMetadata, 0, Qt::AlignLeft}, row, m_disabledReason},
-                     {.margins = {12, 10, 12, 10}, .spacing = 6});
-    return footer;
+LocalNodeSection& NodeDetailsView::localNode() const {
+    return m_body->localNode();
 }
 
-void NodeDetailsView::setActions(QAction& ping, QAction& message, QAction& editMetadata) {
+void NodeDetailsView::setActions(QAction& ping, QAction& message) {
     bindButton(*m_ping, ping);
     bindButton(*m_message, message);
-    bindButton(*m_editMetadata, editMetadata);
-    connect(&ping, &QAction::changed, this,
-            [this, &ping] { setTextOrHide(*m_disabledReason, ping.statusTip()); });
+}
+
+void NodeDetailsView::keyPressEvent(QKeyEvent* event) {
+    if (event->matches(QKeySequence::Cancel)) {
+        Q_EMIT closeRequested();
+    } else {
+        QFrame::keyPressEvent(event);
+    }
 }
 
 void NodeDetailsView::setHistory(HistoryModel& history) {
@@ -85,6 +108,11 @@ void NodeDetailsView::setHistory(HistoryModel& history) {
 void NodeDetailsView::setNode(const std::optional<NodeName>& name) {
     if (m_node != name) {
         m_node = name;
+        // The focused control may not exist for the new node.
+        if (isAncestorOf(window()->focusWidget())) {
+            setFocus();
+        }
+        m_scroll->ensureVisible(0, 0);
         showPingResult({}, /*failed=*/false);
     }
     if (m_history != nullptr) {
@@ -103,17 +131,23 @@ void NodeDetailsView::tick(base::WallTime now) {
     const NodeRecord* record = m_model.record(m_node);
     m_body->setVisible(record != nullptr);
     // A scroll area also reserves space for a hidden widget.
-    findChild<QScrollArea*>(QStringLiteral("nodeDetailsScroll"))
-        ->setVerticalScrollBarPolicy(record != nullptr ? Qt::ScrollBarAsNeeded
-                                                       : Qt::ScrollBarAlwaysOff);
+    m_scroll->setVerticalScrollBarPolicy(record != nullptr ? Qt::ScrollBarAsNeeded
+                                                           : Qt::ScrollBarAlwaysOff);
     m_empty->setVisible(record == nullptr);
-    m_pingResult->parentWidget()->setVisible(record != nullptr);
+    m_name->setText(escapeOrEmpty(m_node));
+    m_name->setToolTip(TextFormat::toolTip(m_name->text()));
+    m_glyph->setVisible(record != nullptr);
+    for (QToolButton* button : {m_ping, m_message}) {
+        button->setVisible(record != nullptr && !record->isLocal);
+    }
     if (record != nullptr) {
         m_body->showNode(m_model, *record,
                          m_history ? NodeHistory::ofFocusedNode(*m_history, *record) : std::nullopt,
                          now);
-        m_editMetadata->setVisible(record->isLocal);
+        m_glyph->setGlyph(severityGlyph(record->state()));
+        m_glyph->setAccessibleName(TextFormat::stateLabel(record->state()));
     }
+    m_localSummary->setText(record != nullptr && record->isLocal ? m_body->summary() : QString());
 }
 
 }  // namespace swimscope::gui

@@ -7,15 +7,19 @@
 #include "engine/base/time.h"
 #include "gui/models/common/node_name.h"
 
+class QBoxLayout;
+class QScrollArea;
 class QToolButton;
 
 namespace swimscope::gui {
 
+class GlyphLabel;
 class HistoryModel;
+class LocalNodeSection;
 class NodeReportView;
 class NodeTableModel;
 
-/// Dock that shows the report on the selected node and the buttons that act on that node.
+/// The report on the selected node, below a header with the buttons that act on that node.
 class NodeDetailsView final : public QFrame {
     Q_OBJECT
 
@@ -26,22 +30,28 @@ public:
     void setHistory(HistoryModel& history);
     void setNode(const std::optional<NodeName>& name);
     std::optional<NodeName> node() const { return m_node; }
-    /// Binds the buttons. The button of `editMetadata` appears only for the local node.
-    void setActions(QAction& ping, QAction& message, QAction& editMetadata);
-    /// Shows `text` above the Ping button until another node is selected.
+    LocalNodeSection& localNode() const;
+    QBoxLayout& header() const { return *m_header; }
+    /// Binds the buttons, which are hidden for the local node.
+    void setActions(QAction& ping, QAction& message);
+    /// Shows `text` below the Ping button until another node is selected.
     void showPingResult(const QString& text, bool failed);
     /// Refreshes the view.
     void tick(base::WallTime now);
-    /// Leaves room for the full labels of all buttons.
-    QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
+    void closeRequested();
+    /// Emitted to select the node that is `rows` below this one in the table.
+    void stepRequested(int rows);
     /// Emitted to show the state that `observer` reports for `node` on the Member views page. An
     /// unset `observer` means any observer.
     void memberViewRequested(const NodeName& node, const std::optional<NodeName>& observer);
 
+protected:
+    void keyPressEvent(QKeyEvent* event) override;
+
 private:
-    QWidget* makeFooter();
+    QWidget* makeHeader();
 
     const NodeTableModel& m_model;
     HistoryModel* m_history = nullptr;
@@ -50,10 +60,12 @@ private:
 
     NodeReportView* m_body;
     QLabel* m_empty;
-    /// Explains why Ping is disabled.
-    QLabel* m_disabledReason;
+    QScrollArea* m_scroll;
+    QBoxLayout* m_header;
+    GlyphLabel* m_glyph;
+    QLabel* m_name;
+    QLabel* m_localSummary;
     QLabel* m_pingResult;
-    QToolButton* m_editMetadata;
     QToolButton* m_ping;
     QToolButton* m_message;
 };

@@ -13,8 +13,8 @@ namespace {
 /// Maximum number of suspecting nodes to name in this section. If there are more, they appear only
 /// in the list of observers.
 constexpr int kMaxSuspectersListed = 5;
-/// Width in pixels of the text in the narrowest details dock, with its scroll bar.
-constexpr int kMetadataLineWidth = 260;
+/// Width in pixels of the text in the narrowest node details, with its scroll bar.
+constexpr int kMetadataLineWidth = 340;
 
 QString metadataText(const NodeRecord& record) {
     QString text = tagsText(record);
@@ -111,6 +111,9 @@ void NodeProperties::showRecord(const NodeRecord& record) {
     setTextOrHide(*m_pod.value, record.pod);
     m_pod.title->setVisible(!record.pod.isEmpty());
     showMetadata(record);
+    // LocalNodeSection shows the local node's metadata.
+    m_meta.title->setVisible(!record.isLocal);
+    m_meta.value->setVisible(!record.isLocal);
     setTextOrHide(*m_ack.value, breakLongWords(ackPayloadText(record.ackPayload),
                                                m_ack.value->font(), kMetadataLineWidth));
     m_ack.title->setText(

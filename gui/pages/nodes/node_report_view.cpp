@@ -6,18 +6,16 @@
 #include "gui/models/common/text_format.h"
 #include "gui/models/nodes/node_table_model.h"
 #include "gui/models/nodes/node_text.h"
+#include "gui/pages/nodes/local_node_section.h"
 #include "gui/pages/nodes/node_properties.h"
 #include "gui/pages/nodes/node_status_text.h"
 #include "gui/pages/nodes/reported_states_view.h"
 #include "gui/pages/nodes/round_trip_section.h"
 #include "gui/widgets/charts/state_history_bar.h"
-#include "gui/widgets/style/state_glyph.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 namespace {
-
-constexpr int kNameGlyph = 18;
 
 QHBoxLayout* makeHeadingRow(QLabel* title, QLabel* numbers) {
     auto* row = makeRowLayout(nullptr, {title, Stretch{}, numbers}, {.spacing = kInheritedSpacing});
@@ -31,22 +29,21 @@ QHBoxLayout* makeHeadingRow(QLabel* title, QLabel* numbers) {
 NodeReportView::NodeReportView(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("nodeDetailsBody"));
     QWidget* header = makeHeader();
+    m_localNode = new LocalNodeSection(this);
     m_roundTrip = new RoundTripSection(this);
     QWidget* history = makeHistorySection();
     m_properties = new NodeProperties(this);
     m_reportedStates = new ReportedStatesView(this);
-    makeColumnLayout(this,
-                     {header, m_roundTrip, history, m_properties, m_reportedStates, Stretch{}},
-                     {.margins = {12, 12, 12, 12}, .spacing = 16});
+    makeColumnLayout(
+        this,
+        {header, m_localNode, m_roundTrip, m_properties, history, m_reportedStates, Stretch{}},
+        {.margins = {12, 8, 12, 12}, .spacing = 8});
     connect(m_reportedStates, &ReportedStatesView::observerSelected, this,
             &NodeReportView::observerSelected);
 }
 
 QWidget* NodeReportView::makeHeader() {
     auto* header = makeWidget<QWidget>(this, QStringLiteral("nodeHead"));
-    m_glyph = new GlyphLabel(Glyph::Unknown, kNameGlyph, header);
-    m_name = makeLabel(header, QStringLiteral("nodeName"), FontRole::Page);
-    m_name->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     m_summary = makeParagraph(header, QStringLiteral("nodeSummary"), FontRole::Small, "secondary");
     m_summary->setTextInteractionFlags(Qt::TextSelectableByMouse);
     auto* banner = makeWidget<QFrame>(header, QStringLiteral("nodeBanner"));
@@ -54,8 +51,7 @@ QWidget* NodeReportView::makeHeader() {
     m_statusText->setTextFormat(Qt::RichText);
     makeColumnLayout(banner, {m_statusText},
                      {.margins = {10, 8, 10, 8}, .spacing = kInheritedSpacing});
-    auto* row = makeRowLayout(nullptr, {m_glyph, {m_name, 1}}, {.spacing = 8});
-    makeColumnLayout(header, {row, m_summary, Spacing{6}, banner}, {.spacing = 2});
+    makeColumnLayout(header, {m_summary, banner}, {.spacing = 8});
     return header;
 }
 
@@ -73,18 +69,17 @@ QWidget* NodeReportView::makeHistorySection() {
 
 void NodeReportView::showNode(const NodeTableModel& model, const NodeRecord& record,
                               const std::optional<NodeHistory>& recorded, base::WallTime now) {
-    m_glyph->setGlyph(severityGlyph(record.state()));
-    m_glyph->setAccessibleName(TextFormat::stateLabel(record.state()));
-    m_name->setText(record.name().escaped());
-    m_name->setToolTip(TextFormat::toolTip(record.name().escaped()));
-    QStringList summary{
-        record.addressText().isEmpty() ? tr("address unknown") : record.addressText(),
-        stateText(record)};
+    m_localNode->setVisible(record.isLocal);
+    if (record.isLocal) {
+        m_localNode->showRecord(record);
+    }
+    QStringList parts{record.addressText().isEmpty() ? tr("address unknown") : record.addressText(),
+                      stateText(record)};
     if (record.status.incarnation() > 0) {
-        summary << tr("incarnation %1").arg(record.status.incarnation());
+        parts << tr("incarnation %1").arg(record.status.incarnation());
     }
     if (record.isLocal) {
-        summary << tr("local node");
+        parts.prepend(tr("local node"));
     }
     const std::vector<ReportedStateRow> reports = model.reportedStates(record.name());
     const bool isListed = std::any_of(
@@ -93,16 +88,18 @@ void NodeReportView::showNode(const NodeTableModel& model, const NodeRecord& rec
     if (record.observerCount() > 0) {
         // If no observer lists the node any longer, "nodes agree" would be misleading, so use a
         // separate text.
-        summary << (isListed ? tr("%1 of %2 nodes agree")
-                                   .arg(record.agreeingCount())
-                                   .arg(record.observerCount())
-                             : tr("no longer listed by any node"));
+        parts << (isListed ? tr("%1 of %2 nodes agree")
+                                 .arg(record.agreeingCount())
+                                 .arg(record.observerCount())
+                           : tr("no longer listed by any node"));
     }
     if (const auto lostSince = model.connectionLostSince()) {
-        summary << tr("as of %1 (connection lost)").arg(TextFormat::shortTime(*lostSince));
+        parts << tr("as of %1 (connection lost)").arg(TextFormat::shortTime(*lostSince));
     }
-    m_summary->setText(summary.join(QStringLiteral("  ·  ")));
+    m_summary->setText(parts.join(QStringLiteral("  ·  ")));
+    m_summary->setVisible(!record.isLocal);
     showStatusBanner(record, now);
+    m_summary->parentWidget()->setVisible(!record.isLocal || !m_statusText->text().isEmpty());
     m_roundTrip->showNode(record, recorded, now);
     if (recorded) {
         m_historyBar->setRecording(*recorded);
@@ -114,6 +111,10 @@ void NodeReportView::showNode(const NodeTableModel& model, const NodeRecord& rec
                                              : QString());
     m_properties->showRecord(record);
     m_reportedStates->setReportedStates(reports, now);
+}
+
+QString NodeReportView::summary() const {
+    return m_summary->text();
 }
 
 void NodeReportView::showStatusBanner(const NodeRecord& record, base::WallTime now) {

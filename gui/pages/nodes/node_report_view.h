@@ -10,7 +10,7 @@ class QLabel;
 
 namespace swimscope::gui {
 
-class GlyphLabel;
+class LocalNodeSection;
 class NodeProperties;
 class NodeTableModel;
 class ReportedStatesView;
@@ -25,6 +25,10 @@ class NodeReportView final : public QWidget {
 
 public:
     explicit NodeReportView(QWidget* parent = nullptr);
+    LocalNodeSection& localNode() const { return *m_localNode; }
+    /// Returns the line with the node's address and state. The report on the local node omits the
+    /// line, so that the broadcast queue fits.
+    QString summary() const;
     /// Shows a record of `model`. The charts prefer the `recorded` history.
     void showNode(const NodeTableModel& model, const NodeRecord& record,
                   const std::optional<NodeHistory>& recorded, base::WallTime now);
@@ -38,10 +42,9 @@ private:
     QWidget* makeHistorySection();
     void showStatusBanner(const NodeRecord& record, base::WallTime now);
 
-    GlyphLabel* m_glyph;
-    QLabel* m_name;
     QLabel* m_summary;
     QLabel* m_statusText;
+    LocalNodeSection* m_localNode;
     RoundTripSection* m_roundTrip;
     QLabel* m_historyNumbers;
     StateHistoryBar* m_historyBar;

@@ -9,6 +9,7 @@
 #include "gui/models/export/node_export.h"
 #include "gui/models/filter/filter_tokens.h"
 #include "gui/models/nodes/node_table_model.h"
+#include "gui/pages/nodes/node_details_view.h"
 #include "gui/pages/nodes/node_table_view.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/tables/filter_bar.h"
@@ -55,7 +56,11 @@ NodesPane::NodesPane(NodeTableModel& model, QWidget* parent) : TablePage(parent)
     makeRowLayout(m_empty, {m_emptyText, m_clearFilter, Stretch{}},
                   {.margins = {8, 12, 8, 12}, .spacing = 12});
 
-    makeColumnLayout(this, {m_filter, {m_table, 1}});
+    m_details = new NodeDetailsView(model, this);
+    m_details->hide();
+    connect(m_details, &NodeDetailsView::closeRequested, this,
+            [this] { setShowingDetails(false); });
+    makeColumnLayout(this, {m_filter, {m_table, 1}, {m_details, 1}});
 
     m_filter->setFields([this] { return NodeFilter::fields(m_model.filterVocabulary()); });
     connect(m_filter, &FilterBar::filterChanged, this,
@@ -69,7 +74,39 @@ NodesPane::NodesPane(NodeTableModel& model, QWidget* parent) : TablePage(parent)
     connect(&model, &QAbstractItemModel::layoutChanged, this, &NodesPane::refresh);
     setAccessibleName(tr("Nodes"));
     refresh();
-    setTraits({.mainView = m_table, .filterBar = m_filter, .showsSelectedNode = true});
+    setTraits({.mainView = m_table, .filterBar = m_filter});
+}
+
+bool NodesPane::isShowingDetails() const {
+    return !m_details->isHidden();
+}
+
+void NodesPane::setShowingDetails(bool isShowing) {
+    if (isShowing == isShowingDetails()) {
+        return;
+    }
+    const bool hadFocus = isAncestorOf(window()->focusWidget());
+    if (hadFocus) {
+        // Qt would pass the focus on as for the Tab key, which can select a node.
+        setFocus();
+    }
+    // Showing both views at once would enlarge the pane.
+    m_details->hide();
+    m_filter->setVisible(!isShowing);
+    m_table->setVisible(!isShowing);
+    m_details->setVisible(isShowing);
+    m_details->tick(m_model.referenceTime());
+    QWidget* view = isShowing ? static_cast<QWidget*>(m_details) : m_table;
+    setTraits({.mainView = view, .filterBar = m_filter});
+    Q_EMIT showingDetailsChanged();
+    if (hadFocus) {
+        view->setFocus();
+    }
+}
+
+void NodesPane::focusFilter() {
+    setShowingDetails(false);
+    TablePage::focusFilter();
 }
 
 void NodesPane::setFilter(const QString& text) {

@@ -10,17 +10,22 @@ class QToolButton;
 namespace swimscope::gui {
 
 class FilterBar;
+class NodeDetailsView;
 class NodeTableModel;
 class NodeTableView;
 
 /// The Nodes pane: a filter bar and the node table, with a placeholder message when the table is
-/// empty.
+/// empty. The node details open in place of both.
 class NodesPane final : public TablePage {
     Q_OBJECT
 
 public:
     explicit NodesPane(NodeTableModel& model, QWidget* parent = nullptr);
     NodeTableView& table() { return *m_table; }
+    NodeDetailsView& details() { return *m_details; }
+    bool isShowingDetails() const;
+    void setShowingDetails(bool isShowing);
+    void focusFilter() override;
     void setFilter(const QString& text);
     /// Clears the filter if it hides the named node.
     void revealNode(const NodeName& name);
@@ -29,6 +34,9 @@ public:
     NodeNames selectedNodes() const override;
     /// Returns the visible columns of the selected rows, as displayed.
     QString selectedText() const override;
+
+Q_SIGNALS:
+    void showingDetailsChanged();
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -39,6 +47,7 @@ private:
     NodeTableModel& m_model;
     FilterBar* m_filter;
     NodeTableView* m_table;
+    NodeDetailsView* m_details;
     QToolButton* m_notAlive;
     QToolButton* m_suspects;
     QToolButton* m_columns;

@@ -71,11 +71,10 @@ void RoundTripSection::showNode(const NodeRecord& record,
     const bool hasCursor = recorded && recorded->cursor;
     m_chart->setPlayhead(hasCursor ? std::optional(recording::toEpochSeconds(*recorded->cursor))
                                    : std::nullopt);
-    m_chart->setVisible(!record.isLocal && !samples.empty());
-    setVisible(!samples.empty() || (record.state() != MemberState::Left && !record.isPolled));
-    m_statistics->setText(record.isLocal
-                              ? tr("Not measured for the local node")
-                              : formatStatistics(summarizeRtt(samples), displayedLoss(record)));
+    m_chart->setVisible(!samples.empty());
+    const bool expectsSamples = record.state() != MemberState::Left && !record.isPolled;
+    setVisible(!record.isLocal && (expectsSamples || !samples.empty()));
+    m_statistics->setText(formatStatistics(summarizeRtt(samples), displayedLoss(record)));
 }
 
 QString RoundTripSection::formatStatistics(const RttSummary& summary,

@@ -14,7 +14,7 @@ namespace swimscope::gui {
 class GlyphLabel;
 class NodeTableModel;
 
-/// One-line summary of the selected node, shown while the details dock is closed.
+/// One-line summary of the selected node, shown while the node details are closed.
 class SelectionSummary final : public QFrame {
     Q_OBJECT
 
@@ -24,7 +24,7 @@ public:
 
     explicit SelectionSummary(const NodeTableModel& model, QWidget* parent = nullptr);
     void setNode(const std::optional<NodeName>& name);
-    /// Sets whether the details dock is open, in which case the summary is hidden.
+    /// Sets whether the node details are open, in which case the summary is hidden.
     void setDetailsOpen(bool open);
     /// Refreshes the summary.
     void tick(base::WallTime now);

@@ -286,7 +286,7 @@ void RandomUser::operateWindow() {
         log(QStringLiteral("zoom to %1").arg(percent));
         Zoom::instance().setPercent(percent);
     } else {
-        // Floating docks and modeless dialogs are windows too.
+        // Modeless dialogs are windows too.
         QList<QWidget*> others = window.findChildren<QWidget*>();
         others.removeIf([](const QWidget* widget) {
             return !widget->isWindow() || !widget->isVisible() ||

@@ -62,8 +62,7 @@ private Q_SLOTS:
         QVERIFY(label("pingResult").contains("No response from " + peer.escaped()));
         select("scope");
         QCOMPARE(label("pingResult"), QString());
-        QVERIFY(!button("pingButton").isEnabled() && !button("messageButton").isEnabled());
-        QCOMPARE(label("nodeFooterHint"), "Not available for the local node");
+        QVERIFY(button("pingButton").isHidden() && button("messageButton").isHidden());
     }
 
     void showsPingResultInToolTipWithoutDetails() {

@@ -70,7 +70,6 @@ private Q_SLOTS:
         QTRY_VERIFY(!m_fixture->find<QWidget>("metaValue").visibleRegion().isEmpty());
         window().resize(1024, 600);
         QTRY_COMPARE(window().width(), 1024);
-        m_fixture->find<QWidget>("detailsDock").show();
         QVERIFY2(m_fixture->find<QWidget>("historyBar").isHidden(), "The pages are live");
         QVERIFY(m_fixture->action("actionPlay").isEnabled());
         m_fixture->action("actionPlay").trigger();

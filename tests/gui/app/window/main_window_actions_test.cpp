@@ -1,6 +1,5 @@
 #include <QApplication>
 #include <QClipboard>
-#include <QDockWidget>
 #include <QFileDialog>
 #include <QHeaderView>
 #include <QJsonArray>
@@ -43,15 +42,15 @@ private Q_SLOTS:
     void nodeTableAndRowMenuOpenDetails() {
         m_fixture->window->resize(1280, 800);
         QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
-        QAction& details = m_fixture->action("actionDetails");
+        const auto& details = m_fixture->find<QWidget>("nodeDetails");
         m_fixture->find<NodeTableView>("nodeTable").selectRow(0);
-        QVERIFY(!details.isChecked());
+        QVERIFY(!details.isVisible());
         QTest::keyClick(&m_fixture->find<NodeTableView>("nodeTable"), Qt::Key_Return);
-        QVERIFY(details.isChecked());
-        details.trigger();
-        QVERIFY(!details.isChecked());
+        QVERIFY(details.isVisible());
+        m_fixture->action("actionDetails").trigger();
+        QVERIFY(!details.isVisible());
         m_fixture->action("actionShowDetails").trigger();
-        QVERIFY(details.isChecked());
+        QVERIFY(details.isVisible());
     }
 
     void restoresAppearance() {
@@ -80,7 +79,7 @@ private Q_SLOTS:
         QVERIFY(header->isSectionHidden(NodeTableModel::Rtt));
         m_fixture->window->resize(1280, 800);
         QCOMPARE(m_fixture->startDemo(), QString());
-        QVERIFY(!m_fixture->find<QDockWidget>("detailsDock").isVisible());
+        QVERIFY(!m_fixture->find<QWidget>("nodeDetails").isVisible());
     }
 
     void neverWritesKeysToTheSettings() {

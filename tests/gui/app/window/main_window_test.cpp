@@ -1,6 +1,5 @@
 #include "gui/app/window/main_window.h"
 
-#include <QDockWidget>
 #include <QSignalSpy>
 #include <QStackedWidget>
 #include <QTableView>
@@ -82,10 +81,11 @@ private Q_SLOTS:
         QVERIFY(m_fixture->find<QWidget>("payloadText").hasFocus());
     }
 
-    void opensTheDetailsOnlyOnRequest() {
+    void opensTheDetailsInPlaceOfTheTable() {
         window().resize(1280, 720);
         QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
-        auto& dock = m_fixture->find<QDockWidget>("detailsDock");
+        const auto& details = m_fixture->find<QWidget>("nodeDetails");
+        const auto& table = m_fixture->find<QWidget>("nodeTable");
         const auto& map = m_fixture->find<QWidget>("mapPane");
         QCoreApplication::processEvents();
         const QSize mapSize = map.size();
@@ -94,12 +94,48 @@ private Q_SLOTS:
         QVERIFY(m_fixture->find<QWidget>("selectionSummary").isVisible());
         QCOMPARE(map.size(), mapSize);
         QCOMPARE(m_fixture->find<QAbstractButton>("sendButton").text(), "Send");
-        QVERIFY(!dock.isVisible());
+        QVERIFY(!details.isVisible());
         press(Qt::Key_F9);
-        QVERIFY(dock.isVisible());
-        dock.close();
-        QVERIFY(!dock.isVisible());
-        QVERIFY(m_fixture->find<QWidget>("selectionSummary").isVisible());
+        QCoreApplication::processEvents();
+        QVERIFY(details.isVisible() && map.isVisible() && !table.isVisible());
+        QCOMPARE(map.size(), mapSize);
+        QTest::keyClick(window().focusWidget(), Qt::Key_Up);
+        QCOMPARE(m_fixture->find<QWidget>("nodeName").property("text").toString(), "cache-1");
+        QTest::keyClick(window().focusWidget(), Qt::Key_Escape);
+        QVERIFY(!details.isVisible() && table.hasFocus());
+
+        window().resize(760, 480);
+        window().showView(SideBar::Findings);
+        press(Qt::Key_F9);
+        QTRY_VERIFY(details.isVisible() && !map.isVisible());
+        QCOMPARE(window().size(), QSize(760, 480));
+        press(Qt::Key_F, Qt::ControlModifier);
+        QVERIFY(table.isVisible());
+    }
+
+    void showsSevenNodesAndSixConsoleRowsDuringAFinding() {
+        window().resize(1280, 720);
+        QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
+        m_fixture->cluster.kill("db-1");
+        m_fixture->advance(std::chrono::seconds(40));
+        QVERIFY(m_fixture->bridge->findings().rowCount() > 0);
+        const auto countRows = [this](const char* name) {
+            const auto& table = m_fixture->find<QTableView>(name);
+            return table.viewport()->visibleRegion().boundingRect().height() / table.rowHeight(0);
+        };
+        QCOMPARE(window().size(), QSize(1280, 720));
+        QVERIFY(m_fixture->find<QWidget>("mapPane").isVisible());
+        QTRY_VERIFY(countRows("nodeTable") >= 7);
+        QTRY_VERIFY(countRows("messageTable") >= 6);
+
+        window().resize(760, 480);
+        QTRY_VERIFY(m_fixture->find<QWidget>("paneTabs").isVisible());
+        m_fixture->action("actionShowNodes").trigger();
+        QTRY_VERIFY(countRows("nodeTable") >= 7);
+        m_fixture->action("actionShowMessages").trigger();
+        QTRY_VERIFY(countRows("messageTable") >= 6);
+        QVERIFY(!m_fixture->find<QWidget>("sendButton").visibleRegion().isEmpty());
+        QCOMPARE(window().size(), QSize(760, 480));
     }
 
     void remembersThePanesAfterARestart() {

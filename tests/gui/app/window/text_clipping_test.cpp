@@ -1,7 +1,6 @@
 #include <QComboBox>
 #include <QContextMenuEvent>
 #include <QDialog>
-#include <QDockWidget>
 #include <QLabel>
 #include <QLineEdit>
 #include <QListView>
@@ -320,7 +319,7 @@ private Q_SLOTS:
             checkComboBoxes(QStringLiteral("page %1").arg(view), window());
         }
         m_fixture->action("actionShowNodes").trigger();
-        window().findChild<QDockWidget*>("detailsDock")->show();
+        m_fixture->action("actionDetails").trigger();
         checkWidget(QStringLiteral("details"), window());
         verifyNoViolations();
     }
@@ -434,9 +433,8 @@ private Q_SLOTS:
         m_fixture->action("actionShowNodes").trigger();
         checkWidget(QStringLiteral("Consul columns"), window());
         auto& details = m_fixture->find<NodeDetailsView>("nodeDetails");
-        details.parentWidget()->show();
-        window().resizeDocks({&m_fixture->find<QDockWidget>("detailsDock")}, {1}, Qt::Horizontal);
-        checkWidget(QStringLiteral("narrowest details"), details);
+        m_fixture->action("actionDetails").trigger();
+        checkWidget(QStringLiteral("Consul details"), details);
         verifyNoViolations();
     }
 
