@@ -67,6 +67,13 @@ class LaptopTest(Case):
             built("SWIMSCOPE_NODE", "swimscope-node"), "doctor", agent.address, "--json"], home)
         return doctor.wait_event("diagnosis")[1]
 
+    def test_second_instance_joins_the_first_through_loopback(self):
+        home = self.network.address()
+        first = JsonProcess("first", [built("SWIMSCOPE_NODE", "swimscope-node"), "--json",
+                                      "--name", "first"], home)
+        self.wait_state(first, "alone", since=0)
+        self.wait_state(self.start("second", home, "127.0.0.1"), "joined", since=0)
+
     def test_reconnecting_agents_do_not_add_the_node(self):
         agents, home = self.agents_with_failed_node()
         # The seed does not respond, so nothing shows that the agents belong to its cluster.

@@ -1,5 +1,7 @@
 #include "engine/session/live/monitor/poller_host.h"
 
+#include <algorithm>
+
 #include "engine/poller/traffic_budget.h"
 #include "engine/products/products.h"
 #include "engine/session/limits.h"
@@ -68,7 +70,7 @@ base::Result<std::unique_ptr<Transport>> PollerHost::openTransport() {
 base::Endpoint PollerHost::selectAddress() const {
     base::Endpoint bound = m_transport->localEndpoint();
     if (bound.ip.isUnspecified() && !m_config.advertise && m_config.clusterIp) {
-        if (const auto source = m_environment.findRoute(*m_config.clusterIp)) {
+        if (const auto source = m_environment.findRoute(m_memberIp.value_or(*m_config.clusterIp))) {
             return {*source, bound.port};
         }
     }
@@ -110,6 +112,25 @@ void PollerHost::updateAddress() {
     }
 }
 
+void PollerHost::updateMemberIp(const poller::MemberView& view) {
+    const auto isSeed = [&view](const auto& seed) {
+        return seed.first.isSameAddress(view.address);
+    };
+    if (!view.address.ip.isLoopback() || std::ranges::none_of(m_config.seedAddresses, isSeed)) {
+        return;
+    }
+    const auto isRoutable = [&view](const poller::ViewRow& row) {
+        const base::IpAddress ip = row.identity->address().ip;
+        return io::findScope(ip) == io::AddressScope::Routable &&
+               ip.isV4() == view.address.ip.isV4();
+    };
+    m_memberIp.reset();
+    if (!view.rows.empty() && std::ranges::all_of(view.rows, isRoutable)) {
+        m_memberIp = view.rows.begin()->identity->address().ip.unmapped();
+    }
+    updateAddress();
+}
+
 std::vector<poller::PollerEvent> PollerHost::takeEvents(base::Instant now) {
     for (auto& [id, command] : std::exchange(m_commands, {})) {
         m_poller->submitCommand(now, id, std::move(command));
@@ -117,6 +138,11 @@ std::vector<poller::PollerEvent> PollerHost::takeEvents(base::Instant now) {
     }
     std::vector<poller::PollerEvent> events;
     m_poller->takeEvents(events);
+    for (const poller::PollerEvent& event : events) {
+        if (const auto* fetched = std::get_if<poller::FetchSucceeded>(&event)) {
+            updateMemberIp(*fetched->view);
+        }
+    }
     return events;
 }
 

@@ -46,6 +46,7 @@ public:
     std::optional<events::PollerMetrics> takeMetrics();
 
 private:
+    void updateMemberIp(const poller::MemberView& view);
     base::Result<std::unique_ptr<Transport>> openTransport();
     base::Endpoint selectAddress() const;
     std::optional<base::Endpoint> selectSecondaryAddress() const;
@@ -56,6 +57,9 @@ private:
     std::unique_ptr<poller::Poller> m_poller;
     std::unique_ptr<Transport> m_transport;
     base::Endpoint m_address;
+    /// Set if a loopback seed leads to a cluster outside loopback. Its nodes cannot ping the source
+    /// address of the route to that seed, so the route to this member applies instead.
+    std::optional<base::IpAddress> m_memberIp;
     std::vector<std::pair<poller::PollerCommandId, poller::PollerCommand>> m_commands;
     poller::PollerCommandId m_lastInternalId = kInternalIds;
     poller::Poller::Counters m_lastCounters;
