@@ -268,6 +268,11 @@ void SessionWriter::openPersistent() {
             opened = open(m_path);
         }
     }
+    const bool isLocked =
+        !opened && opened.error().phrase() == storage::makeLockedError(m_path).text.phrase();
+    if (isLocked && m_settings.file.empty()) {
+        opened = storage::makeSharedHistoryError();
+    }
     if (opened) {
         m_state.isPersistent = true;
         m_state.error = {};

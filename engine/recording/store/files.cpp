@@ -58,6 +58,14 @@ base::Error makeCanceledError() {
     return {base::phrase("Loading was canceled")};
 }
 
+base::Error makeLockedError(const std::string& path) {
+    return {base::phrase("Cannot write {0}: another Swimscope session is recording to it", path)};
+}
+
+base::Error makeSharedHistoryError() {
+    return {base::phrase("Another Swimscope session is saving the history of this cluster.")};
+}
+
 bool isContentError(const base::Phrase& error) {
     return std::ranges::any_of(
         std::array{makeNotRecordingError, makeNewerVersionError, makeOlderVersionError,
@@ -70,8 +78,7 @@ base::Status lockDatabase(platform::FileLock& lock, const std::string& path) {
     // the POSIX locks of all SQLite connections in this process.
     const std::error_code error = lock.acquire(makeSiblingPath(path, "-lock"));
     if (error == std::errc::operation_would_block) {
-        return base::Error{
-            base::phrase("Cannot write {0}: another Swimscope session is recording to it", path)};
+        return makeLockedError(path);
     }
     return error ? base::Status(makeWriteError(path, error)) : base::Status();
 }

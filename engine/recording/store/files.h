@@ -16,6 +16,9 @@ base::Error makeNewerVersionError(const std::string& path);
 base::Error makeOlderVersionError(const std::string& path);
 base::Error makeDamagedError(const std::string& path);
 base::Error makeCanceledError();
+base::Error makeLockedError(const std::string& path);
+/// Replaces makeLockedError() for a history whose file the user has not named.
+base::Error makeSharedHistoryError();
 /// Returns true for the errors that describe the contents of a file, which a retry cannot fix.
 bool isContentError(const base::Phrase& error);
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/recording/store/files.h"
 #include "engine/session/limits.h"
 
 namespace swimscope::session {
@@ -64,6 +65,11 @@ void Recorder::publish(recording::SessionWriter& writer) {
     const bool isSameError = m_state.error == writer.state().error;
     m_state = writer.state();
     if (isSameError) {
+        return;
+    }
+    // The history is still being saved, so this is no warning.
+    if (m_state.error == recording::storage::makeSharedHistoryError().text.phrase()) {
+        m_notices.push_back({Severity::Info, m_state.error});
         return;
     }
     const bool hasError = !m_state.error.empty();

@@ -115,6 +115,19 @@ TEST_F(RecordedSession, SecondInstanceRecordsInMemory) {
     EXPECT_EQ(readAll().nodes.size(), 5u);
 }
 
+TEST_F(RecordedSession, SecondInstanceDoesNotNameAFileInTheHistoryFolder) {
+    connect({.folder = folder});
+    run(10s);
+    const std::string path = writer->state().location;
+    writer->reconfigure({}, /*clear=*/false);
+    const SessionWriter first({.file = path});
+    writer->reconfigure({.folder = folder}, /*clear=*/false);
+    run(20s);
+
+    EXPECT_EQ(writer->state().error.english(),
+              "Another Swimscope session is saving the history of this cluster.");
+}
+
 TEST_F(RecordedSession, SecondInstanceTakesOverWhenTheFirstQuits) {
     std::optional<SessionWriter> first(RecordingSettings{.file = folder + "/a.swimscope"});
     connect({.file = folder + "/a.swimscope"});
