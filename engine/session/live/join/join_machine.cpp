@@ -416,6 +416,10 @@ JoinStateInputs JoinMachine::updateConnectionState(const JoinContext& context) {
     inputs.left = in<join::Left>() != nullptr;
     inputs.leaveUnacked = inputs.left && in<join::Left>()->isUnacked;
     inputs.hasSeeds = hasSeeds();
+    // A join command leaves a setup, except in a session that does not poll.
+    const bool mayHaveDialed =
+        m_gate.setup() || m_options.isRenamed || !m_config.settings.autoStart;
+    inputs.isFounder = m_seeds.seeds().empty() && !mayHaveDialed;
     inputs.checkingInbound = in<join::CheckingUdp>() != nullptr;
     inputs.refusal = m_seeds.refusal();
     if (const events::JoinPlan* plan = pendingPlan()) {
@@ -469,8 +473,9 @@ void JoinMachine::tick(const JoinContext& context) {
         restartWithoutMembers();
         return;
     }
-    m_peers.verifyListing(
-        context, m_connection.state().kind == ConnectionKind::Joining && inputs.livePeers > 0);
+    const bool awaitsListing = m_connection.state().kind == ConnectionKind::Joining ||
+                               (inputs.isFounder && inputs.observers == 0);
+    m_peers.verifyListing(context, awaitsListing && inputs.livePeers > 0);
     tickState(context, inputs.livePeers > 0);
 }
 

@@ -41,6 +41,9 @@ base::Phrase describeJoined(const JoinStateInputs& inputs) {
             "of them. {2}",
             inputs.listedBy, inputs.observers, *inputs.refusal);
     }
+    if (inputs.observers == 0 && inputs.isFounder) {
+        return base::phrase("Another node has joined the local node's cluster.");
+    }
     if (inputs.observers == 0) {
         return base::phrase(
             "The local node has joined, but Swimscope cannot confirm that peers "
@@ -131,7 +134,7 @@ JoinStateTracker::Kind JoinStateTracker::classify(base::Instant now,
         if (inputs.checkingInbound) {
             return Kind::Joining;
         }
-        if (m_wasListed || !inputs.hasSeeds) {
+        if (m_wasListed || inputs.isFounder || !inputs.hasSeeds) {
             return Kind::Alone;
         }
         return inputs.observers > 0 ? Kind::Joining : Kind::Connecting;
@@ -150,7 +153,7 @@ JoinStateTracker::Kind JoinStateTracker::classify(base::Instant now,
     if (inputs.observers == 0) {
         // No peer could be polled, so there is no evidence that the local node was removed. A node
         // that was listed before stays joined.
-        return m_wasListed ? Kind::Joined : Kind::Joining;
+        return m_wasListed || inputs.isFounder ? Kind::Joined : Kind::Joining;
     }
     m_unlistedSince = m_unlistedSince.value_or(now);
     const bool awaitsReap = inputs.conflictAddress ||

@@ -18,6 +18,8 @@ struct JoinStateInputs {
     bool leaveUnacked = false;
     /// True if there are seeds or previously known members to contact.
     bool hasSeeds = false;
+    /// True if the local node has started the cluster, so it needs no admission.
+    bool isFounder = false;
     /// Number of peers that the local node considers alive.
     std::size_t livePeers = 0;
     /// True if all live peers run on this host, although there were remote peers before.

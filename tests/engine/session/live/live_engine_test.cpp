@@ -20,6 +20,21 @@
 namespace swimscope::session {
 namespace {
 
+TEST(SimulatedSession, TheFirstNodeOfAClusterIsNeverJoining) {
+    Program program("", "");
+    Laptop laptop;
+    laptop.settings.seeds.clear();
+    laptop.start();
+    ASSERT_TRUE(laptop.awaitState(StateKind::Alone));
+    program.start(laptop.cluster);
+    const base::Endpoint address = laptop.all<events::SessionStarted>().back().address;
+    program.submit(laptop.cluster, swim::Join{{address.toString()}});
+    ASSERT_TRUE(laptop.await([&] { return laptop.state().listedBy == 1; }));
+    for (const events::ConnectionState& state : laptop.all<events::ConnectionState>()) {
+        EXPECT_NE(state.kind, StateKind::Joining) << laptop.transcript();
+    }
+}
+
 TEST(SimulatedSession, RejoinsAfterSixtySecondsOfflineWithoutSpreadingSuspicions) {
     Laptop laptop;
     laptop.join();
