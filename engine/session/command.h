@@ -36,6 +36,9 @@ struct AcceptJoinCommand {
     /// If set, replace LiveSettings::meta, with the tags, and LiveSettings::ackPayload.
     std::optional<base::Bytes> meta = std::nullopt;
     std::optional<base::Bytes> ackPayload = std::nullopt;
+    /// If set, replaces LiveSettings::name. The join then starts over and checks the new name, to
+    /// which no consent to reuse a name applies.
+    std::optional<std::string> name = std::nullopt;
 };
 struct LeaveCommand {};
 /// Requests the member list. The session emits a MemberListing event and then the result.

@@ -22,19 +22,6 @@ namespace swimscope::session {
 
 namespace {
 
-base::Status checkName(const std::string& name) {
-    if (name.size() > kMaxNodeName) {
-        return base::Error{
-            base::phrase("Node name too long: {1} bytes (maximum {0})", kMaxNodeName, name.size())};
-    }
-    if (!base::isPrintableUtf8(base::asBytes(name)) ||
-        name.find_first_of("\t\n") != std::string::npos) {
-        return base::Error{
-            base::phrase("Invalid node name: expected a single line of printable text")};
-    }
-    return {};
-}
-
 base::Status checkSeeds(SessionConfig& config) {
     const LiveSettings& settings = config.settings;
     usePodsAsSeeds(config, config.context.pods);
@@ -143,6 +130,19 @@ const char* timingName(swim::Timing timing) {
             return "local";
     }
     return "lan";
+}
+
+base::Status checkName(const std::string& name) {
+    if (name.size() > kMaxNodeName) {
+        return base::Error{
+            base::phrase("Node name too long: {1} bytes (maximum {0})", kMaxNodeName, name.size())};
+    }
+    if (name.empty() || !base::isPrintableUtf8(base::asBytes(name)) ||
+        name.find_first_of("\t\n") != std::string::npos) {
+        return base::Error{
+            base::phrase("Invalid node name: expected a single line of printable text")};
+    }
+    return {};
 }
 
 std::string defaultNodeName() {

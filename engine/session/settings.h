@@ -39,6 +39,8 @@ struct SessionConfig {
     std::function<base::Result<std::vector<base::Bytes>>()> readKeys;
 };
 
+/// Fails unless `name` is one line of printable UTF-8 with 1 to kMaxNodeName bytes.
+base::Status checkName(const std::string& name);
 /// Returns "swimscope-HOST". Serf, Consul and Nomad default to the bare host name, which must stay
 /// available to an agent on this host.
 std::string defaultNodeName();

@@ -151,6 +151,11 @@ void CommandRunner::operator()(const AcceptJoinCommand& accept) {
         reply(false, status.error());
         return;
     }
+    if (accept.name) {
+        settings.name = *accept.name;
+        m_modes.joinRenamed(m_now, m_id, std::move(settings));
+        return;
+    }
     m_settings = std::move(settings);
     localNode().apply(m_now, join::Accept{m_id});
 }

@@ -148,6 +148,29 @@ void ModeMachine::join(base::Instant now, swim::CommandId id, JoinCommand comman
     }
 }
 
+void ModeMachine::joinRenamed(base::Instant now, swim::CommandId id, LiveSettings settings) {
+    if (m_node->machine().isAdmitted() || settings.seeds.empty()) {
+        m_outbox.reply(
+            id, false,
+            base::phrase("Cannot rename the local node: it is already a cluster member"));
+        return;
+    }
+    if (const base::Status status = checkName(settings.name); !status) {
+        m_outbox.reply(id, false, status.error().phrase());
+        return;
+    }
+    if (const auto owner = findNameOwner(settings.name, m_monitor.status())) {
+        m_outbox.reply(id, false, describeNameInUse(settings.name, *owner));
+        return;
+    }
+    m_state = Leaving{AccessMode::Join};
+    m_node->apply(now, join::Leave{kInternalIds});
+    settings.acceptedRisks.erase(events::JoinRisk::Kind::NameReuse);
+    m_config.settings = std::move(settings);
+    m_config.hasDefaultName = false;
+    m_outbox.reply(id, true, base::phrase("Joining the cluster"));
+}
+
 void ModeMachine::addCommandSeeds(const std::vector<std::string>& seeds) {
     m_targetBeforeCommand = JoinTarget{m_config.settings.seeds, *m_formerMembers};
     addSeeds(m_config.settings, seeds);

@@ -24,6 +24,7 @@ namespace swimscope::session {
 /// | Joining   | a restart cannot bind its sockets               | Observing            |
 /// | Joining   | an Observe mode is selected, leave(), finish()  | Leaving              |
 /// | Joining   | join() replaces an unsettled join()             | Leaving, to Join     |
+/// | Joining   | joinRenamed()                                   | Leaving, to Join     |
 /// | Joining   | the join has crashed peers (JoinCrashDetector)  | Leaving, to Observe  |
 /// | Leaving   | the node has left                               | Draining             |
 /// | Draining  | the node's TCP streams are closed, or deadline  | `next`, or Ended     |
@@ -43,6 +44,9 @@ public:
     void setMode(base::Instant now, swim::CommandId id, AccessMode mode, JoinOptions options = {});
     void join(base::Instant now, swim::CommandId id, JoinCommand command);
     void leave(base::Instant now, swim::CommandId id);
+    /// Replaces a local node that waits for consent by one with `settings`, which have another
+    /// name. Produces one final result with `id`, and changes nothing if it fails.
+    void joinRenamed(base::Instant now, swim::CommandId id, LiveSettings settings);
     /// Leaves the cluster if necessary and ends the session.
     void finish(base::Instant now);
     void tick(base::Instant now);

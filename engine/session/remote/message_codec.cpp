@@ -424,6 +424,7 @@ void map(Mapper& mapper, pb::AcceptJoinCommand& pb, AcceptJoinCommand& value) {
     MAP_IF_PRESENT(MAP_NESTED, risks, risks);
     MAP_IF_PRESENT(MAP_FIELD, meta, meta);
     MAP_IF_PRESENT(MAP_FIELD, ack_payload, ackPayload);
+    MAP_IF_PRESENT(MAP_FIELD, name, name);
 }
 
 void map(Mapper& mapper, pb::WatchCommand& pb, WatchCommand& value) {

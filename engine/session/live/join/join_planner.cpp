@@ -165,8 +165,8 @@ std::optional<base::Phrase> describeAddressTagRisk(const poller::MemberView& vie
         return std::nullopt;
     }
     return base::phrase(
-        "All nodes have an address in their tags, but the local node lacks {0}. The program may "
-        "add each member to Raft or send requests to it (CLI: --tag).",
+        "The program may add each member to Raft or send requests to it (CLI: --tag). All nodes "
+        "have an address in their tags, but the local node lacks {0}.",
         base::formatList(missing, events::kMaxNamedFields));
 }
 
@@ -200,6 +200,24 @@ std::optional<base::Phrase> describeMetaFormatRisk(const LiveSettings& settings,
     return std::nullopt;
 }
 
+/// A bare IP address does not count, because it is a common host name.
+bool isNamedByAddress(const poller::ViewRow& row) {
+    const std::string_view name = row.name();
+    const base::HostPort parts = base::splitHostPort(name);
+    const bool hasPort = parts.port && base::parsePort(*parts.port).value_or(0) >= kMinServicePort;
+    return hasPort || name.find("://") != std::string_view::npos;
+}
+
+std::optional<base::Phrase> describeAddressNameRisk(const ProgramRows& peers) {
+    if (peers.empty() || !std::ranges::all_of(peers, isNamedByAddress)) {
+        return std::nullopt;
+    }
+    return base::phrase(
+        "The program may send requests to the local node's name, because all its nodes are named "
+        "by an address such as {0} (CLI: --name).",
+        std::string(peers.front().name()));
+}
+
 std::optional<base::Phrase> describeSharedIpRisk(const ProgramRows& peers,
                                                  const base::IpAddress& ip) {
     std::set<base::IpAddress> used;
@@ -220,23 +238,26 @@ std::optional<base::Phrase> describeSharedIpRisk(const ProgramRows& peers,
     return risk;
 }
 
-/// Returns the risks that apply to a plain memberlist program with the live nodes `peers`.
+/// Returns the risks that apply to a plain memberlist program with the live nodes `peers`, the
+/// main risk first.
 std::vector<base::Phrase> describeProgramRisks(const LiveSettings& settings, const JoinFacts& facts,
                                                const ProgramRows& peers,
                                                const events::JoinPlan& plan) {
-    std::vector risks{base::phrase("The program may assign work to the local node.")};
+    std::vector<base::Phrase> risks;
     const auto add = [&risks](std::optional<base::Phrase> risk) {
         if (risk) {
             risks.push_back(*std::move(risk));
         }
     };
-    add(describeMissingFields(plan));
+    add(describeAddressNameRisk(peers));
     add(describeMetaFormatRisk(settings, peers, plan.meta));
     if (facts.ackFormat == PayloadFormat::Unknown && !settings.ackPayload) {
         add(
             base::phrase("The program may fail to parse the local node's ack payload, because it "
                          "uses an unknown format (CLI: --ack-payload)."));
     }
+    add(describeMissingFields(plan));
+    add(base::phrase("The program may assign work to the local node."));
     // The broadcasts of a single node have no other recipient.
     if (peers.size() != 1) {
         add(base::phrase("The program loses broadcasts unless it re-queues them."));
@@ -245,7 +266,8 @@ std::vector<base::Phrase> describeProgramRisks(const LiveSettings& settings, con
     return risks;
 }
 
-/// Lists the risks of `plan` for a cluster whose program has the live nodes `peers`.
+/// Lists the risks of `plan` for a cluster whose program has the live nodes `peers`. The join
+/// dialog shows the first sentence as the main risk, so the general ones follow the specific ones.
 std::vector<events::JoinRisk> listRisks(const SessionConfig& config, const JoinFacts& facts,
                                         const ProgramRows& peers, const events::JoinPlan& plan) {
     const LiveSettings& settings = config.settings;
@@ -260,15 +282,6 @@ std::vector<events::JoinRisk> listRisks(const SessionConfig& config, const JoinF
         peers.empty() ? facts.address.ip.isLoopback() : std::ranges::all_of(peers, isOnLoopback);
     const bool isLocal = isLoopback && !config.isRemote;
     const bool isUnknown = !facts.view || isUnknownProgram(*facts.view, settings.name);
-    if (settings.joinConfirmation != JoinConfirmation::Risks) {
-        const bool isProduct = !isUnknown && !isLocal && !peers.empty();
-        if (isProduct || settings.joinConfirmation == JoinConfirmation::Always) {
-            add(RiskKind::Membership,
-                base::phrase(
-                    "All nodes will list the local node, probe it and detect when it leaves."));
-        }
-        add(RiskKind::Membership, isUnknown ? std::nullopt : describeTagRisk(settings));
-    }
     if (isUnknown) {
         const bool hasPayloads =
             std::ranges::any_of(peers, hasMetadata) || facts.ackFormat != PayloadFormat::Empty;
@@ -277,6 +290,15 @@ std::vector<events::JoinRisk> listRisks(const SessionConfig& config, const JoinF
         }
     } else {
         add(RiskKind::UnknownProgram, describeAddressTagRisk(*facts.view, peers, plan.meta));
+    }
+    if (settings.joinConfirmation != JoinConfirmation::Risks) {
+        add(RiskKind::Membership, isUnknown ? std::nullopt : describeTagRisk(settings));
+        const bool isProduct = !isUnknown && !isLocal && !peers.empty();
+        if (isProduct || settings.joinConfirmation == JoinConfirmation::Always) {
+            add(RiskKind::Membership,
+                base::phrase(
+                    "All nodes will list the local node, probe it and detect when it leaves."));
+        }
     }
     if (facts.view) {
         add(RiskKind::Application, describeApplicationRisk(settings, *facts.view));

@@ -56,6 +56,43 @@ TEST(JoinPlan, EveryWayOfJoiningAnUnknownProgramWaitsForConsent) {
     }
 }
 
+TEST(JoinPlan, AnnouncesOnlyTheEditedName) {
+    Program program("{}", "");
+    Laptop laptop;
+    program.start(laptop.cluster);
+    laptop.settings.seeds = {program.address.toString()};
+    laptop.settings.acceptedRisks.clear();
+    laptop.start();
+    ASSERT_TRUE(laptop.awaitState(StateKind::Refused));
+    for (const std::string name : {"program", "", "a\nb"}) {
+        EXPECT_FALSE(laptop.execute(AcceptJoinCommand{.name = name}).ok) << name;
+        laptop.cluster.runFor(10s);
+        EXPECT_EQ(laptop.state().plan->name, "laptop");
+    }
+    EXPECT_TRUE(laptop.execute(AcceptJoinCommand{.meta = base::toBytes("m"), .name = "edited"}).ok);
+    EXPECT_TRUE(laptop.awaitState(StateKind::Joined)) << laptop.transcript();
+    EXPECT_EQ(program.peerNames, Texts{"edited"});
+    EXPECT_EQ(program.receivedMeta, Texts{"m"});
+}
+
+TEST(JoinPlan, AsksAgainIfTheEditedNameBelongsToAFailedAgent) {
+    Laptop laptop(serfCluster());
+    ASSERT_TRUE(laptop.cluster.apply(sim::Kill{3}));
+    laptop.cluster.runFor(12s);
+    laptop.settings.joinConfirmation = JoinConfirmation::Always;
+    laptop.start();
+    ASSERT_TRUE(laptop.awaitState(StateKind::Refused));
+    const std::string name = sim::defaultHostName(3);
+    const events::JoinRiskKinds risks{Risk::Membership, Risk::NameReuse};
+    EXPECT_TRUE(laptop.execute(AcceptJoinCommand{.risks = risks, .name = name}).ok);
+    laptop.cluster.runFor(15s);
+    EXPECT_EQ(laptop.state().plan->name, name) << laptop.transcript();
+    EXPECT_EQ(laptop.state().plan->openRisks(), std::set{Risk::NameReuse});
+    EXPECT_EQ(laptop.host.nodeConnections, 0u);
+    EXPECT_TRUE(laptop.execute(AcceptJoinCommand{.name = "free"}).ok);
+    EXPECT_TRUE(laptop.awaitState(StateKind::Joined)) << laptop.transcript();
+}
+
 TEST(JoinPlan, ListsAllRisksAtOnceAndAcceptsOnlyTheGivenOnes) {
     Program other("", "");
     Laptop laptop;
@@ -165,6 +202,22 @@ TEST(JoinPlan, ListsOnlyTheRisksThatApply) {
     EXPECT_TRUE(listsRisk(planFor({json, neighbor}), "loses broadcasts"));
     EXPECT_TRUE(listsRisk(planFor({json, neighbor}), "shares the IP address 10.0.0.9 with n2."));
     EXPECT_FALSE(listsRisk(planFor({json, neighbor, {"10.0.0.9:3", "", "n3"}}), "shares the IP"));
+}
+
+TEST(JoinPlan, ListsTheMostSpecificRiskFirst) {
+    const auto startsWith = [](const std::vector<PlannedPeer>& peers, std::string_view text) {
+        SessionConfig config;
+        config.settings.joinConfirmation = JoinConfirmation::Always;
+        return planFor(peers, config).risks.at(0).text.english().starts_with(text);
+    };
+    for (const std::string name : {"10.0.0.1:8080", "[fd00::1]:80", "db-0.db:7000", "http://a"}) {
+        const PlannedPeer peer{"10.0.0.1:1", "id=1", name};
+        EXPECT_TRUE(startsWith({peer}, "The program may send requests")) << name;
+        EXPECT_TRUE(startsWith({peer, {"10.0.0.2:1", "", "z"}}, "The program may read")) << name;
+    }
+    for (const std::string name : {"n1", "redis:7", "10.0.0.1", "fd00::100"}) {
+        EXPECT_TRUE(startsWith({{"10.0.0.1:1", "", name}}, "The program may assign")) << name;
+    }
 }
 
 TEST(JoinPlan, AsksIfAllSerfNodesHaveAnAddressTagThatTheLocalNodeLacks) {
