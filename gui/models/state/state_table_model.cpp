@@ -2,6 +2,7 @@
 
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
+#include "gui/models/logs/payload_text.h"
 
 namespace swimscope::gui {
 namespace {
@@ -24,8 +25,13 @@ bool matchesStateCell(const FilterTerm& term, const diagnosis::StateCell& cell) 
     return term.matchesText(stateValueText(cell.value));
 }
 
-bool matchesStateRow(const FilterTerm& term, const diagnosis::StateRow& row) {
+bool matchesStateRow(const FilterTerm& term, const diagnosis::StateRow& row,
+                     const StateTexts& texts) {
     if (!term.field) {
+        if (const auto text = texts.find(row.key);
+            text != texts.end() && term.matchesText(text->second)) {
+            return true;
+        }
         return std::ranges::any_of(row.cells, [&term](const diagnosis::StateCell& cell) {
             return matchesStateCell(term, cell);
         });
@@ -43,11 +49,12 @@ QList<std::size_t> findDisplayedColumns(const diagnosis::StateTable& table) {
     return columns;
 }
 
-QList<std::size_t> findMatchingRows(const diagnosis::StateTable& table, const Filter& filter) {
+QList<std::size_t> findMatchingRows(const diagnosis::StateTable& table, const Filter& filter,
+                                    const StateTexts& texts) {
     QList<std::size_t> rows;
     for (std::size_t i = 0; i < table.rows.size(); ++i) {
         const auto matchesTerm = [&](const FilterTerm& term) {
-            return matchesStateRow(term, table.rows[i]);
+            return matchesStateRow(term, table.rows[i], texts);
         };
         if (filter.matches(matchesTerm)) {
             rows << i;
@@ -75,14 +82,32 @@ struct StateValueExporter {
 
 }  // namespace
 
-void StateTableModel::setTable(diagnosis::StateTable table, const Filter& filter) {
+StateTexts decodeStateTexts(const diagnosis::StateReport& report, const StateTexts& previous) {
+    StateTexts texts;
+    for (const diagnosis::StateTable& table : report.tables) {
+        for (const diagnosis::StateRow& row : table.rows) {
+            if (const auto known = previous.find(row.key); known != previous.end()) {
+                texts.insert(*known);
+            } else if (row.payload) {
+                const QByteArray bytes = toByteArray(*row.payload);
+                const std::optional<PayloadJson> json = formatPayloadAsJson(bytes);
+                texts[row.key] = json ? json->text.simplified()
+                                      : QString::fromUtf8(bytes.constData(), bytes.size());
+            }
+        }
+    }
+    return texts;
+}
+
+void StateTableModel::setTable(diagnosis::StateTable table, const Filter& filter,
+                               const StateTexts& texts) {
     const QList<std::size_t> columns = findDisplayedColumns(table);
     const bool isSameTable = columns == m_columns && table.title == m_table.title;
     const bool isGrouped = table.payloads == diagnosis::StateTable::Payloads::States;
     const auto replaceTable = [&] {
         m_table = std::move(table);
         m_columns = columns;
-        m_rows = findMatchingRows(m_table, filter);
+        m_rows = findMatchingRows(m_table, filter, texts);
     };
     if (!isSameTable) {
         beginResetModel();

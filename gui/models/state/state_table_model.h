@@ -1,6 +1,7 @@
 #pragma once
 
 #include <QAbstractTableModel>
+#include <map>
 
 #include "engine/events/state_report.h"
 #include "gui/models/common/keyed_model.h"
@@ -9,6 +10,13 @@
 
 namespace swimscope::gui {
 
+/// The payloads of a report as searchable text, by diagnosis::StateRow::key.
+using StateTexts = std::map<std::string, QString>;
+
+/// Decodes the payloads of `report`: a structured one as JSON, and any other as UTF-8. A row that
+/// is in `previous` keeps that text, even if it no longer has its payload. Slow, but thread-safe.
+StateTexts decodeStateTexts(const diagnosis::StateReport& report, const StateTexts& previous);
+
 /// The displayed columns of one diagnosis::StateTable, and its rows that match a filter.
 class StateTableModel final : public KeyedModel<QAbstractTableModel> {
 public:
@@ -16,8 +24,9 @@ public:
     static constexpr int kMarkedRole = Qt::UserRole;
     using KeyedModel::KeyedModel;
 
-    /// Keeps the selection if `table` is an update of the current table.
-    void setTable(diagnosis::StateTable table, const Filter& filter);
+    /// Keeps the selection if `table` is an update of the current table. Free text in `filter`
+    /// matches the cells of a row and its entry in `texts`.
+    void setTable(diagnosis::StateTable table, const Filter& filter, const StateTexts& texts);
     const diagnosis::StateTable& table() const { return m_table; }
     /// Returns null if `row` is out of range. Valid until the next setTable().
     const diagnosis::StateRow* rowAt(int row) const;

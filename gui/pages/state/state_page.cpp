@@ -78,7 +78,7 @@ StatePage::StatePage(const FindingsModel& findings, const SessionClock& clock, Q
     m_summary = makeParagraph(m_content, QStringLiteral("stateSummary"), FontRole::Heading);
     m_notes = makeParagraph(m_content, QStringLiteral("stateNotes"), FontRole::Small, "secondary");
     m_filter = makeWidget<FilterBar>(m_content, QStringLiteral("stateFilterBar"));
-    m_filter->setPlaceholder(tr("Filter"));
+    m_filter->setPlaceholder(tr("Filter by key, value or node"));
     m_filter->setFields([this] { return StateTableModel::filterFields(m_model->table()); });
     auto* splitter = makeWidget<QSplitter>(m_content, QStringLiteral("stateSplitter"));
     m_table = new QTableView(splitter);
@@ -143,6 +143,7 @@ void StatePage::startUpdate() {
     if (!status) {
         ++m_generation;
         m_fetched.clear();
+        m_texts.clear();
         setReport({});
         return;
     }
@@ -152,23 +153,25 @@ void StatePage::startUpdate() {
     m_isOutdated = false;
     m_isUpdating = true;
     const base::WallTime now = m_findings.updatedAt().value_or(base::WallTime());
-    m_worker.start([this, status, now, generation = m_generation] {
+    m_worker.start([this, status, now, generation = m_generation, previous = m_texts] {
         QElapsedTimer timer;
         timer.start();
         diagnosis::StateReport built =
             events::describeState({status->applicationViews(), status->mergedState,
                                    status->stateVersions, status->at, now});
+        const StateTexts texts = decodeStateTexts(built, previous);
         const std::chrono::milliseconds pause(kStateUpdatePause * timer.elapsed());
-        QMetaObject::invokeMethod(this,
-                                  [this, generation, pause, report = std::move(built)]() mutable {
-                                      if (generation == m_generation) {
-                                          setReport(std::move(report));
-                                      }
-                                      QTimer::singleShot(pause, this, [this] {
-                                          m_isUpdating = false;
-                                          startUpdate();
-                                      });
-                                  });
+        QMetaObject::invokeMethod(
+            this, [this, generation, pause, texts, report = std::move(built)]() mutable {
+                if (generation == m_generation) {
+                    m_texts = texts;
+                    setReport(std::move(report));
+                }
+                QTimer::singleShot(pause, this, [this] {
+                    m_isUpdating = false;
+                    startUpdate();
+                });
+            });
     });
 }
 
@@ -222,19 +225,39 @@ void StatePage::showTable() {
     diagnosis::StateTable part =
         tab < 0 ? diagnosis::StateTable() : m_report.tables[static_cast<std::size_t>(tab)];
     const Filter filter(m_filter->text(), StateTableModel::filterFields(part));
-    const std::size_t total = part.rows.size();
     const bool hasPayloads = part.payloads != StatePayloads::None;
     m_filter->setError(filter.error());
     m_summary->setText(translatePhrase(part.summary));
-    m_model->setTable(std::move(part), filter);
-    m_filter->setCountText(filter.isEmpty() ? QString()
-                                            : tr("%1 of %2").arg(m_model->rowCount()).arg(total));
+    m_model->setTable(std::move(part), filter, m_texts);
+    m_filter->setCountText(filter.isEmpty() ? QString() : describeMatches());
     m_inspector->setVisible(hasPayloads && m_model->rowCount() > 0);
-    updateComparedNodes();
     if (hasPayloads && selectedRow() == nullptr) {
         m_table->selectRow(0);
     }
     showSelection();
+}
+
+QString StatePage::describeMatches() const {
+    const diagnosis::StateTable& part = m_model->table();
+    if (part.payloads != StatePayloads::States) {
+        return tr("%1 of %2").arg(m_model->rowCount()).arg(part.rows.size());
+    }
+    std::size_t matching = 0;
+    for (int row = 0; row < m_model->rowCount(); ++row) {
+        matching += m_model->rowAt(row)->nodes.size();
+    }
+    std::size_t total = 0;
+    std::size_t unsearched = 0;
+    for (const diagnosis::StateRow& row : part.rows) {
+        total += row.nodes.size();
+        if (!m_texts.contains(row.key)) {
+            unsearched += row.nodes.size();
+        }
+    }
+    if (unsearched > 0) {
+        return tr("%1 of %2 nodes (%3 not searched)").arg(matching).arg(total).arg(unsearched);
+    }
+    return tr("%1 of %2 nodes").arg(matching).arg(total);
 }
 
 void StatePage::updateComparedNodes() {
@@ -242,7 +265,15 @@ void StatePage::updateComparedNodes() {
     const bool isComparable = part.payloads == StatePayloads::States;
     NodeNames names;
     for (const diagnosis::StateRow& row : part.rows) {
-        names << (isComparable ? toNodeNames(row.nodes) : NodeNames());
+        if (isComparable && &row != selectedRow()) {
+            names << toNodeNames(row.nodes);
+        }
+    }
+    // A comparison continues while the two states are equal, because they may differ again.
+    const std::optional<NodeName> compared = comparedNode();
+    const NodeNames selected = rowContext().members;
+    if (compared && selected.size() > 1 && selected.contains(*compared)) {
+        names << *compared;
     }
     std::sort(names.begin(), names.end());
     m_compare->setVisible(isComparable && part.rows.size() > 1);
@@ -295,6 +326,7 @@ const diagnosis::StateRow* StatePage::incompleteRow() const {
 }
 
 void StatePage::showSelection() {
+    updateComparedNodes();
     const diagnosis::StateRow* row = selectedRow();
     const diagnosis::StateRow* other = comparedRow();
     const diagnosis::StateRow* incomplete = incompleteRow();

@@ -42,6 +42,8 @@ private:
     void setReport(diagnosis::StateReport report);
     void keepFetchedPayload(diagnosis::StateRow& row);
     void showTable();
+    /// Counts the matches of the filter, and the payloads that it could not search.
+    QString describeMatches() const;
     void updateComparedNodes();
     void showSelection();
     const diagnosis::StateRow* selectedRow() const;
@@ -55,6 +57,7 @@ private:
     const FindingsModel& m_findings;
     const SessionClock& m_clock;
     diagnosis::StateReport m_report;
+    StateTexts m_texts;
     /// The last two rows that the user has fetched. The next poll drops their payloads again.
     QList<diagnosis::StateRow> m_fetched;
     StateTableModel* m_model;

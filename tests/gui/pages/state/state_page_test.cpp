@@ -1,6 +1,8 @@
 #include "gui/pages/state/state_page.h"
 
 #include <QComboBox>
+#include <QLabel>
+#include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSignalSpy>
@@ -39,6 +41,10 @@ class StatePageTest : public QObject {
         return page.findChild<QPlainTextEdit*>()->toPlainText();
     }
 
+    static bool showsText(const StatePage& page, const QString& text) {
+        return std::ranges::count(page.findChildren<QLabel*>(), text, &QLabel::text) > 0;
+    }
+
 private Q_SLOTS:
     void init() { m_findings.clear(); }
 
@@ -48,12 +54,34 @@ private Q_SLOTS:
         poll({makeView("a", R"({"k":1,"v":2})"), makeView("b", R"({"v":3,"k":1})")});
         QTRY_COMPARE(page.table().model()->rowCount(), 2);
         page.table().selectRow(1);
+        QCOMPARE(page.findChild<QComboBox*>()->findText("Compare with b"), -1);
         page.findChild<QComboBox*>()->setCurrentText("Compare with a");
         QCOMPARE(content(page), "  {\n    \"k\": 1,\n-   \"v\": 2\n+   \"v\": 3\n  }");
         poll({makeView("a", "one"), makeView("b", "two")});
         QTRY_COMPARE(content(page), "- one\n+ two");
         m_findings.clear();
         QVERIFY(!page.table().isVisible());
+    }
+
+    void findsTheNodesThatHaveAKey() {
+        StatePage page(m_findings, m_clock);
+        page.show();
+        poll({makeView("a", R"({"\u0073ku":1})"), makeView("b", R"({"sku":1})"),
+              makeView("c", "\x81\xa3sku\xcd\x12\x67"),
+              makeView("d", std::string_view("\xff\0\0zone", 7))});
+        QTRY_COMPARE(page.table().model()->rowCount(), 3);
+        auto& filter = *page.findChild<QLineEdit*>();
+        for (const auto& [text, count] :
+             {std::pair{"SKU", 3}, {"4711", 1}, {"sku !4711", 2}, {"zone", 1}, {"none", 0}}) {
+            filter.setText(text);
+            const QString expected = QStringLiteral("%1 of 4 nodes").arg(count);
+            QTRY_VERIFY(showsText(page, expected));
+        }
+        poller::MemberView dropped = makeView("b", "");
+        dropped.partial = true;
+        dropped.omitted = {4, app_protocols::digestByValue(base::toBytes("text"))};
+        poll({makeView("a", "none"), dropped});
+        QTRY_VERIFY(showsText(page, "1 of 2 nodes (1 not searched)"));
     }
 
     void keepsAFetchedStateAfterTheNextPoll() {
