@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "engine/app_protocols/event.h"
+#include "engine/base/result.h"
 #include "engine/events/connection_state.h"
 #include "engine/recording/recording_settings.h"
 #include "engine/session/source.h"
@@ -13,6 +14,8 @@
 namespace swimscope::session {
 
 using events::AccessMode;
+
+inline constexpr std::uint16_t kDefaultPort = 7946;
 
 /// Lowest value of LiveSettings::rateLimit in bytes per second.
 inline constexpr std::uint64_t kMinRateLimit = 1'000;
@@ -151,5 +154,13 @@ struct LiveSettings {
 
     bool operator==(const LiveSettings&) const = default;
 };
+
+/// Fails if a session would reject `settings`. Opens no file or socket.
+base::Status checkValues(const LiveSettings& settings);
+/// Fails unless `name` is one line of printable UTF-8 with 1 to kMaxNodeName bytes.
+base::Status checkName(const std::string& name);
+/// Returns "swimscope-HOST". Serf, Consul and Nomad default to the bare host name, which must stay
+/// available to an agent on this host.
+std::string defaultNodeName();
 
 }  // namespace swimscope::session

@@ -417,4 +417,9 @@ base::Result<SessionConfig> checkSettings(LiveSettings settings, SessionContext 
     return config;
 }
 
+base::Status checkValues(const LiveSettings& settings) {
+    const auto config = checkSettings(settings);
+    return config ? base::Status() : base::Status(base::Error{config.error()});
+}
+
 }  // namespace swimscope::session

@@ -14,8 +14,6 @@
 
 namespace swimscope::session {
 
-inline constexpr std::uint16_t kDefaultPort = 7946;
-
 /// LiveSettings after parsing and validation, with the default node name filled in.
 struct SessionConfig {
     LiveSettings settings;
@@ -38,12 +36,6 @@ struct SessionConfig {
     /// Returns the current keys of the key file. Empty if there is no file.
     std::function<base::Result<std::vector<base::Bytes>>()> readKeys;
 };
-
-/// Fails unless `name` is one line of printable UTF-8 with 1 to kMaxNodeName bytes.
-base::Status checkName(const std::string& name);
-/// Returns "swimscope-HOST". Serf, Consul and Nomad default to the bare host name, which must stay
-/// available to an agent on this host.
-std::string defaultNodeName();
 
 /// Returns "lan", "wan" or "local".
 const char* timingName(swim::Timing timing);

@@ -7732,10 +7732,6 @@
             <translation>其成员表中没有本地节点所在集群的存活成员</translation>
         </message>
         <message>
-            <source>All nodes have an address in their tags, but the local node lacks {0}. The program may add each member to Raft or send requests to it (CLI: --tag).</source>
-            <translation>所有节点的标签中都有地址，但本地节点缺少 {0}。该程序可能会把每个成员加入 Raft，或向其发送请求。</translation>
-        </message>
-        <message>
             <source>The program may read missing metadata fields as zero or empty. Swimscope has no value for {0} (CLI: --meta).</source>
             <translation>该程序可能会把缺失的元数据字段当作零值或空值。Swimscope 没有 {0} 的值。</translation>
         </message>
@@ -8547,6 +8543,26 @@
             <source>Serf network coordinate</source>
             <translation>Serf 网络坐标</translation>
         </message>
+        <message>
+            <source>Another Swimscope session is saving the history of this cluster.</source>
+            <translation>另一个 Swimscope 会话正在保存此集群的历史记录。</translation>
+        </message>
+        <message>
+            <source>The program may add each member to Raft or send requests to it (CLI: --tag). All nodes have an address in their tags, but the local node lacks {0}.</source>
+            <translation>该程序可能会把每个成员加入 Raft，或向其发送请求。所有节点的标签中都有地址，但本地节点缺少 {0}。</translation>
+        </message>
+        <message>
+            <source>The program may send requests to the local node&apos;s name, because all its nodes are named by an address such as {0} (CLI: --name).</source>
+            <translation>该程序的所有节点都以地址命名（如 {0}），因此它可能会把本地节点的名称当作地址发送请求。</translation>
+        </message>
+        <message>
+            <source>Another node has joined the local node&apos;s cluster.</source>
+            <translation>另一个节点已加入本地节点的集群。</translation>
+        </message>
+        <message>
+            <source>Cannot rename the local node: it is already a cluster member</source>
+            <translation>无法重命名本地节点：它已是集群成员</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
@@ -8633,20 +8649,8 @@
     <context>
         <name>ConnectionFields</name>
         <message>
-            <source>Enter only one address</source>
-            <translation>只能输入一个地址</translation>
-        </message>
-        <message>
-            <source>Invalid tag “%1”: expected key=value</source>
-            <translation>标签“%1”无效：应为 key=value</translation>
-        </message>
-        <message>
             <source>Maximum length is %1 bytes</source>
             <translation>长度不能超过 %1 字节</translation>
-        </message>
-        <message>
-            <source>Invalid history: expected 0 to %1 hours</source>
-            <translation>历史记录时长无效：应为 0 到 %1 小时</translation>
         </message>
     </context>
     <context>
@@ -10735,14 +10739,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>通过 TCP 轮询，只有在轮询某个节点失败时才通过 UDP ping 它。不测量 RTT。</translation>
         </message>
         <message>
-            <source>Attach</source>
-            <translation>附加</translation>
-        </message>
-        <message>
-            <source>Shows the status and history from a running Swimscope service. Sends no traffic to the cluster.</source>
-            <translation>显示运行中的 Swimscope 服务的状态和历史记录。不向集群发送任何流量。</translation>
-        </message>
-        <message>
             <source>Joins as a node that can send broadcasts. Swimscope appears in member lists and delegate calls, and uses up retransmissions.</source>
             <translation>作为可发送广播的节点加入。Swimscope 会出现在成员表和 delegate 调用中，并消耗重传次数。</translation>
         </message>
@@ -11523,14 +11519,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>显示或隐藏加密密钥</translation>
         </message>
         <message>
-            <source>Hide advanced settings</source>
-            <translation>隐藏高级设置</translation>
-        </message>
-        <message>
-            <source>Show advanced settings</source>
-            <translation>显示高级设置</translation>
-        </message>
-        <message>
             <source>Leave empty to start a new cluster that other nodes can join</source>
             <translation>留空则启动新集群，供其他节点加入</translation>
         </message>
@@ -11567,10 +11555,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>自动检测</translation>
         </message>
         <message>
-            <source>Seeds</source>
-            <translation>种子节点</translation>
-        </message>
-        <message>
             <source>host:port (comma-separated)</source>
             <translation>主机:端口（以逗号分隔）</translation>
         </message>
@@ -11581,10 +11565,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Label</source>
             <translation>标签（label）</translation>
-        </message>
-        <message>
-            <source>Keys</source>
-            <translation>密钥</translation>
         </message>
         <message>
             <source>Bind</source>
@@ -11683,10 +11663,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>灰色</translation>
         </message>
         <message>
-            <source>Leave empty to connect from this host.</source>
-            <translation>留空则从本机连接。</translation>
-        </message>
-        <message>
             <source>This command is from a file. Swimscope asks before running it.</source>
             <translation>此命令来自文件。Swimscope 会在运行前询问。</translation>
         </message>
@@ -11731,10 +11707,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>套接字</translation>
         </message>
         <message>
-            <source>History (hours)</source>
-            <translation>历史记录（小时）</translation>
-        </message>
-        <message>
             <source>Expected nodes</source>
             <translation>预期节点数</translation>
         </message>
@@ -11761,10 +11733,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Kubernetes</source>
             <translation>Kubernetes</translation>
-        </message>
-        <message>
-            <source>Instead of seeds, e.g. loki/svc/loki-memberlist</source>
-            <translation>代替种子节点，例如 loki/svc/loki-memberlist</translation>
         </message>
         <message>
             <source>Context</source>
@@ -11809,6 +11777,54 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Any address and port</source>
             <translation>任意地址和端口</translation>
+        </message>
+        <message>
+            <source>Not used when attaching to a service</source>
+            <translation>附加到服务时不使用</translation>
+        </message>
+        <message>
+            <source>Not used with a Kubernetes target</source>
+            <translation>使用 Kubernetes 目标时不适用</translation>
+        </message>
+        <message>
+            <source>Not used when connecting through a command</source>
+            <translation>通过命令连接时不使用</translation>
+        </message>
+        <message>
+            <source>More</source>
+            <translation>更多</translation>
+        </message>
+        <message>
+            <source>Kubernetes, ssh, a Swimscope service and further settings</source>
+            <translation>Kubernetes、ssh、Swimscope 服务及其他设置</translation>
+        </message>
+        <message>
+            <source>Address</source>
+            <translation>地址</translation>
+        </message>
+        <message>
+            <source>Key</source>
+            <translation>密钥</translation>
+        </message>
+        <message>
+            <source>Instead of an address, e.g. loki/svc/loki-memberlist</source>
+            <translation>代替地址，例如 loki/svc/loki-memberlist</translation>
+        </message>
+        <message>
+            <source>Show a cluster that a Swimscope service monitors</source>
+            <translation>显示 Swimscope 服务所监控的集群</translation>
+        </message>
+        <message>
+            <source>Attach</source>
+            <translation>附加</translation>
+        </message>
+        <message>
+            <source>History</source>
+            <translation>历史记录</translation>
+        </message>
+        <message>
+            <source>Length to download (default: 24h)</source>
+            <translation>要下载的时长（默认：24h）</translation>
         </message>
     </context>
     <context>
@@ -13844,10 +13860,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>状态的各部分</translation>
         </message>
         <message>
-            <source>Filter</source>
-            <translation>过滤</translation>
-        </message>
-        <message>
             <source>Node to compare with</source>
             <translation>要比较的节点</translation>
         </message>
@@ -13906,6 +13918,18 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Compare with…</source>
             <translation>比较对象…</translation>
+        </message>
+        <message>
+            <source>Filter by key, value or node</source>
+            <translation>按键、值或节点过滤</translation>
+        </message>
+        <message>
+            <source>%1 of %2 nodes (%3 not searched)</source>
+            <translation>%1 / %2 个节点（%3 个未搜索）</translation>
+        </message>
+        <message>
+            <source>%1 of %2 nodes</source>
+            <translation>%1 / %2 个节点</translation>
         </message>
     </context>
     <context>
@@ -13998,14 +14022,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>节点名称</translation>
         </message>
         <message>
-            <source>Protocol %1, delegate %2</source>
-            <translation>协议 %1，delegate %2</translation>
-        </message>
-        <message>
-            <source>Versions</source>
-            <translation>版本</translation>
-        </message>
-        <message>
             <source>Metadata</source>
             <translation>元数据</translation>
         </message>
@@ -14032,6 +14048,18 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Damage to the program can remain after the local node leaves.</source>
             <translation>即使本地节点离开，对该程序造成的损害也可能持续存在。</translation>
+        </message>
+        <message>
+            <source>Details</source>
+            <translation>详情</translation>
+        </message>
+        <message>
+            <source>Versions: protocol %1, delegate %2</source>
+            <translation>版本：协议 %1，delegate %2</translation>
+        </message>
+        <message>
+            <source>Another node of the cluster has this name.</source>
+            <translation>集群中的另一个节点已使用此名称。</translation>
         </message>
     </context>
     <context>
@@ -15812,6 +15840,37 @@ links down</source>
         <message>
             <source>The broadcast queue and the internal state are shown only live in Join mode. They are not recorded.</source>
             <translation>广播队列和内部状态仅在加入模式下实时显示，不会被记录。</translation>
+        </message>
+    </context>
+    <context>
+        <name>NewClusterDialog</name>
+        <message>
+            <source>Start a new cluster</source>
+            <translation>启动新集群</translation>
+        </message>
+        <message>
+            <source>Swimscope runs the first node, without encryption. Other nodes can join it at any address of this host.</source>
+            <translation>Swimscope 将运行第一个节点（不加密）。其他节点可通过本机的任一地址加入。</translation>
+        </message>
+        <message>
+            <source>Node name</source>
+            <translation>节点名称</translation>
+        </message>
+        <message>
+            <source>Port</source>
+            <translation>端口</translation>
+        </message>
+        <message>
+            <source>Cancel</source>
+            <translation>取消</translation>
+        </message>
+        <message>
+            <source>Start cluster</source>
+            <translation>启动集群</translation>
+        </message>
+        <message>
+            <source>Invalid port: expected a number from 1 to 65535</source>
+            <translation>端口无效：应为 1 到 65535 之间的数字</translation>
         </message>
     </context>
 </TS>

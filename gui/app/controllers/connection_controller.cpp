@@ -50,6 +50,7 @@ ConnectionController::ConnectionController(SessionBridge& bridge, ProfileStore& 
 }
 
 void ConnectionController::connectPrompts() {
+    connect(&m_joinPrompt, &JoinPrompt::renamed, this, &ConnectionController::rememberNodeName);
     connect(&m_joinPrompt, &JoinPrompt::consented, this,
             &ConnectionController::rememberJoinConsent);
     connect(&m_bridge.status().notices(), &SessionNotices::joinAborted, this,
@@ -203,6 +204,18 @@ void ConnectionController::addToRecents() {
     if (m_persistent) {
         m_recents.save();
     }
+}
+
+void ConnectionController::rememberNodeName(const std::string& name) {
+    m_cluster.settings.name = name;
+    if (const ClusterProfile* saved = m_store.find(m_cluster.id)) {
+        ClusterProfile profile = *saved;
+        profile.settings.name = name;
+        if (const QString error = m_store.save(profile); !error.isEmpty()) {
+            m_bridge.status().notices().setNotice(error, /*isError=*/true);
+        }
+    }
+    addToRecents();
 }
 
 void ConnectionController::rememberJoinConsent(const JoinConsent& edits) {

@@ -104,6 +104,8 @@ private:
     /// Adds the cluster to the recent ones and keeps its keys, once a node has responded.
     void rememberCluster();
     void addToRecents();
+    /// Keeps a name from the join dialog for later connections, which may not show that dialog.
+    void rememberNodeName(const std::string& name);
     void rememberJoinConsent(const JoinConsent& edits);
     /// Keeps a reconnection and the next start of the profile from repeating a harmful join.
     void withdrawJoinConsent();

@@ -42,8 +42,12 @@ void JoinPrompt::update() {
     if (!isNewPlan || !plan.needsConsent() || !m_isRequested) {
         return;
     }
-    m_dialog =
-        new JoinDialog(plan, ConfirmationContext(m_cluster).name, m_cluster.production, &m_window);
+    const auto isNameInUse = [this](const std::string& name) {
+        const NodeRecord* node = m_bridge.nodes().record(NodeName(name));
+        return node && node->state() != MemberState::Dead && node->state() != MemberState::Left;
+    };
+    m_dialog = new JoinDialog(plan, ConfirmationContext(m_cluster).name, m_cluster.production,
+                              &m_window, isNameInUse);
     m_dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(m_dialog, &QDialog::accepted, this, &JoinPrompt::accept);
     connect(m_dialog, &QDialog::rejected, this, [this] {
@@ -58,10 +62,15 @@ void JoinPrompt::update() {
 
 void JoinPrompt::accept() {
     const JoinConsent edits = m_dialog->edits();
+    const std::optional<std::string> name = m_dialog->editedName();
+    if (name) {
+        Q_EMIT renamed(*name);
+    }
     if (m_plan.hasRisk(events::JoinRisk::Kind::UnknownProgram)) {
         Q_EMIT consented(edits);
     }
-    m_bridge.submit(session::AcceptJoinCommand{m_plan.openRisks(), edits.meta, edits.ackPayload});
+    m_bridge.submit(
+        session::AcceptJoinCommand{m_plan.openRisks(), edits.meta, edits.ackPayload, name});
 }
 
 }  // namespace swimscope::gui

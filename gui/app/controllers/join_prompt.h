@@ -26,6 +26,8 @@ public:
 Q_SIGNALS:
     /// The user has agreed to join an unknown program.
     void consented(const JoinConsent& edits);
+    /// The user has agreed to join under another name than that of the plan.
+    void renamed(const std::string& name);
     void declined();
     void openChanged();
 

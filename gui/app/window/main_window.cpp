@@ -28,6 +28,7 @@
 #include "gui/lab/lab_window.h"
 #include "gui/models/common/wall_clock.h"
 #include "gui/pages/connect/connection_fields.h"
+#include "gui/pages/connect/new_cluster_dialog.h"
 #include "gui/pages/connect/welcome_page.h"
 #include "gui/pages/connectivity/connectivity_page.h"
 #include "gui/pages/findings/findings_page.h"
@@ -147,9 +148,10 @@ void MainWindow::connectStartPage() {
         m_connections.openDialog(cluster);
     });
     connect(welcome, &WelcomePage::newClusterRequested, this, [this] {
-        ClusterProfile cluster;
-        cluster.settings.mode = AccessMode::Join;
-        m_connections.openDialog(cluster, {}, ConnectionForm::Field::Name);
+        const auto start = [this](const ConnectionSettings& settings) {
+            return startSession(settings);
+        };
+        NewClusterDialog(start, this).exec();
     });
     connect(welcome, &WelcomePage::recentClusterRequested, &m_connections,
             &ConnectionController::startRecentCluster);

@@ -45,7 +45,6 @@ void ConnectionCheck::showProgress(int done, int total) {
                             : tr("Testing connection (%1 of %2 seeds)…").arg(done).arg(total)});
     m_fix->setVisible(false);
     m_stopButton->show();
-    m_statusLabel->clear();
     // Move the focus to the stop button before the test button is disabled. Otherwise Qt would move
     // the focus to the button that closes the dialog.
     if (m_testButton->window()->focusWidget() == m_testButton) {
@@ -96,7 +95,8 @@ void ConnectionCheck::showDiagnoses(const diagnosis::EndpointDiagnoses& findings
                                                 : tr("%1 of %2 seeds responded");
         notes.prepend(summary.arg(answering).arg(findings.size()));
     }
-    m_statusLabel->setText(notes.join(QLatin1Char('\n')));
+    m_resultNotes = notes.join(QLatin1Char('\n'));
+    updateButton();
     if (m_faultyField == ConnectionForm::Field::Keys) {
         m_fix->setText(tr("Edit keys"));
     } else {
@@ -121,6 +121,7 @@ void ConnectionCheck::showError(const QString& message) {
 
 void ConnectionCheck::endProgress() {
     m_running = false;
+    m_resultNotes.clear();
     updateButton();
     if (m_stopButton->window()->focusWidget() == m_stopButton) {
         m_testButton->setFocus();
@@ -132,7 +133,6 @@ void ConnectionCheck::reset() {
     const bool wasRunning = m_running;
     endProgress();
     m_panel->setMessage({});
-    m_statusLabel->clear();
     if (wasRunning) {
         Q_EMIT testCancelled();
     }
@@ -145,16 +145,11 @@ void ConnectionCheck::updateButton() {
     } else if (reason.isEmpty() && !m_form.settings().hasSeeds()) {
         reason = tr("Enter a seed address to test");
     }
-    // The status label shows either test results or the reason why the test button is disabled.
-    // Overwrite it only to show a new reason or to clear an old one.
-    const bool updateNote = !reason.isEmpty() || m_statusLabel->text() == m_testButton->toolTip();
     m_testButton->setEnabled(reason.isEmpty());
     m_testButton->setToolTip(reason.isEmpty() ? tr("Test each seed without joining the cluster")
                                               : reason);
     m_testButton->setAccessibleDescription(m_testButton->toolTip());
-    if (!m_running && updateNote) {
-        m_statusLabel->setText(reason);
-    }
+    m_statusLabel->setText(m_running ? QString() : firstReason({reason, m_resultNotes}));
 }
 
 }  // namespace swimscope::gui

@@ -52,6 +52,8 @@ private:
     QPushButton* m_testButton;
     QLabel* m_statusLabel;
     ConnectionForm::Field m_faultyField = ConnectionForm::Field::Seeds;
+    /// The seeds that responded or failed in the last test, for the status label.
+    QString m_resultNotes;
     bool m_running = false;
 };
 

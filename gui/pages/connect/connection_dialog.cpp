@@ -11,6 +11,7 @@
 #include "gui/models/connection/key_store.h"
 #include "gui/pages/connect/connection_check.h"
 #include "gui/pages/connect/connection_form.h"
+#include "gui/pages/connect/expander_button.h"
 #include "gui/pages/connect/profile_list.h"
 #include "gui/widgets/banner.h"
 #include "gui/widgets/confirm_dialog.h"
@@ -21,7 +22,9 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kScrollBarWidth = 16;
-constexpr int kConnectionDialogWidth = 920;
+constexpr int kConnectionDialogWidth = 860;
+/// Space below the form for the result of the connection test, in pixels.
+constexpr int kTestResultHeight = 56;
 
 }  // namespace
 
@@ -32,22 +35,29 @@ ConnectionDialog::ConnectionDialog(ProfileStore& store, KeyStore& keyStore, QWid
     QWidget* sheet = makeFormPanel();
     m_scroll = makeScrollArea(this, QStringLiteral("connectionScroll"), sheet);
     auto* sides = makeRowLayout(nullptr, {m_profiles, {m_scroll, 1}});
-    QWidget* footer = makeFooter();
-    makeColumnLayout(this, {{sides, 1}, footer});
+    m_footer = makeFooter();
+    makeColumnLayout(this, {{sides, 1}, m_footer});
     connectSignals();
     setWindowTitle(tr("Connect to cluster"));
     setAccessibleName(windowTitle());
     editProfile(makeDefaultProfile());
     m_form->lineEdit(ConnectionForm::Field::Seeds).setFocus();
     m_scroll->setMinimumWidth(sheet->minimumSizeHint().width() + kScrollBarWidth);
-    // The dialog is tall enough for the form without the advanced settings.
     ensurePolished();
-    const QSize maxSize = screen()->availableGeometry().size() * 9 / 10;
-    const int dialogWidth =
-        std::max(minimumSizeHint().width(), std::min(kConnectionDialogWidth, maxSize.width()));
-    const int sheetWidth = dialogWidth - m_profiles->width() - kScrollBarWidth;
-    const int dialogHeight = sheet->heightForWidth(sheetWidth) + footer->sizeHint().height();
-    resize(dialogWidth, std::min(dialogHeight, maxSize.height()));
+    const int maxWidth = screen()->availableGeometry().width() * 9 / 10;
+    resize(std::max(minimumSizeHint().width(), std::min(kConnectionDialogWidth, maxWidth)), 0);
+    fitHeight();
+    connect(m_form, &ConnectionForm::moreToggled, this, &ConnectionDialog::fitHeight);
+}
+
+void ConnectionDialog::fitHeight() {
+    const QRect available = screen()->availableGeometry();
+    const int sheetWidth = width() - m_profiles->width() - kScrollBarWidth;
+    m_form->layout()->activate();
+    const int wanted = m_scroll->widget()->heightForWidth(sheetWidth) + kTestResultHeight +
+                       m_footer->sizeHint().height();
+    resize(width(), std::min(wanted, available.height() * 9 / 10));
+    keepAboveScreenBottom(*this);
 }
 
 QWidget* ConnectionDialog::makeFormPanel() {

@@ -59,6 +59,8 @@ private:
     QWidget* makeFormPanel();
     QWidget* makeFooter();
     void connectSignals();
+    /// Makes the dialog as tall as the form, as far as the screen allows.
+    void fitHeight();
     void selectProfile(const QString& id);
     void saveDraft();
     void onKeysLoaded(const QString& id, const QVector<QByteArray>& stored);
@@ -87,6 +89,7 @@ private:
     ConnectionForm* m_form;
     ConnectionCheck* m_check;
     QScrollArea* m_scroll;
+    QWidget* m_footer;
     QLabel* m_failure;
     QPushButton* m_cancel;
     QPushButton* m_save;

@@ -1,9 +1,11 @@
 #pragma once
 
 #include <QWidget>
-#include <array>
+#include <string_view>
+#include <vector>
 
 #include "gui/models/connection/profile_store.h"
+#include "gui/pages/connect/setting_field.h"
 
 class QCheckBox;
 class QComboBox;
@@ -17,32 +19,14 @@ namespace swimscope::gui {
 class ModeSelector;
 class KeyStore;
 
-/// Form with all settings of a connection profile. Each field shows its own validation error.
+/// Form with all settings of a connection profile. It starts with the address, mode, key and label,
+/// and the rest is under More. The settings table decides which fields apply to the entered source.
 class ConnectionForm final : public QWidget {
     Q_OBJECT
 
 public:
-    enum class Field {
-        Seeds,
-        Name,
-        Label,
-        Keys,
-        ExpectedNodes,
-        RateLimit,
-        RaftApi,
-        Bind,
-        Advertise,
-        Tags,
-        Metadata,
-        Via,
-        Kube,
-        KubeContext,
-        KubeImage,
-        RemoteKeyFile,
-        Cluster,
-        Socket,
-        History
-    };
+    /// The fields that other classes focus or fill.
+    enum class Field { Seeds, Label, Keys, Via, Kube, KubeContext };
 
     explicit ConnectionForm(KeyStore& keyStore, QWidget* parent = nullptr);
     /// Fills the fields from `profile`. The profile's ID is ignored.
@@ -60,9 +44,7 @@ public:
     /// Returns whether the user has edited the keys since the form was filled.
     bool areKeysEdited() const { return m_keys.edited; }
     void setKeysEdited(bool edited) { m_keys.edited = edited; }
-    QLineEdit& lineEdit(Field field) const {
-        return *m_fields[static_cast<std::size_t>(field)].lineEdit;
-    }
+    QLineEdit& lineEdit(Field which) const;
     void validate();
 
 Q_SIGNALS:
@@ -70,44 +52,32 @@ Q_SIGNALS:
     void settingsEdited();
     /// Emitted when the profile's name, color or production flag changes.
     void profileInfoEdited();
+    /// Emitted after the part under More has been expanded or collapsed.
+    void moreToggled();
 
 private:
-    struct Row {
-        QLabel* label = nullptr;
-        QLineEdit* lineEdit = nullptr;
-        QLabel* hint = nullptr;
-    };
-    struct Choice {
-        QLabel* label = nullptr;
-        QComboBox* box = nullptr;
-    };
     struct ProfileInfoFields {
-        QLabel* label = nullptr;
         QLineEdit* name = nullptr;
         QComboBox* color = nullptr;
         QCheckBox* production = nullptr;
     };
 
-    void addProfileInfoFields();
-    void addField(Field field, const QString& objectName);
-    Choice addChoice(const QString& objectName, const QStringList& values);
+    void addMainRows(QGridLayout& grid);
+    void addMoreRows(QGridLayout& grid);
+    void addField(QGridLayout& grid, const SettingField::Description& description);
+    QComboBox* addChoice(QGridLayout& grid, const QString& objectName, const QString& label);
+    void addProfileInfoFields(QGridLayout& grid);
     void addKeyControls();
-    void addAdvancedSection();
-    void onFieldChanged();
-    bool setFieldStatus(Field field, const QString& error, const QString& hint = {});
+    void alignLabels();
+    /// Returns null if the setting has no text field.
+    SettingField* findField(std::string_view key) const;
+    /// Returns the selected source, without its options.
     session::Source enteredSource() const;
-    std::string trimmedText(Field field) const;
-    /// Parses a field with the row `key` of the settings table. An empty field selects the default.
-    /// Returns an error message, or an empty string.
-    QString parseField(Field field, const char* key, session::LiveSettings& settings) const;
-    /// Disables the fields that apply only to Join mode when another mode is selected.
-    void updateModeFields();
+    QString describeField(std::string_view key, const ConnectionSettings& entered) const;
+    /// Shows, enables and validates `field`. Returns its error, or an empty string.
+    QString updateField(SettingField& field, const ConnectionSettings& entered);
     void selectColor(const QString& color);
     void fillAppChoices();
-    /// Shows the rows that apply to the selected mode, with or without the advanced settings.
-    void updateRows(bool showsAdvanced);
-    void labelFields();
-    void labelProfileFields();
 
     KeyStore& m_keyStore;
     struct Keys {
@@ -121,22 +91,21 @@ private:
     /// not approve it, because the field may show only a part of it.
     bool m_isCommandApproved = true;
     /// The stored settings of the loaded profile. Those without a field stay unchanged.
-    session::LiveSettings m_loaded;
-    bool m_filling = false;
+    session::SettingValues m_loaded;
     QString m_validationError;
 
-    QGridLayout* m_form;
-    ProfileInfoFields m_profileInfo;
+    std::vector<SettingField*> m_fields;
     ModeSelector* m_modeSelector;
-    std::array<Row, static_cast<std::size_t>(Field::History) + 1> m_fields;
     QLabel* m_keyringWarning;
-    Choice m_app;
+    QPushButton* m_moreButton;
+    QWidget* m_more;
+    ProfileInfoFields m_profileInfo;
+    QCheckBox* m_attach;
+    QComboBox* m_app;
     /// The application protocol that the user selected last. It is stored so that the choice
     /// survives a switch to a mode that does not support it.
     QString m_requestedApp;
-    QPushButton* m_advanced;
-    bool m_advancedVisible = true;
-    Choice m_timing;
+    QComboBox* m_timing;
 };
 
 }  // namespace swimscope::gui

@@ -3,9 +3,11 @@
 #include <QCheckBox>
 #include <QGridLayout>
 #include <QLabel>
+#include <QLineEdit>
 #include <QPlainTextEdit>
+#include <QShortcut>
+#include <QTextBoundaryFinder>
 #include <QToolButton>
-#include <algorithm>
 #include <string_view>
 #include <utility>
 
@@ -15,7 +17,9 @@
 #include "engine/products/products.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
+#include "gui/pages/connect/expander_button.h"
 #include "gui/pages/connect/metadata_comparison.h"
+#include "gui/pages/connect/setting_field.h"
 #include "gui/pages/messages/payload_editor.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
@@ -37,16 +41,10 @@ bool hasRawPayloads(const events::JoinPlan& plan) {
            !products::all().find(plan.app).traits().usesSerfProtocol();
 }
 
-Confirmation makeJoinQuestion(const events::JoinPlan& plan, const QString& cluster,
-                              bool isProduction) {
+Confirmation makeJoinQuestion(const QString& cluster, bool isProduction) {
     Confirmation question;
     question.title = JoinDialog::tr("Join cluster");
     question.message = JoinDialog::tr("Join %1 as a cluster member?").arg(cluster);
-    if (hasRawPayloads(plan)) {
-        question.detail = JoinDialog::tr(
-            "The cluster runs an unknown program. Observing it and sending direct messages need no "
-            "join.");
-    }
     question.confirmLabel = JoinDialog::tr("Join");
     question.requiredInput = isProduction ? cluster : QString();
     question.isDangerous = isProduction;
@@ -75,13 +73,13 @@ bool isMissingFieldsRisk(const events::JoinRisk& risk) {
     return std::string_view(risk.text.key()) == events::describeMissingFields({}).key();
 }
 
-void addPlanRow(QGridLayout& grid, const QString& title, QWidget* value) {
-    QLabel* label = makeLabel(value->parentWidget(), value->objectName() + QLatin1String("Label"),
-                              FontRole::Body, "secondary");
-    label->setText(title);
-    const int row = grid.rowCount();
-    grid.addWidget(label, row, 0);
-    grid.addWidget(value, row, 1);
+bool needsOverride(const events::JoinRisk& risk) {
+    return risk.needsConsent && !overrideLabel(risk.kind).isEmpty();
+}
+
+QString firstSentenceOf(const QString& text) {
+    QTextBoundaryFinder sentences(QTextBoundaryFinder::Sentence, text);
+    return text.left(sentences.toNextBoundary()).trimmed();
 }
 
 PayloadEditor* makeJoinEditor(QWidget* form, const QString& name, const QString& title,
@@ -125,70 +123,86 @@ std::optional<base::Bytes> findEditedPayload(const PayloadEditor* editor, base::
 }  // namespace
 
 JoinDialog::JoinDialog(const events::JoinPlan& plan, const QString& cluster, bool isProduction,
-                       QWidget* parent)
-    : ConfirmDialog(makeJoinQuestion(plan, cluster, isProduction), parent),
-      m_plannedMeta(plan.meta),
-      m_plannedAckPayload(plan.ackPayload) {
+                       QWidget* parent, NameLookup isNameInUse)
+    : ConfirmDialog(makeJoinQuestion(cluster, isProduction), parent),
+      m_plan(plan),
+      m_isNameInUse(std::move(isNameInUse)) {
     auto* form = makeWidget<QWidget>(this, QStringLiteral("joinPlan"));
     form->setMinimumWidth(scaled(kJoinFormWidth));
-    auto* grid = new QGridLayout;
-    grid->setColumnStretch(1, 1);
-    grid->setHorizontalSpacing(12);
-    grid->setVerticalSpacing(6);
-    QLabel* name = makeParagraph(form, QStringLiteral("joinName"));
-    name->setText(TextFormat::escapeName(plan.name));
-    addPlanRow(*grid, tr("Node name"), name);
-    if (hasRawPayloads(plan)) {
-        QLabel* versions = makeLabel(form, QStringLiteral("joinVersions"));
-        versions->setText(
-            tr("Protocol %1, delegate %2").arg(plan.protocolVersion).arg(plan.delegateVersion));
-        addPlanRow(*grid, tr("Versions"), versions);
-        grid->addLayout(makePayloadEditors(form), grid->rowCount(), 0, 1, 2);
+    m_mainRisk = makeParagraph(form, QStringLiteral("joinMainRisk"));
+    QVBoxLayout* column = makeColumnLayout(form, {m_mainRisk}, {.spacing = 10});
+    for (const events::JoinRisk& risk : plan.risks) {
+        if (needsOverride(risk)) {
+            column->addWidget(makeOverride(risk, form));
+        }
     }
-    QVBoxLayout* column = makeColumnLayout(form, {makeRiskList(plan, form)}, {.spacing = 12});
-    if (plan.canDamageProgram()) {
-        QLabel* damage = makeParagraph(form, QStringLiteral("joinDamage"), FontRole::BodyStrong);
-        damage->setText(tr("Damage to the program can remain after the local node leaves."));
-        column->addWidget(damage);
-    }
+    column->addLayout(makeNameRow(form));
     if (plan.hasRisk(JoinRiskKind::UnknownProgram) && !plan.peerMeta.empty()) {
         m_comparison = new MetadataComparison(NodeName(plan.peerName), plan.peerMeta, form);
         column->addWidget(m_comparison);
     }
-    column->addLayout(grid);
+    m_detailsButton = makeExpanderButton(form, QStringLiteral("joinDetailsButton"), tr("Details"));
+    QWidget* details = makeDetails(form);
+    column->addWidget(m_detailsButton, 0, Qt::AlignLeft);
+    column->addWidget(details);
     addForm(form);
+    details->hide();
+    connect(m_detailsButton, &QPushButton::toggled, details, &QWidget::setVisible);
+    onWidgetEvents(*this, {QEvent::Resize}, [this] { keepAboveScreenBottom(*this); });
     // By default, Qt limits a new window to two thirds of the screen and would squeeze the rows.
     layout()->setSizeConstraint(QLayout::SetFixedSize);
     validate();
 }
 
-QLayout* JoinDialog::makeRiskList(const events::JoinPlan& plan, QWidget* form) {
-    auto* list = new QGridLayout;
-    list->setColumnStretch(1, 1);
-    list->setHorizontalSpacing(8);
-    list->setVerticalSpacing(4);
-    for (const events::JoinRisk& risk : plan.risks) {
-        QLabel* bullet = makeLabel(form, QStringLiteral("joinRiskBullet"));
-        bullet->setText(QStringLiteral("•"));
-        QLabel* text = makeParagraph(form, QStringLiteral("joinRisk"));
-        text->setText(translatePhrase(risk.text));
-        const int row = list->rowCount();
-        list->addWidget(bullet, row, 0, Qt::AlignTop);
-        list->addWidget(text, row, 1);
-        if (isMissingFieldsRisk(risk)) {
-            m_missingFieldsBullet = bullet;
-            m_missingFieldsText = text;
-        }
-        if (const QString label = overrideLabel(risk.kind); risk.needsConsent && !label.isEmpty()) {
-            auto* box = makeWidget<QCheckBox>(form, QStringLiteral("joinOverride"));
-            box->setText(label);
-            box->setAccessibleDescription(text->text());
-            connect(box, &QCheckBox::toggled, this, &JoinDialog::validate);
-            list->addWidget(box, row + 1, 1);
-            m_overrides << box;
-        }
+QWidget* JoinDialog::makeOverride(const events::JoinRisk& risk, QWidget* form) {
+    auto* row = makeWidget<QWidget>(form, QStringLiteral("joinOverrideRow"));
+    QLabel* text = makeParagraph(row, QStringLiteral("joinRisk"));
+    text->setText(translatePhrase(risk.text));
+    auto* box = makeWidget<QCheckBox>(row, QStringLiteral("joinOverride"));
+    box->setText(overrideLabel(risk.kind));
+    box->setAccessibleDescription(text->text());
+    connect(box, &QCheckBox::toggled, this, &JoinDialog::validate);
+    makeColumnLayout(row, {text, box}, {.spacing = 4});
+    m_overrides.append({risk.kind, box});
+    return row;
+}
+
+QLayout* JoinDialog::makeNameRow(QWidget* form) {
+    m_name = makeWidget<QLineEdit>(form, QStringLiteral("joinName"));
+    m_name->setText(TextFormat::escapeName(m_plan.name));
+    connect(m_name, &QLineEdit::textChanged, this, &JoinDialog::validate);
+    // Enter would activate the default button, which cancels the join.
+    auto* enter = new QShortcut(m_name);
+    enter->setKeys({QKeySequence(Qt::Key_Return), QKeySequence(Qt::Key_Enter)});
+    enter->setContext(Qt::WidgetShortcut);
+    connect(enter, &QShortcut::activated, this, [this] { focusNextChild(); });
+    m_nameError = makeParagraph(form, QStringLiteral("joinNameError"), FontRole::Small, "error");
+    auto* grid = new QGridLayout;
+    grid->setHorizontalSpacing(12);
+    grid->setVerticalSpacing(2);
+    grid->addWidget(makeFormLabel(form, tr("Node name"), *m_name), 0, 0);
+    grid->addWidget(m_name, 0, 1);
+    grid->addWidget(m_nameError, 1, 1);
+    return grid;
+}
+
+QWidget* JoinDialog::makeDetails(QWidget* form) {
+    auto* details = makeWidget<QWidget>(form, QStringLiteral("joinDetails"));
+    m_otherRisks = makeParagraph(details, QStringLiteral("joinOtherRisks"));
+    QLabel* notes =
+        makeParagraph(details, QStringLiteral("joinNotes"), FontRole::Small, "secondary");
+    QVBoxLayout* column = makeColumnLayout(details, {m_otherRisks, notes}, {.spacing = 8});
+    QStringList lines{tr("Versions: protocol %1, delegate %2")
+                          .arg(m_plan.protocolVersion)
+                          .arg(m_plan.delegateVersion)};
+    if (hasRawPayloads(m_plan)) {
+        lines.prepend(
+            tr("The cluster runs an unknown program. Observing it and sending direct messages need "
+               "no join."));
+        column->addLayout(makePayloadEditors(details));
     }
-    return list;
+    notes->setText(lines.join(u'\n'));
+    return details;
 }
 
 QLayout* JoinDialog::makePayloadEditors(QWidget* form) {
@@ -197,9 +211,9 @@ QLayout* JoinDialog::makePayloadEditors(QWidget* form) {
     QToolButton* ackTab = m_payloadTabs[kAckPayloadTab];
     metaTab->setText(tr("Metadata"));
     ackTab->setText(tr("Ack payload"));
-    m_meta = makeJoinEditor(form, QStringLiteral("joinMeta"), metaTab->text(), m_plannedMeta);
+    m_meta = makeJoinEditor(form, QStringLiteral("joinMeta"), metaTab->text(), m_plan.meta);
     m_ackPayload =
-        makeJoinEditor(form, QStringLiteral("joinAck"), ackTab->text(), m_plannedAckPayload);
+        makeJoinEditor(form, QStringLiteral("joinAck"), ackTab->text(), m_plan.ackPayload);
     connect(m_meta, &PayloadEditor::changed, this, &JoinDialog::validate);
     connect(m_ackPayload, &PayloadEditor::changed, this, &JoinDialog::validate);
     connect(metaTab, &QToolButton::toggled, this, &JoinDialog::showSelectedPayload);
@@ -219,22 +233,66 @@ void JoinDialog::showSelectedPayload() {
     shown->viewBar()->show();
 }
 
-void JoinDialog::updateMissingFieldsRisk() {
-    if (m_missingFieldsText == nullptr) {
-        return;
+/// The main risk is the first one that needs consent but has no check box.
+void JoinDialog::updateRisks() {
+    QString mainRisk;
+    QStringList others;
+    for (const events::JoinRisk& risk : m_plan.risks) {
+        QString text = translatePhrase(risk.text);
+        if (m_comparison && isMissingFieldsRisk(risk)) {
+            const std::vector<std::string>& fields = m_comparison->missingFields();
+            text =
+                reasonIf(!fields.empty(), translatePhrase(events::describeMissingFields(fields)));
+        }
+        if (text.isEmpty() || needsOverride(risk)) {
+            continue;
+        }
+        if (mainRisk.isEmpty() && risk.needsConsent) {
+            mainRisk = firstSentenceOf(text);
+        }
+        if (text != mainRisk) {
+            others << text;
+        }
     }
-    const std::vector<std::string>& fields = m_comparison->missingFields();
-    m_missingFieldsText->setText(translatePhrase(events::describeMissingFields(fields)));
-    m_missingFieldsText->setHidden(fields.empty());
-    m_missingFieldsBullet->setHidden(fields.empty());
+    if (m_plan.canDamageProgram()) {
+        others << tr("Damage to the program can remain after the local node leaves.");
+    }
+    for (QString& text : others) {
+        text.prepend(QStringLiteral("• "));
+    }
+    setTextOrHide(*m_mainRisk, mainRisk);
+    setTextOrHide(*m_otherRisks, others.join(u'\n'));
+}
+
+std::optional<std::string> JoinDialog::editedName() const {
+    const QString name = m_name->text().trimmed();
+    if (name == TextFormat::escapeName(m_plan.name).trimmed()) {
+        return std::nullopt;
+    }
+    return name.toStdString();
+}
+
+QString JoinDialog::validateName() {
+    QString error;
+    if (const std::optional<std::string> name = editedName()) {
+        if (const base::Status status = session::checkName(*name); !status) {
+            error = translatePhrase(status.error());
+        } else if (m_isNameInUse && m_isNameInUse(*name)) {
+            error = tr("Another node of the cluster has this name.");
+        }
+    }
+    setStyleProperty(*m_name, "validity", QLatin1String(error.isEmpty() ? "" : "wrong"));
+    m_name->setAccessibleDescription(error);
+    setTextOrHide(*m_nameError, error);
+    return error;
 }
 
 JoinConsent JoinDialog::edits() const {
-    return {findEditedPayload(m_meta, m_plannedMeta),
-            findEditedPayload(m_ackPayload, m_plannedAckPayload)};
+    return {findEditedPayload(m_meta, m_plan.meta),
+            findEditedPayload(m_ackPayload, m_plan.ackPayload)};
 }
 
-void JoinDialog::validate() {
+QString JoinDialog::validatePayloads() {
     QString metaError;
     QString ackError;
     if (m_meta) {
@@ -245,14 +303,29 @@ void JoinDialog::validate() {
         setDisabledReason(*m_payloadTabs[kMetadataTab], reasonIf(m_meta->isHidden(), ackError));
     }
     if (m_comparison && metaError.isEmpty()) {
-        m_comparison->setLocalMetadata(edits().meta.value_or(m_plannedMeta));
-        updateMissingFieldsRisk();
+        m_comparison->setLocalMetadata(edits().meta.value_or(m_plan.meta));
     }
-    QString error = firstReason({metaError, ackError});
-    if (error.isEmpty() && !std::ranges::all_of(m_overrides, &QCheckBox::isChecked)) {
-        error = tr("Select each check box under the risks to join.");
+    const QString error = firstReason({metaError, ackError});
+    setDisabledReason(*m_detailsButton, reasonIf(m_detailsButton->isChecked(), error));
+    return error;
+}
+
+QString JoinDialog::validateOverrides() {
+    QString error;
+    for (const Override& entry : std::as_const(m_overrides)) {
+        // The session checks an edited name, and asks again if that name has an owner too.
+        const bool applies = entry.kind != JoinRiskKind::NameReuse || !editedName();
+        entry.box->parentWidget()->setEnabled(applies);
+        if (applies && !entry.box->isChecked()) {
+            error = tr("Select each check box under the risks to join.");
+        }
     }
-    setBlockReason(error);
+    return error;
+}
+
+void JoinDialog::validate() {
+    setBlockReason(firstReason({validateName(), validatePayloads(), validateOverrides()}));
+    updateRisks();
 }
 
 }  // namespace swimscope::gui

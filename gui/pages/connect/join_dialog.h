@@ -1,12 +1,15 @@
 #pragma once
 
 #include <QList>
+#include <functional>
 
 #include "gui/models/connection/connection_settings.h"
 #include "gui/widgets/confirm_dialog.h"
 
 class QCheckBox;
 class QLabel;
+class QLineEdit;
+class QPushButton;
 class QToolButton;
 
 namespace swimscope::gui {
@@ -14,40 +17,59 @@ namespace swimscope::gui {
 class MetadataComparison;
 class PayloadEditor;
 
-/// Shows a join plan and asks for consent. For an unknown program, the dialog compares the metadata
-/// with a peer's, and the payloads are editable. Each risk that Swimscope refuses by default has a
-/// check box, which the user must select.
+/// Shows a join plan and asks for consent. The dialog starts with the main risk, the risks that
+/// need a check box, the name and, for an unknown program, a comparison of the metadata. The other
+/// risks and the payload editors are under Details.
 class JoinDialog final : public ConfirmDialog {
     Q_OBJECT
 
 public:
+    /// Returns true if a running node has the name.
+    using NameLookup = std::function<bool(const std::string& name)>;
+
     /// For a production cluster, the Join button is red, and the user must type the name `cluster`.
     JoinDialog(const events::JoinPlan& plan, const QString& cluster, bool isProduction,
-               QWidget* parent);
+               QWidget* parent, NameLookup isNameInUse = {});
 
     /// Returns the payloads that differ from those of the plan.
     JoinConsent edits() const;
+    /// Returns the name if it differs from that of the plan.
+    std::optional<std::string> editedName() const;
 
 private:
-    QLayout* makeRiskList(const events::JoinPlan& plan, QWidget* form);
+    /// A risk that Swimscope refuses by default, and the check box that accepts it.
+    struct Override {
+        events::JoinRisk::Kind kind;
+        QCheckBox* box;
+    };
+
+    QWidget* makeOverride(const events::JoinRisk& risk, QWidget* form);
+    QLayout* makeNameRow(QWidget* form);
+    QWidget* makeDetails(QWidget* form);
     /// Shows one payload at a time, so that the dialog fits a small screen.
     QLayout* makePayloadEditors(QWidget* form);
     void showSelectedPayload();
-    void updateMissingFieldsRisk();
+    void updateRisks();
+    /// Each returns the reason why the join is blocked, or an empty string.
+    QString validateName();
+    QString validatePayloads();
+    QString validateOverrides();
     void validate();
 
-    const base::Bytes m_plannedMeta;
-    const base::Bytes m_plannedAckPayload;
+    const events::JoinPlan m_plan;
+    const NameLookup m_isNameInUse;
+    QLabel* m_mainRisk;
+    QLineEdit* m_name;
+    QLabel* m_nameError;
+    QPushButton* m_detailsButton;
+    QLabel* m_otherRisks;
     /// Both are null unless the payloads are editable.
     PayloadEditor* m_meta = nullptr;
     PayloadEditor* m_ackPayload = nullptr;
     QList<QToolButton*> m_payloadTabs;
     /// Null unless a node of an unknown program has metadata.
     MetadataComparison* m_comparison = nullptr;
-    QList<QCheckBox*> m_overrides;
-    /// Both are null unless the plan has the risk of missing metadata fields.
-    QLabel* m_missingFieldsBullet = nullptr;
-    QLabel* m_missingFieldsText = nullptr;
+    QList<Override> m_overrides;
 };
 
 }  // namespace swimscope::gui

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "engine/app_protocols/display_tags.h"
+#include "engine/app_protocols/json_marker.h"
 #include "engine/app_protocols/payload.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
@@ -23,6 +24,9 @@ constexpr int kMetadataRowPadding = 6;
 constexpr std::size_t kMetadataPreviewChars = 80;
 
 QString previewMetadata(base::BytesView meta) {
+    if (app_protocols::isBareJsonMarker(base::asText(meta))) {
+        return QStringLiteral("{}");
+    }
     return meta.empty()
                ? MetadataComparison::tr("Empty")
                : translatePhrase(app_protocols::previewPayload(meta, kMetadataPreviewChars));

@@ -22,10 +22,9 @@ ModeSelector::ModeSelector(QWidget* parent) : QWidget(parent) {
     m_observe.frame->layout()->addWidget(m_tcpOnly);
     connect(m_tcpOnly, &QCheckBox::toggled, this, &ModeSelector::modeChanged);
     m_join = makeCard("Join", "join");
-    m_attach = makeCard("Attach", "recording");
     auto* group = new QButtonGroup(this);
     auto* row = makeRowLayout(this, {}, {.spacing = 8});
-    for (const Card& card : {m_observe, m_join, m_attach}) {
+    for (const Card& card : {m_observe, m_join}) {
         row->addWidget(card.frame, 1);
         group->addButton(card.button);
         connect(card.button, &QRadioButton::toggled, this, [this](bool selected) {
@@ -47,9 +46,6 @@ ModeSelector::ModeSelector(QWidget* parent) : QWidget(parent) {
     setTexts(m_join, tr("Join"),
              tr("Joins as a node that can send broadcasts. Swimscope appears in member lists and "
                 "delegate calls, and uses up retransmissions."));
-    setTexts(m_attach, tr("Attach"),
-             tr("Shows the status and history from a running Swimscope service. Sends no traffic "
-                "to the cluster."));
     // Enforce a minimum height; otherwise a cramped form shrinks the wrapped labels and cuts off
     // lines.
     onWidgetEvents(*this, {QEvent::Resize, QEvent::LayoutRequest},
@@ -75,8 +71,7 @@ AccessMode ModeSelector::mode() const {
     if (m_join.button->isChecked()) {
         return AccessMode::Join;
     }
-    return m_tcpOnly->isChecked() && !isAttachSelected() ? AccessMode::ObserveTcp
-                                                         : AccessMode::Observe;
+    return m_tcpOnly->isChecked() ? AccessMode::ObserveTcp : AccessMode::Observe;
 }
 
 void ModeSelector::setMode(AccessMode mode) {
@@ -88,16 +83,8 @@ void ModeSelector::setMode(AccessMode mode) {
     }
 }
 
-bool ModeSelector::isAttachSelected() const {
-    return m_attach.button->isChecked();
-}
-
-void ModeSelector::selectAttach() {
-    m_attach.button->setChecked(true);
-}
-
 void ModeSelector::refresh() {
-    for (const Card& card : {m_observe, m_join, m_attach}) {
+    for (const Card& card : {m_observe, m_join}) {
         setStyleProperty(*card.frame, "chosen", card.button->isChecked());
     }
     m_tcpOnly->setEnabled(m_observe.button->isChecked());
@@ -107,7 +94,7 @@ bool ModeSelector::eventFilter(QObject* watched, QEvent* event) {
     // A click anywhere on a card selects its radio button.
     if (event->type() == QEvent::MouseButtonRelease) {
         const auto* release = static_cast<QMouseEvent*>(event);
-        for (const Card& card : {m_observe, m_join, m_attach}) {
+        for (const Card& card : {m_observe, m_join}) {
             const bool isOnCard =
                 card.frame == watched && card.frame->rect().contains(release->pos());
             if (isOnCard && release->button() == Qt::LeftButton) {

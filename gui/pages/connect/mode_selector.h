@@ -11,18 +11,15 @@ class QRadioButton;
 
 namespace swimscope::gui {
 
-/// Cards for selecting Observe mode, Join mode or attaching to a service. Each card explains how
+/// Cards for selecting Observe mode or Join mode. Each card explains how
 /// the mode affects the cluster. The Observe card has the "TCP only" option.
 class ModeSelector final : public QWidget {
     Q_OBJECT
 
 public:
     explicit ModeSelector(QWidget* parent = nullptr);
-    /// Returns AccessMode::Observe while the Attach card is selected.
     AccessMode mode() const;
     void setMode(AccessMode mode);
-    bool isAttachSelected() const;
-    void selectAttach();
 
 Q_SIGNALS:
     void modeChanged();
@@ -42,7 +39,6 @@ private:
 
     Card m_observe;
     Card m_join;
-    Card m_attach;
     QCheckBox* m_tcpOnly = nullptr;
 };
 

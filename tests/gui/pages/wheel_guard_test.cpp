@@ -43,11 +43,11 @@ private Q_SLOTS:
         KeyStore vault(std::make_unique<FakeKeyring>(keyring));
         ConnectionDialog dialog(store, vault);
         dialog.editProfile({});
+        dialog.findChild<QPushButton*>("moreButton")->click();
         dialog.resize(dialog.width(), 300);
         dialog.show();
         dialog.activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(&dialog, kTimeoutMs));
-        dialog.findChild<QPushButton*>("advancedButton")->click();
         auto& scroll = *dialog.findChild<QScrollArea*>("connectionScroll");
         QTRY_VERIFY(scroll.verticalScrollBar()->maximum() > 200);
         QWidget* focused = dialog.focusWidget();

@@ -132,7 +132,8 @@ private Q_SLOTS:
         m_fixture->action("actionConnect").trigger();
         m_fixture->advance();
         QVERIFY(QApplication::activeModalWidget() != nullptr);
-        QVERIFY2(labelText("joinRisk").contains("serfHealth"), qPrintable(labelText("joinRisk")));
+        QCOMPARE(labelText("joinMainRisk"),
+                 "Consul adds any node tagged role=node to its catalog.");
         QCOMPARE(m_peer->nodes().nodeNames(), NodeNames{"peer"});
     }
 

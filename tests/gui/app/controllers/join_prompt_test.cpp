@@ -99,6 +99,7 @@ private Q_SLOTS:
         m_fixture->find<QPlainTextEdit>("joinMetaText").setPlainText("08 0");
         QVERIFY(!m_fixture->find<QPushButton>("confirmDo").isEnabled());
         m_fixture->find<QPlainTextEdit>("joinMetaText").setPlainText("08 01");
+        m_fixture->find<QLineEdit>("joinName").setText("edited");
         press("confirmDo");
         const auto accept = std::get<session::AcceptJoinCommand>(m_script.commands.at(0));
         QVERIFY(accept.risks == std::set{events::JoinRisk::Kind::UnknownProgram});
@@ -107,6 +108,7 @@ private Q_SLOTS:
         start(profile.id);
         QVERIFY(!isAsking());
         QVERIFY(m_plan->meta == accept.meta);
+        QVERIFY(accept.name == "edited" && m_plan->name == "edited");
 
         const QTemporaryDir folder;
         QString imported;

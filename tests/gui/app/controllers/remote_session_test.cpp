@@ -284,8 +284,8 @@ private Q_SLOTS:
         m_handlers << [](QWidget& dialog) {
             field(dialog, "seedsEdit").setText("unused:1");
             field(dialog, "kubeEdit").setText("loki/svc/ring");
-            field(dialog, "kubeContextEdit").setText("prod");
-            field(dialog, "kubeImageEdit").setText("alpine");
+            field(dialog, "kube_contextEdit").setText("prod");
+            field(dialog, "kube_imageEdit").setText("alpine");
             pressing("saveButton")(dialog);
             dialog.close();
         };
@@ -414,11 +414,11 @@ private Q_SLOTS:
 
     void savesAttachSettingsFromTheDialog() {
         m_handlers << [](QWidget& dialog) {
-            pressing("modeAttach")(dialog);
+            pressing("attachBox")(dialog);
             QVERIFY(!field(dialog, "seedsEdit").isEnabled());
-            field(dialog, "clusterEdit").setText("prod");
+            field(dialog, "attachEdit").setText("prod");
             field(dialog, "socketEdit").setText("/s");
-            field(dialog, "historyEdit").setText("0.5");
+            field(dialog, "historyEdit").setText("30m");
             field(dialog, "viaEdit").setText("ssh monitor");
             pressing("saveButton")(dialog);
             dialog.close();

@@ -159,7 +159,7 @@ private Q_SLOTS:
     void reachesTheConnectionDialog() {
         ConnectionDialog dialog(*m_fixture->profiles, *m_fixture->vault);
         dialog.show();
-        dialog.findChild<QAbstractButton*>("advancedButton")->click();
+        dialog.findChild<QAbstractButton*>("moreButton")->click();
         verifyNoViolations(checkTabChain("connection", dialog));
     }
 };

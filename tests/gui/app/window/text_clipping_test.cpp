@@ -475,8 +475,8 @@ private Q_SLOTS:
         ConnectionDialog connection(*m_fixture->profiles, *m_fixture->vault, &window());
         connection.show();
         checkDialog(QStringLiteral("connection"), connection);
-        connection.findChild<QPushButton*>("advancedButton")->click();
-        checkDialog(QStringLiteral("connection, advanced"), connection);
+        connection.findChild<QPushButton*>("moreButton")->click();
+        checkDialog(QStringLiteral("connection, more"), connection);
         connection.hide();
         checkDialog(QStringLiteral("shortcuts"),
                     [this] { m_fixture->action("actionShortcuts").trigger(); });
@@ -492,7 +492,9 @@ private Q_SLOTS:
                     [&] { confirmAllowSending(context, &window()); });
         checkDialog(QStringLiteral("join"), [&] {
             const auto planned = swimscope::session::planJoin({}, {.mergesClusters = true});
-            JoinDialog(planned.plan, context.name, /*isProduction=*/true, &window()).exec();
+            JoinDialog dialog(planned.plan, context.name, /*isProduction=*/true, &window());
+            dialog.findChild<QPushButton*>("joinDetailsButton")->click();
+            dialog.exec();
         });
         checkDialog(QStringLiteral("broadcast"), [&] { confirmBroadcast(context, &window()); });
         verifyNoViolations();

@@ -13,6 +13,7 @@
 #include "tests/gui/support/fake_keyring.h"
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/test_program.h"
+#include "tests/support/random_settings.h"
 
 using namespace swimscope::gui;
 using swimscope::gui::test::FakeKeyring;
@@ -63,9 +64,9 @@ private Q_SLOTS:
     }
 
     void readsTheExpectedNodeCount() {
-        edit("expectedNodesEdit").setText("-1");
+        edit("expectEdit").setText("-1");
         QVERIFY(m_dialog->validationError().startsWith("Invalid Expected nodes"));
-        edit("expectedNodesEdit").setText("7");
+        edit("expectEdit").setText("7");
         QVERIFY(connectButton().isEnabled());
         QCOMPARE(m_dialog->settings().expectedNodes, 7U);
     }
@@ -74,11 +75,11 @@ private Q_SLOTS:
         ClusterProfile profile;
         profile.settings.rateLimit = 20'000;
         m_dialog->editProfile(profile);
-        QVERIFY(edit("rateLimitEdit").isVisible());
-        QCOMPARE(edit("rateLimitEdit").text(), "20k");
-        edit("rateLimitEdit").setText("1");
+        QVERIFY(edit("rate_limitEdit").isVisible());
+        QCOMPARE(edit("rate_limitEdit").text(), "20k");
+        edit("rate_limitEdit").setText("1");
         QVERIFY(!connectButton().isEnabled());
-        edit("rateLimitEdit").clear();
+        edit("rate_limitEdit").clear();
         QCOMPARE(m_dialog->settings().rateLimit, ConnectionSettings().rateLimit);
     }
 
@@ -106,15 +107,22 @@ private Q_SLOTS:
                               << "1.2.3.4:99999";
         QTest::newRow("advertise") << "advertiseEdit"
                                    << "a:1 b:2";
+        QTest::newRow("key as address") << "seedsEdit" << key(32);
+        QTest::newRow("wildcard") << "advertiseEdit" << "0.0.0.0";
+        QTest::newRow("kube") << "kubeEdit" << "job/a";
+        QTest::newRow("via") << "viaEdit" << QString(1001, 'x');
+        QTest::newRow("name") << "nameEdit" << QString(256, 'x');
         QTest::newRow("label") << "labelEdit" << QString(256, 'x');
         QTest::newRow("tags") << "tagsEdit"
                               << "novalue";
-        QTest::newRow("metadata") << "metadataEdit" << QString(513, 'x');
+        QTest::newRow("metadata") << "metaEdit" << QString(513, 'x');
     }
     void rejectsInvalidField() {
         QFETCH(QString, field);
         QFETCH(QString, text);
         edit(qPrintable(field)).setText(text);
+        QVERIFY(edit(qPrintable(field)).isVisible());
+        QCOMPARE(edit(qPrintable(field)).accessibleDescription(), m_dialog->validationError());
         QVERIFY(!connectButton().isEnabled());
         QVERIFY(!m_dialog->validationError().isEmpty());
     }
@@ -183,6 +191,33 @@ private Q_SLOTS:
         QCOMPARE(dialog.settings().timing, settings.timing);
     }
 
+    void keepsEverySettingOfAProfile() {
+        using namespace swimscope::session;
+        const Source sources[] = {DirectSource{}, ViaSource{"ssh a"}, KubeSource{"svc/a"},
+                                  AttachSource{}};
+        for (unsigned seed = 1; seed <= 40; ++seed) {
+            swimscope::base::Random random(seed);
+            ClusterProfile profile;
+            profile.settings.source = sources[seed % std::size(sources)];
+            swimscope::test::randomizeSettings(profile.settings, SettingRoute::Profile, random);
+            // Join mode does not offer every application.
+            profile.settings.mode = AccessMode::Observe;
+            m_dialog->editProfile(profile);
+            QVERIFY2(listSettings(m_dialog->settings(), SettingRoute::Profile) ==
+                         listSettings(profile.settings, SettingRoute::Profile),
+                     qPrintable(QStringLiteral("seed %1").arg(seed)));
+        }
+    }
+
+    void keepsATagThatCannotBeTyped() {
+        ClusterProfile profile;
+        profile.settings.app = "serf";
+        profile.settings.tags = {{"note", "a b,c"}};
+        m_dialog->editProfile(profile);
+        QCOMPARE(m_dialog->validationError(), QString());
+        QVERIFY(m_dialog->settings().tags == profile.settings.tags);
+    }
+
     void masksKeysUntilRevealed() {
         QCOMPARE(edit("keysEdit").echoMode(), QLineEdit::Password);
         m_dialog->findChild<QToolButton*>("showKeysButton")->click();
@@ -218,9 +253,9 @@ private Q_SLOTS:
         QCOMPARE(m_dialog->settings().app, "alertmanager");
     }
 
-    void showsAdvancedSettingsOnRequestOrIfSet() {
+    void showsMoreSettingsOnRequestOrIfSet() {
         QVERIFY(!edit("bindEdit").isVisible());
-        m_dialog->findChild<QPushButton*>("advancedButton")->click();
+        m_dialog->findChild<QPushButton*>("moreButton")->click();
         QVERIFY(edit("bindEdit").isVisible());
         ClusterProfile profile;
         profile.settings.mode = AccessMode::ObserveTcp;
@@ -246,8 +281,14 @@ private Q_SLOTS:
             return widget.mapTo(m_dialog.get(), QPoint()).y();
         };
         QVERIFY(top(edit("seedsEdit")) < top(*m_dialog->findChild<ModeSelector*>()));
-        QVERIFY(top(edit("seedsEdit")) < top(edit("titleEdit")));
-        const auto& link = *m_dialog->findChild<QPushButton*>("advancedButton");
+        QStringList visible;
+        for (const QLineEdit* field : m_dialog->findChildren<QLineEdit*>()) {
+            if (field->isVisible()) {
+                visible << field->accessibleName();
+            }
+        }
+        QCOMPARE(visible, (QStringList{"Address", "Key", "Label"}));
+        const auto& link = *m_dialog->findChild<QPushButton*>("moreButton");
         QCOMPARE(link.visibleRegion().boundingRect(), link.rect());
     }
 };

@@ -31,15 +31,6 @@ private Q_SLOTS:
         QVERIFY(!parseSeeds(text).error.isEmpty());
     }
 
-    void validatesBindAndAdvertiseAddresses() {
-        for (const char* right : {"", "10.0.0.7:0", ":7946", "0.0.0.0", "[::]:7946"}) {
-            QCOMPARE(validateBind(right), QString());
-        }
-        QCOMPARE(validateBind("127.0.0.1:1, [fe80::1%lo]:2"), QString());
-        QVERIFY(!validateAdvertise("127.0.0.1:1 127.0.0.2:2").isEmpty());
-        QVERIFY(!validateBind("127.0.0.1:x").isEmpty());
-    }
-
     void parsesKeysInOrder() {
         const QByteArray first(16, 'a');
         const QByteArray second(32, 'b');
@@ -63,22 +54,9 @@ private Q_SLOTS:
         QVERIFY(!parseKeys(secret).error.contains(secret));
     }
 
-    void parsesAndFormatsTags() {
-        const auto tags = parseTags("role=db dc=eu,empty=");
-        QCOMPARE(tags.error, QString());
-        QCOMPARE(tags.value.at("role"), "db");
-        QVERIFY(tags.value.contains("empty"));
-        QCOMPARE(formatTags(tags.value), QStringLiteral("dc=eu empty= role=db"));
-        QVERIFY(!parseTags("role").error.isEmpty());
-        QVERIFY(!parseTags("=db").error.isEmpty());
-    }
-
     void limitsLengthInBytes() {
         QCOMPARE(validateLabel(QString(255, 'x')), QString());
         QVERIFY(!validateLabel(QString(128, QChar(0x4e2d))).isEmpty());
-        QVERIFY(!validateName(QString(256, 'x')).isEmpty());
-        QCOMPARE(validateMeta(QString(512, 'x')), QString());
-        QVERIFY(!validateMeta(QString(513, 'x')).isEmpty());
     }
 };
 

@@ -1,6 +1,7 @@
 #include "gui/pages/connect/join_dialog.h"
 
 #include <QLabel>
+#include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QTableWidget>
@@ -35,6 +36,47 @@ class JoinDialogTest : public QObject {
     }
 
 private Q_SLOTS:
+    void startsWithOneSentenceAndTheRisksThatHaveACheckBox() {
+        using Kind = events::JoinRisk::Kind;
+        events::JoinPlan plan = makePlan("id=1");
+        plan.risks = {{Kind::UnknownProgram, base::verbatim("Dials 10.0.0.1:80. Reason.")},
+                      {Kind::UnknownProgram, base::verbatim("Minor.")},
+                      {Kind::Merge, base::verbatim("Merges. Forever.")}};
+        JoinDialog dialog(plan, "kv", false, nullptr);
+        dialog.show();
+        const auto readLabels = [&dialog] {
+            QStringList texts;
+            for (const QLabel* label :
+                 dialog.findChild<QWidget*>("joinPlan")->findChildren<QLabel*>()) {
+                if (label->isVisible()) {
+                    texts << label->text();
+                }
+            }
+            return texts.join('|');
+        };
+        QCOMPARE(readLabels(), "Dials 10.0.0.1:80.|Merges. Forever.|Node name");
+        QVERIFY(dialog.findChild<QWidget*>("joinComparison")->isVisible());
+        dialog.findChild<QPushButton*>("joinDetailsButton")->click();
+        QVERIFY(readLabels().contains("Reason.") && readLabels().contains("Minor."));
+        QVERIFY(dialog.findChild<QWidget*>("joinMetaText")->isVisible());
+    }
+
+    void checksAnEditedName() {
+        events::JoinPlan plan = makePlan("");
+        plan.risks.front().kind = events::JoinRisk::Kind::NameReuse;
+        const JoinDialog dialog(plan, "kv", false, nullptr,
+                                [](const std::string& name) { return name == "n1"; });
+        auto& field = *dialog.findChild<QLineEdit*>("joinName");
+        const auto& join = *dialog.findChild<QPushButton*>("confirmDo");
+        for (const QString& name : QStringList{"n1", "", QString(256, 'x'), "scope "}) {
+            field.setText(name);
+            QVERIFY2(!join.isEnabled(), qPrintable(name));
+        }
+        field.setText("free");
+        QVERIFY(join.isEnabled());
+        QVERIFY(dialog.editedName() == "free");
+    }
+
     void marksTheMissingFieldsWhileTheUserEdits() {
         JoinDialog dialog(makePlan("\x82\xa2id\x07\xa4role\xa2"
                                    "db"),
@@ -44,7 +86,7 @@ private Q_SLOTS:
         dialog.findChild<QPlainTextEdit*>("joinMetaText")->setPlainText(R"({"role": "monitor"})");
         QCOMPARE(readComparison(dialog),
                  (QStringList{"Format differs|msgpack|JSON", "id|7|Missing", "role|db|monitor"}));
-        QVERIFY(dialog.findChild<QLabel*>("joinDamage") != nullptr);
+        QVERIFY(dialog.findChild<QLabel*>("joinOtherRisks")->text().contains("Damage"));
     }
 
     void updatesTheRiskOfMissingFields() {
@@ -55,12 +97,13 @@ private Q_SLOTS:
             "{0} (CLI: --meta).",
             base::verbatim("id and role"));
         const JoinDialog dialog(plan, "kv", false, nullptr);
-        const auto& risk = *dialog.findChild<QLabel*>("joinRisk");
+        const auto& risk = *dialog.findChild<QLabel*>("joinOtherRisks");
         auto& meta = *dialog.findChild<QPlainTextEdit*>("joinMetaText");
         meta.setPlainText("{\"id\":3}");
         QVERIFY(risk.text().contains("no value for role"));
         meta.setPlainText("{\"id\":3,\"role\":4}");
-        QVERIFY(risk.isHidden());
+        QVERIFY(!risk.text().contains("no value"));
+        QVERIFY(dialog.findChild<QLabel*>("joinMainRisk")->isHidden());
         QCOMPARE(readComparison(dialog), (QStringList{"id|1|3", "role|2|4"}));
     }
 
@@ -98,7 +141,7 @@ private Q_SLOTS:
         events::JoinPlan plan = makePlan("zone=a");
         plan.risks.front().kind = events::JoinRisk::Kind::Membership;
         const JoinDialog dialog(plan, "kv", false, nullptr);
-        QVERIFY(dialog.findChild<QLabel*>("joinDamage") == nullptr);
+        QVERIFY(dialog.findChild<QLabel*>("joinOtherRisks")->text().isEmpty());
         QCOMPARE(readComparison(dialog), QStringList());
     }
 

@@ -1,0 +1,74 @@
+#include "gui/pages/connect/new_cluster_dialog.h"
+
+#include <QFormLayout>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <utility>
+
+#include "gui/pages/connect/setting_field.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+
+NewClusterDialog::NewClusterDialog(Starter start, QWidget* parent)
+    : QDialog(parent), m_start(std::move(start)) {
+    constexpr int kTextWidth = 400;
+    setObjectName(QStringLiteral("newClusterDialog"));
+    setWindowTitle(tr("Start a new cluster"));
+    setAccessibleName(windowTitle());
+    QLabel* intro = makeParagraph(this, QStringLiteral("newClusterIntro"));
+    intro->setText(
+        tr("Swimscope runs the first node, without encryption. Other nodes can join it at any "
+           "address of this host."));
+    intro->setMinimumWidth(scaled(kTextWidth));
+    m_name = makeWidget<QLineEdit>(this, QStringLiteral("newClusterName"));
+    m_name->setPlaceholderText(QString::fromStdString(session::defaultNodeName()));
+    m_port = makeWidget<QLineEdit>(this, QStringLiteral("newClusterPort"));
+    m_port->setText(QString::number(session::kDefaultPort));
+    auto* form = new QFormLayout;
+    form->setHorizontalSpacing(16);
+    form->setVerticalSpacing(8);
+    form->addRow(makeFormLabel(this, tr("Node name"), *m_name), m_name);
+    form->addRow(makeFormLabel(this, tr("Port"), *m_port), m_port);
+    QLabel* error = makeParagraph(this, QStringLiteral("newClusterError"), FontRole::Body, "error");
+    error->hide();
+    QPushButton* cancel = makeButton(this, QStringLiteral("newClusterCancel"));
+    cancel->setText(tr("Cancel"));
+    QPushButton* confirm = makeButton(this, QStringLiteral("newClusterStart"), "primary");
+    confirm->setText(tr("Start cluster"));
+    confirm->setDefault(true);
+    QLayout* buttons = makeRowLayout(nullptr, {Stretch{}, cancel, confirm}, {.spacing = 8});
+    makeColumnLayout(this, {intro, form, error, buttons},
+                     {.margins = {20, 16, 20, 16}, .spacing = 14});
+    layout()->setSizeConstraint(QLayout::SetFixedSize);
+
+    connect(m_name, &QLineEdit::textChanged, error, &QWidget::hide);
+    connect(m_port, &QLineEdit::textChanged, error, &QWidget::hide);
+    connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
+    connect(confirm, &QPushButton::clicked, this, [this, error] {
+        const QString message = startNode();
+        setTextOrHide(*error, message);
+        if (message.isEmpty()) {
+            accept();
+        }
+    });
+}
+
+QString NewClusterDialog::startNode() {
+    // An invalid text yields 0.
+    const ushort port = m_port->text().toUShort();
+    if (port == 0) {
+        return tr("Invalid port: expected a number from 1 to 65535");
+    }
+    ConnectionSettings settings;
+    settings.mode = AccessMode::Join;
+    settings.name = m_name->text().trimmed().toStdString();
+    settings.bind = ":" + std::to_string(port);
+    return m_start(settings);
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_new_cluster_dialog.cpp"

@@ -1,0 +1,42 @@
+#include "gui/pages/connect/new_cluster_dialog.h"
+
+#include <QLabel>
+#include <QLineEdit>
+
+#include "tests/gui/support/test_program.h"
+
+using namespace swimscope::gui;
+
+class NewClusterDialogTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void staysOpenUntilTheNodeHasStarted() {
+        ConnectionSettings started;
+        const auto start = [&started](const ConnectionSettings& settings) {
+            started = settings;
+            return QString(settings.bind == ":7946" ? "In use" : "");
+        };
+        NewClusterDialog dialog(start, nullptr);
+        dialog.show();
+        auto* port = dialog.findChild<QLineEdit*>("newClusterPort");
+        const auto* error = dialog.findChild<QLabel*>("newClusterError");
+        QTest::keyClick(port, Qt::Key_Return);
+        QCOMPARE(error->text(), "In use");
+        for (const char* text : {"", "0", "65536", "-1", "x"}) {
+            port->setText(text);
+            QTest::keyClick(port, Qt::Key_Return);
+            QVERIFY2(error->isVisible() && error->text().startsWith("Invalid port"), text);
+        }
+        dialog.findChild<QLineEdit*>("newClusterName")->setText("first ");
+        port->setText("8000");
+        QTest::keyClick(port, Qt::Key_Return);
+        QVERIFY(!dialog.isVisible());
+        QCOMPARE(started.name, "first");
+        QCOMPARE(started.bind, ":8000");
+        QVERIFY(started.mode == AccessMode::Join && started.seeds.empty());
+    }
+};
+
+SWIMSCOPE_GUI_TEST(NewClusterDialogTest)
+#include "new_cluster_dialog_test.moc"
