@@ -240,6 +240,24 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->bridge->messages().rowCount(), 1);
     }
 
+    void joinOfProductionRequiresTheName() {
+        startPeer({});
+        ClusterProfile profile = saveJoinProfile(true);
+        profile.settings.mode = AccessMode::Observe;
+        profile.settings.seeds = {m_peer->status().address().toStdString()};
+        m_fixture->profiles->save(profile);
+        m_fixture->window->startProfile(profile);
+        m_fixture->advance();
+        press(*m_fixture->window, "modeSwitch1");
+        QVERIFY(m_fixture->cluster.advanceUntil(
+            [] { return QApplication::activeModalWidget() != nullptr; }));
+        QVERIFY(!m_fixture->find<QPushButton>("confirmDo").isEnabled());
+        m_fixture->find<QLineEdit>("confirmTyped").setText("prod-eu");
+        press(*m_fixture->window, "confirmDo");
+        m_fixture->advance();
+        QCOMPARE(kind(), Kind::Joined);
+    }
+
     void showsEachStateOfTenKillsInTheTableAndTheLane() {
         using swimscope::diagnosis::MemberState;
         QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
