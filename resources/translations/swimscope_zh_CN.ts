@@ -9068,7 +9068,7 @@
         </message>
     </context>
     <context>
-        <name>MessagesPane</name>
+        <name>ConsolePane</name>
         <message>
             <source>Messages</source>
             <translation>消息</translation>

@@ -11,12 +11,12 @@
 #include "gui/bridge/session_bridge.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
+#include "gui/pages/console/console_pane.h"
 #include "gui/pages/findings/findings_page.h"
 #include "gui/pages/frame/headline_bar.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/frame/status_line.h"
 #include "gui/pages/history/history_dialogs.h"
-#include "gui/pages/messages/messages_pane.h"
 #include "gui/pages/page.h"
 #include "gui/pages/timeline/timeline_page.h"
 #include "gui/widgets/banner.h"
@@ -110,7 +110,7 @@ HistoryActions HistoryController::addActions() {
 }
 
 void HistoryController::connectPages() {
-    connect(&m_widgets.pages->messages(), &MessagesPane::timeRequested, this,
+    connect(&m_widgets.pages->messages(), &ConsolePane::timeRequested, this,
             [this](base::WallTime time) {
                 m_player.pause();
                 m_bridge.history().seek(time);

@@ -9,14 +9,14 @@
 #include "gui/bridge/session_bridge.h"
 #include "gui/pages/cluster/cluster_page.h"
 #include "gui/pages/connectivity/connectivity_page.h"
+#include "gui/pages/console/console_pane.h"
+#include "gui/pages/console/message_composer.h"
+#include "gui/pages/console/message_inspector.h"
 #include "gui/pages/findings/findings_page.h"
 #include "gui/pages/frame/headline_bar.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/frame/side_bar.h"
 #include "gui/pages/member_views/member_views_page.h"
-#include "gui/pages/messages/message_composer.h"
-#include "gui/pages/messages/message_inspector.h"
-#include "gui/pages/messages/messages_pane.h"
 #include "gui/pages/nodes/node_details_view.h"
 #include "gui/pages/nodes/node_table_view.h"
 #include "gui/pages/nodes/nodes_pane.h"
@@ -69,7 +69,7 @@ void PageNavigator::addActions(WindowMenus& menus) {
         noPages);
     menus.add(
         Section::Panes, {"actionShowMessages", tr("&Console"), "Ctrl+M", "console"},
-        [this] { showPane(ClusterPane::Messages); }, noPages);
+        [this] { showPane(ClusterPane::Console); }, noPages);
     const auto filterBar = [this] { return m_widgets.pages->currentPage().traits().filterBar; };
     menus.add(
         Section::Find, {"actionFind", tr("&Find"), "Ctrl+F", "search"},
@@ -91,8 +91,8 @@ void PageNavigator::connectPages() {
     SessionPages& pages = *m_widgets.pages;
     connect(m_widgets.sideBar, &SideBar::viewSelected, this, &PageNavigator::showPage);
     connect(&pages.nodes().table(), &NodeTableView::nodeSelected, this, &PageNavigator::selectNode);
-    connect(&pages.messages(), &MessagesPane::nodeActivated, this, &PageNavigator::selectNode);
-    connect(&pages.messages(), &MessagesPane::findingsRequested, this,
+    connect(&pages.messages(), &ConsolePane::nodeActivated, this, &PageNavigator::selectNode);
+    connect(&pages.messages(), &ConsolePane::findingsRequested, this,
             [this] { showPage(SideBar::Findings); });
     connect(&pages.messages().inspector(), &MessageInspector::packetsRequested, this,
             [this](const LoggedMessage& message) {
@@ -194,7 +194,7 @@ void PageNavigator::showReportedState(const NodeName& nodeName,
 }
 
 void PageNavigator::composeMessage(const NodeName& nodeName) {
-    showPane(ClusterPane::Messages);
+    showPane(ClusterPane::Console);
     m_widgets.pages->messages().composer().setTarget(nodeName);
 }
 

@@ -15,10 +15,10 @@
 #include "gui/models/common/wall_clock.h"
 #include "gui/pages/cluster/cluster_page.h"
 #include "gui/pages/connectivity/connectivity_page.h"
+#include "gui/pages/console/console_pane.h"
+#include "gui/pages/console/message_composer.h"
 #include "gui/pages/findings/findings_page.h"
 #include "gui/pages/frame/session_pages.h"
-#include "gui/pages/messages/message_composer.h"
-#include "gui/pages/messages/messages_pane.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

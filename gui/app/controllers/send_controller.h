@@ -2,7 +2,7 @@
 
 #include <QObject>
 
-#include "gui/pages/messages/message_composer.h"
+#include "gui/pages/console/message_composer.h"
 
 class QMainWindow;
 class QToolButton;

@@ -10,7 +10,7 @@
 
 #include "gui/models/logs/message_log_model.h"
 #include "gui/models/nodes/node_table_model.h"
-#include "gui/pages/messages/messages_pane.h"
+#include "gui/pages/console/console_pane.h"
 #include "gui/pages/nodes/node_details_view.h"
 #include "gui/pages/nodes/nodes_pane.h"
 #include "gui/pages/nodes/selection_summary.h"
@@ -29,7 +29,7 @@ constexpr int kPaneHeaderHeight = 41;
 constexpr int kMapPaneWeight = 4800;
 constexpr int kNodesPaneWeight = 5200;
 constexpr int kUpperPanesWeight = 5700;
-constexpr int kMessagesPaneWeight = 4300;
+constexpr int kConsolePaneWeight = 4300;
 
 QSplitter* makePaneSplitter(QWidget* parent, const QString& name, Qt::Orientation orientation) {
     auto* splitter = makeWidget<QSplitter>(parent, name);
@@ -78,14 +78,14 @@ ClusterPage::ClusterPage(NodeTableModel& nodeModel, EventLogModel& eventModel,
 
     QWidget* map = makeMapPane();
     m_nodes = new NodesPane(nodeModel, m_columns);
-    m_messages = new MessagesPane(eventModel, messageModel, m_rows);
+    m_messages = new ConsolePane(eventModel, messageModel, m_rows);
     addPane(ClusterPane::Map, map, map, *m_mapHeader);
     addPane(ClusterPane::Nodes, m_nodes, m_nodes->traits().mainView,
             m_nodes->traits().filterBar->row());
-    addPane(ClusterPane::Messages, m_messages, m_messages->traits().mainView,
+    addPane(ClusterPane::Console, m_messages, m_messages->traits().mainView,
             m_messages->traits().filterBar->row());
     m_columns->setSizes({kMapPaneWeight, kNodesPaneWeight});
-    m_rows->setSizes({kUpperPanesWeight, kMessagesPaneWeight});
+    m_rows->setSizes({kUpperPanesWeight, kConsolePaneWeight});
 
     connect(m_tabs, &QTabBar::currentChanged, this, [this](int tab) {
         m_layout.show(static_cast<ClusterPane>(tab));
@@ -191,7 +191,7 @@ void ClusterPage::showNodes() {
 }
 
 TablePage& ClusterPage::currentTable() const {
-    if (m_layout.current() == ClusterPane::Messages) {
+    if (m_layout.current() == ClusterPane::Console) {
         return *m_messages;
     }
     return *m_nodes;
@@ -231,7 +231,7 @@ void ClusterPage::setCompact(bool isCompact) {
 }
 
 void ClusterPage::openConsole() {
-    m_layout.expand(ClusterPane::Messages);
+    m_layout.expand(ClusterPane::Console);
     applyLayout();
 }
 
@@ -292,7 +292,7 @@ void ClusterPage::applyLayout() {
         labelPaneButton(*widgets.maximize, isAlone ? tr("Restore the other panes")
                                                    : tr("Maximize %1").arg(widgets.title->text()));
     }
-    const bool showsNodes = visible.first() != ClusterPane::Messages;
+    const bool showsNodes = visible.first() != ClusterPane::Console;
     QWidget* upper = m_columns->parentWidget();
     m_columns->setVisible(showsNodes);
     upper->setVisible(showsNodes || !isTabbed);
@@ -306,10 +306,10 @@ void ClusterPage::applyLayout() {
 }
 
 void ClusterPage::updateUnreadCount() {
-    const PaneWidgets& pane = m_panes.at(ClusterPane::Messages);
+    const PaneWidgets& pane = m_panes.at(ClusterPane::Console);
     const int unread = m_messageModel.unreadCount();
     const QString text = unread > 0 ? tr("Console (%1 unread)").arg(unread) : pane.title->text();
-    setPaneCaption(ClusterPane::Messages, text);
+    setPaneCaption(ClusterPane::Console, text);
 }
 
 /// The filter also dims the map while the table and its filter field are hidden.

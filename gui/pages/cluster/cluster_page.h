@@ -17,7 +17,7 @@ namespace swimscope::gui {
 
 class EventLogModel;
 class MessageLogModel;
-class MessagesPane;
+class ConsolePane;
 class NodesPane;
 class NodeTableModel;
 class TablePage;
@@ -34,7 +34,7 @@ public:
     ~ClusterPage() override;
 
     NodesPane& nodes() const { return *m_nodes; }
-    MessagesPane& messages() const { return *m_messages; }
+    ConsolePane& messages() const { return *m_messages; }
     /// Fills the map's pane. `controls` is placed in the header.
     void setMap(QWidget* map, QWidget* controls);
     void setStatistics(QWidget* statistics);
@@ -87,7 +87,7 @@ private:
     PaneLayout m_layout;
     std::map<ClusterPane, PaneWidgets> m_panes;
     NodesPane* m_nodes;
-    MessagesPane* m_messages;
+    ConsolePane* m_messages;
     QFrame* m_tabLine;
     QTabBar* m_tabs;
     QSplitter* m_rows;

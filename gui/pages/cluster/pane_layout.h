@@ -7,9 +7,9 @@
 
 namespace swimscope::gui {
 
-enum class ClusterPane { Map, Nodes, Messages };
+enum class ClusterPane { Map, Nodes, Console };
 inline constexpr std::array kClusterPanes{ClusterPane::Map, ClusterPane::Nodes,
-                                          ClusterPane::Messages};
+                                          ClusterPane::Console};
 
 /// Determines the visible panes of the Cluster page.
 ///

@@ -20,7 +20,7 @@
 #include "gui/pages/connect/expander_button.h"
 #include "gui/pages/connect/metadata_comparison.h"
 #include "gui/pages/connect/setting_field.h"
-#include "gui/pages/messages/payload_editor.h"
+#include "gui/pages/console/payload_editor.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
 

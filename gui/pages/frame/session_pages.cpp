@@ -12,12 +12,12 @@
 #include "gui/pages/cluster/cluster_summary_line.h"
 #include "gui/pages/connectivity/connectivity_matrix.h"
 #include "gui/pages/connectivity/connectivity_page.h"
+#include "gui/pages/console/console_pane.h"
 #include "gui/pages/findings/findings_page.h"
 #include "gui/pages/frame/side_bar.h"
 #include "gui/pages/map/cluster_map.h"
 #include "gui/pages/member_views/member_views_matrix.h"
 #include "gui/pages/member_views/member_views_page.h"
-#include "gui/pages/messages/messages_pane.h"
 #include "gui/pages/nodes/node_table_view.h"
 #include "gui/pages/nodes/nodes_pane.h"
 #include "gui/pages/nodes/selection_summary.h"
@@ -47,7 +47,7 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(
     m_packets = new PacketsPage(models.packets, m_stack);
     auto* map = new ClusterMap(models, nodes(), m_cluster);
     m_cluster->setMap(map, map->controls());
-    connect(&messages(), &MessagesPane::messageSelected, map, &ClusterMap::markRecipients);
+    connect(&messages(), &ConsolePane::messageSelected, map, &ClusterMap::markRecipients);
     m_rowMenu = new RowMenu(this);
     m_rowMenu->attach(*map, nodes());
     m_rowMenu->attach(nodes().table(), nodes());
@@ -74,7 +74,7 @@ NodesPane& SessionPages::nodes() {
     return m_cluster->nodes();
 }
 
-MessagesPane& SessionPages::messages() {
+ConsolePane& SessionPages::messages() {
     return m_cluster->messages();
 }
 

@@ -16,7 +16,7 @@ class HistoryModel;
 class ConnectivityModel;
 class ConnectivityPage;
 class MessageLogModel;
-class MessagesPane;
+class ConsolePane;
 class NodesPane;
 class NodeTableModel;
 class TimelinePage;
@@ -57,7 +57,7 @@ public:
     ConnectivityPage& connectivity() { return *m_connectivity; }
     StatePage& state() { return *m_state; }
     FindingsPage& findings() { return *m_findings; }
-    MessagesPane& messages();
+    ConsolePane& messages();
     PacketsPage& packets() { return *m_packets; }
     SelectionSummary& selectionSummary() { return *m_selectionSummary; }
     RowMenu& rowMenu() { return *m_rowMenu; }

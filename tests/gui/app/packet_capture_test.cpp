@@ -5,7 +5,7 @@
 #include <QTableView>
 #include <QTreeWidget>
 
-#include "gui/pages/messages/messages_pane.h"
+#include "gui/pages/console/console_pane.h"
 #include "gui/widgets/tables/filter_bar.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/window_fixture.h"
@@ -44,7 +44,7 @@ class PacketCaptureTest : public QObject {
     void showPacketsOfMessage(int row) const {
         m_fixture->action("actionShowMessages").trigger();
         m_fixture->find<FilterBar>("messageFilterBar").setText("dir:in | dir:out");
-        m_fixture->window->findChild<MessagesPane*>()->table().selectRow(row);
+        m_fixture->window->findChild<ConsolePane*>()->table().selectRow(row);
         m_fixture->find<QPushButton>("showPacketsButton").click();
         QVERIFY(m_fixture->find<QTableView>("packetTable").isVisible());
     }

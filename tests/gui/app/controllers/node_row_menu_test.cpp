@@ -1,11 +1,11 @@
 #include <QClipboard>
 #include <QListView>
 
+#include "gui/pages/console/console_pane.h"
 #include "gui/pages/findings/findings_page.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/member_views/member_views_matrix.h"
 #include "gui/pages/member_views/member_views_page.h"
-#include "gui/pages/messages/messages_pane.h"
 #include "gui/pages/nodes/node_table_view.h"
 #include "gui/pages/nodes/nodes_pane.h"
 #include "tests/gui/support/context_menu.h"

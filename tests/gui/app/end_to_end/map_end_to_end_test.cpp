@@ -2,9 +2,9 @@
 #include <QLabel>
 #include <QPushButton>
 
+#include "gui/pages/console/console_pane.h"
 #include "gui/pages/findings/findings_page.h"
 #include "gui/pages/map/cluster_map.h"
-#include "gui/pages/messages/messages_pane.h"
 #include "gui/pages/nodes/node_table_view.h"
 #include "gui/pages/nodes/nodes_pane.h"
 #include "gui/widgets/tables/filter_bar.h"
@@ -195,7 +195,7 @@ private Q_SLOTS:
         m_fixture->bridge->send({{"db-1"}, "hello"});
         m_fixture->advance();
         m_fixture->find<FilterBar>("messageFilterBar").setText("dir:in | dir:out");
-        m_fixture->window->findChild<MessagesPane*>()->table().selectRow(0);
+        m_fixture->window->findChild<ConsolePane*>()->table().selectRow(0);
         QCOMPARE(map().scene().recipients.keys(), NodeNames{"db-1"});
     }
 

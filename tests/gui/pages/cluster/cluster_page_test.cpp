@@ -8,7 +8,7 @@
 #include "gui/models/logs/event_log_model.h"
 #include "gui/models/logs/message_log_model.h"
 #include "gui/models/nodes/node_table_model.h"
-#include "gui/pages/messages/messages_pane.h"
+#include "gui/pages/console/console_pane.h"
 #include "gui/pages/nodes/node_table_view.h"
 #include "gui/pages/nodes/nodes_pane.h"
 #include "tests/gui/support/event_builder.h"

@@ -1,4 +1,4 @@
-#include "gui/pages/messages/payload_editor.h"
+#include "gui/pages/console/payload_editor.h"
 
 #include <QAbstractTextDocumentLayout>
 #include <QCheckBox>

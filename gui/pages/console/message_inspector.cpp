@@ -1,4 +1,4 @@
-#include "gui/pages/messages/message_inspector.h"
+#include "gui/pages/console/message_inspector.h"
 
 #include <QHeaderView>
 #include <QLabel>
@@ -13,7 +13,7 @@
 #include "gui/models/common/text_format.h"
 #include "gui/models/logs/recipient_table_model.h"
 #include "gui/models/logs/sender_table_model.h"
-#include "gui/pages/messages/message_composer.h"
+#include "gui/pages/console/message_composer.h"
 #include "gui/pages/payload_view.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/zoom.h"

@@ -1,4 +1,4 @@
-#include "gui/pages/messages/serf_fields.h"
+#include "gui/pages/console/serf_fields.h"
 
 #include <QCheckBox>
 #include <QLabel>

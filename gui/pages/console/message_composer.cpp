@@ -1,4 +1,4 @@
-#include "gui/pages/messages/message_composer.h"
+#include "gui/pages/console/message_composer.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -10,8 +10,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "gui/pages/messages/payload_editor.h"
-#include "gui/pages/messages/serf_fields.h"
+#include "gui/pages/console/payload_editor.h"
+#include "gui/pages/console/serf_fields.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
 

@@ -1,4 +1,4 @@
-#include "gui/pages/messages/recipient_field.h"
+#include "gui/pages/console/recipient_field.h"
 
 #include <QAbstractItemView>
 #include <QCompleter>

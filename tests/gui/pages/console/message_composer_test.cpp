@@ -1,4 +1,4 @@
-#include "gui/pages/messages/message_composer.h"
+#include "gui/pages/console/message_composer.h"
 
 #include <QAbstractItemView>
 #include <QCheckBox>
@@ -14,7 +14,7 @@
 
 #include "engine/products/products.h"
 #include "gui/models/nodes/node_table_model.h"
-#include "gui/pages/messages/payload_editor.h"
+#include "gui/pages/console/payload_editor.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/node_record_builder.h"

@@ -19,12 +19,12 @@ struct LoggedMessage;
 
 /// The Console: the list of events and messages and the inspector of a message, above the composer.
 /// The list follows new rows until the user scrolls up.
-class MessagesPane final : public TablePage {
+class ConsolePane final : public TablePage {
     Q_OBJECT
 
 public:
-    MessagesPane(EventLogModel& eventLog, MessageLogModel& messageLog, QWidget* parent = nullptr);
-    ~MessagesPane() override;
+    ConsolePane(EventLogModel& eventLog, MessageLogModel& messageLog, QWidget* parent = nullptr);
+    ~ConsolePane() override;
     MessageComposer& composer() { return *m_composer; }
     MessageInspector& inspector() { return *m_inspector; }
     QTableView& table() { return *m_table; }

@@ -1,4 +1,4 @@
-#include "gui/pages/messages/messages_pane.h"
+#include "gui/pages/console/console_pane.h"
 
 #include <QLabel>
 #include <QLineEdit>
@@ -11,7 +11,7 @@
 #include <QToolButton>
 
 #include "gui/models/logs/console_model.h"
-#include "gui/pages/messages/message_composer.h"
+#include "gui/pages/console/message_composer.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/painted_text.h"
@@ -23,12 +23,12 @@ using namespace std::chrono_literals;
 using swimscope::events::Delivery;
 using swimscope::events::DeliveryEvidence;
 
-class MessagesPaneTest : public QObject {
+class ConsolePaneTest : public QObject {
     Q_OBJECT
 
     std::unique_ptr<EventLogModel> m_events;
     std::unique_ptr<MessageLogModel> m_model;
-    std::unique_ptr<MessagesPane> m_view;
+    std::unique_ptr<ConsolePane> m_view;
 
     QTableView& table() { return *m_view->findChild<QTableView*>("messageTable"); }
     QPlainTextEdit& editor() { return *m_view->findChild<QPlainTextEdit*>("payloadText"); }
@@ -56,7 +56,7 @@ private Q_SLOTS:
         m_view.reset();
         m_events = std::make_unique<EventLogModel>();
         m_model = std::make_unique<MessageLogModel>();
-        m_view = std::make_unique<MessagesPane>(*m_events, *m_model);
+        m_view = std::make_unique<ConsolePane>(*m_events, *m_model);
         m_view->composer().setNodes({"db-1", "web-1"});
         m_view->resize(900, 600);
         m_view->show();
@@ -153,8 +153,8 @@ private Q_SLOTS:
     void activatingAnEventSeeksToIt() {
         m_events->apply(
             EventBuilder().joined("a").add(swimscope::diagnosis::FindingEvent{}).take());
-        const QSignalSpy times(m_view.get(), &MessagesPane::timeRequested);
-        const QSignalSpy findings(m_view.get(), &MessagesPane::findingsRequested);
+        const QSignalSpy times(m_view.get(), &ConsolePane::timeRequested);
+        const QSignalSpy findings(m_view.get(), &ConsolePane::findingsRequested);
         for (const int row : {0, 1}) {
             table().selectRow(row);
             Q_EMIT table().doubleClicked(table().currentIndex());
@@ -366,5 +366,5 @@ private Q_SLOTS:
     void hasAccessibleNames() { QCOMPARE(findUnnamedWidgets(*m_view).join('\n'), QString()); }
 };
 
-SWIMSCOPE_GUI_TEST(MessagesPaneTest)
-#include "messages_pane_test.moc"
+SWIMSCOPE_GUI_TEST(ConsolePaneTest)
+#include "console_pane_test.moc"

@@ -1,4 +1,4 @@
-#include "gui/pages/messages/messages_pane.h"
+#include "gui/pages/console/console_pane.h"
 
 #include <QHeaderView>
 #include <QKeyEvent>
@@ -12,8 +12,8 @@
 
 #include "gui/models/common/text_format.h"
 #include "gui/models/logs/console_model.h"
-#include "gui/pages/messages/message_composer.h"
-#include "gui/pages/messages/message_inspector.h"
+#include "gui/pages/console/message_composer.h"
+#include "gui/pages/console/message_inspector.h"
 #include "gui/widgets/style/state_glyph.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/zoom.h"
@@ -188,7 +188,7 @@ private:
 
 }  // namespace
 
-MessagesPane::MessagesPane(EventLogModel& eventLog, MessageLogModel& messageLog, QWidget* parent)
+ConsolePane::ConsolePane(EventLogModel& eventLog, MessageLogModel& messageLog, QWidget* parent)
     : TablePage(parent), m_events(eventLog), m_messages(messageLog) {
     setObjectName(QStringLiteral("messagesView"));
     m_splitter = makeWidget<QSplitter>(this, QStringLiteral("messagesSplitter"));
@@ -206,12 +206,12 @@ MessagesPane::MessagesPane(EventLogModel& eventLog, MessageLogModel& messageLog,
     followNewRows();
     connect(&messageLog, &QAbstractItemModel::rowsInserted, this,
             [this](const QModelIndex&, int first, int last) { selectSentMessage(first, last); });
-    connect(m_model, &QAbstractItemModel::modelReset, this, &MessagesPane::refresh);
-    connect(m_model, &QAbstractItemModel::rowsInserted, this, &MessagesPane::refresh);
-    connect(m_model, &QAbstractItemModel::layoutChanged, this, &MessagesPane::refresh);
-    connect(m_model, &QAbstractItemModel::dataChanged, this, &MessagesPane::inspectCurrentRow);
+    connect(m_model, &QAbstractItemModel::modelReset, this, &ConsolePane::refresh);
+    connect(m_model, &QAbstractItemModel::rowsInserted, this, &ConsolePane::refresh);
+    connect(m_model, &QAbstractItemModel::layoutChanged, this, &ConsolePane::refresh);
+    connect(m_model, &QAbstractItemModel::dataChanged, this, &ConsolePane::inspectCurrentRow);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
-            &MessagesPane::inspectCurrentRow);
+            &ConsolePane::inspectCurrentRow);
     connect(m_table, &QTableView::pressed, this, [this] {
         m_sentRow = QModelIndex();
         inspectCurrentRow();
@@ -233,18 +233,18 @@ MessagesPane::MessagesPane(EventLogModel& eventLog, MessageLogModel& messageLog,
     setTraits({.mainView = m_composer, .filterBar = m_filter});
 }
 
-MessagesPane::~MessagesPane() {
+ConsolePane::~ConsolePane() {
     // The table scrolls in ~QWidget(), after the members have been destroyed.
     m_table->verticalScrollBar()->disconnect(this);
 }
 
-QWidget* MessagesPane::makeLogPane() {
+QWidget* ConsolePane::makeLogPane() {
     QFrame* pane = makePanel(this, QStringLiteral("historyPane"), "surface");
     m_filter = new FilterBar(pane);
     m_filter->setObjectName(QStringLiteral("messageFilterBar"));
     m_filter->setPlaceholder(tr("Filter, e.g. node:db-1"));
     m_filter->setFields(&ConsoleModel::filterFields);
-    connect(m_filter, &FilterBar::filterChanged, this, &MessagesPane::applyFilter);
+    connect(m_filter, &FilterBar::filterChanged, this, &ConsolePane::applyFilter);
     addToggles();
     m_note = makeParagraph(pane, QStringLiteral("historyOlder"), FontRole::Small, "secondary");
     m_note->setContentsMargins(12, 4, 12, 4);
@@ -274,7 +274,7 @@ QWidget* MessagesPane::makeLogPane() {
     return pane;
 }
 
-void MessagesPane::addToggles() {
+void ConsolePane::addToggles() {
     const auto add = [this](const char* name, const QString& text, bool isChecked,
                             const std::function<void(bool)>& apply) {
         auto* toggle = makeWidget<QToolButton>(m_filter, QLatin1String(name));
@@ -302,7 +302,7 @@ void MessagesPane::addToggles() {
     routine->setToolTip(tr("Show pings, periodic push/pulls, health scores and repetitions"));
 }
 
-void MessagesPane::followNewRows() {
+void ConsolePane::followNewRows() {
     QScrollBar* bar = m_table->verticalScrollBar();
     connect(bar, &QScrollBar::valueChanged, this,
             [this, bar](int value) { m_isAtEnd = value >= bar->maximum(); });
@@ -314,11 +314,11 @@ void MessagesPane::followNewRows() {
     connect(m_model, &QAbstractItemModel::modelReset, this, [this] { m_isAtEnd = true; });
 }
 
-ExportTable MessagesPane::exportRows(RowScope which) const {
+ExportTable ConsolePane::exportRows(RowScope which) const {
     return m_model->exportRows(rowIndexes(*m_table, which));
 }
 
-TablePage::RowContext MessagesPane::rowContext() const {
+TablePage::RowContext ConsolePane::rowContext() const {
     const QModelIndex cell = m_table->currentIndex();
     const LoggedMessage* message = m_model->message(cell.row());
     if (message == nullptr) {
@@ -335,7 +335,7 @@ TablePage::RowContext MessagesPane::rowContext() const {
     return {members, text == TextFormat::placeholder() ? QString() : makeFilterTerm({}, {}, text)};
 }
 
-void MessagesPane::selectSentMessage(int first, int last) {
+void ConsolePane::selectSentMessage(int first, int last) {
     for (int row = first; row <= last && m_isAwaitingSentRow; ++row) {
         if (m_messages.message(row).outgoing) {
             m_isAwaitingSentRow = false;
@@ -351,7 +351,7 @@ void MessagesPane::selectSentMessage(int first, int last) {
     }
 }
 
-void MessagesPane::activateCurrentRow() {
+void ConsolePane::activateCurrentRow() {
     const QModelIndex cell = m_table->currentIndex();
     if (m_model->message(cell.row()) != nullptr) {
         m_sentRow = QModelIndex();
@@ -368,7 +368,7 @@ void MessagesPane::activateCurrentRow() {
     Q_EMIT timeRequested(time);
 }
 
-void MessagesPane::applyFilter() {
+void ConsolePane::applyFilter() {
     m_events.setFilter(m_filter->text());
     m_filter->setError(m_messages.setFilter(m_filter->text()));
     if (m_table->currentIndex().isValid()) {
@@ -376,7 +376,7 @@ void MessagesPane::applyFilter() {
     }
 }
 
-void MessagesPane::inspectCurrentRow() {
+void ConsolePane::inspectCurrentRow() {
     const QItemSelection selection = m_table->selectionModel()->selection();
     const int row = selection.size() == 1 && selection[0].height() == 1 ? selection[0].top() : -1;
     if (row != m_sentRow.row()) {
@@ -388,7 +388,7 @@ void MessagesPane::inspectCurrentRow() {
     Q_EMIT messageSelected(message);
 }
 
-void MessagesPane::refresh() {
+void ConsolePane::refresh() {
     inspectCurrentRow();
     QStringList notes;
     if (const std::optional<base::WallTime> until = m_events.recordedUntil()) {
@@ -406,7 +406,7 @@ void MessagesPane::refresh() {
 }
 
 /// A QShortcut would conflict with the one that ends the projector mode.
-void MessagesPane::keyPressEvent(QKeyEvent* event) {
+void ConsolePane::keyPressEvent(QKeyEvent* event) {
     if (event->matches(QKeySequence::Cancel)) {
         m_table->selectionModel()->clear();
         return;
@@ -414,7 +414,7 @@ void MessagesPane::keyPressEvent(QKeyEvent* event) {
     TablePage::keyPressEvent(event);
 }
 
-void MessagesPane::resizeEvent(QResizeEvent* event) {
+void ConsolePane::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     const bool isStacked = width() < scaled(kStackedInspectorSize.width()) &&
                            height() > scaled(kStackedInspectorSize.height());
@@ -423,4 +423,4 @@ void MessagesPane::resizeEvent(QResizeEvent* event) {
 
 }  // namespace swimscope::gui
 
-#include "moc_messages_pane.cpp"
+#include "moc_console_pane.cpp"

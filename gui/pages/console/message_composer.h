@@ -7,7 +7,7 @@
 #include "engine/app_protocols/payload_source.h"
 #include "gui/models/common/node_name.h"
 #include "gui/models/connection/message_draft.h"
-#include "gui/pages/messages/recipient_field.h"
+#include "gui/pages/console/recipient_field.h"
 
 class QBoxLayout;
 class QCheckBox;
