@@ -202,7 +202,7 @@ base::Status CommandHandler::validateKeyChange(bool adding) const {
     if (adding) {
         return base::Error{
             base::phrase("the cluster is not encrypted, so a key would isolate "
-                         "the local node (run \"verify both off\" first)")};
+                         "the local node (CLI: run \"verify both off\" first)")};
     }
     return base::Error{base::phrase("the cluster is not encrypted")};
 }

@@ -2818,8 +2818,8 @@
             <translation>已排队（尚无其他节点）</translation>
         </message>
         <message>
-            <source>the cluster is not encrypted, so a key would isolate the local node (run &quot;verify both off&quot; first)</source>
-            <translation>集群未加密，添加密钥会使本地节点被隔离（请先运行“verify both off”）</translation>
+            <source>the cluster is not encrypted, so a key would isolate the local node (CLI: run &quot;verify both off&quot; first)</source>
+            <translation>集群未加密，添加密钥会使本地节点被隔离</translation>
         </message>
         <message>
             <source>the cluster is not encrypted</source>
