@@ -212,8 +212,9 @@ std::optional<OutgoingMessage> LoggedMessage::makeFollowUp() const {
     OutgoingMessage message = content;
     message.delivery = events::Delivery::Reliable;
     for (const events::RecipientResult& result : recipients) {
-        if (result.status() == events::RecipientStatus::Unknown &&
-            message.nodes.size() < MessageDraft::kMaxRecipients) {
+        const bool isMissed = result.status() == events::RecipientStatus::Unknown &&
+                              !followedUp.contains(NodeName(result.node));
+        if (isMissed && message.nodes.size() < MessageDraft::kMaxRecipients) {
             message.nodes << NodeName(result.node);
         }
     }

@@ -3,6 +3,7 @@
 #include <QCoreApplication>
 #include <QMap>
 #include <optional>
+#include <set>
 
 #include "engine/events/event_record.h"
 #include "gui/models/common/node_name.h"
@@ -94,6 +95,8 @@ public:
     /// Unset until the first events::RecipientsUpdated, which not every sent message has.
     std::optional<events::RecipientCounts> counts;
     QMap<NodeName, events::RecipientResult> recipients;
+    /// The nodes to which the payload of a broadcast was later sent over TCP.
+    std::set<NodeName> followedUp;
     /// The start of each node's response to a query.
     QMap<NodeName, QString> responses;
 

@@ -138,6 +138,9 @@ void MessageLogModel::handleEvent(const events::EventRecord& record) {
 void MessageLogModel::handleSent(const events::EventRecord& record,
                                  const events::MessageSent& sent) {
     m_pending.insert(sent.id, sent.group);
+    if (sent.delivery == events::Delivery::Reliable) {
+        recordFollowUp(sent);
+    }
     if (sent.group != sent.id && m_sentLines.contains(sent.group)) {
         updateSent(sent.group,
                    [&](LoggedMessage& logged) { logged.content.nodes << toNodeNames(sent.nodes); });
@@ -151,6 +154,19 @@ void MessageLogModel::handleSent(const events::EventRecord& record,
     m_added.back().isFromLocalNode = m_hasLocalNode;
     if (sent.delivery == events::Delivery::Broadcast) {
         m_lastBroadcast = m_added.back().content.payload;
+    }
+}
+
+void MessageLogModel::recordFollowUp(const events::MessageSent& sent) {
+    for (const auto& [group, number] : m_sentLines) {
+        const LoggedMessage* earlier = m_log.find(number);
+        const bool isBroadcast =
+            earlier && earlier->content.delivery == events::Delivery::Broadcast;
+        if (isBroadcast && base::equal(toBytesView(earlier->content.payload), sent.payload)) {
+            updateLine(number, [nodes = toNodeNames(sent.nodes)](LoggedMessage& broadcast) {
+                broadcast.followedUp.insert(nodes.begin(), nodes.end());
+            });
+        }
     }
 }
 

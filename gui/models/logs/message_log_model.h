@@ -64,6 +64,7 @@ Q_SIGNALS:
 private:
     void handleEvent(const events::EventRecord& record);
     void handleSent(const events::EventRecord& record, const events::MessageSent& sent);
+    void recordFollowUp(const events::MessageSent& sent);
     void handleResult(const swim::CommandResult& result);
     /// Calls `update` for the message with this events::MessageSent::group, if the log has it.
     void updateSent(swim::CommandId group, const std::function<void(LoggedMessage&)>& update);

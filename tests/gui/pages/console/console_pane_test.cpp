@@ -296,6 +296,12 @@ private Q_SLOTS:
         QTRY_VERIFY(findText("Sent to 1 node; no copy came back") && findText("Send to 1 more"));
         QTest::mouseClick(table().viewport(), Qt::LeftButton, {}, *findText("Send to 1 more"));
         QCOMPARE(sent.count(), 2);
+
+        m_model->apply(events.sent(3, "web-1", "other", Delivery::Reliable).take());
+        table().selectRow(0);
+        QVERIFY(!resend.isHidden());
+        m_model->apply(events.sent(4, "web-1", "flush", Delivery::Reliable).take());
+        QVERIFY(resend.isHidden());
     }
 
     void listsTheSendersOfCopies() {
