@@ -32,6 +32,7 @@ constexpr QSize kStackedInspectorSize(900, 340);
 constexpr int kMessageLogWeight = 5500;
 constexpr int kMessageInspectorWeight = 4500;
 constexpr int kMinDetailsWidth = 320;
+constexpr int kReservedColumnWidth = 130;
 constexpr int kRowGlyphSize = 14;
 constexpr int kRowGlyphWidth = kRowGlyphSize + 6;
 /// The height of the log's filter and two rows.
@@ -68,10 +69,15 @@ public:
         }
         const TextRun run = makeRun(index);
         const QSize size = textCellSize(run.text, run.font);
+        // A new row should not move the columns, so they start wide enough for most texts.
+        const QSize reserved(scaled(kReservedColumnWidth), 0);
         if (index.column() == ConsoleModel::Node) {
-            return limitNameWidth(size);
+            return limitNameWidth(size.expandedTo(reserved));
         }
-        return size + QSize(index.column() == ConsoleModel::Kind ? kRowGlyphWidth : 0, 0);
+        if (index.column() == ConsoleModel::Kind) {
+            return (size + QSize(kRowGlyphWidth, 0)).expandedTo(reserved);
+        }
+        return size;
     }
 
 protected:

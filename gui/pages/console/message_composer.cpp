@@ -89,8 +89,6 @@ MessageComposer::MessageComposer(QWidget* parent) : QFrame(parent) {
     }
     connect(m_delivery, &QComboBox::currentIndexChanged, this, &MessageComposer::refresh);
     connect(m_showOptions, &QPushButton::clicked, this, &MessageComposer::refresh);
-    connect(&m_editor->textEdit(), &QPlainTextEdit::modificationChanged, this,
-            &MessageComposer::refresh);
     connect(m_recipients, &RecipientField::changed, this, &MessageComposer::refresh);
     connect(m_serfFields, &SerfFields::changed, this, &MessageComposer::refresh);
     connect(m_editor, &PayloadEditor::changed, this, &MessageComposer::refresh);
@@ -398,9 +396,6 @@ void MessageComposer::refreshNote(const MessageDraft& current, const QString& er
     m_size->setVisible(hasInput);
     setStyleProperty(*m_size, "tone",
                      QLatin1String(isInputError && current.isTooLong() ? "error" : "secondary"));
-    // After a send, the results need the space.
-    const bool isEditing = hasInput && m_editor->textEdit().document()->isModified();
-    m_noteRow->setVisible(showsError || isEditing || m_showOptions->isChecked());
 }
 
 QString MessageComposer::sendButtonText(const OutgoingMessage& message) const {

@@ -304,6 +304,14 @@ private Q_SLOTS:
         QVERIFY(resend.isHidden());
     }
 
+    void keepsItsRowsInPlaceWhileTyping() {
+        QCoreApplication::processEvents();
+        const int height = m_view->composer().sizeHint().height();
+        QTest::keyClicks(m_view->composer().findChild<QWidget*>("payloadText"), "hello");
+        QCoreApplication::processEvents();
+        QCOMPARE(m_view->composer().sizeHint().height(), height);
+    }
+
     void listsTheSendersOfCopies() {
         EventBuilder events;
         const auto addCopy = [&events](std::uint16_t port, const std::string& peer) {
