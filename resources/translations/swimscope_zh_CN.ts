@@ -12658,6 +12658,10 @@ Samples: %4 (latest %5 ago)</source>
     <context>
         <name>MessageInspector</name>
         <message>
+            <source>Close message details</source>
+            <translation>关闭消息详情</translation>
+        </message>
+        <message>
             <source>Message details</source>
             <translation>消息详情</translation>
         </message>

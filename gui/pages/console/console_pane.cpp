@@ -201,6 +201,7 @@ ConsolePane::ConsolePane(EventLogModel& eventLog, MessageLogModel& messageLog, Q
     m_composer = new MessageComposer(this);
     m_splitter->addWidget(makeLogPane());
     m_inspector = new MessageInspector(*m_composer, m_splitter);
+    connect(m_inspector, &MessageInspector::closeRequested, m_table, &QTableView::clearSelection);
     m_splitter->setHandleWidth(1);
     m_splitter->setChildrenCollapsible(false);
     m_splitter->setSizes({kMessageLogWeight, kMessageInspectorWeight});

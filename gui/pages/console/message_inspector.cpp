@@ -7,6 +7,7 @@
 #include <QScrollArea>
 #include <QTabBar>
 #include <QTableView>
+#include <QToolButton>
 #include <algorithm>
 
 #include "gui/models/common/engine_text.h"
@@ -155,8 +156,14 @@ QWidget* MessageInspector::makeHeader() {
     m_packets->setText(tr("Show packets"));
     connect(m_packets, &QPushButton::clicked, this,
             [this] { Q_EMIT packetsRequested(LoggedMessage(*m_message)); });
-    makeRowLayout(header, {m_tabs, Stretch{}, m_resendToUnknown, m_edit, Spacing{8}, m_packets},
-                  {.margins = {8, 0, 8, 0}});
+    QToolButton* closeButton =
+        makeIconButton(header, QStringLiteral("closeInspectorButton"), QStringLiteral("close"));
+    closeButton->setAccessibleName(tr("Close message details"));
+    closeButton->setToolTip(closeButton->accessibleName());
+    connect(closeButton, &QToolButton::clicked, this, &MessageInspector::closeRequested);
+    makeRowLayout(
+        header, {m_tabs, Stretch{}, m_resendToUnknown, m_edit, Spacing{8}, m_packets, closeButton},
+        {.margins = {8, 0, 8, 0}});
     return header;
 }
 

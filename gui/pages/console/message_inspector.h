@@ -45,6 +45,7 @@ public:
     QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
+    void closeRequested();
     void packetsRequested(const LoggedMessage& message);
 
 private:

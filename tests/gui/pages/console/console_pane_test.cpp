@@ -292,7 +292,8 @@ private Q_SLOTS:
         QCOMPARE(message.payload, QByteArray("flush"));
         QCOMPARE(message.delivery, Delivery::Reliable);
 
-        table().clearSelection();
+        m_view->findChild<QAbstractButton*>("closeInspectorButton")->click();
+        QVERIFY(!resend.isVisible());
         QTRY_VERIFY(findText("Sent to 1 node; no copy came back") && findText("Send to 1 more"));
         QTest::mouseClick(table().viewport(), Qt::LeftButton, {}, *findText("Send to 1 more"));
         QCOMPARE(sent.count(), 2);
