@@ -137,6 +137,10 @@ void ConfirmDialog::addForm(QWidget* form) {
     setTabOrderFromLayout(*this);
 }
 
+void ConfirmDialog::focusConfirmButton() {
+    m_confirmButton->setFocus(Qt::TabFocusReason);
+}
+
 void ConfirmDialog::setBlockReason(const QString& reason) {
     m_blockReason = reason;
     updateConfirmButton();

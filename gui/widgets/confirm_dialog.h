@@ -51,6 +51,8 @@ public:
 protected:
     /// Adds a widget below the detail text.
     void addForm(QWidget* form);
+    /// Lets the next Enter confirm. Does nothing while the confirm button is disabled.
+    void focusConfirmButton();
     /// Disables the confirm button unless `reason` is empty.
     void setBlockReason(const QString& reason);
 

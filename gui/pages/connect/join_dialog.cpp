@@ -175,7 +175,7 @@ QLayout* JoinDialog::makeNameRow(QWidget* form) {
     auto* enter = new QShortcut(m_name);
     enter->setKeys({QKeySequence(Qt::Key_Return), QKeySequence(Qt::Key_Enter)});
     enter->setContext(Qt::WidgetShortcut);
-    connect(enter, &QShortcut::activated, this, [this] { focusNextChild(); });
+    connect(enter, &QShortcut::activated, this, [this] { focusConfirmButton(); });
     m_nameError = makeParagraph(form, QStringLiteral("joinNameError"), FontRole::Small, "error");
     auto* grid = new QGridLayout;
     grid->setHorizontalSpacing(12);
