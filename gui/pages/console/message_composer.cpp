@@ -310,13 +310,16 @@ void MessageComposer::sendDraft() {
         return;
     }
     const OutgoingMessage message = draft().message;
-    if (const auto& input = m_editor->input(); input && !input->text.empty()) {
-        m_history.removeAll(*input);
-        m_history << *input;
+    if (const auto& input = m_editor->input()) {
+        const SentDraft sent{message.name, *input};
+        m_history.removeAll(sent);
+        m_history << sent;
         if (m_history.size() > kMaxRecalledPayloads) {
             m_history.removeFirst();
         }
     }
+    // With its name, a second Enter would send the event again without a payload.
+    m_serfFields->nameField()->clear();
     m_editor->clear();
     send(message);
 }
@@ -327,13 +330,16 @@ bool MessageComposer::recall(int step) {
     if (!input || field.textCursor().movePosition(step < 0 ? QTextCursor::Up : QTextCursor::Down)) {
         return false;
     }
-    const qsizetype current = input->text.empty() ? m_history.size() : m_history.indexOf(*input);
+    const SentDraft shown{m_serfFields->nameField()->text(), *input};
+    const bool isEmpty = shown.name.isEmpty() && input->text.empty();
+    const qsizetype current = isEmpty ? m_history.size() : m_history.indexOf(shown);
     const qsizetype next = current + step;
     if (current < 0 || next < 0) {
         return false;
     }
+    m_serfFields->nameField()->setText(m_history.value(next).name);
     if (next < m_history.size()) {
-        m_editor->setInput(m_history[next]);
+        m_editor->setInput(m_history[next].payload);
         field.moveCursor(QTextCursor::End);
     } else {
         m_editor->clear();

@@ -74,6 +74,14 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
+    struct SentDraft {
+        /// Name of a user event or query.
+        QString name;
+        app_protocols::PayloadSource payload;
+
+        bool operator==(const SentDraft&) const = default;
+    };
+
     std::optional<SendLock> findLock(events::Delivery method) const;
     void makeNoteRow();
     void makeOptionsRow();
@@ -121,8 +129,8 @@ private:
     NodeApplicationMap m_applications;
     std::optional<SendLock> m_directLock;
     std::optional<SendLock> m_gossipLock;
-    /// The sent payloads without duplicates, oldest first. They are never saved.
-    QList<app_protocols::PayloadSource> m_history;
+    /// The sent drafts without duplicates, oldest first. They are never saved.
+    QList<SentDraft> m_history;
 };
 
 }  // namespace swimscope::gui

@@ -266,6 +266,11 @@ private Q_SLOTS:
         QCOMPARE(message.name, QStringLiteral("deploy"));
         QCOMPARE(message.payload, QByteArray("v42"));
         QVERIFY(message.coalesce);
+        QTest::keyClick(&editor(), Qt::Key_Return);
+        QCOMPARE(sent.count(), 1);
+        QTest::keyClick(&editor(), Qt::Key_Up);
+        QCOMPARE(eventName().text(), "deploy");
+        QCOMPARE(editor().toPlainText(), "v42");
         editor().clear();
         QCOMPARE(m_composer->validationError(), QString());
     }
