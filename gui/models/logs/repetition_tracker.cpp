@@ -29,6 +29,11 @@ bool RepetitionTracker::add(const events::EventRecord& record) {
     } else if (const auto* gossip = eventAs<poller::GossipReceived>(record);
                gossip != nullptr && gossip->kind != poller::GossipKind::User) {
         return storeLatest(m_incarnations, {gossip->node, gossip->kind}, gossip->incarnation);
+    } else if (const auto* left = eventAs<swim::NodeLeft>(record)) {
+        const swim::Member& member = left->member;
+        storeLatest(m_pollErrors, member.identity->address(), poller::FetchError::Refused);
+        storeLatest(m_incarnations, {std::string(member.name()), poller::GossipKind::Dead},
+                    member.incarnation);
     }
     return false;
 }

@@ -10,8 +10,8 @@
 namespace swimscope::gui {
 
 /// Recognizes the events that add nothing to an earlier one: a poll that fails again with the same
-/// error, and gossip about a node with the same kind and incarnation.
-/// Its memory is bounded.
+/// error, and gossip about a node with the same kind and incarnation. A leave counts as the
+/// first such gossip and the first refused poll. The tracker's memory is bounded.
 class RepetitionTracker {
 public:
     /// Returns true if `record` is such a repetition. Must be called for each event, in order.

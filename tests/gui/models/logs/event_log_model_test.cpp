@@ -257,6 +257,19 @@ private Q_SLOTS:
         QCOMPARE(m_model->rowCount(), 3);
     }
 
+    void doesNotWarnThatANodeRefusesPollsAfterItsLeave() {
+        using namespace swimscope::poller;
+        FetchFailed failure;
+        failure.address = {swimscope::base::IpAddress::v4(10, 0, 0, 7), 7946};
+        failure.error = FetchError::Refused;
+        const swimscope::swim::Member member{
+            swimscope::swim::Identity::create({"a", failure.address})};
+        applyEvents(EventBuilder()
+                        .addSwimEvent(swimscope::swim::NodeLeft{member})
+                        .add(PollerEvent{failure}));
+        QCOMPARE(rows(*m_model, {EventLogModel::Detail}), QStringList{"Left gracefully"});
+    }
+
     void listsATagChangeOnce() {
         EventBuilder events;
         applyEvents(events.updated("a", "x").add(
