@@ -11936,8 +11936,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>%1前离开。</translation>
         </message>
         <message>
-            <source>The node left gracefully and is no longer probed.</source>
-            <translation>该节点已正常离开，不再被探测。</translation>
+            <source>The node left gracefully.</source>
+            <translation>该节点已正常离开。</translation>
         </message>
         <message>
             <source>State unknown.</source>

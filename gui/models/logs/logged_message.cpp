@@ -262,10 +262,10 @@ QString LoggedMessage::deliveryText() const {
         case events::Delivery::Reliable:
             return tr("Reliable");
         case events::Delivery::BestEffort:
-            if (isSample || senders.size() > 1) {
+            if (isSample) {
                 return tr("Broadcast");
             }
-            // A packet from a single sender can be a direct message or a broadcast.
+            // A direct message and a broadcast are equal on the wire, even from several senders.
             return outgoing ? tr("Best effort") : tr("UDP message");
         case events::Delivery::Broadcast:
             return tr("Broadcast");

@@ -90,7 +90,7 @@ QString describeLeftNode(const NodeRecord& record, base::WallTime now) {
                    "The node failed, and force-leave or autopilot then marked it as left.");
     }
     return bold(NodeStatusText::tr("Left %1 ago.").arg(age)) +
-           NodeStatusText::tr("The node left gracefully and is no longer probed.");
+           NodeStatusText::tr("The node left gracefully.");
 }
 
 QString describeState(const NodeRecord& record, base::WallTime now) {

@@ -65,7 +65,7 @@ private Q_SLOTS:
         addCopy(events, 1, 2);
         applyEvents(events);
         QCOMPARE(rows(*m_model, {Log::Kind, Log::Note}),
-                 (QStringList{"Broadcast 3 copies from 2 nodes",
+                 (QStringList{"UDP message 3 copies from 2 nodes",
                               "Broadcast Sample: a node may miss it"}));
         QCOMPARE(m_model->unreadCount(), 2);
     }
