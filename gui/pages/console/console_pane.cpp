@@ -9,6 +9,7 @@
 #include <QTableView>
 #include <QToolButton>
 #include <algorithm>
+#include <utility>
 
 #include "gui/models/common/text_format.h"
 #include "gui/models/logs/console_model.h"
@@ -294,6 +295,7 @@ void ConsolePane::addToggles() {
         toggle->setChecked(isChecked);
         connect(toggle, &QToolButton::toggled, this, apply);
         m_filter->addTrailingWidget(toggle);
+        m_toggles << toggle;
         return toggle;
     };
     add("showNodes", tr("Nodes"), /*isChecked=*/true,
@@ -392,6 +394,7 @@ void ConsolePane::inspectCurrentRow() {
     const LoggedMessage* message = m_model->message(row);
     m_inspector->setMessage(m_sentRow.isValid() ? nullptr : message,
                             m_model->index(row, ConsoleModel::Time).data().toString());
+    fitToWidth();
     Q_EMIT messageSelected(message);
 }
 
@@ -423,9 +426,17 @@ void ConsolePane::keyPressEvent(QKeyEvent* event) {
 
 void ConsolePane::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
-    const bool isStacked = width() < scaled(kStackedInspectorSize.width()) &&
-                           height() > scaled(kStackedInspectorSize.height());
+    fitToWidth();
+}
+
+void ConsolePane::fitToWidth() {
+    const bool isNarrow = width() < scaled(kStackedInspectorSize.width());
+    const bool isStacked = isNarrow && height() > scaled(kStackedInspectorSize.height());
     m_splitter->setOrientation(isStacked ? Qt::Vertical : Qt::Horizontal);
+    const bool isCrowded = isNarrow && !isStacked && !m_inspector->isHidden();
+    for (QWidget* toggle : std::as_const(m_toggles)) {
+        toggle->setVisible(!isCrowded);
+    }
 }
 
 }  // namespace swimscope::gui

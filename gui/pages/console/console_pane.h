@@ -53,6 +53,7 @@ private:
     void activateCurrentRow();
     void applyFilter();
     void inspectCurrentRow();
+    void fitToWidth();
     void refresh();
 
     EventLogModel& m_events;
@@ -61,6 +62,7 @@ private:
     MessageComposer* m_composer;
     MessageInspector* m_inspector;
     QSplitter* m_splitter;
+    QList<QWidget*> m_toggles;
     FilterBar* m_filter;
     /// Explains why older rows are missing.
     QLabel* m_note;
