@@ -12753,6 +12753,10 @@ Samples: %4 (latest %5 ago)</source>
     <context>
         <name>MetadataDialog</name>
         <message>
+            <source>Tags would replace the raw metadata. Apply empty metadata first.</source>
+            <translation>标签会替换原始元数据。请先应用空的元数据。</translation>
+        </message>
+        <message>
             <source>Tags and metadata of the local node</source>
             <translation>本地节点的标签和元数据</translation>
         </message>

@@ -296,11 +296,6 @@ void NodeActions::editMetadata() {
 }
 
 void NodeActions::applyMetadata(const MetadataChange& change) {
-    m_clearedMetadata.reset();
-    const NodeRecord* local = m_bridge.nodes().record(m_bridge.status().nodeName());
-    if (change.meta && change.tags && local != nullptr) {
-        m_clearedMetadata = base::toBytes(local->meta());
-    }
     if (change.meta) {
         m_metadataCommand = m_bridge.submit(session::SetMetaCommand{*change.meta});
     }
@@ -326,9 +321,6 @@ void NodeActions::handleResult(const swim::CommandResult& result) {
             return;
         }
         m_dialog->showError(translateCapitalized(result.text.phrase()));
-        if (m_clearedMetadata) {
-            m_bridge.submit(session::SetMetaCommand{*m_clearedMetadata});
-        }
     }
 }
 

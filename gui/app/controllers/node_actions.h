@@ -82,8 +82,6 @@ private:
     swim::CommandId m_fetchCommand = 0;
     swim::CommandId m_keysCommand = 0;
     swim::CommandId m_metadataCommand = 0;
-    /// The raw metadata that was cleared for the pending tags. It is restored if they are rejected.
-    std::optional<base::Bytes> m_clearedMetadata;
     QPointer<MetadataDialog> m_dialog;
 };
 

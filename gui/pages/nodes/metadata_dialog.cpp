@@ -61,6 +61,10 @@ MetadataDialog::MetadataDialog(base::BytesView meta, bool isSerf, QWidget* paren
     resize(scaled(480), scaled(340));
 
     const Format initial = loadMetadata(meta);
+    setDisabledReason(
+        *formats[TagLines],
+        reasonIf(initial != TagLines,
+                 tr("Tags would replace the raw metadata. Apply empty metadata first.")));
     formats[initial]->setChecked(true);
     m_editors->setCurrentIndex(initial);
     editor(initial).moveCursor(QTextCursor::End);
@@ -93,9 +97,9 @@ QPlainTextEdit& MetadataDialog::editor(int format) const {
 MetadataDialog::Format MetadataDialog::loadMetadata(base::BytesView meta) {
     app_protocols::Tags tags =
         m_isSerf ? app_protocols::decodeTagMap(meta) : app_protocols::decodeTagText(meta);
-    m_hasRawMetadata = !app_protocols::displayableMeta(meta).empty() &&
+    const bool isRaw = !app_protocols::displayableMeta(meta).empty() &&
                        (tags.empty() || tags != app_protocols::readDisplayTags(meta));
-    if (!m_hasRawMetadata) {
+    if (!isRaw) {
         m_tags = std::move(tags);
         m_tags.erase(std::string(app_protocols::kSwimscopeTag));
         std::string lines;
@@ -169,10 +173,6 @@ MetadataDialog::Input MetadataDialog::parseTagLines(const QString& text) const {
         }
     }
     Input input{.size = encoded->size()};
-    if (m_hasRawMetadata) {
-        // The session does not let tags overwrite raw metadata.
-        input.change.meta.emplace();
-    }
     input.change.tags = std::move(changes);
     return input;
 }

@@ -13,7 +13,7 @@ class QStackedWidget;
 
 namespace swimscope::gui {
 
-/// A change of the local node's metadata. `meta` is applied before `tags`.
+/// A change of the local node's metadata. Exactly one field is set.
 struct MetadataChange {
     /// New raw metadata. Empty metadata restores the default.
     std::optional<base::Bytes> meta = {};
@@ -56,7 +56,6 @@ private:
     const bool m_isSerf;
     /// The current tags, without the automatic `swimscope` tag.
     app_protocols::Tags m_tags;
-    bool m_hasRawMetadata = false;
     QStackedWidget* m_editors;
     QLabel* m_hint;
     QLabel* m_size;

@@ -114,21 +114,13 @@ private Q_SLOTS:
         openDialog();
         QVERIFY(m_app->find<QToolButton>("metadataFormat1").isChecked());
         QCOMPARE(editor("metadataText1").toPlainText(), json);
+        QVERIFY(!m_app->find<QToolButton>("metadataFormat0").isEnabled());
+        apply(1, "");
+        m_app->advance();
+        openDialog();
         apply(0, "zone=a");
         m_app->advance();
         QCOMPARE(localTag("zone"), "a");
-    }
-
-    void keepsRawMetadataIfTheTagsAreRejected() {
-        openDialog();
-        apply(1, QStringLiteral("{\"http\":{\"port\":80}}"));
-        m_app->advance();
-        openDialog();
-        apply(0, "role=consul");
-        m_app->advance();
-        // The rejection submits a second command.
-        m_app->advance();
-        QCOMPARE(localTag("http.port"), "80");
     }
 
     void rejectsInvalidInput() {
