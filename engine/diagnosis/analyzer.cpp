@@ -50,8 +50,8 @@ void addHistoryEvidence(const ClusterSnapshot& snapshot, Finding& finding) {
     if (names.size() == finding.nodes.size() &&
         (finding.cause == CauseCode::Dead || isSymptom(finding.cause))) {
         finding.advice = base::phrase(
-            "Check whether {0} should be running. If not, select Forget, or run \"acknowledge\" "
-            "in the console.",
+            "Check whether {0} should be running. If not, select Forget (CLI: run "
+            "\"acknowledge\").",
             formatList(names));
         finding.advisesRemoval = false;
     }

@@ -2150,8 +2150,8 @@
             <translation>一次推拉同步传输了 {0} MiB，加密推拉同步的上限为 {1} MiB。</translation>
         </message>
         <message>
-            <source>The kernel dropped {0} incoming UDP packets. Run &quot;health&quot; to see the current count.</source>
-            <translation>内核丢弃了 {0} 个入站 UDP 数据包。运行“health”可查看当前数量。</translation>
+            <source>The kernel dropped {0} incoming UDP packets (CLI: run &quot;health&quot; for the count).</source>
+            <translation>内核丢弃了 {0} 个入站 UDP 数据包。</translation>
         </message>
         <message>
             <source>Node name too long: {1} bytes (maximum {0})</source>
@@ -6956,8 +6956,8 @@
             <translation>仅见于历史记录，有响应的节点均未列出：{0}</translation>
         </message>
         <message>
-            <source>Check whether {0} should be running. If not, select Forget, or run &quot;acknowledge&quot; in the console.</source>
-            <translation>检查 {0} 是否应当运行。如果不应运行，请选择“忘记”，或在控制台中运行“acknowledge”。</translation>
+            <source>Check whether {0} should be running. If not, select Forget (CLI: run &quot;acknowledge&quot;).</source>
+            <translation>检查 {0} 是否应当运行。如果不应运行，请选择“忘记”。</translation>
         </message>
         <message>
             <source>{0} is in the history, but no node lists it</source>

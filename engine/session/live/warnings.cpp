@@ -105,7 +105,7 @@ std::optional<base::Phrase> SetupWarningDetector::onMetrics(const swim::Counters
     if (lost > 0 && !m_warnedLost) {
         m_warnedLost = true;
         return base::phrase(
-            "The kernel dropped {0} incoming UDP packets. Run \"health\" to see the current count.",
+            "The kernel dropped {0} incoming UDP packets (CLI: run \"health\" for the count).",
             lost);
     }
     return std::nullopt;
