@@ -6754,11 +6754,11 @@
             <translation>如果该程序不将收到的广播重新入队，部分广播会丢失。</translation>
         </message>
         <message>
-            <source>The program may fail to parse the local node&apos;s metadata, because it uses an unknown format (CLI: --meta).</source>
+            <source>The program&apos;s metadata has an unknown format, so the program may fail to parse that of the local node (CLI: --meta).</source>
             <translation>该程序使用未知格式，可能无法解析本地节点的元数据。</translation>
         </message>
         <message>
-            <source>The program may fail to parse the local node&apos;s ack payload, because it uses an unknown format (CLI: --ack-payload).</source>
+            <source>The program&apos;s ack payload has an unknown format, so the program may fail to parse that of the local node (CLI: --ack-payload).</source>
             <translation>该程序使用未知格式，可能无法解析本地节点的应答载荷。</translation>
         </message>
         <message>

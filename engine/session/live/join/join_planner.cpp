@@ -189,8 +189,8 @@ std::optional<base::Phrase> describeMetaFormatRisk(const LiveSettings& settings,
     const PayloadFormat format = findMetaFormat(peers);
     if (format == PayloadFormat::Unknown && !settings.meta) {
         return base::phrase(
-            "The program may fail to parse the local node's metadata, because it uses an unknown "
-            "format (CLI: --meta).");
+            "The program's metadata has an unknown format, so the program may fail to parse that "
+            "of the local node (CLI: --meta).");
     }
     if (format != PayloadFormat::Empty && format != app_protocols::detectPayloadFormat(meta)) {
         return base::phrase(
@@ -253,8 +253,8 @@ std::vector<base::Phrase> describeProgramRisks(const LiveSettings& settings, con
     add(describeMetaFormatRisk(settings, peers, plan.meta));
     if (facts.ackFormat == PayloadFormat::Unknown && !settings.ackPayload) {
         add(
-            base::phrase("The program may fail to parse the local node's ack payload, because it "
-                         "uses an unknown format (CLI: --ack-payload)."));
+            base::phrase("The program's ack payload has an unknown format, so the program may fail "
+                         "to parse that of the local node (CLI: --ack-payload)."));
     }
     add(describeMissingFields(plan));
     add(base::phrase("The program may assign work to the local node."));
