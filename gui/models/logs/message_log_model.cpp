@@ -108,6 +108,7 @@ void MessageLogModel::handleEvent(const events::EventRecord& record) {
     const auto* appEvent = eventAs<app_protocols::AppEvent>(record);
     if (const auto* sent = eventAs<events::MessageSent>(record)) {
         handleSent(record, *sent);
+        recordFollowUp(*sent);
         return;
     }
     if (const auto* result = eventAs<swim::CommandResult>(record)) {
@@ -138,9 +139,6 @@ void MessageLogModel::handleEvent(const events::EventRecord& record) {
 void MessageLogModel::handleSent(const events::EventRecord& record,
                                  const events::MessageSent& sent) {
     m_pending.insert(sent.id, sent.group);
-    if (sent.delivery == events::Delivery::Reliable) {
-        recordFollowUp(sent);
-    }
     if (sent.group != sent.id && m_sentLines.contains(sent.group)) {
         updateSent(sent.group,
                    [&](LoggedMessage& logged) { logged.content.nodes << toNodeNames(sent.nodes); });
@@ -158,11 +156,17 @@ void MessageLogModel::handleSent(const events::EventRecord& record,
 }
 
 void MessageLogModel::recordFollowUp(const events::MessageSent& sent) {
+    if (sent.delivery != events::Delivery::Reliable) {
+        return;
+    }
+    // Only the first event of a group has the payload.
+    QByteArray payload;
+    updateSent(sent.group, [&payload](LoggedMessage& logged) { payload = logged.content.payload; });
     for (const auto& [group, number] : m_sentLines) {
         const LoggedMessage* earlier = m_log.find(number);
         const bool isBroadcast =
             earlier && earlier->content.delivery == events::Delivery::Broadcast;
-        if (isBroadcast && base::equal(toBytesView(earlier->content.payload), sent.payload)) {
+        if (isBroadcast && earlier->content.payload == payload) {
             updateLine(number, [nodes = toNodeNames(sent.nodes)](LoggedMessage& broadcast) {
                 broadcast.followedUp.insert(nodes.begin(), nodes.end());
             });
