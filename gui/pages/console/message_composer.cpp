@@ -458,7 +458,7 @@ void MessageComposer::focusInEvent(QFocusEvent*) {
     }
 }
 
-/// Enter sends from the payload and the name. Ctrl+Enter also sends from the other fields, where
+/// Enter sends from the payload. Ctrl+Enter also sends from the other fields, where
 /// Enter has its own function.
 bool MessageComposer::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() != QEvent::KeyPress) {
@@ -478,8 +478,11 @@ bool MessageComposer::eventFilter(QObject* watched, QEvent* event) {
         m_editor->textEdit().insertPlainText(QStringLiteral("\n"));
         return true;
     }
-    const bool isSendKey =
-        isInPayload || watched == m_serfFields->nameField() || modifiers == Qt::ControlModifier;
+    if (watched == m_serfFields->nameField() && !modifiers) {
+        m_editor->textEdit().setFocus();
+        return true;
+    }
+    const bool isSendKey = isInPayload || modifiers == Qt::ControlModifier;
     if (isSendKey && !press.isAutoRepeat()) {
         sendDraft();
     }

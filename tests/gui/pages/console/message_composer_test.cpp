@@ -132,6 +132,9 @@ private Q_SLOTS:
         QVERIFY(eventName().hasFocus());
         QTest::keyClicks(&eventName(), "deploy");
         QVERIFY(eventName().hasFocus());
+        QTest::keyClick(&eventName(), Qt::Key_Return);
+        QVERIFY(editor().hasFocus());
+        QCOMPARE(eventName().text(), "deploy");
     }
 
     void offersANonMemberToJoinForABroadcast() {
