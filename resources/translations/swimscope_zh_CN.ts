@@ -9106,8 +9106,8 @@
             <translation>显示 ping、定期推拉同步、本地健康系数和重复事件</translation>
         </message>
         <message>
-            <source>Rows until %1 are from the history. Replay that time to see its messages.</source>
-            <translation>%1 之前的行来自历史记录。回放该时段可查看其消息。</translation>
+            <source>Earlier messages need a replay.</source>
+            <translation>更早的消息需回放查看。</translation>
         </message>
         <message>
             <source>Older rows were discarded.</source>

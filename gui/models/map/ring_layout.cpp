@@ -88,7 +88,7 @@ private:
     static constexpr double kBandPadding = 7;
     static constexpr double kCenterPadding = 24;
     static constexpr double kCenterHeight = 38;
-    static constexpr double kMinSpokeLength = 26;
+    static constexpr double kMinSpokeLength = 18;
     /// The band of a single node extends this far to both sides, and so includes the title.
     static constexpr double kLoneBandReach = 0.9;
 

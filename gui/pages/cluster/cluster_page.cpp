@@ -28,8 +28,8 @@ constexpr int kPaneHeaderHeight = 41;
 /// Initial proportions. The values exceed any window size, so QSplitter uses them as weights.
 constexpr int kMapPaneWeight = 4800;
 constexpr int kNodesPaneWeight = 5200;
-constexpr int kUpperPanesWeight = 5400;
-constexpr int kConsolePaneWeight = 4600;
+constexpr int kUpperPanesWeight = 5750;
+constexpr int kConsolePaneWeight = 4250;
 
 QSplitter* makePaneSplitter(QWidget* parent, const QString& name, Qt::Orientation orientation) {
     auto* splitter = makeWidget<QSplitter>(parent, name);

@@ -34,6 +34,8 @@ constexpr int kMessageLogWeight = 5500;
 constexpr int kMessageInspectorWeight = 4500;
 constexpr int kMinDetailsWidth = 320;
 constexpr int kReservedColumnWidth = 130;
+/// Denser than other tables, so that a low window has room for both the log and the map.
+constexpr int kConsoleRowHeight = 22;
 constexpr int kRowGlyphSize = 14;
 constexpr int kRowGlyphWidth = kRowGlyphSize + 6;
 /// The height of the log's filter and two rows.
@@ -253,15 +255,21 @@ QWidget* ConsolePane::makeLogPane() {
     m_filter->setPlaceholder(tr("Filter, e.g. node:db-1"));
     m_filter->setFields(&ConsoleModel::filterFields);
     connect(m_filter, &FilterBar::filterChanged, this, &ConsolePane::applyFilter);
+    m_note = makeLabel(m_filter, QStringLiteral("historyOlder"), FontRole::Small, "secondary");
+    m_note->setMinimumWidth(1);
+    m_filter->addTrailingWidget(m_note);
     addToggles();
-    m_note = makeParagraph(pane, QStringLiteral("historyOlder"), FontRole::Small, "secondary");
-    m_note->setContentsMargins(12, 4, 12, 4);
     m_table = new QTableView(pane);
     m_table->setAccessibleName(tr("Events and messages, oldest first"));
     setUpTable(*m_table, QStringLiteral("messageTable"));
     m_model = new ConsoleModel(m_events, m_messages, m_table);
     m_table->setModel(m_model);
     m_table->horizontalHeader()->hide();
+    const auto applyRowHeight = [this] {
+        m_table->verticalHeader()->setDefaultSectionSize(scaled(kConsoleRowHeight));
+    };
+    connect(&Zoom::instance(), &Zoom::changed, this, applyRowHeight);
+    applyRowHeight();
     m_table->setItemDelegate(new ConsoleDelegate(*m_model, *m_composer, m_table));
     m_table->setSelectionMode(QAbstractItemView::ExtendedSelection);
     m_table->hideColumn(ConsoleModel::Note);
@@ -278,7 +286,7 @@ QWidget* ConsolePane::makeLogPane() {
     m_table->setMinimumHeight(1);
     m_empty = makePlaceholderLabel(*m_table, QStringLiteral("messagesEmpty"));
     connect(m_filter, &FilterBar::escapePressed, m_table, qOverload<>(&QWidget::setFocus));
-    makeColumnLayout(pane, {m_filter, m_note, {m_table, 1}});
+    makeColumnLayout(pane, {m_filter, {m_table, 1}});
     return pane;
 }
 
@@ -401,14 +409,14 @@ void ConsolePane::inspectCurrentRow() {
 void ConsolePane::refresh() {
     inspectCurrentRow();
     QStringList notes;
-    if (const std::optional<base::WallTime> until = m_events.recordedUntil()) {
-        notes << tr("Rows until %1 are from the history. Replay that time to see its messages.")
-                     .arg(TextFormat::dayAndTime(*until));
+    if (m_events.recordedUntil()) {
+        notes << tr("Earlier messages need a replay.");
     }
     if (m_events.hasDroppedLines() || m_messages.hasDroppedLines()) {
         notes << tr("Older rows were discarded.");
     }
     setTextOrHide(*m_note, notes.join(u' '));
+    m_note->setToolTip(m_note->text());
     const bool hasRows = m_events.totalCount() > 0 || m_messages.lines().size() > 0;
     m_empty->setText(hasRows ? tr("No rows match the filter and the time range.")
                              : tr("No events or messages yet."));
