@@ -5,9 +5,13 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPlainTextEdit>
+#include <QScreen>
+#include <QScrollArea>
+#include <QScrollBar>
 #include <QShortcut>
 #include <QTextBoundaryFinder>
 #include <QToolButton>
+#include <algorithm>
 #include <string_view>
 #include <utility>
 
@@ -120,6 +124,20 @@ std::optional<base::Bytes> findEditedPayload(const PayloadEditor* editor, base::
     return base::toBytes(toBytesView(*bytes));
 }
 
+/// Shows the whole form if the screen has room, and otherwise keeps the buttons on the screen.
+void fitFormToScreen(QWidget& dialog, QScrollArea& scroll) {
+    constexpr int kTitleBarHeight = 40;
+    const QWidget& form = *scroll.widget();
+    const int width = std::max(form.minimumWidth(), form.minimumSizeHint().width());
+    scroll.setMinimumWidth(width + scroll.verticalScrollBar()->sizeHint().width());
+    dialog.layout()->activate();
+    const int otherHeight = dialog.height() - scroll.height() + kTitleBarHeight;
+    const int room = dialog.screen()->availableGeometry().height() - otherHeight;
+    const int needed =
+        form.hasHeightForWidth() ? form.heightForWidth(width) : form.sizeHint().height();
+    scroll.setFixedHeight(std::min(needed, std::max(room, scaled(kJoinPayloadHeight))));
+}
+
 }  // namespace
 
 JoinDialog::JoinDialog(const events::JoinPlan& plan, const QString& cluster, bool isProduction,
@@ -145,13 +163,19 @@ JoinDialog::JoinDialog(const events::JoinPlan& plan, const QString& cluster, boo
     QWidget* details = makeDetails(form);
     column->addWidget(m_detailsButton, 0, Qt::AlignLeft);
     column->addWidget(details);
-    addForm(form);
+    QScrollArea* scroll = makeScrollArea(this, QStringLiteral("joinScroll"), form);
+    scroll->setFixedHeight(0);
+    addForm(scroll);
+    onWidgetEvents(*form, {QEvent::LayoutRequest},
+                   [this, scroll] { fitFormToScreen(*this, *scroll); });
     details->hide();
     connect(m_detailsButton, &QPushButton::toggled, details, &QWidget::setVisible);
     onWidgetEvents(*this, {QEvent::Resize}, [this] { keepAboveScreenBottom(*this); });
     // By default, Qt limits a new window to two thirds of the screen and would squeeze the rows.
     layout()->setSizeConstraint(QLayout::SetFixedSize);
     validate();
+    ensurePolished();
+    fitFormToScreen(*this, *scroll);
 }
 
 QWidget* JoinDialog::makeOverride(const events::JoinRisk& risk, QWidget* form) {
