@@ -161,7 +161,7 @@ Phrase describeRefutation(const swim::SelfRefuted& event) {
 }
 
 Description describe(const swim::SelfRefuted& event, const Context& context) {
-    return nodeEvent(phrase("suspected"),
+    return nodeEvent(event.suspectedBy.empty() ? phrase("refute") : phrase("suspected"),
                      event.incarnation == 0 ? Severity::Error : Severity::Notice, context.reporter,
                      describeRefutation(event), gossipSource(event.suspectedBy, context));
 }
