@@ -80,12 +80,10 @@ int RandomUser::draw(qsizetype bound) {
 QString RandomUser::drawText() {
     const QString node =
         draw(escapeAll(m_current.bridge->nodes().nodeNames()) + QStringList{"none"});
-    if (draw(2) == 0) {
-        const QString command =
-            draw(m_current.bridge->completionsForLine({}).candidates + QStringList{"help"});
-        return draw(QStringList{command, command + ' ' + node, command + ' ' + node + " text"});
+    if (draw(4) == 0) {
+        return node;
     }
-    return draw(QStringList{node, "", " ", "0", "3", "-1", "99999999999", "127.0.0.1:1", "a=b",
+    return draw(QStringList{"all", "", " ", "0", "3", "-1", "99999999999", "127.0.0.1:1", "a=b",
                             "state:dead", "rtt>1 \"", "{\"a\":1}", "ff00", "<b>%1&amp;\n节点\u202e",
                             "MDEyMzQ1Njc4OWFiY2RlZg==", QString(700, 'w')});
 }

@@ -42,7 +42,7 @@ TEST(EventText, RecipientTableIsShortAndStartsWithFailures) {
     update.isFinal = true;
     const std::string text = eventText(makeRecord(update));
     EXPECT_NE(text.find("#3 99 sent, 1 failed\n"), std::string::npos) << text;
-    EXPECT_LT(text.find("z: refused"), text.find("a: Closed")) << text;
+    EXPECT_LT(text.find("z: refused"), text.find("a: Sent over TCP")) << text;
     EXPECT_TRUE(text.ends_with("and 80 more\n")) << text;
 }
 
@@ -53,7 +53,8 @@ TEST(EventText, EvidenceStartsWithTheDistinguishingWords) {
                     {"c", events::DeliveryEvidence::PacketSent, base::Duration(),
                      base::verbatim("Poll failed")}};
     const std::string text = eventText(makeRecord(update));
-    for (const char* row : {"a: Closed", "b: Not closed", "c: Poll failed. UDP packet sent ("}) {
+    for (const char* row :
+         {"a: Sent over TCP", "b: Not closed", "c: Poll failed. UDP packet sent ("}) {
         EXPECT_NE(text.find(row), std::string::npos) << text;
     }
 }

@@ -37,7 +37,7 @@ private Q_SLOTS:
         menus->add(WindowMenus::Section::ExportPage, {"export", "E&xport", "Ctrl+E"}, {});
         const QStringList texts = collectDialogText([&] { showShortcuts(*menus, &m_window); });
         QVERIFY(texts.contains("Ctrl+E") && texts.contains("Export"));
-        QVERIFY(texts.contains("Ctrl+Enter"));
+        QVERIFY(texts.contains("Shift+Enter"));
     }
 
     void aboutShowsNameLicenseAndQtVersion() {

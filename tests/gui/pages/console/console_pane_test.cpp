@@ -301,11 +301,8 @@ private Q_SLOTS:
         m_model->apply(events.sent(3, "web-1", "other", Delivery::Reliable).take());
         table().selectRow(0);
         QVERIFY(!resend.isHidden());
-        auto group = events.sent(4, "db-1", "flush", Delivery::Reliable)
-                         .sent(5, "web-1", "", Delivery::Reliable)
-                         .take();
-        std::get<swimscope::events::MessageSent>(group.back().event).group = 4;
-        m_model->apply(group);
+        events.sent(4, "db-1", "flush").sent(5, "web-1", "", Delivery::Reliable, {}, /*group=*/4);
+        m_model->apply(events.take());
         QVERIFY(resend.isHidden());
     }
 

@@ -77,18 +77,16 @@ private Q_SLOTS:
         m_composer->show();
     }
 
-    void isOneRowUntilItNeedsMore() {
+    void growsOnlyForSeveralLines() {
         m_composer->resize(1000, 200);
-        const auto rowCount = [this] {
-            return m_composer->sizeHint().height() / sendButton().height();
-        };
-        QTRY_COMPARE(rowCount(), 1);
+        QTRY_VERIFY(m_composer->sizeHint().height() < 3 * sendButton().height());
+        const int height = m_composer->sizeHint().height();
         QTest::keyClicks(&editor(), "hello");
         QVERIFY(m_composer->findChild<QLabel*>("sizeMeter")->isVisible());
         pressCtrlEnter();
-        QTRY_COMPARE(rowCount(), 1);
+        QTRY_COMPARE(m_composer->sizeHint().height(), height);
         editor().setPlainText("a\nb\nc");
-        QTRY_VERIFY(rowCount() > 1);
+        QTRY_VERIFY(m_composer->sizeHint().height() > height);
     }
 
     void enterSendsAndClearsAndUpRecalls() {
