@@ -13118,8 +13118,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>移除 %1</translation>
         </message>
         <message>
-            <source>To: node, tag.role:db or all</source>
-            <translation>节点、tag.role:db 或 all</translation>
+            <source>To: node, filter or all</source>
+            <translation>节点、过滤条件或 all</translation>
         </message>
     </context>
     <context>

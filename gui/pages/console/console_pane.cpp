@@ -33,7 +33,8 @@ constexpr QSize kStackedInspectorSize(900, 340);
 constexpr int kMessageLogWeight = 5500;
 constexpr int kMessageInspectorWeight = 4500;
 constexpr int kMinDetailsWidth = 320;
-constexpr int kReservedColumnWidth = 130;
+constexpr int kSpaciousLogWidth = 1000;
+constexpr int kReservedColumnWidth = 125;
 /// Denser than other tables, so that a low window has room for both the log and the map.
 constexpr int kConsoleRowHeight = 22;
 constexpr int kRowGlyphSize = 14;
@@ -65,7 +66,7 @@ public:
     ConsoleDelegate(const ConsoleModel& model, MessageComposer& composer, QObject* parent)
         : RowDelegate(parent), m_model(model), m_composer(composer) {}
 
-    QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex& index) const override {
+    QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override {
         if (index.column() == ConsoleModel::Detail) {
             // The column takes the remaining width, so its texts need not be measured.
             return {scaled(kMinDetailsWidth), kRowHeight};
@@ -73,7 +74,8 @@ public:
         const TextRun run = makeRun(index);
         const QSize size = textCellSize(run.text, run.font);
         // A new row should not move the columns, so they start wide enough for most texts.
-        const QSize reserved(scaled(kReservedColumnWidth), 0);
+        const bool hasRoom = option.widget->width() >= scaled(kSpaciousLogWidth);
+        const QSize reserved(hasRoom ? scaled(kReservedColumnWidth) : 0, 0);
         if (index.column() == ConsoleModel::Node) {
             return limitNameWidth(size.expandedTo(reserved));
         }

@@ -220,7 +220,7 @@ void RecipientField::updateChips() {
         m_chips[i]->setToolTip(TextFormat::toolTip(m_chips[i]->accessibleName()));
         m_chips[i]->setVisible(i < shown);
     }
-    m_text->setPlaceholderText(shown > 0 ? QString() : tr("To: node, tag.role:db or all"));
+    m_text->setPlaceholderText(shown > 0 ? QString() : tr("To: node, filter or all"));
     m_text->setMinimumWidth(fontMetrics().averageCharWidth() *
                             (shown > 0 ? kNextRecipientChars : kFirstRecipientChars));
     m_text->setAccessibleDescription(TextFormat::joinList(texts));
