@@ -225,6 +225,8 @@ QWidget* JoinDialog::makeDetails(QWidget* form) {
                "no join."));
         column->addLayout(makePayloadEditors(details));
     }
+    // Accents on capital letters extend above the line.
+    notes->setContentsMargins(0, 1, 0, 1);
     notes->setText(lines.join(u'\n'));
     return details;
 }
