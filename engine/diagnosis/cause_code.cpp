@@ -26,4 +26,12 @@ bool isSymptom(CauseCode code) {
     return findRule(code).kind == RuleKind::Symptom;
 }
 
+bool isOutage(CauseCode code) {
+    return findRule(code).kind == RuleKind::Outage;
+}
+
+bool isAccessFault(CauseCode code) {
+    return findRule(code).kind == RuleKind::Access;
+}
+
 }  // namespace swimscope::diagnosis

@@ -45,5 +45,9 @@ inline constexpr std::size_t kBuiltinCauseCount = CauseCode::Unknown;
 const char* causeName(CauseCode code);
 /// Returns true if the code names an observed symptom instead of a confirmed cause.
 bool isSymptom(CauseCode code);
+/// Returns true if the code states that the service cannot work.
+bool isOutage(CauseCode code);
+/// Returns true if the code names a fault of this host's access to the cluster.
+bool isAccessFault(CauseCode code);
 
 }  // namespace swimscope::diagnosis

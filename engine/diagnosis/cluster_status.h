@@ -43,6 +43,9 @@ struct ClusterStatus {
     /// The active and recovering findings: alarms first, then by severity, then outages of the
     /// service, then by the number of affected nodes, then newest first.
     std::vector<Finding> findings;
+    /// The resolved findings of the incidents that are active or can still continue, at most
+    /// kMaxResolvedFindings. See listIncidents().
+    std::vector<base::Shared<Finding>> resolvedFindings;
     /// The nodes with a symptom that may still pass, sorted. They have no finding yet.
     std::vector<std::string> pendingNodes;
     /// The name of the successor of each dead node that another node has replaced.

@@ -87,6 +87,16 @@ struct FindingProgress {
     bool operator==(const FindingProgress&) const = default;
 };
 
+/// A tag or subnet that a node shares with other nodes.
+struct NodeTrait {
+    /// For example, "zone=a" or "10.0.3.0/24".
+    std::string name;
+    /// Number of nodes in the cluster with this trait.
+    std::size_t nodeCount = 0;
+
+    bool operator==(const NodeTrait&) const = default;
+};
+
 /// The margin of a start that no observation precedes.
 inline constexpr base::Duration kUnboundedMargin = base::Duration::max();
 
@@ -139,6 +149,10 @@ struct Finding {
     /// The latest episodes, oldest first, at most kMaxFindingEpisodes. Empty in a recording of
     /// version 0.3.0.
     std::vector<FindingEpisode> episodes = {};
+    /// When the finding became active. Zero in a recording of version 0.4.0.
+    base::WallTime firedAt{};
+    /// The traits of the only culprit at that time, for the heading of the incident.
+    std::vector<NodeTrait> traits = {};
     /// The recorded name of the code if `cause` is CauseCode::Unknown. Otherwise empty.
     std::string unknownCode = {};
     /// Not displayed. Empty in a recording of version 0.3.0.
@@ -169,8 +183,8 @@ struct FindingEvent {
     };
     Kind kind = Kind::Began;
     base::Shared<Finding> finding;
-    /// True if the last of the finding's stages is new. Logs for people omit the other changes.
-    bool hasNewStage = false;
+    /// True if the title or severity has changed. Logs for people omit the other changes.
+    bool isNotable = false;
     /// English lines for the diagnostic log: the facts about the first culprit, and the facts that
     /// exclude each other cause.
     std::vector<std::string> trace = {};

@@ -14,6 +14,8 @@ inline constexpr std::size_t kMaxGroupEvidenceLines = 5;
 inline constexpr std::size_t kMaxFindingNodes = 256;
 /// Maximum number of tracked findings. Further matches are ignored, the least severe first.
 inline constexpr std::size_t kMaxFindings = 1000;
+/// Maximum number of resolved findings in a status.
+inline constexpr std::size_t kMaxResolvedFindings = 500;
 /// Maximum number of nodes for which reachability, pings and settings are tracked.
 inline constexpr std::size_t kMaxTracked = 16384;
 

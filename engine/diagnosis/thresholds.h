@@ -307,7 +307,7 @@ inline constexpr base::Duration kPollRoundTime = std::chrono::seconds(7);
 /// Time within which sporadic evidence, such as lost packets, recurs if its cause persists. It
 /// bridges one ping series that is clean by chance.
 inline constexpr base::Duration kSporadicSampleTime = std::chrono::seconds(30);
-/// Equal faults that begin within this time form one finding: three poll intervals.
+/// Equal faults that begin within this time form one incident: three poll intervals.
 inline constexpr base::Duration kGroupingWindow = std::chrono::seconds(15);
 /// A lesser cause replaces a cause that has been absent for this long: three poll intervals.
 inline constexpr base::Duration kRevisionTime = std::chrono::seconds(15);
@@ -316,9 +316,9 @@ inline constexpr base::Duration kSettleTime = std::chrono::seconds(5);
 /// A symptom that lasts this long does not pass by itself: four push/pull intervals of memberlist's
 /// LAN profile.
 inline constexpr base::Duration kMaxConvergenceTime = std::chrono::minutes(2);
-/// A fault that returns within this time reopens its finding. It is the longest restart backoff of
-/// Kubernetes.
-inline constexpr base::Duration kRelapseWindow = std::chrono::minutes(5);
+/// Findings about a node that are at most this far apart form one incident. It is the longest
+/// restart backoff of Kubernetes.
+inline constexpr base::Duration kIncidentGap = std::chrono::minutes(5);
 /// A stage of a finding that is shorter than two poll intervals may be a transition between others.
 inline constexpr base::Duration kMinStageTime = std::chrono::seconds(10);
 /// A severity is lowered only after this time, which is the delay of the shipped alert rules.

@@ -422,7 +422,7 @@ Description describe(const diagnosis::FindingEvent& event, const Context&) {
                             .source = phrase("diagnosis"),
                             .message = finding.text};
     if (event.kind == diagnosis::FindingEvent::Kind::Changed) {
-        if (!event.hasNewStage || finding.stages.empty()) {
+        if (!event.isNotable || finding.stages.empty()) {
             return std::nullopt;
         }
         result.message = finding.stages.back().text;

@@ -31,7 +31,7 @@ void handleFinding(ClusterState& state, const diagnosis::FindingEvent& event,
     if (event.kind == Kind::Began) {
         ++state.findingsStarted[finding.cause];
     }
-    if (event.kind != Kind::Changed || event.hasNewStage) {
+    if (event.kind != Kind::Changed || event.isNotable) {
         const char* const step =
             event.kind == Kind::Restored ? "restored" : diagnosis::findingStateName(finding.state);
         log(finding.isAlarm() ? levelOf(finding.severity) : Level::Info,

@@ -7214,10 +7214,6 @@
             <translation>未观察到开始时间。该状况在 {0} 内属于正常现象，持续更久则为故障。</translation>
         </message>
         <message>
-            <source>Check the power, network and recent changes that the nodes of {0} share, and start with {1}.</source>
-            <translation>请检查 {0} 的节点共用的电源、网络及最近的变更，并从 {1} 入手。</translation>
-        </message>
-        <message>
             <source>Check what {0} have in common, and start with {1}.</source>
             <translation>请检查 {0} 有何共同点，并从 {1} 入手。</translation>
         </message>
@@ -7340,6 +7336,30 @@
         <message>
             <source>{0} of the {1} with {2}</source>
             <translation>带有 {2} 的 {1} 个节点中的 {0} 个</translation>
+        </message>
+        <message>
+            <source>down</source>
+            <translation>宕机</translation>
+        </message>
+        <message>
+            <source>key mismatch</source>
+            <translation>密钥不匹配</translation>
+        </message>
+        <message>
+            <source>{0}: {1}, then {2}</source>
+            <translation>{0}：先{1}，后{2}</translation>
+        </message>
+        <message>
+            <source>{0} down {1} times</source>
+            <translation>{0} 宕机 {1} 次</translation>
+        </message>
+        <message>
+            <source>{0}, {1} times</source>
+            <translation>{0}，共 {1} 次</translation>
+        </message>
+        <message>
+            <source>{0}, about {1} each</source>
+            <translation>{0}，每次约 {1}</translation>
         </message>
         <message>
             <source>all of {0}</source>

@@ -125,7 +125,7 @@ private:
             logLine(line + base::formatList(finding.nodes).english() + " until " +
                     std::to_string(finding.until->time_since_epoch() / 1s) + " s " +
                     formatEpisodes(finding).english());
-        } else if (event.hasNewStage) {
+        } else if (event.isNotable) {
             logLine(line + finding.stages.back().text.english());
             for (const base::Phrase& evidence : finding.evidence) {
                 logLine("    " + evidence.english());

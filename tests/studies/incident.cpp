@@ -492,7 +492,7 @@ void IncidentRunner::checkStatus(const diagnosis::ClusterStatus& status) {
 
 void IncidentRunner::recordFinding(const diagnosis::FindingEvent& event) {
     const Finding& finding = *event.finding;
-    if (event.hasNewStage || event.kind != diagnosis::FindingEvent::Kind::Changed) {
+    if (event.isNotable || event.kind != diagnosis::FindingEvent::Kind::Changed) {
         logLine("account:    " + finding.id + " since" + formatTimestamp(finding.since) +
                 findingStateName(finding.state) + " " + causeName(finding.cause) + ": " +
                 finding.stages.back().text.english());

@@ -446,7 +446,7 @@ std::string headlineAndFindingsText(const diagnosis::Headline& headline,
 std::string findingEventText(const diagnosis::FindingEvent& event, const WallAnchor& now,
                              const TextStyle& style) {
     using Kind = diagnosis::FindingEvent::Kind;
-    if (event.kind == Kind::Changed && !event.hasNewStage) {
+    if (event.kind == Kind::Changed && !event.isNotable) {
         return {};
     }
     const diagnosis::Finding& finding = *event.finding;

@@ -206,7 +206,7 @@ void FindingTracker::update(const Context& context, std::vector<Match> matches) 
         std::erase_if(matches, [](const Match& match) { return !isAccessFault(match.finding); });
     }
     std::erase_if(m_findings, [now](const TrackedFinding& tracked) {
-        return tracked.finding.until && now > *tracked.finding.until + kRelapseWindow;
+        return tracked.finding.until && now > *tracked.finding.until + kIncidentGap;
     });
     for (Match& match : matches) {
         applyRoutineTime(context, m_findings, match);
@@ -435,7 +435,7 @@ base::Instant FindingTracker::findStart(const Context& context, const Match& mat
         }
         // The finding about an older failure is no longer tracked.
         const auto returnedAt = context.conditions.findReturnTime(node);
-        if (returnedAt && context.now > *returnedAt + kRelapseWindow) {
+        if (returnedAt && context.now > *returnedAt + kIncidentGap) {
             recoveredAt = std::max(recoveredAt, *returnedAt);
         }
     }

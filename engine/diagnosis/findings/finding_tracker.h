@@ -40,7 +40,7 @@ namespace swimscope::diagnosis {
 ///  - Resolved: the affected nodes have responded and the member lists have agreed for kSettleTime,
 ///    or the culprits are no longer members, or another finding reports their failure. The end is
 ///    the last symptom, also if a rule matched for longer (Match::lastEventAt). The same fault
-///    reopens the finding within kRelapseWindow.
+///    reopens the finding within kIncidentGap.
 ///
 /// Rules.
 ///  1. Each match belongs to at most one finding: the one with the strongest Relation to it, and

@@ -6,7 +6,7 @@
 #include <tuple>
 
 #include "engine/diagnosis/findings/tracked_finding.h"
-#include "engine/diagnosis/rules/network/group_text.h"
+#include "engine/diagnosis/node_traits.h"
 #include "engine/diagnosis/rules/registry.h"
 #include "engine/diagnosis/rules/transitions.h"
 
@@ -84,19 +84,15 @@ NodeGroup collectNodeGroup(const Match& lead, const std::vector<const Match*>& o
 void describeNodeGroup(const Finding& lead, const NodeGroup& group,
                        const NodeConditions& conditions, Finding& summary) {
     const std::vector<std::string>& nodes = group.names;
-    const std::optional<CommonTrait> trait = findCommonTrait(conditions.observations(), nodes);
+    const std::vector<NodeTrait> trait = TraitIndex(conditions.observations()).list(nodes);
     if (const auto& title = findRule(lead.cause).groupTitle) {
         summary.text = phrase(*title, nodes.size(), formatNodeGroup(nodes, trait));
     } else {
         summary.text = plural(nodes.size() - 1, "{0} (and {1} more node)",
                               "{0} (and {1} more nodes)", lead.text, nodes.size() - 1);
     }
-    summary.advice = trait ? phrase(
-                                 "Check the power, network and recent changes that the nodes of "
-                                 "{0} share, and start with {1}.",
-                                 trait->name, nodes.front())
-                           : phrase("Check what {0} have in common, and start with {1}.",
-                                    formatList(nodes, 3), nodes.front());
+    summary.advice = phrase("Check what {0} have in common, and start with {1}.",
+                            formatList(nodes, 3), nodes.front());
     // The advice for a confirmed cause could harm a node that is not verified.
     if (group.unverified.empty()) {
         summary.advice = phrase("{0} {1}", summary.advice, lead.advice);

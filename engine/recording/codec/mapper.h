@@ -42,6 +42,7 @@ enum class ListKind : std::uint8_t {
     Successors,
     PodNames,
     StateVersions,
+    ResolvedFindings,
 };
 
 struct ListItem {

@@ -132,6 +132,11 @@ Reference convertItem(Mapper& mapper, Reference stored, std::string& value) {
 Reference convertItem(Mapper& mapper, Reference stored, diagnosis::Finding& value) {
     return mapper.mapShared<pb::Finding>(stored, value, codec::map);
 }
+Reference convertItem(Mapper& mapper, Reference stored, base::Shared<diagnosis::Finding>& value) {
+    value.modify(
+        [&](diagnosis::Finding& finding) { stored = convertItem(mapper, stored, finding); });
+    return stored;
+}
 Reference convertItem(Mapper& mapper, Reference stored, diagnosis::Check& value) {
     return mapper.mapShared<pb::Check>(stored, value, map);
 }
@@ -219,6 +224,7 @@ void mapClusterFields(Mapper& mapper, pb::StatusDelta& pb, const ClusterStatus& 
                      value.headline = std::move(headline);
                  });
     PB_CHANGED_LIST(findings, findings, Findings);
+    PB_CHANGED_LIST(resolved_findings, resolvedFindings, ResolvedFindings);
     PB_CHANGED_LIST(checks, checks, Checks);
     PB_CHANGED_LIST(partitions, partitions, Partitions);
     PB_CHANGED_LIST(pending_nodes, pendingNodes, PendingNodes);
@@ -265,10 +271,8 @@ void map(Mapper& mapper, pb::Change& pb, diagnosis::Change& value) {
 
 void map(Mapper& mapper, pb::FindingEvent& pb, diagnosis::FindingEvent& value) {
     PB_FIELD(kind, kind);
-    value.finding.modify([&](diagnosis::Finding& finding) {
-        pb.set_finding(convertItem(mapper, pb.finding(), finding));
-    });
-    PB_FIELD(has_new_stage, hasNewStage);
+    pb.set_finding(convertItem(mapper, pb.finding(), value.finding));
+    PB_FIELD(is_notable, isNotable);
     // Only the log of a running session needs the trace.
     if (mapper.isDecoding() || mapper.isStream()) {
         PB_REPEATED(trace, trace);

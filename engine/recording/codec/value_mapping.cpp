@@ -292,6 +292,11 @@ static bool isValidCode(std::string_view code) {
                std::string_view::npos;
 }
 
+static void map(Mapper& mapper, pb::NodeTrait& pb, diagnosis::NodeTrait& value) {
+    PB_FIELD(name, name);
+    PB_FIELD(node_count, nodeCount);
+}
+
 void map(Mapper& mapper, pb::Finding& pb, diagnosis::Finding& value) {
     if (value.unknownCode.empty()) {
         PB_FIELD(cause, cause);
@@ -313,6 +318,8 @@ void map(Mapper& mapper, pb::Finding& pb, diagnosis::Finding& value) {
     mapStartMargin(mapper, pb, value.startMargin);
     PB_OPTIONAL(until, until);
     PB_FIELD(id, id);
+    PB_FIELD(fired_at, firedAt);
+    PB_REPEATED_MESSAGE(traits, traits);
     PB_FIELD(state, state);
     PB_REPEATED(related_causes, relatedCauses);
     PB_FIELD(end_margin, endMargin);

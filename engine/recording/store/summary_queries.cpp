@@ -308,7 +308,7 @@ diagnosis::HistoryRestored queryLastState(Database& database) {
     database.run(
         "SELECT from_ms, until_ms, data FROM findings "
         "WHERE is_resolved AND until_ms BETWEEN ? AND ? ORDER BY until_ms DESC LIMIT ?",
-        {subtractAge(end, diagnosis::kRelapseWindow), end,
+        {subtractAge(end, diagnosis::kIncidentGap), end,
          diagnosis::kMaxFindings - history.findings.size()},
         [&](const Row& row) {
             if (auto finding = decodeFinding(row.blob(2)); finding && finding->until) {

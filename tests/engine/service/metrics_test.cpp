@@ -142,7 +142,7 @@ TEST_F(Metrics, AFindingIsCountedOnceAndLoggedAtEachStage) {
         handle(diagnosis::FindingEvent{kind, finding});
     }
     finding.state = diagnosis::FindingState::Recovering;
-    handle(diagnosis::FindingEvent{Changed, finding, /*hasNewStage=*/true});
+    handle(diagnosis::FindingEvent{Changed, finding, /*isNotable=*/true});
     finding.state = diagnosis::FindingState::Resolved;
     handle(diagnosis::FindingEvent{Ended, finding});
     EXPECT_EQ(scrape("cause=\"hung\"}"),

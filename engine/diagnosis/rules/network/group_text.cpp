@@ -5,44 +5,13 @@
 #include <set>
 
 #include "engine/app_protocols/app_protocol.h"
-#include "engine/app_protocols/display_tags.h"
+#include "engine/diagnosis/node_traits.h"
 
 namespace swimscope::diagnosis {
 
 namespace {
 
-/// Limits that keep a title short.
-constexpr std::size_t kMaxGroupTagsLength = 32;
 constexpr std::size_t kMaxGroupsInTitle = 6;
-
-constexpr std::size_t kMaxNamesInTitle = 3;
-
-/// Returns the tags of the node that can name a group.
-app_protocols::Tags readGroupTags(const Observations& observed, const MemberStatus& status) {
-    const Product& product = observed.productOf(status);
-    const std::vector<std::string_view>& shown = product.traits().groupTags;
-    app_protocols::Tags tags = product.decodeTags(status.identity()->meta());
-    tags.merge(app_protocols::readDisplayTags(status.identity()->meta()));
-    std::erase_if(tags, [&shown](const auto& tag) {
-        return !shown.empty() && std::ranges::count(shown, tag.first) == 0;
-    });
-    return tags;
-}
-
-/// Returns the node's tags as "key=value", followed by its IPv4 /24 network.
-std::vector<std::string> listTraits(const Observations& observed, const MemberStatus& status) {
-    std::vector<std::string> traits;
-    for (const auto& [key, value] : readGroupTags(observed, status)) {
-        if (key.size() + value.size() < kMaxGroupTagsLength) {
-            traits.push_back(key + "=" + value);
-        }
-    }
-    if (status.address().ip.isV4()) {
-        const std::string address = status.address().ip.toString();
-        traits.push_back(address.substr(0, address.rfind('.')) + ".0/24");
-    }
-    return traits;
-}
 
 /// Returns the values that each tag has among `names`. A missing tag counts as an empty value.
 std::map<std::string, std::set<std::string>> collectTagValues(
@@ -106,68 +75,6 @@ std::string findGroupTags(const RuleContext& context) {
         }
     }
     return best;
-}
-
-std::optional<CommonTrait> findCommonTrait(const Observations& observed,
-                                           const std::vector<std::string>& names) {
-    const ClusterSnapshot& snapshot = observed.snapshot;
-    std::map<std::string, CommonTrait> traits;
-    for (const std::string& name : names) {
-        if (const MemberStatus* status = findStatus(snapshot, name)) {
-            for (const std::string& trait : listTraits(observed, *status)) {
-                ++traits.try_emplace(trait, CommonTrait{trait}).first->second.insideCount;
-            }
-        }
-    }
-    const auto countExceptions = [&names](const CommonTrait& trait) {
-        return names.size() - trait.insideCount + trait.outsideCount;
-    };
-    const auto isPoorFit = [&](const auto& entry) {
-        return countExceptions(entry.second) * kTraitToleranceRatio > entry.second.insideCount;
-    };
-    std::erase_if(traits, isPoorFit);
-    const std::set<std::string_view> group(names.begin(), names.end());
-    std::size_t liveCount = 0;
-    for (std::size_t member = 0; member < snapshot.memberCount() && !traits.empty(); ++member) {
-        const MemberStatus& status = snapshot.status(member);
-        const bool mayBeHealthy =
-            status.verdict() != Verdict::Dead && status.verdict() != Verdict::Left;
-        if (!mayBeHealthy || status.isSwimscopeNode() || group.contains(status.name())) {
-            continue;
-        }
-        ++liveCount;
-        for (const std::string& trait : listTraits(observed, status)) {
-            if (const auto known = traits.find(trait); known != traits.end()) {
-                ++known->second.outsideCount;
-            }
-        }
-        std::erase_if(traits, isPoorFit);
-    }
-    // A trait of all live nodes separates nothing.
-    std::erase_if(
-        traits, [liveCount](const auto& entry) { return entry.second.outsideCount == liveCount; });
-    // A tag wins a tie, because a person has chosen it.
-    const auto best = std::ranges::min_element(traits, {}, [&](const auto& entry) {
-        return std::pair(countExceptions(entry.second), entry.first.find('=') == std::string::npos);
-    });
-    return best == traits.end() ? std::nullopt : std::optional(best->second);
-}
-
-Phrase formatNodeGroup(const std::vector<std::string>& names,
-                       const std::optional<CommonTrait>& trait) {
-    if (!trait) {
-        return formatList(names, kMaxNamesInTitle);
-    }
-    if (names.size() < kMaxNamesInTitle) {
-        return phrase("{0} (all of {1})", formatList(names), trait->name);
-    }
-    if (trait->outsideCount > 0) {
-        return phrase("{0} of the {1} with {2}", trait->insideCount,
-                      trait->insideCount + trait->outsideCount, trait->name);
-    }
-    const std::size_t others = names.size() - trait->insideCount;
-    return others == 0 ? phrase("all of {0}", trait->name)
-                       : phrase("all of {0} and {1} more", trait->name, others);
 }
 
 std::string formatGroupSizes(const NodeGroups& groups) {

@@ -1,6 +1,5 @@
 #pragma once
 
-#include <optional>
 #include <string>
 
 #include "engine/diagnosis/rules/rule.h"
@@ -11,24 +10,6 @@ namespace swimscope::diagnosis {
 /// Returns the tags that match the groups, such as "zone=a | zone=b", or the tag of the smallest
 /// group alone. Returns an empty string if no tag matches.
 std::string findGroupTags(const RuleContext& context);
-/// A tag or subnet that separates a group of nodes from the live nodes.
-struct CommonTrait {
-    /// For example, "zone=a" or "10.0.3.0/24".
-    std::string name;
-    /// Numbers of nodes with the trait inside the group, and of live ones outside it.
-    std::size_t insideCount = 0;
-    std::size_t outsideCount = 0;
-};
-
-/// Returns the trait that best separates `names` from the other live nodes, or nullopt if every
-/// trait has more exceptions than kTraitToleranceRatio allows.
-std::optional<CommonTrait> findCommonTrait(const Observations& observed,
-                                           const std::vector<std::string>& names);
-
-/// Describes the nodes for a title by their trait, such as "all of rack=r010", or by their names.
-Phrase formatNodeGroup(const std::vector<std::string>& names,
-                       const std::optional<CommonTrait>& trait);
-
 /// Formats the group sizes, such as "4 + 3".
 std::string formatGroupSizes(const NodeGroups& groups);
 /// Adds one line of evidence for each group. The culprits are all groups but the largest, or all in

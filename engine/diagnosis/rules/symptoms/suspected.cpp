@@ -2,7 +2,7 @@
 #include <iterator>
 #include <map>
 
-#include "engine/diagnosis/rules/network/group_text.h"
+#include "engine/diagnosis/node_traits.h"
 #include "engine/diagnosis/rules/rule.h"
 #include "engine/diagnosis/state/propagation.h"
 
@@ -156,7 +156,7 @@ void reportJointFailure(const RuleContext& context, SymptomsByNode& byNode, Repo
                       std::back_inserter(names));
     std::ranges::sort(names);
     finding.culprits(names);
-    const Phrase group = formatNodeGroup(names, findCommonTrait(context, names));
+    const Phrase group = formatNodeGroup(names, TraitIndex(context).list(names));
     // Nodes that were already down at the first observation may have failed hours apart.
     const auto dated = std::ranges::count_if(
         nodes, [](const NodeEvidence* node) { return !node->status.isStartTimeEstimated(); });

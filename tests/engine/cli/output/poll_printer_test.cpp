@@ -35,8 +35,8 @@ events::EventRecord findingsRecord(std::vector<diagnosis::Finding> findings) {
 using EventKind = diagnosis::FindingEvent::Kind;
 
 events::EventRecord findingRecord(EventKind kind, const diagnosis::Finding& finding,
-                                  bool hasNewStage = false) {
-    return recordAt(3s, diagnosis::FindingEvent{kind, finding, hasNewStage});
+                                  bool isNotable = false) {
+    return recordAt(3s, diagnosis::FindingEvent{kind, finding, isNotable});
 }
 
 /// Returns a status update in which a is alive and b has the given verdict.
@@ -128,8 +128,8 @@ TEST(PollPrinter, WatchPrintsOnlyChangesAfterFirstReport) {
     EXPECT_EQ(printer.handle(verdictRecord(diagnosis::Verdict::Dead)), "");
     EXPECT_TRUE(printer.handle(recordAt(3s, died)).ends_with("b is dead\n"));
     diagnosis::Finding finding = makeFinding();
-    const auto print = [&](EventKind kind, bool hasNewStage) {
-        return printer.handle(findingRecord(kind, finding, hasNewStage));
+    const auto print = [&](EventKind kind, bool isNotable) {
+        return printer.handle(findingRecord(kind, finding, isNotable));
     };
     EXPECT_NE(print(EventKind::Began, true).find("Group 1"), std::string::npos);
     EXPECT_EQ(print(EventKind::Changed, false), "");

@@ -1,0 +1,56 @@
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "engine/base/phrase.h"
+#include "engine/diagnosis/cluster_status_ref.h"
+#include "engine/diagnosis/finding.h"
+
+namespace swimscope::diagnosis {
+
+/// Findings that are displayed together. An incident is computed when needed and is never stored.
+/// It has no start, duration, evidence or advice of its own, so a wrong grouping cannot make a
+/// false statement. It is valid for as long as its findings are.
+struct Incident {
+    /// The ID of the finding that fired first.
+    std::string id;
+    /// In order of their starts. Never empty.
+    std::vector<const Finding*> findings;
+    /// The finding to show first: an active one, then one that is not acknowledged, the most severe
+    /// one, a cause before a symptom, the longest resolved one, and the first by rule precedence.
+    const Finding* lead = nullptr;
+    /// The highest severity of the active findings, or of all findings if none is active.
+    Severity severity = Severity::Info;
+    /// The nodes at fault in the same findings, without duplicates. Those of `lead` come first.
+    std::vector<std::string> nodes;
+    /// The title of `lead`, or a summary such as "40 nodes down: all of rack=r010", "web-1 down 5
+    /// times, about 15 s each" or "db-1: down, then key mismatch".
+    base::Phrase heading;
+
+    bool isActive() const { return lead->state == FindingState::Active; }
+    bool isAlarm() const { return isActive() && severity != Severity::Info; }
+    /// Returns true if all active findings are acknowledged.
+    bool isAcknowledged() const { return isActive() && lead->isAcknowledged; }
+};
+
+/// Groups findings for display. Two findings share an incident if
+///  - they have the same cause and began within kGroupingWindow (15 s), or
+///  - they share a node at fault and are at most kIncidentGap (5 min) apart.
+///
+/// An outage groups only with outages. An info blames no node. In a finding that names no node, the
+/// cause and subject count as one.
+///
+/// `since` and `until` must be on one clock. A finding without `until` has no end. The result has
+/// the active incidents first, then the more severe ones, outages, confirmed causes, and the newer
+/// ones. The function is pure and thread-safe, and takes O(n log n) time for n node references.
+std::vector<Incident> groupIncidents(std::vector<const Finding*> findings);
+
+/// Returns the active and the recently resolved incidents of `status`, which must outlive them.
+std::vector<Incident> listIncidents(const ClusterStatus& status);
+
+/// Returns the incident that has the finding with this ID, or null.
+const Incident* findIncident(const std::vector<Incident>& incidents, std::string_view findingId);
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,135 @@
+#include "engine/diagnosis/incident_heading.h"
+
+#include <algorithm>
+#include <set>
+
+#include "engine/diagnosis/node_traits.h"
+#include "engine/diagnosis/rules/registry.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+// Each describe function returns an empty phrase if the incident does not have its form.
+
+/// Describes the lead's condition on several nodes.
+Phrase describeSharedCause(const Incident& incident) {
+    const Finding& lead = *incident.lead;
+    if (lead.nodes.size() != 1) {
+        return {};
+    }
+    std::set<std::string> nodes;
+    std::vector<NodeTrait> traits;
+    for (const Finding* finding : incident.findings) {
+        const bool isLikeLead = finding->cause == lead.cause && finding->state == lead.state &&
+                                finding->nodes.size() == 1;
+        if (isLikeLead && nodes.insert(finding->nodes.front()).second) {
+            traits.insert(traits.end(), finding->traits.begin(), finding->traits.end());
+        }
+    }
+    const std::size_t others = nodes.size() - 1;
+    if (others == 0) {
+        return {};
+    }
+    if (const auto& title = findRule(lead.cause).groupTitle) {
+        return phrase(*title, nodes.size(), formatNodeGroup({nodes.begin(), nodes.end()}, traits));
+    }
+    return plural(others, "{0} (and {1} more node)", "{0} (and {1} more nodes)", lead.text, others);
+}
+
+Phrase nameCondition(const Finding& finding) {
+    if (finding.cause == CauseCode::Dead) {
+        return phrase("down");
+    }
+    if (finding.cause == CauseCode::KeyMismatch) {
+        return phrase("key mismatch");
+    }
+    const Phrase& name = findRule(finding.cause).candidate.name;
+    return name.empty() ? base::verbatim(finding.code()) : name;
+}
+
+/// Describes two successive causes on one node, one of which is the lead's.
+Phrase describeSuccession(const Incident& incident) {
+    const Finding& lead = *incident.lead;
+    if (lead.nodes.size() != 1 || isSymptom(lead.cause)) {
+        return {};
+    }
+    const auto format = [](const Finding& first, const Finding& second) {
+        return phrase("{0}: {1}, then {2}", first.nodes.front(), nameCondition(first),
+                      nameCondition(second));
+    };
+    Phrase heading;
+    for (const Finding* other : incident.findings) {
+        if (other->nodes != lead.nodes || other->cause == lead.cause || isSymptom(other->cause)) {
+            continue;
+        }
+        if (other->until && *other->until <= lead.since) {
+            heading = format(*other, lead);
+        } else if (lead.until && *lead.until <= other->since) {
+            return format(lead, *other);
+        }
+    }
+    return heading;
+}
+
+/// Returns the median duration if all periods were observed completely and are similar.
+std::optional<base::Duration> findTypicalDuration(const std::vector<const Finding*>& findings) {
+    std::vector<base::Duration> durations;
+    for (const Finding* finding : findings) {
+        if (!finding->until || !finding->isStartObserved() || !finding->isEndObserved()) {
+            return std::nullopt;
+        }
+        durations.emplace_back(
+            std::chrono::ceil<std::chrono::seconds>(*finding->until - finding->since));
+    }
+    std::ranges::sort(durations);
+    if (durations.back() / 2 >= durations.front()) {
+        return std::nullopt;
+    }
+    return durations[durations.size() / 2];
+}
+
+/// Describes a repetition of the lead's condition.
+Phrase describeRepetition(const Incident& incident) {
+    const Finding& lead = *incident.lead;
+    // Symptoms and sampled evidence can lapse while the fault continues.
+    if (isSymptom(lead.cause) || findRule(lead.cause).detection != Detection::Prompt) {
+        return {};
+    }
+    const bool isNodeDown = lead.cause == CauseCode::Dead && lead.nodes.size() == 1;
+    std::vector<const Finding*> periods;
+    for (const Finding* finding : incident.findings) {
+        if (isSymptom(finding->cause)) {
+            continue;
+        }
+        const bool isSame = finding->cause == lead.cause && finding->nodes == lead.nodes;
+        if (isSame && (isNodeDown || finding->text == lead.text)) {
+            periods.push_back(finding);
+        } else if (finding->cause == CauseCode::CrashLoop) {
+            // The further exits have no findings of their own, so the count would be too low.
+            return {};
+        }
+    }
+    if (periods.size() < 2) {
+        return {};
+    }
+    Phrase heading = isNodeDown ? phrase("{0} down {1} times", lead.nodes.front(), periods.size())
+                                : phrase("{0}, {1} times", lead.text, periods.size());
+    if (const std::optional<base::Duration> duration = findTypicalDuration(periods)) {
+        return phrase("{0}, about {1} each", heading, formatDuration(*duration));
+    }
+    return heading;
+}
+
+}  // namespace
+
+Phrase formatHeading(const Incident& incident) {
+    for (const auto describe : {describeSharedCause, describeSuccession, describeRepetition}) {
+        if (Phrase heading = describe(incident); !heading.empty()) {
+            return heading;
+        }
+    }
+    return incident.lead->text;
+}
+
+}  // namespace swimscope::diagnosis
