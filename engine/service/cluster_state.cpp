@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/diagnosis/incident.h"
 #include "engine/events/ping_results.h"
 #include "engine/service/limits.h"
 
@@ -25,11 +26,12 @@ Level levelOf(diagnosis::Severity severity) {
 }
 
 void handleFinding(ClusterState& state, const diagnosis::FindingEvent& event,
-                   const LogHandler& log) {
+                   const diagnosis::Incident* incident, const LogHandler& log) {
     using Kind = diagnosis::FindingEvent::Kind;
     const Finding& finding = *event.finding;
-    if (event.kind == Kind::Began) {
-        ++state.findingsStarted[finding.cause];
+    const std::string& incidentId = incident ? incident->id : finding.id;
+    if (event.kind == Kind::Began && incidentId == finding.id) {
+        ++state.incidentsStarted[finding.cause];
     }
     if (event.kind != Kind::Changed || event.isNotable) {
         const char* const step =
@@ -37,8 +39,16 @@ void handleFinding(ClusterState& state, const diagnosis::FindingEvent& event,
         log(finding.isAlarm() ? levelOf(finding.severity) : Level::Info,
             "finding " + finding.id + " " + step + ": " +
                 diagnosis::severityName(finding.severity) + " " + finding.code() + ": " +
-                finding.text.english());
+                finding.text.english() + " (incident " + incidentId + ")");
     }
+}
+
+void handleFindingEvents(ClusterState& state, const LogHandler& log) {
+    const std::vector<diagnosis::Incident> incidents = diagnosis::listIncidents(*state.status);
+    for (const diagnosis::FindingEvent& event : state.findingEvents) {
+        handleFinding(state, event, diagnosis::findIncident(incidents, event.finding->id), log);
+    }
+    state.findingEvents.clear();
 }
 
 void updatePings(ClusterState& state, const events::EventRecord& record) {
@@ -80,8 +90,9 @@ void ClusterState::handle(const events::EventRecord& record, const LogHandler& l
     } else if (const auto* update = std::get_if<events::StatusUpdated>(event)) {
         updateEpoch(*this, record);
         status = update->status;
+        handleFindingEvents(*this, log);
     } else if (const auto* finding = std::get_if<diagnosis::FindingEvent>(event)) {
-        handleFinding(*this, *finding, log);
+        findingEvents.push_back(*finding);
     } else if (const auto* change = std::get_if<diagnosis::Change>(event)) {
         changes[change->kind] += std::max<std::size_t>(change->newcomers.size(), 1);
     } else if (const auto* metrics = std::get_if<events::PollerMetrics>(event)) {
@@ -108,7 +119,7 @@ void ClusterState::resetSession() {
     ClusterState next;
     next.name = name;
     next.sessionFailures = sessionFailures;
-    next.findingsStarted = findingsStarted;
+    next.incidentsStarted = incidentsStarted;
     next.changes = changes;
     *this = std::move(next);
 }

@@ -8,6 +8,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "engine/base/time.h"
 #include "engine/diagnosis/cluster_status.h"
@@ -33,13 +34,15 @@ struct ClusterState {
     bool isSessionRunning = false;
     std::uint64_t sessionFailures = 0;
     recording::RecordingState history;
-    std::map<diagnosis::CauseCode, std::uint64_t> findingsStarted;
+    std::map<diagnosis::CauseCode, std::uint64_t> incidentsStarted;
     std::map<diagnosis::Change::Kind, std::uint64_t> changes;
 
     // The remaining fields belong to the current session.
 
     /// Never null.
     diagnosis::ClusterStatusRef status = std::make_shared<const diagnosis::ClusterStatus>();
+    /// The events that await the next status, which determines their incidents.
+    std::vector<diagnosis::FindingEvent> findingEvents;
     /// Wall-clock time of the session's base::Instant zero.
     base::WallTime epoch;
     std::optional<Round> lastRound;

@@ -20,8 +20,8 @@ inline constexpr base::Duration kHttpTimeout = std::chrono::seconds(10);
 
 /// Maximum number of series per cluster. The series that name a node are omitted first.
 inline constexpr std::size_t kMaxSeriesPerCluster = 400;
-/// Maximum numbers of findings and of nodes that have their own series, per cluster.
-inline constexpr std::size_t kMaxExportedFindings = 50;
+/// Maximum numbers of incidents and of nodes that have their own series, per cluster.
+inline constexpr std::size_t kMaxExportedIncidents = 50;
 inline constexpr std::size_t kMaxNodeSeries = 100;
 /// Lengths in bytes at which a node name in a label, and any other label, is truncated.
 inline constexpr std::size_t kMaxNodeLabelBytes = 128;

@@ -8,6 +8,7 @@
 
 #include "engine/base/text_list.h"
 #include "engine/diagnosis/cluster_status.h"
+#include "engine/diagnosis/incident.h"
 #include "engine/diagnosis/ping/ping_statistics.h"
 #include "engine/diagnosis/rules/registry.h"
 #include "engine/products/products.h"
@@ -18,6 +19,7 @@ namespace swimscope::service {
 namespace {
 
 using diagnosis::ClusterStatus;
+using diagnosis::Incident;
 
 /// A metric family. The name omits the prefix "swimscope_". A name that ends in "_total" is a
 /// counter, and any other name is a gauge.
@@ -158,9 +160,9 @@ void addEventCounters(MetricWriter& out, const ClusterState& cluster) {
                 {{"kind", diagnosis::changeName(kind)}});
     }
     for (const diagnosis::CauseCode code : products::all().causes()) {
-        const auto count = cluster.findingsStarted.find(code);
-        out.add({"findings_started_total", "Findings that became active, by cause."},
-                count == cluster.findingsStarted.end() ? 0 : count->second,
+        const auto count = cluster.incidentsStarted.find(code);
+        out.add({"findings_started_total", "Incidents that began, by their first cause."},
+                count == cluster.incidentsStarted.end() ? 0 : count->second,
                 {{"cause", diagnosis::causeName(code)}});
     }
 }
@@ -203,46 +205,53 @@ void addServerMetrics(MetricWriter& out, const ClusterStatus& status) {
     }
 }
 
-void addFindingCounts(MetricWriter& out, const ClusterStatus& status) {
+void addIncidentCounts(MetricWriter& out, std::span<const Incident> incidents) {
     std::map<std::pair<std::string_view, diagnosis::Severity>, std::size_t> counts;
     for (const diagnosis::CauseCode code : products::all().causes()) {
         const diagnosis::Rule& rule = diagnosis::findRule(code);
         counts[{rule.code, rule.severity}] = 0;
     }
-    for (const diagnosis::Finding& finding : status.findings) {
-        if (finding.state == diagnosis::FindingState::Active) {
-            ++counts[{finding.code(), finding.severity}];
-        }
+    for (const Incident& incident : incidents) {
+        ++counts[{incident.lead->code(), incident.severity}];
     }
     for (const auto& [key, count] : counts) {
-        out.add({"findings", "Active findings by cause and severity."}, count,
+        out.add({"findings", "Active incidents by leading cause and severity."}, count,
                 {{"cause", key.first}, {"severity", diagnosis::severityName(key.second)}});
     }
 }
 
-void addFindingDetails(MetricWriter& out, const ClusterState& cluster) {
-    const std::span<const diagnosis::Finding> findings = cluster.status->findings;
-    for (const auto& finding : findings.first(std::min(findings.size(), kMaxExportedFindings))) {
+/// Returns the lead's advice. Under a heading that covers more, the lead's title precedes it.
+std::string formatAdvice(const Incident& incident) {
+    const diagnosis::Finding& lead = *incident.lead;
+    if (incident.heading == lead.text) {
+        return lead.advice.english();
+    }
+    return lead.text.english() + ". " + lead.advice.english();
+}
+
+void addIncidentDetails(MetricWriter& out, std::span<const Incident> incidents,
+                        base::WallTime epoch) {
+    for (const auto& incident :
+         incidents.first(std::min(incidents.size(), kMaxExportedIncidents))) {
         std::string nodes;
-        for (const std::string& node : finding.nodes) {
+        for (const std::string& node : incident.nodes) {
             base::appendItem(nodes, ", ", node);
         }
-        out.add({"finding_info", "Description of a finding. The value is always 1."}, 1,
-                {{"id", finding.id},
-                 {"cause", finding.code()},
-                 {"title", finding.text.english()},
+        out.add({"finding_info", "Description of an active incident. Always 1."}, 1,
+                {{"id", incident.id},
+                 {"cause", incident.lead->code()},
+                 {"title", incident.heading.english()},
                  {"nodes", nodes},
-                 {"advice", finding.advice.english()}});
+                 {"advice", formatAdvice(incident)}});
         // With honor_labels, an empty label keeps Prometheus from adding the target's own `node`.
-        const std::string onlyNode = finding.nodes.size() == 1 ? finding.nodes.front() : "";
-        out.add({"finding_active", "Whether a finding is active (1) or recovering (0)."},
-                finding.state == diagnosis::FindingState::Active,
-                {{"id", finding.id},
-                 {"severity", diagnosis::severityName(finding.severity)},
+        const std::string onlyNode = incident.nodes.size() == 1 ? incident.nodes.front() : "";
+        out.add({"finding_active", "Active incidents. Always 1."}, 1,
+                {{"id", incident.id},
+                 {"severity", diagnosis::severityName(incident.severity)},
                  {"node", onlyNode}});
-        const base::WallTime since = cluster.epoch + finding.since.time_since_epoch();
-        out.add({"finding_start_time_seconds", "Start time of a finding."}, toUnixSeconds(since),
-                {{"id", finding.id}});
+        out.add({"finding_start_time_seconds", "Start time of an incident's leading finding."},
+                toUnixSeconds(epoch + incident.lead->since.time_since_epoch()),
+                {{"id", incident.id}});
     }
 }
 
@@ -293,7 +302,9 @@ void addDiagnosisMetrics(MetricWriter& out, const ClusterState& cluster) {
         out.add({"cluster_status", "Whether the cluster has this status."},
                 status.headline.health == health, {{"status", diagnosis::healthName(health)}});
     }
-    addFindingCounts(out, status);
+    std::vector<Incident> incidents = diagnosis::listIncidents(status);
+    std::erase_if(incidents, [](const Incident& incident) { return !incident.isActive(); });
+    addIncidentCounts(out, incidents);
     if (cluster.isUp()) {
         addNodeCounts(out, status);
         addPartitionMetrics(out, status);
@@ -301,7 +312,7 @@ void addDiagnosisMetrics(MetricWriter& out, const ClusterState& cluster) {
         addPingMetrics(out, cluster);
     }
     // The details come last, so that only they can reach the series limit.
-    addFindingDetails(out, cluster);
+    addIncidentDetails(out, incidents, cluster.epoch);
     if (cluster.isUp()) {
         addNodeDetails(out, status);
     }

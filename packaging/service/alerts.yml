@@ -3,71 +3,32 @@
 groups:
   - name: swimscope-findings
     rules:
-      # Keeps the last description of a finding for its alert while the service is stopped.
-      # The advice is dropped once the finding has ended.
-      - record: id:swimscope_finding_info:last
-        expr: |
-          swimscope_finding_info
-          or on (cluster, id)
-          (
-            id:swimscope_finding_info:last unless on (cluster) swimscope_cluster_up == 1
-            or on (cluster, id)
-            max without (advice) (id:swimscope_finding_info:last)
-          ) and on (cluster, id) ALERTS{alertname="SwimscopeFinding"}
-
-      # The active time replaces a `for` clause, which each relapse would restart. The subquery makes
-      # it independent of the scrape interval.
+      # The active time replaces a `for` clause, which each repetition of a fault would restart. The
+      # subquery makes it independent of the scrape interval.
       - record: id:swimscope_finding_active:seconds5m
-        expr: |
-          5 * sum_over_time(
-            max by (cluster, id, severity, node) (swimscope_finding_active{severity!="info"})[5m:5s]
-          )
+        expr: 5 * sum_over_time(max by (cluster, id, severity, node) (swimscope_finding_active)[5m:5s])
 
-      # One alert per finding. The first case that applies provides its labels.
+      # Fires for an incident, not for each of its findings.
       - alert: SwimscopeFinding
         expr: |
-          max by (cluster, id, severity, node) (
-            # The finding has been active with these labels for a minute, or half a minute if critical.
-            swimscope_finding_active == 1
-              and on (cluster, id, severity, node) (
-                id:swimscope_finding_active:seconds5m > 60
-                or id:swimscope_finding_active:seconds5m{severity="critical"} > 30
-              )
-            or on (cluster, id)
-            # A change of the node does not delay the first alert of a severity.
-            swimscope_finding_active == 1
-              and on (cluster, id, severity) (
-                sum without (node) (id:swimscope_finding_active:seconds5m) > 60
-                or sum without (node) (id:swimscope_finding_active:seconds5m{severity="critical"}) > 30
-              )
-              unless on (cluster, id, severity) ALERTS{alertname="SwimscopeFinding"}
-            or on (cluster, id)
-            # An alert continues during the recovery, between episodes and while the service is stopped.
-            ALERTS{alertname="SwimscopeFinding"} and on (cluster, id) (
-              last_over_time(swimscope_finding_active{severity!="info"}[2m])
-              or
-              last_over_time(swimscope_finding_active[7m]) unless on (cluster) swimscope_cluster_up == 1
-            )
-          )
+          (
+            id:swimscope_finding_active:seconds5m{severity="warning"} > 60
+            or id:swimscope_finding_active:seconds5m{severity="critical"} > 30
+          ) and on (cluster, id, severity, node) swimscope_finding_active
+        keep_firing_for: 2m
         annotations:
           summary: >-
-            {{ with printf "id:swimscope_finding_info:last{cluster=%q, id=%q}" $labels.cluster $labels.id | query }}
-            {{- with (first .).Labels -}}
-            {{ .title }}
-            {{- end }}{{ end }}
+            {{ range printf "topk(1, swimscope_finding_info{cluster=%q, id=%q})" $labels.cluster $labels.id | query -}}
+            {{ .Labels.title }}{{ end }}
           description: >-
-            {{ with printf "id:swimscope_finding_info:last{cluster=%q, id=%q}" $labels.cluster $labels.id | query }}
-            {{- with (first .).Labels -}}
-            {{ with .nodes }}Nodes: {{ . }}. {{ end }}{{ or .advice "The fault is no longer detected." }}
-            {{- end }}{{ end }}
+            {{ range printf "topk(1, swimscope_finding_info{cluster=%q, id=%q})" $labels.cluster $labels.id | query -}}
+            {{ with .Labels.nodes }}Nodes: {{ . }}. {{ end }}{{ .Labels.advice }}{{ end }}
           cause: >-
-            {{ with printf "id:swimscope_finding_info:last{cluster=%q, id=%q}" $labels.cluster $labels.id | query -}}
-            {{ first . | label "cause" }}
-            {{- end }}
+            {{ range printf "topk(1, swimscope_finding_info{cluster=%q, id=%q})" $labels.cluster $labels.id | query -}}
+            {{ .Labels.cause }}{{ end }}
           documentation: >-
-            {{ with printf "id:swimscope_finding_info:last{cluster=%q, id=%q}" $labels.cluster $labels.id | query -}}
-            file:///usr/share/doc/swimscope-node/reference/findings.md#{{ first . | label "cause" }}
-            {{- end }}
+            {{ range printf "topk(1, swimscope_finding_info{cluster=%q, id=%q})" $labels.cluster $labels.id | query -}}
+            file:///usr/share/doc/swimscope-node/reference/findings.md#{{ .Labels.cause }}{{ end }}
 
   - name: swimscope-service
     rules:
@@ -76,10 +37,8 @@ groups:
         expr: |
           swimscope_cluster_up == 0 and swimscope_session_running == 1
           unless on (cluster, instance) (
-            swimscope_finding_active == 1 and on (cluster, id) (
-              swimscope_finding_active{severity="critical"}
-              or swimscope_finding_info{cause=~"wrong-key|no-key|not-encrypted|label"}
-            )
+            swimscope_finding_active{severity="critical"}
+            or swimscope_finding_info{cause=~"wrong-key|no-key|not-encrypted|label"}
           )
         for: 1m
         labels:

@@ -45,6 +45,16 @@ protected:
         finding.since = base::Instant(std::chrono::seconds(90));
     }
 
+    void resolveFirstFinding() {
+        diagnosis::Finding finding = m_status.findings.front();
+        finding.state = diagnosis::FindingState::Resolved;
+        finding.until = m_now;
+        m_status.findings.erase(m_status.findings.begin());
+        m_status.resolvedFindings.emplace_back(finding);
+        handle(diagnosis::FindingEvent{diagnosis::FindingEvent::Kind::Ended, finding});
+        publish();
+    }
+
     /// Returns the lines of the series that contain `part`.
     std::vector<std::string> scrape(const std::string& part) const {
         std::istringstream text(formatMetrics({}, {&m_state, 1}));
@@ -89,6 +99,7 @@ TEST_F(Metrics, TheWorstCaseOfAThousandNodesHasAtMost400SeriesAndEveryCount) {
         addDeadNode("node-" + std::to_string(i));
         addFinding(products::all().causes()[i / 3 % products::all().causes().size()],
                    static_cast<Severity>(i % 3), "node-" + std::to_string(i));
+        m_status.findings.back().since += std::chrono::minutes(i);
     }
     m_status.pools.emplace_back().hasServers = true;
     publish();
@@ -112,7 +123,7 @@ TEST_F(Metrics, HostileNamesAreEscapedBoundedAndUnique) {
                      prefix + std::string(128, 'x') + R"(...",verdict="dead"} 1)"}));
 }
 
-TEST_F(Metrics, FindingsStayExportedWithoutAConnectionAndDuringTheRecovery) {
+TEST_F(Metrics, AnIncidentIsExportedUntilItEndsAlsoWithoutAConnection) {
     addFinding(CauseCode::Hung, Severity::Warning, "db");
     m_status.connectionLostSince = base::Instant();
     publish();
@@ -122,35 +133,42 @@ TEST_F(Metrics, FindingsStayExportedWithoutAConnectionAndDuringTheRecovery) {
                R"(swimscope_finding_info{cluster="prod",id="db",cause="hung",)"
                R"(title="Title",nodes="db",advice=""} 1)",
                R"(swimscope_finding_start_time_seconds{cluster="prod",id="db"} 1799999990)"}));
-    m_status.findings[0].state = diagnosis::FindingState::Recovering;
-    publish();
-    EXPECT_TRUE(scrape("finding_active").at(0).ends_with(" 0"));
+    resolveFirstFinding();
+    EXPECT_EQ(scrape("swimscope_finding_"), Lines{});
 }
 
-TEST_F(Metrics, AFindingAboutSeveralNodesHasAnEmptyNodeLabel) {
-    addFinding(CauseCode::Hung, Severity::Warning, "db");
-    m_status.findings[0].nodes.emplace_back("web");
+TEST_F(Metrics, NodesThatFailTogetherHaveOneSeriesWithTheFirstId) {
+    addFinding(CauseCode::Dead, Severity::Warning, "db");
+    addFinding(CauseCode::Dead, Severity::Warning, "web");
+    m_status.findings[0].advice = base::verbatim("Restart db.");
     publish();
-    EXPECT_TRUE(scrape("finding_active").at(0).ends_with(R"(,node=""} 1)"));
+    const std::string prefix =
+        R"(swimscope_finding_active{cluster="prod",id="db",severity="warning",)";
+    EXPECT_EQ(scrape("finding_active"), Lines{prefix + R"(node=""} 1)"});
+    EXPECT_TRUE(scrape(R"(cause="dead",severity="warning")").at(0).ends_with(" 1"));
+    EXPECT_TRUE(scrape("2 nodes down")
+                    .at(0)
+                    .ends_with(R"(nodes="db, web",advice="Title. Restart db."} 1)"));
+    resolveFirstFinding();
+    EXPECT_EQ(scrape("finding_active"), Lines{prefix + R"(node="web"} 1)"});
 }
 
-TEST_F(Metrics, AFindingIsCountedOnceAndLoggedAtEachStage) {
+TEST_F(Metrics, AnIncidentIsCountedOnceAndEachFindingIsLogged) {
     using enum diagnosis::FindingEvent::Kind;
     addFinding(CauseCode::Hung, Severity::Warning, "db");
-    diagnosis::Finding& finding = m_status.findings[0];
+    addFinding(CauseCode::Hung, Severity::Warning, "web");
     for (const auto kind : {Began, Changed, Restored}) {
-        handle(diagnosis::FindingEvent{kind, finding});
+        handle(diagnosis::FindingEvent{kind, m_status.findings[0]});
     }
-    finding.state = diagnosis::FindingState::Recovering;
-    handle(diagnosis::FindingEvent{Changed, finding, /*isNotable=*/true});
-    finding.state = diagnosis::FindingState::Resolved;
-    handle(diagnosis::FindingEvent{Ended, finding});
+    handle(diagnosis::FindingEvent{Began, m_status.findings[1]});
+    publish();
+    resolveFirstFinding();
     EXPECT_EQ(scrape("cause=\"hung\"}"),
               Lines{R"(swimscope_findings_started_total{cluster="prod",cause="hung"} 1)"});
-    EXPECT_EQ(m_log, (Lines{"finding db active: warning hung: Title",
-                            "finding db restored: warning hung: Title",
-                            "finding db recovering: warning hung: Title",
-                            "finding db resolved: warning hung: Title"}));
+    EXPECT_EQ(m_log, (Lines{"finding db active: warning hung: Title (incident db)",
+                            "finding db restored: warning hung: Title (incident db)",
+                            "finding web active: warning hung: Title (incident db)",
+                            "finding db resolved: warning hung: Title (incident db)"}));
 }
 
 TEST_F(Metrics, RttPercentilesCoverTheLastMinute) {

@@ -4,17 +4,17 @@ rule_files:
 evaluation_interval: 15s
 
 tests:
-  - name: a revised cause and a service stop of five minutes keep one alert
+  - name: a new leading cause and a service stop of 90 seconds keep one alert and its annotations
     interval: 15s
     input_series:
       - series: swimscope_finding_active{instance="host:9946", cluster="prod", id="a", severity="warning"}
-        values: 1x11 stale _x20 1x6 stale
+        values: 1x11 stale _x5 1x21 stale
       - series: 'swimscope_finding_info{instance="host:9946", cluster="prod", id="a", cause="unreachable", title="Node unreachable: n6", nodes="n6", advice="Check n6."}'
         values: 1x7 stale
       - series: 'swimscope_finding_info{instance="host:9946", cluster="prod", id="a", cause="dead", title="Node down: n6", nodes="n6", advice="Check n6."}'
-        values: _x8 1x3 stale _x20 1x6 stale
+        values: _x8 1x3 stale _x5 1x21 stale
       - series: swimscope_cluster_up{instance="host:9946", cluster="prod"}
-        values: 1x11 stale _x19 0 1x40
+        values: 1x11 stale _x4 0 1x55
     alert_rule_test:
       - {eval_time: 45s, alertname: SwimscopeFinding}
       - eval_time: 2m
@@ -26,16 +26,8 @@ tests:
               description: "Nodes: n6. Check n6."
               cause: dead
               documentation: file:///usr/share/doc/swimscope-node/reference/findings.md#dead
-      - {eval_time: 7m45s, alertname: SwimscopeFinding, exp_alerts: *dead}
-      - eval_time: 11m
-        alertname: SwimscopeFinding
-        exp_alerts:
-          - exp_labels: {cluster: prod, id: a, severity: warning}
-            exp_annotations:
-              summary: "Node down: n6"
-              description: "Nodes: n6. The fault is no longer detected."
-              cause: dead
-              documentation: file:///usr/share/doc/swimscope-node/reference/findings.md#dead
+      - {eval_time: 4m15s, alertname: SwimscopeFinding, exp_alerts: *dead}
+      - {eval_time: 11m, alertname: SwimscopeFinding, exp_alerts: *dead}
       - {eval_time: 12m, alertname: SwimscopeFinding}
     # The alert fires without a gap from minute 1 to minute 12.
     promql_expr_test:
@@ -59,7 +51,7 @@ tests:
         exp_samples:
           - {labels: '{id="a", severity="critical"}', value: 58}
 
-  - name: a second finding has its own alert, and info has none
+  - name: a second incident has its own alert, and info has none
     interval: 15s
     input_series:
       - series: swimscope_finding_active{instance="host:9946", cluster="prod", id="a", severity="warning"}
@@ -77,22 +69,7 @@ tests:
           - {labels: '{id="a", severity="warning"}', value: 57}
           - {labels: '{id="b", severity="warning"}', value: 37}
 
-  - name: a recovery continues an alert but starts none
-    interval: 15s
-    input_series:
-      - series: swimscope_finding_active{instance="host:9946", cluster="prod", id="a", severity="warning"}
-        values: 1x7 0x31 stale
-      - series: swimscope_finding_active{instance="host:9946", cluster="prod", id="b", severity="warning"}
-        values: 1x2 0x57
-      - series: swimscope_cluster_up{instance="host:9946", cluster="prod"}
-        values: 1x60
-    promql_expr_test:
-      - expr: *firing_samples
-        eval_time: 15m
-        exp_samples:
-          - {labels: '{id="a", severity="warning"}', value: 44}
-
-  - name: an escalation replaces the alert without a gap or an overlap
+  - name: an escalation fires a critical alert before the warning resolves
     interval: 15s
     input_series:
       - series: swimscope_finding_active{instance="host:9946", cluster="prod", id="a", severity="warning"}
@@ -105,14 +82,14 @@ tests:
       - expr: *firing_samples
         eval_time: 15m
         exp_samples:
-          - {labels: '{id="a", severity="warning"}', value: 18}
+          - {labels: '{id="a", severity="warning"}', value: 24}
           - {labels: '{id="a", severity="critical"}', value: 39}
 
-  - name: episodes of 30 seconds fire one alert from the second on, unless they are rare
+  - name: repetitions of 30 seconds fire one alert from the second on, unless they are rare
     interval: 15s
     input_series:
       - series: swimscope_finding_active{cluster="prod", id="a", severity="critical"}
-        values: 1 1 0 stale _x4 1 1 0 stale _x4 1 1 0 stale _x4 1 1 0 stale _x4 1 1 0 stale _x4 1 1 0 stale _x4 1 1 0 stale _x4 1 1 0 stale _x4
+        values: 1 1 stale _x5 1 1 stale _x5 1 1 stale _x5 1 1 stale _x5 1 1 stale _x5 1 1 stale _x5 1 1 stale _x5 1 1 stale _x5
       - series: swimscope_finding_active{cluster="prod", id="b", severity="warning"}
         values: 1 1 stale _x17 1 1 stale _x17 1 1 stale _x17
       - {series: 'swimscope_cluster_up{cluster="prod"}', values: 1x60}
@@ -134,7 +111,7 @@ tests:
       - expr: *firing_samples
         eval_time: 15m
         exp_samples:
-          - {labels: '{id="a", severity="warning", node="n1"}', value: 20}
+          - {labels: '{id="a", severity="warning", node="n1"}', value: 24}
           - {labels: '{id="a", severity="warning"}', value: 37}
 
   - name: the last node to recover gets no alert of its own
@@ -143,34 +120,15 @@ tests:
       - series: swimscope_finding_active{cluster="prod", id="a", severity="warning"}
         values: 1x19 stale
       - series: swimscope_finding_active{cluster="prod", id="a", severity="warning", node="n1"}
-        values: _x20 1 1 0x7 stale
+        values: _x20 1 1 stale
       - {series: 'swimscope_cluster_up{cluster="prod"}', values: 1x60}
     promql_expr_test:
       - expr: *firing_samples
         eval_time: 15m
         exp_samples:
-          - {labels: '{id="a", severity="warning"}', value: 34}
+          - {labels: '{id="a", severity="warning"}', value: 24}
 
-  - name: changing nodes delay neither an alert nor its escalation
-    interval: 15s
-    input_series:
-      - series: swimscope_finding_active{cluster="prod", id="a", severity="warning", node="n1"}
-        values: 1 1 1 stale
-      - series: swimscope_finding_active{cluster="prod", id="a", severity="warning", node="n2"}
-        values: _x3 1 1 1 stale
-      - series: swimscope_finding_active{cluster="prod", id="a", severity="critical", node="n3"}
-        values: _x6 1 1 stale
-      - series: swimscope_finding_active{cluster="prod", id="a", severity="critical"}
-        values: _x8 1x52
-      - {series: 'swimscope_cluster_up{cluster="prod"}', values: 1x60}
-    promql_expr_test:
-      - expr: *firing_samples
-        eval_time: 15m
-        exp_samples:
-          - {labels: '{id="a", severity="warning", node="n2"}', value: 4}
-          - {labels: '{id="a", severity="critical"}', value: 53}
-
-  - name: an alert resolves if its finding becomes info
+  - name: an alert resolves if its incident becomes info
     interval: 15s
     input_series:
       - series: swimscope_finding_active{cluster="prod", id="a", severity="warning"}
@@ -198,7 +156,7 @@ tests:
         exp_samples:
           - {labels: '{id="a", severity="warning"}', value: 57}
 
-  - name: the alert of a removed cluster resolves, and a brief finding never fires
+  - name: the alert of a removed cluster resolves, and a brief incident never fires
     interval: 15s
     input_series:
       - series: swimscope_finding_active{instance="host:9946", cluster="prod", id="a", severity="warning"}
