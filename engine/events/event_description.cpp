@@ -421,16 +421,11 @@ Description describe(const diagnosis::FindingEvent& event, const Context&) {
                             .category = Category::Findings,
                             .source = phrase("diagnosis"),
                             .message = finding.text};
-    if (event.kind == diagnosis::FindingEvent::Kind::Changed) {
-        if (!event.isNotable || finding.stages.empty()) {
-            return std::nullopt;
-        }
-        result.message = finding.stages.back().text;
+    if (event.kind == diagnosis::FindingEvent::Kind::Changed && !event.isNotable) {
+        return std::nullopt;
     }
     if (finding.state == diagnosis::FindingState::Resolved) {
         result.kind = phrase("resolved");
-    } else if (finding.state == diagnosis::FindingState::Recovering) {
-        result.kind = phrase("recovering");
     } else {
         result.severity = toEventSeverity(finding.severity);
     }

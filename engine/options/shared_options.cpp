@@ -102,7 +102,8 @@ void addPackets(CLI::App& app, bool& printsPackets) {
 }
 
 void addShowAll(CLI::App& app, bool& showAll) {
-    app.add_flag("--all", showAll, "List every node and finding (default: fewer than 100 lines)");
+    app.add_flag("--all", showAll,
+                 "List every node, finding and evidence line (default: fewer than 100 lines)");
 }
 
 void addVersion(CLI::App& app) {

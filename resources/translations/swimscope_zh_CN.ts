@@ -5942,10 +5942,6 @@
             <translation>失效节点 {0} 已被所有节点清除</translation>
         </message>
         <message>
-            <source>recovering</source>
-            <translation>恢复中</translation>
-        </message>
-        <message>
             <source>at least {0}</source>
             <translation>至少 {0}</translation>
         </message>

@@ -29,7 +29,7 @@ void printNodeEvents(const Records& records, bool isJson) {
             findings.setStatus(updated->status, now);
             findings.finishRound(now);
         } else if (const auto* finding = std::get_if<diagnosis::FindingEvent>(&record.event)) {
-            findings.format(*finding, now);
+            findings.add(*finding, now);
         }
     }
     repeats.takeAll();

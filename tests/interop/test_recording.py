@@ -64,10 +64,8 @@ class RecordingTest(DiagnosisCase):
         """Compares all keys. Times may differ slightly, because the clocks are read separately."""
         def split(objects):
             lines = [copy.deepcopy(line) for line in objects if line["event"] == event]
-            parts = [part for line in lines for key in ("stages", "episodes")
-                     for part in line.get(key, [])]
-            return lines, [seconds(part.pop(key)) for part in lines + parts for key in TIME_KEYS
-                           if key in part]
+            return lines, [seconds(line.pop(key)) for line in lines for key in TIME_KEYS
+                           if key in line]
         (live_lines, live_times), (lines, times) = split(live), split(replayed)
         self.assertTrue(live_lines, event)
         self.assertEqual(lines, live_lines)

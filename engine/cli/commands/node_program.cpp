@@ -292,7 +292,7 @@ void NodeProgram::printEvent(const events::EventRecord& record) {
     } else if (std::holds_alternative<diagnosis::Change>(record.event)) {
         m_findings.noteChange();
     } else if (const auto* finding = std::get_if<diagnosis::FindingEvent>(&record.event)) {
-        m_loop.print(m_findings.format(*finding, now));
+        m_findings.add(*finding, now);
     } else if (round != nullptr && round->done) {
         m_loop.print(m_findings.finishRound(now));
     } else if (m_json) {

@@ -162,7 +162,7 @@ int runStatus(const PollProgramOptions& options, const Stdio& stdio) {
 
 const PollCommandDefinition kStatusCommand{
     "Discover the cluster through these nodes",
-    "Prints the status, the findings, the nodes and the checks in fewer than 100 lines. Above 40\n"
+    "Prints the status, the incidents, the nodes and the checks in under 100 lines. Above 40\n"
     "nodes, only those with problems are listed. If the member lists contain more than 256 hosts\n"
     "outside the subnets (/24, or /64 for IPv6) of the given addresses, those hosts are polled\n"
     "only with --any-subnet.\n"

@@ -7,17 +7,10 @@ namespace swimscope::cli {
 /// Returns true if the status is Converging, and no active finding reports the reason already.
 static bool mayConverge(const diagnosis::ClusterStatus& status) {
     const auto reportsReason = [&status](const diagnosis::Finding& finding) {
-        return finding.state == diagnosis::FindingState::Active &&
-               finding.nodes == status.headline.nodes;
+        return finding.nodes == status.headline.nodes;
     };
     return status.headline.health == diagnosis::Health::Converging &&
            std::ranges::none_of(status.findings, reportsReason);
-}
-
-/// Returns true if the finding includes a further node whose cause is still being tested.
-static bool includesUnresponsiveNode(const diagnosis::Finding& finding) {
-    const diagnosis::CauseCode symptom = diagnosis::CauseCode::Unresponsive;
-    return finding.isAlarm() && std::ranges::count(finding.relatedCauses, symptom) > 0;
 }
 
 base::Duration oneShotTimeLimit(const diagnosis::ClusterStatus& status) {
@@ -28,10 +21,8 @@ base::Duration oneShotTimeLimit(const diagnosis::ClusterStatus& status) {
             return check.kind == diagnosis::Check::Kind::Udp &&
                    check.state == diagnosis::Check::State::Failed;
         });
-    const bool hasUndecidedCause = status.hasUndecidedCause() ||
-                                   std::ranges::any_of(status.findings, includesUnresponsiveNode);
     const bool isUndecided =
-        !status.pendingNodes.empty() || hasUndecidedCause || status.undecidedUntil;
+        !status.pendingNodes.empty() || status.hasUndecidedCause() || status.undecidedUntil;
     if (mayConverge(status) || hasUnexplainedFailure || isUndecided) {
         return kDiagnosisTimeLimit;
     }

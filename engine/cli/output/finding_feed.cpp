@@ -3,28 +3,30 @@
 #include <utility>
 
 #include "engine/cli/output/status_json.h"
-#include "engine/cli/output/status_text.h"
 #include "engine/cli/output/text_wrap.h"
 
 namespace swimscope::cli {
 
-std::string FindingFeed::format(const diagnosis::FindingEvent& event, const WallAnchor& at) {
-    const WallAnchor now = m_wall.removeJitter(at);
-    return m_json ? findingJson(*event.finding, now)
-                  : wrapText(findingEventText(event, now, m_style), m_style.width);
+void FindingFeed::add(const diagnosis::FindingEvent& event, const WallAnchor& at) {
+    m_log.add(event, m_wall.removeJitter(at));
 }
 
 std::string FindingFeed::setStatus(const diagnosis::ClusterStatusRef& status,
                                    const WallAnchor& at) {
     m_status = status;
-    if (!m_hasChange) {
-        return {};
+    std::string text = wrapText(m_log.flush(*status), m_width);
+    if (m_hasChange) {
+        m_hasChange = false;
+        text += formatVerdicts(at);
     }
-    m_hasChange = false;
-    return finishRound(at);
+    return text;
 }
 
 std::string FindingFeed::finishRound(const WallAnchor& at) {
+    return wrapText(m_log.summarize(*m_status, at), m_width) + formatVerdicts(at);
+}
+
+std::string FindingFeed::formatVerdicts(const WallAnchor& at) {
     if (!m_json) {
         return {};
     }

@@ -8,7 +8,7 @@ namespace swimscope::cli {
 namespace {
 
 /// Increment the version when an event or key is removed or changes its meaning.
-constexpr std::uint32_t kJsonSchemaVersion = 2;
+constexpr std::uint32_t kJsonSchemaVersion = 3;
 /// Size in bytes that is sufficient for most lines about a node.
 constexpr std::size_t kTypicalLineSize = 384;
 

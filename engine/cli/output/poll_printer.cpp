@@ -1,6 +1,7 @@
 #include "engine/cli/output/poll_printer.h"
 
 #include <algorithm>
+#include <tuple>
 
 #include "engine/base/format.h"
 #include "engine/base/text_list.h"
@@ -34,6 +35,18 @@ std::string timePrefix(const WallAnchor& now) {
     return base::formatTime(now.wall, base::TimeStyle::Millisecond) + " ";
 }
 
+/// Returns the ID, the lead's ID, the severity and the heading of each active incident.
+auto summarizeIncidents(const diagnosis::ClusterStatus& status) {
+    std::vector<std::tuple<std::string, std::string, diagnosis::Severity, base::Phrase>> summaries;
+    for (const diagnosis::Incident& incident : diagnosis::listIncidents(status)) {
+        if (incident.isActive()) {
+            summaries.emplace_back(incident.id, incident.lead->id, incident.severity,
+                                   incident.heading);
+        }
+    }
+    return summaries;
+}
+
 /// Ignores the texts of the checks, because they contain ages.
 bool isSameStatus(const diagnosis::ClusterStatus& a, const diagnosis::ClusterStatus& b) {
     if (a.headline.health != b.headline.health) {
@@ -43,7 +56,8 @@ bool isSameStatus(const diagnosis::ClusterStatus& a, const diagnosis::ClusterSta
         return false;
     }
     const auto state = &diagnosis::Check::state;
-    return std::ranges::equal(a.checks, b.checks, {}, state, state) && a.pools == b.pools;
+    return std::ranges::equal(a.checks, b.checks, {}, state, state) && a.pools == b.pools &&
+           summarizeIncidents(a) == summarizeIncidents(b);
 }
 
 bool hasDifferingUserState(const diagnosis::ClusterStatus& status) {
@@ -57,13 +71,34 @@ bool hasDifferingUserState(const diagnosis::ClusterStatus& status) {
 
 std::string PollPrinter::handle(const events::EventRecord& record) {
     m_now = m_wall.removeJitter({record.instant, record.wallTime});
-    std::string lines = m_options.json ? formatEventJson(record.event)
-                                       : wrapText(formatEventText(record.event), m_style.width);
+    std::string lines = logFindings(record.event);
+    lines += m_options.json ? formatEventJson(record.event) : formatEventText(record.event);
     m_results.add(record);
     if (isSingleStatusRun()) {
         addToRunLog(record.event);
     }
-    return lines;
+    return wrap(lines);
+}
+
+std::string PollPrinter::wrap(const std::string& lines) const {
+    return m_options.json ? lines : wrapText(lines, m_style.width);
+}
+
+FindingStyle PollPrinter::findingStyle() const {
+    if (m_options.subcommand != PollSubcommand::Status) {
+        return {m_style};
+    }
+    return {m_style, m_options.showAll, "--all"};
+}
+
+std::string PollPrinter::logFindings(const events::SessionEvent& event) {
+    const bool printsChanges = m_options.interval && (m_options.json || m_hasReported);
+    const auto* revision = std::get_if<diagnosis::FindingEvent>(&event);
+    if (revision && printsChanges) {
+        m_findingLog.add(*revision, m_now);
+    }
+    const auto* update = std::get_if<events::StatusUpdated>(&event);
+    return update ? m_findingLog.flush(*update->status) : "";
 }
 
 void PollPrinter::addToRunLog(const events::SessionEvent& event) {
@@ -76,14 +111,15 @@ void PollPrinter::addToRunLog(const events::SessionEvent& event) {
     }
 }
 
-std::vector<diagnosis::Finding> PollPrinter::listFindings() const {
-    std::vector<diagnosis::Finding> findings = m_results.status->findings;
+/// Returns the last status. A single run adds a finding for its unexplained observations.
+diagnosis::ClusterStatus PollPrinter::makeReportedStatus() const {
+    diagnosis::ClusterStatus status = *m_results.status;
     if (isSingleStatusRun()) {
-        if (auto unexplained = m_runLog.findUnexplained(*m_results.status)) {
-            findings.push_back(*std::move(unexplained));
+        if (auto unexplained = m_runLog.findUnexplained(status)) {
+            status.findings.push_back(*std::move(unexplained));
         }
     }
-    return findings;
+    return status;
 }
 
 /// Formats an event that is not part of the results yet. Changes are printed only with --watch.
@@ -97,9 +133,6 @@ std::string PollPrinter::formatEventJson(const events::SessionEvent& event) cons
     const auto* update = std::get_if<events::StatusUpdated>(&event);
     if (update && !isSameStatus(*update->status, *m_results.status)) {
         return statusJson(*update->status, m_now);
-    }
-    if (const auto* revision = std::get_if<diagnosis::FindingEvent>(&event)) {
-        return findingJson(*revision->finding, m_now);
     }
     if (const auto* change = std::get_if<diagnosis::Change>(&event)) {
         return changeJson(*change, m_now);
@@ -126,9 +159,6 @@ std::string PollPrinter::formatEventText(const events::SessionEvent& event) cons
     }
     if (const auto* update = std::get_if<events::StatusUpdated>(&event)) {
         return formatStatusChange(*update->status);
-    }
-    if (const auto* revision = std::get_if<diagnosis::FindingEvent>(&event)) {
-        return findingEventText(*revision, m_now, m_style);
     }
     if (const auto* change = std::get_if<diagnosis::Change>(&event)) {
         return changeText(*change, m_now, m_style);
@@ -239,6 +269,7 @@ std::string PollPrinter::finishRound() {
     if (!m_options.json && m_options.interval && !text.empty()) {
         text = base::formatTime(m_now.wall, base::TimeStyle::Millisecond) + "\n" + text + "\n";
     }
+    text += wrap(m_findingLog.summarize(*m_results.status, m_now));
     m_hasReported = true;
     m_results.views.clear();
     m_results.failures.clear();
@@ -251,16 +282,18 @@ std::string PollPrinter::reportJson() const {
         text += stateReportJson(describeFetchedState(m_results, m_now.wall), m_now.wall);
     }
     if (!m_options.interval) {
-        for (const diagnosis::Finding& finding : listFindings()) {
-            text += findingJson(finding, m_now);
+        const diagnosis::ClusterStatus status = makeReportedStatus();
+        const std::vector<diagnosis::Incident> incidents = diagnosis::listIncidents(status);
+        for (const diagnosis::Finding& finding : status.findings) {
+            text += findingJson(finding, diagnosis::findIncident(incidents, finding.id)->id, m_now);
         }
     }
     return text;
 }
 
-/// Returns the cluster headline, the findings, the subcommand's table and the checks.
+/// Returns the cluster headline, the incidents, the subcommand's table and the checks.
 std::string PollPrinter::reportText() const {
-    const diagnosis::ClusterStatus& status = *m_results.status;
+    diagnosis::ClusterStatus status = makeReportedStatus();
     const bool isStatus = m_options.subcommand == PollSubcommand::Status;
     // `members` runs no checks, so its status is expected to be incomplete.
     const bool isUnchecked = m_options.subcommand == PollSubcommand::Members &&
@@ -273,10 +306,9 @@ std::string PollPrinter::reportText() const {
             limitLines(poolsText(status.pools), isAbridged() ? 2 * kMaxReportItems : kNoLineLimit);
         summary += checksText(status.checks, m_style);
     }
-    std::vector<diagnosis::Finding> findings = listFindings();
     if (status.members.empty()) {
         // The diagnosis of the seed addresses has already explained these failures.
-        std::erase_if(findings, [this](const diagnosis::Finding& finding) {
+        std::erase_if(status.findings, [this](const diagnosis::Finding& finding) {
             return m_explainedCauses.contains(finding.cause);
         });
     }
@@ -285,9 +317,10 @@ std::string PollPrinter::reportText() const {
     if (isAbridged()) {
         room = kMaxReportLines - std::min(kMaxReportLines, countLines(table + summary));
     }
-    std::string text =
-        hasHeadline ? headlineAndFindingsText(status.headline, findings, m_now, m_style, room)
-                    : findingsText(findings, m_now, m_style, room);
+    std::vector<diagnosis::Incident> incidents = diagnosis::listIncidents(status);
+    std::erase_if(incidents, [](const auto& incident) { return !incident.isActive(); });
+    std::string text = incidentsText(hasHeadline ? status.headline : diagnosis::Headline(),
+                                     std::move(incidents), m_now, findingStyle(), room);
     for (const std::string& part : {table, summary}) {
         if (!part.empty()) {
             base::appendItem(text, "\n", part);
@@ -335,13 +368,14 @@ std::string PollPrinter::failuresText() const {
 }
 
 std::string PollPrinter::finish() {
-    std::string text;
+    std::string text = wrap(m_findingLog.flush(*m_results.status));
+    text += wrap(m_findingLog.summarize(*m_results.status, m_now));
     if (!m_hasReported && m_options.subcommand != PollSubcommand::Doctor) {
-        text = finishRound();
+        text += finishRound();
     }
     if (m_options.json) {
         if (m_options.subcommand == PollSubcommand::Status && !m_results.status->members.empty()) {
-            text += statusJson(*m_results.status, m_now);
+            text += statusJson(makeReportedStatus(), m_now);
         }
         text += trafficJson(m_results.traffic, m_now.wall);
     } else if (m_options.printGossip) {

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "engine/cli/commands/poll_options.h"
+#include "engine/cli/output/finding_log.h"
 #include "engine/cli/output/poll_results.h"
 #include "engine/cli/output/text_style.h"
 #include "engine/cli/output/wall_time.h"
@@ -14,12 +15,14 @@
 namespace swimscope::cli {
 
 /// Formats the events of a polling session as text or JSON. Each poll round ends with a report. A
-/// text report has the findings and the node table. A JSON report has one `verdict` line per node.
+/// text report has the incidents and the node table. A JSON report has one `verdict` line per node.
 /// With `status --watch`, text output has one full report and then only changes.
 class PollPrinter {
 public:
     explicit PollPrinter(PollProgramOptions options, TextStyle style = {})
-        : m_options(std::move(options)), m_style(style) {}
+        : m_options(std::move(options)),
+          m_style(style),
+          m_findingLog(m_options.json, findingStyle()) {}
 
     /// Adds the event to the results and returns the lines to print immediately.
     std::string handle(const events::EventRecord& record);
@@ -46,7 +49,10 @@ private:
     std::string pollerJson(const poller::PollerEvent& event) const;
     bool isRepeatedResult(const poller::PollerEvent& event) const;
     void addToRunLog(const events::SessionEvent& event);
-    std::vector<diagnosis::Finding> listFindings() const;
+    std::string logFindings(const events::SessionEvent& event);
+    FindingStyle findingStyle() const;
+    diagnosis::ClusterStatus makeReportedStatus() const;
+    std::string wrap(const std::string& lines) const;
     std::string reportJson() const;
     std::string reportText() const;
     std::string tableText() const;
@@ -62,6 +68,7 @@ private:
 
     const PollProgramOptions m_options;
     const TextStyle m_style;
+    FindingLog m_findingLog;
     PollResults m_results;
     diagnosis::RunLog m_runLog;
     WallClockMapper m_wall;

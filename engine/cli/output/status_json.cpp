@@ -3,6 +3,7 @@
 #include "engine/base/format.h"
 #include "engine/cli/output/json_line.h"
 #include "engine/diagnosis/formatting.h"
+#include "engine/diagnosis/incident.h"
 
 namespace swimscope::cli {
 
@@ -53,6 +54,28 @@ std::string verdictJson(const diagnosis::ClusterStatus& status,
     return json.finish();
 }
 
+std::vector<JsonLine> activeIncidentsJson(const diagnosis::ClusterStatus& status) {
+    std::vector<JsonLine> objects;
+    for (const diagnosis::Incident& incident : diagnosis::listIncidents(status)) {
+        if (!incident.isActive()) {
+            continue;
+        }
+        std::vector<std::string> ids;
+        for (const diagnosis::Finding* finding : incident.findings) {
+            ids.push_back(finding->id);
+        }
+        objects.emplace_back()
+            .add("id", incident.id)
+            .add("severity", diagnosis::severityName(incident.severity))
+            .add("heading", incident.heading.english())
+            .add("nodes", incident.nodes)
+            .add("lead", incident.lead->id)
+            .add("cause", incident.lead->code())
+            .add("findings", ids);
+    }
+    return objects;
+}
+
 }  // namespace
 
 std::string verdictsJson(const diagnosis::ClusterStatus& status, const WallAnchor& now,
@@ -81,46 +104,19 @@ std::vector<JsonLine> candidatesJson(const std::vector<diagnosis::Candidate>& ca
     return objects;
 }
 
-static std::vector<JsonLine> episodesJson(const diagnosis::Finding& finding,
-                                          const WallAnchor& now) {
-    std::vector<JsonLine> episodes;
-    for (const diagnosis::FindingEpisode& episode : finding.episodes) {
-        const base::WallTime since = now.toWallTime(finding.since + episode.offset);
-        JsonLine& json = episodes.emplace_back();
-        json.add("since", base::formatTime(since, base::TimeStyle::Iso));
-        if (episode.duration) {
-            json.add("durationMs", base::toMilliseconds(*episode.duration));
-        }
-    }
-    return episodes;
-}
-
-std::string findingJson(const diagnosis::Finding& finding, const WallAnchor& now) {
+std::string findingJson(const diagnosis::Finding& finding, const std::string& incidentId,
+                        const WallAnchor& now) {
     const char* const cause = finding.code();
-    std::vector<std::string> related;
-    for (const diagnosis::CauseCode code : finding.relatedCauses) {
-        related.emplace_back(diagnosis::causeName(code));
-    }
-    std::vector<JsonLine> stages;
-    for (const diagnosis::FindingStage& stage : finding.stages) {
-        stages.emplace_back()
-            .add("at", base::formatTime(now.toWallTime(finding.since + stage.offset),
-                                        base::TimeStyle::Iso))
-            .add("text", stage.text.english());
-    }
     JsonLine json = beginLine("finding", now.wall);
     json.add("id", finding.id)
+        .add("incident", incidentId)
         .add("state", diagnosis::findingStateName(finding.state))
         .add("cause", cause)
-        .add("related", related)
         .add("severity", diagnosis::severityName(finding.severity))
         .add("subject", finding.subject)
         .add("text", finding.text.english())
         .add("evidence", base::english(finding.evidence))
         .addObjects("candidates", candidatesJson(finding.candidates))
-        .addObjects("stages", stages)
-        .add("occurrences", std::uint64_t{finding.occurrences})
-        .addObjects("episodes", episodesJson(finding, now))
         .add("advice", finding.advice.english())
         .add("nodes", finding.nodes)
         .add("since", base::formatTime(now.toWallTime(finding.since), base::TimeStyle::Iso))
@@ -141,6 +137,7 @@ std::string findingJson(const diagnosis::Finding& finding, const WallAnchor& now
         base::formatTime(now.toWallTime(*finding.until), base::TimeStyle::Iso);
     JsonLine resolved = beginLine("findingResolved", now.wall);
     resolved.add("id", finding.id)
+        .add("incident", incidentId)
         .add("cause", cause)
         .add("subject", finding.subject)
         .add("text", finding.text.english())
@@ -187,6 +184,7 @@ std::string statusJson(const diagnosis::ClusterStatus& status, const WallAnchor&
         .add("healthy", status.headline.isHealthy())
         .add("text", status.headline.text.english())
         .add("skipped", std::uint64_t{status.skippedNodeCount})
+        .addObjects("incidents", activeIncidentsJson(status))
         .addObjects("checks", checks)
         .addObjects("pools", pools)
         .finish();

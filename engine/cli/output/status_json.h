@@ -19,8 +19,9 @@ std::string verdictsJson(const diagnosis::ClusterStatus& status, const WallAncho
 std::vector<JsonLine> candidatesJson(const std::vector<diagnosis::Candidate>& candidates);
 /// Returns a "finding" line. A resolved finding has "until" and is followed by a "findingResolved"
 /// line.
-std::string findingJson(const diagnosis::Finding& finding, const WallAnchor& now);
-/// Returns a "status" line with the headline, the checks and the pools.
+std::string findingJson(const diagnosis::Finding& finding, const std::string& incidentId,
+                        const WallAnchor& now);
+/// Returns a "status" line with the headline, the active incidents, the checks and the pools.
 std::string statusJson(const diagnosis::ClusterStatus& status, const WallAnchor& now);
 /// Returns a "change" line with the time of the change. A batch of joins yields one line per node.
 std::string changeJson(const diagnosis::Change& change, const WallAnchor& now);

@@ -1,7 +1,6 @@
 #include "engine/cli/output/status_text.h"
 
 #include <algorithm>
-#include <iterator>
 #include <map>
 #include <set>
 #include <vector>
@@ -22,6 +21,8 @@ namespace {
 /// Maximum numbers of nodes and of disagreements that are listed without --all.
 constexpr std::size_t kMaxNodeRows = 40;
 constexpr std::size_t kMaxDisagreements = 5;
+/// Maximum number of evidence lines of a finding without --all.
+constexpr std::size_t kMaxPrintedEvidence = 5;
 /// Width of the longest state name of a check, plus the column gap.
 constexpr std::size_t kCheckStateWidth = 13;
 
@@ -207,20 +208,17 @@ std::vector<const diagnosis::MemberStatus*> selectMembers(const diagnosis::Clust
     return members;
 }
 
-std::string omissionText(std::size_t count, const std::string& noun) {
-    return std::to_string(count) + " " + noun + (count == 1 ? "" : "s") +
-           " not shown (use --all)\n";
+std::string severityText(diagnosis::Severity severity, bool isActive, const TextStyle& style) {
+    if (!isActive) {
+        return style.colored("resolved", Color::Green);
+    }
+    return style.colored(diagnosis::severityName(severity), severityColor(severity));
 }
 
 /// Starts with the severity of an active finding, and otherwise with the state.
 std::string findingStateText(const diagnosis::Finding& finding, const WallAnchor& now,
                              const TextStyle& style) {
-    std::string text =
-        style.colored(diagnosis::severityName(finding.severity), severityColor(finding.severity));
-    if (finding.state != diagnosis::FindingState::Active) {
-        text = style.colored(diagnosis::findingStateName(finding.state),
-                             finding.until ? Color::Green : Color::Default);
-    }
+    std::string text = severityText(finding.severity, !finding.until, style);
     const auto format = [&now](base::WallTime time) { return formatPastTime(time, now); };
     text += std::string(" ") + finding.code();
     if (finding.until) {
@@ -234,67 +232,66 @@ std::string findingStateText(const diagnosis::Finding& finding, const WallAnchor
                 diagnosis::formatStart(now.toWallTime(finding.since), finding.startMargin, format)
                     .english();
     }
-    if (finding.occurrences > 1) {
-        text += " (" + diagnosis::formatEpisodes(finding).english() + ")";
+    return text;
+}
+
+/// Formats the findings other than the lead. Each further active cause has at least one title.
+std::string otherFindingsText(const diagnosis::Incident& incident, const WallAnchor& now,
+                              const FindingStyle& style) {
+    std::set<std::string_view> causes{incident.lead->code()};
+    std::size_t omitted = 0;
+    std::string text;
+    for (const diagnosis::Finding* finding : incident.findings) {
+        if (finding == incident.lead) {
+            continue;
+        }
+        if (style.showAll) {
+            text +=
+                findingTitleText(*finding, now, style.text) + findingDetailsText(*finding, style);
+        } else if (!finding->until && causes.insert(finding->code()).second) {
+            text += findingTitleText(*finding, now, style.text);
+        } else {
+            ++omitted;
+        }
+    }
+    if (omitted > 0) {
+        text += omissionText(omitted, "more finding", style.allOption);
     }
     return text;
 }
 
-std::string findingTitleText(const diagnosis::Finding& finding, const WallAnchor& now,
-                             const TextStyle& style) {
-    return findingStateText(finding, now, style) + ": " + printable(finding.text.english()) + "\n";
+/// Omits the heading if the line above is a headline that contains it.
+std::string incidentText(const diagnosis::Incident& incident, bool isInHeadline,
+                         const WallAnchor& now, const FindingStyle& style) {
+    const diagnosis::Finding& lead = *incident.lead;
+    const bool isHeadingTitle = incident.heading == lead.text;
+    std::string text;
+    if (!isInHeadline && !isHeadingTitle) {
+        text = incidentHeadingText(incident, style.text);
+    }
+    if (isInHeadline && isHeadingTitle) {
+        text += "    " + findingStateText(lead, now, style.text) + "\n";
+    } else {
+        text += findingTitleText(lead, now, style.text);
+    }
+    return text + findingDetailsText(lead, style) + otherFindingsText(incident, now, style);
 }
 
-std::string findingDetailsText(const diagnosis::Finding& finding, const TextStyle& style) {
-    if (finding.state == diagnosis::FindingState::Recovering && !finding.stages.empty()) {
-        return "    " + printable(finding.stages.back().text.english()) + "\n";
-    }
-    std::string text;
-    for (const std::string& line : base::english(finding.evidence)) {
-        text += "    " + printable(line) + "\n";
-    }
-    return text + candidatesText(finding.candidates, style);
-}
-
-/// Omits the title of `untitled`, which is null or an element of `findings`.
-std::string listFindingsText(std::span<const diagnosis::Finding> findings, const WallAnchor& now,
-                             const TextStyle& style, std::size_t maxLines,
-                             const diagnosis::Finding* untitled) {
-    // Titles and advice take at most half of the lines, and two lines report the omissions.
-    const std::size_t shown = std::min(findings.size(), maxLines / 4);
-    std::size_t usedLines = 2 * shown + 2;
-    std::size_t omittedLines = 0;
-    std::string text;
-    for (const diagnosis::Finding& finding : findings.first(shown)) {
-        if (&finding == untitled) {
-            text += "    " + findingStateText(finding, now, style) + "\n";
-        } else {
-            text += findingTitleText(finding, now, style);
-        }
-        const std::string details = findingDetailsText(finding, style);
-        usedLines += countLines(details);
-        if (usedLines <= maxLines) {
-            text += details;
-        } else {
-            omittedLines += countLines(details);
-        }
-        if (!finding.advice.empty()) {
-            text += "    -> " + printable(finding.advice.english()) + "\n";
-        }
-    }
-    if (shown < findings.size()) {
-        text += omissionText(findings.size() - shown, "more finding");
-    }
-    if (omittedLines > 0) {
-        text += omissionText(omittedLines, "evidence line");
-    }
-    return text;
+bool containsHeading(const diagnosis::Headline& headline, const diagnosis::Incident& incident) {
+    const std::string text = headline.text.english();
+    const std::string heading = incident.heading.english();
+    return text.ends_with(heading) || text.find(heading + " (") != std::string::npos;
 }
 
 }  // namespace
 
 std::size_t countLines(std::string_view text) {
     return static_cast<std::size_t>(std::ranges::count(text, '\n'));
+}
+
+std::string omissionText(std::size_t count, const std::string& noun, const char* option) {
+    return std::to_string(count) + " " + noun + (count == 1 ? "" : "s") + " not shown (use " +
+           option + ")\n";
 }
 
 std::string limitLines(const std::string& text, std::size_t limit) {
@@ -421,40 +418,66 @@ std::string candidatesText(std::span<const diagnosis::Candidate> candidates,
     return text;
 }
 
-std::string findingsText(std::span<const diagnosis::Finding> findings, const WallAnchor& now,
-                         const TextStyle& style, std::size_t maxLines) {
-    return listFindingsText(findings, now, style, maxLines, /*untitled=*/nullptr);
+std::string findingTitleText(const diagnosis::Finding& finding, const WallAnchor& now,
+                             const TextStyle& style) {
+    return findingStateText(finding, now, style) + ": " + printable(finding.text.english()) + "\n";
 }
 
-std::string headlineAndFindingsText(const diagnosis::Headline& headline,
-                                    std::vector<diagnosis::Finding> findings, const WallAnchor& now,
-                                    const TextStyle& style, std::size_t maxLines) {
-    std::string text = headlineText(headline, style);
-    const auto named = std::ranges::find_if(findings, [&text](const diagnosis::Finding& finding) {
-        return text.find(printable(finding.text.english())) != std::string::npos;
-    });
-    if (named != findings.end()) {
-        std::rotate(findings.begin(), named, std::next(named));
-        return text + listFindingsText(findings, now, style, maxLines, &findings.front());
+std::string findingDetailsText(const diagnosis::Finding& finding, const FindingStyle& style) {
+    const std::size_t count = finding.evidence.size();
+    const std::size_t shown = style.showAll ? count : std::min(count, kMaxPrintedEvidence);
+    std::string text;
+    for (const base::Phrase& line : std::span(finding.evidence).first(shown)) {
+        text += "    " + printable(line.english()) + "\n";
     }
-    if (!findings.empty()) {
-        base::appendItem(text, "\n", findingsText(findings, now, style, maxLines));
+    if (shown < count) {
+        text += "    " + omissionText(count - shown, "evidence line", style.allOption);
+    }
+    if (finding.until) {
+        return text;
+    }
+    text += candidatesText(finding.candidates, style.text);
+    if (!finding.advice.empty()) {
+        text += "    -> " + printable(finding.advice.english()) + "\n";
     }
     return text;
 }
 
-std::string findingEventText(const diagnosis::FindingEvent& event, const WallAnchor& now,
-                             const TextStyle& style) {
-    using Kind = diagnosis::FindingEvent::Kind;
-    if (event.kind == Kind::Changed && !event.isNotable) {
-        return {};
+std::string incidentHeadingText(const diagnosis::Incident& incident, const TextStyle& style) {
+    return severityText(incident.severity, incident.isActive(), style) + " incident " +
+           printable(incident.id) + ": " + printable(incident.heading.english()) + "\n";
+}
+
+std::string incidentsText(const diagnosis::Headline& headline,
+                          std::vector<diagnosis::Incident> incidents, const WallAnchor& now,
+                          const FindingStyle& style, std::size_t maxLines) {
+    const auto named = std::ranges::find_if(incidents, [&headline](const auto& incident) {
+        return containsHeading(headline, incident);
+    });
+    const bool hasNamed = named != incidents.end();
+    if (hasNamed) {
+        std::rotate(incidents.begin(), named, named + 1);
     }
-    const diagnosis::Finding& finding = *event.finding;
-    // The evidence and the advice of a relapse were printed at the first occurrence.
-    const bool isRelapse = event.kind == Kind::Began && finding.occurrences > 1;
-    return base::formatTime(now.wall, base::TimeStyle::Millisecond) + " " +
-           (isRelapse || event.kind == Kind::Ended ? findingTitleText(finding, now, style)
-                                                   : findingsText({&finding, 1}, now, style));
+    // A third of the lines is reserved for the headings of the incidents that do not fit.
+    const std::size_t listed = std::min(incidents.size(), maxLines / 3);
+    std::string text = headlineText(headline, style.text);
+    std::size_t next = 0;
+    for (; next < listed; ++next) {
+        const bool isInHeadline = hasNamed && next == 0;
+        const std::string block = incidentText(incidents[next], isInHeadline, now, style);
+        if (countLines(text) + countLines(block) + listed - next > maxLines) {
+            break;
+        }
+        base::appendItem(text, isInHeadline ? "" : "\n", block);
+    }
+    if (next < incidents.size()) {
+        text += "\n";
+        for (std::size_t i = next; i < listed; ++i) {
+            text += incidentHeadingText(incidents[i], style.text);
+        }
+        text += "Findings of " + omissionText(incidents.size() - next, "incident");
+    }
+    return text;
 }
 
 }  // namespace swimscope::cli

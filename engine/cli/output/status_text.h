@@ -11,6 +11,7 @@
 #include "engine/cli/output/wall_time.h"
 #include "engine/diagnosis/change.h"
 #include "engine/diagnosis/cluster_status.h"
+#include "engine/diagnosis/incident.h"
 #include "engine/diagnosis/ping/ping_classifier.h"
 
 /// Functions that format the cluster status as human-readable text. All text from peers is
@@ -22,7 +23,17 @@ using PingResults = std::map<std::string, diagnosis::PingResult, std::less<>>;
 
 inline constexpr std::size_t kNoLineLimit = std::numeric_limits<std::size_t>::max();
 
+struct FindingStyle {
+    TextStyle text = {};
+    /// True to print every finding of an incident and all evidence.
+    bool showAll = false;
+    /// The arguments that a note about omitted lines recommends.
+    const char* allOption = "status --all";
+};
+
 std::size_t countLines(std::string_view text);
+/// Returns a line such as "3 more nodes not shown (use --all)". `noun` is singular.
+std::string omissionText(std::size_t count, const std::string& noun, const char* option = "--all");
 /// Returns the first `limit` lines, followed by a line with the number of omitted ones.
 std::string limitLines(const std::string& text, std::size_t limit);
 
@@ -44,19 +55,19 @@ std::string checksText(std::span<const diagnosis::Check> checks, const TextStyle
 /// check that would decide.
 std::string candidatesText(std::span<const diagnosis::Candidate> candidates,
                            const TextStyle& style);
-/// Formats one line per finding, followed by its evidence, candidates and advice. Empty if there
-/// are no findings. To fit into `maxLines`, later findings lose their details or are only counted.
-std::string findingsText(std::span<const diagnosis::Finding> findings, const WallAnchor& now,
-                         const TextStyle& style = {}, std::size_t maxLines = kNoLineLimit);
-/// Formats the headline and the findings. If the headline contains the title of a finding, the
-/// details of that finding follow directly, without a second title.
-std::string headlineAndFindingsText(const diagnosis::Headline& headline,
-                                    std::vector<diagnosis::Finding> findings, const WallAnchor& now,
-                                    const TextStyle& style, std::size_t maxLines);
-/// Formats the beginning, a new stage or the end of a finding, with the time. Empty for any other
-/// revision.
-std::string findingEventText(const diagnosis::FindingEvent& event, const WallAnchor& now,
-                             const TextStyle& style = {});
+/// Formats one line with the severity or "resolved", the code, the period and the title.
+std::string findingTitleText(const diagnosis::Finding& finding, const WallAnchor& now,
+                             const TextStyle& style);
+/// Formats the evidence and, for an active finding, the candidates and advice as indented lines.
+std::string findingDetailsText(const diagnosis::Finding& finding, const FindingStyle& style);
+/// Formats one line with the severity or "resolved", the ID and the heading.
+std::string incidentHeadingText(const diagnosis::Incident& incident, const TextStyle& style);
+/// Formats the headline, which may be empty, and one paragraph per incident. The incident that the
+/// headline names comes first. To fit into `maxLines` plus two lines for the omissions, later
+/// incidents have only a heading or are only counted.
+std::string incidentsText(const diagnosis::Headline& headline,
+                          std::vector<diagnosis::Incident> incidents, const WallAnchor& now,
+                          const FindingStyle& style = {}, std::size_t maxLines = kNoLineLimit);
 /// Formats a change as a line with its time.
 std::string changeText(const diagnosis::Change& change, const WallAnchor& now,
                        const TextStyle& style);

@@ -22,13 +22,26 @@ def active_problems(findings):
     return [f for f in findings if f["severity"] != "info" and f["state"] == "active"]
 
 
-def causes_of(finding):
-    return [finding["cause"], *finding["related"]]
+def find_cause(findings, cause, culprits):
+    """Returns a finding with this cause, or None. If there are `culprits`, the finding names
+    exactly these nodes, alone or together with the other findings of that cause."""
+    found = [finding for finding in findings if finding["cause"] == cause]
+    nodes = {node for finding in found for node in finding["nodes"]}
+    return next((finding for finding in found
+                 if not culprits or set(culprits) in (nodes, set(finding["nodes"]))), None)
+
+
+def find_only_problem(objects, cause, culprits):
+    """Returns the result of find_cause() if all active problems belong to one incident."""
+    found = active_problems(active_findings(objects))
+    if len({finding["incident"] for finding in found}) != 1:
+        return None
+    return find_cause(found, cause, culprits)
 
 
 def describe(findings):
-    return "\n".join(f"{f['at']} {f['id']} {f['state']} {f['severity']} {causes_of(f)} "
-                     f"{f['nodes']}: {f['text']} {f['advice']}"
+    return "\n".join(f"{f['at']} {f['incident']}/{f['id']} {f['state']} {f['severity']} "
+                     f"{f['cause']} {f['nodes']}: {f['text']} {f['advice']}"
                      for f in findings) or "no finding"
 
 
@@ -62,12 +75,10 @@ class DiagnosisCase(Case):
         return poller
 
     def wait_diagnosis(self, poller, cause, *culprits, timeout=TIMEOUT, running_nodes=()):
-        """Waits until `cause` is the only active problem and names the culprits."""
-        def settled():
-            found = active_problems(active_findings(poller.seen(bool)))
-            return len(found) == 1 and self._matches(found[0], cause, culprits) and found[0]
+        """Waits until the only active incident has `cause` and names the culprits."""
         try:
-            finding = wait_until(settled, f"{cause} of {culprits} as the only problem", timeout)
+            finding = wait_until(lambda: find_only_problem(poller.seen(bool), cause, culprits),
+                                 f"{cause} of {culprits} as the only problem", timeout)
         except AssertionError as error:
             raise AssertionError(
                 f"{error}\n{describe(active_findings(poller.seen(bool)))}") from None
@@ -78,17 +89,12 @@ class DiagnosisCase(Case):
     def assert_diagnosis(self, run, cause, *culprits, running_nodes=(), status=1):
         """Asserts that a single run reports `cause` as the only problem and exits with `status`."""
         found = active_problems(active_findings(run.objects))
-        self.assertEqual(len(found), 1, describe(found))
-        self.assertTrue(self._matches(found[0], cause, culprits), describe(found))
+        finding = find_only_problem(run.objects, cause, culprits)
+        self.assertTrue(finding, describe(found))
         self.assertEqual(run.status, status, describe(found))
         self.assert_not_blamed(run.objects, running_nodes)
-        self.record(found[0]["text"])
-        return found[0]
-
-    def _matches(self, finding, cause, culprits):
-        """Without `culprits`, a finding about any nodes matches."""
-        has_culprits = not culprits or set(finding["nodes"]) == set(culprits)
-        return cause in causes_of(finding) and has_culprits
+        self.record(finding["text"])
+        return finding
 
     def assert_healthy(self, run):
         """Asserts that there is no warning or critical finding and that the exit status is 0."""

@@ -3,7 +3,7 @@
 import re
 
 from support.cli_runs import CliRun, Poller
-from support.diagnosis_case import (DiagnosisCase, active_findings, causes_of, describe,
+from support.diagnosis_case import (DiagnosisCase, active_findings, describe, find_cause,
                                     recommended_actions)
 from support.harness import assert_stays, wait_until
 from support.hashicorp import ConsulAgent
@@ -60,8 +60,7 @@ class IncidentCase(DiagnosisCase):
                 self.hosts().rules(host_of(peer), f"ip saddr {address_set(other)} drop")
 
     def find_active(self, poller, cause, *culprits):
-        return next((finding for finding in active_findings(poller.seen(bool))
-                     if self._matches(finding, cause, culprits)), None)
+        return find_cause(active_findings(poller.seen(bool)), cause, culprits)
 
     def wait_cause(self, poller, cause, *culprits):
         """Waits for an active finding with this cause that names the culprits."""
@@ -84,7 +83,7 @@ class IncidentCase(DiagnosisCase):
         disruptive advice. Findings that name only a symptom are allowed."""
         findings = poller.events("finding")
         wrong = [finding for finding in findings if finding["severity"] != "info" and
-                 not set(causes_of(finding)) <= {*causes, *_SYMPTOMS}]
+                 finding["cause"] not in {*causes, *_SYMPTOMS}]
         self.assertFalse(wrong, describe(wrong))
         for finding in findings:
             advice = recommended_actions(finding)

@@ -81,7 +81,7 @@ public:
         while (const auto line = nextLine()) {
             const Json object = Json::parse(*line, nullptr, /*allow_exceptions=*/false);
             EXPECT_TRUE(!object.is_object() || object.contains("at")) << *line;
-            EXPECT_TRUE(!object.is_object() || line->starts_with(R"({"schema":2,)")) << *line;
+            EXPECT_TRUE(!object.is_object() || line->starts_with(R"({"schema":3,)")) << *line;
             if (object.is_object() && object["event"] == event) {
                 return object;
             }

@@ -61,7 +61,7 @@ struct PollOutput {
         std::vector<Json> all;
         std::istringstream in(output);
         for (std::string line; std::getline(in, line);) {
-            EXPECT_TRUE(line.starts_with(R"({"schema":2,)")) << line;
+            EXPECT_TRUE(line.starts_with(R"({"schema":3,)")) << line;
             const Json object = Json::parse(line);
             if (object["event"] == event) {
                 all.push_back(object);

@@ -24,7 +24,7 @@ TEST(EventJson, EveryLineHasSchemaEventAndTime) {
         std::istringstream lines(eventJson(report, "local"));
         std::string line;
         while (std::getline(lines, line)) {
-            EXPECT_TRUE(line.starts_with(R"({"schema":2,)")) << line;
+            EXPECT_TRUE(line.starts_with(R"({"schema":3,)")) << line;
             const Json object = Json::parse(line);
             EXPECT_TRUE(object.contains("event")) << line;
             EXPECT_EQ(object["at"], "1970-01-01T00:00:01.500Z");
@@ -142,7 +142,7 @@ TEST(EventJson, RequestedMetricsYieldOneLine) {
 TEST(EventJson, OmitsPeriodicMetricsAndFormatsInputError) {
     EXPECT_EQ(eventJson(makeRecord(events::NodeMetrics{}), "local"), "");
     const Json refusal = Json::parse(inputErrorJson("no", {}));
-    EXPECT_EQ(refusal["schema"], 2);
+    EXPECT_EQ(refusal["schema"], 3);
     EXPECT_EQ(refusal["event"], "result");
     EXPECT_EQ(refusal["ok"], false);
     EXPECT_EQ(refusal["id"], 0);
@@ -151,7 +151,7 @@ TEST(EventJson, OmitsPeriodicMetricsAndFormatsInputError) {
 
 TEST(EventJson, FormatsHelp) {
     const Json help = Json::parse(helpJson());
-    EXPECT_EQ(help["schema"], 2);
+    EXPECT_EQ(help["schema"], 3);
     EXPECT_EQ(help["event"], "help");
     EXPECT_NE(help["text"].get<std::string>().find("\nhelp\n"), std::string::npos);
 }

@@ -20,7 +20,7 @@ std::vector<Json> parseLines(const std::string& text) {
     std::vector<Json> all;
     std::istringstream in(text);
     for (std::string line; std::getline(in, line);) {
-        EXPECT_TRUE(line.starts_with(R"({"schema":2,)")) << line;
+        EXPECT_TRUE(line.starts_with(R"({"schema":3,)")) << line;
         all.push_back(Json::parse(line));
         EXPECT_TRUE(all.back().contains("event"));
         EXPECT_EQ(all.back()["at"], "1970-01-01T00:00:01.500Z");

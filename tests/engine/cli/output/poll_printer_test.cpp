@@ -129,7 +129,8 @@ TEST(PollPrinter, WatchPrintsOnlyChangesAfterFirstReport) {
     EXPECT_TRUE(printer.handle(recordAt(3s, died)).ends_with("b is dead\n"));
     diagnosis::Finding finding = makeFinding();
     const auto print = [&](EventKind kind, bool isNotable) {
-        return printer.handle(findingRecord(kind, finding, isNotable));
+        printer.handle(findingRecord(kind, finding, isNotable));
+        return printer.handle(findingsRecord({finding}));
     };
     EXPECT_NE(print(EventKind::Began, true).find("Group 1"), std::string::npos);
     EXPECT_EQ(print(EventKind::Changed, false), "");
@@ -158,7 +159,8 @@ TEST(PollPrinter, JsonStreamsViewsAndFindings) {
     EXPECT_NE(printer.handle(viewRecord(wire::NodeState::Alive)).find("\"member\""),
               std::string::npos);
     for (const auto kind : {EventKind::Began, EventKind::Restored, EventKind::Changed}) {
-        EXPECT_NE(printer.handle(findingRecord(kind, makeFinding())).find(R"("id":"0badcafe")"),
+        printer.handle(findingRecord(kind, makeFinding()));
+        EXPECT_NE(printer.handle(findingsRecord({makeFinding()})).find(R"("incident":"0badcafe")"),
                   std::string::npos);
     }
     EXPECT_EQ(endRound(printer), "");

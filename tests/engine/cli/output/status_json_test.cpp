@@ -20,7 +20,7 @@ std::vector<Json> lines(const std::string& text) {
     std::vector<Json> all;
     std::istringstream in(text);
     for (std::string line; std::getline(in, line);) {
-        EXPECT_TRUE(line.starts_with(R"({"schema":2,)")) << line;
+        EXPECT_TRUE(line.starts_with(R"({"schema":3,)")) << line;
         all.push_back(Json::parse(line));
         EXPECT_EQ(all.back()["at"], "1970-01-01T00:01:40.000Z");
     }
@@ -79,15 +79,12 @@ TEST(StatusJson, PrintsVerdictsOnlyForUpdatedMembers) {
 TEST(StatusJson, FindingIncludesCauseAndStartTime) {
     diagnosis::Finding finding = makeFinding();
     finding.since = base::Instant(7s);
-    finding.relatedCauses = {diagnosis::CauseCode::NoQuorum};
-    finding.stages = {{1s, base::verbatim("Split")}};
     finding.candidates = {{diagnosis::CauseCode::Hung, base::verbatim("a TCP ping")}};
-    auto output = lines(findingJson(finding, kNow));
+    auto output = lines(findingJson(finding, "00c0ffee", kNow));
     ASSERT_EQ(output.size(), 1u);
     EXPECT_EQ(output[0]["cause"], "partition");
     EXPECT_EQ(output[0]["state"], "active");
-    EXPECT_EQ(output[0]["related"], Json::array({"no-quorum"}));
-    EXPECT_EQ(output[0]["stages"].dump(), R"([{"at":"1970-01-01T00:01:38.000Z","text":"Split"}])");
+    EXPECT_EQ(output[0]["incident"], "00c0ffee");
     EXPECT_EQ(output[0]["candidates"].dump(), R"([{"cause":"hung","check":"a TCP ping"}])");
     EXPECT_EQ(output[0]["severity"], "warning");
     EXPECT_EQ(output[0]["text"], "Network partition");
@@ -97,7 +94,7 @@ TEST(StatusJson, FindingIncludesCauseAndStartTime) {
     EXPECT_EQ(output[0]["sinceBefore"], false);
     EXPECT_FALSE(output[0].contains("until"));
     finding.until = base::Instant(9s);
-    output = lines(findingJson(finding, kNow));
+    output = lines(findingJson(finding, "00c0ffee", kNow));
     ASSERT_EQ(output.size(), 2u);
     EXPECT_EQ(output[0]["until"], "1970-01-01T00:01:39.000Z");
     EXPECT_EQ(output[1]["event"], "findingResolved");

@@ -48,8 +48,32 @@ protected:
         diagnosis::Finding& finding = m_status.findings.emplace_back(makeFinding());
         finding.candidates = {{diagnosis::CauseCode::Hung, base::verbatim("a TCP ping")},
                               {diagnosis::CauseCode::Mtu, base::verbatim("padded pings")}};
-        finding.occurrences = 3;
+        // A distinct node and start make each finding a separate incident.
+        finding.id = std::to_string(m_status.findings.size());
+        finding.nodes = {finding.id};
+        finding.since += std::chrono::minutes(m_status.findings.size());
         return finding;
+    }
+    /// Adds a finding whose ID and title are the code and the node, such as "dead n10".
+    diagnosis::Finding& addFault(diagnosis::CauseCode cause, int number) {
+        diagnosis::Finding& finding = m_status.findings.emplace_back();
+        finding.cause = cause;
+        finding.subject = "n" + std::to_string(number);
+        finding.id = finding.code() + (" " + finding.subject);
+        finding.nodes = {finding.subject};
+        finding.text = base::verbatim(finding.id);
+        finding.advice = base::verbatim("Check " + finding.subject);
+        return finding;
+    }
+    /// Reports the deaths of n10 to n49 in separate evaluations, and returns the output.
+    std::string failRack(PollPrinter& printer) {
+        std::string text;
+        for (int i = 10; i < 50; ++i) {
+            const diagnosis::FindingEvent event{.finding = addFault(diagnosis::CauseCode::Dead, i)};
+            text += printer.handle(recordAt(std::chrono::seconds(3), event));
+            text += update(printer);
+        }
+        return text;
     }
 
     diagnosis::ClusterStatus m_status = makeStatus({makeMember("a", {diagnosis::Verdict::Alive}),
@@ -58,8 +82,9 @@ protected:
 
 TEST_F(StatusReport, DecidingChecksNeedVerboseOutput) {
     addSymptom();
-    EXPECT_EQ(findingsText(m_status.findings, {}).find("padded pings"), std::string::npos);
-    EXPECT_NE(findingsText(m_status.findings, {}, {.isVerbose = true}).find("padded pings"),
+    EXPECT_EQ(findingDetailsText(m_status.findings[0], {}).find("padded pings"), std::string::npos);
+    EXPECT_NE(findingDetailsText(m_status.findings[0], {.text = {.isVerbose = true}})
+                  .find("padded pings"),
               std::string::npos);
 }
 
@@ -73,6 +98,57 @@ TEST_F(StatusReport, PrintsTheTitleOfTheHeadlineOnce) {
     EXPECT_NE(text.find(": Acknowledged fault\n"), std::string::npos) << text;
 }
 
+TEST_F(StatusReport, AnIncidentShowsItsLeadAndTheTitleOfEachOtherCause) {
+    for (int i = 10; i < 50; ++i) {
+        addFault(diagnosis::CauseCode::Dead, i).severity = diagnosis::Severity::Critical;
+    }
+    addFault(diagnosis::CauseCode::Mtu, 20);
+    m_status.headline.health = diagnosis::Health::Critical;
+    m_status.headline.text = diagnosis::listIncidents(m_status).front().heading;
+    const std::string text = report();
+    EXPECT_TRUE(text.starts_with("Critical: 40 nodes down")) << text;
+    EXPECT_NE(text.find(": dead n10\n    -> Check n10\nwarning mtu"), text.npos) << text;
+    EXPECT_NE(text.find(": mtu n20\n39 more findings not shown"), text.npos) << text;
+    EXPECT_NE(report(/*showAll=*/true).find(": dead n49\n    -> Check n49\n"), text.npos);
+}
+
+TEST_F(StatusReport, ShowsFiveLinesOfEvidenceByDefault) {
+    diagnosis::Finding& finding = addFault(diagnosis::CauseCode::Dead, 1);
+    for (int i = 1; i <= 7; ++i) {
+        finding.evidence.push_back(base::verbatim("Fact " + std::to_string(i)));
+    }
+    EXPECT_NE(report().find("Fact 5\n    2 evidence lines not shown"), std::string::npos);
+    EXPECT_NE(report(/*showAll=*/true).find("Fact 7\n    -> "), std::string::npos);
+}
+
+TEST_F(StatusReport, TextWatchSummarizesAFailedRack) {
+    PollPrinter printer = makePrinter(/*asJson=*/false, std::chrono::seconds(1));
+    update(printer);
+    printer.finishRound();
+    const std::string text = failRack(printer);
+    EXPECT_EQ(countLines(text), 4U) << text;
+    const std::string summary = printer.finishRound();
+    EXPECT_NE(summary.find("40 nodes down"), summary.npos) << summary;
+    EXPECT_NE(summary.find("37 similar lines not shown"), summary.npos) << summary;
+    EXPECT_EQ(printer.finishRound(), "");
+
+    const diagnosis::FindingEvent other{.finding = addFault(diagnosis::CauseCode::Mtu, 20)};
+    printer.handle(recordAt(std::chrono::seconds(3), other));
+    EXPECT_TRUE(update(printer).ends_with(": mtu n20\n    -> Check n20\n"));
+}
+
+TEST_F(StatusReport, JsonHasEveryFindingWithItsIncident) {
+    for (const auto interval : {std::optional<base::Duration>(), {std::chrono::seconds(1)}}) {
+        m_status.findings.clear();
+        PollPrinter printer = makePrinter(/*asJson=*/true, interval);
+        std::string text = failRack(printer);
+        text += printer.finish();
+        EXPECT_NE(text.find(R"("id":"dead n49","incident":"dead n10")"), text.npos);
+        EXPECT_NE(text.find(R"("incidents":[{"id":"dead n10","severity":"warning","heading":"40 )"),
+                  text.npos);
+    }
+}
+
 TEST_F(StatusReport, TextHasPoolsChecksAndCandidates) {
     addSymptom();
     PollPrinter printer = makePrinter(/*asJson=*/false);
@@ -81,7 +157,7 @@ TEST_F(StatusReport, TextHasPoolsChecksAndCandidates) {
     for (const char* part :
          {"Consul LAN pool, datacenter dc1: 2 nodes, 1 of 3 servers alive",
           "last announced leader a, 2 elections\n", "pending      UDP\nnot-checked  Raft\n",
-          "1 alive, 1 dead\n", "(3 times)", "Possible causes: "}) {
+          "1 alive, 1 dead\n", "Possible causes: "}) {
         EXPECT_NE(text.find(part), std::string::npos) << part << " is missing in\n" << text;
     }
 }
@@ -137,7 +213,7 @@ TEST_F(StatusReport, HasFewerThanAHundredLinesForAnyCluster) {
     const std::string text = report();
     EXPECT_LT(countLines(text), 100U) << text;
     EXPECT_NE(text.find("Evidence"), std::string::npos);
-    EXPECT_NE(text.find("more findings not shown"), std::string::npos);
+    EXPECT_NE(text.find("incidents not shown"), std::string::npos);
     EXPECT_EQ(report(/*showAll=*/true).find("not shown"), std::string::npos);
 }
 

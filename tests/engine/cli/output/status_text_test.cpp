@@ -113,11 +113,11 @@ TEST(StatusText, MarksUnknownStartTime) {
 TEST(StatusText, PrintsFindingWithEvidenceAndAdvice) {
     const diagnosis::Finding finding = makeFinding();
     EXPECT_EQ(
-        findingsText(std::span(&finding, 1), kAnchor),
+        incidentsText({}, diagnosis::groupIncidents({&finding}), kAnchor),
         "warning partition, began at " +
             base::formatTime(kAnchor.wall, base::TimeStyle::Millisecond).substr(0, 8) +
             ": Network partition\n    Group 1: a\n    Group 2: b\n    -> Check the network.\n");
-    EXPECT_EQ(findingsText({}, kAnchor), "");
+    EXPECT_EQ(incidentsText({}, {}, kAnchor), "");
 }
 
 }  // namespace

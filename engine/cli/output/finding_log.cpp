@@ -1,0 +1,81 @@
+#include "engine/cli/output/finding_log.h"
+
+#include <algorithm>
+
+#include "engine/base/format.h"
+#include "engine/cli/output/status_json.h"
+#include "engine/diagnosis/thresholds.h"
+
+namespace swimscope::cli {
+
+constexpr std::size_t kMaxFindingsPerBurst = 3;
+
+void FindingLog::add(const diagnosis::FindingEvent& event, const WallAnchor& at) {
+    if (m_json || event.isNotable || event.kind != diagnosis::FindingEvent::Kind::Changed) {
+        m_entries.push_back({event.finding, at});
+    }
+}
+
+std::string FindingLog::flush(const diagnosis::ClusterStatus& status) {
+    if (m_entries.empty()) {
+        return {};
+    }
+    const std::vector<diagnosis::Incident> incidents = diagnosis::listIncidents(status);
+    std::string text;
+    for (const Entry& entry : m_entries) {
+        // A status that was recorded by version 0.4.0 has no resolved findings.
+        const diagnosis::Incident* incident = diagnosis::findIncident(incidents, entry.finding->id);
+        const std::string& id = incident ? incident->id : entry.finding->id;
+        text += m_json ? findingJson(*entry.finding, id, entry.at) : formatText(entry, id);
+    }
+    m_entries.clear();
+    return text;
+}
+
+std::string FindingLog::formatText(const Entry& entry, const std::string& incidentId) {
+    const diagnosis::Finding& finding = *entry.finding;
+    std::size_t& omitted = m_omitted[incidentId];
+    Burst& burst = m_bursts.try_emplace(incidentId, Burst{entry.at.instant}).first->second;
+    std::vector<std::string>& printed = burst.printed[{finding.cause, finding.state}];
+    if (std::ranges::count(printed, finding.id) == 0) {
+        if (printed.size() >= kMaxFindingsPerBurst && !m_style.showAll) {
+            ++omitted;
+            return {};
+        }
+        printed.push_back(finding.id);
+    }
+    std::string text = base::formatTime(entry.at.wall, base::TimeStyle::Millisecond) + " " +
+                       findingTitleText(finding, entry.at, m_style.text);
+    if (!finding.until && (m_style.showAll || printed.front() == finding.id)) {
+        text += findingDetailsText(finding, m_style);
+    }
+    return text;
+}
+
+std::string FindingLog::summarize(const diagnosis::ClusterStatus& status, const WallAnchor& now) {
+    std::erase_if(m_bursts, [&now](const auto& entry) {
+        return entry.second.start <= now.instant - diagnosis::kGroupingWindow;
+    });
+    std::string text;
+    for (const diagnosis::Incident& incident : diagnosis::listIncidents(status)) {
+        // An incident that has merged into this one was counted under the ID of its first finding.
+        std::optional<std::size_t> omitted;
+        for (const diagnosis::Finding* finding : incident.findings) {
+            if (const auto count = m_omitted.find(finding->id); count != m_omitted.end()) {
+                omitted = omitted.value_or(0) + count->second;
+            }
+        }
+        if (!omitted || (*omitted == 0 && incident.heading == incident.lead->text)) {
+            continue;
+        }
+        text += base::formatTime(now.wall, base::TimeStyle::Millisecond) + " " +
+                incidentHeadingText(incident, m_style.text);
+        if (*omitted > 0) {
+            text += "    " + omissionText(*omitted, "similar line", m_style.allOption);
+        }
+    }
+    m_omitted.clear();
+    return text;
+}
+
+}  // namespace swimscope::cli
