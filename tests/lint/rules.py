@@ -49,7 +49,7 @@ VALUE_HEADERS = {"engine/swim/member.h", "engine/swim/event.h", "engine/swim/cou
                "engine/poller/member_view.h", "engine/poller/event.h",
                "engine/capture/packet.h", "engine/capture/packet_description.h",
                "engine/capture/packet_kind.h",
-               "engine/recording/summary.h", "engine/recording/timeline/finding_bands.h",
+               "engine/recording/summary.h", "engine/recording/timeline/incident_bands.h",
                "engine/recording/timeline/lane_layout.h",
                "engine/recording/timeline/wall_time_scale.h",
                "engine/recording/recording_settings.h", "engine/session/live_settings.h",

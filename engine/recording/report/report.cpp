@@ -14,7 +14,7 @@
 #include "engine/recording/report/style_sheet.h"
 #include "engine/recording/report/timeline_svg.h"
 #include "engine/recording/store/files.h"
-#include "engine/recording/timeline/finding_bands.h"
+#include "engine/recording/timeline/incident_bands.h"
 #include "engine/recording/timeline/wall_time_scale.h"
 
 namespace swimscope::recording {
@@ -106,7 +106,7 @@ Markup linkToFinding(std::size_t number, const Markup& content) {
 class ReportWriter {
 public:
     ReportWriter(const Summary& summary, const ReportLanguage& language)
-        : m_summary(summary), m_incident(summary), m_language(language) {}
+        : m_summary(summary), m_contents(summary), m_language(language) {}
 
     Markup write(const RecordingInfo& info) const;
 
@@ -139,7 +139,7 @@ private:
     Markup writeNodes() const;
 
     const Summary& m_summary;
-    const Incident m_incident;
+    const ReportContents m_contents;
     const ReportLanguage& m_language;
 };
 
@@ -224,21 +224,21 @@ Markup ReportWriter::writeTiles() const {
     };
     const auto critical = count(Severity::Critical);
     const auto warning = count(Severity::Warning);
-    const base::Duration observed = measureObservedTime(m_summary.range, m_incident.gaps);
+    const base::Duration observed = measureObservedTime(m_summary.range, m_contents.gaps);
     const auto suspected = std::ranges::count_if(
-        m_incident.nodes, [](const NodeHistory& node) { return !node.suspicions.empty(); });
+        m_contents.nodes, [](const NodeHistory& node) { return !node.suspicions.empty(); });
     return element("dl", {{"class", "tiles"}},
-                   writeTile(phrase("Findings"), phrase("{0}", m_incident.findingCount),
+                   writeTile(phrase("Findings"), phrase("{0}", m_contents.findingCount),
                              phrase("{0} critical, {1} warning", critical, warning)) +
-                       writeTile(phrase("Affected nodes"), phrase("{0}", m_incident.affectedCount),
-                                 counted(m_incident.nodes.size(), "of {0} node", "of {0} nodes")) +
+                       writeTile(phrase("Affected nodes"), phrase("{0}", m_contents.affectedCount),
+                                 counted(m_contents.nodes.size(), "of {0} node", "of {0} nodes")) +
                        writeTile(phrase("Suspicions"), phrase("{0}", m_summary.suspicions.size()),
                                  counted(static_cast<std::size_t>(suspected), "{0} suspected node",
                                          "{0} suspected nodes")) +
                        writeRttTile() +
                        writeTile(phrase("Observed time"),
                                  base::formatDuration(observed, base::DurationStyle::TwoUnits),
-                                 counted(m_incident.gaps.size(), "{0} gap", "{0} gaps")));
+                                 counted(m_contents.gaps.size(), "{0} gap", "{0} gaps")));
 }
 
 Markup ReportWriter::writeSection(const Phrase& title, const Markup& content) const {
@@ -275,8 +275,8 @@ Markup ReportWriter::writeStoryEntry(std::size_t number, const FindingSpan& span
 Markup ReportWriter::writeStory() const {
     Markup outages;
     Markup faults;
-    for (std::size_t i = 0; i < m_incident.findings.size(); ++i) {
-        const FindingSpan& span = *m_incident.findings[i];
+    for (std::size_t i = 0; i < m_contents.findings.size(); ++i) {
+        const FindingSpan& span = *m_contents.findings[i];
         if (span.finding.severity != Severity::Info) {
             Markup& list = isServiceOutage(span.finding) ? outages : faults;
             list += writeStoryEntry(i + 1, span);
@@ -295,9 +295,9 @@ Markup ReportWriter::writeStory() const {
     // A fault in the same time range need not be a cause of an outage.
     story += writeSection(outages.empty() ? phrase("Faults") : phrase("Causes and other faults"),
                           faults);
-    if (m_incident.findings.size() < m_incident.findingCount) {
+    if (m_contents.findings.size() < m_contents.findingCount) {
         story += note(phrase("The report lists the {0} most severe of {1} findings.",
-                             m_incident.findings.size(), m_incident.findingCount));
+                             m_contents.findings.size(), m_contents.findingCount));
     }
     return story;
 }
@@ -383,23 +383,23 @@ Markup ReportWriter::writeNode(const NodeHistory& node) const {
 }
 
 Markup ReportWriter::writeNodes() const {
-    const std::size_t count = std::min(m_incident.affectedCount, kMaxReportedNodes);
+    const std::size_t count = std::min(m_contents.affectedCount, kMaxReportedNodes);
     if (count == 0) {
         return {};
     }
     Markup rows;
-    for (const NodeHistory& node : std::span(m_incident.nodes).first(count)) {
+    for (const NodeHistory& node : std::span(m_contents.nodes).first(count)) {
         rows += writeNode(node);
     }
     Markup section =
         element("h2", text(phrase("Affected nodes"))) +
         writeTable({phrase("Node"), phrase("States"), phrase("Suspicions"), phrase("Findings")},
                    rows);
-    if (count == m_incident.affectedCount) {
+    if (count == m_contents.affectedCount) {
         return section;
     }
     return section + note(phrase("The table lists the {0} most affected of {1} nodes.", count,
-                                 m_incident.affectedCount));
+                                 m_contents.affectedCount));
 }
 
 Markup ReportWriter::write(const RecordingInfo& info) const {
@@ -416,19 +416,19 @@ Markup ReportWriter::write(const RecordingInfo& info) const {
                     "before you share it.")) +
         writeStory();
     body += element("h2", text(phrase("Timeline"))) + writeTiles() +
-            drawTimeline(m_incident, m_language) +
+            drawTimeline(m_contents, m_language) +
             element("div", {{"class", "note"}},
-                    writeItems("div", m_incident.gaps, [this](TimeRange gap) {
+                    writeItems("div", m_contents.gaps, [this](TimeRange gap) {
                         return text(phrase("Not observed: {0}", describePeriod(gap)));
                     }));
     if (m_summary.isTruncated) {
         body += note(phrase("The time range has too many entries, so the oldest are omitted."));
     }
-    if (!m_incident.findings.empty()) {
+    if (!m_contents.findings.empty()) {
         body += element("h2", text(phrase("Findings")));
     }
-    for (std::size_t i = 0; i < m_incident.findings.size(); ++i) {
-        body += writeFinding(i + 1, *m_incident.findings[i]);
+    for (std::size_t i = 0; i < m_contents.findings.size(); ++i) {
+        body += writeFinding(i + 1, *m_contents.findings[i]);
     }
     body += writeSection(phrase("Node events"), writeEvents(isNodeEvent, kMaxReportedEvents));
     body += writeNodes() +

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "engine/base/format.h"
-#include "engine/recording/timeline/finding_bands.h"
+#include "engine/recording/timeline/incident_bands.h"
 #include "engine/recording/timeline/lane_layout.h"
 
 namespace swimscope::recording::report {
@@ -103,10 +103,11 @@ std::string moveTo(int x, int y) {
 /// Draws the parts from top to bottom.
 class TimelinePainter {
 public:
-    TimelinePainter(const Incident& incident, const ReportLanguage& language, TimelineSize size)
-        : m_incident(incident),
+    TimelinePainter(const ReportContents& contents, const ReportLanguage& language,
+                    TimelineSize size)
+        : m_contents(contents),
           m_size(size),
-          m_scale(incident.summary.range, m_size.plotLeft, m_size.plotRight, incident.gaps),
+          m_scale(contents.summary.range, m_size.plotLeft, m_size.plotRight, contents.gaps),
           m_language(language) {}
 
     Markup draw();
@@ -123,7 +124,7 @@ private:
     void drawRtt();
     Markup drawGapsAndAxis() const;
 
-    const Incident& m_incident;
+    const ReportContents& m_contents;
     const TimelineSize m_size;
     const WallTimeScale m_scale;
     const ReportLanguage& m_language;
@@ -150,7 +151,7 @@ Markup TimelinePainter::draw() {
 }
 
 void TimelinePainter::drawFindings() {
-    const FindingBands findings = layOutFindings(m_incident.summary, m_scale, kMinBandWidth,
+    const FindingBands findings = layOutFindings(m_contents.summary, m_scale, kMinBandWidth,
                                                  /*maxRows=*/kMaxNumberedFindings);
     for (const FindingBand& band : findings.bands) {
         const diagnosis::Finding& finding = band.span->finding;
@@ -182,7 +183,7 @@ Markup TimelinePainter::drawEpisodes(const FindingSpan& span, int y) const {
 }
 
 void TimelinePainter::drawLanes() {
-    const Summary& summary = m_incident.summary;
+    const Summary& summary = m_contents.summary;
     for (const LaneRow& row : layOutLanes(summary, {.range = summary.range,
                                                     .groupTag = suggestGroupTag(summary),
                                                     .capacity = kMaxLanes})) {
@@ -295,7 +296,7 @@ void TimelinePainter::drawLegend() {
 
 void TimelinePainter::drawRtt() {
     base::Duration highest{};
-    for (const RttRollup& bucket : m_incident.summary.rtt) {
+    for (const RttRollup& bucket : m_contents.summary.rtt) {
         highest = std::max(highest, bucket.answered > 0 ? bucket.p99 : base::Duration{});
     }
     if (highest == base::Duration{}) {
@@ -313,7 +314,7 @@ void TimelinePainter::drawRtt() {
     std::string area;
     std::string line;
     int lineEnd = 0;
-    for (const RttRollup& bucket : m_incident.summary.rtt) {
+    for (const RttRollup& bucket : m_contents.summary.rtt) {
         if (bucket.answered > 0) {
             const int left = toX(bucket.time.from);
             const int right = toX(bucket.time.until);
@@ -339,7 +340,7 @@ void TimelinePainter::drawRtt() {
 Markup TimelinePainter::drawGapsAndAxis() const {
     std::string gaps;
     int drawnUntil = 0;
-    for (const TimeRange& gap : m_incident.gaps) {
+    for (const TimeRange& gap : m_contents.gaps) {
         const int left = std::max(toX(gap.from), drawnUntil);
         if (const int right = std::max(toX(gap.until), toX(gap.from) + 1); right > left) {
             gaps += moveTo(left, 0) + "V" + number(m_y) + "H" + number(drawnUntil = right) + "V0z";
@@ -364,9 +365,9 @@ Markup TimelinePainter::drawGapsAndAxis() const {
 
 }  // namespace
 
-Markup drawTimeline(const Incident& incident, const ReportLanguage& language) {
-    return TimelinePainter(incident, language, kWideTimeline).draw() +
-           TimelinePainter(incident, language, kNarrowTimeline).draw();
+Markup drawTimeline(const ReportContents& contents, const ReportLanguage& language) {
+    return TimelinePainter(contents, language, kWideTimeline).draw() +
+           TimelinePainter(contents, language, kNarrowTimeline).draw();
 }
 
 }  // namespace swimscope::recording::report

@@ -1,13 +1,13 @@
 #pragma once
 
-#include "engine/recording/report/incident.h"
 #include "engine/recording/report/markup.h"
 #include "engine/recording/report/report.h"
+#include "engine/recording/report/report_contents.h"
 
 namespace swimscope::recording::report {
 
 /// Returns an SVG element with the finding bands, the node lanes, the RTT chart and the gaps. The
 /// layout is that of the Timeline page. Colors come from the classes in the report's style sheet.
-Markup drawTimeline(const Incident& incident, const ReportLanguage& language);
+Markup drawTimeline(const ReportContents& contents, const ReportLanguage& language);
 
 }  // namespace swimscope::recording::report

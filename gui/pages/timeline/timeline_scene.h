@@ -6,7 +6,7 @@
 #include <optional>
 #include <utility>
 
-#include "engine/recording/timeline/finding_bands.h"
+#include "engine/recording/timeline/incident_bands.h"
 #include "engine/recording/timeline/lane_layout.h"
 #include "gui/models/history/history_model.h"
 

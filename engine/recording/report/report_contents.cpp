@@ -1,4 +1,4 @@
-#include "engine/recording/report/incident.h"
+#include "engine/recording/report/report_contents.h"
 
 #include <algorithm>
 #include <chrono>
@@ -7,7 +7,7 @@
 #include <tuple>
 #include <utility>
 
-#include "engine/recording/timeline/finding_bands.h"
+#include "engine/recording/timeline/incident_bands.h"
 #include "engine/recording/timeline/lane_layout.h"
 
 namespace swimscope::recording::report {
@@ -89,7 +89,7 @@ auto rankNode(const NodeHistory& node) {
 
 }  // namespace
 
-Incident::Incident(const Summary& source)
+ReportContents::ReportContents(const Summary& source)
     : summary(source),
       findings(numberFindings(source, source.range)),
       findingCount(source.findings.size()),

@@ -1,4 +1,4 @@
-#include "engine/recording/timeline/finding_bands.h"
+#include "engine/recording/timeline/incident_bands.h"
 
 #include <algorithm>
 #include <utility>

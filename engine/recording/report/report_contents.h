@@ -30,8 +30,8 @@ struct NodeHistory {
 };
 
 /// The selection and order of a report's contents. It points into the summary.
-struct Incident {
-    explicit Incident(const Summary& source);
+struct ReportContents {
+    explicit ReportContents(const Summary& source);
 
     const Summary& summary;
     /// See numberFindings().
