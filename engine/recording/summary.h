@@ -44,7 +44,11 @@ struct NodeLane {
     std::vector<StateInterval> intervals;
 };
 
-/// One finding from its start to its end, across gaps, restarts and relapses.
+/// The summary has only the last evidence and advice of a finding. They do not describe a range
+/// that ends more than this time before the finding does. A live range lags the recording by less.
+inline constexpr std::chrono::seconds kEvidenceTolerance{10};
+
+/// One finding from its start to its end, across gaps and restarts.
 struct FindingSpan {
     /// The start can precede the recording.
     TimeRange time;
@@ -57,9 +61,6 @@ struct FindingSpan {
 
     /// Returns false if the fault lasted at least until `time.until`.
     bool isEndObserved() const { return isResolved && finding.isEndObserved(); }
-    base::WallTime timeOf(const diagnosis::FindingStage& stage) const {
-        return time.from + std::chrono::floor<std::chrono::milliseconds>(stage.offset);
-    }
 };
 
 /// A change in the cluster; see diagnosis::Change.

@@ -102,7 +102,6 @@ void SessionModels::prepareJump(const std::vector<events::EventRecord>& records)
     clearNodesAndLogs();
     memberViews.beginJump();
     connectivity.beginJump();
-    findings.beginJump();
     // A status replaces the findings and keeps the selection, which clear() would reset.
     if (std::ranges::none_of(records, [](const events::EventRecord& record) {
             return eventAs<events::StatusUpdated>(record) != nullptr;

@@ -5134,10 +5134,6 @@
             <translation>最高 p99：{0}</translation>
         </message>
         <message>
-            <source>Findings</source>
-            <translation>诊断</translation>
-        </message>
-        <message>
             <source>{0} critical, {1} warning</source>
             <translation>{0} 项严重，{1} 项警告</translation>
         </message>
@@ -5160,10 +5156,6 @@
         <message>
             <source>Duration</source>
             <translation>持续时间</translation>
-        </message>
-        <message>
-            <source>The report lists the {0} most severe of {1} findings.</source>
-            <translation>报告列出了 {1} 项诊断中最严重的 {0} 项。</translation>
         </message>
         <message>
             <source>Nodes</source>
@@ -5946,16 +5938,8 @@
             <translation>至少 {0}</translation>
         </message>
         <message>
-            <source>Recovering when last observed</source>
-            <translation>最后一次观察时正在恢复</translation>
-        </message>
-        <message>
             <source>The report lists the last {0} of {1} events.</source>
             <translation>报告列出 {1} 个事件中的最后 {0} 个。</translation>
-        </message>
-        <message>
-            <source>Stages</source>
-            <translation>阶段</translation>
         </message>
         <message>
             <source>Cannot open {0}: the file requires an older version of Swimscope</source>
@@ -8236,14 +8220,6 @@
             <translation>原因及其他故障</translation>
         </message>
         <message>
-            <source>The report lists the last {0} of {1} episodes.</source>
-            <translation>报告列出 {1} 个发生时段中的最后 {0} 个。</translation>
-        </message>
-        <message>
-            <source>Episodes</source>
-            <translation>发生时段</translation>
-        </message>
-        <message>
             <source>Advice at the time</source>
             <translation>当时的建议</translation>
         </message>
@@ -8578,6 +8554,46 @@
         <message>
             <source>Cannot rename the local node: it is already a cluster member</source>
             <translation>无法重命名本地节点：它已是集群成员</translation>
+        </message>
+        <message>
+            <source>Incidents</source>
+            <translation>故障</translation>
+        </message>
+        <message>
+            <source>Covers only the losses of a leader, quorum or ring that polls detected. Swimscope does not test writes, which can fail for longer or at other times.</source>
+            <translation>仅包含轮询检测到的 leader 缺失、法定人数不足或哈希环不可用。Swimscope 不测试写入，写入失败可能持续更久，也可能发生在其他时间。</translation>
+        </message>
+        <message>
+            <source>Each time is that of the detection. The election can be earlier, especially after a gap.</source>
+            <translation>所列时间为检测到的时间。选举可能发生得更早，尤其是在观察中断之后。</translation>
+        </message>
+        <message>
+            <source>The report lists the {0} most severe of {1} incidents.</source>
+            <translation>报告列出 {1} 个故障中最严重的 {0} 个。</translation>
+        </message>
+        <message>
+            <source>The finding continued after this time range. Its title and nodes are the last recorded ones, and its evidence and advice are omitted.</source>
+            <translation>此诊断在该时间范围之后仍在持续。标题和节点取自最后一次记录，证据和建议已省略。</translation>
+        </message>
+        <message>
+            <source>Evidence at the time</source>
+            <translation>当时的证据</translation>
+        </message>
+        <message>
+            <source>The report lists the first {0} of {1} findings.</source>
+            <translation>报告列出 {1} 项诊断中的前 {0} 项。</translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} findings</source>
+            <translation>
+                <numerusform>{0} 项诊断</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} more findings</source>
+            <translation>
+                <numerusform>另有 {0} 项诊断</numerusform>
+            </translation>
         </message>
     </context>
     <context>
@@ -10156,29 +10172,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>信息</translation>
         </message>
         <message>
-            <source>%1: %2</source>
-            <comment>severity, finding</comment>
-            <translation>%1：%2</translation>
-        </message>
-        <message>
-            <source>Severity</source>
-            <translation>严重程度</translation>
-        </message>
-        <message>
-            <source>Finding</source>
-            <translation>诊断</translation>
-        </message>
-        <message>
-            <source>Since</source>
-            <translation>始于</translation>
-        </message>
-        <message>
             <source>%1 · Resolved · Began %2 · Ended %3</source>
             <translation>%1 · 已解决 · 开始于 %2 · 结束于 %3</translation>
-        </message>
-        <message>
-            <source>%1 · Recovering · Began %2</source>
-            <translation>%1 · 恢复中 · 开始于 %2</translation>
         </message>
         <message>
             <source>%1 · Acknowledged · Began %2</source>
@@ -10187,6 +10182,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>%1 · Active · Began %2</source>
             <translation>%1 · 未解决 · 开始于 %2</translation>
+        </message>
+        <message>
+            <source>Also active: %1</source>
+            <translation>同时存在：%1</translation>
         </message>
     </context>
     <context>
@@ -10224,10 +10223,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>诊断</translation>
         </message>
         <message>
-            <source>Findings, most severe first</source>
-            <translation>诊断（按严重程度排序）</translation>
-        </message>
-        <message>
             <source>Checks</source>
             <translation>检查项</translation>
         </message>
@@ -10236,12 +10231,16 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>目前未发现问题。</translation>
         </message>
         <message>
-            <source>No resolved findings in this time range.</source>
-            <translation>此时间范围内没有已解决的诊断。</translation>
-        </message>
-        <message>
             <source>No findings yet, but at least one node is suspect.</source>
             <translation>暂无诊断结果，但至少有一个节点处于可疑状态。</translation>
+        </message>
+        <message>
+            <source>Incidents, most severe first</source>
+            <translation>故障，按严重程度排序</translation>
+        </message>
+        <message>
+            <source>No resolved incidents in this time range.</source>
+            <translation>此时间范围内没有已解决的故障。</translation>
         </message>
     </context>
     <context>
@@ -10942,20 +10941,12 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>复制报告</translation>
         </message>
         <message>
-            <source>Copy the finding as text</source>
-            <translation>以文本形式复制该诊断</translation>
-        </message>
-        <message>
             <source>Possible causes</source>
             <translation>可能的原因</translation>
         </message>
         <message>
             <source>Show the cluster at that time</source>
             <translation>显示当时的集群状态</translation>
-        </message>
-        <message>
-            <source>Stages</source>
-            <translation>阶段</translation>
         </message>
         <message>
             <source>%1 (%2)</source>
@@ -10971,12 +10962,44 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>在集群页面中选中受影响的节点</translation>
         </message>
         <message>
-            <source>Identifies this finding in alerts, logs and incident reports</source>
-            <translation>在告警、日志和故障报告中标识此诊断</translation>
-        </message>
-        <message>
             <source>ID %1</source>
             <translation>ID %1</translation>
+        </message>
+        <message>
+            <source>[Resolved] %1</source>
+            <translation>[已解决] %1</translation>
+        </message>
+        <message>
+            <source>Findings of this incident</source>
+            <translation>此故障的诊断</translation>
+        </message>
+        <message>
+            <source>Alerts have the ID of the incident, which is that of its first finding</source>
+            <translation>告警使用故障的 ID，即其第一项诊断的 ID</translation>
+        </message>
+        <message>
+            <source>Show all evidence</source>
+            <translation>显示全部证据</translation>
+        </message>
+        <message>
+            <source>Copy the incident as text</source>
+            <translation>以文本形式复制此故障</translation>
+        </message>
+        <message>
+            <source>ID %1 · Incident %2</source>
+            <translation>ID %1 · 故障 %2</translation>
+        </message>
+        <message>
+            <source>%1 · Began %2</source>
+            <translation>%1 · 开始于 %2</translation>
+        </message>
+        <message>
+            <source>Finding %1 of %2</source>
+            <translation>诊断 %1 / %2</translation>
+        </message>
+        <message>
+            <source>Evidence at the time</source>
+            <translation>当时的证据</translation>
         </message>
     </context>
     <context>
@@ -12930,10 +12953,6 @@ Samples: %4 (latest %5 ago)</source>
     <context>
         <name>TimelinePainter</name>
         <message>
-            <source>Findings</source>
-            <translation>诊断</translation>
-        </message>
-        <message>
             <source>None in this time range</source>
             <translation>此时间范围内没有诊断</translation>
         </message>
@@ -12952,6 +12971,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>p50</source>
             <translation>p50</translation>
+        </message>
+        <message>
+            <source>Incidents</source>
+            <translation>故障</translation>
         </message>
     </context>
     <context>
@@ -13032,10 +13055,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>%1：%2</translation>
         </message>
         <message>
-            <source>%1, recovering</source>
-            <translation>%1，恢复中</translation>
-        </message>
-        <message>
             <source>%1, lasted %2</source>
             <comment>start time and duration</comment>
             <translation>%1，持续 %2</translation>
@@ -13062,10 +13081,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>未解决，开始于 %1</translation>
         </message>
         <message>
-            <source>recovering, began %1</source>
-            <translation>正在恢复，开始于 %1</translation>
-        </message>
-        <message>
             <source>acknowledged, began %1</source>
             <translation>已知，开始于 %1</translation>
         </message>
@@ -13073,11 +13088,6 @@ Samples: %4 (latest %5 ago)</source>
             <source>[%1] %2</source>
             <comment>number and title</comment>
             <translation>[%1] %2</translation>
-        </message>
-        <message>
-            <source>%1, %2</source>
-            <comment>start time and episodes</comment>
-            <translation>%1，%2</translation>
         </message>
     </context>
     <context>
@@ -13087,12 +13097,12 @@ Samples: %4 (latest %5 ago)</source>
             <translation>时间线</translation>
         </message>
         <message>
-            <source>Up and Down select a finding or a node. Left and Right move the cursor to its changes, and Enter opens it. Plus and Minus zoom.</source>
-            <translation>按上、下方向键选择诊断或节点；按左、右方向键将光标移到所选项的各次变化；按 Enter 打开所选项；按加号、减号键缩放。</translation>
-        </message>
-        <message>
             <source>Nothing has been recorded yet.</source>
             <translation>尚无录制数据。</translation>
+        </message>
+        <message>
+            <source>Up and Down select an incident or a node. Left and Right move the cursor to its changes, and Enter opens it. Plus and Minus zoom.</source>
+            <translation>按上、下方向键选择故障或节点；按左、右方向键将光标移到所选项的各次变化；按 Enter 打开所选项；按加号、减号键缩放。</translation>
         </message>
     </context>
     <context>
@@ -15425,8 +15435,8 @@ Samples: %4 (latest %5 ago)</source>
     <context>
         <name>FindingList</name>
         <message>
-            <source>Findings in this time range</source>
-            <translation>此时间范围内的诊断</translation>
+            <source>Incidents in this time range</source>
+            <translation>此时间范围内的故障</translation>
         </message>
     </context>
     <context>

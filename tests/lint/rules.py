@@ -51,6 +51,7 @@ VALUE_HEADERS = {"engine/swim/member.h", "engine/swim/event.h", "engine/swim/cou
                "engine/capture/packet_kind.h",
                "engine/recording/summary.h", "engine/recording/timeline/incident_bands.h",
                "engine/recording/timeline/lane_layout.h",
+               "engine/recording/timeline/recorded_incident.h",
                "engine/recording/timeline/wall_time_scale.h",
                "engine/recording/recording_settings.h", "engine/session/live_settings.h",
                "engine/session/setting_table.h"}

@@ -4,12 +4,12 @@
 #include <chrono>
 #include <filesystem>
 #include <iterator>
+#include <set>
 #include <span>
 
 #include "engine/base/format.h"
 #include "engine/base/text_list.h"
 #include "engine/diagnosis/formatting.h"
-#include "engine/diagnosis/rules/registry.h"
 #include "engine/platform/file.h"
 #include "engine/recording/report/style_sheet.h"
 #include "engine/recording/report/timeline_svg.h"
@@ -35,9 +35,6 @@ constexpr std::size_t kMaxTagBytes = 300;
 constexpr std::chrono::hours kMaxUndatedRange{12};
 
 Phrase describeDuration(const FindingSpan& span) {
-    if (span.finding.occurrences > 1) {
-        return diagnosis::formatEpisodes(span.finding);
-    }
     const Phrase length = base::formatDuration(span.time.length(), base::DurationStyle::TwoUnits);
     const bool isExact = span.isEndObserved() && span.finding.isStartObserved();
     return isExact ? length : phrase("at least {0}", length);
@@ -47,15 +44,30 @@ Phrase describeEnd(const FindingSpan& span) {
     if (span.isResolved) {
         return phrase("Resolved");
     }
-    if (span.finding.state == diagnosis::FindingState::Recovering) {
-        return phrase("Recovering when last observed");
-    }
     return phrase("Active when last observed");
 }
 
-bool isServiceOutage(const diagnosis::Finding& finding) {
-    return diagnosis::hasRule(finding.cause) &&
-           diagnosis::findRule(finding.cause).kind == diagnosis::RuleKind::Outage;
+/// Returns the findings that are visible without a click, in order of their starts: the lead, the
+/// outages, and one finding for each other cause that is active or confirmed.
+std::vector<const FindingSpan*> listMainFindings(const RecordedIncident& incident) {
+    std::vector<const FindingSpan*> spans = incident.listOtherActiveCauses();
+    spans.insert(spans.begin(), incident.lead);
+    std::set<std::string_view> causes;
+    for (const FindingSpan* span : spans) {
+        causes.insert(span->finding.code());
+    }
+    for (const FindingSpan* span : incident.spans) {
+        if (isSymptom(span->finding.cause) || std::ranges::count(spans, span) > 0) {
+            continue;
+        }
+        const bool isNewCause = causes.insert(span->finding.code()).second;
+        if ((isNewCause || isOutage(span->finding.cause)) &&
+            spans.size() < kMaxFindingsPerIncident) {
+            spans.push_back(span);
+        }
+    }
+    std::ranges::stable_sort(spans, {}, [](const FindingSpan* span) { return span->time.from; });
+    return spans;
 }
 
 bool isLeaderChange(const SummaryEvent& event) {
@@ -99,8 +111,8 @@ Markup makeListEntry(const Markup& time, const Markup& content) {
                    element("div", {{"class", "note"}}, time) + element("div", content));
 }
 
-Markup linkToFinding(std::size_t number, const Markup& content) {
-    return element("a", {{"href", "#" + findingAnchor(number)}}, content);
+Markup linkToIncident(std::size_t number, const Markup& content) {
+    return element("a", {{"href", "#" + incidentAnchor(number)}}, content);
 }
 
 class ReportWriter {
@@ -127,14 +139,18 @@ private:
     Markup writeRttTile() const;
     Markup writeTiles() const;
     /// Returns nothing if `content` is empty.
-    Markup writeSection(const Phrase& title, const Markup& content) const;
+    Markup writeSection(const Phrase& title, const Markup& content,
+                        const Markup& caveat = {}) const;
     /// Lists the last `limit` events of one kind.
     Markup writeEvents(bool (*isListed)(const SummaryEvent&), std::size_t limit) const;
-    Markup writeStoryEntry(std::size_t number, const FindingSpan& span) const;
-    /// Lists the outages, the leader changes, and then the other warnings and critical findings.
+    Markup writeStoryEntry(const Markup& title, const FindingSpan& span) const;
+    Markup writeStoryEntries(std::size_t number, const RecordedIncident& incident) const;
+    /// Lists the outages, the leader changes, and then the other warnings and critical incidents.
     Markup writeStory() const;
-    Markup writeEpisodes(const FindingSpan& span) const;
-    Markup writeFinding(std::size_t number, const FindingSpan& span) const;
+    /// Collapses the lines beyond kVisibleEvidenceLines.
+    Markup writeLines(std::span<const Phrase> lines) const;
+    Markup writeFields(const FindingSpan& span) const;
+    Markup writeIncident(std::size_t number, const RecordedIncident& incident) const;
     Markup writeNode(const NodeHistory& node) const;
     Markup writeNodes() const;
 
@@ -218,17 +234,13 @@ Markup ReportWriter::writeRttTile() const {
 }
 
 Markup ReportWriter::writeTiles() const {
-    const auto count = [this](Severity severity) {
-        return std::ranges::count(m_summary.findings, severity,
-                                  [](const FindingSpan& span) { return span.finding.severity; });
-    };
-    const auto critical = count(Severity::Critical);
-    const auto warning = count(Severity::Warning);
+    const auto critical = std::ranges::count(m_contents.severities, Severity::Critical);
+    const auto warning = std::ranges::count(m_contents.severities, Severity::Warning);
     const base::Duration observed = measureObservedTime(m_summary.range, m_contents.gaps);
     const auto suspected = std::ranges::count_if(
         m_contents.nodes, [](const NodeHistory& node) { return !node.suspicions.empty(); });
     return element("dl", {{"class", "tiles"}},
-                   writeTile(phrase("Findings"), phrase("{0}", m_contents.findingCount),
+                   writeTile(phrase("Incidents"), phrase("{0}", m_contents.severities.size()),
                              phrase("{0} critical, {1} warning", critical, warning)) +
                        writeTile(phrase("Affected nodes"), phrase("{0}", m_contents.affectedCount),
                                  counted(m_contents.nodes.size(), "of {0} node", "of {0} nodes")) +
@@ -241,8 +253,9 @@ Markup ReportWriter::writeTiles() const {
                                  counted(m_contents.gaps.size(), "{0} gap", "{0} gaps")));
 }
 
-Markup ReportWriter::writeSection(const Phrase& title, const Markup& content) const {
-    return content.empty() ? content : element("h2", text(title)) + content;
+Markup ReportWriter::writeSection(const Phrase& title, const Markup& content,
+                                  const Markup& caveat) const {
+    return content.empty() ? content : element("h2", text(title)) + caveat + content;
 }
 
 Markup ReportWriter::writeEvents(bool (*isListed)(const SummaryEvent&), std::size_t limit) const {
@@ -258,28 +271,42 @@ Markup ReportWriter::writeEvents(bool (*isListed)(const SummaryEvent&), std::siz
     return list;
 }
 
-Markup ReportWriter::writeStoryEntry(std::size_t number, const FindingSpan& span) const {
+Markup ReportWriter::writeStoryEntry(const Markup& title, const FindingSpan& span) const {
     const diagnosis::Finding& finding = span.finding;
     const auto format = [this](base::WallTime time) { return formatTime(time); };
     const Markup start =
         finding.isStartObserved()
             ? Markup(format(span.time.from))
             : text(diagnosis::formatStart(span.time.from, finding.startMargin, format));
-    const Markup title = linkToFinding(number, text(phrase("[{0}] {1}", number, finding.text)));
     const Markup duration = element("b", text(describeDuration(span)));
-    return makeListEntry(start,
-                         title + Markup(" ") + writeBadge(finding.severity) +
-                             element("div", duration + Markup(" · ") + text(describeEnd(span))));
+    return makeListEntry(
+        start, title + element("div", duration + Markup(" · ") + text(describeEnd(span))));
+}
+
+Markup ReportWriter::writeStoryEntries(std::size_t number, const RecordedIncident& incident) const {
+    const Markup heading =
+        linkToIncident(number, text(phrase("[{0}] {1}", number, incident.heading))) + Markup(" ") +
+        writeBadge(incident.severity);
+    const std::vector<const FindingSpan*> spans = listMainFindings(incident);
+    if (spans.size() == 1 && !incident.hasOwnHeading()) {
+        return writeStoryEntry(heading, *incident.lead);
+    }
+    Markup entries =
+        makeListEntry(text(counted(incident.spans.size(), "{0} finding", "{0} findings")), heading);
+    for (const FindingSpan* span : spans) {
+        entries += writeStoryEntry(text(span->finding.text), *span);
+    }
+    return element("div", {{"class", "incident"}}, entries);
 }
 
 Markup ReportWriter::writeStory() const {
     Markup outages;
     Markup faults;
-    for (std::size_t i = 0; i < m_contents.findings.size(); ++i) {
-        const FindingSpan& span = *m_contents.findings[i];
-        if (span.finding.severity != Severity::Info) {
-            Markup& list = isServiceOutage(span.finding) ? outages : faults;
-            list += writeStoryEntry(i + 1, span);
+    for (std::size_t i = 0; i < m_contents.incidents.size(); ++i) {
+        const RecordedIncident& incident = m_contents.incidents[i];
+        if (incident.severity != Severity::Info) {
+            Markup& list = isOutage(incident.lead->finding.cause) ? outages : faults;
+            list += writeStoryEntries(i + 1, incident);
         }
     }
     Markup story;
@@ -289,49 +316,49 @@ Markup ReportWriter::writeStory() const {
         story = element(
             "p", text(phrase("No warning or critical finding was active in the observed time.")));
     }
-    story += writeSection(phrase("Outages"), outages);
+    story += writeSection(
+        phrase("Outages"), outages,
+        note(phrase(
+            "Covers only the losses of a leader, quorum or ring that polls detected. Swimscope "
+            "does not test writes, which can fail for longer or at other times.")));
     story += writeSection(phrase("Leader changes"),
-                          writeEvents(isLeaderChange, kMaxReportedLeaderChanges));
+                          writeEvents(isLeaderChange, kMaxReportedLeaderChanges),
+                          note(phrase("Each time is that of the detection. The election can be "
+                                      "earlier, especially after a gap.")));
     // A fault in the same time range need not be a cause of an outage.
     story += writeSection(outages.empty() ? phrase("Faults") : phrase("Causes and other faults"),
                           faults);
-    if (m_contents.findings.size() < m_contents.findingCount) {
-        story += note(phrase("The report lists the {0} most severe of {1} findings.",
-                             m_contents.findings.size(), m_contents.findingCount));
+    if (m_contents.incidents.size() < m_contents.severities.size()) {
+        story += note(phrase("The report lists the {0} most severe of {1} incidents.",
+                             m_contents.incidents.size(), m_contents.severities.size()));
     }
     return story;
 }
 
-Markup ReportWriter::writeEpisodes(const FindingSpan& span) const {
-    if (span.finding.occurrences == 1) {
-        return {};
+Markup ReportWriter::writeLines(std::span<const Phrase> lines) const {
+    const auto list = [this](std::span<const Phrase> part) {
+        Markup items;
+        for (const Phrase& line : part) {
+            items += element("li", text(line));
+        }
+        return items.empty() ? items : element("ul", items);
+    };
+    if (lines.size() <= kVisibleEvidenceLines) {
+        return list(lines);
     }
-    const std::vector<TimeRange> episodes = listEpisodes(span);
-    Markup list;
-    for (const TimeRange& episode : episodes) {
-        list += element("div", text(describePeriod(episode)));
-    }
-    if (!episodes.empty() && episodes.size() < span.finding.occurrences) {
-        list += note(phrase("The report lists the last {0} of {1} episodes.", episodes.size(),
-                            span.finding.occurrences));
-    }
-    return list;
+    const std::span<const Phrase> rest = lines.subspan(kVisibleEvidenceLines);
+    return list(lines.first(kVisibleEvidenceLines)) +
+           element("details",
+                   element("summary", text(phrase("{0} more", rest.size()))) + list(rest));
 }
 
-Markup ReportWriter::writeFinding(std::size_t number, const FindingSpan& span) const {
+Markup ReportWriter::writeFields(const FindingSpan& span) const {
     const diagnosis::Finding& finding = span.finding;
     Markup fields;
     const auto add = [&](const Phrase& title, const Markup& value) {
         if (!value.empty()) {
             fields += element("dt", text(title)) + element("dd", value);
         }
-    };
-    const auto list = [this](const std::vector<Phrase>& lines) {
-        Markup items;
-        for (const Phrase& line : lines) {
-            items += element("li", text(line));
-        }
-        return items.empty() ? items : element("ul", items);
     };
     const auto format = [this](base::WallTime time) { return formatTime(time); };
     add(phrase("ID"), Markup(finding.id));
@@ -343,21 +370,51 @@ Markup ReportWriter::writeFinding(std::size_t number, const FindingSpan& span) c
             text(phrase("{0} ({1})", describeEnd(span), formatTime(span.time.until))));
     }
     add(phrase("Duration"), text(describeDuration(span)));
-    add(phrase("Episodes"), writeEpisodes(span));
-    Markup stages;
-    for (const diagnosis::FindingStage& stage : finding.stages) {
-        stages += element("div", Markup(formatTime(span.timeOf(stage)) + " · ") + text(stage.text));
-    }
-    add(phrase("Stages"), stages);
     add(phrase("Nodes"), text(base::formatList(finding.nodes, kMaxListedNames)));
-    add(phrase("Evidence"), list(finding.evidence));
-    add(phrase("Possible causes"), list(diagnosis::formatCandidates(finding.candidates)));
+    if (span.time.until - kEvidenceTolerance > m_summary.range.until) {
+        return element("dl", fields) +
+               note(phrase("The finding continued after this time range. Its title and nodes are "
+                           "the last recorded ones, and its evidence and advice are omitted."));
+    }
+    add(span.isResolved ? phrase("Evidence at the time") : phrase("Evidence"),
+        writeLines(finding.evidence));
+    add(phrase("Possible causes"), writeLines(diagnosis::formatCandidates(finding.candidates)));
     add(span.isResolved ? phrase("Advice at the time") : phrase("Advice"), text(finding.advice));
+    return element("dl", fields);
+}
+
+Markup ReportWriter::writeIncident(std::size_t number, const RecordedIncident& incident) const {
+    const auto writeTitle = [this](const FindingSpan* span) {
+        return element("h4", text(span->finding.text));
+    };
+    Markup content = element("h3", text(phrase("[{0}] {1}", number, incident.heading)) +
+                                       Markup(" ") + writeBadge(incident.severity));
+    const std::vector<const FindingSpan*> visible = listMainFindings(incident);
+    std::vector<const FindingSpan*> others = incident.spans;
+    for (const FindingSpan* span : visible) {
+        if (visible.size() > 1 || incident.hasOwnHeading()) {
+            content += writeTitle(span);
+        }
+        content += writeFields(*span);
+        std::erase(others, span);
+    }
+    if (!others.empty()) {
+        const std::size_t count = std::min({others.size(), kMaxFindingsPerIncident,
+                                            kMaxCollapsedFindings / m_contents.incidents.size()});
+        Markup details = element(
+            "summary", text(counted(others.size(), "{0} more finding", "{0} more findings")));
+        for (const FindingSpan* span : std::span(others).first(count)) {
+            details += writeTitle(span) + writeFields(*span);
+        }
+        if (count < others.size()) {
+            details += note(
+                phrase("The report lists the first {0} of {1} findings.", count, others.size()));
+        }
+        content += element("details", details);
+    }
     return element("article",
-                   {{"id", findingAnchor(number)}, {"class", severityName(finding.severity)}},
-                   element("h3", text(phrase("[{0}] {1}", number, finding.text)) + Markup(" ") +
-                                     writeBadge(finding.severity)) +
-                       element("dl", fields));
+                   {{"id", incidentAnchor(number)}, {"class", severityName(incident.severity)}},
+                   content);
 }
 
 Markup ReportWriter::writeNode(const NodeHistory& node) const {
@@ -369,8 +426,8 @@ Markup ReportWriter::writeNode(const NodeHistory& node) const {
         return text(
             phrase("{0}: {1}", describeLaneState(interval.state), describePeriod(interval.time)));
     });
-    const Markup findings = writeItems("span", node.findings, [](std::size_t number) {
-        return linkToFinding(number, Markup(std::to_string(number)));
+    const Markup incidents = writeItems("span", node.incidents, [](std::size_t number) {
+        return linkToIncident(number, Markup(std::to_string(number)));
     });
     return element("tr",
                    makeCell("name", element("b", Markup(base::printableName(node.lane->name))) +
@@ -379,7 +436,7 @@ Markup ReportWriter::writeNode(const NodeHistory& node) const {
                                                 Markup(base::truncateText(tags, kMaxTagBytes)))) +
                        makeCell("states", states) +
                        makeCell("", Markup(std::to_string(node.suspicions.size()))) +
-                       makeCell("", findings));
+                       makeCell("", incidents));
 }
 
 Markup ReportWriter::writeNodes() const {
@@ -393,7 +450,7 @@ Markup ReportWriter::writeNodes() const {
     }
     Markup section =
         element("h2", text(phrase("Affected nodes"))) +
-        writeTable({phrase("Node"), phrase("States"), phrase("Suspicions"), phrase("Findings")},
+        writeTable({phrase("Node"), phrase("States"), phrase("Suspicions"), phrase("Incidents")},
                    rows);
     if (count == m_contents.affectedCount) {
         return section;
@@ -424,11 +481,11 @@ Markup ReportWriter::write(const RecordingInfo& info) const {
     if (m_summary.isTruncated) {
         body += note(phrase("The time range has too many entries, so the oldest are omitted."));
     }
-    if (!m_contents.findings.empty()) {
-        body += element("h2", text(phrase("Findings")));
+    if (!m_contents.incidents.empty()) {
+        body += element("h2", text(phrase("Incidents")));
     }
-    for (std::size_t i = 0; i < m_contents.findings.size(); ++i) {
-        body += writeFinding(i + 1, *m_contents.findings[i]);
+    for (std::size_t i = 0; i < m_contents.incidents.size(); ++i) {
+        body += writeIncident(i + 1, m_contents.incidents[i]);
     }
     body += writeSection(phrase("Node events"), writeEvents(isNodeEvent, kMaxReportedEvents));
     body += writeNodes() +

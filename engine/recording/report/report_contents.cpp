@@ -53,7 +53,7 @@ std::vector<TimeRange> findUnobservedParts(const Summary& summary) {
     // The states become unknown only after timeouts, but this finding starts at the last response.
     for (const FindingSpan& span : summary.findings) {
         if (span.finding.cause == diagnosis::CauseCode::ConnectionLost) {
-            std::ranges::copy(listEpisodes(span), std::back_inserter(parts));
+            parts.push_back(span.time);
         }
     }
     const std::vector<TimeRange> observed = subtractPeriods(summary.range, std::move(parts));
@@ -91,9 +91,18 @@ auto rankNode(const NodeHistory& node) {
 
 ReportContents::ReportContents(const Summary& source)
     : summary(source),
-      findings(numberFindings(source, source.range)),
-      findingCount(source.findings.size()),
+      incidents(listIncidents(source, source.range)),
       gaps(findUnobservedParts(source)) {
+    for (const RecordedIncident& incident : incidents) {
+        severities.push_back(incident.severity);
+    }
+    incidents = numberIncidents(std::move(incidents));
+    std::map<const FindingSpan*, std::size_t> numbers;
+    for (std::size_t i = 0; i < incidents.size(); ++i) {
+        for (const FindingSpan* span : incidents[i].spans) {
+            numbers[span] = i + 1;
+        }
+    }
     for (const NodeLane& lane : summary.nodes) {
         nodes.push_back({&lane, findProblems(lane)});
     }
@@ -107,13 +116,14 @@ ReportContents::ReportContents(const Summary& source)
         }
     }
     for (const FindingSpan& span : summary.findings) {
-        const auto numbered = std::ranges::find(findings, &span);
+        const auto numbered = numbers.find(&span);
         for (const std::string& name : span.finding.nodes) {
             if (const auto node = byName.find(name); node != byName.end()) {
                 node->second->hasFinding = true;
-                if (numbered != findings.end()) {
-                    node->second->findings.push_back(
-                        static_cast<std::size_t>(numbered - findings.begin()) + 1);
+                std::vector<std::size_t>& listed = node->second->incidents;
+                if (numbered != numbers.end() &&
+                    std::ranges::count(listed, numbered->second) == 0) {
+                    listed.push_back(numbered->second);
                 }
             }
         }
@@ -147,8 +157,8 @@ TimeRange clip(TimeRange time, TimeRange range) {
             std::clamp(time.until, range.from, range.until)};
 }
 
-std::string findingAnchor(std::size_t number) {
-    return "finding-" + std::to_string(number);
+std::string incidentAnchor(std::size_t number) {
+    return "incident-" + std::to_string(number);
 }
 
 }  // namespace swimscope::recording::report

@@ -4,12 +4,15 @@
 #include <string>
 #include <vector>
 
-#include "engine/recording/summary.h"
+#include "engine/recording/timeline/recorded_incident.h"
 
 namespace swimscope::recording::report {
 
 /// Limits on the size of a report.
 inline constexpr std::size_t kMaxReportedNodes = 200;
+inline constexpr std::size_t kMaxFindingsPerIncident = 50;
+/// Shared equally among the incidents.
+inline constexpr std::size_t kMaxCollapsedFindings = 1000;
 inline constexpr std::size_t kMaxReportedEvents = 100;
 inline constexpr std::size_t kMaxReportedLeaderChanges = 20;
 inline constexpr int kMaxLanes = 40;
@@ -21,8 +24,8 @@ struct NodeHistory {
     /// a leave that precedes the range.
     std::vector<StateInterval> problems{};
     std::vector<base::WallTime> suspicions{};
-    /// The numbers of the reported findings that list the node.
-    std::vector<std::size_t> findings{};
+    /// The numbers of the reported incidents that list the node.
+    std::vector<std::size_t> incidents{};
     /// True if any finding lists the node, including a finding that the report omits.
     bool hasFinding = false;
 
@@ -34,10 +37,10 @@ struct ReportContents {
     explicit ReportContents(const Summary& source);
 
     const Summary& summary;
-    /// See numberFindings().
-    std::vector<const FindingSpan*> findings;
-    /// Number of all findings, including those beyond kMaxNumberedFindings.
-    std::size_t findingCount = 0;
+    /// See numberIncidents().
+    std::vector<RecordedIncident> incidents;
+    /// The severities of all incidents, including those beyond kMaxNumberedIncidents.
+    std::vector<diagnosis::Severity> severities;
     /// All nodes, the most severely affected first.
     std::vector<NodeHistory> nodes;
     std::size_t affectedCount = 0;
@@ -48,7 +51,7 @@ struct ReportContents {
 base::Phrase describeLaneState(MemberState state);
 /// Returns the part of `time` that is in `range`.
 TimeRange clip(TimeRange time, TimeRange range);
-/// Returns the ID of the element that has the details of the finding with this number.
-std::string findingAnchor(std::size_t number);
+/// Returns the ID of the element that has the details of the incident with this number.
+std::string incidentAnchor(std::size_t number);
 
 }  // namespace swimscope::recording::report

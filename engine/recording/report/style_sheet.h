@@ -20,6 +20,8 @@ font:14px/1.5 system-ui,sans-serif;overflow-wrap:break-word}
 h1{margin:0;font-size:24px}
 h2{margin:32px 0 12px;font-size:18px;break-after:avoid}
 h3{margin:0;font-size:15px}
+h4{margin:12px 0 0;padding-top:10px;border-top:1px solid var(--line);font-size:14px}
+summary{margin-top:6px;color:var(--link);cursor:pointer}
 p,ul{margin:6px 0}
 ul{padding-left:20px}
 a{color:var(--link);text-decoration:none}
@@ -43,6 +45,7 @@ vertical-align:top}
 th{font-size:12px;white-space:nowrap}
 .entry{display:grid;grid-template-columns:11.5em minmax(0,1fr);gap:12px;padding:6px 0;
 border-top:1px solid var(--line);font-variant-numeric:tabular-nums}
+.incident .entry+.entry{padding-top:0;border:0}
 .states{width:48%}
 .name,.tags{min-width:8em;overflow-wrap:anywhere}
 .tags{font-size:12px;color:var(--text2)}
@@ -50,7 +53,6 @@ article{margin:12px 0;padding:12px 16px;border:1px solid var(--line);
 border-left:4px solid var(--color);border-radius:6px}
 article dl{display:grid;grid-template-columns:8.5em minmax(0,1fr);gap:6px 12px;margin:10px 0 0}
 article dd,article ul{margin:0}
-article dd div{padding-left:1em;text-indent:-1em}
 article,tr,svg,.entry,.tiles{break-inside:avoid}
 svg{display:block;width:100%;margin-bottom:10px;font-size:12px}
 svg.narrow{display:none}
@@ -59,7 +61,7 @@ text{fill:var(--color,var(--text2))}
 .end{text-anchor:end}
 .middle{text-anchor:middle}
 .band{fill:var(--back);stroke:var(--color);rx:3px}
-.episodes{stroke:var(--color);stroke-width:19;opacity:.16}
+.periods{stroke:var(--color);stroke-width:19;opacity:.16}
 .lane{stroke-width:14}
 .lane.alive{stroke:var(--alive);stroke-width:9;opacity:.28}
 .lane.suspect{stroke:var(--suspect)}

@@ -114,8 +114,8 @@ public:
 
 private:
     int toX(base::WallTime time) const;
-    void drawFindings();
-    Markup drawEpisodes(const FindingSpan& span, int y) const;
+    void drawIncidents();
+    Markup drawPeriods(const RecordedIncident& incident, int y) const;
     void drawLanes();
     std::string describeRow(const LaneRow& row) const;
     Markup drawStates(const LaneRow& row) const;
@@ -137,7 +137,7 @@ int TimelinePainter::toX(base::WallTime time) const {
 }
 
 Markup TimelinePainter::draw() {
-    drawFindings();
+    drawIncidents();
     drawLanes();
     drawRtt();
     const Markup background = drawGapsAndAxis();
@@ -150,36 +150,35 @@ Markup TimelinePainter::draw() {
                    background + m_content);
 }
 
-void TimelinePainter::drawFindings() {
-    const FindingBands findings = layOutFindings(m_contents.summary, m_scale, kMinBandWidth,
-                                                 /*maxRows=*/kMaxNumberedFindings);
-    for (const FindingBand& band : findings.bands) {
-        const diagnosis::Finding& finding = band.span->finding;
+void TimelinePainter::drawIncidents() {
+    const IncidentBands incidents = layOutIncidents(m_contents.summary, m_scale, kMinBandWidth,
+                                                    /*maxRows=*/kMaxNumberedIncidents);
+    for (const IncidentBand& band : incidents.bands) {
         const std::string title =
-            m_language.render(base::phrase("[{0}] {1}", band.number, finding.text));
+            m_language.render(base::phrase("[{0}] {1}", band.number, band.incident.heading));
         const auto left = static_cast<int>(band.left);
         const int y = m_y + band.row * kBandPitch;
         m_content += element(
             "a",
-            {{"class", diagnosis::severityName(finding.severity)},
-             {"href", "#" + findingAnchor(band.number)}},
+            {{"class", diagnosis::severityName(band.incident.severity)},
+             {"href", "#" + incidentAnchor(band.number)}},
             element("title", Markup(base::printable(title))) +
                 drawRect("band", left, y, static_cast<int>(band.right) - left, 19) +
-                drawEpisodes(*band.span, y + 9) +
+                drawPeriods(band.incident, y + 9) +
                 drawText("middle", left + kMinBandWidth / 2, y + 14, std::to_string(band.number)));
     }
-    if (findings.rowCount > 0) {
-        m_content += drawText("heading", 0, m_y + 14, m_language.render(base::phrase("Findings")));
-        m_y += findings.rowCount * kBandPitch + 8;
+    if (incidents.rowCount > 0) {
+        m_content += drawText("heading", 0, m_y + 14, m_language.render(base::phrase("Incidents")));
+        m_y += incidents.rowCount * kBandPitch + 8;
     }
 }
 
-Markup TimelinePainter::drawEpisodes(const FindingSpan& span, int y) const {
+Markup TimelinePainter::drawPeriods(const RecordedIncident& incident, int y) const {
     std::string steps;
-    for (const TimeRange& episode : listEpisodes(span)) {
-        steps += moveTo(toX(episode.from), y) + "H" + number(toX(episode.until));
+    for (const FindingSpan* span : incident.spans) {
+        steps += moveTo(toX(span->time.from), y) + "H" + number(toX(span->time.until));
     }
-    return drawPath("episodes", steps);
+    return drawPath("periods", steps);
 }
 
 void TimelinePainter::drawLanes() {
@@ -238,7 +237,7 @@ Markup TimelinePainter::drawStates(const LaneRow& row) const {
         lane += drawPath(std::string("lane ") + memberStateName(state), steps);
     }
     for (const FindingSpan* span :
-         std::span(row.findings).last(std::min(row.findings.size(), kMaxNumberedFindings))) {
+         std::span(row.findings).last(std::min(row.findings.size(), kMaxNumberedIncidents))) {
         const int left = toX(span->time.from);
         lane += drawRect(std::string("culprit ") + severityName(span->finding.severity), left,
                          m_y + kLaneHeight - 1,

@@ -6,7 +6,7 @@
 
 namespace swimscope::recording::report {
 
-/// Returns an SVG element with the finding bands, the node lanes, the RTT chart and the gaps. The
+/// Returns an SVG element with the incident bands, the node lanes, the RTT chart and the gaps. The
 /// layout is that of the Timeline page. Colors come from the classes in the report's style sheet.
 Markup drawTimeline(const ReportContents& contents, const ReportLanguage& language);
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "engine/recording/codec/text_codec.h"
 #include "engine/recording/store/files.h"
 #include "engine/recording/store/schema.h"
 #include "engine/recording/store/segments.h"
@@ -82,6 +83,21 @@ void copySummary(Database& source, Database& target, TimeRange range) {
     });
 }
 
+/// Removes the evidence and advice that were recorded after `end`. The segments have those that
+/// applied before.
+void removeLaterEvidence(Database& source, Database& target, base::WallTime end) {
+    source.run("SELECT id, data FROM findings WHERE from_ms < ? AND coalesce(until_ms, ?) > ?",
+               {end, queryObservedUntil(source), end + kEvidenceTolerance}, [&](const Row& row) {
+                   if (auto finding = decodeFinding(row.blob(1))) {
+                       finding->evidence.clear();
+                       finding->candidates.clear();
+                       finding->advice = {};
+                       target.run("UPDATE findings SET data = ? WHERE id = ?",
+                                  {encodeFinding(*finding), row.text(0)});
+                   }
+               });
+}
+
 void copyRange(Database& source, Database& target, TimeRange range, std::atomic<int>& percent) {
     const std::vector<SegmentInfo> segments = selectSegments(source, range);
     if (segments.empty()) {
@@ -94,6 +110,7 @@ void copyRange(Database& source, Database& target, TimeRange range, std::atomic<
         copySegment(source, target, segments[i].id);
     }
     copySummary(source, target, {segments.front().time.from, segments.back().time.until});
+    removeLaterEvidence(source, target, segments.back().time.until);
 }
 
 base::Status writeExport(Database& source, Database target, TimeRange range,

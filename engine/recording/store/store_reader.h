@@ -55,8 +55,9 @@ public:
     /// minutes, depending on the cluster size, and appears when it has ended.
     base::Result<std::vector<RttRollup>> readNodeRtt(const std::string& node, TimeRange range);
 
-    /// Returns the known nodes and the findings that could continue at the end of the last period
-    /// that had nodes, and whether encryption was required.
+    /// Returns the state at the end of the last period that had nodes: the known nodes, the
+    /// unresolved findings, the latest diagnosis::kMaxResolvedFindings resolved ones, and whether
+    /// encryption was required.
     base::Result<diagnosis::HistoryRestored> readLastState();
     base::Result<StoredConnection> readConnection();
     /// Returns the last address of each recorded node by name. An unknown address is empty.

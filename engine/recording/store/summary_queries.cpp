@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "engine/diagnosis/limits.h"
-#include "engine/diagnosis/thresholds.h"
 #include "engine/recording/codec/text_codec.h"
 #include "engine/recording/store/rtt_summarizer.h"
 #include "engine/recording/store/schema.h"
@@ -221,22 +220,10 @@ std::vector<RttRollup> queryRollups(Database& database, const std::string& selec
 }
 
 /// An export can end before a finding does, but contains the finding's last version.
-void removeLaterStages(FindingSpan& span) {
-    std::erase_if(span.finding.stages, [&](const diagnosis::FindingStage& stage) {
-        return span.timeOf(stage) > span.time.until + std::chrono::seconds(1);
-    });
-    const base::Duration length = span.time.until - span.time.from;
-    std::vector<diagnosis::FindingEpisode>& episodes = span.finding.episodes;
-    while (!episodes.empty() && episodes.back().offset > length && span.finding.occurrences > 1) {
-        episodes.pop_back();
-        --span.finding.occurrences;
-    }
-    if (!episodes.empty() && episodes.back().duration > length - episodes.back().offset) {
-        episodes.back().duration.reset();
-    }
-    if (span.finding.state == diagnosis::FindingState::Resolved) {
-        span.finding.state = diagnosis::FindingState::Active;
-    }
+void markUnresolved(diagnosis::Finding& finding) {
+    finding.state = diagnosis::FindingState::Active;
+    finding.until.reset();
+    finding.endMargin = {};
 }
 
 }  // namespace
@@ -260,7 +247,7 @@ void queryOutline(Database& database, TimeRange range, FindingCache& cache, Summ
             }
         }
         if (!span.isResolved) {
-            removeLaterStages(span);
+            markUnresolved(span.finding);
         }
         summary.findings.push_back(std::move(span));
     };
@@ -292,9 +279,8 @@ diagnosis::HistoryRestored queryLastState(Database& database) {
         "WHERE NOT is_resolved AND coalesce(until_ms, ?) = ? LIMIT ?",
         {observedUntil, end, diagnosis::kMaxFindings}, [&](const Row& row) {
             if (auto finding = decodeFinding(row.blob(1))) {
-                FindingSpan span{{row.time(0), end}, false, *std::move(finding)};
-                removeLaterStages(span);
-                history.findings.push_back({std::move(span.finding), span.time.from, end});
+                markUnresolved(*finding);
+                history.findings.push_back({*std::move(finding), row.time(0), end});
             }
         });
     // Only the loss of the connection is observed while that loss lasts.
@@ -307,10 +293,8 @@ diagnosis::HistoryRestored queryLastState(Database& database) {
     }
     database.run(
         "SELECT from_ms, until_ms, data FROM findings "
-        "WHERE is_resolved AND until_ms BETWEEN ? AND ? ORDER BY until_ms DESC LIMIT ?",
-        {subtractAge(end, diagnosis::kIncidentGap), end,
-         diagnosis::kMaxFindings - history.findings.size()},
-        [&](const Row& row) {
+        "WHERE is_resolved AND until_ms <= ? ORDER BY until_ms DESC LIMIT ?",
+        {end, diagnosis::kMaxResolvedFindings}, [&](const Row& row) {
             if (auto finding = decodeFinding(row.blob(2)); finding && finding->until) {
                 history.findings.push_back({*std::move(finding), row.time(0), row.time(1)});
             }

@@ -13,7 +13,7 @@
 /// the epoch and kLatestTime. Errors are left in the Database.
 namespace swimscope::recording::storage {
 
-/// Decoded findings by row ID, start and end. Only a relapse changes a resolved row, and its end.
+/// Decoded findings by row ID, start and end. Version 0.4.0 can extend a resolved row.
 using FindingCache =
     std::map<std::tuple<std::int64_t, base::WallTime, base::WallTime>, diagnosis::Finding>;
 

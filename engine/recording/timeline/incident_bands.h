@@ -3,40 +3,37 @@
 #include <cstddef>
 #include <vector>
 
+#include "engine/recording/timeline/recorded_incident.h"
 #include "engine/recording/timeline/wall_time_scale.h"
 
 namespace swimscope::recording {
 
-inline constexpr std::size_t kMaxNumberedFindings = 100;
+inline constexpr std::size_t kMaxNumberedIncidents = 100;
 inline constexpr std::size_t kMaxBandRows = 4;
 
-/// Returns the findings that overlap `range`, so that a finding's number is its index plus 1. The
-/// warnings and critical findings come first, oldest first, and then the info findings. Beyond
-/// kMaxNumberedFindings, the most severe and then the newest are kept. They point into `summary`.
-std::vector<const FindingSpan*> numberFindings(const Summary& summary, const TimeRange& range);
+/// Sorts `incidents` so that an incident's number is its index plus 1. The warnings and critical
+/// incidents come first, oldest first, and then the infos. Beyond kMaxNumberedIncidents, the most
+/// severe and then the newest are kept.
+std::vector<RecordedIncident> numberIncidents(std::vector<RecordedIncident> incidents);
 
-/// Returns the recorded periods in which the fault was present. Version 0.3.0 recorded none for a
-/// finding that relapsed.
-std::vector<TimeRange> listEpisodes(const FindingSpan& span);
-
-/// A finding in a timeline. The positions are in the units of the scale.
-struct FindingBand {
-    const FindingSpan* span = nullptr;
+/// An incident in a timeline. The positions are in the units of the scale.
+struct IncidentBand {
+    RecordedIncident incident;
     std::size_t number = 0;
     int row = 0;
     double left = 0;
     double right = 0;
 };
 
-struct FindingBands {
+struct IncidentBands {
     /// Sorted by number.
-    std::vector<FindingBand> bands;
+    std::vector<IncidentBand> bands;
     int rowCount = 0;
 };
 
-/// Arranges one band for each warning and critical finding of numberFindings(). A band is at least
+/// Arranges one band for each warning and critical incident in the range. A band is at least
 /// `minWidth` wide, which must fit its number. Bands overlap only if `maxRows` rows are full.
-FindingBands layOutFindings(const Summary& summary, const WallTimeScale& scale, double minWidth,
-                            std::size_t maxRows = kMaxBandRows);
+IncidentBands layOutIncidents(const Summary& summary, const WallTimeScale& scale, double minWidth,
+                              std::size_t maxRows = kMaxBandRows);
 
 }  // namespace swimscope::recording

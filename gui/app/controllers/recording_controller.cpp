@@ -219,7 +219,14 @@ void RecordingController::exportReport() {
     runExport(path,
               tr("Report exported. Only the owner can read the file (mode 0600): %1").arg(path),
               [=](recording::StoreReader& store, const std::string& file) {
-                  const auto summary = store.readSummary(range);
+                  // The recording has grown while the dialog was open. With the earlier end, the
+                  // report would omit the evidence of the active findings.
+                  recording::TimeRange reported = range;
+                  const auto latest = store.readInfo();
+                  if (latest && latest->extent && range.until >= info.extent->until) {
+                      reported.until = std::max(range.until, latest->extent->until);
+                  }
+                  const auto summary = store.readSummary(reported);
                   return summary ? recording::saveReport(
                                        file, recording::renderReport(info, *summary, language))
                                  : base::Error{summary.error()};

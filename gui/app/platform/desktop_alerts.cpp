@@ -59,7 +59,10 @@ void DesktopAlerts::resetForSession() {
 }
 
 void DesktopAlerts::handle(const diagnosis::FindingEvent& event) {
-    m_policy.handle(event, base::Instant(std::chrono::milliseconds(m_clock.elapsed())));
+    if (event.kind == diagnosis::FindingEvent::Kind::Restored) {
+        m_policy.markRestored(*event.finding,
+                              base::Instant(std::chrono::milliseconds(m_clock.elapsed())));
+    }
 }
 
 QString DesktopAlerts::title() const {
@@ -67,19 +70,24 @@ QString DesktopAlerts::title() const {
 }
 
 void DesktopAlerts::evaluateAlerts() {
+    const diagnosis::ClusterStatusRef cluster = m_headline.status();
+    std::vector<diagnosis::Incident> incidents;
+    if (cluster) {
+        incidents = diagnosis::listIncidents(*cluster);
+    }
     // A remote engine cannot report that the connection to it is broken.
     diagnosis::Finding outage;
     outage.id = "remote";
     outage.cause = diagnosis::CauseCode::ConnectionLost;
     outage.text = base::phrase("Remote connection lost, showing earlier data");
-    using Kind = diagnosis::FindingEvent::Kind;
-    const bool isBroken = m_status.remote().state() == RemoteStatus::State::Reconnecting;
-    handle({isBroken ? Kind::Changed : Kind::Ended, outage});
+    if (m_status.remote().state() == RemoteStatus::State::Reconnecting) {
+        incidents.push_back(diagnosis::groupIncidents({&outage}).at(0));
+    }
 
     updateTray();
     const bool windowActive = QApplication::activeWindow() != nullptr;
     const auto alert = m_policy.evaluate(
-        base::Instant(std::chrono::milliseconds(m_clock.elapsed())), windowActive);
+        incidents, base::Instant(std::chrono::milliseconds(m_clock.elapsed())), windowActive);
     if (windowActive) {
         m_notifier.close();
     }

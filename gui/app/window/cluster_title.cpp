@@ -31,7 +31,7 @@ struct Badge {
     std::optional<Glyph> mark;
 };
 
-/// Counts the alarms. Info and recovering findings are counted only if there is no alarm.
+/// Counts the active incidents. Infos are counted only if there is no alarm.
 Badge makeFindingsBadge(const FindingsModel& findings) {
     if (findings.headline().isAlarm()) {
         return {findings.countBySeverity(diagnosis::Severity::Critical) +

@@ -74,13 +74,8 @@ void HistoryModel::seekToFinding(const std::string& id) {
         seek(base::WallTime::max());
         return;
     }
-    base::WallTime named = span->detectedAt;
-    if (const auto stage = std::ranges::find(span->finding.stages, span->finding.text,
-                                             &diagnosis::FindingStage::text);
-        stage != span->finding.stages.end()) {
-        named = std::max(named, span->timeOf(*stage));
-    }
-    seek(named + std::clamp<base::Duration>((span->time.until - named) / 2, {}, kFaultSpreadTime));
+    const base::Duration rest = span->time.until - span->detectedAt;
+    seek(span->detectedAt + std::clamp<base::Duration>(rest / 2, {}, kFaultSpreadTime));
 }
 
 bool HistoryModel::revealCursor() {

@@ -131,8 +131,7 @@ std::optional<EventDescription> describeForConsole(const events::EventRecord& re
 /// Adds a note to `text` if the time of the line is not when the finding began or ended.
 base::Phrase markUnobservedTime(const diagnosis::FindingEvent& event, const base::Phrase& text) {
     using Kind = diagnosis::FindingEvent::Kind;
-    const bool isFirstStart = event.kind == Kind::Began && event.finding->occurrences <= 1;
-    if (isFirstStart && !event.finding->isStartObserved()) {
+    if (event.kind == Kind::Began && !event.finding->isStartObserved()) {
         return diagnosis::markAsFirstObservation(text);
     }
     if (event.kind == Kind::Ended && !event.finding->isEndObserved()) {

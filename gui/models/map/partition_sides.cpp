@@ -97,12 +97,7 @@ const diagnosis::Finding* findPartitionFinding(const diagnosis::ClusterStatus& s
         return cause == CauseCode::Partition || cause == CauseCode::PartialPartition ||
                cause == CauseCode::Isolated;
     };
-    const auto found =
-        std::ranges::find_if(status.findings, [&](const diagnosis::Finding& finding) {
-            return finding.state == diagnosis::FindingState::Active &&
-                   (separates(finding.cause) ||
-                    std::ranges::any_of(finding.relatedCauses, separates));
-        });
+    const auto found = std::ranges::find_if(status.findings, separates, &diagnosis::Finding::cause);
     return found == status.findings.end() ? nullptr : &*found;
 }
 

@@ -4,23 +4,21 @@
 
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/formatting.h"
+#include "engine/diagnosis/incident.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 
 namespace swimscope::gui {
 
-Acknowledgment::Acknowledgment(const diagnosis::Finding& finding,
-                               const diagnosis::ClusterStatus& status) {
-    if (finding.state != diagnosis::FindingState::Active) {
-        return;
-    }
-    findingId = finding.id;
-    isSet = finding.isAcknowledged;
-    isOnlyInHistory = !finding.nodes.empty() &&
-                      std::ranges::all_of(finding.nodes, [&status](const std::string& name) {
-                          const diagnosis::MemberStatus* member = status.find(name);
-                          return member != nullptr && member->isOnlyInHistory();
-                      });
+Acknowledgment::Acknowledgment(const diagnosis::Finding& lead,
+                               const std::vector<std::string>& nodes,
+                               const diagnosis::ClusterStatus& status)
+    : findingId(lead.id), isSet(lead.isAcknowledged) {
+    isOnlyInHistory =
+        !nodes.empty() && std::ranges::all_of(nodes, [&status](const std::string& name) {
+            const diagnosis::MemberStatus* member = status.find(name);
+            return member != nullptr && member->isOnlyInHistory();
+        });
 }
 
 diagnosis::Health ClusterHeadline::health() const {
@@ -89,11 +87,12 @@ Acknowledgment ClusterHeadline::acknowledgment() const {
     if (!isAlarm() || m_ended) {
         return {};
     }
-    const auto named =
-        std::ranges::find_if(m_status->findings, [this](const diagnosis::Finding& finding) {
-            return finding.isAlarm() && finding.isAcknowledged == isAcknowledged();
-        });
-    return named == m_status->findings.end() ? Acknowledgment() : Acknowledgment(*named, *m_status);
+    for (const diagnosis::Incident& incident : diagnosis::listIncidents(*m_status)) {
+        if (incident.isAlarm() && incident.isAcknowledged() == isAcknowledged()) {
+            return {*incident.lead, incident.nodes, *m_status};
+        }
+    }
+    return {};
 }
 
 }  // namespace swimscope::gui

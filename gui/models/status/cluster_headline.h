@@ -15,9 +15,11 @@ namespace swimscope::gui {
 /// The state of an Acknowledge button.
 struct Acknowledgment {
     Acknowledgment() = default;
-    Acknowledgment(const diagnosis::Finding& finding, const diagnosis::ClusterStatus& status);
+    /// Takes the lead and the nodes of an active incident.
+    Acknowledgment(const diagnosis::Finding& lead, const std::vector<std::string>& nodes,
+                   const diagnosis::ClusterStatus& status);
 
-    /// Unset if there is no active finding to acknowledge.
+    /// A finding of the incident to acknowledge. Unset if no incident is active.
     std::optional<std::string> findingId;
     /// If true, the button undoes the acknowledgment.
     bool isSet = false;
@@ -59,7 +61,7 @@ public:
     QString makeTitle(const QString& cluster) const;
     diagnosis::Headline::Page targetPage() const;
     NodeNames affectedNodes() const;
-    /// Refers to the alarm that text() names, and to none after the session has ended.
+    /// Refers to the incident that text() names, and to none after the session has ended.
     Acknowledgment acknowledgment() const;
 
 private:

@@ -2,36 +2,60 @@
 
 #include <algorithm>
 #include <set>
+#include <tuple>
 #include <utility>
 #include <variant>
 
 #include "engine/diagnosis/formatting.h"
-#include "engine/diagnosis/headline.h"
 #include "engine/recording/timeline/wall_time_scale.h"
 #include "gui/models/common/engine_text.h"
-#include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 
 namespace swimscope::gui {
 
+using recording::FindingSpan;
+using recording::RecordedIncident;
+
 namespace {
 
-constexpr std::size_t kMaxEndedFindings = 1000;
+QString formatForTicket(const FindingSpan& span) {
+    const diagnosis::Finding& item = span.finding;
+    const auto format = [](base::WallTime time) { return TextFormat::isoTime(time).toStdString(); };
+    QString text =
+        QStringLiteral("[%1] %2\nID %3\nbegan %4\n")
+            .arg(QLatin1String(diagnosis::severityName(item.severity)), englishText(item.text),
+                 TextFormat::escapeName(item.id),
+                 englishText(diagnosis::formatStart(span.time.from, item.startMargin, format)));
+    if (span.isResolved) {
+        text +=
+            QStringLiteral("ended %1\n")
+                .arg(englishText(diagnosis::formatEnd(span.time.until, item.endMargin, format)));
+    }
+    for (const QString& line : englishText(item.evidence)) {
+        text += QStringLiteral("- ") + line + QLatin1Char('\n');
+    }
+    for (const QString& line : englishText(diagnosis::formatCandidates(item.candidates))) {
+        text += QStringLiteral("Possible cause: %1\n").arg(line);
+    }
+    return span.isResolved ? text : text + englishText(item.advice) + QLatin1Char('\n');
+}
+
+/// Returns true if two rows have the same findings and the same height.
+bool hasSameRowLayout(const RecordedIncident& first, const RecordedIncident& second) {
+    const auto describe = [](const FindingSpan* span) {
+        return std::tie(span->finding.id, span->finding.text, span->finding.isAcknowledged,
+                        span->isResolved);
+    };
+    return first.heading == second.heading &&
+           std::ranges::equal(first.spans, second.spans, {}, describe, describe);
+}
 
 }  // namespace
-
-base::WallTime FindingsModel::Row::timeOf(const diagnosis::FindingStage& stage) const {
-    return addSaturating(since, stage.offset);
-}
 
 FindingsModel::FindingsModel(QObject* parent) : KeyedModel(parent) {}
 
 int FindingsModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
-}
-
-int FindingsModel::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : ColumnCount;
+    return parent.isValid() ? 0 : static_cast<int>(m_incidents.size());
 }
 
 QString FindingsModel::severityLabel(diagnosis::Severity severity) {
@@ -47,22 +71,18 @@ QString FindingsModel::severityLabel(diagnosis::Severity severity) {
 }
 
 int FindingsModel::activeCount() const {
-    return m_status ? static_cast<int>(m_status->findings.size()) : 0;
+    return static_cast<int>(
+        std::ranges::lower_bound(m_incidents, true, {}, &RecordedIncident::isResolved) -
+        m_incidents.begin());
 }
 
-QString FindingsModel::summarize(const Row& row) {
-    const diagnosis::Finding& finding = *row.finding;
-    QString severity = severityLabel(finding.severity);
-    if (finding.occurrences > 1) {
-        severity += QStringLiteral(" · ") + translatePhrase(diagnosis::formatEpisodes(finding));
-    }
-    const QString since = TextFormat::findingStart(row.since, finding.startMargin);
-    if (row.until) {
+QString FindingsModel::summarize(const FindingSpan& span) {
+    const diagnosis::Finding& finding = span.finding;
+    const QString severity = severityLabel(finding.severity);
+    const QString since = TextFormat::findingStart(span.time.from, finding.startMargin);
+    if (span.isResolved) {
         return tr("%1 · Resolved · Began %2 · Ended %3")
-            .arg(severity, since, TextFormat::findingEnd(*row.until, row.endMargin));
-    }
-    if (finding.state == diagnosis::FindingState::Recovering) {
-        return tr("%1 · Recovering · Began %2").arg(severity, since);
+            .arg(severity, since, TextFormat::findingEnd(span.time.until, finding.endMargin));
     }
     return (finding.isAcknowledged ? tr("%1 · Acknowledged · Began %2")
                                    : tr("%1 · Active · Began %2"))
@@ -73,80 +93,44 @@ QVariant FindingsModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid() || index.row() >= rowCount()) {
         return {};
     }
-    const Row& row = m_rows[static_cast<std::size_t>(index.row())];
-    const diagnosis::Finding& finding = *row.finding;
+    const RecordedIncident& incident = incidentAt(index.row());
     switch (role) {
         case Qt::DisplayRole:
-            if (index.column() == Since) {
-                return TextFormat::findingStart(row.since, finding.startMargin);
-            }
-            return index.column() == Severity ? severityLabel(finding.severity)
-                                              : translateCapitalized(finding.text);
+            return translateCapitalized(incident.heading);
         case Qt::AccessibleTextRole:
-            return tr("%1: %2", "severity, finding")
-                .arg(summarize(row), translateCapitalized(finding.text));
-        case SeverityRole:
-            return static_cast<int>(finding.severity);
-        case SinceRole:
-            return QVariant::fromValue(row.since);
-        case DurationEstimatedRole:
-            return !finding.isStartObserved() || row.endMargin != base::Duration();
-        case UntilRole:
-            return row.until ? QVariant::fromValue(*row.until) : QVariant();
-        case SummaryRole:
-            return summarize(row);
-        case StageTimesRole:
-        case StageTextsRole: {
-            QStringList cells;
-            for (const diagnosis::FindingStage& stage : finding.stages) {
-                cells << (role == StageTimesRole ? TextFormat::shortTime(row.timeOf(stage))
-                                                 : translateCapitalized(stage.text));
+            return QStringLiteral("%1\n%2").arg(index.data().toString(),
+                                                index.data(SummaryRole).toString());
+        case SummaryRole: {
+            QStringList lines;
+            if (incident.hasOwnHeading()) {
+                lines << translateCapitalized(incident.lead->finding.text);
             }
-            return cells;
+            lines << summarize(*incident.lead);
+            for (const FindingSpan* other : incident.listOtherActiveCauses()) {
+                lines << tr("Also active: %1").arg(translateCapitalized(other->finding.text));
+            }
+            return lines.join(QLatin1Char('\n'));
         }
-        case EvidenceRole:
-            return translatePhrase(finding.evidence);
-        case AdviceRole:
-            return row.until ? QString() : translatePhrase(finding.advice);
-        case NodesRole:
-            return QVariant::fromValue(toNodeNames(finding.nodes));
-        case CandidatesRole:
-            return translatePhrase(diagnosis::formatCandidates(finding.candidates));
-        case AcknowledgmentRole:
-            return QVariant::fromValue(row.until ? Acknowledgment()
-                                                 : Acknowledgment(finding, *m_status));
-        case IsConnectivityRole:
-            return diagnosis::pageForCause(finding.cause) ==
-                   diagnosis::Headline::Page::Connectivity;
-        case IdRole:
-            return TextFormat::escapeName(finding.id);
         default:
             return {};
     }
 }
 
-QVariant FindingsModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (orientation != Qt::Horizontal || role != Qt::DisplayRole) {
+Acknowledgment FindingsModel::acknowledgmentAt(int row) const {
+    const RecordedIncident& incident = incidentAt(row);
+    if (incident.isResolved()) {
         return {};
     }
-    return QStringList{tr("Severity"), tr("Finding"), tr("Since")}.value(section);
+    return {incident.lead->finding, incident.nodes, *m_status};
 }
 
 void FindingsModel::apply(const std::vector<events::EventRecord>& reports) {
     bool hasChanged = false;
     for (const events::EventRecord& report : reports) {
-        const WallClock clock = WallClock::fromEvent(report);
-        const auto* event = std::get_if<diagnosis::FindingEvent>(&report.event);
         if (const auto* update = std::get_if<events::StatusUpdated>(&report.event)) {
             m_status = update->status;
-            m_clock = clock;
+            m_clock = WallClock::fromEvent(report);
             m_headline = {m_status, m_clock};
-            hasChanged = true;
-        } else if (event != nullptr && event->finding->until) {
-            const auto finding = std::make_shared<const diagnosis::Finding>(*event->finding);
-            m_ended.push_front({finding, clock.toWallTime(finding->since),
-                                clock.toWallTime(*finding->until), finding->endMargin});
-            m_ended.resize(std::min(m_ended.size(), kMaxEndedFindings));
             hasChanged = true;
         }
     }
@@ -163,56 +147,61 @@ void FindingsModel::setHistory(const HistoryModel& history) {
     updateRows();
 }
 
-std::vector<FindingsModel::Row> FindingsModel::collectRows() const {
-    std::vector<Row> rows;
+std::vector<FindingsModel::SpanRef> FindingsModel::collectFindings() const {
+    std::vector<SpanRef> spans;
     std::set<std::string_view> ids;
-    if (m_status) {
-        for (const diagnosis::Finding& finding : m_status->findings) {
-            ids.insert(finding.id);
-            rows.push_back({{m_status, &finding}, m_clock.toWallTime(finding.since)});
-        }
-    }
-    const auto addEnded = [&](const Row& row) {
-        if (*row.until > m_cursor ||
-            !overlaps(recording::TimeRange{row.since, *row.until}, m_range)) {
-            return;
-        }
-        const bool isNew = ids.insert(row.finding->id).second;
-        if (isNew) {
-            rows.push_back(row);
-        }
+    const auto addFromStatus = [&](const diagnosis::Finding& finding) {
+        const recording::TimeRange time{
+            m_clock.toWallTime(finding.since),
+            m_clock.toWallTime(finding.until.value_or(m_clock.instant))};
+        spans.push_back(
+            std::make_shared<FindingSpan>(FindingSpan{time, finding.until.has_value(), finding}));
+        ids.insert(finding.id);
     };
-    std::ranges::for_each(m_ended, addEnded);
-    for (const recording::FindingSpan& span : m_summary->findings) {
-        // Before the first status, an unresolved finding may still be restored.
-        if (span.isResolved || m_status) {
-            addEnded({{m_summary, &span.finding},
-                      span.time.from,
-                      span.time.until,
-                      span.isResolved ? span.finding.endMargin : diagnosis::kUnboundedMargin});
+    if (m_status) {
+        std::ranges::for_each(m_status->findings, addFromStatus);
+        std::ranges::for_each(m_status->resolvedFindings, addFromStatus);
+    }
+    for (const FindingSpan& span : m_summary->findings) {
+        if (span.time.until > m_cursor || !overlaps(span.time, m_range) ||
+            ids.contains(span.finding.id)) {
+            continue;
+        }
+        if (span.isResolved) {
+            spans.emplace_back(m_summary, &span);
+        } else if (m_status) {
+            // The session did not restore the finding, so its end is unknown.
+            const auto ended = std::make_shared<FindingSpan>(span);
+            ended->isResolved = true;
+            ended->finding.endMargin = diagnosis::kUnboundedMargin;
+            spans.push_back(ended);
         }
     }
-    std::ranges::stable_sort(rows.begin() + activeCount(), rows.end(), std::greater(), &Row::since);
-    return rows;
+    return spans;
 }
 
 void FindingsModel::updateRows() {
-    std::vector<Row> rows = collectRows();
-    const auto update = [&] { m_rows = std::move(rows); };
-    // The title and the state determine the height of a row.
-    const auto hasSameLayout = [](const Row& a, const Row& b) {
-        const bool hasSameState = a.finding->state == b.finding->state &&
-                                  a.finding->isAcknowledged == b.finding->isAcknowledged &&
-                                  a.until.has_value() == b.until.has_value();
-        return hasSameState && a.finding->id == b.finding->id && a.finding->text == b.finding->text;
+    std::vector<SpanRef> findings = collectFindings();
+    std::vector<const FindingSpan*> spans(findings.size());
+    std::ranges::transform(findings, spans.begin(), [](const SpanRef& span) { return span.get(); });
+    std::vector<RecordedIncident> rows = recording::groupSpans(spans);
+    std::erase_if(rows, [this](const RecordedIncident& incident) {
+        return incident.isResolved() && !overlaps(incident.extent, m_range);
+    });
+    std::ranges::stable_sort(
+        std::ranges::find_if(rows, &RecordedIncident::isResolved), rows.end(), std::greater(),
+        [](const RecordedIncident& incident) { return incident.lead->time.from; });
+    const auto update = [&] {
+        m_findings = std::move(findings);
+        m_incidents = std::move(rows);
     };
-    if (!std::ranges::equal(rows, m_rows, hasSameLayout)) {
+    if (!std::ranges::equal(rows, m_incidents, hasSameRowLayout)) {
         changeRows(
             update, [this](int row) { return keyAt(row); },
             [this](const std::optional<QString>& key) { return key ? findRow(*key) : -1; });
     } else if (!rows.empty()) {
         update();
-        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));
+        Q_EMIT dataChanged(index(0), index(rowCount() - 1));
     }
     Q_EMIT rowsUpdated();
 }
@@ -227,93 +216,86 @@ void FindingsModel::clear() {
     m_status = nullptr;
     m_headline = {};
     m_clock = {};
-    m_ended.clear();
-    m_rows.clear();
+    m_incidents.clear();
+    m_findings.clear();
     endResetModel();
     Q_EMIT rowsUpdated();
     Q_EMIT statusUpdated();
 }
 
 int FindingsModel::countBySeverity(diagnosis::Severity severity) const {
-    if (!m_status) {
-        return 0;
-    }
-    return static_cast<int>(std::count_if(
-        m_status->findings.begin(), m_status->findings.end(), [severity](const auto& finding) {
-            return finding.severity == severity && finding.state == diagnosis::FindingState::Active;
-        }));
+    return static_cast<int>(std::ranges::count(m_incidents.begin(),
+                                               m_incidents.begin() + activeCount(), severity,
+                                               &RecordedIncident::severity));
 }
 
 std::optional<QString> FindingsModel::keyAt(int row) const {
     if (row < 0 || row >= rowCount()) {
         return std::nullopt;
     }
-    return TextFormat::escapeName(m_rows[static_cast<std::size_t>(row)].finding->id);
+    return TextFormat::escapeName(incidentAt(row).id);
 }
 
 int FindingsModel::findRow(const QString& key) const {
     for (int row = 0; row < rowCount(); ++row) {
-        if (keyAt(row) == key) {
-            return row;
+        for (const FindingSpan* span : incidentAt(row).spans) {
+            if (TextFormat::escapeName(span->finding.id) == key) {
+                return row;
+            }
         }
     }
     return -1;
 }
 
 QString FindingsModel::toPlainText(int row) const {
-    const Row& entry = m_rows[static_cast<std::size_t>(row)];
-    const diagnosis::Finding& item = *entry.finding;
-    const auto format = [](base::WallTime time) { return TextFormat::isoTime(time).toStdString(); };
-    QString text =
-        QStringLiteral("[%1] %2\nID %3\nbegan %4\n")
-            .arg(QLatin1String(diagnosis::severityName(item.severity)), englishText(item.text),
-                 TextFormat::escapeName(item.id),
-                 englishText(diagnosis::formatStart(entry.since, item.startMargin, format)));
-    if (entry.until) {
-        text += QStringLiteral("ended %1\n")
-                    .arg(englishText(diagnosis::formatEnd(*entry.until, entry.endMargin, format)));
+    const RecordedIncident& incident = incidentAt(row);
+    QStringList parts;
+    if (incident.spans.size() > 1) {
+        parts << QStringLiteral("Incident %1: %2\n")
+                     .arg(TextFormat::escapeName(incident.id), englishText(incident.heading));
     }
-    for (const diagnosis::FindingStage& stage : item.stages) {
-        text += QStringLiteral("%1  %2\n")
-                    .arg(TextFormat::isoTime(entry.timeOf(stage)), englishText(stage.text));
+    parts << formatForTicket(*incident.lead);
+    for (const FindingSpan* span : incident.spans) {
+        if (span != incident.lead) {
+            parts << formatForTicket(*span);
+        }
     }
-    if (item.occurrences > 1) {
-        text += englishText(diagnosis::formatEpisodes(item)) + QLatin1Char('\n');
-    }
-    for (const QString& line : englishText(item.evidence)) {
-        text += QStringLiteral("- ") + line + QLatin1Char('\n');
-    }
-    for (const QString& line : englishText(diagnosis::formatCandidates(item.candidates))) {
-        text += QStringLiteral("Possible cause: %1\n").arg(line);
-    }
-    return entry.until ? text : text + englishText(item.advice) + QLatin1Char('\n');
+    return parts.join(QLatin1Char('\n'));
 }
 
 ExportTable FindingsModel::exportRows(const QList<int>& rows) const {
+    struct Row : FindingSpan {
+        std::string incident;
+    };
     std::vector<Row> findings;
     for (const int row : rows) {
-        findings.push_back(m_rows[static_cast<std::size_t>(row)]);
+        for (const FindingSpan* span : incidentAt(row).spans) {
+            findings.push_back({*span, incidentAt(row).id});
+        }
     }
     const std::vector<ExportField<Row>> fields{
-        {"id", [](const Row& r) { return TextFormat::escapeName(r.finding->id); }},
+        {"id", [](const Row& r) { return TextFormat::escapeName(r.finding.id); }},
         {"state",
          [](const Row& r) {
-             return findingStateName(r.until ? diagnosis::FindingState::Resolved
-                                             : r.finding->state);
+             return findingStateName(r.isResolved ? diagnosis::FindingState::Resolved
+                                                  : r.finding.state);
          }},
-        {"cause", [](const Row& r) { return r.finding->code(); }},
-        {"severity", [](const Row& r) { return severityName(r.finding->severity); }},
-        {"text", [](const Row& r) { return englishText(r.finding->text); }},
-        {"evidence", [](const Row& r) { return englishText(r.finding->evidence); }},
-        {"advice", [](const Row& r) { return englishText(r.finding->advice); }},
-        {"nodes", [](const Row& r) { return TextFormat::escapeNames(r.finding->nodes); }},
-        {"since", [](const Row& r) { return makeTimeCell(r.since); }},
-        {"sinceBefore", [](const Row& r) { return !r.finding->isStartObserved(); }},
-        {"until", [](const Row& r) { return makeTimeCell(r.until); }},
-        {"untilAfter", [](const Row& r) { return r.endMargin != base::Duration(); }},
+        {"cause", [](const Row& r) { return r.finding.code(); }},
+        {"severity", [](const Row& r) { return severityName(r.finding.severity); }},
+        {"text", [](const Row& r) { return englishText(r.finding.text); }},
+        {"evidence", [](const Row& r) { return englishText(r.finding.evidence); }},
+        {"advice", [](const Row& r) { return englishText(r.finding.advice); }},
+        {"nodes", [](const Row& r) { return TextFormat::escapeNames(r.finding.nodes); }},
+        {"since", [](const Row& r) { return makeTimeCell(r.time.from); }},
+        {"sinceBefore", [](const Row& r) { return !r.finding.isStartObserved(); }},
+        {"until",
+         [](const Row& r) {
+             return makeTimeCell(r.isResolved ? std::optional(r.time.until) : std::nullopt);
+         }},
+        {"untilAfter", [](const Row& r) { return !r.finding.isEndObserved(); }},
         {"candidates",
-         [](const Row& r) { return englishText(formatCandidates(r.finding->candidates)); }},
-        {"occurrences", [](const Row& r) { return static_cast<int>(r.finding->occurrences); }},
+         [](const Row& r) { return englishText(formatCandidates(r.finding.candidates)); }},
+        {"incident", [](const Row& r) { return TextFormat::escapeName(r.incident); }},
     };
     return makeExportTable(QStringLiteral("findings"), fields, std::move(findings));
 }

@@ -61,10 +61,10 @@ QString TimelineText::describeMark(const recording::SummaryEvent& event) {
         .arg(TextFormat::shortTime(event.at), translatePhrase(event.text));
 }
 
-QString TimelineText::bandTitle(const recording::FindingBand& band) {
+QString TimelineText::bandTitle(const recording::IncidentBand& band) {
     return tr("[%1] %2", "number and title")
         .arg(band.number)
-        .arg(translateCapitalized(band.span->finding.text));
+        .arg(translateCapitalized(band.incident.heading));
 }
 
 QString TimelineText::findingTime(const recording::FindingSpan& span,
@@ -76,41 +76,37 @@ QString TimelineText::findingTime(const recording::FindingSpan& span,
     const QString start =
         translatePhrase(diagnosis::formatStart(span.time.from, span.finding.startMargin, format));
     if (isLive && !span.isResolved) {
-        if (span.finding.state == diagnosis::FindingState::Recovering) {
-            return tr("recovering, began %1").arg(start);
-        }
         return (span.finding.isAcknowledged ? tr("acknowledged, began %1") : tr("active, began %1"))
             .arg(start);
-    }
-    if (span.finding.occurrences > 1) {
-        return tr("%1, %2", "start time and episodes")
-            .arg(start, translatePhrase(diagnosis::formatEpisodes(span.finding)));
     }
     const bool isExact = span.isEndObserved() && span.finding.isStartObserved();
     return (isExact ? tr("%1, lasted %2", "start time and duration") : tr("%1, lasted at least %2"))
         .arg(start, TextFormat::duration(span.time.length()));
 }
 
-QString TimelineText::describeBand(const recording::FindingBand& band, bool isLive) {
-    const diagnosis::Finding& finding = band.span->finding;
+QString TimelineText::describeBand(const recording::IncidentBand& band, bool isLive) {
+    const recording::FindingSpan& lead = *band.incident.lead;
+    const diagnosis::Finding& finding = lead.finding;
     QString pattern;
-    if (band.span->isResolved) {
+    if (lead.isResolved) {
         pattern = tr("%1, resolved");
-    } else if (finding.state == diagnosis::FindingState::Recovering) {
-        pattern = tr("%1, recovering");
     } else if (isLive) {
         pattern = tr("%1, active");
     } else {
         pattern = tr("%1, active when last observed");
     }
-    const recording::TimeRange& time = band.span->time;
+    const recording::TimeRange& time = lead.time;
     QStringList lines{bandTitle(band), pattern.arg(FindingsModel::severityLabel(finding.severity)),
                       tr("Began %1").arg(TextFormat::findingStart(time.from, finding.startMargin))};
-    if (band.span->isResolved) {
+    if (lead.isResolved) {
         lines << tr("Ended %1").arg(TextFormat::findingEnd(time.until, finding.endMargin));
     }
-    if (finding.occurrences > 1) {
-        lines << translatePhrase(diagnosis::formatEpisodes(finding));
+    if (band.incident.hasOwnHeading()) {
+        lines.insert(1, translateCapitalized(finding.text));
+    }
+    for (const recording::FindingSpan* other : band.incident.listOtherActiveCauses()) {
+        lines
+            << FindingsModel::tr("Also active: %1").arg(translateCapitalized(other->finding.text));
     }
     return lines.join(QLatin1Char('\n'));
 }

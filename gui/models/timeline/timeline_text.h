@@ -26,9 +26,9 @@ public:
     /// the time axis of `range` shows it. `isLive` is true while a session runs.
     static QString findingTime(const recording::FindingSpan& span,
                                const recording::TimeRange& range, bool isLive);
-    /// Returns the number, title, severity and period of a finding.
-    static QString describeBand(const recording::FindingBand& band, bool isLive);
-    static QString bandTitle(const recording::FindingBand& band);
+    /// Returns the number and heading of an incident, its lead, and its other active causes.
+    static QString describeBand(const recording::IncidentBand& band, bool isLive);
+    static QString bandTitle(const recording::IncidentBand& band);
 
     static QString rowLabel(const recording::LaneRow& row);
     /// Returns the label of a row and its most recent problems, for screen readers.

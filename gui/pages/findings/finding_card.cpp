@@ -1,9 +1,13 @@
 #include "gui/pages/findings/finding_card.h"
 
+#include <QComboBox>
 #include <QLabel>
 #include <QPushButton>
 #include <QScrollArea>
 
+#include "engine/diagnosis/formatting.h"
+#include "engine/diagnosis/headline.h"
+#include "gui/models/common/engine_text.h"
 #include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/status/findings_model.h"
@@ -19,16 +23,10 @@ QString formatBulletList(const QStringList& lines) {
                            : QStringLiteral("•  ") + lines.join(QStringLiteral("\n•  "));
 }
 
-/// Returns an HTML table, or an empty string if the finding has no stages.
-QString formatStages(const QModelIndex& finding) {
-    const QStringList times = finding.data(FindingsModel::StageTimesRole).toStringList();
-    const QStringList texts = finding.data(FindingsModel::StageTextsRole).toStringList();
-    QString rows;
-    for (qsizetype i = 0; i < times.size(); ++i) {
-        rows += QStringLiteral("<tr><td style='white-space:pre'>%1   </td><td>%2</td></tr>")
-                    .arg(times[i], texts[i].toHtmlEscaped());
-    }
-    return rows.isEmpty() ? rows : QStringLiteral("<table cellspacing='0'>%1</table>").arg(rows);
+/// A title is in the present tense, so that of a resolved finding needs a prefix.
+QString formatFindingTitle(const recording::FindingSpan& span) {
+    const QString title = translateCapitalized(span.finding.text);
+    return span.isResolved ? FindingCard::tr("[Resolved] %1").arg(title) : title;
 }
 
 /// Creates a widget with a heading and a paragraph, and returns the paragraph.
@@ -51,10 +49,25 @@ void setSectionText(QLabel& paragraph, const QString& text) {
 FindingCard::FindingCard(QWidget* parent) : QFrame(parent) {
     setObjectName(QStringLiteral("findingDetails"));
     setProperty("panel", QStringLiteral("side"));
+    QWidget* header = makeHeader();
     QScrollArea* scroll = makeScrollArea(this, QStringLiteral("findingScroll"), makeBody());
-    makeColumnLayout(this, {{scroll, 1}, makeFooter()}, {.margins = {1, 0, 0, 0}});
+    makeColumnLayout(this, {header, {scroll, 1}, makeFooter()}, {.margins = {1, 0, 0, 0}});
     updateRecheckAccessibleName();
     setPollEnabled(m_recheckButton->isEnabledTo(this));
+}
+
+QWidget* FindingCard::makeHeader() {
+    auto* header = makePanel(this, QStringLiteral("incidentBar"), "bar");
+    m_count = makeLabel(header, QStringLiteral("incidentCount"));
+    m_findings = makeWidget<QComboBox>(header, QStringLiteral("incidentFindings"));
+    m_findings->setAccessibleName(tr("Findings of this incident"));
+    m_findings->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    connect(m_findings, &QComboBox::activated, this, [this] {
+        m_selectedId = findingId().toStdString();
+        Q_EMIT displayChanged();
+    });
+    makeRowLayout(header, {m_count, {m_findings, 1}}, {.margins = {20, 6, 20, 6}, .spacing = 10});
+    return header;
 }
 
 QWidget* FindingCard::makeBody() {
@@ -63,10 +76,8 @@ QWidget* FindingCard::makeBody() {
     m_title = makeParagraph(body, QStringLiteral("findingTitle"), FontRole::Page);
     m_since = makeParagraph(body, QStringLiteral("findingSince"), FontRole::Small, "secondary");
     m_id = makeParagraph(body, QStringLiteral("findingId"), FontRole::Small, "secondary");
-    m_id->setToolTip(tr("Identifies this finding in alerts, logs and incident reports"));
+    m_id->setToolTip(tr("Alerts have the ID of the incident, which is that of its first finding"));
     m_advice = makeCardSection(body, QStringLiteral("findingAdvice"), tr("Recommended action"));
-    m_stages = makeCardSection(body, QStringLiteral("findingStages"), tr("Stages"));
-    m_stages->setTextFormat(Qt::RichText);
     m_evidence = makeCardSection(body, QStringLiteral("findingEvidence"), tr("Evidence"));
     m_candidates =
         makeCardSection(body, QStringLiteral("findingCandidates"), tr("Possible causes"));
@@ -77,12 +88,18 @@ QWidget* FindingCard::makeBody() {
                                         !m_acknowledgment.isSet);
         }
     });
-    for (QLabel* label : {m_title, m_id, m_stages, m_evidence, m_candidates, m_advice}) {
+    for (QLabel* label : {m_title, m_id, m_evidence, m_candidates, m_advice}) {
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     }
     QPushButton* start = makeButton(body, QStringLiteral("findingStart"), "link");
     start->setText(tr("Show the cluster at that time"));
     connect(start, &QPushButton::clicked, this, &FindingCard::startRequested);
+    m_moreEvidence = makeButton(body, QStringLiteral("findingMoreEvidence"), "link");
+    m_moreEvidence->setText(tr("Show all evidence"));
+    connect(m_moreEvidence, &QPushButton::clicked, this, [this] {
+        m_expandedId = findingId();
+        Q_EMIT displayChanged();
+    });
     auto* header =
         makeRowLayout(nullptr, {{m_glyph, 0, Qt::AlignTop}, {m_title, 1}}, {.spacing = 10});
     makeColumnLayout(body,
@@ -92,8 +109,8 @@ QWidget* FindingCard::makeBody() {
                       {start, 0, Qt::AlignLeft},
                       m_advice->parentWidget(),
                       {m_acknowledge, 0, Qt::AlignLeft},
-                      m_stages->parentWidget(),
                       m_evidence->parentWidget(),
+                      {m_moreEvidence, 0, Qt::AlignLeft},
                       m_candidates->parentWidget(),
                       Stretch{}},
                      {.margins = {20, 16, 20, 16}, .spacing = 6});
@@ -109,7 +126,7 @@ QWidget* FindingCard::makeFooter() {
     m_recheckButton->setText(tr("Check again"));
     QPushButton* copy = makeButton(footer, QStringLiteral("findingCopy"));
     copy->setText(tr("Copy report"));
-    copy->setAccessibleName(tr("Copy the finding as text"));
+    copy->setAccessibleName(tr("Copy the incident as text"));
     makeRowLayout(footer, {m_show, m_recheckButton, copy, Stretch{}},
                   {.margins = {20, 10, 20, 10}, .spacing = 8});
     connect(m_show, &QPushButton::clicked, this, [this] {
@@ -125,33 +142,86 @@ QWidget* FindingCard::makeFooter() {
     return footer;
 }
 
-void FindingCard::showFinding(const QModelIndex& finding, base::WallTime now) {
-    const base::WallTime since = finding.data(FindingsModel::SinceRole).value<base::WallTime>();
-    const QVariant resolvedAt = finding.data(FindingsModel::UntilRole);
-    const base::WallTime until = resolvedAt.isValid() ? resolvedAt.value<base::WallTime>() : now;
-    const auto severity =
-        static_cast<diagnosis::Severity>(finding.data(FindingsModel::SeverityRole).toInt());
-    m_glyph->setGlyph(severityGlyph(severity));
-    m_title->setText(finding.data().toString());
-    m_id->setText(tr("ID %1").arg(finding.data(FindingsModel::IdRole).toString()));
-    const QString length = TextFormat::age(
-        timeBetween(since, until), finding.data(FindingsModel::DurationEstimatedRole).toBool());
-    m_since->setText(tr("%1 (%2)", "period and duration")
-                         .arg(finding.data(FindingsModel::SummaryRole).toString(), length));
-    setSectionText(*m_advice, finding.data(FindingsModel::AdviceRole).toString());
-    setSectionText(*m_stages, formatStages(finding));
-    setSectionText(*m_evidence,
-                   formatBulletList(finding.data(FindingsModel::EvidenceRole).toStringList()));
-    setSectionText(*m_candidates,
-                   formatBulletList(finding.data(FindingsModel::CandidatesRole).toStringList()));
-    m_nodes = finding.data(FindingsModel::NodesRole).value<NodeNames>();
+QString FindingCard::findingId() const {
+    return m_findings->currentData().toString();
+}
+
+void FindingCard::showIncident(const recording::RecordedIncident& incident,
+                               const Acknowledgment& acknowledgment, base::WallTime now) {
+    const recording::FindingSpan* span = incident.findSpan(m_selectedId);
+    if (span == nullptr) {
+        m_selectedId.clear();
+        span = incident.lead;
+    }
+    listFindings(incident, *span);
+    showFinding(*span, now);
+    const QString id = TextFormat::escapeName(span->finding.id);
+    m_id->setText(incident.spans.size() == 1
+                      ? tr("ID %1").arg(id)
+                      : tr("ID %1 · Incident %2").arg(id, TextFormat::escapeName(incident.id)));
+    m_nodes = toNodeNames(incident.nodes);
     // Some findings do not refer to a specific node.
     m_show->setVisible(!m_nodes.isEmpty());
     m_show->setText(m_nodes.size() > 1 ? tr("Show nodes") : tr("Show node"));
-    m_acknowledgment = finding.data(FindingsModel::AcknowledgmentRole).value<Acknowledgment>();
+    m_acknowledgment = span->isResolved ? Acknowledgment() : acknowledgment;
     RowMenu::updateAcknowledgeButton(*m_acknowledge, m_acknowledgment);
-    m_isLinkFinding = finding.data(FindingsModel::IsConnectivityRole).toBool();
+}
+
+void FindingCard::listFindings(const recording::RecordedIncident& incident,
+                               const recording::FindingSpan& current) {
+    // The items are reused, so that an open popup keeps its position.
+    const int count = static_cast<int>(incident.spans.size());
+    while (m_findings->count() > count) {
+        m_findings->removeItem(m_findings->count() - 1);
+    }
+    int row = 0;
+    for (const recording::FindingSpan* span : incident.spans) {
+        if (row == m_findings->count()) {
+            m_findings->addItem(QString());
+        }
+        m_findings->setItemText(
+            row, tr("%1 · Began %2")
+                     .arg(formatFindingTitle(*span),
+                          TextFormat::findingStart(span->time.from, span->finding.startMargin)));
+        m_findings->setItemData(row, TextFormat::escapeName(span->finding.id));
+        ++row;
+    }
+    const int currentRow = findRowOf(incident.spans, &current);
+    m_findings->setCurrentIndex(currentRow);
+    m_count->setText(tr("Finding %1 of %2").arg(currentRow + 1).arg(count));
+    m_findings->parentWidget()->setVisible(count > 1);
+}
+
+void FindingCard::showFinding(const recording::FindingSpan& span, base::WallTime now) {
+    const diagnosis::Finding& finding = span.finding;
+    m_glyph->setGlyph(findingGlyph(finding.severity, span.isResolved));
+    m_title->setText(formatFindingTitle(span));
+    const QString length =
+        TextFormat::age(timeBetween(span.time.from, span.isResolved ? span.time.until : now),
+                        !finding.isStartObserved() || !finding.isEndObserved());
+    m_since->setText(
+        tr("%1 (%2)", "period and duration").arg(FindingsModel::summarize(span), length));
+    setSectionText(*m_advice, span.isResolved ? QString() : translatePhrase(finding.advice));
+    showEvidence(span);
+    setSectionText(
+        *m_candidates,
+        formatBulletList(translatePhrase(diagnosis::formatCandidates(finding.candidates))));
+    m_isLinkFinding =
+        diagnosis::pageForCause(finding.cause) == diagnosis::Headline::Page::Connectivity;
     updateRecheckAccessibleName();
+}
+
+void FindingCard::showEvidence(const recording::FindingSpan& span) {
+    QStringList lines = translatePhrase(span.finding.evidence);
+    const bool isCollapsed = span.finding.evidence.size() > recording::kVisibleEvidenceLines &&
+                             m_expandedId != findingId();
+    if (isCollapsed) {
+        lines.resize(recording::kVisibleEvidenceLines);
+    }
+    findChild<QLabel*>(QStringLiteral("findingEvidenceTitle"))
+        ->setText(span.isResolved ? tr("Evidence at the time") : tr("Evidence"));
+    setSectionText(*m_evidence, formatBulletList(lines));
+    m_moreEvidence->setVisible(isCollapsed);
 }
 
 void FindingCard::setPollEnabled(bool enabled) {

@@ -31,10 +31,9 @@ constexpr int kFindingBarHeight = 40;
 constexpr int kFindingGlyphSize = 16;
 constexpr int kTextLeft = 42;
 constexpr int kDividerHeight = 34;
-constexpr double kResolvedGlyphOpacity = 0.7;
 
-/// Paints a finding's glyph and title, with its severity and times below. A section header precedes
-/// the first resolved finding.
+/// Paints an incident's glyph and heading, with the summary lines below. A section header precedes
+/// the first resolved incident.
 class FindingDelegate final : public QStyledItemDelegate {
 public:
     FindingDelegate(const FindingsModel& model, QObject* parent)
@@ -61,13 +60,9 @@ public:
         }
         painter->setPen(theme().border);
         painter->drawLine(row.bottomLeft(), row.bottomRight());
-        const auto severity =
-            static_cast<diagnosis::Severity>(index.data(FindingsModel::SeverityRole).toInt());
-        painter->setOpacity(resolved ? kResolvedGlyphOpacity : 1);
         paintGlyph(*painter,
                    QRectF(row.left() + 14, row.top() + 11, kFindingGlyphSize, kFindingGlyphSize),
-                   severityGlyph(severity));
-        painter->setOpacity(1);
+                   findingGlyph(m_model.incidentAt(index.row()).severity, resolved));
         const QRect text = row.adjusted(kTextLeft, 10, -14, -10);
         painter->setFont(fontForRole(selected ? FontRole::BodyStrong : FontRole::Body));
         painter->setPen(resolved ? theme().text2 : theme().text);
@@ -93,12 +88,9 @@ public:
     }
 
 private:
-    static bool isResolved(const QModelIndex& index) {
-        return index.data(FindingsModel::UntilRole).isValid();
-    }
+    bool isResolved(const QModelIndex& index) const { return index.row() >= m_model.activeCount(); }
     int dividerHeight(const QModelIndex& index) const {
-        return index.row() == m_model.activeCount() && isResolved(index) ? scaled(kDividerHeight)
-                                                                         : 0;
+        return index.row() == m_model.activeCount() ? scaled(kDividerHeight) : 0;
     }
     static void paintDivider(QPainter& painter, const QRect& rect) {
         const QRect title(rect.left(), rect.top(), rect.width(), scaled(kDividerHeight));
@@ -121,7 +113,6 @@ FindingsPage::FindingsPage(FindingsModel& model, QWidget* parent)
     setObjectName(QStringLiteral("findingsView"));
     m_list = makeWidget<QListView>(this, QStringLiteral("findingsList"));
     m_list->setModel(&model);
-    m_list->setModelColumn(FindingsModel::Text);
     m_list->setItemDelegate(new FindingDelegate(model, m_list));
     m_list->setFrameShape(QFrame::NoFrame);
     m_list->setMouseTracking(true);
@@ -132,14 +123,14 @@ FindingsPage::FindingsPage(FindingsModel& model, QWidget* parent)
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_list->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     m_list->setResizeMode(QListView::Adjust);
-    m_list->setAccessibleName(tr("Findings, most severe first"));
+    m_list->setAccessibleName(tr("Incidents, most severe first"));
     m_checks = new ChecksPanel(this);
     m_card = new FindingCard(this);
     auto* row = makeRowLayout(nullptr, {m_list, {m_card, 1}, {m_checks, 1}});
     makeColumnLayout(this, {makeToolBar(), {row, 1}});
     connect(&model, &FindingsModel::rowsUpdated, this, &FindingsPage::refresh);
     connect(m_list->selectionModel(), &QItemSelectionModel::currentChanged, this,
-            &FindingsPage::showSelectedFinding);
+            &FindingsPage::showSelectedIncident);
     // The model looks up every hidden row again, and applyFilter() follows anyway.
     connect(&model, &QAbstractItemModel::layoutAboutToBeChanged, this, [this] {
         for (int at = 0; at < m_model.rowCount(); ++at) {
@@ -148,11 +139,12 @@ FindingsPage::FindingsPage(FindingsModel& model, QWidget* parent)
     });
     const auto requestStart = [this] {
         if (selectedRow() >= 0) {
-            m_replayedId = m_model.keyAt(selectedRow());
+            m_replayedId = m_card->findingId();
             Q_EMIT startRequested(m_replayedId.value_or(QString()));
         }
     };
     onRowActivated(*m_list, requestStart);
+    connect(m_card, &FindingCard::displayChanged, this, &FindingsPage::showSelectedIncident);
     connect(m_card, &FindingCard::startRequested, this, requestStart);
     connect(m_card, &FindingCard::nodesRequested, this, &FindingsPage::nodesRequested);
     connect(m_card, &FindingCard::pollRequested, this, &FindingsPage::pollRequested);
@@ -197,7 +189,7 @@ void FindingsPage::select(int row) {
     if (m_list->isRowHidden(row)) {
         m_filterButtons[All]->click();
     }
-    m_list->setCurrentIndex(m_model.index(row, FindingsModel::Text));
+    m_list->setCurrentIndex(m_model.index(row));
 }
 
 void FindingsPage::showChecks() {
@@ -213,7 +205,10 @@ ExportTable FindingsPage::exportRows(RowScope which) const {
 }
 
 TablePage::RowContext FindingsPage::rowContext() const {
-    return {m_model.index(selectedRow(), 0).data(FindingsModel::NodesRole).value<NodeNames>(), {}};
+    if (selectedRow() < 0) {
+        return {};
+    }
+    return {toNodeNames(m_model.incidentAt(selectedRow()).nodes), {}};
 }
 
 QString FindingsPage::selectedText() const {
@@ -229,7 +224,7 @@ void FindingsPage::tick(base::WallTime now) {
         m_now = now;
         m_checked->setText({});
     }
-    showSelectedFinding();
+    showSelectedIncident();
 }
 
 void FindingsPage::setPollEnabled(bool enabled) {
@@ -281,7 +276,7 @@ void FindingsPage::applyFilter() {
     if (!hasResponse && activeCount == 0) {
         note = tr("Findings will appear here once nodes start responding.");
     } else if (m_filterButtons[Resolved]->isChecked()) {
-        note = tr("No resolved findings in this time range.");
+        note = tr("No resolved incidents in this time range.");
     } else if (activeCount == 0 && status->counts.suspect > 0) {
         note = tr("No findings yet, but at least one node is suspect.");
     } else if (activeCount == 0) {
@@ -302,17 +297,16 @@ void FindingsPage::applyFilter() {
     }
 }
 
-void FindingsPage::showSelectedFinding() {
+void FindingsPage::showSelectedIncident() {
     const int row = selectedRow();
     if (row < 0) {
         return;
     }
-    const QModelIndex index = m_model.index(row, FindingsModel::Text);
-    m_card->showFinding(index, m_now);
+    m_card->showIncident(m_model.incidentAt(row), m_model.acknowledgmentAt(row), m_now);
 }
 
-/// Selects the first active finding if a resolved one or the checks were shown, because a returning
-/// user most likely wants the current problems.
+/// Selects the first active incident if a resolved one or the checks were shown, because a
+/// returning user most likely wants the current problems.
 void FindingsPage::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
     if (m_filterButtons[Checks]->isChecked()) {

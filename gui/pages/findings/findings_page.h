@@ -14,8 +14,8 @@ class ChecksPanel;
 class FindingCard;
 class FindingsModel;
 
-/// The Findings page: a list of active and resolved findings, and the selected finding's evidence
-/// and advice. The checks take their place on request and while no finding is listed.
+/// The Findings page: a list of active and resolved incidents, and the findings of the selected
+/// one. The checks take their place on request and while no incident is listed.
 class FindingsPage final : public TablePage {
     Q_OBJECT
 
@@ -28,7 +28,7 @@ public:
     QListView& list() { return *m_list; }
     ExportTable exportRows(RowScope which) const override;
     RowContext rowContext() const override;
-    /// Returns the selected finding as plain text, suitable for a ticket.
+    /// Returns the selected incident as plain text, suitable for a ticket.
     QString selectedText() const override;
     void tick(base::WallTime now);
     void setPollEnabled(bool enabled);
@@ -50,7 +50,7 @@ private:
     QWidget* makeToolBar();
     void refresh();
     void applyFilter();
-    void showSelectedFinding();
+    void showSelectedIncident();
     int selectedRow() const;
 
     FindingsModel& m_model;

@@ -12,7 +12,7 @@ class FindingsModel;
 
 /// One-sentence cluster summary, shown on every page below the tool bar. The glyph and
 /// background show the severity, and the text is followed by the start time and a link to the most
-/// relevant page. Clicking the bar requests that page. A button acknowledges the finding that
+/// relevant page. Clicking the bar requests that page. A button acknowledges the incident that
 /// the summary names. A narrow bar omits the link, then the time, and then elides the summary.
 class HeadlineBar final : public QAbstractButton {
     Q_OBJECT

@@ -1,8 +1,10 @@
 #include "gui/pages/history/history_slider.h"
 
 #include <QCoreApplication>
+#include <algorithm>
 #include <utility>
 
+#include "engine/recording/timeline/recorded_incident.h"
 #include "engine/recording/timeline/wall_time_scale.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
@@ -37,9 +39,16 @@ private:
     TimeSlider* m_slider;
     recording::WallTimeScale m_scale;
     HistoryModel::SummaryRef m_outline;
-    /// The finding of each mark. Points into m_outline.
-    std::vector<const recording::FindingSpan*> m_marked;
+    /// The incident of each mark. Points into m_outline.
+    std::vector<recording::RecordedIncident> m_marked;
 };
+
+/// Returns the first finding with a confirmed cause, or else the first symptom.
+const recording::FindingSpan& findMarkedSpan(const recording::RecordedIncident& incident) {
+    return *std::ranges::min(incident.spans, {}, [](const recording::FindingSpan* span) {
+        return isSymptom(span->finding.cause);
+    });
+}
 
 HistoryBinding::HistoryBinding(HistoryModel& history, std::function<void(bool)> stepToEvent,
                                QWidget* parent)
@@ -59,8 +68,9 @@ HistoryBinding::HistoryBinding(HistoryModel& history, std::function<void(bool)> 
         seek(m_slider->value());
         showOutline();
     });
-    connect(m_slider, &TimeSlider::markClicked, this,
-            [this](std::size_t index) { m_history.seek(m_marked[index]->detectedAt); });
+    connect(m_slider, &TimeSlider::markClicked, this, [this](std::size_t index) {
+        m_history.seek(findMarkedSpan(m_marked[index]).detectedAt);
+    });
     showOutline();
 }
 
@@ -84,19 +94,27 @@ void HistoryBinding::showOutline() {
     }
     m_slider->setSpans(std::move(spans));
     std::vector<TimeSlider::Mark> marks;
-    m_marked.clear();
-    for (const recording::FindingSpan& span : m_outline->findings) {
-        if (span.finding.severity != diagnosis::Severity::Info &&
-            overlaps(span.time, m_scale.range)) {
-            marks.push_back({toValue(span.time.from), severityGlyph(span.finding.severity)});
-            m_marked.push_back(&span);
-        }
+    m_marked = recording::listIncidents(*m_outline, m_scale.range);
+    std::erase_if(m_marked, [](const auto& incident) {
+        return incident.severity == diagnosis::Severity::Info;
+    });
+    std::ranges::stable_sort(
+        m_marked, {}, [](const auto& incident) { return findMarkedSpan(incident).time.from; });
+    for (const recording::RecordedIncident& incident : m_marked) {
+        marks.push_back(
+            {toValue(findMarkedSpan(incident).time.from), severityGlyph(incident.severity)});
     }
     m_slider->setMarks(std::move(marks), [this](std::size_t index) {
-        const recording::FindingSpan& span = *m_marked[index];
-        return tr("%1 at %2: %3", "severity, time, finding")
-            .arg(FindingsModel::severityLabel(span.finding.severity),
-                 TextFormat::shortTime(span.time.from), translateCapitalized(span.finding.text));
+        const recording::RecordedIncident& incident = m_marked[index];
+        const recording::FindingSpan& span = findMarkedSpan(incident);
+        QString text = tr("%1 at %2: %3", "severity, time, finding")
+                           .arg(FindingsModel::severityLabel(span.finding.severity),
+                                TextFormat::shortTime(span.time.from),
+                                translateCapitalized(span.finding.text));
+        if (incident.heading != span.finding.text) {
+            text.prepend(translateCapitalized(incident.heading) + QLatin1Char('\n'));
+        }
+        return text;
     });
     showCursor();
 }

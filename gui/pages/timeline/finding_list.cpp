@@ -4,6 +4,7 @@
 #include <QPainter>
 #include <algorithm>
 
+#include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/timeline/timeline_text.h"
 #include "gui/pages/timeline/timeline_view.h"
@@ -19,18 +20,45 @@ enum FindingListColumn { FindingTitleColumn, FindingTimeColumn, FindingListColum
 /// int: the item of the timeline's scene.
 constexpr int kSceneItemRole = Qt::UserRole;
 constexpr int kFindingRowHeight = 20;
-constexpr double kResolvedRowOpacity = 0.4;
 /// The list takes at most this part of the page's height, and at least two rows.
 constexpr int kPageHeightDivisor = 6;
 
-QPixmap makeSeverityPixmap(const recording::FindingSpan& span, qreal pixelRatio) {
+struct FindingListRow {
+    const recording::IncidentBand* band = nullptr;
+    /// Null for a heading that summarizes several findings.
+    const recording::FindingSpan* span = nullptr;
+    bool isHeading = false;
+};
+
+std::vector<FindingListRow> listFindingRows(const std::vector<recording::IncidentBand>& bands) {
+    std::vector<FindingListRow> rows;
+    for (auto band = bands.rbegin(); band != bands.rend(); ++band) {
+        const recording::RecordedIncident& incident = band->incident;
+        if (incident.hasOwnHeading()) {
+            rows.push_back({&*band, nullptr, true});
+        }
+        rows.push_back({&*band, incident.lead, !incident.hasOwnHeading()});
+        for (const recording::FindingSpan* other : incident.listOtherActiveCauses()) {
+            rows.push_back({&*band, other, false});
+        }
+    }
+    std::stable_partition(rows.begin(), rows.end(),
+                          [](const auto& row) { return !row.band->incident.isResolved(); });
+    return rows;
+}
+
+/// Returns the glyph of a heading, or the indentation of a finding below it.
+QPixmap makeRowDecoration(const FindingListRow& row, qreal pixelRatio) {
     const int size = scaled(14);
-    QPixmap pixmap(QSize(size, size) * pixelRatio);
+    QPixmap pixmap(QSize(row.isHeading ? size : 3 * size, size) * pixelRatio);
     pixmap.setDevicePixelRatio(pixelRatio);
     pixmap.fill(Qt::transparent);
-    QPainter painter(&pixmap);
-    painter.setOpacity(span.isResolved ? kResolvedRowOpacity : 1);
-    paintGlyph(painter, QRectF(0, 0, size, size), severityGlyph(span.finding.severity));
+    if (row.isHeading) {
+        const recording::RecordedIncident& incident = row.band->incident;
+        QPainter painter(&pixmap);
+        paintGlyph(painter, QRectF(0, 0, size, size),
+                   findingGlyph(incident.severity, incident.isResolved()));
+    }
     return pixmap;
 }
 
@@ -39,7 +67,7 @@ QPixmap makeSeverityPixmap(const recording::FindingSpan& span, qreal pixelRatio)
 FindingList::FindingList(TimelineView& timeline, QWidget* parent)
     : QTreeWidget(parent), m_timeline(timeline) {
     setObjectName(QStringLiteral("timelineFindings"));
-    setAccessibleName(tr("Findings in this time range"));
+    setAccessibleName(tr("Incidents in this time range"));
     setColumnCount(FindingListColumnCount);
     setHeaderHidden(true);
     setRootIsDecorated(false);
@@ -62,30 +90,32 @@ FindingList::FindingList(TimelineView& timeline, QWidget* parent)
 
 void FindingList::refresh() {
     const TimelineScene& scene = m_timeline.scene();
-    std::vector<recording::FindingBand> bands(scene.findings.bands.rbegin(),
-                                              scene.findings.bands.rend());
-    std::stable_partition(bands.begin(), bands.end(),
-                          [](const auto& band) { return !band.span->isResolved; });
+    const std::vector<FindingListRow> entries = listFindingRows(scene.incidents.bands);
     // The rows are reused, so that the scroll position and the current row stay.
-    const int count = static_cast<int>(bands.size());
+    const int count = static_cast<int>(entries.size());
     while (topLevelItemCount() > count) {
         delete topLevelItem(count);
     }
     const int rowHeight = scaled(kFindingRowHeight);
     int index = 0;
-    for (const recording::FindingBand& band : bands) {
+    for (const FindingListRow& entry : entries) {
+        const recording::IncidentBand& band = *entry.band;
         QTreeWidgetItem* row =
             index < topLevelItemCount() ? topLevelItem(index) : new QTreeWidgetItem(this);
         ++index;
         row->setData(FindingTitleColumn, kSceneItemRole, static_cast<int>(band.number) - 1);
         row->setData(FindingTitleColumn, Qt::DecorationRole,
-                     makeSeverityPixmap(*band.span, devicePixelRatio()));
+                     makeRowDecoration(entry, devicePixelRatio()));
         row->setSizeHint(FindingTitleColumn, {0, rowHeight});
-        row->setText(FindingTitleColumn, TimelineText::bandTitle(band));
+        row->setText(FindingTitleColumn, entry.isHeading
+                                             ? TimelineText::bandTitle(band)
+                                             : translateCapitalized(entry.span->finding.text));
         row->setToolTip(FindingTitleColumn,
                         TextFormat::toolTip(TimelineText::describeBand(band, scene.isLive)));
         row->setText(FindingTimeColumn,
-                     TimelineText::findingTime(*band.span, scene.scale.range, scene.isLive));
+                     entry.span == nullptr
+                         ? QString()
+                         : TimelineText::findingTime(*entry.span, scene.scale.range, scene.isLive));
     }
     setFont(fontForRole(FontRole::Small));
     const int maxRows = std::max(2, parentWidget()->height() / kPageHeightDivisor / rowHeight);

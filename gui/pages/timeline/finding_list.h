@@ -6,8 +6,8 @@ namespace swimscope::gui {
 
 class TimelineView;
 
-/// The titles of the numbered findings of a timeline: the unresolved ones first, and then the
-/// newest. The list is hidden while it is empty.
+/// The numbered incidents of a timeline, each with its lead and its other active causes. The
+/// unresolved ones come first, and then the newest. The list is hidden while it is empty.
 class FindingList final : public QTreeWidget {
     Q_OBJECT
 

@@ -27,7 +27,7 @@ constexpr double kLaneBarShare = 0.8;
 constexpr int kMaxLaneBarHeight = 20;
 constexpr int kBandTitlePadding = 6;
 constexpr int kMinBandTitleWidth = 48;
-constexpr float kEpisodeOpacity = 0.25F;
+constexpr float kPauseOpacity = 0.35F;
 /// Buckets that are further apart are not connected.
 constexpr std::chrono::seconds kMaxRttPause{15};
 
@@ -77,15 +77,15 @@ void paintChangeMark(QPainter& painter, const QPointF& center, diagnosis::Change
     painter.drawPolygon(QPolygonF{{-tip, 0}, {0, -tip}, {tip, 0}, {0, tip}}.translated(center));
 }
 
-/// An unresolved finding is filled with the color of its severity. A resolved one is gray, and only
+/// An active incident is filled with the color of its severity. A resolved one is gray, and only
 /// its outline has that color.
-StateColors bandColors(const recording::FindingSpan& span) {
-    StateColors colors = severityColors(span.finding.severity);
-    if (span.isResolved) {
+StateColors bandColors(const recording::RecordedIncident& incident) {
+    StateColors colors = severityColors(incident.severity);
+    if (incident.isResolved()) {
         colors.outline = colors.fill;
         colors.fill = theme().leftTint;
         colors.text = theme().text2;
-    } else if (span.finding.severity == diagnosis::Severity::Critical) {
+    } else if (incident.severity == diagnosis::Severity::Critical) {
         colors.text = theme().onAccent;
     } else {
         // The warning fill is light in both themes.
@@ -96,11 +96,11 @@ StateColors bandColors(const recording::FindingSpan& span) {
 
 /// Returns the larger free area to the left or right of `box`, which is the area of `band`. Two
 /// bands share the gap between them equally.
-QRectF findSpaceBesideBand(const TimelineScene& scene, const recording::FindingBand& band,
+QRectF findSpaceBesideBand(const TimelineScene& scene, const recording::IncidentBand& band,
                            const QRectF& box) {
     QRectF before(QPointF(scene.scale.left, box.top()), box.bottomLeft());
     QRectF after(box.topRight(), QPointF(scene.scale.right, box.bottom()));
-    for (const recording::FindingBand& other : scene.findings.bands) {
+    for (const recording::IncidentBand& other : scene.incidents.bands) {
         if (other.row == band.row && other.number < band.number) {
             before.setLeft(std::max(before.left(), std::midpoint(other.right, band.left)));
         }
@@ -117,7 +117,7 @@ void TimelinePainter::paint() {
     paintTimeAxis();
     const QRectF& lanes = m_scene.lanesArea;
     paintGaps(m_painter, m_scene.scale, lanes.top(), lanes.height(), m_scene.gaps);
-    paintFindings();
+    paintIncidents();
     paintRows();
     paintGapLabels();
     paintLegend();
@@ -165,12 +165,12 @@ void TimelinePainter::paintTimeAxis() {
     }
 }
 
-void TimelinePainter::paintFindings() {
-    const recording::FindingBands& findings = m_scene.findings;
+void TimelinePainter::paintIncidents() {
+    const recording::IncidentBands& incidents = m_scene.incidents;
     const QFont font = fontForRole(FontRole::Small);
-    const QRectF title = gutter(m_scene.findingsArea.top(), scaled(20));
-    paintText(title, tr("Findings"), font, theme().text2);
-    const int count = static_cast<int>(findings.bands.size());
+    const QRectF title = gutter(m_scene.incidentsArea.top(), scaled(20));
+    paintText(title, tr("Incidents"), font, theme().text2);
+    const int count = static_cast<int>(incidents.bands.size());
     if (count == 0) {
         paintText({QPointF(m_scene.scale.left, title.top()),
                    QPointF(m_scene.scale.right, title.bottom())},
@@ -182,8 +182,8 @@ void TimelinePainter::paintFindings() {
 }
 
 void TimelinePainter::paintBand(int item) {
-    const recording::FindingBand& band = *m_scene.band(item);
-    const StateColors colors = bandColors(*band.span);
+    const recording::IncidentBand& band = *m_scene.band(item);
+    const StateColors colors = bandColors(band.incident);
     const QRectF area = m_scene.itemRect(item);
     const bool isHovered = item == m_highlights.hoveredItem;
     QColor outline = colors.outline;
@@ -197,14 +197,18 @@ void TimelinePainter::paintBand(int item) {
     m_painter.setPen(QPen(outline, 1));
     m_painter.setBrush(colors.fill);
     m_painter.drawRoundedRect(box, radius, radius);
-    if (band.span->finding.occurrences > 1) {
-        QColor shade = colors.outline;
-        shade.setAlphaF(kEpisodeOpacity);
-        for (const recording::TimeRange& episode : recording::listEpisodes(*band.span)) {
-            const QRectF part(QPointF(m_scene.scale.toX(episode.from), box.top()),
-                              QPointF(m_scene.scale.toX(episode.until), box.bottom()));
-            m_painter.fillRect(part.intersected(box), shade);
+    // The band fades where no finding was active.
+    const QRect inside = box.adjusted(1, 0.5, -1, -0.5).toRect();
+    base::WallTime covered = band.incident.extent.from;
+    QColor background = theme().surface;
+    background.setAlphaF(band.incident.isResolved() ? 1 : kPauseOpacity);
+    for (const recording::FindingSpan* span : band.incident.spans) {
+        if (span->time.from > covered) {
+            const QRectF pause(QPointF(m_scene.scale.toX(covered), box.top()),
+                               QPointF(m_scene.scale.toX(span->time.from), box.bottom()));
+            m_painter.fillRect(pause.intersected(inside), background);
         }
+        covered = std::max(covered, span->time.until);
     }
 
     paintText({box.topLeft(), QSizeF(scaled(kBandNumberWidth) - 1, box.height())},
@@ -214,14 +218,14 @@ void TimelinePainter::paintBand(int item) {
     paintFocus(item, area);
 }
 
-void TimelinePainter::paintBandTitle(const recording::FindingBand& band, const QRectF& box) {
+void TimelinePainter::paintBandTitle(const recording::IncidentBand& band, const QRectF& box) {
     const QFont font = fontForRole(FontRole::Tiny);
     const QFontMetrics metrics(font);
-    const QString title = translateCapitalized(band.span->finding.text);
+    const QString title = translateCapitalized(band.incident.heading);
     const int padding = scaled(kBandTitlePadding);
     const QRectF beside = findSpaceBesideBand(m_scene, band, box).adjusted(padding, 0, -padding, 0);
     QRectF area = box.adjusted(scaled(kBandNumberWidth), 0, -padding, 0);
-    QColor color = bandColors(*band.span).text;
+    QColor color = bandColors(band.incident).text;
     if (area.width() < metrics.horizontalAdvance(title) && area.width() < beside.width() / 2) {
         area = beside;
         color = theme().text2;
@@ -235,7 +239,7 @@ void TimelinePainter::paintBandTitle(const recording::FindingBand& band, const Q
 void TimelinePainter::paintRows() {
     const QRectF& area = m_scene.lanesArea;
     const int first =
-        static_cast<int>(m_scene.findings.bands.size()) + m_scene.scroll / m_scene.rowHeight;
+        static_cast<int>(m_scene.incidents.bands.size()) + m_scene.scroll / m_scene.rowHeight;
     const int barHeight =
         std::min(qRound(m_scene.rowHeight * kLaneBarShare), scaled(kMaxLaneBarHeight));
     m_painter.save();

@@ -34,10 +34,10 @@ public:
 
 private:
     void paintTimeAxis();
-    void paintFindings();
+    void paintIncidents();
     void paintBand(int item);
     /// Paints the title in the band's `box`, or beside a band that is too short.
-    void paintBandTitle(const recording::FindingBand& band, const QRectF& box);
+    void paintBandTitle(const recording::IncidentBand& band, const QRectF& box);
     void paintRows();
     void paintRowLabel(const recording::LaneRow& row, const QRectF& box);
     void paintGapLabels();

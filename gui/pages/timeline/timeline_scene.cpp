@@ -162,14 +162,14 @@ TimelineScene TimelineScene::create(const HistoryModel& history, recording::Lane
                    std::max<double>(size.width() - kTimelineMargin, left + 1), history.gaps()};
     scene.gaps = history.gaps();
     scene.isLive = history.source() == HistoryModel::Source::RunningSession;
-    scene.findings = layOutFindings(summary, scene.scale, scaled(kBandNumberWidth));
-    const int findingsHeight = std::max(scene.findings.rowCount, 1) * scaled(kBandRowHeight);
+    scene.incidents = layOutIncidents(summary, scene.scale, scaled(kBandNumberWidth));
+    const int incidentsHeight = std::max(scene.incidents.rowCount, 1) * scaled(kBandRowHeight);
 
     scene.states = listLegendStates(summary);
     const int legendHeight = layOutLegend(scene);
     const int spacing = scaled(4);
     const int shared =
-        size.height() - findingsHeight - spacing - legendHeight - scaled(kTimeAxisHeight);
+        size.height() - incidentsHeight - spacing - legendHeight - scaled(kTimeAxisHeight);
     bool showsRtt = std::ranges::any_of(
         summary.rtt, [](const recording::RttRollup& rollup) { return rollup.answered > 0; });
     const int minRttHeight = showsRtt ? std::max(scaled(kMinRttHeight), shared / 5) : 0;
@@ -197,7 +197,7 @@ TimelineScene TimelineScene::create(const HistoryModel& history, recording::Lane
     const auto takeArea = [&](int height) {
         return QRectF(0, std::exchange(top, top + height), size.width(), height);
     };
-    scene.findingsArea = takeArea(findingsHeight);
+    scene.incidentsArea = takeArea(incidentsHeight);
     top += spacing;
     scene.lanesArea = takeArea(lanesHeight);
     scene.legendArea = takeArea(legendHeight);
@@ -207,21 +207,20 @@ TimelineScene TimelineScene::create(const HistoryModel& history, recording::Lane
     return scene;
 }
 
-const recording::FindingBand* TimelineScene::band(int item) const {
+const recording::IncidentBand* TimelineScene::band(int item) const {
     const auto index = static_cast<std::size_t>(item);
-    return item >= 0 && index < findings.bands.size() ? &findings.bands[index] : nullptr;
+    return item >= 0 && index < incidents.bands.size() ? &incidents.bands[index] : nullptr;
 }
 
 const recording::LaneRow* TimelineScene::row(int item) const {
     if (item >= 0 && item < itemCount() && band(item) == nullptr) {
-        return &rows[static_cast<std::size_t>(item) - findings.bands.size()];
+        return &rows[static_cast<std::size_t>(item) - incidents.bands.size()];
     }
     return nullptr;
 }
 
 QString TimelineScene::itemKey(int item) const {
-    return TextFormat::escapeName(band(item) != nullptr ? band(item)->span->finding.id
-                                                        : row(item)->key);
+    return TextFormat::escapeName(band(item) != nullptr ? band(item)->incident.id : row(item)->key);
 }
 
 QString TimelineScene::describeItem(int item) const {
@@ -230,17 +229,17 @@ QString TimelineScene::describeItem(int item) const {
 }
 
 QRectF TimelineScene::itemRect(int item) const {
-    if (const recording::FindingBand* found = band(item)) {
+    if (const recording::IncidentBand* found = band(item)) {
         const double height = scaled(kBandRowHeight);
         return {found->left, found->row * height, found->right - found->left, height};
     }
-    const int index = item - static_cast<int>(findings.bands.size());
+    const int index = item - static_cast<int>(incidents.bands.size());
     return {0, lanesArea.top() + index * rowHeight - scroll, lanesArea.width(),
             static_cast<double>(rowHeight)};
 }
 
 int TimelineScene::itemAt(const QPointF& position) const {
-    const int bandCount = static_cast<int>(findings.bands.size());
+    const int bandCount = static_cast<int>(incidents.bands.size());
     if (lanesArea.contains(position)) {
         const int item =
             bandCount + static_cast<int>(position.y() - lanesArea.top() + scroll) / rowHeight;

@@ -12,7 +12,7 @@
 
 namespace swimscope::gui {
 
-/// The content and geometry of the Timeline page, in widget coordinates. The findings and
+/// The content and geometry of the Timeline page, in widget coordinates. The incidents and
 /// then the rows form one list of items, which the pointer, the keyboard and screen readers address
 /// by index.
 struct TimelineScene {
@@ -24,9 +24,9 @@ public:
     static TimelineScene create(const HistoryModel& history, recording::LaneOptions options,
                                 const QSize& size);
 
-    int itemCount() const { return static_cast<int>(findings.bands.size() + rows.size()); }
+    int itemCount() const { return static_cast<int>(incidents.bands.size() + rows.size()); }
     /// Return null if the item is of the other kind or does not exist.
-    const recording::FindingBand* band(int item) const;
+    const recording::IncidentBand* band(int item) const;
     const recording::LaneRow* row(int item) const;
     QString itemKey(int item) const;
     QString describeItem(int item) const;
@@ -44,7 +44,7 @@ public:
     bool isLive = false;
     recording::WallTimeScale scale;
     std::vector<recording::TimeRange> gaps;
-    recording::FindingBands findings;
+    recording::IncidentBands incidents;
     std::vector<recording::LaneRow> rows;
     /// The states and marks that the legend explains.
     std::vector<diagnosis::MemberState> states;
@@ -55,7 +55,7 @@ public:
 
     /// The areas have the full width. `rttArea` is empty if no RTT was measured or if lanes with
     /// problems need its space.
-    QRectF findingsArea;
+    QRectF incidentsArea;
     QRectF lanesArea;
     QRectF legendArea;
     QRectF rttArea;

@@ -76,7 +76,7 @@ TimelineView::TimelineView(HistoryModel& history, QWidget* parent)
     onWidgetEvents(*this, {QEvent::Show, QEvent::Resize}, [this] { refresh(); });
     setAccessibleName(tr("Timeline"));
     setAccessibleDescription(
-        tr("Up and Down select a finding or a node. Left and Right move the cursor to its "
+        tr("Up and Down select an incident or a node. Left and Right move the cursor to its "
            "changes, and Enter opens it. Plus and Minus zoom."));
     refresh();
 }
@@ -296,8 +296,8 @@ void TimelineView::setCurrentItem(int item) {
 
 void TimelineView::activate(int item) {
     // The signals can rebuild the scene, so their arguments are copies.
-    if (const recording::FindingBand* band = m_scene.band(item)) {
-        Q_EMIT findingActivated(m_scene.itemKey(item), band->span->time.until);
+    if (const recording::IncidentBand* band = m_scene.band(item)) {
+        Q_EMIT findingActivated(m_scene.itemKey(item), band->incident.extent.until);
     } else if (const recording::LaneRow* row = m_scene.row(item);
                row && row->kind == recording::LaneRow::Kind::Node) {
         Q_EMIT nodeActivated(NodeName(row->name));
@@ -310,8 +310,11 @@ void TimelineView::activate(int item) {
 void TimelineView::seekToChange(bool forward) {
     const recording::TimeRange range = m_scene.scale.range;
     std::vector<base::WallTime> changes;
-    if (const recording::FindingBand* band = m_scene.band(m_currentItem)) {
-        changes = {band->span->time.from, band->span->time.until};
+    if (const recording::IncidentBand* band = m_scene.band(m_currentItem)) {
+        for (const recording::FindingSpan* span : band->incident.spans) {
+            changes.push_back(span->time.from);
+            changes.push_back(span->time.until);
+        }
     } else if (const recording::LaneRow* row = m_scene.row(m_currentItem)) {
         changes = row->suspicions;
         for (const recording::SummaryEvent* mark : row->marks) {

@@ -10,8 +10,8 @@ class QScrollBar;
 
 namespace swimscope::gui {
 
-/// The Timeline's findings, node lanes and RTT chart on one time axis. It shows and moves the range
-/// and the cursor of a HistoryModel.
+/// The Timeline's incidents, node lanes and RTT chart on one time axis. It shows and moves the
+/// range and the cursor of a HistoryModel.
 class TimelineView final : public QWidget {
     Q_OBJECT
 
@@ -23,11 +23,11 @@ public:
     const TimelineScene& scene() const { return m_scene; }
     /// Returns the scene's item that the keyboard acts on, or -1.
     int currentItem() const { return m_currentItem; }
-    /// Opens a finding or a node, or expands or collapses a row.
+    /// Opens an incident or a node, or expands or collapses a row.
     void activate(int item);
 
 Q_SIGNALS:
-    /// `end` is the last recorded instant of the finding.
+    /// `end` is the last recorded instant of the incident.
     void findingActivated(const QString& id, base::WallTime end);
     /// Emitted when scene() has been rebuilt.
     void sceneChanged();

@@ -38,6 +38,21 @@ protected:
         return summary.findings.emplace_back(FindingSpan{between(10min, 1h), false, finding})
             .finding;
     }
+    /// Adds a resolved finding about the node "a".
+    diagnosis::Finding& addResolved(TimeRange time) {
+        diagnosis::Finding& finding = addDeadNode("a");
+        summary.nodes.resize(1);
+        summary.findings.back().time = time;
+        summary.findings.back().isResolved = true;
+        return finding;
+    }
+    void expectInOrder(std::initializer_list<const char*> texts) const {
+        std::size_t position = 0;
+        for (const char* text : texts) {
+            position = html.find(text, position);
+            ASSERT_NE(position, std::string::npos) << text;
+        }
+    }
     void render(const ReportLanguage& language = {}) {
         html = renderReport(info, summary, language);
     }
@@ -105,14 +120,14 @@ TEST_F(IncidentReport, SizeIsLimitedForALargeCluster) {
     render();
     EXPECT_LT(html.size(), 250'000u);
     for (const char* text :
-         {">[1] Node down: last", "100 most severe of 1001 findings",
+         {">[1] 1001 nodes down", "Node down: last", "first 50 of 1000 findings",
           "200 most affected of 1001 nodes", ">4961 more<", "class=\"share dead\""}) {
         EXPECT_TRUE(has(text)) << text;
     }
 }
 
 TEST_F(IncidentReport, BeginsWithOutagesThenLeaderChangesThenCauses) {
-    addDeadNode("first").stages = {{7s, base::verbatim("Stopped responding")}};
+    addDeadNode("first");
     diagnosis::Finding& outage = addDeadNode("second");
     outage.id = "0badcafe";
     outage.cause = diagnosis::CauseCode::NoQuorum;
@@ -126,27 +141,55 @@ TEST_F(IncidentReport, BeginsWithOutagesThenLeaderChangesThenCauses) {
         {summary.range.from + 40min, LeaderChanged, {}, "a", base::verbatim("a leads")},
         {summary.range.from + 45min, TagsChanged, {}, "a", base::verbatim("new tags")}};
     render();
-    std::size_t position = 0;
-    for (const char* text :
-         {"Outages", "[2] No quorum", ">10 min 00 s", "Leader changes", "a leads", "Causes",
-          "[1] Node down: first", "at least 50 min", "<svg", "12:10:07 · Stopped responding",
-          "0badcafe", "Advice at the time", "Restart the servers.", "a restarted", "new tags"}) {
-        position = html.find(text, position);
-        ASSERT_NE(position, std::string::npos) << text;
-    }
+    expectInOrder({"Outages", "does not test writes", "[2] No quorum", ">10 min 00 s",
+                   "Leader changes", "a leads", "Causes", "[1] Node down: first", "at least 50 min",
+                   "<svg", "0badcafe", "Advice at the time", "Restart the servers.", "a restarted",
+                   "new tags"});
 }
 
-TEST_F(IncidentReport, EachEpisodeOfALostConnectionIsAGap) {
+TEST_F(IncidentReport, EachOutageOfAnIncidentHasItsOwnTimeAndAdvice) {
+    for (const auto start : {10min, 13min}) {
+        const std::string name = std::to_string(start.count());
+        diagnosis::Finding& outage = addResolved(between(start, start + 1min));
+        outage.cause = diagnosis::CauseCode::NoQuorum;
+        outage.text = base::verbatim("title " + name);
+        outage.advice = base::verbatim("advice " + name);
+    }
+    render();
+    EXPECT_FALSE(has("[2]") || has("<details") || has(">4 min"));
+    expectInOrder({"12:10:00", "title 10", "12:13:00", "title 13", "<article", "<h4>title 10",
+                   "12:10:00", "advice 10", "<h4>title 13", "12:13:00", "advice 13"});
+}
+
+TEST_F(IncidentReport, CollapsesRepetitionsAndLongEvidence) {
+    for (const auto start : {10min, 11min, 12min}) {
+        addResolved(between(start, start + 15s)).evidence.assign(7, base::verbatim("line"));
+    }
+    render();
+    expectInOrder({"<h3>[1] a down 3 times, about 15 s each", "<h4>Node down: a", "12:10:00",
+                   "<summary>2 more<", "<summary>2 more findings", "12:11:00", "12:12:00"});
+}
+
+TEST_F(IncidentReport, OmitsEvidenceAndAdviceFromAfterTheRange) {
     diagnosis::Finding& finding = addDeadNode("a");
-    finding.cause = diagnosis::CauseCode::ConnectionLost;
-    finding.occurrences = 3;
-    finding.episodes = {{0min, 2min}, {3min, 2min}, {47min}};
+    finding.evidence = {base::verbatim("Connection refused")};
+    finding.advice = base::verbatim("Restart the agent.");
+    summary.range = between(0s, 20min);
+    render();
+    EXPECT_TRUE(has("continued after this time range"));
+    EXPECT_FALSE(has("Connection refused") || has("Restart the agent."));
+}
+
+TEST_F(IncidentReport, EachLostConnectionIsAGap) {
+    for (const TimeRange time :
+         {between(10min, 12min), between(13min, 15min), between(57min, 1h)}) {
+        addResolved(time).cause = diagnosis::CauseCode::ConnectionLost;
+    }
     summary.observed = {between(0s, 14min), between(20min, 1h)};
     render();
     for (const char* text :
-         {"3 times", "12:13:00 to 12:15:00", "Not observed: 12:10:00 to 12:12:00",
-          "Not observed: 12:13:00 to 12:20:00", "Not observed: 12:57:00 to 13:00:00",
-          ">48 min 00 s", "3 gaps"}) {
+         {"Not observed: 12:10:00 to 12:12:00", "Not observed: 12:13:00 to 12:20:00",
+          "Not observed: 12:57:00 to 13:00:00", ">48 min 00 s", "3 gaps"}) {
         EXPECT_TRUE(has(text)) << text;
     }
 }
@@ -162,9 +205,9 @@ TEST_F(IncidentReport, TimeWithoutAnyKnownStateIsAGap) {
     EXPECT_TRUE(has("Not observed: 12:10:00 to 13:00:00"));
 }
 
-TEST_F(IncidentReport, SimultaneousFindingsHaveSeparateRows) {
+TEST_F(IncidentReport, SimultaneousIncidentsHaveSeparateRows) {
     for (int i = 0; i < 9; ++i) {
-        addDeadNode(std::to_string(i));
+        addDeadNode(std::to_string(i)).unknownCode = std::to_string(i);
     }
     render();
     std::set<std::string> bands;

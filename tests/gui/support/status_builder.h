@@ -78,14 +78,14 @@ public:
         m_status.matrix.addMember(name);
         return *this;
     }
-    /// Returns the event for the end of the finding that dead() adds.
-    static diagnosis::FindingEvent resolved(
-        const std::string& name, base::Instant since, base::Instant until,
-        diagnosis::Severity severity = diagnosis::Severity::Warning) {
+    /// Adds the finding of dead() as resolved.
+    StatusBuilder& resolved(const std::string& name, base::Instant since, base::Instant until,
+                            diagnosis::Severity severity = diagnosis::Severity::Warning) {
         auto finding = makeFinding(diagnosis::CauseCode::Dead, name, severity, since);
         finding.state = diagnosis::FindingState::Resolved;
         finding.until = until;
-        return {diagnosis::FindingEvent::Kind::Ended, finding};
+        m_status.resolvedFindings.emplace_back(finding);
+        return *this;
     }
     /// Returns an event for the last finding.
     diagnosis::FindingEvent event(

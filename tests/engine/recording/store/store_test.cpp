@@ -64,6 +64,10 @@ protected:
             auto status =
                 makeStatus({makeMember("always"), makeMember(name, Verdict::Dead, "k=v")});
             status.findings = {makeFinding("always", 0s), makeFinding(name, i * 10min)};
+            for (diagnosis::Finding& finding : status.findings) {
+                finding.advice = base::verbatim(name);
+                finding.evidence = {finding.advice};
+            }
             emit(i * 10min, status);
             emit(i * 10min + 1s, makeDeath(name));
             emit(i * 10min + 1s, makePing(name, 1ms));
@@ -443,6 +447,21 @@ TEST_F(Store, ExportIncludesTheCurrentSegment) {
     const auto reader = valueOf(StoreReader::open(folder + "/export"));
     EXPECT_TRUE(valueOf(reader->readSegment(2)) == makeNoise(100'000));
     EXPECT_FALSE(valueOf(reader->readOutline(kAllTime)).findings.at(0).isResolved);
+}
+
+TEST_F(Store, ExportOmitsLaterEvidenceAndAdvice) {
+    recordSegments(3);
+    ASSERT_EQ(reasonOf(openReader()->exportRange(between(12min, 16min), folder + "/export")), "");
+    const auto reader = valueOf(StoreReader::open(folder + "/export"));
+    const std::vector<FindingSpan> spans = valueOf(reader->readOutline(kAllTime)).findings;
+    ASSERT_EQ(spans.size(), 2U);
+    EXPECT_TRUE(spans[0].finding.evidence.empty() && spans[0].finding.advice.empty());
+    EXPECT_EQ(spans[1].finding.advice.english(), "only-1");
+}
+
+TEST_F(Store, LastStateHasResolvedFindingsOfAnyAge) {
+    recordSegments(3);
+    EXPECT_EQ(valueOf(openReader()->readLastState()).findings.size(), 4U);
 }
 
 TEST_F(Store, ExportRefusesAnEmptyRangeAndAnOpenDatabase) {

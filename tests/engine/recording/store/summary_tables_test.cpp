@@ -135,13 +135,12 @@ TEST_F(SummaryTables, RevisionsAndRelapsesKeepOneSpan) {
     EXPECT_EQ(valueOf(reader->findAdjacentEvent(kStart, true)), kStart + 10s);
     EXPECT_EQ(valueOf(reader->findAdjacentEvent(kStart + 10s, true)), kStart + 18s);
 
+    // Version 0.4.0 reopened findings.
     status.findings[0].cause = diagnosis::CauseCode::Hung;
-    status.findings[0].stages = {{21s, base::verbatim("Hung")}};
     emit(25s, status);
     const FindingSpan span = readSpan(30s);
     EXPECT_EQ(span.time, between(4s, 30s));
     EXPECT_FALSE(span.isResolved);
-    EXPECT_EQ(span.timeOf(span.finding.stages.at(0)), kStart + 25s);
 }
 
 TEST_F(SummaryTables, StoresEventsAndAMassJoinAsOne) {

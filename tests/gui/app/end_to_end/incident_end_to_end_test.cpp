@@ -57,7 +57,7 @@ private Q_SLOTS:
         openRecording();
         history().setRangeLength(std::chrono::seconds(10));
         html = exportReport([this] { m_fixture->find<QPushButton>("timelineExport").click(); });
-        QVERIFY(html.contains("lang=\"zh-CN\"") && html.contains("finding-2"));
+        QVERIFY(html.contains("lang=\"zh-CN\"") && html.contains("incident-2"));
         QVERIFY(!html.contains("4 + 3") && !html.contains("Node down"));
     }
 };

@@ -163,7 +163,6 @@ class TextClippingTest : public QObject {
         status->findings = findings->findings;
         status->findings[0].candidates = {
             {diagnosis::CauseCode::Hung, base::verbatim("a TCP ping")}};
-        status->findings[0].occurrences = 12;
         status->pools = {{"Consul", "LAN", {"eu-west-1"}, 240, 3, 3, nodeName(1), 2}};
         events.add(events::PollingState{false, std::chrono::seconds(5), 256'000});
         status->headline.health = diagnosis::Health::Warning;

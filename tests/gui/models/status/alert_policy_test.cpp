@@ -16,17 +16,33 @@ class AlertPolicyTest : public QObject {
     std::unique_ptr<AlertPolicy> m_policy;
     swimscope::base::Instant m_now{};
 
-    using Kind = diagnosis::FindingEvent::Kind;
+    diagnosis::ClusterStatus m_status;
 
-    void report(const char* node, Kind kind = Kind::Began, Severity severity = Severity::Warning) {
-        m_policy->handle(StatusBuilder().finding(CauseCode::Dead, node, severity).event(kind),
-                         m_now);
+    /// Adds a finding that begins too late to group with those of other nodes.
+    diagnosis::Finding& report(const char* node, Severity severity = Severity::Warning) {
+        const int number =
+            static_cast<int>(m_status.findings.size() + m_status.resolvedFindings.size());
+        const auto status =
+            StatusBuilder()
+                .finding(CauseCode::Dead, node, severity, base::Instant(number * 20s))
+                .build();
+        diagnosis::Finding& finding = m_status.findings.emplace_back(status->findings[0]);
+        finding.id = std::to_string(number);
+        return finding;
+    }
+    void resolveLast() {
+        diagnosis::Finding& finding = m_status.findings.back();
+        finding.state = diagnosis::FindingState::Resolved;
+        finding.until = finding.since + 10s;
+        m_status.resolvedFindings.emplace_back(finding);
+        m_status.findings.pop_back();
     }
     /// Evaluates the policy once per second for `seconds` and returns the resulting alerts.
     QStringList collectAlerts(int seconds, bool windowActive = false) {
         QStringList lines;
         for (int second = 0; second < seconds; ++second) {
-            if (const auto alert = m_policy->evaluate(m_now, windowActive)) {
+            if (const auto alert =
+                    m_policy->evaluate(listIncidents(m_status), m_now, windowActive)) {
                 lines << alert->lines.join('|');
             }
             m_now += 1s;
@@ -38,22 +54,24 @@ private Q_SLOTS:
     void init() {
         m_policy = std::make_unique<AlertPolicy>();
         m_now = {};
+        m_status = {};
     }
 
-    void alertsOncePerFindingAndSeverity() {
+    void alertsOncePerIncidentAndSeverity() {
         report("a");
         QCOMPARE(collectAlerts(600), QStringList{"Node a is down"});
-        report("a", Kind::Changed);
+        resolveLast();
+        QCOMPARE(collectAlerts(120), QStringList());
+        report("a");
         QCOMPARE(collectAlerts(60), QStringList());
-        report("a", Kind::Changed, Severity::Critical);
+        report("a", Severity::Critical);
         QCOMPARE(collectAlerts(60).size(), 1);
     }
 
     void ignoresRestoredAcknowledgedAndInfoFindings() {
-        report("a", Kind::Restored);
-        report("a", Kind::Changed);
-        report("b", Kind::Began, Severity::Info);
-        m_policy->handle(StatusBuilder().reaped({"c"}).acknowledged().event(), m_now);
+        m_policy->markRestored(report("a"), m_now);
+        report("b", Severity::Info);
+        report("c").isAcknowledged = true;
         QCOMPARE(collectAlerts(60), QStringList());
     }
 
@@ -66,17 +84,22 @@ private Q_SLOTS:
     void batchesSimultaneousFindingsBySeverity() {
         report("a");
         collectAlerts(2);
-        report("b", Kind::Began, Severity::Critical);
+        report("b", Severity::Critical);
         QCOMPARE(collectAlerts(60), QStringList{"Node b is down|Node a is down"});
     }
 
     void ignoresATransientFindingButNotItsRelapse() {
         report("a");
         QCOMPARE(collectAlerts(2), QStringList());
-        report("a", Kind::Ended);
+        resolveLast();
         QCOMPARE(collectAlerts(60), QStringList());
         report("a");
         QCOMPARE(collectAlerts(60).size(), 1);
+    }
+
+    void reportsASharedCauseInOneLine() {
+        m_status = *StatusBuilder().dead("a").dead("b").build();
+        QCOMPARE(collectAlerts(60), QStringList{"2 nodes down: a and b"});
     }
 
     void pausesBetweenAlerts() {

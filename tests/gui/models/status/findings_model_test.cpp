@@ -26,7 +26,7 @@ class FindingsModelTest : public QObject {
     }
 
 private Q_SLOTS:
-    void exposesAllFindingFields() {
+    void listsAnActiveFinding() {
         FindingsModel model;
         QSignalSpy updated(&model, &FindingsModel::statusUpdated);
         EventBuilder events;
@@ -34,15 +34,10 @@ private Q_SLOTS:
         events.after(5000);
         model.apply(events.add(events::StatusUpdated{StatusBuilder().dead("g", since)}).take());
         QCOMPARE(updated.count(), 1);
-        const QModelIndex text = model.index(0, FindingsModel::Text);
-        QCOMPARE(text.data().toString(), QStringLiteral("Node g is down"));
-        QCOMPARE(model.index(0, FindingsModel::Severity).data().toString(),
-                 QStringLiteral("Warning"));
-        QCOMPARE(text.data(FindingsModel::SinceRole).value<swimscope::base::WallTime>(), kStart);
-        QCOMPARE(text.data(FindingsModel::UntilRole), QVariant());
-        QCOMPARE(text.data(FindingsModel::NodesRole).value<NodeNames>(), NodeNames({"g"}));
-        QCOMPARE(text.data(FindingsModel::EvidenceRole).toStringList().size(), 2);
-        QVERIFY(text.data(Qt::AccessibleTextRole).toString().startsWith("Warning · Active"));
+        QCOMPARE(model.index(0).data().toString(), QStringLiteral("Node g is down"));
+        QCOMPARE(model.incidentAt(0).lead->time.from, kStart);
+        QVERIFY(
+            model.index(0).data(Qt::AccessibleTextRole).toString().contains("Warning · Active"));
         QCOMPARE(model.countBySeverity(diagnosis::Severity::Warning), 1);
         QCOMPARE(model.countBySeverity(diagnosis::Severity::Critical), 0);
         QCOMPARE(model.updatedAt().value(), events.now());
@@ -54,17 +49,14 @@ private Q_SLOTS:
         const base::Instant began = events.instant();
         events.after(60000);
         const base::Instant ended = events.instant();
-        model.apply(events.add(events::StatusUpdated{StatusBuilder().dead("g", ended)})
-                        .add(StatusBuilder::resolved("h", began, ended))
+        model.apply(events
+                        .add(events::StatusUpdated{
+                            StatusBuilder().dead("g", ended).resolved("h", began, ended)})
                         .take());
         QCOMPARE(model.rowCount(), 2);
         QCOMPARE(model.activeCount(), 1);
         QCOMPARE(model.countBySeverity(diagnosis::Severity::Warning), 1);
-        const QModelIndex resolved = model.index(1, FindingsModel::Text);
-        QCOMPARE(resolved.data(FindingsModel::SinceRole).value<swimscope::base::WallTime>(),
-                 kStart);
-        QCOMPARE(resolved.data(FindingsModel::UntilRole).value<swimscope::base::WallTime>(),
-                 kStart + 60000ms);
+        QCOMPARE(model.incidentAt(1).lead->time.from, kStart);
         QCOMPARE(exported(model, 1)["until"].toString(),
                  QStringLiteral("2026-01-02T03:05:05.000Z"));
         QVERIFY(model.toPlainText(1).contains("ended at 2026-01-02"));
@@ -78,14 +70,14 @@ private Q_SLOTS:
                             until);
         };
         add("g", 5, 600);
-        add("a", 10, 100);
+        add("a", 30, 100);
         add("b", 400, 500);
         builder.gap(100, 200).load(history);
         FindingsModel model;
         model.apply(EventBuilder().add(events::StatusUpdated{StatusBuilder().dead("g")}).take());
         const auto list = [&] {
             model.setHistory(history);
-            return rows(model, {FindingsModel::Text}).join("").remove("Node ").remove(" is down");
+            return rows(model, {0}).join("").remove("Node ").remove(" is down");
         };
         QCOMPARE(list(), "gba");
         QVERIFY(
@@ -107,12 +99,14 @@ private Q_SLOTS:
         model.apply(events.add(events::StatusUpdated{StatusBuilder().dead("g")}).take());
         QCOMPARE(selected.row(), 0);
         const QString key = model.keyAt(0).value();
-        model.apply(events.add(events::StatusUpdated{StatusBuilder().dead("f").dead("g")}).take());
+        model.apply(
+            events
+                .add(events::StatusUpdated{StatusBuilder().dead("f", base::Instant(20s)).dead("g")})
+                .take());
         QCOMPARE(selected.row(), 1);
         QCOMPARE(model.findRow(key), 1);
-        model.apply(events.add(StatusBuilder::resolved("g", {}, {}))
-                        .add(events::StatusUpdated{StatusBuilder()})
-                        .take());
+        model.apply(
+            events.add(events::StatusUpdated{StatusBuilder().resolved("g", {}, {})}).take());
         QCOMPARE(selected.row(), 0);
         model.clear();
         QCOMPARE(model.findRow(key), -1);

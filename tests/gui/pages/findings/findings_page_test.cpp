@@ -1,5 +1,6 @@
 #include "gui/pages/findings/findings_page.h"
 
+#include <QComboBox>
 #include <QLabel>
 #include <QListView>
 #include <QPushButton>
@@ -18,6 +19,9 @@ using namespace swimscope::gui::test;
 
 class FindingsPageTest : public QObject {
     Q_OBJECT
+
+    /// Returns a start that puts a finding into a separate incident, above those with lower values.
+    static base::Instant minute(int value) { return base::Instant(std::chrono::minutes(value)); }
 
     template <typename Widget>
     static Widget& find(QWidget& view, const char* name) {
@@ -69,7 +73,9 @@ private Q_SLOTS:
         view.resize(900, 500);
         view.show();
         EventBuilder builder;
-        model.apply(builder.add(events::StatusUpdated{StatusBuilder().dead("g").dead("h")}).take());
+        model.apply(
+            builder.add(events::StatusUpdated{StatusBuilder().dead("g", minute(1)).dead("h")})
+                .take());
         QCOMPARE(find<QLabel>(view, "findingTitle").text(), QStringLiteral("Node g is down"));
         QVERIFY(find<QLabel>(view, "findingEvidence").text().contains("port is closed"));
         QCOMPARE(find<QLabel>(view, "findingAdvice").text(), QStringLiteral("Restart g."));
@@ -85,34 +91,63 @@ private Q_SLOTS:
         QVERIFY(toJson(view.exportRows(TablePage::RowScope::Selected)).contains("\"warning\""));
         QCOMPARE(view.exportRows(TablePage::RowScope::Visible).count, 2);
         // The selection must survive the arrival of another finding.
-        model.apply(
-            builder.add(events::StatusUpdated{StatusBuilder().dead("f").dead("g").dead("h")})
-                .take());
+        model.apply(builder
+                        .add(events::StatusUpdated{
+                            StatusBuilder().dead("f", minute(2)).dead("g", minute(1)).dead("h")})
+                        .take());
         QCOMPARE(find<QLabel>(view, "findingTitle").text(), QStringLiteral("Node h is down"));
         QCOMPARE(findUnnamedWidgets(view).join('\n'), QString());
     }
 
-    void showsStagesCandidatesAndOccurrences() {
+    void showsCandidatesAndFiveLinesOfEvidence() {
         FindingsModel model;
         FindingsPage view(model);
         view.show();
         auto status = std::make_shared<diagnosis::ClusterStatus>(
-            *StatusBuilder().dead("g").dead("h").build());
+            *StatusBuilder().dead("g", minute(1)).dead("h").build());
         status->findings[0].candidates = {{diagnosis::CauseCode::Mtu, base::verbatim("pings")}};
-        status->findings[0].occurrences = 3;
-        status->findings[0].stages = {{std::chrono::seconds(4), base::verbatim("<b>")}};
+        status->findings[0].evidence.assign(8, base::verbatim("line"));
         EventBuilder builder;
         model.apply(builder.add(events::StatusUpdated{status}).take());
         const auto& candidates = find<QLabel>(view, "findingCandidates");
         QVERIFY(candidates.isVisible());
         QVERIFY(candidates.text().contains("pings"));
-        QVERIFY(find<QLabel>(view, "findingStages").text().contains("&lt;b&gt;"));
-        QVERIFY(view.selectedText().contains(QRegularExpression("03:04:09\\.\\d{3}Z  <b>")));
-        QVERIFY(find<QLabel>(view, "findingSince").text().contains("3 times"));
+        QCOMPARE(find<QLabel>(view, "findingEvidence").text().count("line"), 5);
+        find<QPushButton>(view, "findingMoreEvidence").click();
+        model.apply(builder.add(events::StatusUpdated{status}).take());
+        QCOMPARE(find<QLabel>(view, "findingEvidence").text().count("line"), 8);
         QVERIFY(view.selectedText().contains("Possible cause: "));
         view.select(1);
         QVERIFY(!candidates.isVisible());
-        QVERIFY(!find<QLabel>(view, "findingSince").text().contains("times"));
+    }
+
+    void showsTheFindingsOfAnIncidentOneAtATime() {
+        FindingsModel model;
+        FindingsPage view(model);
+        view.show();
+        auto status = std::make_shared<diagnosis::ClusterStatus>(
+            *StatusBuilder().dead("g").dead("h").dead("i", minute(1)).build());
+        status->findings[2].cause = diagnosis::CauseCode::Suspected;
+        status->findings[2].text = base::verbatim("Other cause");
+        status->findings[2].nodes = {"h"};
+        EventBuilder builder;
+        model.apply(builder.add(events::StatusUpdated{status}).take());
+        QCOMPARE(model.activeCount(), 1);
+        QCOMPARE(model.index(0).data().toString(), "2 nodes down: g and h");
+        const QString summary = model.index(0).data(FindingsModel::SummaryRole).toString();
+        QVERIFY(summary.startsWith("Node g is down\nWarning"));
+        QVERIFY(summary.endsWith("Also active: Other cause"));
+        QCOMPARE(find<QLabel>(view, "findingAdvice").text(), "Restart g.");
+
+        QTest::keyClick(&find<QComboBox>(view, "incidentFindings"), Qt::Key_Down);
+        model.apply(builder.add(events::StatusUpdated{status}).take());
+        QCOMPARE(find<QLabel>(view, "findingTitle").text(), "Node h is down");
+        QCOMPARE(find<QLabel>(view, "findingAdvice").text(), "Restart h.");
+        QSignalSpy started(&view, &FindingsPage::startRequested);
+        find<QPushButton>(view, "findingStart").click();
+        QCOMPARE(started.at(0).at(0).toString(), "id-h");
+        QCOMPARE(view.rowContext().members, NodeNames({"g", "h"}));
+        QCOMPARE(view.exportRows(TablePage::RowScope::Selected).count, 3);
     }
 
     void listsChecksWithoutFindingsAndOnRequest() {
@@ -147,8 +182,10 @@ private Q_SLOTS:
         view.resize(900, 500);
         view.show();
         EventBuilder builder;
-        model.apply(builder.add(events::StatusUpdated{StatusBuilder().reaped({"g", "h"}).dead("i")})
-                        .take());
+        model.apply(
+            builder
+                .add(events::StatusUpdated{StatusBuilder().reaped({"g", "h"}, minute(1)).dead("i")})
+                .take());
         auto& button = find<QPushButton>(view, "findingAcknowledge");
         QVERIFY(button.isVisible());
         QSignalSpy requested(&view, &FindingsPage::acknowledgeRequested);
@@ -157,7 +194,7 @@ private Q_SLOTS:
         QVERIFY(requested.at(0).at(1).toBool());
         model.apply(builder
                         .add(events::StatusUpdated{
-                            StatusBuilder().reaped({"g", "h"}).acknowledged().dead("i")})
+                            StatusBuilder().reaped({"g", "h"}, minute(1)).acknowledged().dead("i")})
                         .take());
         QVERIFY(
             model.index(0, 0).data(FindingsModel::SummaryRole).toString().contains("Acknowledged"));
@@ -172,7 +209,9 @@ private Q_SLOTS:
         FindingsModel model;
         FindingsPage view(model);
         EventBuilder builder;
-        model.apply(builder.add(events::StatusUpdated{StatusBuilder().dead("g").dead("h")}).take());
+        model.apply(
+            builder.add(events::StatusUpdated{StatusBuilder().dead("g", minute(1)).dead("h")})
+                .take());
         NodeName requestedName;
         connect(&view, &FindingsPage::nodesRequested, this, [&](const NodeNames& names) {
             view.select(1);
@@ -182,17 +221,19 @@ private Q_SLOTS:
         QCOMPARE(requestedName, NodeName("g"));
     }
 
-    void resolvedFindingKeepsItsSeverityGlyph() {
+    void resolvedFindingHasNoSeverityGlyph() {
         const auto glyphOf = [](diagnosis::Severity severity) {
             FindingsModel model;
             FindingsPage view(model);
             view.resize(900, 500);
             view.show();
             EventBuilder builder;
-            model.apply(builder.add(StatusBuilder::resolved("h", {}, {}, severity)).take());
+            model.apply(
+                builder.add(events::StatusUpdated{StatusBuilder().resolved("h", {}, {}, severity)})
+                    .take());
             return grabImage(find<QListView>(view, "findingsList")).copy(0, 0, 36, 100);
         };
-        QVERIFY(glyphOf(diagnosis::Severity::Critical) != glyphOf(diagnosis::Severity::Warning));
+        QVERIFY(glyphOf(diagnosis::Severity::Critical) == glyphOf(diagnosis::Severity::Warning));
     }
 
     void filtersActiveAndResolved() {
@@ -203,21 +244,25 @@ private Q_SLOTS:
         EventBuilder builder;
         const base::Instant since = builder.instant();
         builder.after(60000);
-        model.apply(builder.add(events::StatusUpdated{StatusBuilder().dead("g")})
-                        .add(StatusBuilder::resolved("h", since, builder.instant()))
+        model.apply(builder
+                        .add(events::StatusUpdated{StatusBuilder()
+                                                       .dead("g", builder.instant())
+                                                       .resolved("h", since, builder.instant())})
                         .take());
         auto& list = find<QListView>(view, "findingsList");
         QVERIFY(!list.isRowHidden(0) && !list.isRowHidden(1));
         find<QToolButton>(view, "findingsShown2").click();
         QVERIFY(list.isRowHidden(0) && !list.isRowHidden(1));
-        QCOMPARE(find<QLabel>(view, "findingTitle").text(), QStringLiteral("Node h is down"));
+        QCOMPARE(find<QLabel>(view, "findingTitle").text(),
+                 QStringLiteral("[Resolved] Node h is down"));
         QVERIFY(!find<QLabel>(view, "findingAdvice").isVisible());
         find<QToolButton>(view, "findingsShown1").click();
         QVERIFY(!list.isRowHidden(0) && list.isRowHidden(1));
         QVERIFY(find<QLabel>(view, "findingAdvice").isVisible());
         view.select(1);
         QVERIFY(!list.isRowHidden(1));
-        QCOMPARE(find<QLabel>(view, "findingTitle").text(), QStringLiteral("Node h is down"));
+        QCOMPARE(find<QLabel>(view, "findingTitle").text(),
+                 QStringLiteral("[Resolved] Node h is down"));
     }
 
     void rechecksLinkFindingByMeasuring() {

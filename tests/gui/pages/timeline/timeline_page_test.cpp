@@ -112,11 +112,20 @@ private Q_SLOTS:
         QVERIFY(scene().describePosition(scene().rttArea.center()).contains("Slowest node: n1"));
     }
 
-    void countsTheEpisodesOfARepeatingFault() {
-        auto span = *scene().band(0)->span;
-        span.finding.occurrences = 3;
-        QVERIFY(TimelineText::findingTime(span, span.time, /*isLive=*/false).endsWith("3 times"));
-        QVERIFY(TimelineText::describeBand({&span}, /*isLive=*/false).endsWith("3 times"));
+    void showsATimeOnlyWithTheTitleOfItsFinding() {
+        SummaryBuilder builder;
+        builder.nodes("a", 3);
+        for (const int start : {100, 140, 180}) {
+            builder.finding(Cause::Dead, "a2", Level::Warning, start, start + 15);
+        }
+        builder.load(*m_history);
+        QCOMPARE(scene().incidents.bands.size(), 1u);
+        const auto* list = find<QTreeWidget>("timelineFindings");
+        QCOMPARE(list->topLevelItemCount(), 2);
+        QCOMPARE(list->topLevelItem(0)->text(0), "[1] a2 down 3 times, about 15 s each");
+        QCOMPARE(list->topLevelItem(0)->text(1), "");
+        QCOMPARE(list->topLevelItem(1)->text(0), "Node a2 is down");
+        QVERIFY(list->topLevelItem(1)->text(1).contains("lasted 15"));
     }
 
     void callsDeadConsulNodesDead() {
@@ -236,7 +245,7 @@ private Q_SLOTS:
         const QList<PaintedText> texts = paintedTexts(*timeline());
         // The third band is too short for its title.
         for (const int item : {1, 2}) {
-            const auto& span = *scene().band(item)->span;
+            const auto& span = *scene().band(item)->incident.lead;
             const QRect box = scene().itemRect(item).toRect();
             QCOMPARE(countPixels(image.copy(box), theme().leftTint) > 0, span.isResolved);
             QVERIFY(std::ranges::any_of(texts, [&](const PaintedText& painted) {
