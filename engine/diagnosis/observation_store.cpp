@@ -484,11 +484,15 @@ void ObservationStore::updateResponders(base::Instant now) {
     dropDuplicateViews(matrix);
     const auto localColumn = self.empty() ? std::nullopt : matrix.findObserver(self);
     // Count the local node's member list only if it includes peers and some peer responds.
-    // Otherwise a network failure on this host would make all peers appear dead.
+    // Otherwise a network failure on this host would make all peers appear dead. Such a failure
+    // cannot make them appear to have left.
     if (localColumn) {
-        const bool hasPeers = matrix.view(*localColumn)->rows.size() > 1;
-        matrix.setResponding(*localColumn,
-                             hasPeers && (anyPeerResponds || matrix.observers().size() == 1));
+        const auto& rows = matrix.view(*localColumn)->rows;
+        const bool haveAllLeft = std::ranges::all_of(rows, [this](const poller::ViewRow& row) {
+            return row.name() == self || row.state == wire::NodeState::Left;
+        });
+        const bool isReliable = anyPeerResponds || haveAllLeft || matrix.observers().size() == 1;
+        matrix.setResponding(*localColumn, rows.size() > 1 && isReliable);
     }
 }
 
@@ -587,6 +591,14 @@ void ObservationStore::removeNodes(const std::vector<std::string>& nodes) {
 }
 
 std::optional<base::Instant> ObservationStore::connectionLostSince(base::Instant now) const {
+    // The member list of a local node stays current after all of its peers have left.
+    const auto isExpectedPeer = [this](const MemberStatus& member) {
+        return member.name() != self && member.verdict() != Verdict::Left;
+    };
+    const MemberStatuses& members = tracker.members();
+    if (!self.empty() && std::none_of(members.begin(), members.end(), isExpectedPeer)) {
+        return std::nullopt;
+    }
     const base::Instant from = freshnessCutoff(now);
     auto responders = reachability.referenceNodes();
     // Refused connections show that the network works, so the nodes on this host count too.

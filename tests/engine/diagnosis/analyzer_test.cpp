@@ -228,6 +228,23 @@ TEST(Analyzer, DropsUnidentifiedViewOnceAddressIsIdentified) {
     EXPECT_EQ(scenario.status().matrix.observers().size(), 3u);
 }
 
+TEST(Analyzer, LocalNodeIsAloneAfterItsOnlyPeerHasLeft) {
+    for (const bool hasLeft : {true, false}) {
+        AnalyzerFixture scenario;
+        scenario.feed(LocalNodeStarted{"local"});
+        scenario.pollRound({"local", "peer"}).status();
+        for (int round = 0; round < 10; ++round) {
+            scenario.wait(5s).feedNoResponse("peer", poller::FetchError::Refused);
+            scenario.pollRound({"local"}, [hasLeft](ViewBuilder& view) {
+                view.row("peer", hasLeft ? wire::NodeState::Left : wire::NodeState::Dead, 1);
+            });
+            scenario.status();
+        }
+        EXPECT_EQ(scenario.status().connectionLostSince.has_value(), !hasLeft);
+        EXPECT_EQ(scenario.status().headline.health == Health::Alone, hasLeft);
+    }
+}
+
 TEST(Analyzer, ReportsConflictWithLocalName) {
     AnalyzerFixture scenario;
     scenario.feed(LocalNodeStarted{"twin"});
