@@ -80,8 +80,6 @@ struct Analyzer::Impl {
     void recordReplacement(base::Instant now, const NodeEvidence& node);
     void recordCrash(base::Instant now, const MemberStatus& former, const std::string& successor);
     void pruneCrashes(base::Instant now);
-    void restoreOutage(const SavedFinding& saved, const std::vector<SavedMember>& members);
-    void recordLeadership(base::Instant now, const ServerSet& set);
     void updateFindings(const Observations& observed, const Evidence& evidence, bool isConnected,
                         ClusterStatus& next);
     void summarizeEvidence(const Evidence& evidence, ClusterStatus& next);
@@ -187,45 +185,6 @@ void Analyzer::Impl::updateConclusions(base::Instant now, const Partitions& part
         }
     }
     conclusions.successors = std::move(successors);
-    for (const Pool& pool : evidence.pools) {
-        for (const ServerSet& set : pool.serverSets) {
-            recordLeadership(now, set);
-        }
-    }
-}
-
-/// Continues a loss of quorum from an earlier run. The pools are not known yet, so the history is
-/// stored under the name of the site.
-void Analyzer::Impl::restoreOutage(const SavedFinding& saved,
-                                   const std::vector<SavedMember>& members) {
-    const Finding& finding = saved.finding;
-    const bool lacksQuorum =
-        finding.cause == CauseCode::NoQuorum && finding.state == FindingState::Active;
-    if (!lacksQuorum || conclusions.sites.size() >= kMaxRaftSites) {
-        return;
-    }
-    SiteHistory& history = conclusions.sites[finding.subject];
-    history.quorumLostAt = finding.since;
-    // A server that arrived without ending the outage may have no vote.
-    for (const SavedMember& member : members) {
-        const bool hasArrived = member.verdict == Verdict::Alive && !member.isStartTimeEstimated &&
-                                member.since > saved.since;
-        if (hasArrived && history.removedServers.size() < kMaxRaftPeers &&
-            store.appStates.products().describeMember(member.meta).isServer()) {
-            history.removedServers.insert(member.name);
-        }
-    }
-}
-
-void Analyzer::Impl::recordLeadership(base::Instant now, const ServerSet& set) {
-    conclusions.sites.erase(set.site);
-    if (conclusions.sites.size() < kMaxRaftSites || conclusions.sites.contains(set.historyKey)) {
-        conclusions.sites[set.historyKey] = set.history;
-    }
-    if (!set.newLeader.empty()) {
-        changes.push_back({Change::Kind::LeaderChanged, now, set.newLeader, Severity::Info,
-                           base::phrase("{0} became the leader of {1}", set.newLeader, set.site)});
-    }
 }
 
 void Analyzer::Impl::recordReplacement(base::Instant now, const NodeEvidence& node) {
@@ -335,7 +294,8 @@ void Analyzer::Impl::evaluate(base::Instant now) {
                                             conclusions.separation.separatedAt + kRefuteTime);
 
     const Observations observed{snapshot, partitions, store, conclusions};
-    const Evidence evidence = collectEvidence(observed);
+    Evidence evidence = collectEvidence(observed);
+    store.appStates.update(observed, evidence, changes);
     auto next = std::make_shared<ClusterStatus>();
     updateFindings(observed, evidence, !connectionLostSince, *next);
     summarizeEvidence(evidence, *next);
@@ -439,7 +399,6 @@ void Analyzer::Impl::applyToHistory(base::Instant now, const Input& input) {
         }
         for (SavedFinding saved : restored->findings) {
             saved.finding.since = store.toPastInstant(saved.since, now);
-            restoreOutage(saved, restored->members);
             findingTracker.restore(std::move(saved.finding),
                                    store.toPastInstant(saved.observedUntil, now), members);
         }

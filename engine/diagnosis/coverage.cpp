@@ -53,7 +53,6 @@ public:
         }
         addPods();
         addUdpChecks(links);
-        addServerChecks();
         addUserState();
         std::ranges::stable_sort(m_checks, {}, &Check::kind);
         return std::move(m_checks);
@@ -233,105 +232,6 @@ private:
             }
         }
         return late;
-    }
-
-    void addServerChecks() {
-        bool hasRaft = false;
-        std::size_t alive = 0;
-        std::size_t expected = 0;
-        for (const PoolSummary& pool : m_status.pools) {
-            if (pool.hasServers) {
-                hasRaft = true;
-            }
-            // A server is in both of Consul's pools, so the counts must not be added.
-            if (std::pair(pool.expectedServers, pool.aliveServers) > std::pair(expected, alive)) {
-                alive = pool.aliveServers;
-                expected = pool.expectedServers;
-            }
-        }
-        if (hasRaft) {
-            const bool isCounted =
-                m_store.cadence.hasCompletedRound() || m_store.cadence.isOneShot();
-            add(Kind::Servers, isCounted ? State::Checked : State::Pending,
-                phrase("Servers: {0} alive, {1} expected", alive, expected));
-            addRaft(isCounted);
-        }
-    }
-
-    /// Returns the sites whose RaftSummary satisfies `predicate`.
-    template <typename Predicate>
-    std::vector<std::string> listRaftSites(Predicate predicate) const {
-        std::vector<std::string> sites;
-        for (const PoolSummary& pool : m_status.pools) {
-            for (const RaftSummary& raft : pool.raft) {
-                if (predicate(raft)) {
-                    sites.push_back(raft.site);
-                }
-            }
-        }
-        return sites;
-    }
-
-    std::vector<std::string> listOtherSites(const std::vector<std::string>& excluded) const {
-        std::set<std::string> sites;
-        for (const PoolSummary& pool : m_status.pools) {
-            sites.insert(pool.datacenters.begin(), pool.datacenters.end());
-        }
-        for (const std::string& site : excluded) {
-            sites.erase(site);
-        }
-        return {sites.begin(), sites.end()};
-    }
-
-    void addRaft(bool areServersCounted) {
-        const auto pending = listRaftSites([](const auto& raft) { return raft.isPending; });
-        const auto leaderless = listRaftSites([](const auto& raft) { return raft.leader.empty(); });
-        const auto led = listRaftSites([](const auto& raft) { return !raft.leader.empty(); });
-        const std::vector<std::string> unanswered = listOtherSites(led);
-        const RaftQueryingChanged& querying = m_store.raft.querying;
-        if (!pending.empty()) {
-            add(Kind::Raft, State::Pending,
-                phrase("Raft: waiting for the HTTP API to report a leader in {0}",
-                       formatList(pending)));
-        } else if (!leaderless.empty()) {
-            add(Kind::Raft, State::Failed,
-                phrase("Raft: the HTTP API reports no leader in {0}", formatList(leaderless)));
-        } else if (!led.empty() && unanswered.empty()) {
-            add(Kind::Raft, State::Checked,
-                phrase("Raft: leader confirmed in {0}, answers up to {1} old", formatList(led),
-                       formatDuration(findRaftAnswerAge())));
-        } else if (querying.isEnabled && (querying.isStarting || !areServersCounted)) {
-            add(Kind::Raft, State::Pending, phrase("Raft: querying the HTTP API"));
-        } else if (!led.empty()) {
-            add(Kind::Raft, State::Partial,
-                phrase("Raft: leader confirmed in {0}; no answer for {1}", formatList(led),
-                       formatList(unanswered)));
-        } else {
-            add(Kind::Raft, State::NotChecked, explainUncheckedRaft());
-        }
-    }
-
-    base::Duration findRaftAnswerAge() const {
-        base::Duration age = std::chrono::seconds(1);
-        for (const auto& [agent, answer] : m_store.raft.byAgent) {
-            if (answer.isCurrent(m_status.at)) {
-                age = std::max(age, m_status.at - answer.receivedAt);
-            }
-        }
-        return std::chrono::ceil<std::chrono::seconds>(age);
-    }
-
-    Phrase explainUncheckedRaft() const {
-        if (!m_store.raft.querying.isEnabled) {
-            return phrase("Raft not checked: the query of the HTTP API is turned off");
-        }
-        if (m_store.raft.urlError) {
-            return phrase("Raft not checked: cannot query the URL of the Raft API: {0}",
-                          *m_store.raft.urlError);
-        }
-        return phrase(
-            "Raft not checked: no HTTP API answered for this cluster. To check the leader, connect "
-            "through an agent's host or set the Raft API (CLI: --via or --raft-api URL).");
     }
 
     /// Compares the state of an unknown application. A difference is not a finding, because nodes

@@ -106,7 +106,7 @@ Phrase formatHealth(Health health) {
         case Health::Healthy:
             break;
     }
-    return phrase("Healthy");
+    return phrase("Gossip healthy");
 }
 
 Phrase nameCandidate(const Candidate& candidate) {

@@ -191,17 +191,6 @@ std::optional<Headline> describeMissingCoverage(const ClusterStatus& status,
     return describeStatus(Health::Incomplete, detail, Headline::Page::Checks);
 }
 
-bool isRaftChecked(const ClusterStatus& status) {
-    const auto raft = std::ranges::find(status.checks, Check::Kind::Raft, &Check::kind);
-    return raft != status.checks.end() && raft->state == Check::State::Checked;
-}
-
-/// Returns true if an active finding doubts the quorum without raising an alarm.
-bool isQuorumInDoubt(const ClusterStatus& status) {
-    return std::ranges::count(status.findings, CauseCode(CauseCode::ServerLost), &Finding::cause) >
-           0;
-}
-
 /// Counts the dead nodes of a healthy cluster by the reason why they are not expected to respond.
 /// Returns an empty phrase if there are none.
 Phrase describeUncountedNodes(const ClusterStatus& status) {
@@ -227,8 +216,7 @@ Phrase describeUncountedNodes(const ClusterStatus& status) {
     return formatList(std::move(parts));
 }
 
-Headline describeNormalOperation(const ClusterStatus& status, const ProductTraits& traits,
-                                 const ProductSummary& product) {
+Headline describeNormalOperation(const ClusterStatus& status, const ProductSummary& product) {
     const std::size_t count = countResponses(status).expected;
     const std::size_t views = status.matrix.responderCount();
     if (count == 1) {
@@ -237,33 +225,17 @@ Headline describeNormalOperation(const ClusterStatus& status, const ProductTrait
             phrase("1 node that lists no peer. If there are more nodes, add their addresses."),
             Headline::Page::Checks);
     }
-    Phrase detail = phrase("all {0} nodes alive, member views consistent", count);
-    const Phrase uncounted = describeUncountedNodes(status);
-    const bool advisesQuorumCheck =
-        traits.servers && isQuorumInDoubt(status) && !isRaftChecked(status);
-    if (advisesQuorumCheck && !uncounted.empty()) {
-        detail = phrase("{0} nodes alive and {1}, but the quorum is in doubt. Run: {2}", count,
-                        uncounted, traits.servers->raftPeersCommand);
-    } else if (advisesQuorumCheck) {
-        detail = phrase("all {0} nodes alive, but the quorum is in doubt. Run: {1}", count,
-                        traits.servers->raftPeersCommand);
-    } else if (!product.condition.empty()) {
-        detail = phrase("all {0} nodes alive, {1}", count, product.condition);
-    } else if (views < count) {
-        detail = phrase("all {0} nodes alive, {1} sampled", count,
+    Phrase detail = product.condition.empty()
+                        ? phrase("all {0} nodes alive", count)
+                        : phrase("all {0} nodes alive, {1}", count, product.condition);
+    if (views < count) {
+        detail = phrase("{0}, {1} sampled", detail,
                         counted(views, "{0} member view", "{0} member views"));
     }
-    if (!advisesQuorumCheck && !uncounted.empty()) {
+    if (const Phrase uncounted = describeUncountedNodes(status); !uncounted.empty()) {
         detail = phrase("{0} (not counting {1})", detail, uncounted);
     }
-    Headline headline = describeStatus(Health::Healthy, detail, Headline::Page::Checks);
-    // The service depends on Raft, which gossip does not show.
-    if (isRaftChecked(status) && !isQuorumInDoubt(status)) {
-        headline.text = phrase("{0}, leader elected", headline.text);
-    } else if (traits.servers) {
-        headline.text = phrase("Gossip healthy: {0}", detail);
-    }
-    return headline;
+    return describeStatus(Health::Healthy, detail, Headline::Page::Checks);
 }
 
 }  // namespace
@@ -299,7 +271,7 @@ Headline makeHeadline(const ClusterStatus& status, const ProductTraits& traits,
     if (std::optional<Headline> headline = describeMissingCoverage(status, traits, product)) {
         return *std::move(headline);
     }
-    return describeNormalOperation(status, traits, product);
+    return describeNormalOperation(status, product);
 }
 
 }  // namespace swimscope::diagnosis

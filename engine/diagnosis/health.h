@@ -19,7 +19,7 @@ enum class Health : std::uint8_t {
     Converging,
     Incomplete,  ///< A required check has not passed, nodes were skipped, or the data is stale.
     Alone,       ///< The only node lists no peer.
-    Healthy,
+    Healthy,     ///< Gossip works. This is no statement about the service.
 };
 /// Returns the stable name for use in scripts, for example "converging".
 const char* healthName(Health health);

@@ -53,9 +53,6 @@ struct MemberHistory {
     /// When the member was first suspected or failed. Kept if the member is then forced to leave,
     /// and empty after a graceful leave.
     std::optional<base::Instant> failedAt;
-    /// The Consul or Nomad node ID that the member had until `nodeIdChangedAt`, or empty.
-    std::string previousNodeId;
-    base::Instant nodeIdChangedAt{};
 
     bool operator==(const MemberHistory&) const = default;
 };

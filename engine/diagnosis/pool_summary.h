@@ -32,7 +32,8 @@ struct PoolSummary {
     /// Consul datacenters or Nomad regions, sorted. Empty for other applications.
     std::vector<std::string> datacenters;
     std::size_t nodeCount = 0;
-    /// Numbers of Consul or Nomad servers that are alive and that are expected.
+    /// Numbers of Consul or Nomad servers that are alive, and that have not left. The latter is at
+    /// least `bootstrap_expect`.
     std::size_t aliveServers = 0;
     std::size_t expectedServers = 0;
     /// The leader that Consul announced last, or empty. Gossip does not show whether that server

@@ -19,7 +19,6 @@ SWIMSCOPE_RULE(BehindNat)
 SWIMSCOPE_RULE(SimilarNames)
 SWIMSCOPE_RULE(DuplicateId)
 SWIMSCOPE_RULE(Merged)
-SWIMSCOPE_RULE(DatacenterMismatch)
 
 // Encryption, labels and versions
 SWIMSCOPE_RULE(KeyMismatch)
@@ -77,11 +76,7 @@ SWIMSCOPE_RULE(StaleSelfEntry)
 SWIMSCOPE_RULE(FalseSuspicions)
 
 // Applications
-SWIMSCOPE_RULE(NoQuorum)
-SWIMSCOPE_RULE(ServerLost)
 SWIMSCOPE_RULE(TooFewNodes)
-SWIMSCOPE_RULE(BootstrapMismatch)
-SWIMSCOPE_RULE(NodeIdChanged)
 SWIMSCOPE_RULE(StateDiverged)
 SWIMSCOPE_RULE(MetadataDiffers)
 

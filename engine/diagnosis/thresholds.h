@@ -279,14 +279,6 @@ inline constexpr base::Duration kStatusLookupTime = std::chrono::seconds(4);
 inline constexpr base::Duration kGracefulLeaveDuration = std::chrono::seconds(5);
 /// Time for a record to reach all copies of a state: 25 gossip intervals of 200 ms.
 inline constexpr base::Duration kRecordPropagationTime = std::chrono::seconds(5);
-/// Time in which a complete set of servers elects a leader: twice the longest election timeout at
-/// Consul's default `raft_multiplier` of 5.
-inline constexpr base::Duration kElectionTime = std::chrono::seconds(20);
-/// A server that joined after another one failed, or up to this long before, replaces that server.
-/// Rollouts often start the new server first.
-inline constexpr base::Duration kServerReplacementWindow = std::chrono::minutes(10);
-/// Time for which a changed node ID is reported.
-inline constexpr base::Duration kNodeIdChangeRetention = std::chrono::minutes(10);
 /// Time after which a node must have received an update by gossip: ten rounds with WAN timing.
 inline constexpr base::Duration kLateUpdateTime = std::chrono::seconds(5);
 /// A node handles no gossip if this many updates reached it late within the window. Gossip misses

@@ -3712,10 +3712,6 @@
             <translation>链路：已通过间接探测测试 {0} 条，共 {1} 条</translation>
         </message>
         <message>
-            <source>Servers: {0} alive, {1} expected</source>
-            <translation>服务器：{0} 台存活，预期 {1} 台</translation>
-        </message>
-        <message>
             <source>protocol</source>
             <translation>协议</translation>
         </message>
@@ -3808,20 +3804,8 @@
             <translation>来自 {0} 的应答延迟到达</translation>
         </message>
         <message>
-            <source>Servers alive: {0} of {1} expected</source>
-            <translation>存活的服务器：{0} 台，预期 {1} 台</translation>
-        </message>
-        <message>
-            <source>Servers that failed or left</source>
-            <translation>故障或已离开的服务器</translation>
-        </message>
-        <message>
             <source>Failed or left, role unknown</source>
             <translation>故障或已离开的节点（角色未知）</translation>
-        </message>
-        <message>
-            <source>Last announced leader: {0}</source>
-            <translation>最近通告的 leader：{0}</translation>
         </message>
         <message>
             <source>Plain memberlist</source>
@@ -3874,10 +3858,6 @@
             <translation>这些服务器可能各自成为一个独立 Raft 集群的 leader</translation>
         </message>
         <message>
-            <source>Set bootstrap_expect to the number of servers instead of bootstrap mode. Separate Raft clusters do not merge, so compare the output of this command on each server: {0}</source>
-            <translation>请将 bootstrap_expect 设为服务器数量，不要使用 bootstrap 模式。独立的 Raft 集群不会合并，因此请在每台服务器上运行以下命令并比较输出：{0}</translation>
-        </message>
-        <message>
             <source>{0}: bootstrap_expect is {1}</source>
             <translation>{0}：bootstrap_expect 为 {1}</translation>
         </message>
@@ -3888,10 +3868,6 @@
         <message>
             <source>Bootstrap mismatch: bootstrap_expect differs in {0}</source>
             <translation>引导配置不一致：{0} 中的 bootstrap_expect 取值不同</translation>
-        </message>
-        <message>
-            <source>Set the same bootstrap_expect on all servers. A new cluster elects no leader while the values differ.</source>
-            <translation>请在所有服务器上设置相同的 bootstrap_expect。取值不一致时，新集群不会选举 leader。</translation>
         </message>
         <message>
             <source>Clock skew: {0} is ahead of its peers</source>
@@ -3926,22 +3902,6 @@
             <translation>请将 {0} 的数据中心设为 {1}。如果确实应为 {2}，请让该 agent 加入该数据中心的服务器。</translation>
         </message>
         <message>
-            <source>The quorum is inferred from gossip; Raft was not checked</source>
-            <translation>法定人数的状态根据 Gossip 推断，未检查 Raft</translation>
-        </message>
-        <message>
-            <source>{0} To confirm, run: {1}</source>
-            <translation>{0}如需确认，请运行：{1}</translation>
-        </message>
-        <message>
-            <source>Servers alive</source>
-            <translation>存活的服务器</translation>
-        </message>
-        <message>
-            <source>Servers expected: {0}</source>
-            <translation>预期的服务器数量：{0}</translation>
-        </message>
-        <message>
             <source>No server has bootstrap_expect set</source>
             <translation>所有服务器均未设置 bootstrap_expect</translation>
         </message>
@@ -3950,52 +3910,8 @@
             <translation>请检查所有预期的服务器是否均已加入、bootstrap_expect 是否相同，以及能否访问彼此的 RPC 端口。</translation>
         </message>
         <message>
-            <source>No quorum in {0}: no {1} server is alive</source>
-            <translation>{0} 未达到法定人数：没有存活的 {1} 服务器</translation>
-        </message>
-        <message>
-            <source>No quorum in {0}: too few {1} servers are alive</source>
-            <translation>{0} 未达到法定人数：存活的 {1} 服务器过少</translation>
-        </message>
-        <message>
             <source>No quorum in {0}: no group has a majority of the servers</source>
             <translation>{0} 未达到法定人数：没有任何一组拥有过半数的服务器</translation>
-        </message>
-        <message>
-            <source>No quorum in part of {0}: the majority is {1}</source>
-            <translation>{0} 的部分节点未达到法定人数：多数派为 {1}</translation>
-        </message>
-        <message>
-            <source>The group of {0} has the majority: {1} of {2} servers</source>
-            <translation>{0} 所在的组为多数派：拥有 {2} 台服务器中的 {1} 台</translation>
-        </message>
-        <message>
-            <source>The group of {0} has no quorum: {1} of {2} servers</source>
-            <translation>{0} 所在的组未达到法定人数：拥有 {2} 台服务器中的 {1} 台</translation>
-        </message>
-        <message>
-            <source>Check the network between the groups. Do not run force-leave, because the servers are running.</source>
-            <translation>请检查各组之间的网络。这些服务器仍在运行，请勿运行 force-leave。</translation>
-        </message>
-        <message>
-            <source>Node ID changed: {0}</source>
-            <translation>节点 ID 已变更：{0}</translation>
-        </message>
-        <message>
-            <source>The ID was {0} and is now {1}</source>
-            <translation>ID 原为 {0}，现为 {1}</translation>
-        </message>
-        <message>
-            <source>The ID is the server&apos;s Raft identity, so it is now a new server</source>
-            <translation>该 ID 是服务器在 Raft 中的身份标识，因此该节点现在被视为一台新服务器</translation>
-        </message>
-        <message>
-            <source>The catalog may reject the name while it belongs to the old ID</source>
-            <translation>该名称仍属于旧 ID 时，服务目录（catalog）可能会拒绝该名称</translation>
-        </message>
-        <message>
-            <source>Check that the data directory of {0} is persistent and that no other host uses this node name.</source>
-            <translation>请检查 {0} 的数据目录是否已持久化，并确认没有其他主机使用此节点名称。</translation>
         </message>
         <message>
             <source>Shared ring address: {0} ({1})</source>
@@ -4016,34 +3932,6 @@
         <message>
             <source>Fewer {0} servers than expected in {1}</source>
             <translation>{1} 中的 {0} 服务器少于预期</translation>
-        </message>
-        <message>
-            <source>The servers may still be running behind a failed link</source>
-            <translation>这些服务器可能仍在运行，只是链路已中断</translation>
-        </message>
-        <message>
-            <source>There is no quorum unless the servers left gracefully or were removed one at a time</source>
-            <translation>除非这些服务器是正常离开或被逐台移除的，否则已达不到法定人数</translation>
-        </message>
-        <message>
-            <source>A new cluster elects no leader until all servers have joined</source>
-            <translation>在所有服务器加入之前，新集群不会选举 leader</translation>
-        </message>
-        <message>
-            <source>Check why the servers are missing, and restore or replace them. To list the voters, run: {0}</source>
-            <translation>请检查这些服务器缺失的原因，并将其恢复或替换。如需列出有投票权的服务器，请运行：{0}</translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} servers lost in {1}: {2}</source>
-            <translation>
-                <numerusform>{1} 中的 {0} 服务器失联：{2}</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>The quorum survives {0} more server failures</source>
-            <translation>
-                <numerusform>即使再有 {0} 台服务器故障，仍可维持法定人数</numerusform>
-            </translation>
         </message>
         <message>
             <source>These agents have a leave intent that {0} never received and therefore never refuted</source>
@@ -4268,10 +4156,6 @@
         <message>
             <source>Restart {0} unless it is already starting. Do not remove it yet, because some nodes may still list it as alive or suspect.</source>
             <translation>如果 {0} 尚未开始启动，请将其重启。可能仍有节点将其列为存活或可疑，暂时不要移除。</translation>
-        </message>
-        <message>
-            <source>Restart {0} with its data directory. Do not remove it while the servers have no quorum.</source>
-            <translation>请使用原有的数据目录重启 {0}。服务器未达到法定人数时，请勿移除该节点。</translation>
         </message>
         <message>
             <source>A connection to the node, and the reports of its peers</source>
@@ -4884,10 +4768,6 @@
             <translation>哈希环地址不可路由：{0}（{1}）</translation>
         </message>
         <message>
-            <source>One more server failure will cause a loss of quorum</source>
-            <translation>再有一台服务器故障，就会失去法定人数</translation>
-        </message>
-        <message>
             <source>Check which key the node uses as its primary key, and that all other nodes have that key. During a key rotation, also add the new key to Swimscope.</source>
             <translation>请检查该节点使用哪个密钥作为主密钥，并确认其他所有节点都有该密钥。轮换密钥期间，还需将新密钥添加到 Swimscope。</translation>
         </message>
@@ -4936,10 +4816,6 @@
             <translation>请检查 {0} 所在主机是否正在运行且可访问。Swimscope 无法区分主机故障与网络中断。</translation>
         </message>
         <message>
-            <source>Restart {0} with its data directory. Do not remove it yet, because the servers may have lost their quorum.</source>
-            <translation>请使用原有数据目录重启 {0}。服务器可能已失去法定人数，请暂勿移除该节点。</translation>
-        </message>
-        <message>
             <source>Firewall rules and routes of this host</source>
             <translation>本机的防火墙规则和路由</translation>
         </message>
@@ -4980,22 +4856,8 @@
             <translation>速率限制无效：应不超过 100 GB/s</translation>
         </message>
         <message>
-            <source>Left gracefully and no longer in the Raft peer set</source>
-            <translation>已正常离开，不再属于 Raft 对等节点集</translation>
-        </message>
-        <message>
             <source>Servers that are running but have not joined</source>
             <translation>正在运行但尚未加入的服务器</translation>
-        </message>
-        <message>
-            <source>Check whether the scale-in was planned. If so, lower bootstrap_expect. Otherwise, add servers. To list the voters, run: {0}</source>
-            <translation>请检查此次缩容是否在计划之内。如果是，请调低 bootstrap_expect；否则请添加服务器。要列出投票者，请运行：{0}</translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} servers left gracefully in {1}: {2}</source>
-            <translation>
-                <numerusform>{1} 中的 {0} 服务器已正常离开：{2}</numerusform>
-            </translation>
         </message>
         <message>
             <source>Replica state diverged: silences missing on {0}</source>
@@ -5736,10 +5598,6 @@
             <translation>单节点</translation>
         </message>
         <message>
-            <source>Healthy</source>
-            <translation>健康</translation>
-        </message>
-        <message>
             <source>{0}. Deciding check: {1}</source>
             <translation>{0}。判定方法：{1}</translation>
         </message>
@@ -5778,10 +5636,6 @@
         <message>
             <source>1 node that lists no peer. If there are more nodes, add their addresses.</source>
             <translation>该节点未列出其他节点。如果还有更多节点，请添加它们的地址。</translation>
-        </message>
-        <message>
-            <source>all {0} nodes alive, {1} sampled</source>
-            <translation>{0} 个节点全部存活，已抽样 {1}</translation>
         </message>
         <message>
             <source>No server has been polled, so the servers may be running</source>
@@ -6030,10 +5884,6 @@
             </translation>
         </message>
         <message>
-            <source>{0} nodes alive and {1}, but the quorum is in doubt. Run: {2}</source>
-            <translation>{0} 个节点存活，另有 {1}，但法定人数存疑。请运行：{2}</translation>
-        </message>
-        <message>
             <source>{0} (not counting {1})</source>
             <translation>{0}（不含 {1}）</translation>
         </message>
@@ -6118,14 +5968,6 @@
         <message>
             <source>Check that the ingesters are running, and that all components have the same join addresses (memberlist.join_members) and cluster label.</source>
             <translation>请检查 ingester 是否在运行，以及所有组件的加入地址（memberlist.join_members）和集群标签是否相同。</translation>
-        </message>
-        <message>
-            <source>Quorum may be lost in {0}: {1} failed</source>
-            <translation>{0} 可能已失去法定人数：{1} 故障</translation>
-        </message>
-        <message>
-            <source>Only a leader can add a voter, so servers that joined after the failures do not restore the quorum</source>
-            <translation>只有领导者才能添加投票者，因此故障后加入的服务器无法恢复法定人数</translation>
         </message>
         <message>
             <source>{0} lacks the recent heartbeats of {1}</source>
@@ -6222,10 +6064,6 @@
         <message>
             <source>Application state: {0} versions on {1} nodes; an update may still be spreading</source>
             <translation>应用状态：{1} 个节点上有 {0} 个版本；更新可能仍在传播</translation>
-        </message>
-        <message>
-            <source>all {0} nodes alive, member views consistent</source>
-            <translation>全部 {0} 个节点存活，成员视图一致</translation>
         </message>
         <message>
             <source>metadata changed from {0} to {1}</source>
@@ -7020,6 +6858,124 @@
             <translation>{0} 未达到法定人数：{1} 从未选出 leader</translation>
         </message>
         <message>
+            <source>Gossip healthy</source>
+            <translation>Gossip 健康</translation>
+        </message>
+        <message>
+            <source>all {0} nodes alive</source>
+            <translation>{0} 个节点全部存活</translation>
+        </message>
+        <message>
+            <source>{0}, {1} sampled</source>
+            <translation>{0}，已抽样 {1}</translation>
+        </message>
+        <message>
+            <source>Restart {0} with its data directory. Do not remove it unless the servers have a leader.</source>
+            <translation>请使用原数据目录重启 {0}。除非服务器已有 leader，否则不要移除该节点。</translation>
+        </message>
+        <message>
+            <source>Set bootstrap_expect instead of bootstrap mode on {0}. Separate Raft clusters do not merge, so compare the output of this command on each server: {1}</source>
+            <translation>请在 {0} 上设置 bootstrap_expect，不要使用 bootstrap 模式。独立的 Raft 集群不会合并，因此请在每台服务器上比较此命令的输出：{1}</translation>
+        </message>
+        <message>
+            <source>Set the same bootstrap_expect on {0}. A new cluster elects no leader while the values differ.</source>
+            <translation>请在 {0} 上设置相同的 bootstrap_expect。取值不同时，新集群不会选出 leader。</translation>
+        </message>
+        <message>
+            <source>More servers than expected in {0}: {1} instead of {2}</source>
+            <translation>{0} 中的服务器多于预期：实际 {1} 台，预期 {2} 台</translation>
+        </message>
+        <message>
+            <source>Either servers were added, or two clusters have merged</source>
+            <translation>可能是新增了服务器，也可能是两个集群已合并</translation>
+        </message>
+        <message>
+            <source>Check that {0} list the same Raft peers. On each, run: {1}</source>
+            <translation>请检查 {0} 列出的 Raft 对等节点是否相同。在每台服务器上运行：{1}</translation>
+        </message>
+        <message>
+            <source>No quorum in {0}: too few {1} servers respond</source>
+            <translation>{0} 未达到法定人数：有响应的 {1} 服务器过少</translation>
+        </message>
+        <message>
+            <source>Restart or reconnect {0} with the same address and data directory. If that is impossible, follow {1}'s outage recovery with peers.json.</source>
+            <translation>请重启 {0} 或恢复其网络，并保持地址和数据目录不变。如果无法做到，请按照 {1} 的故障恢复流程使用 peers.json。</translation>
+        </message>
+        <message>
+            <source>Check the network between {0}.</source>
+            <translation>请检查 {0} 之间的网络。</translation>
+        </message>
+        <message>
+            <source>Check the region setting of {0}. Each of the regions {1} needs {2} servers of its own.</source>
+            <translation>请检查 {0} 的 region 设置。区域 {1} 各自需要 {2} 台服务器。</translation>
+        </message>
+        <message>
+            <source>Check that {0} can reach each other's RPC port, and check their logs for Raft, TLS and disk errors.</source>
+            <translation>请检查 {0} 能否互相访问 RPC 端口，并检查其日志中的 Raft、TLS 和磁盘错误。</translation>
+        </message>
+        <message>
+            <source>Raft peers that do not respond</source>
+            <translation>无响应的 Raft 对等节点</translation>
+        </message>
+        <message>
+            <source>{0} server lost in {1}: {2}</source>
+            <translation>{1} 中的 {0} 服务器失联：{2}</translation>
+        </message>
+        <message>
+            <source>Check why {0} is missing, and restore or replace it.</source>
+            <translation>请检查 {0} 缺失的原因，并恢复或替换该服务器。</translation>
+        </message>
+        <message>
+            <source>{0} server left gracefully in {1}: {2}</source>
+            <translation>{1} 中的 {0} 服务器已正常离开：{2}</translation>
+        </message>
+        <message>
+            <source>Check whether {0} was meant to leave. If so, add another server or lower bootstrap_expect.</source>
+            <translation>请检查 {0} 是否按计划离开。如果是，请添加其他服务器或调低 bootstrap_expect。</translation>
+        </message>
+        <message>
+            <source>{0} server cut off in {1}: {2}</source>
+            <translation>{1} 中的 {0} 服务器被隔离：{2}</translation>
+        </message>
+        <message>
+            <source>Check the network from {0} to {1}.</source>
+            <translation>请检查从 {0} 到 {1} 的网络。</translation>
+        </message>
+        <message>
+            <source>Check the log of the leader {0} for errors about adding {1}.</source>
+            <translation>请检查 leader {0} 的日志中有关添加 {1} 的错误。</translation>
+        </message>
+        <message>
+            <source>Check that all {0} servers are running and have joined {1}.</source>
+            <translation>请检查全部 {0} 台服务器是否都在运行并已加入 {1}。</translation>
+        </message>
+        <message>
+            <source>{0} servers lost: {1}</source>
+            <translation>{0} 台服务器失联：{1}</translation>
+        </message>
+        <message>
+            <source>Servers responding: {0} of {1}</source>
+            <translation>有响应的服务器：{0} 台，共 {1} 台</translation>
+        </message>
+        <message>
+            <source>Largest group of servers</source>
+            <translation>最大的服务器分组</translation>
+        </message>
+        <message>
+            <source>The leader was not checked. To check it, run: {0}</source>
+            <translation>未检查 leader。如需检查，请运行：{0}</translation>
+        </message>
+        <message>
+            <source>Servers: not polled yet</source>
+            <translation>服务器：尚未轮询</translation>
+        </message>
+        <message numerus="yes">
+            <source>leaders {0}</source>
+            <translation>
+                <numerusform>leader 为 {0}</numerusform>
+            </translation>
+        </message>
+        <message>
             <source>a name that sorts before an Alertmanager replica delays its notifications</source>
             <translation>排在 Alertmanager 副本之前的名称会延迟该副本的通知</translation>
         </message>
@@ -7236,30 +7192,6 @@
         <message>
             <source>{0} alive, still checking {1}</source>
             <translation>{0}存活，仍在检查：{1}</translation>
-        </message>
-        <message>
-            <source>all {0} nodes alive, but the quorum is in doubt. Run: {1}</source>
-            <translation>全部 {0} 个节点存活，但法定人数存疑。请运行：{1}</translation>
-        </message>
-        <message>
-            <source>Gossip healthy: {0}</source>
-            <translation>Gossip 健康：{0}</translation>
-        </message>
-        <message>
-            <source>Quorum in doubt in {0}: {1} of {2} servers have left</source>
-            <translation>{0} 的法定人数存疑：{2} 台服务器中有 {1} 台已离开</translation>
-        </message>
-        <message>
-            <source>Left before monitoring began</source>
-            <translation>在监控开始前已离开</translation>
-        </message>
-        <message>
-            <source>If they were replaced one at a time, there is a quorum. If they failed together and were forced to leave, they are still voters and there is no leader.</source>
-            <translation>如果它们是逐台替换的，则法定人数仍在。如果它们同时故障并被强制离开，则它们仍是投票者，集群没有 leader。</translation>
-        </message>
-        <message>
-            <source>Check that no server that has left is a voter. Run: {0}</source>
-            <translation>请检查已离开的服务器是否都已不是投票者。请运行：{0}</translation>
         </message>
         <message>
             <source>No node responds at its advertise address</source>
@@ -8084,10 +8016,6 @@
             <translation>未检查 Raft：此集群的 HTTP API 均无应答。要检查 leader，请通过 agent 所在的主机连接，或设置 Raft API。</translation>
         </message>
         <message>
-            <source>Alive, but without a vote until a leader adds them to Raft</source>
-            <translation>存活，但在 leader 将其加入 Raft 之前没有投票权</translation>
-        </message>
-        <message>
             <source>Leader according to the HTTP API: {0}</source>
             <translation>HTTP API 报告的 leader：{0}</translation>
         </message>
@@ -8112,36 +8040,8 @@
             <translation>对等节点</translation>
         </message>
         <message>
-            <source>{0}, leader elected</source>
-            <translation>{0}，已选出 leader</translation>
-        </message>
-        <message>
-            <source>Check that the missing servers are running, have their data directories and can reach their peers.</source>
-            <translation>请检查缺失的服务器是否正在运行、保有数据目录并能连接对等节点。</translation>
-        </message>
-        <message>
-            <source>{0} Do not run force-leave, because only a leader can remove a server from Raft. If the servers or their addresses are lost for good, follow {1}&apos;s outage recovery with peers.json.</source>
-            <translation>{0}请勿运行 force-leave，因为只有 leader 才能从 Raft 中移除服务器。如果服务器或其地址已永久丢失，请按照 {1} 的故障恢复流程使用 peers.json 恢复。</translation>
-        </message>
-        <message>
-            <source>Check the region setting of the servers, which are spread over {0}. Each region elects its own leader and needs {1} servers. For one cluster, set the same region on all servers.</source>
-            <translation>请检查服务器的 region 设置，它们分布在 {0}。每个区域各自选举 leader，且需要 {1} 台服务器。要组成一个集群，请为所有服务器设置相同的 region。</translation>
-        </message>
-        <message>
-            <source>Check that the servers can reach each other&apos;s RPC port, and check their logs for Raft, TLS and disk errors.</source>
-            <translation>请检查服务器能否互相连接 RPC 端口，并检查其日志中的 Raft、TLS 和磁盘错误。</translation>
-        </message>
-        <message>
             <source>No quorum in {0}: {1} reports no leader</source>
             <translation>{0} 未达到法定人数：{1} 报告没有 leader</translation>
-        </message>
-        <message>
-            <source>No quorum in {0}: too few {1} servers have a vote</source>
-            <translation>{0} 未达到法定人数：有投票权的 {1} 服务器过少</translation>
-        </message>
-        <message>
-            <source>The HTTP API reported no leader and then stopped answering</source>
-            <translation>HTTP API 报告没有 leader，随后停止应答</translation>
         </message>
         <message>
             <source>The HTTP API reports no leader</source>
@@ -8158,14 +8058,6 @@
         <message>
             <source>Raft peers, including any non-voters</source>
             <translation>Raft 对等节点（含无投票权的节点）</translation>
-        </message>
-        <message>
-            <source>The servers list different Raft peers, so any of them may be needed for a quorum</source>
-            <translation>各服务器列出的 Raft 对等节点不同，其中任何一个都可能是法定人数所必需的</translation>
-        </message>
-        <message>
-            <source>Raft peers that gossip does not list as alive</source>
-            <translation>gossip 未列为存活的 Raft 对等节点</translation>
         </message>
         <message>
             <source>{0} rejoined after its removal</source>
@@ -8228,10 +8120,6 @@
             <translation>节点事件</translation>
         </message>
         <message>
-            <source>Removed from Raft, so a restart cannot restore the quorum</source>
-            <translation>已从 Raft 中移除，重启无法恢复法定人数</translation>
-        </message>
-        <message>
             <source>The helper {0} has pinged {1}, and relays the ack to {2}.</source>
             <translation>协助节点 {0} 已 ping 过 {1}，正在把应答转发给 {2}。</translation>
         </message>
@@ -8248,16 +8136,8 @@
             <translation>Raft：已确认 {0} 的 leader，最旧的应答为 {1}前</translation>
         </message>
         <message>
-            <source>Check that every missing Raft peer responds at its address and has its data directory: {0}.</source>
-            <translation>请检查每个缺失的 Raft 对等节点是否在原地址响应并保有数据目录：{0}。</translation>
-        </message>
-        <message>
             <source>Alive, but not in the Raft peer set of {0}: {1}</source>
             <translation>存活，但不在 {0} 的 Raft 对等节点集中：{1}</translation>
-        </message>
-        <message>
-            <source>Check the log of the leader {0} for errors about adding a peer. To list the voters, run: {1}</source>
-            <translation>请检查 leader {0} 的日志中有关添加对等节点的错误。要列出投票节点，请运行：{1}</translation>
         </message>
         <message>
             <source>silences</source>

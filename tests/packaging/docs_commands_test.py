@@ -99,7 +99,7 @@ class SectionTest(unittest.TestCase):
 
     def test_applications_serf(self):
         self.require("serf")
-        self.run_section({"swimscope-node status": "Healthy: all 2 nodes alive",
+        self.run_section({"swimscope-node status": "Gossip healthy: all 2 nodes alive",
                           "swimscope-node connectivity": "2 of 2 directed pairs are reachable",
                           "swimscope --join": r"encrypted +yes[\s\S]*states +3 alive",
                           "printf": "Left the cluster and notified peers"})

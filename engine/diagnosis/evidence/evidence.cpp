@@ -62,7 +62,9 @@ Evidence collectEvidence(const Observations& observed) {
     for (const ProductTracker* tracker : observed.store.appStates.trackers()) {
         tracker->collectEvidence(observed, evidence);
     }
-    collectApplicationEvidence(observed, evidence);
+    evidence.pools = findPools(observed);
+    evidence.cluster.add(Fact::PoolPartitioned,
+                         observed.partitions.groups().size() > evidence.pools.size());
     // The collectors may have added symptoms.
     addSymptomFacts();
     for (auto& [member, node] : evidence.nodes) {

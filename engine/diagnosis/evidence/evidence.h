@@ -95,7 +95,6 @@ struct Evidence {
     Facts cluster;
     /// The gossip pools, largest first.
     std::vector<Pool> pools;
-    std::vector<ForeignAgent> foreignAgents;
     ConnectivityEvidence connectivity;
     /// One entry for each of ClusterSnapshot::nontrivialRows(), by row.
     std::map<std::size_t, NodeEvidence> nodes;
@@ -119,7 +118,7 @@ struct Evidence {
 std::vector<std::string> listNames(const std::vector<const NodeEvidence*>& nodes);
 
 /// Runs the collectors below in the order of their declaration. A collector may read the facts of
-/// earlier collectors. The products add their evidence before the last collector.
+/// earlier collectors. The products add their evidence last.
 Evidence collectEvidence(const Observations& observed);
 
 void collectResponseEvidence(const Observations& observed, Evidence& evidence);
@@ -130,7 +129,6 @@ void collectPathEvidence(const Observations& observed, Evidence& evidence);
 void collectConnectivityEvidence(const Observations& observed, Evidence& evidence);
 void collectHostLinkEvidence(const Observations& observed, Evidence& evidence);
 void collectLifecycleEvidence(const Observations& observed, Evidence& evidence);
-void collectApplicationEvidence(const Observations& observed, Evidence& evidence);
 
 /// Returns the symptoms of the members in member order. Nodes that are run by a Swimscope instance
 /// are skipped, because they only monitor the cluster.

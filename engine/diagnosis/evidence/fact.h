@@ -176,12 +176,13 @@ enum class Fact : std::uint8_t {
     /// The node responds at a new address, while peers list a dead node with its name at another.
     AddressRejected,
 
-    // Applications (evidence/application_evidence.cpp).
+    // Applications (evidence/evidence.cpp and the products).
     /// Cluster: one gossip pool has several groups, so its application state is expected to differ.
     PoolPartitioned,
     ForeignDatacenter,  ///< The agent has another datacenter or region than the servers.
-    NodeIdReplaced,     ///< The node recently began to advertise another Consul or Nomad node ID.
-    QuorumLost,         ///< Cluster: the Consul or Nomad servers of a site have no quorum.
+    RemovedServer,      ///< The server failed, was forced to leave and has no replacement.
+    LeaderConfirmed,    ///< The HTTP API names a leader in the site of this lost server.
+    RemovalUnsafe,      ///< Node or cluster: force-leave may hide a loss of quorum.
 };
 
 /// A set of facts.

@@ -12,27 +12,14 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// Returns true for a server that is still missing and was not seen to leave gracefully.
-bool isFailedServer(const Evidence& evidence, std::string_view name) {
-    for (const Pool& pool : evidence.pools) {
-        for (const ServerSet& set : pool.serverSets) {
-            if (std::ranges::count(set.lost, name) > 0 && std::ranges::count(set.left, name) == 0) {
-                return true;
-            }
-        }
-    }
-    return false;
-}
-
-NodeCondition classifyNode(const Evidence& evidence, const MemberStatus& status,
-                           const Facts& facts) {
+NodeCondition classifyNode(const MemberStatus& status, const Facts& facts) {
     using enum Fact;
     if (status.isSwimscopeNode() || facts.has(HasSuccessor)) {
         return NodeCondition::Gone;
     }
     if (status.verdict() == Verdict::Left) {
         // Autopilot forces a crashed server to leave, which does not end the server's outage.
-        return isFailedServer(evidence, status.name()) ? NodeCondition::Down : NodeCondition::Gone;
+        return facts.has(RemovedServer) ? NodeCondition::Down : NodeCondition::Gone;
     }
     // Without any member list, no peer is left to confirm a failure.
     if (facts.hasAny({VerdictDead, FailureConfirmed, ProcessSilent}) ||
@@ -62,14 +49,13 @@ std::string joinFactNames(const Facts& facts) {
 
 NodeCondition NodeConditions::of(std::string_view node) const {
     const MemberStatus* status = findStatus(m_snapshot, node);
-    return status ? classifyNode(m_evidence, *status, m_evidence.factsOf(m_snapshot, node))
+    return status ? classifyNode(*status, m_evidence.factsOf(m_snapshot, node))
                   : NodeCondition::Gone;
 }
 
 std::size_t NodeConditions::nodeCount() const {
-    const auto gone = std::ranges::count_if(m_evidence.nodes, [this](const auto& entry) {
-        return classifyNode(m_evidence, entry.second.status, entry.second.facts) ==
-               NodeCondition::Gone;
+    const auto gone = std::ranges::count_if(m_evidence.nodes, [](const auto& entry) {
+        return classifyNode(entry.second.status, entry.second.facts) == NodeCondition::Gone;
     });
     return m_snapshot.memberCount() - static_cast<std::size_t>(gone);
 }
@@ -85,8 +71,7 @@ std::size_t NodeConditions::downCount() const {
         const bool hasOneSource = m_snapshot.responderCount() == 1 &&
                                   !node.status.lastResponseTime() &&
                                   !node.facts.hasAny({Fact::ProcessExited, Fact::ProcessSilent});
-        if (!hasOneSource &&
-            classifyNode(m_evidence, node.status, node.facts) == NodeCondition::Down) {
+        if (!hasOneSource && classifyNode(node.status, node.facts) == NodeCondition::Down) {
             ++count;
         }
     }

@@ -31,6 +31,10 @@ std::unique_ptr<ProductTracker> Product::makeTracker() const {
     return nullptr;
 }
 
+std::unique_ptr<ProductTracker> Product::makeServerTracker() const {
+    return nullptr;
+}
+
 std::vector<Rule> Product::makeRules() const {
     return {};
 }
@@ -45,10 +49,6 @@ std::string Product::formatJoin(std::string_view) const {
 
 bool Product::isInServerPool(std::string_view, const app_protocols::MemberRole&) const {
     return false;
-}
-
-std::optional<Elections> Product::readElections(const poller::DecodedState&) const {
-    return std::nullopt;
 }
 
 std::vector<std::string_view> Product::listMemberNames(const poller::DecodedState&) const {

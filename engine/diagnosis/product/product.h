@@ -26,14 +26,6 @@ struct MessageDescription {
     base::Phrase summary = {};
 };
 
-/// The leader announcements in one agent's state.
-struct Elections {
-    /// The version of a record is the Lamport time, and the value is the server's name.
-    const poller::RecordList& leaders;
-    /// False only if the state proves that no leader has ever announced itself.
-    bool mayHaveElected = true;
-};
-
 /// Everything that Swimscope knows about one program that embeds memberlist, or one family of such
 /// programs. The defaults describe plain memberlist. products.md explains how to add one.
 ///
@@ -69,6 +61,8 @@ public:
 
     /// Returns null if the product needs no state between evaluations.
     virtual std::unique_ptr<ProductTracker> makeTracker() const;
+    /// Returns the further tracker that all products with ServerTraits share. It receives no views.
+    virtual std::unique_ptr<ProductTracker> makeServerTracker() const;
     /// Returns the product's own finding codes. Their rules run once the product has been detected.
     virtual std::vector<Rule> makeRules() const;
     /// Returns the shell command that removes the failed node `name`, or an empty string.
@@ -78,8 +72,6 @@ public:
     virtual std::string formatJoin(std::string_view address) const;
     /// Returns true if the node `name` belongs to a gossip pool that has only servers.
     virtual bool isInServerPool(std::string_view name, const app_protocols::MemberRole& role) const;
-    /// Returns nullopt if the product's leaders do not announce themselves by gossip.
-    virtual std::optional<Elections> readElections(const poller::DecodedState& state) const;
     /// If the agent with this state answers lookups (app_protocols::encodeAddressQuery()) and lists
     /// `node` in any status, returns the agent's query clock.
     virtual std::optional<std::uint64_t> findLookupClock(const poller::DecodedState& state,

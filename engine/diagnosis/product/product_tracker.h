@@ -21,6 +21,7 @@ namespace swimscope::diagnosis {
 
 class FindingBuilder;
 class Reporter;
+struct Change;
 struct ClusterStatus;
 struct Conclusions;
 struct Evidence;
@@ -91,7 +92,7 @@ protected:
 /// What a product contributes to the status, apart from its findings. The phrases are lowercase
 /// parts of the headline, and may be empty.
 struct ProductSummary {
-    /// Checks of kind Check::Kind::Product; see ProductTraits::requiredChecks.
+    /// See ProductTraits::requiredChecks.
     std::vector<Check> checks;
     /// See ClusterStatus::mergedState.
     poller::DecodedStateRef mergedState;
@@ -123,6 +124,9 @@ public:
     }
     /// Adds facts, symptoms and probe requests after the generic collectors.
     virtual void collectEvidence(const Observations&, Evidence&) const {}
+    /// Advances the tracker once per evaluation, after all collectors and before the rules. It may
+    /// add evidence and append events.
+    virtual void update(const Observations&, Evidence&, std::vector<Change>&) {}
     /// Adds findings to a built-in rule that any product can have: bad-advertise-address,
     /// duplicate-id, merged, stale-member or state-diverged. Also called for a shared rule.
     virtual void report(CauseCode /*rule*/, const RuleContext&, Reporter&) const {}

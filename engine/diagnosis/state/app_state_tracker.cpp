@@ -5,6 +5,7 @@
 
 #include "engine/app_protocols/display_tags.h"
 #include "engine/app_protocols/limits.h"
+#include "engine/diagnosis/evidence/evidence.h"
 #include "engine/diagnosis/limits.h"
 
 namespace swimscope::diagnosis {
@@ -90,12 +91,33 @@ void AppStateTracker::handleView(const poller::MemberView& view, bool isLocal) {
             tracker->removeView(view.observer);
         }
     }
+    if (ProductTracker* tracker = findOrAddTracker(application)) {
+        tracker->handleView(view);
+    }
+}
+
+ProductTracker* AppStateTracker::findOrAddTracker(std::string_view application) {
     const auto [entry, isNew] = m_trackers.try_emplace(application);
     if (isNew) {
         entry->second = m_products.find(application).makeTracker();
     }
-    if (entry->second) {
-        entry->second->handleView(view);
+    return entry->second.get();
+}
+
+void AppStateTracker::update(const Observations& observed, Evidence& evidence,
+                             std::vector<Change>& changes) {
+    constexpr std::string_view kServerTrackerKey = "servers";
+    for (const Pool& pool : evidence.pools) {
+        if (pool.summary.hasServers && !m_trackers.contains(kServerTrackerKey)) {
+            // The tags identify such a product even if its state is not decoded.
+            findOrAddTracker(pool.product->traits().application);
+            m_trackers.emplace(kServerTrackerKey, pool.product->makeServerTracker());
+        }
+    }
+    for (const auto& [application, tracker] : m_trackers) {
+        if (tracker) {
+            tracker->update(observed, evidence, changes);
+        }
     }
 }
 

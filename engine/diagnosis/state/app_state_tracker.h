@@ -36,6 +36,8 @@ public:
     /// Takes the product of a member from the history until a node responds.
     void handleRestoredRole(const app_protocols::MemberRole& role);
     void remove(const std::string& observer);
+    /// Calls ProductTracker::update(). The first pool with servers adds the server tracker.
+    void update(const Observations& observed, Evidence& evidence, std::vector<Change>& changes);
 
     const ProductList& products() const { return m_products; }
     /// Returns the cluster's product, or plain memberlist if none is known.
@@ -77,6 +79,7 @@ public:
     std::optional<base::Instant> differsSince() const { return m_differsSince; }
 
 private:
+    ProductTracker* findOrAddTracker(std::string_view application);
     RetainedMembers* findRetainedMembers() const;
     InstanceRegistry* findInstances() const;
     void updateProduct(const poller::MemberView& view);
@@ -89,7 +92,8 @@ private:
     /// The product of each observer's latest response, and the number of observers of each product.
     std::map<std::string, const Product*> m_votes;
     std::map<const Product*, std::size_t> m_voteCounts;
-    /// By application. Null for a detected application that has no tracker.
+    /// By application, except for the server tracker. Null for a detected application that has no
+    /// tracker.
     std::map<std::string_view, std::unique_ptr<ProductTracker>> m_trackers;
     UndecodedParts m_undecoded;
     StateVersions m_versions;

@@ -347,12 +347,6 @@ void updateAgentHistory(const EvaluationInputs& inputs, const RowUpdate& update,
     } else if (now.verdict() == Verdict::Suspect || now.serfStatus == SerfStatus::Failed) {
         history.failedAt = history.failedAt.value_or(inputs.now);
     }
-    const bool areBothIdsKnown =
-        update.before && !update.before->role()->nodeId.empty() && !now.role->nodeId.empty();
-    if (areBothIdsKnown && update.before->role()->nodeId != now.role->nodeId) {
-        history.previousNodeId = update.before->role()->nodeId;
-        history.nodeIdChangedAt = inputs.now;
-    }
 }
 
 void updateDisagreement(const EvaluationInputs& inputs, const Tally& tally, const RowUpdate& update,

@@ -1,7 +1,7 @@
 #include "engine/app_protocols/limits.h"
 #include "engine/app_protocols/tags.h"
 #include "engine/products/consul/consul_event.h"
-#include "engine/products/serf/serf_product.h"
+#include "engine/products/raft/raft_product.h"
 #include "engine/products/serf/serf_state.h"
 #include "engine/products/shell_command.h"
 
@@ -12,8 +12,6 @@ namespace {
 /// The user event with which a server announces that it has become the leader (Consul,
 /// agent/consul/leader.go, leaderLoop). Its payload is the server's name.
 constexpr std::string_view kConsulLeaderEvent = "consul:new-leader";
-/// See Elections::leaders.
-constexpr std::string_view kConsulLeaderTable = "leader";
 
 /// Returns true if `name` ends in "." and the datacenter, as in "db-1.dc1".
 bool hasDatacenterSuffix(std::string_view name, std::string_view datacenter) {
@@ -31,9 +29,9 @@ bool isTaggedAsClient(const app_protocols::Tags& tags) {
 }
 
 /// Each datacenter has a LAN pool, and the servers also form a WAN pool (protocol.md 8.6).
-class ConsulProduct final : public SerfProduct {
+class ConsulProduct final : public RaftProduct {
 public:
-    using SerfProduct::SerfProduct;
+    using RaftProduct::RaftProduct;
 
     /// The tags follow agent/consul, setupSerf.
     std::optional<app_protocols::MemberRole> describeMember(base::BytesView meta) const override {
@@ -55,7 +53,7 @@ public:
             if (event.name == kConsulLeaderEvent &&
                 event.payload.size() <= app_protocols::kMaxSerfNameBytes) {
                 const std::string leader(base::asText(event.payload));
-                out.selectTable(kConsulLeaderTable);
+                out.selectTable(kRaftLeaderTable);
                 out.add({std::to_string(event.lamport) + ' ' + leader, event.lamport, leader});
             }
             unwrapConsulEvent(event);
@@ -78,11 +76,6 @@ public:
                         const app_protocols::MemberRole& role) const override {
         return role.isServer() && !role.advertisesWanPort &&
                hasDatacenterSuffix(name, role.datacenter);
-    }
-
-    std::optional<Elections> readElections(const poller::DecodedState& state) const override {
-        // Serf starts the clock at 1, and every agent adopts the highest value of its peers.
-        return Elections{state.records(kConsulLeaderTable), readSerfClock(state, "event") != 1};
     }
 
     /// Consul's merge delegate rejects a node whose `dc` tag names another datacenter. The delegate

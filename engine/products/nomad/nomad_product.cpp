@@ -1,5 +1,5 @@
 #include "engine/app_protocols/tags.h"
-#include "engine/products/serf/serf_product.h"
+#include "engine/products/raft/raft_product.h"
 #include "engine/products/shell_command.h"
 
 namespace swimscope::products {
@@ -7,9 +7,9 @@ namespace swimscope::products {
 namespace {
 
 /// Only the servers of Nomad gossip, and all regions share one pool (protocol.md 8.7).
-class NomadProduct final : public SerfProduct {
+class NomadProduct final : public RaftProduct {
 public:
-    using SerfProduct::SerfProduct;
+    using RaftProduct::RaftProduct;
 
     /// The tags follow nomad/server.go, setupSerf.
     std::optional<app_protocols::MemberRole> describeMember(base::BytesView meta) const override {

@@ -38,10 +38,6 @@ void map(Mapper& mapper, pb::MemberHistory& pb, diagnosis::MemberHistory& value)
     PB_OPTIONAL(disputed_since, disputedSince);
     PB_OPTIONAL_MESSAGE(first_suspicion, firstSuspicion);
     PB_OPTIONAL(failed_at, failedAt);
-    PB_FIELD(previous_node_id, previousNodeId);
-    if (!value.previousNodeId.empty()) {
-        PB_FIELD(node_id_changed_at, nodeIdChangedAt);
-    }
 }
 
 /// Omits the fields that are numbers of a MemberRow.

@@ -30,7 +30,6 @@ QString ClusterHeadline::healthLabel() const {
 }
 
 bool ClusterHeadline::isProblem() const {
-    using diagnosis::CauseCode;
     using diagnosis::Check;
     if (!isAvailable()) {
         return false;
@@ -39,10 +38,6 @@ bool ClusterHeadline::isProblem() const {
         const bool isStale = m_status->connectionLostSince || m_status->isPaused;
         return isStale ||
                std::ranges::count(m_status->checks, Check::State::Failed, &Check::state) > 0;
-    }
-    if (health() == diagnosis::Health::Healthy) {
-        return std::ranges::count(m_status->findings, CauseCode(CauseCode::ServerLost),
-                                  &diagnosis::Finding::cause) > 0;
     }
     return isAlarm();
 }

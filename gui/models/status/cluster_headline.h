@@ -46,7 +46,7 @@ public:
     /// Returns the translated name of health(), such as "Warning".
     QString healthLabel() const;
     bool isAlarm() const { return isAvailable() && headline().isAlarm(); }
-    /// Returns true for an alarm, stale data, a failing check and a quorum in doubt. Only such a
+    /// Returns true for an alarm, stale data and a failing check. Only such a
     /// headline has a colored background.
     bool isProblem() const;
     bool isAcknowledged() const { return isAvailable() && headline().isAcknowledged; }

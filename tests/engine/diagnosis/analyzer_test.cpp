@@ -44,8 +44,7 @@ TEST(Analyzer, ReportsHealthyCluster) {
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
     EXPECT_EQ(scenario.status().counts.alive, 7u);
     EXPECT_TRUE(scenario.status().headline.isHealthy());
-    EXPECT_EQ(scenario.status().headline.text.english(),
-              "Healthy: all 7 nodes alive, member views consistent");
+    EXPECT_EQ(scenario.status().headline.text.english(), "Gossip healthy: all 7 nodes alive");
 }
 
 TEST(Analyzer, StableMemberBecomesSuspectImmediately) {
@@ -101,7 +100,7 @@ TEST(Analyzer, HealthyHeadlineExplainsReplacedNodes) {
         view.dead("old").address(test::addressForName("a-01").toString());
     });
     EXPECT_EQ(scenario.status().headline.text.english(),
-              "Healthy: all 3 nodes alive, member views consistent (not counting 1 dead node "
+              "Gossip healthy: all 3 nodes alive (not counting 1 dead node "
               "that was replaced)");
 }
 
@@ -115,7 +114,7 @@ TEST(Analyzer, DeadSwimscopeNodeIsCountedAndReportedAsInfo) {
     EXPECT_TRUE(scenario.status().headline.isHealthy());
     EXPECT_EQ(scenario.status().counts.dead, 1u);
     EXPECT_EQ(scenario.status().headline.text.english(),
-              "Healthy: all 3 nodes alive, member views consistent (not counting 1 dead "
+              "Gossip healthy: all 3 nodes alive (not counting 1 dead "
               "Swimscope node)");
 }
 
@@ -1896,8 +1895,8 @@ TEST(Analyzer, LocalRefusalInClusterNetworkProvesDeath) {
     AnalyzerFixture scenario;
     const std::string peer = test::addressForName("n1").ip.toString();
     refuseAtLocalAddress(scenario, peer.substr(0, peer.rfind('.')) + ".0");
-    ASSERT_EQ(scenario.count(CauseCode::Dead), 1u) << scenario.dump();
-    EXPECT_TRUE(scenario.find(CauseCode::Dead)->advisesRemoval);
+    EXPECT_TRUE(scenario.text(CauseCode::Dead).ends_with("(connection refused)"))
+        << scenario.dump();
 }
 
 }  // namespace

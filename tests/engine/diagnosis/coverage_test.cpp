@@ -77,7 +77,8 @@ TEST_F(Coverage, SampledClusterIsHealthyAndStatesItsCoverage) {
     finishRound(0);
     EXPECT_EQ(describe(Check::Kind::MemberViews),
               "partial: Member views: 1 of 3 nodes, up to 1 s old");
-    EXPECT_EQ(headline().text.english(), "Healthy: all 3 nodes alive, 1 member view sampled");
+    EXPECT_EQ(headline().text.english(),
+              "Gossip healthy: all 3 nodes alive, 1 member view sampled");
     m_scenario.feedNoResponse("b", poller::FetchError::TimedOut);
     EXPECT_FALSE(headline().isHealthy());
 }

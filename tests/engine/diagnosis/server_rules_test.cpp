@@ -13,6 +13,7 @@ namespace swimscope::diagnosis {
 namespace {
 
 using namespace std::chrono_literals;
+using test::findCause;
 
 /// One Consul pool. Nodes in `failed` and `left` are only names in Serf's state.
 struct ConsulPool {
@@ -110,46 +111,45 @@ ConsulPool loseQuorumAfterRemoval(test::AnalyzerFixture& scenario) {
     return pool;
 }
 
-TEST(ServerRules, RemovedOrNewServerHasNoVoteUntilALeaderIsConfirmed) {
-    for (const std::string server : {"s3", "s4"}) {
-        for (const std::string confirmation : {"api", "event", "quorum"}) {
-            SCOPED_TRACE(server + " " + confirmation);
-            test::AnalyzerFixture scenario;
-            ConsulPool pool = loseQuorumAfterRemoval(scenario);
-            std::erase(pool.left, server);
-            pool.running[server] = makeConsulServers(4).running[server];
-            pollConsul(scenario, {pool});
-            ASSERT_EQ(scenario.text(CauseCode::NoQuorum),
-                      "No quorum in dc1: too few Consul servers have a vote")
-                << scenario.dump();
-            EXPECT_NE(scenario.find(CauseCode::NoQuorum)->advice.english().find("peers.json"),
-                      std::string::npos);
-            if (confirmation == "api") {
-                pool.answers = {makeRaftAnswer("s1", "s1")};
-            } else if (confirmation == "event") {
-                pool.leaders.emplace_back("s1");
-            } else {
-                pool.failed.clear();
-                pool.running["s2"] = makeConsulServers(2).running["s2"];
-            }
-            pollConsul(scenario, {pool});
-            EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 0u) << scenario.dump();
-        }
-    }
-}
-
-TEST(ServerRules, ForceLeaveDoesNotGiveARemovedServerItsVote) {
+TEST(ServerRules, OnlyTheApiShowsAQuorumThatWasLostThroughRemovals) {
     test::AnalyzerFixture scenario;
     ConsulPool pool = loseQuorumAfterRemoval(scenario);
-    EXPECT_TRUE(test::evidenceContains(scenario.find(CauseCode::NoQuorum),
-                                       "a restart cannot restore the quorum: s3"));
+    EXPECT_TRUE(test::evidenceContains(scenario.find(findCause("no-quorum")),
+                                       "The leader was not checked"));
     pool = makeConsulServers(3);
-    pool.depart("s2", pool.left);
+    pool.depart("s2", pool.failed);
     pollConsul(scenario, {pool});
-    EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 1u) << scenario.dump();
-    pool.running["s4"] = makeConsulServers(4).running["s4"];
+    EXPECT_EQ(scenario.count(findCause("no-quorum")), 0u) << scenario.dump();
+
+    pollConsul(scenario, {pool}, /*rounds=*/130);
+    const base::Instant queriedAt = scenario.now();
+    pool.answers = {makeRaftAnswer("s1", "", {"s1", "s2"})};
     pollConsul(scenario, {pool});
-    EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 1u) << scenario.dump();
+    ASSERT_TRUE(scenario.find(findCause("no-quorum"))) << scenario.dump();
+    EXPECT_EQ(scenario.find(findCause("no-quorum"))->nodes, std::vector<std::string>{"s2"});
+    EXPECT_GE(scenario.find(findCause("no-quorum"))->since, queriedAt)
+        << "not the start of the first outage";
+}
+
+TEST(ServerRules, OutageInAPartitionNamesTheServerThatDoesNotRespond) {
+    for (const bool hasApi : {true, false}) {
+        test::AnalyzerFixture scenario;
+        ConsulPool first = makeConsulServers(3);
+        ConsulPool second = first;
+        pollConsul(scenario, {first});
+        first.depart("s3", first.failed);
+        first.depart("s2", first.failed);
+        second.depart("s1", second.failed);
+        second.depart("s2", second.failed);
+        if (hasApi) {
+            first.answers = {makeRaftAnswer("s1", "", {"s1", "s2"}), makeRaftAnswer("s3", "")};
+        }
+        pollConsul(scenario, {first, second});
+        const Finding* outage = scenario.find(findCause("no-quorum"));
+        ASSERT_TRUE(outage) << scenario.dump();
+        EXPECT_EQ(outage->nodes, std::vector<std::string>{"s2"});
+        EXPECT_TRUE(outage->advice.english().starts_with("Restart or reconnect s2 with"));
+    }
 }
 
 TEST(ServerRules, RemovedServerThatWasCutOffHasNotRestarted) {
@@ -168,7 +168,8 @@ TEST(ServerRules, OneAnswerWithALeaderOutweighsTheOthers) {
     pollConsul(scenario, {pool});
     EXPECT_EQ(scenario.status().pools.at(0).raft,
               (std::vector<RaftSummary>{{"dc1", "s2", {"s1", "s2", "s3"}}}));
-    EXPECT_TRUE(scenario.status().headline.text.english().starts_with("Healthy: "));
+    EXPECT_EQ(scenario.status().headline.text.english(),
+              "Gossip healthy: all 3 nodes alive, leader s2");
 }
 
 TEST(ServerRules, OneServerWithoutALeaderIsNeitherAnOutageNorHealthy) {
@@ -189,7 +190,7 @@ TEST(ServerRules, ReportsAnOutageAfter15SecondsWithoutALeader) {
     pollConsul(scenario, {pool}, /*rounds=*/3);
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
     pollConsul(scenario, {pool}, /*rounds=*/1);
-    ASSERT_EQ(scenario.text(CauseCode::NoQuorum), "No quorum in dc1: Consul reports no leader");
+    ASSERT_EQ(scenario.text(findCause("no-quorum")), "No quorum in dc1: Consul reports no leader");
     EXPECT_NE(scenario.findings()[0].advice.english().find("10.9.9.8:8300 and 10.9.9.9:8300"),
               std::string::npos);
 
@@ -197,7 +198,7 @@ TEST(ServerRules, ReportsAnOutageAfter15SecondsWithoutALeader) {
         answer = {.agent = answer.agent, .error = base::verbatim("HTTP status 500")};
     }
     pollConsul(scenario, {pool});
-    EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 1u) << "an error is no recovery";
+    EXPECT_EQ(scenario.count(findCause("no-quorum")), 1u) << "an error is no recovery";
     pool.answers = {makeRaftAnswer("s1", "s1")};
     pollConsul(scenario, {pool});
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
@@ -216,17 +217,31 @@ TEST(ServerRules, DiscardsUnknownPeersOnlyFromLoopback) {
     }
 }
 
-TEST(ServerRules, EarlierAnswerDoesNotHideALostQuorum) {
+TEST(ServerRules, LeaderFromTheApiOutweighsTheServerCount) {
     test::AnalyzerFixture scenario;
     ConsulPool pool = makeConsulServers(3);
     pollConsul(scenario, {pool});
-    scenario.feed(makeRaftAnswer("s1", "s1")).status();
-    for (const char* name : {"s2", "s3"}) {
-        pool.depart(name, pool.failed);
-        scenario.wait(1s).feedNoResponse(name, poller::FetchError::Refused);
-    }
-    pollConsul(scenario, {pool}, /*rounds=*/2);
-    EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 1u) << scenario.dump();
+    pool.answers = {makeRaftAnswer("s1", "s1", {"s1"})};
+    pool.depart("s2", pool.left);
+    pool.depart("s3", pool.left);
+    pollConsul(scenario, {pool}, /*rounds=*/20);
+    EXPECT_EQ(scenario.count(findCause("no-quorum")), 0u) << scenario.dump();
+    const base::Instant ledAt = scenario.now();
+    pool.answers.clear();
+    pollConsul(scenario, {pool});
+    ASSERT_TRUE(scenario.find(findCause("no-quorum"))) << scenario.dump();
+    EXPECT_GE(scenario.find(findCause("no-quorum"))->since, ledAt);
+}
+
+TEST(ServerRules, ElectionInAGapHasNoExactTime) {
+    test::AnalyzerFixture scenario;
+    ConsulPool pool = makeConsulServers(3);
+    pollConsul(scenario, {pool});
+    pool.leaders.emplace_back("s2");
+    pollConsul(scenario.wait(40s), {pool});
+    EXPECT_EQ(takeServerChanges(scenario, Change::Kind::LeaderChanged),
+              std::vector<std::string>{
+                  "s2 became the leader of dc1 (first observation; may have occurred earlier)"});
 }
 
 TEST(ServerRules, ReportsEachLeaderChangeOnce) {
@@ -237,7 +252,6 @@ TEST(ServerRules, ReportsEachLeaderChangeOnce) {
     pool.answers.clear();
     pool.leaders.emplace_back("s2");
     pollConsul(scenario, {pool}, /*rounds=*/2);
-    EXPECT_EQ(scenario.status().findRaftRole("s2"), RaftRole::Leader);
     for (const char* leader : {"s2", "s3"}) {
         pool.answers = {makeRaftAnswer("s1", leader)};
         pollConsul(scenario, {pool});
@@ -266,8 +280,7 @@ TEST(ServerRules, OutageSurvivesARestartOfTheObserver) {
         if (hasApi) {
             pool.answers = {makeRaftAnswer("s1", ""), makeRaftAnswer("s2", "")};
         } else {
-            loseQuorumAfterRemoval(before);
-            pool.depart("s2", pool.failed);
+            pool = loseQuorumAfterRemoval(before);
         }
         pollConsul(before, {pool});
         test::AnalyzerFixture after;
@@ -276,11 +289,13 @@ TEST(ServerRules, OutageSurvivesARestartOfTheObserver) {
         const std::vector<RaftQueried> answers = std::exchange(pool.answers, {});
         for (int round = 0; round < 6; ++round) {
             pollConsul(after, {pool}, /*rounds=*/1);
-            ASSERT_EQ(after.status().headline.health, Health::Critical)
-                << hasApi << round << after.dump();
+            for (const Finding& ended : after.resolvedFindings()) {
+                ASSERT_NE(ended.cause, findCause("no-quorum")) << hasApi << round;
+            }
             pool.answers = answers;
             after.feed(RaftQueryingChanged{.isEnabled = true});
         }
+        EXPECT_EQ(after.count(findCause("no-quorum")), 1u) << hasApi << after.dump();
     }
 }
 
@@ -290,8 +305,10 @@ TEST(ServerRules, ReportsALiveServerThatStaysOutsideRaft) {
     pollConsul(scenario, {pool});
     pool.answers = {makeRaftAnswer("s1", "s1", {"s1", "s3"})};
     pollConsul(scenario, {pool});
+    EXPECT_TRUE(scenario.findings().empty()) << "s2 may be leaving: " << scenario.dump();
+    pollConsul(scenario, {pool});
     EXPECT_TRUE(scenario.status().headline.text.english().starts_with("Gossip healthy: "));
-    EXPECT_EQ(scenario.text(CauseCode::ServerLost),
+    EXPECT_EQ(scenario.text(findCause("server-lost")),
               "Alive, but not in the Raft peer set of dc1: s2");
 }
 
@@ -306,22 +323,6 @@ TEST(ServerRules, AdvisesOnTheRegionIfEachServerHasItsOwn) {
     EXPECT_TRUE(scenario.findings().at(0).advice.english().starts_with("Check the region setting"));
 }
 
-TEST(ServerRules, ReplacementsDoNotRestoreALostQuorum) {
-    test::AnalyzerFixture scenario;
-    ConsulPool pool = makeConsulServers(3);
-    pollConsul(scenario, {pool});
-    pool.depart("s2", pool.failed);
-    pool.depart("s3", pool.failed);
-    pollConsul(scenario, {pool});
-    for (const char* name : {"s4", "s5"}) {
-        pool.running[name] = makeConsulServers(5).running[name];
-    }
-    pollConsul(scenario, {pool});
-    EXPECT_EQ(scenario.text(CauseCode::NoQuorum),
-              "No quorum in dc1: too few Consul servers have a vote")
-        << scenario.dump();
-}
-
 TEST(ServerRules, LostQuorumHasItsOwnStartEndAndNodes) {
     test::AnalyzerFixture scenario;
     ConsulPool pool = makeConsulServers(3);
@@ -333,7 +334,7 @@ TEST(ServerRules, LostQuorumHasItsOwnStartEndAndNodes) {
     pool.depart("s3", pool.failed);
     pollConsul(scenario, {pool});
     const Finding outage = scenario.findings().at(0);
-    EXPECT_EQ(outage.cause, CauseCode::NoQuorum) << scenario.dump();
+    EXPECT_EQ(outage.cause, findCause("no-quorum")) << scenario.dump();
     EXPECT_EQ(outage.nodes, (std::vector<std::string>{"s2", "s3"}));
     EXPECT_GE(outage.since, second);
 
@@ -348,7 +349,7 @@ TEST(ServerRules, LostQuorumHasItsOwnStartEndAndNodes) {
     EXPECT_EQ(scenario.status().headline.health, Health::Warning) << "s2 is still down";
 }
 
-TEST(ServerRules, SuspectServerThatWasNeverReachedIsNoVoter) {
+TEST(ServerRules, SuspectServerThatWasNeverReachedDoesNotCount) {
     test::AnalyzerFixture scenario;
     const ConsulPool pool = makeConsulServers(3);
     for (int round = 0; round < 3; ++round) {
@@ -361,25 +362,15 @@ TEST(ServerRules, SuspectServerThatWasNeverReachedIsNoVoter) {
         }
         scenario.feedView(view).pollRound({}).status();
     }
-    EXPECT_EQ(scenario.findings().at(0).cause, CauseCode::NoQuorum) << scenario.dump();
+    EXPECT_EQ(scenario.findings().at(0).cause, findCause("no-quorum")) << scenario.dump();
 }
 
-TEST(ServerRules, ServersThatLeftBeforeMonitoringPutTheQuorumInDoubt) {
+TEST(ServerRules, MoreServersThanExpectedAreInfo) {
     test::AnalyzerFixture scenario;
-    ConsulPool pool = makeConsulServers(3, ".dc1");
-    pool.left = {"s4.dc1", "s5.dc1"};
-    pollConsul(scenario, {pool});
-    EXPECT_TRUE(scenario.findings().empty()) << "three of five voters: " << scenario.dump();
-    pool.left.emplace_back("s6.dc1");
-    pollConsul(scenario, {pool});
-    ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
-    EXPECT_EQ(scenario.findings()[0].severity, Severity::Info);
-    EXPECT_EQ(scenario.status().headline.text.english(),
-              "Gossip healthy: all 3 nodes alive, but the quorum is in doubt. Run: consul operator "
-              "raft list-peers -stale");
-    pool.answers = {makeRaftAnswer("s1.dc1", "s1.dc1", {"s1.dc1", "s2.dc1", "s3.dc1"})};
-    pollConsul(scenario, {pool});
-    EXPECT_TRUE(scenario.findings().empty()) << "a leader ends the doubt: " << scenario.dump();
+    pollConsul(scenario, {makeConsulServers(6)});
+    ASSERT_EQ(scenario.text(findCause("bootstrap-mismatch")),
+              "More servers than expected in dc1: 6 instead of 3");
+    EXPECT_EQ(scenario.status().headline.health, Health::Healthy);
 }
 
 TEST(ServerRules, LookupsRevealTheTagOfNodesThatFailedLongAgo) {
@@ -410,7 +401,8 @@ TEST(ServerRules, SummarizesLanAndWanPools) {
     EXPECT_EQ(scenario.status().pools,
               (std::vector<PoolSummary>{{"Consul", "LAN", {"dc1"}, 5, 3, 3, "s3", 2, true},
                                         {"Consul", "WAN", {"dc1"}, 3, 3, 3, "", 0, true}}));
-    EXPECT_EQ(scenario.count(CauseCode::NoQuorum) + scenario.count(CauseCode::ServerLost), 0u);
+    EXPECT_EQ(scenario.count(findCause("no-quorum")) + scenario.count(findCause("server-lost")),
+              0u);
 }
 
 TEST(ServerRules, FailedServerStaysLostAfterAutopilotRemovesIt) {
@@ -419,17 +411,18 @@ TEST(ServerRules, FailedServerStaysLostAfterAutopilotRemovesIt) {
     pollConsul(scenario, {pool});
     pool.depart("s5", pool.left);
     pollConsul(scenario, {pool});
-    EXPECT_EQ(scenario.count(CauseCode::ServerLost), 0u) << "a graceful leave: " << scenario.dump();
+    EXPECT_EQ(scenario.count(findCause("server-lost")), 0u)
+        << "a graceful leave: " << scenario.dump();
     for (auto* list : {&pool.failed, &pool.left}) {
         pool.depart("s4", *list);
         pollConsul(scenario, {pool});
-        EXPECT_EQ(scenario.text(CauseCode::ServerLost), "Consul server lost in dc1: s4");
+        EXPECT_EQ(scenario.text(findCause("server-lost")), "Consul server lost in dc1: s4");
     }
-    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::ServerLost),
-                                  "The quorum survives 1 more server failure"));
+    EXPECT_TRUE(
+        test::hasEvidence(scenario.find(findCause("server-lost")), "Servers responding: 3 of 3"));
     pool.running["s6"] = makeConsulServers(6).running["s6"];
     pollConsul(scenario, {pool});
-    EXPECT_EQ(scenario.count(CauseCode::ServerLost), 0u) << scenario.dump();
+    EXPECT_EQ(scenario.count(findCause("server-lost")), 0u) << scenario.dump();
 }
 
 TEST(ServerRules, RemovedServerCountsAsDownOnlyIfItCrashed) {
@@ -464,8 +457,8 @@ TEST(ServerRules, ForceLeaveDoesNotRestoreQuorum) {
         pool.depart("s2", *list);
         pool.depart("s3", *list);
         pollConsul(scenario, {pool});
-        EXPECT_EQ(scenario.text(CauseCode::NoQuorum),
-                  "No quorum in dc1: too few Consul servers are alive");
+        EXPECT_EQ(scenario.text(findCause("no-quorum")),
+                  "No quorum in dc1: too few Consul servers respond");
     }
 }
 
@@ -479,7 +472,7 @@ TEST(ServerRules, AdvisesNoRemovalWithoutQuorum) {
         pollConsul(scenario.feedNoResponse("s2", poller::FetchError::Refused), {pool});
     }
     scenario.feedNoResponse("s2", poller::FetchError::Refused);
-    ASSERT_TRUE(scenario.find(CauseCode::NoQuorum)) << scenario.dump();
+    ASSERT_TRUE(scenario.find(findCause("no-quorum"))) << scenario.dump();
     EXPECT_TRUE(std::ranges::none_of(scenario.findings(), &Finding::advisesRemoval));
 }
 
@@ -494,7 +487,7 @@ TEST(ServerRules, AdvisesNoRemovalIfNoLeaderWasAnnounced) {
         pollConsul(scenario.feedNoResponse("s2", poller::FetchError::Refused), {pool});
     }
     scenario.feedNoResponse("s2", poller::FetchError::Refused);
-    ASSERT_TRUE(scenario.find(CauseCode::NoQuorum)) << scenario.dump();
+    ASSERT_TRUE(scenario.find(findCause("no-quorum"))) << scenario.dump();
     ASSERT_TRUE(scenario.find(CauseCode::Dead)) << scenario.dump();
     EXPECT_FALSE(scenario.find(CauseCode::Dead)->advisesRemoval);
 }
@@ -515,7 +508,7 @@ TEST(ServerRules, NoFindingAdvisesForceLeaveWithoutQuorum) {
         }
         scenario.feedNoResponse("watcher", poller::FetchError::Refused);
         ASSERT_TRUE(scenario.find(CauseCode::StaleSelfEntry)) << scenario.dump();
-        EXPECT_EQ(scenario.count(CauseCode::NoQuorum), hasQuorum ? 0u : 1u);
+        EXPECT_EQ(scenario.count(findCause("no-quorum")), hasQuorum ? 0u : 1u);
         EXPECT_EQ(scenario.find(CauseCode::StaleSelfEntry)->advisesRemoval, hasQuorum);
     }
 }
@@ -525,21 +518,11 @@ TEST(ServerRules, LookupShowsThatReapedNodeWasClient) {
     ConsulPool pool = makeConsulServers(2);
     pool.left = {"c1", "s3"};
     pollConsul(scenario, {pool});
-    EXPECT_EQ(scenario.text(CauseCode::ServerLost), "Fewer Consul servers than expected in dc1");
+    EXPECT_EQ(scenario.text(findCause("server-lost")), "Fewer Consul servers than expected in dc1");
     const app_protocols::Tags client{{"role", "node"}, {"dc", "dc1"}};
     scenario.feed(app_protocols::SerfMemberAddress{
         .name = "c1", .address = {}, .meta = app_protocols::encodeTagMap(client)});
-    EXPECT_EQ(scenario.text(CauseCode::ServerLost), "Consul server lost in dc1: s3");
-}
-
-TEST(ServerRules, QuorumIsUncertainIfServersLeftBeforeMonitoring) {
-    test::AnalyzerFixture scenario;
-    ConsulPool pool = makeConsulServers(1);
-    pool.left = {"s2", "s3"};
-    pollConsul(scenario, {pool});
-    EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 0u) << scenario.dump();
-    ASSERT_EQ(scenario.text(CauseCode::ServerLost), "Consul servers lost in dc1: s2 and s3");
-    EXPECT_EQ(scenario.find(CauseCode::ServerLost)->severity, Severity::Critical);
+    EXPECT_EQ(scenario.text(findCause("server-lost")), "Consul server lost in dc1: s3");
 }
 
 TEST(ServerRules, RemovedServerIsOneLostServerAfterARestart) {
@@ -555,7 +538,7 @@ TEST(ServerRules, RemovedServerIsOneLostServerAfterARestart) {
     EXPECT_EQ(after.status().headline.text.english(), "Consul server lost in dc1: s3");
 }
 
-TEST(ServerRules, NamesGroupWithMajority) {
+TEST(ServerRules, NamesTheServerOutsideTheMajority) {
     test::AnalyzerFixture scenario;
     ConsulPool majority = makeConsulServers(3);
     ConsulPool minority = majority;
@@ -563,9 +546,9 @@ TEST(ServerRules, NamesGroupWithMajority) {
     minority.depart("s1", minority.failed);
     minority.depart("s2", minority.failed);
     pollConsul(scenario, {majority, minority});
-    ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
-    EXPECT_TRUE(test::hasEvidence(&scenario.findings()[0],
-                                  "No quorum in part of dc1: the majority is s1 and s2"));
+    EXPECT_EQ(scenario.count(findCause("no-quorum")), 0u) << scenario.dump();
+    EXPECT_NE(scenario.dump().find("Consul server cut off in dc1: s3"), std::string::npos)
+        << scenario.dump();
 }
 
 /// Polls the servers s1 to s3 and the clients c1 to c3. Only s1 and c1 are a separate group in the
@@ -596,24 +579,21 @@ TEST(ServerRules, ProbesShowAThirdGroupBeforeTheMemberViews) {
     pollTwoConsulGroups(scenario, 3);
     cutLargeConsulGroup(scenario);
     ASSERT_EQ(scenario.text(CauseCode::Partition), "Network partition: 3 groups (2 + 2 + 2 nodes)");
-    EXPECT_FALSE(test::evidenceContains(scenario.find(CauseCode::Partition), "majority is"));
-    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::NoQuorum),
-                                  "The group of c3 and s3 has no quorum: 1 of 3 servers"));
+    EXPECT_EQ(scenario.text(findCause("no-quorum")),
+              "No quorum in dc1: no group has a majority of the servers");
 
     test::probeAllLinks(scenario.wait(1s), {"s2", "c2", "s3", "c3"});
     pollTwoConsulGroups(scenario, 2);
-    EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 0u) << scenario.dump();
+    EXPECT_EQ(scenario.count(findCause("no-quorum")), 0u) << scenario.dump();
 }
 
-TEST(ServerRules, FailedProbeBetweenServersShowsNeitherAMajorityNorAnOutage) {
+TEST(ServerRules, FailedProbeBetweenServersIsNoOutage) {
     test::AnalyzerFixture scenario;
     pollTwoConsulGroups(scenario, 3);
-    EXPECT_TRUE(test::evidenceContains(scenario.find(CauseCode::Partition), "majority is"));
     scenario.feed(test::makeLinkResult("s2", "s3", /*reaches=*/false));
     pollTwoConsulGroups(scenario, 1);
     EXPECT_EQ(scenario.text(CauseCode::Partition), "Network partition: 2 groups (4 + 2 nodes)");
-    EXPECT_FALSE(test::evidenceContains(scenario.find(CauseCode::Partition), "majority is"));
-    EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 0u) << scenario.dump();
+    EXPECT_EQ(scenario.count(findCause("no-quorum")), 0u) << scenario.dump();
 }
 
 TEST(ServerRules, PartitionKeepsAStageThatLastedTenSeconds) {
@@ -632,7 +612,7 @@ TEST(ServerRules, ReportsClusterThatIsStillBootstrapping) {
     ConsulPool pool = makeConsulServers(2);
     pool.leaders = {};
     pollConsul(scenario, {pool});
-    EXPECT_EQ(scenario.text(CauseCode::NoQuorum),
+    EXPECT_EQ(scenario.text(findCause("no-quorum")),
               "No quorum in dc1: Consul has never elected a leader");
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
@@ -642,12 +622,12 @@ TEST(ServerRules, ReportsConflictingBootstrapSettings) {
     ConsulPool pool = makeConsulServers(3);
     pool.running["s2"]["expect"] = "5";
     pollConsul(scenario, {pool});
-    ASSERT_EQ(scenario.text(CauseCode::BootstrapMismatch),
+    ASSERT_EQ(scenario.text(findCause("bootstrap-mismatch")),
               "Bootstrap mismatch: bootstrap_expect differs in dc1");
-    EXPECT_EQ(scenario.find(CauseCode::BootstrapMismatch)->nodes[0], "s2");
+    EXPECT_EQ(scenario.find(findCause("bootstrap-mismatch"))->nodes[0], "s2");
     pool.running["s1"]["bootstrap"] = pool.running["s3"]["bootstrap"] = "1";
     pollConsul(scenario, {pool});
-    EXPECT_EQ(scenario.text(CauseCode::BootstrapMismatch),
+    EXPECT_EQ(scenario.text(findCause("bootstrap-mismatch")),
               "Bootstrap mismatch: several servers in dc1 bootstrap alone");
 }
 
@@ -655,23 +635,24 @@ TEST(ServerRules, ReportsAgentOfAnotherDatacenterUnlessThatHasALeader) {
     test::AnalyzerFixture scenario;
     ConsulPool other{.running = {{"x1", {{"role", "node"}, {"dc", "dc2"}}}}};
     pollConsul(scenario, {makeConsulServers(3), other});
-    EXPECT_EQ(scenario.text(CauseCode::DatacenterMismatch),
+    EXPECT_EQ(scenario.text(findCause("datacenter-mismatch")),
               "Datacenter mismatch: x1 is in dc2, not dc1");
-    EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 0u) << scenario.dump();
+    EXPECT_EQ(scenario.count(findCause("no-quorum")), 0u) << scenario.dump();
     other.running["x2"] = {{"role", "consul"}, {"dc", "dc2"}, {"bootstrap", "1"}};
     other.leaders = {"x2"};
     pollConsul(scenario, {makeConsulServers(3), other});
-    EXPECT_EQ(scenario.count(CauseCode::DatacenterMismatch), 0u) << scenario.dump();
+    EXPECT_EQ(scenario.count(findCause("datacenter-mismatch")), 0u) << scenario.dump();
 }
 
-TEST(ServerRules, ReportsChangedNodeId) {
+TEST(ServerRules, ChangedNodeIdIsOnlyAnEvent) {
     test::AnalyzerFixture scenario;
     ConsulPool pool = makeConsulServers(3);
     pollConsul(scenario, {pool});
     pool.running["s2"]["id"] = "new";
     pollConsul(scenario, {pool});
-    EXPECT_TRUE(
-        test::hasEvidence(scenario.find(CauseCode::NodeIdChanged), "The ID was s2 and is now new"));
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+    EXPECT_EQ(takeServerChanges(scenario, Change::Kind::TagsChanged),
+              std::vector<std::string>{"Tags updated on s2: changed id from s2 to new"});
 }
 
 TEST(ServerRules, HungNomadServerCountsAgainstTheQuorum) {
@@ -692,10 +673,10 @@ TEST(ServerRules, HungNomadServerCountsAgainstTheQuorum) {
         poll({"s1.eu"}, wire::NodeState::Dead);
     }
     EXPECT_EQ(scenario.text(CauseCode::Dead), "Node down: s2.eu (connection refused)");
-    EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 0u) << scenario.dump();
+    EXPECT_EQ(scenario.count(findCause("no-quorum")), 0u) << scenario.dump();
     scenario.feed(test::makeSilentSeries(scenario.now(), "s3.eu"));
     EXPECT_EQ(scenario.count(CauseCode::Hung), 1u) << scenario.dump();
-    EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.count(findCause("no-quorum")), 1u) << scenario.dump();
 }
 
 /// Polls three servers, of which `dead` are marked dead and refuse connections.
@@ -725,13 +706,16 @@ void pollWithDeadServers(test::AnalyzerFixture& scenario, const std::vector<std:
     }
 }
 
-TEST(ServerRules, DoesNotAdviseForceLeaveWhileAnotherServerIsSuspect) {
+TEST(ServerRules, AdvisesForceLeaveOfAServerOnlyWithALeaderAndStablePeers) {
     test::AnalyzerFixture scenario;
     pollWithDeadServers(scenario, {});
     pollWithDeadServers(scenario, {"s3"});
     ASSERT_TRUE(scenario.find(CauseCode::Dead)) << scenario.dump();
+    EXPECT_FALSE(scenario.find(CauseCode::Dead)->advisesRemoval);
+    scenario.feed(makeRaftAnswer("s1", "s1"));
     EXPECT_TRUE(scenario.find(CauseCode::Dead)->advisesRemoval);
     pollWithDeadServers(scenario, {"s3"}, "s2");
+    scenario.feed(makeRaftAnswer("s1", "s1"));
     ASSERT_TRUE(scenario.find(CauseCode::Dead)) << scenario.dump();
     EXPECT_FALSE(scenario.find(CauseCode::Dead)->advisesRemoval);
 }
@@ -742,11 +726,11 @@ TEST(ServerRules, LostQuorumIsAFindingBesideThoseOfTheDeadServers) {
     pollWithDeadServers(scenario, {"s3"});
     scenario.wait(1s).feedNoResponse("s2", poller::FetchError::Refused);
     EXPECT_EQ(scenario.findings().at(0).relatedCauses,
-              std::vector<CauseCode>{CauseCode::ServerLost})
+              std::vector<CauseCode>{findCause("server-lost")})
         << scenario.dump();
     pollWithDeadServers(scenario, {"s2", "s3"});
     const ClusterStatus& status = scenario.status();
-    EXPECT_EQ(status.findings.at(0).cause, CauseCode::NoQuorum);
+    EXPECT_EQ(status.findings.at(0).cause, findCause("no-quorum"));
     EXPECT_TRUE(status.headline.text.english().starts_with("No quorum"));
     EXPECT_EQ(status.findings.size(), 3u) << "one for each failure, and the outage";
     EXPECT_EQ(std::ranges::count(status.findings, Severity::Critical, &Finding::severity), 1);
@@ -760,15 +744,15 @@ TEST(ServerRules, ReportsNoQuorumOnlyAfterContactingServersThatFailedBeforeMonit
         scenario.feed(UdpProbingChanged{true});
         pool.feed(scenario);
         scenario.pollRound({});
-        EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 0u) << scenario.dump();
+        EXPECT_EQ(scenario.count(findCause("no-quorum")), 0u) << scenario.dump();
         scenario.feedNoResponse("s2", poller::FetchError::Refused);
-        EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 0u) << scenario.dump();
+        EXPECT_EQ(scenario.count(findCause("no-quorum")), 0u) << scenario.dump();
         if (isAddressKnown) {
             scenario.feedNoResponse("s3", poller::FetchError::Refused);
         } else {
             scenario.wait(kCheckDuration);
         }
-        EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 1u) << scenario.dump();
+        EXPECT_EQ(scenario.count(findCause("no-quorum")), 1u) << scenario.dump();
     }
 }
 
@@ -798,33 +782,26 @@ TEST(ServerRules, SilentServersCountAgainstTheQuorumOnceSuspect) {
     test::AnalyzerFixture scenario;
     pollWithSilentServers(scenario, 1, {}, {});
     pollWithSilentServers(scenario, 2, {"s2.eu", "s3.eu"}, {"s2.eu"});
-    EXPECT_EQ(scenario.count(CauseCode::NoQuorum) + scenario.count(CauseCode::ServerLost), 0u)
-        << scenario.dump();
+    EXPECT_EQ(scenario.count(findCause("no-quorum")), 0u) << scenario.dump();
     pollWithSilentServers(scenario, 1, {"s2.eu", "s3.eu"}, {"s2.eu", "s3.eu"});
-    EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.count(findCause("no-quorum")), 1u) << scenario.dump();
 }
 
 TEST(ServerRules, ServerThatOnlyThisHostCannotReachCountsAsAlive) {
     test::AnalyzerFixture scenario;
     pollWithSilentServers(scenario, 1, {}, {});
     pollWithSilentServers(scenario, 14, {"s2.eu", "s3.eu"}, {"s2.eu"});
-    EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 0u) << scenario.dump();
-    EXPECT_EQ(scenario.text(CauseCode::ServerLost), "Nomad server lost in eu: s2.eu");
+    EXPECT_EQ(scenario.count(findCause("no-quorum")), 0u) << scenario.dump();
+    EXPECT_EQ(scenario.text(findCause("server-lost")), "Nomad server lost in eu: s2.eu");
 }
 
-TEST(ServerRules, ReportsScaleInAsGracefulLeaves) {
+TEST(ServerRules, ReportsScaleInAsAGracefulLeave) {
     test::AnalyzerFixture scenario;
     ConsulPool pool = makeConsulServers(3);
     pollConsul(scenario, {pool});
-    for (const char* name : {"s3", "s2"}) {
-        pool.depart(name, pool.left);
-        pollConsul(scenario, {pool});
-    }
-    EXPECT_EQ(scenario.text(CauseCode::ServerLost),
-              "Consul servers left gracefully in dc1: s2 and s3");
-    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::ServerLost),
-                                  "Left gracefully and no longer in the Raft peer set: s2 and s3"));
-    EXPECT_FALSE(test::evidenceContains(scenario.find(CauseCode::ServerLost), "failed"));
+    pool.depart("s3", pool.left);
+    pollConsul(scenario, {pool}, /*rounds=*/16);
+    EXPECT_EQ(scenario.text(findCause("server-lost")), "Consul server left gracefully in dc1: s3");
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
@@ -832,9 +809,9 @@ TEST(ServerRules, UnjoinedServerDoesNotGetItsOwnServerCount) {
     test::AnalyzerFixture scenario;
     const ConsulPool alone{.running = {{"s3", makeConsulServers(3).running["s3"]}}};
     pollConsul(scenario, {makeConsulServers(2), alone});
-    EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 0u) << scenario.dump();
-    const Finding* finding = scenario.find(CauseCode::ServerLost);
-    EXPECT_TRUE(test::hasEvidence(finding, "Servers alive: 2 of 3 expected"));
+    EXPECT_EQ(scenario.count(findCause("no-quorum")), 0u) << scenario.dump();
+    const Finding* finding = scenario.find(findCause("server-lost"));
+    EXPECT_TRUE(test::hasEvidence(finding, "Servers responding: 2 of 3"));
     EXPECT_TRUE(test::hasEvidence(finding, "Servers that are running but have not joined: s3"));
 }
 

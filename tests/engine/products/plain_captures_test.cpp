@@ -31,8 +31,7 @@ TEST(PlainCaptures, DifferenceOfOpaqueStatesHasNoCauseAndNoEffectOnTheStatus) {
         scenario.status();
     }
     const diagnosis::ClusterStatus& status = scenario.status();
-    EXPECT_EQ(status.headline.text.english(),
-              "Healthy: all 2 nodes alive, member views consistent");
+    EXPECT_EQ(status.headline.text.english(), "Gossip healthy: all 2 nodes alive");
     const auto check = std::ranges::find(status.checks, diagnosis::Check::Kind::UserState,
                                          &diagnosis::Check::kind);
     ASSERT_NE(check, status.checks.end());

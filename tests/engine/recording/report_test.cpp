@@ -7,6 +7,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/base/text_file.h"
+#include "tests/support/product_state.h"
 
 namespace swimscope::recording {
 namespace {
@@ -130,7 +131,7 @@ TEST_F(IncidentReport, BeginsWithOutagesThenLeaderChangesThenCauses) {
     addDeadNode("first");
     diagnosis::Finding& outage = addDeadNode("second");
     outage.id = "0badcafe";
-    outage.cause = diagnosis::CauseCode::NoQuorum;
+    outage.cause = test::findCause("no-quorum");
     outage.text = base::verbatim("No quorum");
     outage.advice = base::verbatim("Restart the servers.");
     summary.findings[1].time = between(30min, 40min);
@@ -151,7 +152,7 @@ TEST_F(IncidentReport, EachOutageOfAnIncidentHasItsOwnTimeAndAdvice) {
     for (const auto start : {10min, 13min}) {
         const std::string name = std::to_string(start.count());
         diagnosis::Finding& outage = addResolved(between(start, start + 1min));
-        outage.cause = diagnosis::CauseCode::NoQuorum;
+        outage.cause = test::findCause("no-quorum");
         outage.text = base::verbatim("title " + name);
         outage.advice = base::verbatim("advice " + name);
     }

@@ -50,15 +50,10 @@ void reportDeadNode(const RuleContext& context, const NodeEvidence& node, Findin
             phrase("Restart {0} unless it is already starting. Do not remove it yet, "
                    "because some nodes may still list it as alive or suspect.",
                    name));
-    } else if (node.facts.has(Fact::QuorumLost)) {
-        finding.advice(
-            phrase("Restart {0} with its data directory. Do not remove it while the servers have "
-                   "no quorum.",
-                   name));
     } else if (!canAdviseRemoval(context, name)) {
         finding.advice(
-            phrase("Restart {0} with its data directory. Do not remove it yet, because the "
-                   "servers may have lost their quorum.",
+            phrase("Restart {0} with its data directory. Do not remove it unless the servers "
+                   "have a leader.",
                    name));
     } else if (&product == &context.products().plain()) {
         finding.advice(

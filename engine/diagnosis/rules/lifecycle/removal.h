@@ -10,8 +10,8 @@ namespace swimscope::diagnosis {
 /// function first, so that no advice contradicts the no-quorum finding.
 ///
 /// Returns false while any Consul or Nomad site lacks a quorum, is partitioned or has not been
-/// polled completely. For a node that may be a server, also returns false if the quorum of its site
-/// is unconfirmed, or if another server is suspect or unresponsive.
+/// polled completely. For a node that may be a server, also returns false unless the HTTP API
+/// names a leader and the remaining servers respond.
 bool canAdviseRemoval(const RuleContext& context, std::string_view name);
 
 /// Returns the product whose commands apply to a node. Uses the product of a responding peer if the

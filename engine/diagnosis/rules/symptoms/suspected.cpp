@@ -127,16 +127,10 @@ void reportLoneSuspecters(const ClusterSnapshot& snapshot, SymptomsByNode& byNod
 /// Returns the servers that failed together with `peer`, and that autopilot then forced to leave.
 std::vector<std::string> listRemovedServers(const RuleContext& context, const MemberStatus& peer) {
     const base::Instant time = peer.history()->failedAt.value_or(peer.verdictSince());
-    const auto isRemovedWithPeer = [&](const std::string& name) {
-        const MemberStatus& server = *findStatus(context.snapshot, name);
-        const std::optional<base::Instant>& failedAt = server.history()->failedAt;
-        return server.verdict() == Verdict::Left && failedAt &&
-               std::chrono::abs(*failedAt - time) <= kGroupingWindow;
-    };
     std::vector<std::string> names;
-    for (const Pool& pool : context.evidence.pools) {
-        for (const ServerSet& set : pool.serverSets) {
-            std::ranges::copy_if(set.lost, std::back_inserter(names), isRemovedWithPeer);
+    for (const NodeEvidence* server : context.evidence.nodesWith({Fact::RemovedServer})) {
+        if (std::chrono::abs(*server->status.history()->failedAt - time) <= kGroupingWindow) {
+            names.emplace_back(server->name());
         }
     }
     return names;

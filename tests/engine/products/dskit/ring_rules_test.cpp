@@ -174,7 +174,7 @@ TEST(RingRules, RescheduledPodKeepsOneRowAndRepeatedCrashesAreALoop) {
     restart();
     EXPECT_EQ(scenario.status().members.size(), 3u);
     EXPECT_EQ(scenario.status().headline.text.english(),
-              "Healthy: all 3 nodes alive, 3 of 3 ingesters healthy");
+              "Gossip healthy: all 3 nodes alive, 3 of 3 ingesters healthy");
     restart();
     restart();
     restart();
@@ -403,7 +403,7 @@ TEST(RingRules, WritesNeedAnActivePartition) {
             .partition(2, PartitionState::Inactive, {});
     });
     EXPECT_EQ(scenario.status().headline.text.english(),
-              "Healthy: all 3 nodes alive, 1 of 1 active partitions readable");
+              "Gossip healthy: all 3 nodes alive, 1 of 1 active partitions readable");
 }
 
 TEST(RingRules, PartitionRingWithoutPartitionsIsNotInUse) {
@@ -411,7 +411,7 @@ TEST(RingRules, PartitionRingWithoutPartitionsIsNotInUse) {
     pollRing(scenario, 3,
              [](test::RingBuilder& ring, auto) { ring.partition(1, PartitionState::Deleted, {}); });
     EXPECT_EQ(scenario.status().headline.text.english(),
-              "Healthy: all 3 nodes alive, 2 of 2 ingesters healthy");
+              "Gossip healthy: all 3 nodes alive, 2 of 2 ingesters healthy");
 }
 
 TEST(RingRules, FindsTheRingBehindManyOtherKeys) {
@@ -422,7 +422,7 @@ TEST(RingRules, FindsTheRingBehindManyOtherKeys) {
         }
     });
     EXPECT_EQ(scenario.status().headline.text.english(),
-              "Healthy: all 3 nodes alive, 2 of 2 ingesters healthy");
+              "Gossip healthy: all 3 nodes alive, 2 of 2 ingesters healthy");
 }
 
 TEST(RingRules, IsIncompleteIfAMalformedPairMayHideARing) {

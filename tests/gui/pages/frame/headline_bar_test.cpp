@@ -40,15 +40,11 @@ private Q_SLOTS:
         m_page->show();
     }
 
-    void tintsStaleDataAndAQuorumInDoubt() {
+    void tintsStaleData() {
         applyStatus(StatusBuilder().healthy());
         QCOMPARE(background(), theme().window);
         applyStatus(StatusBuilder().connectionLost({}).headline(diagnosis::Health::Incomplete,
                                                                 base::phrase("sample headline")));
-        QCOMPARE(background(), theme().infoTint);
-        applyStatus(StatusBuilder()
-                        .finding(diagnosis::CauseCode::ServerLost, "s1", Severity::Info)
-                        .healthy());
         QCOMPARE(background(), theme().infoTint);
     }
 

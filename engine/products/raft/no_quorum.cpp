@@ -1,0 +1,131 @@
+#include "engine/diagnosis/limits.h"
+#include "engine/products/raft/raft_product.h"
+#include "engine/products/raft/site_tracker.h"
+
+namespace swimscope::products {
+
+namespace {
+
+/// Returns true if the site lacks servers although none is known to have failed.
+bool isIncompleteSite(const Site& site) {
+    return site.lost.empty() && site.untagged.empty() && site.responding.size() < site.expect;
+}
+
+/// Returns the servers or Raft addresses whose return can restore the quorum.
+std::vector<std::string> listSilentServers(const Site& site) {
+    if (site.api && !site.api->silentPeers.empty()) {
+        return site.api->silentPeers;
+    }
+    // A server that has left may no longer be a Raft peer.
+    if (site.failed.empty() && 2 * site.responding.size() <= site.size()) {
+        return site.lost;
+    }
+    return site.failed;
+}
+
+Phrase describeQuorumLoss(const Site& site) {
+    const std::string_view product = site.traits().name;
+    if (site.hasNeverElected) {
+        return phrase("No quorum in {0}: {1} has never elected a leader", site.name, product);
+    }
+    if (site.api) {
+        return phrase("No quorum in {0}: {1} reports no leader", site.name, product);
+    }
+    if (2 * site.responding.size() > site.size()) {
+        return phrase("No quorum in {0}: no group has a majority of the servers", site.name);
+    }
+    return phrase("No quorum in {0}: too few {1} servers respond", site.name, product);
+}
+
+Phrase adviseOnQuorumLoss(const RuleContext& context, const Site& site) {
+    if (const std::vector<std::string> silent = listSilentServers(site); !silent.empty()) {
+        return phrase(
+            "Restart or reconnect {0} with the same address and data directory. If that "
+            "is impossible, follow {1}'s outage recovery with peers.json.",
+            formatList(silent, kMaxRaftPeers), site.traits().name);
+    }
+    const Phrase servers = formatList(site.responding);
+    if (site.largestGroup != site.responding) {
+        return phrase("Check the network between {0}.", servers);
+    }
+    if (site.pool->summary.hasRegions && isIncompleteSite(site) &&
+        std::ranges::count_if(SiteTracker::listSites(context), isIncompleteSite) > 1) {
+        return phrase(
+            "Check the region setting of {0}. Each of the regions {1} needs {2} servers of its "
+            "own.",
+            servers, formatList(site.pool->summary.datacenters), site.expect);
+    }
+    if (site.hasMajority() && site.api && !site.api->peers.empty()) {
+        return phrase(
+            "Check that {0} can reach each other's RPC port, and check their logs for Raft, TLS "
+            "and disk errors.",
+            servers);
+    }
+    return phrase(
+        "Check that all expected servers have joined, have the same bootstrap_expect "
+        "and can reach each other's RPC port.");
+}
+
+void addRaftEvidence(const RaftReport& api, FindingBuilder& finding) {
+    if (!api.silentPeers.empty()) {
+        finding.evidence(
+            formatLabeledNames(phrase("Raft peers that do not respond"), api.silentPeers));
+    }
+    finding.evidence(api.leaderlessServers.empty() ? phrase("The HTTP API reports no leader")
+                                                   : phrase("The HTTP API reports no leader on {0}",
+                                                            formatList(api.leaderlessServers)));
+    finding.evidence(
+        api.peers.empty()
+            ? phrase("Raft has no peers, so it has not been bootstrapped")
+            : formatLabeledNames(phrase("Raft peers, including any non-voters"), api.peers));
+}
+
+void reportQuorumLoss(const RuleContext& context, Reporter& out) {
+    for (const Site& site : SiteTracker::listSites(context)) {
+        const bool isBootstrapMismatch = site.hasNeverElected && site.hasBootstrapConflict;
+        if (site.outage == Site::Outage::None || isBootstrapMismatch) {
+            continue;
+        }
+        std::vector<std::string> culprits = listSilentServers(site);
+        std::erase_if(culprits,
+                      [&](const auto& name) { return !findStatus(context.snapshot, name); });
+        if (culprits.empty() && site.largestGroup != site.responding) {
+            culprits = site.responding;
+        }
+        FindingBuilder& finding = out.add(site.key);
+        finding.culprits(culprits)
+            .culprits(site.unjoined)
+            .affected(site.responding)
+            .since(site.outageSince)
+            .text(describeQuorumLoss(site))
+            .advice(adviseOnQuorumLoss(context, site));
+        if (site.api) {
+            addRaftEvidence(*site.api, finding);
+        }
+        finding.evidence(site.describeServers());
+        if (site.hasNeverElected) {
+            finding.markStartUnobserved();
+            if (site.expect == 0) {
+                finding.evidence(phrase("No server has bootstrap_expect set"));
+            }
+        }
+        if (site.outage == Site::Outage::Undecided) {
+            finding.markTentative();
+        }
+    }
+}
+
+}  // namespace
+
+Rule makeNoQuorumRule() {
+    return {
+        .code = "no-quorum",
+        .severity = Severity::Critical,
+        .kind = RuleKind::Outage,
+        .precedes = CauseCode::TooFewNodes,
+        .cluster = {.report = reportQuorumLoss},
+        .detection = Detection::Prompt,
+    };
+}
+
+}  // namespace swimscope::products

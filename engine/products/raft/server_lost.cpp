@@ -1,0 +1,111 @@
+#include "engine/diagnosis/rules/application/graceful_restart.h"
+#include "engine/diagnosis/rules/application/outage.h"
+#include "engine/products/raft/raft_product.h"
+#include "engine/products/raft/site_tracker.h"
+
+namespace swimscope::products {
+
+namespace {
+
+void reportLostServer(const ClusterSnapshot& snapshot, const Site& site, const std::string& name,
+                      FindingBuilder& finding) {
+    const MemberStatus& server = *findStatus(snapshot, name);
+    finding.culprit(name).evidence(site.describeServers());
+    dateOutage(snapshot, {name}, finding);
+    if (server.verdict() != Verdict::Alive && server.isStartTimeEstimated()) {
+        finding.markStartUnobserved();
+    }
+    // A server that had left before monitoring began may have failed and been forced to leave.
+    const bool wasLeaveObserved = server.verdict() == Verdict::Left && server.wasEverListed() &&
+                                  !server.isStartTimeEstimated();
+    if (!wasLeaveObserved || server.history()->failedAt) {
+        finding.text(phrase("{0} server lost in {1}: {2}", site.traits().name, site.name, name))
+            .advice(phrase("Check why {0} is missing, and restore or replace it.", name));
+        return;
+    }
+    finding
+        .text(phrase("{0} server left gracefully in {1}: {2}", site.traits().name, site.name, name))
+        .advice(phrase("Check whether {0} was meant to leave. If so, add another server or lower "
+                       "bootstrap_expect.",
+                       name));
+    if (site.lost.size() == 1 && isRestartExpected(server, snapshot.now())) {
+        finding.markTentative();
+    }
+}
+
+void reportClientsWithoutServer(const ClusterSnapshot& snapshot, const Site& site,
+                                FindingBuilder& finding) {
+    std::vector<std::string> clients = snapshot.responderNames(site.pool->responders);
+    std::erase_if(clients, [&](const auto& name) { return isSwimscopeNode(snapshot, name); });
+    finding.culprits(site.lost.empty() ? clients : site.lost)
+        .affected(clients)
+        .text(plural(clients.size(), "{0} client lists no live server: {1}",
+                     "{0} clients list no live server: {1}", site.traits().name,
+                     formatList(clients, 3)))
+        .evidence(phrase("No server has been polled, so the servers may be running"))
+        .advice(phrase("Check the join addresses (retry_join) of {0} and the network path to the "
+                       "servers. To check the servers, connect to one of them.",
+                       formatList(clients, 3)));
+}
+
+/// Reports the servers that may be running, but do not support the majority.
+void reportUnusedServers(const Site& site, Reporter& out) {
+    for (const std::string& name : site.listSeparatedServers()) {
+        out.add(name)
+            .culprit(name)
+            .text(phrase("{0} server cut off in {1}: {2}", site.traits().name, site.name, name))
+            .evidence(site.describeServers())
+            .advice(
+                phrase("Check the network from {0} to {1}.", name, formatList(site.largestGroup)));
+    }
+    for (const std::string& name : site.outsideRaft) {
+        out.add(name)
+            .culprit(name)
+            .severity(Severity::Info)
+            .text(phrase("Alive, but not in the Raft peer set of {0}: {1}", site.name, name))
+            .evidence(
+                formatLabeledNames(phrase("Raft peers, including any non-voters"), site.api->peers))
+            .advice(phrase("Check the log of the leader {0} for errors about adding {1}.",
+                           site.api->leader, name));
+    }
+    if (site.responding.size() + site.lost.size() < site.expect) {
+        out.add(site.key)
+            .culprits(site.unjoined)
+            .affected(site.responding)
+            .text(phrase("Fewer {0} servers than expected in {1}", site.traits().name, site.name))
+            .evidence(site.describeServers())
+            .advice(phrase("Check that all {0} servers are running and have joined {1}.",
+                           site.expect, formatList(site.responding)));
+    }
+}
+
+void reportLostServers(const RuleContext& context, Reporter& out) {
+    for (const Site& site : SiteTracker::listSites(context)) {
+        if (site.isUnobserved) {
+            reportClientsWithoutServer(context.snapshot, site, out.add(site.key));
+            continue;
+        }
+        for (const std::string& name : site.lost) {
+            reportLostServer(context.snapshot, site, name, out.add(name));
+        }
+        if (site.outage != Site::Outage::Confirmed && !site.hasBootstrapConflict) {
+            reportUnusedServers(site, out);
+        }
+    }
+}
+
+}  // namespace
+
+Rule makeServerLostRule() {
+    return {
+        .code = "server-lost",
+        .severity = Severity::Warning,
+        .kind = RuleKind::Impact,
+        .precedes = CauseCode::TooFewNodes,
+        .cluster = {.report = reportLostServers},
+        .groupTitle = base::Template<2>("{0} servers lost: {1}"),
+        .detection = Detection::Prompt,
+    };
+}
+
+}  // namespace swimscope::products

@@ -1,0 +1,308 @@
+#include "engine/products/raft/site_tracker.h"
+
+#include "engine/diagnosis/cluster_status.h"
+#include "engine/diagnosis/limits.h"
+
+namespace swimscope::products {
+
+namespace {
+
+constexpr std::chrono::seconds kLeaderlessTime{15};
+constexpr std::chrono::seconds kLeaderlessAnswerLifetime{60};
+/// A longer pause between two observations leaves the time of an election open. The HTTP API is
+/// queried every 10 seconds.
+constexpr std::chrono::seconds kMaxElectionDatingGap{15};
+/// The interval in which a leader adds new servers. It also covers a graceful leave, which starts
+/// with the removal from Raft.
+constexpr std::chrono::seconds kRaftReconcileInterval{60};
+
+base::Instant findLastServerFailure(const ClusterSnapshot& snapshot, const Site& site) {
+    base::Instant last = base::Instant::min();
+    for (const std::string& name : site.lost) {
+        const MemberStatus& server = *findStatus(snapshot, name);
+        if (const auto& absence = server.history()->currentAbsence) {
+            last = std::max(last, absence->from);
+        } else if (server.verdict() == Verdict::Alive) {
+            return snapshot.now();
+        } else {
+            last = std::max(last, server.history()->failedAt.value_or(server.verdictSince()));
+        }
+    }
+    return last;
+}
+
+Site::Outage classifyOutage(const Site& site, std::optional<base::Instant> leaderlessSince) {
+    using enum Site::Outage;
+    if (site.hasLeader() || site.isUnobserved) {
+        return None;
+    }
+    if (!site.hasMajority() || site.hasNeverElected) {
+        return Confirmed;
+    }
+    if (!site.api) {
+        return None;
+    }
+    if (site.api->receivedAt < *leaderlessSince + kLeaderlessTime) {
+        return Undecided;
+    }
+    const bool isMajorityView = 2 * site.api->leaderlessServers.size() > site.responding.size();
+    return isMajorityView || site.api->lacksPeers() ? Confirmed : None;
+}
+
+void addSiteEvidence(const ClusterSnapshot& snapshot, const Site& site, Evidence& evidence) {
+    using enum Fact;
+    const auto factsOf = [&](const std::string& name) -> Facts& {
+        return evidence.node(snapshot, *snapshot.matrix().findMember(name)).facts;
+    };
+    const auto isFailing = [&](const std::string& name) {
+        return evidence.factsOf(snapshot, name)
+            .hasAny({ReportedSuspect, ReportedDead, Refused, NoRoute, Unresponsive});
+    };
+    evidence.cluster.add(RemovalUnsafe, site.outage != Site::Outage::None);
+    // The answer of the API may be older than the latest failure.
+    const bool isStable =
+        site.hasLeader() && site.hasMajority() && std::ranges::none_of(site.responding, isFailing);
+    for (const std::string& name : site.lost) {
+        const MemberStatus& server = *findStatus(snapshot, name);
+        factsOf(name).add(RemovedServer, server.wasRemoved());
+        factsOf(name).add(LeaderConfirmed, isStable);
+        factsOf(name).add(RemovalUnsafe, !isStable);
+    }
+    for (std::size_t i = 0; i < site.untagged.size(); ++i) {
+        factsOf(site.untagged[i]).add(RemovalUnsafe, !isStable);
+        if (i < kStatusLookupCount) {
+            evidence.probeRequests.push_back({Probe::StatusLookup, site.untagged[i], {}});
+        }
+    }
+    if (site.api) {
+        site.pool->summary.raft.push_back(
+            {site.name, site.api->leader, site.api->peers, site.outage == Site::Outage::Undecided});
+    }
+}
+
+Phrase explainUncheckedRaft(const RaftAnswers& answers) {
+    if (!answers.querying.isEnabled) {
+        return phrase("Raft not checked: the query of the HTTP API is turned off");
+    }
+    if (answers.urlError) {
+        return phrase("Raft not checked: cannot query the URL of the Raft API: {0}",
+                      *answers.urlError);
+    }
+    return phrase(
+        "Raft not checked: no HTTP API answered for this cluster. To check the leader, connect "
+        "through an agent's host or set the Raft API (CLI: --via or --raft-api URL).");
+}
+
+}  // namespace
+
+void SiteTracker::update(const Observations& observed, Evidence& evidence,
+                         std::vector<Change>& changes) {
+    const ClusterSnapshot& snapshot = observed.snapshot;
+    const bool awaitsContact = snapshot.memberIndex().counts.unknown > 0 &&
+                               observed.store.isAwaitingFirstContacts(snapshot.now());
+    m_areServersCounted = (snapshot.isOneShot() || snapshot.hasCompletedRound()) && !awaitsContact;
+    m_sites = findSites(observed, evidence);
+    if (!m_areServersCounted) {
+        m_sites.clear();
+    }
+    evidence.cluster.add(Fact::RemovalUnsafe,
+                         !m_areServersCounted || evidence.cluster.has(Fact::PoolPartitioned));
+    m_foreignAgents = extractForeignAgents(observed, m_sites);
+    for (const ForeignAgent& agent : m_foreignAgents) {
+        if (const auto member = snapshot.matrix().findMember(agent.node)) {
+            evidence.node(snapshot, *member).facts.add(Fact::ForeignDatacenter);
+        }
+    }
+    for (Site& site : m_sites) {
+        Record& record = m_records[site.pool->summary.pool + ' ' + site.key];
+        site.api = readRaftReport(observed, site, m_sites.size() == 1);
+        reportElection(observed, site, record, changes);
+        trackAnswers(snapshot.now(), site, record);
+        trackOutage(snapshot, site, record);
+        trackPeerSet(snapshot, site, record);
+        addSiteEvidence(snapshot, site, evidence);
+    }
+    if (m_records.size() > kMaxRaftSites) {
+        m_records.clear();
+    }
+}
+
+void SiteTracker::reportElection(const Observations& observed, const Site& site, Record& record,
+                                 std::vector<Change>& changes) {
+    const base::Instant now = observed.snapshot.now();
+    const auto report = [&](const std::string& leader, base::Instant lastObservedAt) {
+        Phrase text = phrase("{0} became the leader of {1}", leader, site.name);
+        if (now > lastObservedAt + kMaxElectionDatingGap) {
+            text = markAsFirstObservation(text);
+        }
+        changes.push_back({Change::Kind::LeaderChanged, now, leader, Severity::Info, text});
+    };
+    if (site.lastElection > record.lastElection.value_or(site.lastElection)) {
+        report(site.pool->summary.announcedLeader, record.polledAt);
+    }
+    record.lastElection = std::max(site.lastElection, record.lastElection.value_or(0));
+    for (const std::size_t responder : site.pool->responders) {
+        const poller::MemberView& view = observed.snapshot.view(responder);
+        if (view.observer != observed.store.self) {
+            record.polledAt = std::max(record.polledAt, view.receivedAt);
+        }
+    }
+    if (!site.hasLeader()) {
+        return;
+    }
+    // Announcements also show reelections, so they are the only source of changes if they work.
+    const bool isAnnounced = site.lastElection > 0 && site.lastElection == record.lastElection;
+    if (!isAnnounced && record.leader && record.leader != site.api->leader) {
+        report(site.api->leader, record.lastReport.value_or(RaftReport()).receivedAt);
+    }
+    record.leader = site.api->leader;
+}
+
+void SiteTracker::trackAnswers(base::Instant now, Site& site, Record& record) {
+    if (record.lastReport && now >= record.lastReport->receivedAt + kLeaderlessAnswerLifetime) {
+        record.leaderlessSince.reset();
+    }
+    if (!site.api) {
+        if (record.leaderlessSince && record.outageSince) {
+            site.api = record.lastReport;
+        }
+        return;
+    }
+    record.lastReport = site.api;
+    if (site.hasLeader()) {
+        record.leaderlessSince.reset();
+    } else if (!record.leaderlessSince) {
+        record.leaderlessSince = site.api->receivedAt;
+    }
+}
+
+void SiteTracker::trackOutage(const ClusterSnapshot& snapshot, Site& site, Record& record) {
+    site.outage = classifyOutage(site, record.leaderlessSince);
+    if (site.hasLeader()) {
+        // A follower names a lost leader until its heartbeat timeout.
+        record.decidedAt = std::max(record.decidedAt, site.api->receivedAt - kElectionTime);
+    }
+    if (site.outage == Site::Outage::None) {
+        record.outageSince.reset();
+        return;
+    }
+    if (!record.outageSince) {
+        record.outageSince = record.leaderlessSince.value_or(snapshot.now());
+        const bool lacksServers =
+            site.api ? site.api->lacksPeers() : 2 * site.responding.size() <= site.size();
+        const base::Instant failedAt = findLastServerFailure(snapshot, site);
+        if (lacksServers && failedAt > record.decidedAt) {
+            record.outageSince = std::min(*record.outageSince, failedAt);
+        }
+    }
+    site.outageSince = *record.outageSince;
+    record.decidedAt = snapshot.now();
+    if (site.outage == Site::Outage::Confirmed) {
+        record.leader = "";
+    }
+}
+
+void SiteTracker::trackPeerSet(const ClusterSnapshot& snapshot, Site& site, Record& record) {
+    auto earlier = std::exchange(record.outsideRaftSince, {});
+    // A peer that gossip does not know may be any of the servers.
+    const auto isUnknown = [&snapshot](const auto& peer) { return !findStatus(snapshot, peer); };
+    if (!site.hasLeader() || std::ranges::any_of(site.api->peers, isUnknown)) {
+        return;
+    }
+    for (const std::string& name : site.largestGroup) {
+        if (std::ranges::count(site.api->peers, name) > 0) {
+            continue;
+        }
+        const base::Instant since = earlier.try_emplace(name, snapshot.now()).first->second;
+        record.outsideRaftSince[name] = since;
+        if (site.api->receivedAt >= since + kRaftReconcileInterval) {
+            site.outsideRaft.push_back(name);
+        }
+    }
+}
+
+Check SiteTracker::checkRaft(base::Instant now, const RaftAnswers& answers) const {
+    using enum Check::State;
+    std::vector<std::string> unanswered;
+    std::vector<std::string> led;
+    std::vector<std::string> pending;
+    std::vector<std::string> leaderless;
+    base::Duration age = std::chrono::seconds(1);
+    for (const Site& site : m_sites) {
+        if (!site.api) {
+            unanswered.push_back(site.name);
+        } else if (site.hasLeader()) {
+            led.push_back(site.name);
+            age = std::max(age, now - site.api->receivedAt);
+        } else if (site.outage == Site::Outage::Undecided) {
+            pending.push_back(site.name);
+        } else {
+            leaderless.push_back(site.name);
+        }
+    }
+    constexpr Check::Kind kRaft = Check::Kind::Raft;
+    if (!pending.empty()) {
+        return {kRaft, Pending,
+                phrase("Raft: waiting for the HTTP API to report a leader in {0}",
+                       formatList(pending))};
+    }
+    if (!leaderless.empty()) {
+        return {kRaft, Failed,
+                phrase("Raft: the HTTP API reports no leader in {0}", formatList(leaderless))};
+    }
+    if (!led.empty() && unanswered.empty()) {
+        return {kRaft, Checked,
+                phrase("Raft: leader confirmed in {0}, answers up to {1} old", formatList(led),
+                       formatDuration(std::chrono::ceil<std::chrono::seconds>(age)))};
+    }
+    if (answers.querying.isEnabled && (answers.querying.isStarting || !m_areServersCounted)) {
+        return {kRaft, Pending, phrase("Raft: querying the HTTP API")};
+    }
+    if (!led.empty()) {
+        return {kRaft, Partial,
+                phrase("Raft: leader confirmed in {0}; no answer for {1}", formatList(led),
+                       formatList(unanswered))};
+    }
+    return {kRaft, NotChecked, explainUncheckedRaft(answers)};
+}
+
+void SiteTracker::summarize(const ClusterStatus& status, const ObservationStore& store,
+                            ProductSummary& summary) const {
+    if (std::ranges::none_of(status.pools, &PoolSummary::hasServers)) {
+        return;
+    }
+    std::size_t responding = 0;
+    std::size_t total = 0;
+    std::vector<std::string> leaders;
+    for (const Site& site : m_sites) {
+        responding += site.responding.size();
+        total += site.size();
+        if (site.hasLeader()) {
+            leaders.push_back(site.api->leader);
+        }
+    }
+    if (m_areServersCounted) {
+        summary.checks.push_back({Check::Kind::Servers, Check::State::Checked,
+                                  phrase("Servers responding: {0} of {1}", responding, total)});
+    } else {
+        summary.checks.push_back(
+            {Check::Kind::Servers, Check::State::Pending, phrase("Servers: not polled yet")});
+    }
+    summary.checks.push_back(checkRaft(status.at, store.raft));
+    if (!leaders.empty()) {
+        summary.condition =
+            plural(leaders.size(), "leader {0}", "leaders {0}", formatList(leaders));
+    }
+}
+
+std::span<const Site> SiteTracker::listSites(const RuleContext& context) {
+    const auto* tracker = context.store.appStates.find<SiteTracker>();
+    return tracker ? tracker->m_sites : std::span<const Site>();
+}
+
+std::span<const ForeignAgent> SiteTracker::listForeignAgents(const RuleContext& context) {
+    const auto* tracker = context.store.appStates.find<SiteTracker>();
+    return tracker ? tracker->m_foreignAgents : std::span<const ForeignAgent>();
+}
+
+}  // namespace swimscope::products
