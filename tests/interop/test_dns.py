@@ -1,7 +1,8 @@
-"""A seed name that resolves to an IPv4 and an IPv6 address, of which only one responds."""
+"""Seeds that are given as host names."""
 
 import os
 
+from support.cli_runs import CliRun
 from support.harness import Case, JsonProcess, built
 from support.name_server import NameServer
 from support.peers import GoPeer, wait_converged
@@ -10,15 +11,27 @@ from support.peers import GoPeer, wait_converged
 class DnsTest(Case):
     PLACES = ("hosts",)
 
-    def test_dual_stack_name_joins_a_single_stack_cluster(self):
-        address6, port = self.network.endpoint6()
-        peer = GoPeer("go", address6, port=port)
-        server = NameServer(self.network.CONSOLE,
-                            {"seed.example": [self.network.address(), address6]})
+    def serve_names(self, names):
+        """Starts a name server and returns the path of a resolv.conf that selects it."""
+        server = NameServer(self.network.CONSOLE, names)
         self.addCleanup(server.close)
         config = os.path.join(self.scratch, "resolv.conf")
         with open(config, "w", encoding="ascii") as file:
             file.write(f"nameserver {self.network.CONSOLE}\n")
+        return config
+
+    def test_misspelled_name(self):
+        address = self.network.address()
+        GoPeer("b", self.network.address(), GoPeer("a", address).address)
+        options = ["--dns-config", self.serve_names({"seed.example": [address]})]
+        self.assertEqual(CliRun("doctor", "seed.example:7946", more=options).status, 0)
+        run = CliRun("doctor", "sead.example:7946", more=options)
+        self.assertEqual([o["cause"] for o in run.of("diagnosis")], ["name-unknown"])
+
+    def test_dual_stack_name_joins_a_single_stack_cluster(self):
+        address6, port = self.network.endpoint6()
+        peer = GoPeer("go", address6, port=port)
+        config = self.serve_names({"seed.example": [self.network.address(), address6]})
         home = self.network.address()
         program = [built("SWIMSCOPE_NODE", "swimscope-node")]
         seed = [f"seed.example:{port}", "--dns-config", config]

@@ -85,6 +85,10 @@ func (p *peer) NodeMeta(limit int) []byte {
 
 func (p *peer) NotifyMsg(bytes []byte) {
 	emit("message", fields{"size": len(bytes), "hex": hex.EncodeToString(bytes)})
+	// Imitates an application whose handler deadlocks.
+	if string(bytes) == "block-handler" {
+		select {}
+	}
 	if !p.relay {
 		return
 	}
