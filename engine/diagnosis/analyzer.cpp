@@ -300,7 +300,8 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     updateFindings(observed, evidence, !connectionLostSince, *next);
     summarizeEvidence(evidence, *next);
     for (const Symptom& symptom : evidence.symptoms) {
-        store.discardDistortedSamples(now, symptom.node);
+        // Any fault of a node delays its updates.
+        store.gossipLags.lags.erase(symptom.node);
     }
     if (evidence.cluster.has(Fact::UdpUnavailable)) {
         store.localPort.confirmBlock();

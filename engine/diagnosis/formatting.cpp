@@ -27,16 +27,6 @@ Phrase formatVerdict(Verdict verdict) {
     return formatState(toNodeState(verdict));
 }
 
-Phrase formatReport(const std::string& reporter, const poller::ViewRow& row) {
-    return formatReport({reporter}, row.state, row.incarnation);
-}
-
-Phrase formatReport(const std::vector<std::string>& reporters, wire::NodeState state,
-                    std::uint32_t incarnation) {
-    return phrase("Reported as {1} by {0} at incarnation {2}", formatList(reporters, 8),
-                  formatState(state), incarnation);
-}
-
 Phrase formatLabeledNames(const Phrase& description, const std::vector<std::string>& names) {
     return phrase("{0}: {1}", description, formatList(names, 16));
 }

@@ -27,10 +27,6 @@ using base::plural;
 /// Returns the translatable name of a state, such as "alive" or "dead".
 Phrase formatState(wire::NodeState state);
 Phrase formatVerdict(Verdict verdict);
-/// Formats the state and incarnation that one or more observers report for a member.
-Phrase formatReport(const std::string& reporter, const poller::ViewRow& row);
-Phrase formatReport(const std::vector<std::string>& reporters, wire::NodeState state,
-                    std::uint32_t incarnation);
 /// Formats a label followed by names, for example "Encrypted: a and b".
 Phrase formatLabeledNames(const Phrase& description, const std::vector<std::string>& names);
 /// Formats the application, pool and datacenters, for example "Consul LAN pool, datacenter dc1".

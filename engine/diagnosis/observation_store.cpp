@@ -99,13 +99,11 @@ struct InputVisitor {
         return true;
     }
     bool operator()(const poller::LinkProbed& event) {
-        store.timings.handleLinkProbe(event);
         store.paths.handleProbeTimeout(event.probeTimeout);
         store.links.handleLinkProbe(now, event);
         return true;
     }
     bool operator()(const poller::ReverseProbeReceived& event) {
-        store.timings.handleReverseProbe(now, event);
         // The local node is never polled, so its entry would count as a node on another host.
         if (event.node != store.self) {
             store.reachability.handleReverseProbe(now, event);
@@ -515,7 +513,6 @@ void ObservationStore::pruneDepartedNodes(base::Instant now) {
     };
     const PruneCriteria criteria{isDeparted, freshnessCutoff(now) - kDepartedRetention};
     reachability.prune(criteria);
-    timings.prune(criteria);
     suspicions.prune(criteria);
     names.prune(criteria);
     names.pruneUnidentified([this](const base::Endpoint& address) {
@@ -555,11 +552,6 @@ RetainedMembers::StatusCounts ObservationStore::countRetainedMembers() const {
         const auto column = matrix.findObserver(node);
         return column && matrix.isResponding(*column);
     });
-}
-
-void ObservationStore::discardDistortedSamples(base::Instant now, const std::string& node) {
-    timings.handleFault(now);
-    gossipLags.lags.erase(node);
 }
 
 void ObservationStore::updateInstances(base::Instant now, const Conclusions& previous) {

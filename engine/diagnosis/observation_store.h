@@ -18,7 +18,6 @@
 #include "engine/diagnosis/state/path_tracker.h"
 #include "engine/diagnosis/state/pod_tracker.h"
 #include "engine/diagnosis/state/poll_cadence.h"
-#include "engine/diagnosis/state/probe_timing_tracker.h"
 #include "engine/diagnosis/state/protocol_check_tracker.h"
 #include "engine/diagnosis/state/raft_answers.h"
 
@@ -55,9 +54,6 @@ struct ObservationStore {
     RetainedMembers::StatusCounts countRetainedMembers() const;
     /// Adds and removes the rows of registered instances; see InstanceRegistry.
     void updateInstances(base::Instant now, const Conclusions& previous);
-    /// Discards the measurements that a fault distorts: the recent probe counts of all nodes, and
-    /// the gossip lag of `node`, which has a symptom.
-    void discardDistortedSamples(base::Instant now, const std::string& node);
     /// Removes the member list and application state that the node has returned.
     void removeView(const std::string& name);
     /// Removes all data about the nodes, except for those that a stored member list includes.
@@ -78,7 +74,6 @@ struct ObservationStore {
     ViewMatrix matrix;
     ReachabilityTracker reachability;
     ProtocolCheckTracker protocolChecks;
-    ProbeTimingTracker timings;
     PathTracker paths;
     AppStateTracker appStates;
     GossipLagTracker gossipLags;

@@ -29,7 +29,6 @@ SWIMSCOPE_RULE(WrongKey)
 SWIMSCOPE_RULE(NotEncrypted)
 SWIMSCOPE_RULE(Label)
 SWIMSCOPE_RULE(VersionDiffers)
-SWIMSCOPE_RULE(SettingDiffers)
 
 // Another service at the gossip address
 SWIMSCOPE_RULE(NameUnknown)
@@ -71,14 +70,11 @@ SWIMSCOPE_RULE(LinkBroken)
 // Dead nodes and stale entries
 SWIMSCOPE_RULE(Dead)
 SWIMSCOPE_RULE(StaleIncarnation)
-SWIMSCOPE_RULE(StaleMember)
 SWIMSCOPE_RULE(StaleSelfEntry)
-SWIMSCOPE_RULE(FalseSuspicions)
 
 // Applications
 SWIMSCOPE_RULE(TooFewNodes)
 SWIMSCOPE_RULE(StateDiverged)
-SWIMSCOPE_RULE(MetadataDiffers)
 
 // Symptoms without a confirmed cause
 SWIMSCOPE_RULE(Flapping)

@@ -148,12 +148,8 @@ inline constexpr base::Duration kSuspicionDelay = std::chrono::seconds(10);
 /// Time for which a partition still causes suspicions and stale entries after it has ended: two
 /// push/pull intervals of memberlist's LAN profile.
 inline constexpr base::Duration kSeparationEcho = std::chrono::seconds(60);
-/// A node raises false suspicions if it has suspected this many live peers within the window. One
-/// or two refuted suspicions are normal.
+/// The suspicions that one node raises are reported together from this many live peers.
 inline constexpr std::size_t kMinFalseSuspicionTargets = 3;
-inline constexpr base::Duration kFalseSuspicionWindow = std::chrono::minutes(5);
-/// A suspicion that a running node has not refuted after this time counts as false.
-inline constexpr base::Duration kRefuteTimeout = std::chrono::seconds(15);
 /// A suspicion that is no longer gossiped expires after this time. It is the longest suspicion
 /// timeout in a LAN cluster of 10,000 nodes.
 inline constexpr base::Duration kMaxSuspicionAge = std::chrono::seconds(96);
@@ -242,31 +238,6 @@ inline constexpr double kSettingMajority = 2.0 / 3;
 /// ms, 500 ms and 3 s (protocol.md 5.1), and a measurement includes the nack's transit time.
 inline constexpr base::Duration kMaxLocalProbeTimeout = std::chrono::milliseconds(400);
 inline constexpr base::Duration kMaxLanProbeTimeout = std::chrono::milliseconds(1800);
-/// A probe timeout is the shortest of the recent nack delays that another delay confirms within
-/// this factor. Scheduling delays on a busy host can make a single measurement too long or too
-/// short.
-inline constexpr double kMaxTimeoutSpread = 1.25;
-inline constexpr std::size_t kMaxTimeoutSamples = 8;
-/// Number of nack delays that must all differ from those of most nodes.
-inline constexpr std::size_t kMinTimeoutSamples = 3;
-/// Fewest and most probe counts that estimate a probe rate. One count is unreliable, because a node
-/// also sends pings for its peers (protocol.md 5.3).
-inline constexpr std::size_t kMinRateSamples = 3;
-inline constexpr std::size_t kMaxRateSamples = 24;
-/// A probe rate below this share of the median is low. A doubled probe interval gives 0.5.
-inline constexpr double kLowProbeRateRatio = 0.6;
-/// From this many expected probes, the rounding error allows a share that such a node never
-/// reaches, although its count includes the pings that it sends for its peers.
-inline constexpr double kPreciseProbeCount = 48;
-inline constexpr double kPreciseLowProbeRateRatio = 0.7;
-/// Probes that a typical node must have sent during a measurement, to bound the rounding error.
-inline constexpr double kMinExpectedProbes = 12;
-/// Highest plausible probes per second: memberlist's fastest default plus a margin. A higher median
-/// includes indirect pings.
-inline constexpr double kMaxProbeRate = 1.15;
-/// Time after a fault until probe rates are normal again. The worst Lifeguard score needs 36 probe
-/// intervals to decay (protocol.md 5.2).
-inline constexpr base::Duration kLifeguardRecoveryTime = std::chrono::seconds(45);
 
 // Applications
 

@@ -712,10 +712,6 @@
             <translation>未知</translation>
         </message>
         <message>
-            <source>Reported as {1} by {0} at incarnation {2}</source>
-            <translation>{0} 报告其状态为{1}（incarnation {2}）</translation>
-        </message>
-        <message>
             <source>{0}: {1}</source>
             <translation>{0}：{1}</translation>
         </message>
@@ -920,10 +916,6 @@
             <translation>{0} 被 {2}中的 {1} 个标记为失效</translation>
         </message>
         <message>
-            <source>Stale entry: {0} is still listed as alive by {1}</source>
-            <translation>过期条目：{0} 仍被 {1} 列为存活</translation>
-        </message>
-        <message>
             <source>The node is marked dead at incarnation {0} but is still at incarnation {1}, so it never received the suspicion</source>
             <translation>该节点在 incarnation {0} 被标记为失效，而自身仍处于 incarnation {1}，说明它从未收到怀疑消息</translation>
         </message>
@@ -1074,18 +1066,6 @@
             <translation>链路中断：{0} 无法访问 {1}（反方向尚未测量）</translation>
         </message>
         <message>
-            <source>no metadata</source>
-            <translation>无元数据</translation>
-        </message>
-        <message>
-            <source>Metadata mismatch: nodes disagree about {0} at incarnation {1}</source>
-            <translation>元数据不一致：各节点保存的 {0} 的元数据不同（incarnation {1}）</translation>
-        </message>
-        <message>
-            <source>Change a tag on {0} or restart it. The new incarnation replaces the conflicting metadata.</source>
-            <translation>请修改 {0} 的任一标签或将其重启。新的 incarnation 会取代相互冲突的元数据。</translation>
-        </message>
-        <message>
             <source>silence {0} ({1})</source>
             <translation>静默规则 {0}（{1}）</translation>
         </message>
@@ -1134,38 +1114,8 @@
             <translation>请检查 {0} 能否收到 Gossip。没有 Gossip 时，该 agent 只能靠偶尔的推拉同步更新。</translation>
         </message>
         <message>
-            <source>Listed as left by</source>
-            <translation>将其列为已离开的节点</translation>
-        </message>
-        <message>
-            <source>Check that {0} is permanently gone. If it is, run force-leave for it on {1}.</source>
-            <translation>请确认 {0} 已永久下线。如果是，请在 {1} 上对它运行 force-leave。</translation>
-        </message>
-        <message>
-            <source>Check that the servers have a quorum before you remove {0}.</source>
-            <translation>移除 {0} 之前，请检查服务器是否达到法定人数。</translation>
-        </message>
-        <message numerus="yes">
-            <source>Stale entry: {0} has left, but {1} still list it as failed</source>
-            <translation>
-                <numerusform>过期条目：{0} 已离开，但 {1} 仍将其列为故障</numerusform>
-            </translation>
-        </message>
-        <message>
             <source>Protocol {0} (supports {1} to {2}), delegate protocol {3} (supports {4} to {5})</source>
             <translation>协议版本 {0}（支持 {1} 到 {2}），delegate 协议版本 {3}（支持 {4} 到 {5}）</translation>
-        </message>
-        <message>
-            <source>Probe timeout of {0}: {1}</source>
-            <translation>{0} 的探测超时：{1}</translation>
-        </message>
-        <message>
-            <source>Set the same timing preset on all nodes. Mixed timing causes flapping.</source>
-            <translation>请为所有节点设置相同的时间参数预设。混用会导致状态抖动。</translation>
-        </message>
-        <message>
-            <source>Check the node&apos;s load and timing settings. Either its probe interval differs, or a poor health score is slowing its probes.</source>
-            <translation>请检查该节点的负载和时间参数。可能是其探测间隔不同，也可能是本地健康系数较差导致探测变慢。</translation>
         </message>
         <message>
             <source>Plaintext</source>
@@ -3994,18 +3944,6 @@
             <translation>请在集群上完成加密的启用。在此期间，可使用观察模式轮询该节点。</translation>
         </message>
         <message>
-            <source>Timing mismatch: {0} uses {1} timing, most nodes use {2}</source>
-            <translation>时间参数不一致：{0} 使用 {1} 预设，多数节点使用 {2} 预设</translation>
-        </message>
-        <message>
-            <source>Low probe rate: {0}</source>
-            <translation>探测频率偏低：{0}</translation>
-        </message>
-        <message>
-            <source>Probes in {0}: {1} (cluster median: {2})</source>
-            <translation>{0}内的探测次数：{1}（集群中位数为 {2}）</translation>
-        </message>
-        <message>
             <source>Different protocol version on {0}</source>
             <translation>{0} 使用不同的协议版本</translation>
         </message>
@@ -4162,22 +4100,6 @@
             <translation>连接该节点的结果，以及其他节点的报告</translation>
         </message>
         <message>
-            <source>False suspicions: {0} suspects healthy peers</source>
-            <translation>误判：{0} 怀疑健康的节点</translation>
-        </message>
-        <message>
-            <source>This node raised most of the false suspicions in the cluster</source>
-            <translation>集群中的大部分错误怀疑由该节点发起</translation>
-        </message>
-        <message>
-            <source>Check {0} for CPU overload, a full receive buffer, packet loss or a short probe timeout. Any of these can make it suspect healthy peers.</source>
-            <translation>请检查 {0} 是否存在 CPU 过载、接收缓冲区已满、丢包或探测超时过短的问题。这些情况都可能使它怀疑健康的节点。</translation>
-        </message>
-        <message>
-            <source>Origin of further suspicions</source>
-            <translation>后续怀疑的发起方</translation>
-        </message>
-        <message>
             <source>The node acks small and large UDP pings but sends no data on TCP connections</source>
             <translation>该节点对大小 UDP ping 均有应答，但在 TCP 连接上不发送任何数据</translation>
         </message>
@@ -4208,22 +4130,6 @@
         <message>
             <source>Stale incarnation: {0} is running but is marked dead</source>
             <translation>incarnation 过期：{0} 正在运行，却被标记为失效</translation>
-        </message>
-        <message>
-            <source>Other member views: {0} dead, {1} left, {2} not listed</source>
-            <translation>其他成员视图：{0} 个列为失效，{1} 个列为已离开，{2} 个未列出</translation>
-        </message>
-        <message>
-            <source>A push/pull can revive the entry on nodes that have reaped it</source>
-            <translation>推拉同步可能使该条目在已将其清除的节点上复活</translation>
-        </message>
-        <message>
-            <source>Check why gossip does not reach {0}. Removing {1} on other nodes has no lasting effect while any node lists it as alive.</source>
-            <translation>请检查 {0} 为何收不到 Gossip。只要还有节点将 {1} 列为存活，在其他节点上移除它就不会持久生效。</translation>
-        </message>
-        <message>
-            <source>Agents keep trying to reconnect to a failed node and would readmit it</source>
-            <translation>agent 会不断尝试重连故障节点，并会重新接纳它</translation>
         </message>
         <message>
             <source>The agents retry failed nodes and merge by themselves once the network works.</source>
@@ -5678,10 +5584,6 @@
         <message>
             <source>process or host down</source>
             <translation>进程或主机宕机</translation>
-        </message>
-        <message>
-            <source>a peer raises false suspicions</source>
-            <translation>某个节点发出错误的怀疑</translation>
         </message>
         <message>
             <source>out of file descriptors</source>

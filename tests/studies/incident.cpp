@@ -285,12 +285,9 @@ void IncidentRunner::startSession() {
     }
     base::check(static_cast<bool>(m_env.observer().start(std::move(settings))));
     if (m_result.incident.isAblation) {
-        // Equivalent causes describe the same fault, so their rules are disabled too.
         const auto injected = products::all().parseCause(m_scenario->name).value();
-        for (const auto cause : acceptedCauses(injected, m_result.incident.mode)) {
-            if (!isSymptom(cause)) {
-                m_env.observer().apply(diagnosis::RuleDisabled{cause});
-            }
+        if (!isSymptom(injected)) {
+            m_env.observer().apply(diagnosis::RuleDisabled{injected});
         }
     }
 }

@@ -53,7 +53,6 @@ bool isProcessFault(CauseCode cause) {
                                      BehindNat,
                                      KeyMismatch,
                                      PartlyEncrypted,
-                                     SettingDiffers,
                                      VersionDiffers,
                                      StateDiverged};
     return std::ranges::count(kCauses, cause) > 0 || cause == test::findCause("stale-leave-intent");
@@ -92,15 +91,6 @@ IncidentOracle::ActualState IncidentOracle::actualState(HostId id) const {
 
 bool IncidentOracle::isSuspected(HostId host) const {
     return !m_env.stateTally().isAliveEverywhere(host);
-}
-
-bool IncidentOracle::isReportedAlive(HostId subject) const {
-    const auto running = m_env.runningHosts();
-    return std::any_of(running.begin(), running.end(), [&](HostId host) {
-        const auto member = m_env.cluster().host(host).node().find(m_env.name(subject));
-        return member &&
-               (member->state == swim::State::Alive || member->state == swim::State::Suspect);
-    });
 }
 
 /// Returns true if the host was recently missing from the member list of a running node.
@@ -161,8 +151,6 @@ void IncidentOracle::tick() {
         host.lastUnreachable = host.state == ActualState::Alive ? host.lastUnreachable : now;
         host.lastDead = host.state == ActualState::Dead ? now : host.lastDead;
         host.lastSuspected = isSuspected(id) ? now : host.lastSuspected;
-        const bool stopped = host.state == ActualState::Dead || host.state == ActualState::Left;
-        host.lastStaleAlive = stopped && isReportedAlive(id) ? now : host.lastStaleAlive;
     }
 }
 
@@ -183,8 +171,7 @@ bool IncidentOracle::isAffected(const std::string& name) const {
 bool IncidentOracle::matchesCondition(const InjectedCondition& condition,
                                       const diagnosis::Finding& finding) const {
     const bool isAccepted =
-        std::ranges::count(acceptedCauses(condition.cause, m_mode), finding.cause) > 0 ||
-        (condition.acceptsSymptom && isSymptom(finding.cause));
+        finding.cause == condition.cause || (condition.acceptsSymptom && isSymptom(finding.cause));
     if (!isAccepted || (condition.until && !isWithinGracePeriod(*condition.until))) {
         return false;
     }
@@ -221,8 +208,6 @@ bool IncidentOracle::isCauseAccurate(CauseCode cause, const std::string& name) c
             return isWithinGracePeriod(history->lastUnreachable);
         case CauseCode::Suspected:
             return isWithinGracePeriod(history->lastSuspected) || isMissing(*history);
-        case CauseCode::StaleMember:
-            return isWithinGracePeriod(history->lastStaleAlive) && !isAffected(name);
         default:
             return false;
     }

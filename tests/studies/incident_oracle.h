@@ -68,8 +68,6 @@ private:
         base::Instant lastUnreachable{};
         base::Instant lastDead{};
         base::Instant lastSuspected{};
-        /// The last time at which the host was dead or had left but was still reported alive.
-        base::Instant lastStaleAlive{};
         /// The last time at which a running node did not list the host. Updated on demand.
         mutable base::Instant lastUnlisted{};
         std::uint32_t generation = 0;
@@ -84,7 +82,6 @@ private:
     bool isAffected(const std::string& name) const;
     bool hasFaultyProcess(const std::string& name) const;
     HostId idOf(const HostHistory& history) const;
-    bool isReportedAlive(HostId subject) const;
     bool isMissing(const HostHistory& history) const;
     bool matchesCondition(const InjectedCondition& condition,
                           const diagnosis::Finding& finding) const;

@@ -88,19 +88,6 @@ void addPacketLoss(IncidentEnvironment& env) {
     env.beginCondition(CauseCode::PacketLoss, {target});
 }
 
-/// Disables the TCP fallback ping on one node, so that blocking its UDP traffic makes it suspect
-/// healthy peers.
-void turnOffTcpPings(ClusterOptions& options, base::Random&) {
-    options.nodeOverrides[kPreparedHost] = options.node;
-    options.nodeOverrides[kPreparedHost].disableTcpPings = true;
-}
-void causeFalseSuspicions(IncidentEnvironment& env) {
-    env.markAffected(kPreparedHost);
-    env.applyFault(Block{{kPreparedHost, kNoHost}, Transport::Datagram});
-    env.beginCondition(CauseCode::FalseSuspicions, {kPreparedHost});
-    env.beginSideEffect(CauseCode::UdpBlocked, {kPreparedHost});
-}
-
 void cutRandomLink(IncidentEnvironment& env, bool oneWay) {
     const HostId from = env.pickHost();
     const HostId to = env.pickHost();
@@ -141,16 +128,6 @@ void addSimilarName(IncidentEnvironment& env) {
     env.markAffected(target);
     env.markAffected(added);
     env.beginCondition(CauseCode::SimilarNames, {target, added});
-}
-
-void setMismatchedTiming(ClusterOptions& options, base::Random& random) {
-    swim::Options& node = options.nodeOverrides[kPreparedHost] = options.node;
-    node.probeInterval *= random.nextBelow(2) == 0 ? 2 : 3;
-    node.probeTimeout *= 2;
-}
-void injectSettingMismatch(IncidentEnvironment& env) {
-    env.markAffected(kPreparedHost);
-    env.beginCondition(CauseCode::SettingDiffers, {kPreparedHost});
 }
 
 void setMismatchedVersion(ClusterOptions& options, base::Random&) {
@@ -210,18 +187,6 @@ void addStaleLeaveIntent(IncidentEnvironment& env) {
         }
     }
     env.beginCondition(test::findCause("stale-leave-intent"), {target});
-}
-/// Makes a node leave while one agent misses the leave message and keeps trying to reconnect.
-void dropLeaveMessage(IncidentEnvironment& env) {
-    const HostId leaver = env.pickHost();
-    const HostId holder = env.pickHost();
-    env.markAffected(leaver);
-    env.markAffected(holder);
-    env.applyFault(LeaveGracefully{leaver});
-    env.schedule(10s, [&env, leaver, holder] {
-        env.cluster().host(holder).application().agent->dropLeaveMessage(env.name(leaver));
-        env.beginCondition(CauseCode::StaleMember, {leaver});
-    });
 }
 /// Makes one Serf agent miss user events, so that its state diverges from that of its peers. A
 /// finding about any node counts as correct, because an agent that restarts lacks these events too.
@@ -640,24 +605,6 @@ void injectTwoFaults(IncidentEnvironment& env) {
     faults[1](env);
 }
 
-struct EquivalentCause {
-    CauseCode actual;
-    CauseCode diagnosed;
-    /// Most capable access mode in which the two causes still produce the same symptoms. From least
-    /// to most capable, the modes are TCP polling, polling with UDP pings, and joining.
-    AccessMode maxMode;
-};
-/// Pairs of causes that cannot be distinguished from the available data.
-constexpr EquivalentCause kEquivalents[] = {
-    // The node suspects its peers because their UDP packets do not reach it, so both codes describe
-    // the same fault.
-    {CauseCode::FalseSuspicions, CauseCode::UdpBlocked, AccessMode::Join},
-    // A node that raises false suspicions is eventually marked dead by its peers and then stops
-    // receiving gossip. Without UDP probes, it has the same symptoms as an isolated node.
-    {CauseCode::FalseSuspicions, CauseCode::Isolated, AccessMode::ObserveTcp},
-    {CauseCode::FalseSuspicions, CauseCode::Flapping, AccessMode::ObserveTcp},
-};
-
 }  // namespace
 
 /// Each host is down for a few seconds. The restarts are spread over the whole incident.
@@ -708,11 +655,6 @@ const std::vector<Scenario>& scenarios() {
         {.name = "local-firewall",
          .inject = enableLocalFirewall,
          .whyOnlyEarly = kNoSession,
-         .producesSymptom = true},
-        {.name = "false-suspicions",
-         .inject = causeFalseSuspicions,
-         .minNodes = 6,
-         .configure = turnOffTcpPings,
          .producesSymptom = true},
         // The poller pings members one at a time, so detecting packet loss takes longer in larger
         // clusters. Keep the cluster small and allow extra time.
@@ -797,11 +739,6 @@ const std::vector<Scenario>& scenarios() {
          .setUp = formTwoClusters,
          .whyOnlyEarly = "merged member lists do not show their origin",
          .extraDelay = kProbesBeforeMerge * 1s},
-        {.name = "stale-member",
-         .inject = dropLeaveMessage,
-         .minNodes = 6,
-         .configure = enableSerf,
-         .extraDelay = 10s},
         // The intent causes no gossip, so only the rotation of the polls finds it, at 5 s per node.
         {.name = "stale-leave-intent",
          .inject = addStaleLeaveIntent,
@@ -826,14 +763,6 @@ const std::vector<Scenario>& scenarios() {
          .minNodes = 5,
          .configure = enableEncryption,
          .producesSymptom = true},
-        {.name = "setting-differs",
-         .minMode = AccessMode::Observe,
-         .inject = injectSettingMismatch,
-         .minNodes = 4,
-         .maxNodes = 30,
-         .configure = setMismatchedTiming,
-         .presentFromStart = true,
-         .extraDelay = 130s},
         {.name = "version-differs",
          .inject = injectVersionMismatch,
          .configure = setMismatchedVersion,
@@ -942,7 +871,6 @@ const std::vector<Scenario>& repeatableScenarios() {
                                  "partial-partition",
                                  "isolated",
                                  "flapping",
-                                 "false-suspicions",
                                  "link-broken",
                                  "link-one-way",
                                  "udp-blocked",
@@ -969,16 +897,6 @@ const Scenario* findScenario(const std::string& name) {
         std::find_if(scenarios().begin(), scenarios().end(),
                      [&name](const Scenario& scenario) { return scenario.name == name; });
     return found == scenarios().end() ? nullptr : &*found;
-}
-
-std::vector<CauseCode> acceptedCauses(CauseCode cause, AccessMode mode) {
-    std::vector<CauseCode> names{cause};
-    for (const EquivalentCause& item : kEquivalents) {
-        if (item.actual == cause && mode <= item.maxMode) {
-            names.push_back(item.diagnosed);
-        }
-    }
-    return names;
 }
 
 }  // namespace swimscope::sim

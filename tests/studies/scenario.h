@@ -63,8 +63,4 @@ const Scenario* findScenario(const std::string& name);
 /// Returns the new key used in key rotation scenarios. The poller has both keys.
 base::Bytes rotatedKey();
 
-/// Returns the causes that count as a correct diagnosis of an injected fault: the true cause first,
-/// then the causes that produce the same symptoms in the data that `mode` collects.
-std::vector<diagnosis::CauseCode> acceptedCauses(diagnosis::CauseCode cause, AccessMode mode);
-
 }  // namespace swimscope::sim

@@ -128,7 +128,7 @@ public:
     /// add evidence and append events.
     virtual void update(const Observations&, Evidence&, std::vector<Change>&) {}
     /// Adds findings to a built-in rule that any product can have: bad-advertise-address,
-    /// duplicate-id, merged, stale-member or state-diverged. Also called for a shared rule.
+    /// duplicate-id, merged or state-diverged. Also called for a shared rule.
     virtual void report(CauseCode /*rule*/, const RuleContext&, Reporter&) const {}
     /// Called at the end of each evaluation. `status` lacks its checks and its headline.
     virtual void summarize(const ClusterStatus& /*status*/, const ObservationStore&,

@@ -26,10 +26,6 @@ struct RuleContext : Observations {
     std::vector<const Symptom*> unexplained = {};
 
     Facts factsOf(std::string_view node) const { return evidence.factsOf(snapshot, node); }
-    /// Peers do not gossip to a node that is dead or reaped, so its member list is out of date.
-    bool isExcludedFromGossip(std::string_view node) const {
-        return factsOf(node).hasAny({Fact::ReportedDead, Fact::Missing});
-    }
 };
 
 /// Collects the output of one rule: findings, probe requests and recheck requests.

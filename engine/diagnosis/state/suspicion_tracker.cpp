@@ -17,13 +17,6 @@ bool isSuspectOrDead(wire::NodeState state) {
     return state == wire::NodeState::Suspect || state == wire::NodeState::Dead;
 }
 
-/// Returns true if `member` has responded after `at` and its polls are not failing.
-bool hasRespondedSince(const ClusterSnapshot& snapshot, std::string_view member, base::Instant at) {
-    const Reachability* reach = snapshot.reachability().find(member);
-    const auto last = reach ? reach->lastResponseTime() : std::nullopt;
-    return last && *last > at && !reach->isFetchFailing();
-}
-
 bool overlapsAny(const std::vector<Absence>& periods, base::Instant at) {
     return std::any_of(periods.begin(), periods.end(), [at](const Absence& period) {
         return period.from <= at + kOrderingTolerance && at <= period.until + kOrderingTolerance;
@@ -33,18 +26,6 @@ bool overlapsAny(const std::vector<Absence>& periods, base::Instant at) {
 /// Returns true if the node was down around `at`, so suspecting it was correct.
 bool wasDown(const MemberStatus& status, base::Instant at) {
     return overlapsAny(status.history()->absences, at);
-}
-
-/// Returns true if the node was down around `at`, or half of its peers did not report it alive.
-bool wasIsolated(const ClusterSnapshot& snapshot, std::string_view name, base::Instant at) {
-    const MemberStatus* status = findStatus(snapshot, name);
-    if (!status) {
-        return false;
-    }
-    const MemberHistory& history = status->history();
-    const bool isInCurrentDispute =
-        history.disputedSince && *history.disputedSince <= at + kOrderingTolerance;
-    return isInCurrentDispute || overlapsAny(history.disputes, at) || wasDown(*status, at);
 }
 
 }  // namespace
@@ -441,34 +422,6 @@ void SuspicionTracker::updateMutualSuspicions(const ClusterSnapshot& snapshot, b
         targets.clear();
     }
     m_mutuallySuspectedNodes = std::move(targets);
-}
-
-SuspicionTracker::TargetsBySuspecter SuspicionTracker::findFalseSuspicions(
-    const ClusterSnapshot& snapshot, base::Instant from) const {
-    TargetsBySuspecter found;
-    for (const auto& [target, entry] : m_targets) {
-        const auto member = snapshot.matrix().findMember(target);
-        if (!member || snapshot.verdict(*member) == Verdict::Dead ||
-            snapshot.status(*member).isSwimscopeNode()) {
-            continue;
-        }
-        std::vector<FirstSuspicion> disproved = entry.refuted;
-        if (entry.open && entry.first &&
-            hasRespondedSince(snapshot, target, entry.first->at + kRefuteTimeout)) {
-            disproved.push_back(*entry.first);
-        }
-        for (const FirstSuspicion& suspicion : disproved) {
-            // A member list does not show whether its node raised a suspicion or adopted it.
-            if (!suspicion.fromGossip || suspicion.at <= from) {
-                continue;
-            }
-            if (!wasDown(snapshot.status(*member), suspicion.at) &&
-                !wasIsolated(snapshot, suspicion.suspecter, suspicion.at)) {
-                found[suspicion.suspecter].insert(target);
-            }
-        }
-    }
-    return found;
 }
 
 }  // namespace swimscope::diagnosis

@@ -55,11 +55,6 @@ public:
     bool isSuspectedInGossip(const ClusterSnapshot& snapshot, std::string_view target) const;
     /// Returns the nodes that started the suspicions that `target` has refuted.
     std::set<std::string> refutedSuspicionOrigins(std::string_view target) const;
-    using TargetsBySuspecter = std::map<std::string, std::set<std::string>>;
-    /// Returns the suspicions after `from` whose target refuted them or kept responding. Suspicions
-    /// raised by an isolated node are ignored, because such a node suspects all of its peers.
-    TargetsBySuspecter findFalseSuspicions(const ClusterSnapshot& snapshot,
-                                           base::Instant from) const;
     /// Recomputes mutuallySuspectedNodes() from the suspicions after `from`. Call it before each
     /// evaluation.
     void updateMutualSuspicions(const ClusterSnapshot& snapshot, base::Instant from);

@@ -7,8 +7,5 @@ namespace swimscope::products {
 Rule makeStaleLeaveIntentRule();
 /// Serf's part of state-diverged.
 void reportLaggingClocks(const RuleContext& context, const SerfStatusTracker& serf, Reporter& out);
-/// Serf's part of stale-member: nodes that have left for most agents and are failed for the others.
-void reportStaleFailedEntries(const RuleContext& context, const SerfStatusTracker& serf,
-                              Reporter& out);
 
 }  // namespace swimscope::products

@@ -98,8 +98,6 @@ SerfStatusTracker::HighestClocks SerfStatusTracker::markLiveMembers(const poller
             continue;
         }
         member->liveIn = m_responseNumber;
-        member->failedSince.reset();
-        member->leftSince.reset();
         if (Agent* peer = member->agent) {
             recordPeerLags(view, agent, *peer);
             for (std::size_t i = 0; i < ClockCount; ++i) {
@@ -142,9 +140,6 @@ SerfStatusTracker::Lists SerfStatusTracker::readLists(const poller::MemberView& 
         departed.emplace(name, SerfStatus::Left);
         if (Member* member = findOrAddMember(name)) {
             member->leftIn = m_responseNumber;
-            if (!member->leftSince) {
-                member->leftSince = view.receivedAt;
-            }
         }
     }
     for (const poller::StateRecord record : view.state->records(kSerfStatusTable)) {
@@ -167,10 +162,7 @@ SerfStatusTracker::Lists SerfStatusTracker::readLists(const poller::MemberView& 
                 member->intent->agents.erase(view.observer);
             }
             // A member that is listed as left keeps that status.
-            const bool isFailed = departed.emplace(name, SerfStatus::Failed).second;
-            if (isFailed && !member->failedSince) {
-                member->failedSince = view.receivedAt;
-            }
+            departed.emplace(name, SerfStatus::Failed);
         }
     }
     Lists lists;
@@ -314,16 +306,6 @@ std::map<std::string_view, const SerfStatusTracker::Intent*> SerfStatusTracker::
     return intents;
 }
 
-std::map<std::string_view, base::Instant> SerfStatusTracker::listStatusConflicts() const {
-    std::map<std::string_view, base::Instant> conflicts;
-    for (const auto& [name, member] : m_members) {
-        if (member.failedSince && member.leftSince) {
-            conflicts.emplace(name, std::max(*member.failedSince, *member.leftSince));
-        }
-    }
-    return conflicts;
-}
-
 std::vector<std::string_view> SerfStatusTracker::listUncheckedMembers(base::Instant now) const {
     struct RecentStatus {
         std::string_view name;
@@ -366,10 +348,7 @@ bool SerfStatusTracker::isRetained(std::string_view observer, std::string_view m
 }
 
 void SerfStatusTracker::report(CauseCode rule, const RuleContext& context, Reporter& out) const {
-    if (rule == CauseCode::StaleMember) {
-        reportStaleFailedEntries(context, *this, out);
-    } else if (rule == CauseCode::StateDiverged &&
-               !context.evidence.cluster.has(Fact::PoolPartitioned)) {
+    if (rule == CauseCode::StateDiverged && !context.evidence.cluster.has(Fact::PoolPartitioned)) {
         reportLaggingClocks(context, *this, out);
     }
 }

@@ -85,9 +85,6 @@ public:
     const Agent* findAgent(std::string_view name) const;
     /// Returns the intents that were looked up or whose member has been polled, by member.
     std::map<std::string_view, const Intent*> listIntents() const;
-    /// Returns the nodes that were listed both as failed and as left since they were last live,
-    /// with the time at which the second of the two statuses appeared.
-    std::map<std::string_view, base::Instant> listStatusConflicts() const;
     /// Returns the live members whose status time is new and has not been looked up, at most the
     /// kStatusLookupCount with the latest times. A push/pull gives a member the time of a leave
     /// intent that it missed, and only a lookup can then tell that intent from a join.
@@ -108,8 +105,6 @@ private:
         /// The result of the last lookup.
         std::unique_ptr<app_protocols::MemberRole> role;
         wire::IdentityRef identity;
-        std::optional<base::Instant> failedSince;
-        std::optional<base::Instant> leftSince;
 
         /// Returns true if the member has been polled and has reported its own status time.
         bool hasSelfTime() const { return agent && agent->selfTime; }

@@ -20,15 +20,8 @@ void AgentState::handleEvent(const swim::Event& event) {
         const std::string name(joined->member.name());
         addMember(name, joined->member.identity->address());
         m_left.erase(name);
-        m_missedLeaves.erase(name);
     } else if (const auto* left = std::get_if<swim::NodeLeft>(&event)) {
         markLeft(std::string(left->member.name()));
-    }
-}
-
-void AgentState::markLeft(const std::string& name) {
-    if (!m_missedLeaves.contains(name)) {
-        m_left.insert(name);
     }
 }
 

@@ -21,7 +21,7 @@ public:
         m_known[name] = address;
     }
     void handleEvent(const swim::Event& event);
-    void markLeft(const std::string& name);
+    void markLeft(const std::string& name) { m_left.insert(name); }
     base::Bytes encode() const;
     /// Returns the response to a user message that asks for a member's last known address (see
     /// app_protocols::encodeAddressQuery), or nullopt for other messages and unknown members.
@@ -33,17 +33,11 @@ public:
     /// Records a leave intent for the member. The intent has a later Lamport time than the member's
     /// join.
     void addLeaveIntent(const std::string& name) { m_leaveIntents.insert(name); }
-    /// Simulates a missed leave message, so that the agent treats the member as failed.
-    void dropLeaveMessage(const std::string& name) {
-        m_left.erase(name);
-        m_missedLeaves.insert(name);
-    }
 
 private:
     std::map<std::string, base::Endpoint> m_known;
     std::set<std::string> m_left;
     std::set<std::string> m_leaveIntents;
-    std::set<std::string> m_missedLeaves;
     std::uint64_t m_events = 0;
 };
 

@@ -211,16 +211,6 @@ TEST(AnalyzerSimulation, ReverseProbeDetectsRestart) {
     EXPECT_EQ(std::ranges::count(changes, Change::Kind::Restarted, &Change::kind), 1);
 }
 
-TEST(AnalyzerSimulation, ReportsMemberWithDifferentTiming) {
-    auto options = convergedCluster(6, 2);
-    options.nodeOverrides[5] = sim::ClusterOptions::defaultNodeOptions(swim::Timing::Wan);
-    AnalyzedCluster analysis(std::move(options));
-    EXPECT_TRUE(analysis.waitForFinding(CauseCode::SettingDiffers, "", 120s)) << analysis.dump();
-    EXPECT_NE(analysis.find(CauseCode::SettingDiffers)->text.english().find("n-0005"),
-              std::string::npos)
-        << analysis.dump();
-}
-
 TEST(AnalyzerSimulation, FindsDeadNodesAmongThousandMembers) {
     AnalyzedCluster analysis(
         convergedCluster(1000, 7),

@@ -13,13 +13,6 @@ TEST(DiagnosisFormatting, StateTextMatchesScriptNames) {
     }
 }
 
-TEST(DiagnosisFormatting, FormatsReportedState) {
-    EXPECT_EQ(formatReport({"a"}, wire::NodeState::Dead, 3).english(),
-              "Reported as dead by a at incarnation 3");
-    EXPECT_EQ(formatReport({"a", "b"}, wire::NodeState::Alive, 4).english(),
-              "Reported as alive by a and b at incarnation 4");
-}
-
 TEST(DiagnosisFormatting, FormatsLabeledNamesAndCounts) {
     EXPECT_EQ(formatLabeledNames(phrase("left"), {"a", "b"}).english(), "left: a and b");
     EXPECT_EQ(formatObserverCount(1).english(), "1 node");

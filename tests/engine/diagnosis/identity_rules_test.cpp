@@ -356,16 +356,9 @@ TEST(IdentityRules, LanAndWanPoolsOfOneServerDoNotConflict) {
                         {{"role", "consul"}, {"dc", "dc1"}, {"id", name.substr(0, 1)}});
                 }
             });
-            for (const std::string& name : std::span(names).first(suffix.empty() ? 3 : 1)) {
-                poller::ReverseProbeReceived probe;
-                probe.node = name;
-                probe.probeTimeout = suffix.empty() ? 500ms : 3000ms;
-                scenario.feed(probe);
-            }
         }
     }
     EXPECT_EQ(scenario.count(CauseCode::DuplicateId), 0u) << scenario.dump();
-    EXPECT_EQ(scenario.count(CauseCode::SettingDiffers), 0u) << scenario.dump();
 }
 
 TEST(IdentityRules, DuplicateIdExplainsThatTheAgentsOmitEachOther) {
@@ -408,8 +401,7 @@ TEST(IdentityRules, RollingRestartWithNewNamesIsNeitherMergeNorStaleEntry) {
                 view.polledAddress(test::addressForName(observer == "x" ? "b" : "c").toString());
             }
         });
-        ASSERT_EQ(scenario.count(CauseCode::Merged) + scenario.count(CauseCode::StaleMember), 0u)
-            << scenario.dump();
+        ASSERT_EQ(scenario.count(CauseCode::Merged), 0u) << scenario.dump();
     }
 }
 

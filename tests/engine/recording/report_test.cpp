@@ -232,10 +232,10 @@ TEST_F(IncidentReport, TimesAcrossMidnightHaveADateOnlyInALongRange) {
 TEST_F(IncidentReport, InfoFindingHasNoBandAndNoCode) {
     diagnosis::Finding& finding = addDeadNode("a");
     finding.severity = diagnosis::Severity::Info;
-    finding.cause = diagnosis::CauseCode::SettingDiffers;
+    finding.cause = diagnosis::CauseCode::VersionDiffers;
     render();
     EXPECT_TRUE(has("Node down: a"));
-    EXPECT_FALSE(has("class=\"band\"") || has("setting-differs"));
+    EXPECT_FALSE(has("class=\"band\"") || has("version-differs"));
 }
 
 TEST_F(IncidentReport, AcceptsAnEmptyRangeAndDoesNotCallItHealthy) {

@@ -165,61 +165,6 @@ TEST(SerfState, AcknowledgedNodeStaysDeadUntilItReturns) {
     EXPECT_EQ(scenario.count(CauseCode::Dead), 1u) << scenario.dump();
 }
 
-TEST(SerfState, ReportsForceLeftMemberStillListedAsFailed) {
-    AnalyzerFixture scenario;
-    const auto all = memberNames("s", 4);
-    const auto state = [](const std::string& observer) {
-        return observer == "s-03" ? makeSerfState(5, {}, {"db-3"}) : makeSerfState(5, {"db-3"});
-    };
-    pollWithUserState(scenario, all, 1, state);
-    EXPECT_TRUE(scenario.findings().empty())
-        << "the leave intent may still be spreading: " << scenario.dump();
-    pollWithUserState(scenario, all, 2, state);
-    ASSERT_EQ(scenario.text(CauseCode::StaleMember),
-              "Stale entry: db-3 has left, but s-03 still lists it as failed");
-    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StaleMember),
-                                  "Listed as left by: s-01, s-02 and s-04"));
-    EXPECT_EQ(scenario.find(CauseCode::StaleMember)->nodes, std::vector<std::string>{"db-3"});
-    EXPECT_EQ(scenario.find(CauseCode::StaleMember)->severity, Severity::Info);
-    EXPECT_TRUE(
-        scenario.find(CauseCode::StaleMember)
-            ->advice.english()
-            .ends_with(
-                "Check that db-3 is permanently gone. If it is, run force-leave for it on s-03."));
-}
-
-TEST(SerfState, AnObservedRemovalHasTimeToSpread) {
-    AnalyzerFixture scenario;
-    // The agents up to `lastUninformed` have not received the leave intent of s-05.
-    const auto pollSurvivors = [&scenario](int rounds, const std::string& lastUninformed) {
-        for (int round = 0; round < rounds; ++round) {
-            scenario.wait(5s).feedNoResponse("s-05", poller::FetchError::TimedOut);
-            scenario.feedNoResponse("s-06", poller::FetchError::TimedOut);
-            scenario.feedNoResponse("s-07", poller::FetchError::TimedOut);
-            scenario.pollRound(memberNames("s", 4), [&](test::ViewBuilder& view) {
-                const bool isInformed = view.build()->observer > lastUninformed;
-                view.dead("s-05", 1).dead("s-06", 1).dead("s-07", 1);
-                view.state(isInformed ? makeSerfState(5, {"s-05"})
-                                      : makeSerfState(5, {}, {"s-05"}));
-            });
-            scenario.status();
-        }
-    };
-    for (int round = 0; round < 4; ++round) {
-        scenario.wait(5s).pollRound(memberNames("s", 7),
-                                    [](test::ViewBuilder& view) { view.state(makeSerfState(5)); });
-        scenario.status();
-    }
-    pollSurvivors(2, "s-04");
-    for (const char* lastUninformed : {"s-02", "s-01"}) {
-        pollSurvivors(3, lastUninformed);
-        EXPECT_EQ(scenario.count(CauseCode::StaleMember), 0u) << scenario.dump();
-        EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
-    }
-    pollSurvivors(12, "s-01");
-    EXPECT_EQ(scenario.count(CauseCode::StaleMember), 1u) << scenario.dump();
-}
-
 TEST(SerfState, ForceLeftMemberIsNotAFinding) {
     AnalyzerFixture scenario;
     const auto all = memberNames("s", 3);
