@@ -30,6 +30,20 @@ Topology classifyTopology(const Partitions& partitions) {
     return {Topology::Kind::Partitioned, partitions.groups()[1].size()};
 }
 
+/// Returns the value of ClusterStatus::partitions.
+NodeGroups listPartitionGroups(const Observations& observed, const Evidence& evidence) {
+    if (evidence.cluster.hasAny({Fact::GroupsCutOff, Fact::GroupsBridged, Fact::GroupsDisjoint})) {
+        return evidence.connectivity.groups;
+    }
+    NodeGroups groups;
+    if (observed.partitions.isPartitioned()) {
+        for (const auto& group : observed.partitions.groups()) {
+            groups.push_back(observed.snapshot.responderNames(group));
+        }
+    }
+    return groups;
+}
+
 /// States which culprits only the history knows. If their absence is the whole finding, the advice
 /// to restart or remove them is replaced, because the cluster may have been rebuilt without them.
 void addHistoryEvidence(const ClusterSnapshot& snapshot, Finding& finding) {
@@ -93,8 +107,7 @@ struct Analyzer::Impl {
     static void addAddressEvidence(const ClusterSnapshot& snapshot, Finding& finding);
     void compareStates(ClusterStatus& next);
     void evaluate(base::Instant now);
-    void completeStatus(const ClusterSnapshot& snapshot, const Partitions& partitions,
-                        ClusterStatus& next);
+    void completeStatus(const ClusterSnapshot& snapshot, ClusterStatus& next);
     void collectChanges(base::Instant now, const ClusterStatus& next);
 };
 
@@ -309,7 +322,8 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     updateConclusions(now, partitions, evidence);
 
     next->connectionLostSince = connectionLostSince;
-    completeStatus(snapshot, partitions, *next);
+    next->partitions = listPartitionGroups(observed, evidence);
+    completeStatus(snapshot, *next);
     collectChanges(now, *next);
     const bool isNewMinute =
         status && now.time_since_epoch() / 1min != status->at.time_since_epoch() / 1min;
@@ -320,18 +334,12 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     store.pruneStaleState(now);
 }
 
-void Analyzer::Impl::completeStatus(const ClusterSnapshot& snapshot, const Partitions& partitions,
-                                    ClusterStatus& next) {
+void Analyzer::Impl::completeStatus(const ClusterSnapshot& snapshot, ClusterStatus& next) {
     const base::Instant now = snapshot.now();
     next.at = now;
     next.isPaused = store.isPaused;
     next.members = store.tracker.members();
     next.counts = store.tracker.memberIndex().counts;
-    if (partitions.isPartitioned()) {
-        for (const auto& group : partitions.groups()) {
-            next.partitions.push_back(snapshot.responderNames(group));
-        }
-    }
     next.findings = findingTracker.findings();
     next.pendingNodes = findingTracker.pendingNodes(now);
     next.podNames = store.pods.podNames;

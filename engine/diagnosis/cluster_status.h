@@ -37,7 +37,8 @@ struct ClusterStatus {
     MemberStatuses members;
     VerdictCounts counts;
     ViewMatrix matrix;
-    /// The responding observers of each partition group, largest group first. Empty if there is no
+    /// The polled or probed nodes of each partition group, largest group first. Findings and all
+    /// displays number the groups in this order. A bridge is in no group. Empty if there is no
     /// partition.
     std::vector<std::vector<std::string>> partitions;
     /// The active and recovering findings: alarms first, then by severity, then outages of the

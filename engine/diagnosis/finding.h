@@ -25,6 +25,16 @@ struct Candidate {
     bool operator==(const Candidate&) const = default;
 };
 
+/// A link between two running nodes that fails persistently.
+struct BrokenLink {
+    std::string from;
+    std::string to;
+    /// True if packets from `to` still arrive at `from`.
+    bool isOneWay = false;
+
+    bool operator==(const BrokenLink&) const = default;
+};
+
 /// The life cycle of a finding. FindingTracker specifies the transitions.
 enum class FindingState : std::uint8_t {
     Pending,     ///< The symptom may still pass. Such a finding never leaves this layer.
@@ -157,6 +167,9 @@ struct Finding {
     std::string unknownCode = {};
     /// Not displayed. Empty in a recording of version 0.3.0.
     base::Shared<FindingProgress> progress = {};
+    /// The links that the finding names, at most kMaxFindingNodes. Empty in a recording of version
+    /// 0.4.0.
+    std::vector<BrokenLink> links = {};
 
     /// Returns the stable name of the code, also if this version lacks it.
     const char* code() const {

@@ -10075,24 +10075,16 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
     <context>
         <name>ConnectivityPage</name>
         <message>
-            <source>%1: one-way failure</source>
-            <translation>%1：单向不通</translation>
-        </message>
-        <message>
-            <source>%1 ↔ %2: some probes fail</source>
-            <translation>%1 ↔ %2：部分探测失败</translation>
-        </message>
-        <message>
-            <source>%1: unreachable</source>
-            <translation>%1：不可达</translation>
-        </message>
-        <message>
-            <source>%1: asymmetric RTT</source>
-            <translation>%1：RTT 不对称</translation>
-        </message>
-        <message>
             <source>A measurement is in progress.</source>
             <translation>正在测量。</translation>
+        </message>
+        <message>
+            <source>Failed probes</source>
+            <translation>失败的探测</translation>
+        </message>
+        <message>
+            <source>Failed probes (%1)</source>
+            <translation>失败的探测（%1）</translation>
         </message>
         <message>
             <source>Measuring connectivity between all nodes…</source>
@@ -10119,10 +10111,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>
                 <numerusform>%1，%n 个新节点未测量</numerusform>
             </translation>
-        </message>
-        <message>
-            <source>Link problems (%1)</source>
-            <translation>异常链路（%1）</translation>
         </message>
         <message>
             <source>Select a cell for details.</source>
@@ -10183,10 +10171,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Measure connectivity</source>
             <translation>测量连通性</translation>
-        </message>
-        <message>
-            <source>Link problems</source>
-            <translation>异常链路</translation>
         </message>
         <message>
             <source>RTT (ms)</source>

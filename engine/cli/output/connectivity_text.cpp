@@ -66,19 +66,11 @@ std::string failedLinkText(const poller::LinkProbed& link) {
     return pair + ": no ack (the ping or the ack was lost)";
 }
 
-/// Returns true if the reverse direction has a different result.
-bool isAsymmetric(const LinkMap& links, const poller::LinkProbed& link) {
-    const poller::LinkProbed* back = findLink(links, link.to, link.from);
-    return back != nullptr &&
-           (back->verdict != link.verdict || back->oneWayDelivered != link.oneWayDelivered);
-}
-
 }  // namespace
 
 std::string connectivityText(const LinkMap& links, const TextStyle& style) {
     std::set<std::string> names;
-    std::vector<std::string> first;
-    std::vector<std::string> symmetric;
+    std::vector<std::string> failed;
     std::size_t reach = 0;
     std::size_t unmeasured = 0;
     for (const auto& [pair, link] : links) {
@@ -89,7 +81,7 @@ std::string connectivityText(const LinkMap& links, const TextStyle& style) {
         if (link.verdict == Verdict::Reachable) {
             ++reach;
         } else {
-            (isAsymmetric(links, link) ? first : symmetric).push_back(failedLinkText(link));
+            failed.push_back(failedLinkText(link));
         }
     }
     std::string text =
@@ -99,12 +91,11 @@ std::string connectivityText(const LinkMap& links, const TextStyle& style) {
     if (names.size() <= kMaxMatrix && !names.empty()) {
         text += matrixText(links, {names.begin(), names.end()}, style);
     }
-    first.insert(first.end(), symmetric.begin(), symmetric.end());
-    for (std::size_t i = 0; i < first.size() && i < kMaxPairs; ++i) {
-        text += first[i] + "\n";
+    for (std::size_t i = 0; i < failed.size() && i < kMaxPairs; ++i) {
+        text += failed[i] + "\n";
     }
-    if (first.size() > kMaxPairs) {
-        text += "and " + std::to_string(first.size() - kMaxPairs) + " more pairs\n";
+    if (failed.size() > kMaxPairs) {
+        text += "and " + std::to_string(failed.size() - kMaxPairs) + " more pairs\n";
     }
     return text;
 }

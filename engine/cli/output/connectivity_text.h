@@ -13,7 +13,7 @@ namespace swimscope::cli {
 using LinkMap = std::map<std::pair<std::string, std::string>, poller::LinkProbed>;
 
 /// Formats a connectivity measurement: the number of working links, a round-trip time matrix if it
-/// fits a terminal, and the failed links with asymmetric ones first.
+/// fits a terminal, and the failed links.
 std::string connectivityText(const LinkMap& links, const TextStyle& style = {});
 
 }  // namespace swimscope::cli

@@ -25,6 +25,7 @@ void copyDescription(Finding from, Finding& to) {
     to.candidates = std::move(from.candidates);
     to.advice = std::move(from.advice);
     to.advisesRemoval = from.advisesRemoval;
+    to.links = std::move(from.links);
     to.nodes = std::move(from.nodes);
     to.nodes.resize(std::min(to.nodes.size(), kMaxFindingNodes));
 }

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/diagnosis/limits.h"
+
 namespace swimscope::diagnosis {
 
 FindingBuilder::FindingBuilder(CauseCode cause, Severity severity, std::string_view subject) {
@@ -38,6 +40,13 @@ FindingBuilder& FindingBuilder::evidence(const std::vector<base::Phrase>& lines)
 
 FindingBuilder& FindingBuilder::advice(base::Phrase advice) {
     m_match.finding.advice = std::move(advice);
+    return *this;
+}
+
+FindingBuilder& FindingBuilder::link(BrokenLink link) {
+    if (m_match.finding.links.size() < kMaxFindingNodes) {
+        m_match.finding.links.push_back(std::move(link));
+    }
     return *this;
 }
 

@@ -32,6 +32,8 @@ public:
     /// Adds nodes whose symptoms the fault explains. The finding does not list them.
     FindingBuilder& affected(std::string_view name);
     FindingBuilder& affected(const std::vector<std::string>& names);
+    /// Adds an entry to Finding::links unless that list is full.
+    FindingBuilder& link(BrokenLink link);
     FindingBuilder& since(base::Instant since);
     /// Sets the start to that of the node's verdict.
     FindingBuilder& sinceVerdict(const MemberStatus& node);

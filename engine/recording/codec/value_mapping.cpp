@@ -239,6 +239,12 @@ std::int64_t convertDelta(Mapper& mapper, FieldId field, std::int64_t stored,
     return stored;
 }
 
+static void map(Mapper& mapper, pb::BrokenLink& pb, diagnosis::BrokenLink& value) {
+    PB_FIELD(from, from);
+    PB_FIELD(to, to);
+    PB_FIELD(is_one_way, isOneWay);
+}
+
 void map(Mapper& mapper, pb::Candidate& pb, diagnosis::Candidate& value) {
     PB_FIELD(cause, cause);
     PB_FIELD(check, check);
@@ -313,6 +319,7 @@ void map(Mapper& mapper, pb::Finding& pb, diagnosis::Finding& value) {
     PB_FIELD(occurrences, occurrences);
     PB_FIELD(advice, advice);
     PB_FIELD(advises_removal, advisesRemoval);
+    PB_REPEATED_MESSAGE(links, links);
     PB_REPEATED(nodes, nodes);
     PB_FIELD(since, since);
     mapStartMargin(mapper, pb, value.startMargin);

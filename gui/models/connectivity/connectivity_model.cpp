@@ -17,11 +17,6 @@ namespace {
 
 using Verdict = poller::LinkProbed::Verdict;
 
-/// A link is asymmetric only if one direction is slower by both this factor and this
-/// duration. Smaller differences are caused by processing delay on the node that relays the
-/// indirect probe, which reaches tens of milliseconds on a busy host.
-constexpr double kAsymmetryFactor = 3;
-constexpr std::chrono::milliseconds kMinAsymmetry{50};
 /// The results of a reaped node stay visible for this long, as evidence about its failure.
 constexpr std::chrono::minutes kDepartedRetention{10};
 
@@ -40,38 +35,6 @@ bool precedesInMatrix(const std::pair<std::size_t, std::string_view>& a,
 
 bool isReachable(const LinkMeasurement& link) {
     return link.verdict == Verdict::Reachable;
-}
-
-/// Returns true if `forward` is much slower than `reverse`. Both the current and the previous
-/// forward measurement must be slow, because a single slow ping may be transient.
-bool isMuchSlower(const LinkMeasurement& forward, const LinkMeasurement& reverse) {
-    if (!forward.rtt || !forward.previousRtt || !reverse.rtt) {
-        return false;
-    }
-    const std::chrono::duration<double, std::nano> minimum =
-        std::min(*forward.rtt, *forward.previousRtt);
-    return minimum > *reverse.rtt * kAsymmetryFactor && minimum - *reverse.rtt > kMinAsymmetry;
-}
-
-/// Returns the kind of anomaly of a pair, if any. `reverse` is null if that direction has not been
-/// measured.
-std::optional<LinkAnomaly::Kind> classifyAnomaly(const LinkMeasurement& forward,
-                                                 const LinkMeasurement* reverse) {
-    if (forward.verdict == Verdict::Unreachable) {
-        if (forward.delivers && reverse != nullptr && reverse->delivers) {
-            if (*forward.delivers != *reverse->delivers) {
-                return LinkAnomaly::OneWay;
-            }
-            return *forward.delivers ? LinkAnomaly::PartialFailure : LinkAnomaly::Unreachable;
-        }
-        return reverse != nullptr && isReachable(*reverse) ? LinkAnomaly::PartialFailure
-                                                           : LinkAnomaly::Unreachable;
-    }
-    const bool worksBothWays = isReachable(forward) && reverse != nullptr && isReachable(*reverse);
-    if (worksBothWays && isMuchSlower(forward, *reverse)) {
-        return LinkAnomaly::AsymmetricRtt;
-    }
-    return std::nullopt;
 }
 
 }  // namespace
@@ -108,12 +71,6 @@ void ConnectivityModel::addMeasurement(const events::EventRecord& report,
     m_lastResultTimes[from] = m_lastResultTimes[to] = link.at;
     m_failure = {};
     const auto [slot, inserted] = m_links.try_emplace(pairKey(from, to));
-    const auto before = m_previousLinks.find(pairKey(from, to));
-    if (!inserted) {
-        link.previousRtt = slot->second.rtt;
-    } else if (before != m_previousLinks.end()) {
-        link.previousRtt = before->second.rtt;
-    }
     if (!inserted && slot->second.verdict == Verdict::HelperUnresponsive) {
         --m_untestedPairCount;
     }
@@ -126,8 +83,11 @@ void ConnectivityModel::addMeasurement(const events::EventRecord& report,
         link.delivers = slot->second.delivers;
     }
     slot->second = link;
-    updateAnomaly(from, to);
-    updateAnomaly(to, from);
+    if (link.verdict == Verdict::Unreachable) {
+        m_failedPairs.insert(slot->first);
+    } else {
+        m_failedPairs.erase(slot->first);
+    }
 }
 
 void ConnectivityModel::apply(const std::vector<events::EventRecord>& reports) {
@@ -168,14 +128,8 @@ void ConnectivityModel::removeDepartedNodes(base::WallTime now,
         return departed.contains(static_cast<std::uint32_t>(entry.first >> 32)) ||
                departed.contains(static_cast<std::uint32_t>(entry.first));
     };
-    for (const auto& entry : m_anomalyByPair) {
-        if (isDeparted(entry)) {
-            m_sortedAnomalies.erase(entry.second);
-        }
-    }
-    std::erase_if(m_anomalyByPair, isDeparted);
-    std::erase_if(m_previousLinks, isDeparted);
     std::erase_if(m_links, isDeparted);
+    std::erase_if(m_failedPairs, [this](std::uint64_t key) { return !m_links.contains(key); });
     m_untestedPairCount = std::ranges::count_if(m_links, [](const auto& entry) {
         return entry.second.verdict == Verdict::HelperUnresponsive;
     });
@@ -226,10 +180,6 @@ bool ConnectivityModel::updateAvailability(const WallClock& clock,
         return countChanged;
     }
     m_availability = std::move(availability);
-    for (const auto& entry : m_links) {
-        updateAnomaly(static_cast<std::uint32_t>(entry.first >> 32),
-                      static_cast<std::uint32_t>(entry.first));
-    }
     return true;
 }
 
@@ -268,7 +218,6 @@ bool ConnectivityModel::handleResult(const swim::CommandResult& result) {
 }
 
 void ConnectivityModel::beginMeasurement(swim::CommandId id) {
-    m_previousLinks = std::exchange(m_links, {});
     clearLinks();
     m_commandId = id;
     rebuildDisplayData();
@@ -294,7 +243,6 @@ void ConnectivityModel::clear() {
 void ConnectivityModel::beginJump() {
     m_availability.clear();
     m_unmeasuredNodes = 0;
-    m_previousLinks.clear();
     m_commandId.reset();
     clearLinks();
     m_isJumping = true;
@@ -304,8 +252,7 @@ void ConnectivityModel::clearLinks() {
     m_links.clear();
     m_members.clear();
     m_untestedPairCount = 0;
-    m_anomalyByPair.clear();
-    m_sortedAnomalies.clear();
+    m_failedPairs.clear();
     m_failure = {};
 }
 
@@ -347,11 +294,7 @@ void ConnectivityModel::rebuildDisplayData() {
             }
         }
     }
-    m_anomalies.clear();
-    for (auto anomaly = m_sortedAnomalies.begin();
-         anomaly != m_sortedAnomalies.end() && m_anomalies.size() < kMaxAnomalies; ++anomaly) {
-        m_anomalies.push_back(*anomaly);
-    }
+    rebuildFailedProbes();
     changeCells([&] {
         m_order.assign(shown.begin(), shown.end());
         std::ranges::sort(m_order, precedesInMatrix,
@@ -359,34 +302,22 @@ void ConnectivityModel::rebuildDisplayData() {
     });
 }
 
-void ConnectivityModel::updateAnomaly(std::uint32_t from, std::uint32_t to) {
-    if (const auto before = m_anomalyByPair.find(pairKey(from, to));
-        before != m_anomalyByPair.end()) {
-        m_sortedAnomalies.erase(before->second);
-        m_anomalyByPair.erase(before);
+void ConnectivityModel::rebuildFailedProbes() {
+    m_failedProbes.clear();
+    for (const std::uint64_t key : m_failedPairs) {
+        if (m_failedProbes.size() == kMaxFailedProbes) {
+            break;
+        }
+        const auto from = static_cast<std::uint32_t>(key >> 32);
+        const auto to = static_cast<std::uint32_t>(key);
+        if (freshness(from, to, m_links.at(key)) == LinkFreshness::Current) {
+            m_failedProbes.push_back({NodeName(m_names[from]), NodeName(m_names[to])});
+        }
     }
-    const auto findCurrent = [this](std::uint32_t one, std::uint32_t other) {
-        const LinkMeasurement* link = findLink(one, other);
-        return link && freshness(one, other, *link) == LinkFreshness::Current ? link : nullptr;
-    };
-    const LinkMeasurement* forward = findCurrent(from, to);
-    if (forward == nullptr) {
-        return;
-    }
-    const LinkMeasurement* reverse = findCurrent(to, from);
-    const auto kind = classifyAnomaly(*forward, reverse);
-    // If the probes failed in both directions, list the pair once instead of once per direction.
-    // For a one-way link, list the direction in which packets are lost. Otherwise, choose the
-    // direction by name order.
-    const bool failsBothWays =
-        kind && reverse != nullptr && reverse->verdict == Verdict::Unreachable;
-    const bool isCanonical =
-        !failsBothWays ||
-        (*kind == LinkAnomaly::OneWay ? forward->delivers == false : m_names[from] < m_names[to]);
-    if (kind && isCanonical) {
-        const LinkAnomaly anomaly{NodeName(m_names[from]), NodeName(m_names[to]), *kind};
-        m_anomalyByPair.emplace(pairKey(from, to), anomaly);
-        m_sortedAnomalies.insert(anomaly);
+    for (const auto end : {&FailedProbe::to, &FailedProbe::from}) {
+        std::ranges::stable_sort(m_failedProbes, precedesInMatrix, [&](const FailedProbe& probe) {
+            return sortKey((probe.*end).wireBytes());
+        });
     }
 }
 
@@ -409,10 +340,6 @@ std::vector<TestedLink> ConnectivityModel::listTestedLinks() const {
         }
     }
     return links;
-}
-
-bool LinkAnomaly::operator<(const LinkAnomaly& other) const {
-    return std::tie(kind, from, to) < std::tie(other.kind, other.from, other.to);
 }
 
 const LinkMeasurement* ConnectivityModel::findLink(std::uint32_t from, std::uint32_t to) const {

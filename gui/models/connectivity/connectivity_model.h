@@ -22,8 +22,6 @@ struct LinkMeasurement {
     poller::LinkProbed::Verdict verdict = poller::LinkProbed::Verdict::HelperUnresponsive;
     /// Round-trip time, if measured.
     std::optional<base::Duration> rtt;
-    /// Round-trip time from the previous measurement.
-    std::optional<base::Duration> previousRtt;
     std::optional<base::Duration> probeTimeout;
     std::optional<bool> delivers;
     base::WallTime at{};
@@ -40,18 +38,10 @@ enum class LinkFreshness {
     DuringOutage,
 };
 
-/// A pair of nodes whose link is asymmetric or fails in both directions.
-struct LinkAnomaly {
-    /// A probe needs both directions, so only one-way tests establish OneWay. PartialFailure means
-    /// that a probe failed although packets have arrived in both directions, as with packet loss or
-    /// a stateful firewall.
-    enum Kind { OneWay, Unreachable, PartialFailure, AsymmetricRtt };
+/// A direction whose latest probe failed. Only a finding states whether the link is at fault.
+struct FailedProbe {
     NodeName from;
     NodeName to;
-    Kind kind = OneWay;
-
-    /// Orders by kind (one-way links first), then by name.
-    bool operator<(const LinkAnomaly& other) const;
 };
 
 /// A pair of nodes with a current result in at least one direction.
@@ -106,9 +96,8 @@ public:
     const LinkMeasurement* link(int from, int to) const;
     /// Returns whether the pair's result is still current. The pair must have been measured.
     LinkFreshness freshness(int from, int to) const;
-    /// Returns up to kMaxAnomalies anomalies: one-way links, then unreachable pairs, then
-    /// partial failures, then asymmetric round-trip times.
-    const std::vector<LinkAnomaly>& anomalies() const { return m_anomalies; }
+    /// Returns up to kMaxFailedProbes current failures, in the order of the matrix.
+    const std::vector<FailedProbe>& failedProbes() const { return m_failedProbes; }
     /// Returns each pair once, in no particular order.
     std::vector<TestedLink> listTestedLinks() const;
     qint64 measuredPairCount() const {
@@ -123,7 +112,7 @@ public:
     /// Exports the measurements of the given targets, with one record per pair.
     ExportTable exportRows(const QList<int>& targets) const;
 
-    static constexpr std::size_t kMaxAnomalies = 1000;
+    static constexpr std::size_t kMaxFailedProbes = 1000;
 
 private:
     std::uint32_t internName(const std::string& name);
@@ -135,12 +124,12 @@ private:
     bool updateAvailability(const WallClock& clock, const diagnosis::ClusterStatus& status);
     LinkFreshness freshness(std::uint32_t from, std::uint32_t to,
                             const LinkMeasurement& link) const;
-    void updateAnomaly(std::uint32_t from, std::uint32_t to);
     /// Returns false if the partition groups have not changed.
     bool updateGroups(const diagnosis::ClusterStatus& status);
     /// Returns the node's partition group and its name. Nodes without a group come last.
     std::pair<std::size_t, std::string_view> sortKey(const std::string& name) const;
     void rebuildDisplayData();
+    void rebuildFailedProbes();
     const LinkMeasurement* findLink(std::uint32_t from, std::uint32_t to) const;
 
     /// By ID: the name, and the time of the node's last result.
@@ -150,8 +139,6 @@ private:
     std::unordered_map<std::string, std::uint32_t> m_ids;
     std::unordered_map<std::uint64_t, LinkMeasurement> m_links;
     qint64 m_untestedPairCount = 0;
-    /// Results of the previous measurement.
-    std::unordered_map<std::uint64_t, LinkMeasurement> m_previousLinks;
     std::optional<swim::CommandId> m_commandId;
     base::Phrase m_failure;
     /// Outage times of one node. `downSince` is when the node went
@@ -171,10 +158,9 @@ private:
     std::unordered_map<std::string, std::size_t> m_groupByName;
     /// IDs of the displayed nodes, sorted by sortKey().
     std::vector<std::uint32_t> m_order;
-    /// All anomalies, stored twice: in a map by node pair, and in a set sorted in display order.
-    std::unordered_map<std::uint64_t, LinkAnomaly> m_anomalyByPair;
-    std::set<LinkAnomaly> m_sortedAnomalies;
-    std::vector<LinkAnomaly> m_anomalies;
+    /// The keys of `m_links` whose verdict is Unreachable.
+    std::set<std::uint64_t> m_failedPairs;
+    std::vector<FailedProbe> m_failedProbes;
 };
 
 }  // namespace swimscope::gui

@@ -7,6 +7,7 @@
 
 #include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
+#include "gui/models/connectivity/connectivity_model.h"
 #include "gui/models/map/partition_sides.h"
 #include "gui/models/nodes/node_order.h"
 #include "gui/models/nodes/node_table_model.h"
@@ -94,7 +95,9 @@ public:
         }
         if (canHaveLabels()) {
             addShortNames();
-            addBrokenLinks(connectivity);
+        }
+        if (status && canHaveLabels()) {
+            addBrokenLinks(*status);
         }
         return m_map;
     }
@@ -160,7 +163,7 @@ private:
 
     void groupByPartition(const diagnosis::ClusterStatus& status,
                           const std::vector<TestedLink>& links, base::WallTime since) {
-        m_sides = findPartitionSides(status, links);
+        m_sides = findPartitionSides(status);
         std::map<int, QList<int>> bySide;
         QList<int> others;
         for (const int node : m_peers) {
@@ -173,11 +176,8 @@ private:
             return;
         }
         for (const auto& [side, nodes] : bySide) {
-            m_map.groups << MapGroup{{}, nodes};
+            m_map.groups << MapGroup{nameSide(side, nodes), nodes};
         }
-        // The numbers of the sides can change during a partition, so they must not set the order.
-        std::ranges::sort(m_map.groups, {}, [](const MapGroup& group) { return group.nodes[0]; });
-        nameSides();
         m_map.partition = countCrossingLinks(links, since);
         if (!others.isEmpty()) {
             m_map.groups << MapGroup{MapText::tr("Other nodes"), others};
@@ -185,15 +185,10 @@ private:
     }
 
     /// Uses the tag value that exactly the nodes of a group have, or else a number.
-    void nameSides() {
-        const auto byValue = splitByTag(m_peers);
-        for (int i = 0; i < m_map.groups.size(); ++i) {
-            MapGroup& group = m_map.groups[i];
-            const std::string_view value = readGroupTag(*m_records[group.nodes[0]], m_groupTag);
-            const bool matchesTag = !value.empty() && byValue.at(value) == group.nodes;
-            group.title =
-                matchesTag ? TextFormat::escapeName(value) : MapText::tr("Group %1").arg(i + 1);
-        }
+    QString nameSide(int side, const QList<int>& nodes) const {
+        const std::string_view value = readGroupTag(*m_records[nodes[0]], m_groupTag);
+        const bool matchesTag = !value.empty() && splitByTag(m_peers).at(value) == nodes;
+        return matchesTag ? TextFormat::escapeName(value) : MapText::tr("Group %1").arg(side + 1);
     }
 
     bool crossesPartition(const NodeName& from, const NodeName& to) const {
@@ -213,24 +208,16 @@ private:
         return partition;
     }
 
-    void addBrokenLinks(const ConnectivityModel& connectivity) {
-        for (const LinkAnomaly& link : connectivity.anomalies()) {
-            const bool isOneWay = link.kind == LinkAnomaly::OneWay;
-            const bool isBroken = isOneWay || link.kind == LinkAnomaly::Unreachable;
-            if (!isBroken || crossesPartition(link.from, link.to)) {
-                continue;
-            }
-            const std::optional<int> from = m_map.find(link.from);
-            const std::optional<int> to = m_map.find(link.to);
-            if (from != to && isResponding(from) && isResponding(to)) {
-                m_map.brokenLinks << MapLink{*from, *to, isOneWay};
+    void addBrokenLinks(const diagnosis::ClusterStatus& status) {
+        for (const diagnosis::Finding& finding : status.findings) {
+            for (const diagnosis::BrokenLink& link : finding.links) {
+                const std::optional<int> from = m_map.find(NodeName(link.from));
+                const std::optional<int> to = m_map.find(NodeName(link.to));
+                if (from && to && from != to) {
+                    m_map.brokenLinks << MapLink{*from, *to, link.isOneWay};
+                }
             }
         }
-    }
-
-    /// A failed probe of any other node is no evidence about the link.
-    bool isResponding(std::optional<int> node) const {
-        return node && !m_map.nodes[*node].hasEnded() && !m_map.nodes[*node].losesPings;
     }
 
     const NodeTableModel& m_model;

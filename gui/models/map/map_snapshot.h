@@ -97,7 +97,7 @@ struct MapSnapshot {
     /// The local node is in no group. Every other node is in exactly one.
     std::optional<int> localNode;
     QList<MapGroup> groups;
-    /// Without the links that `partition` counts.
+    /// The links that the findings name.
     QList<MapLink> brokenLinks;
     std::optional<MapPartition> partition;
     /// True while the connection is lost.

@@ -22,9 +22,8 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kConnectivityBarHeight = 40;
-/// Maximum width of a node name in the anomaly list, chosen so that an entry's two names and its
-/// description fit on two lines.
-constexpr int kAnomalyNameWidth = 100;
+/// Maximum width of a node name in the list of failed probes, so that an entry fits on one line.
+constexpr int kFailureNameWidth = 100;
 constexpr int kSideWidth = 292;
 constexpr QMargins kLinkLegendMargins(12, 6, 12, 6);
 constexpr QSize kHeatSize(168, 26);
@@ -79,19 +78,8 @@ private:
     Kind m_kind;
 };
 
-QString describeAnomaly(const LinkAnomaly& anomaly, const QString& from, const QString& to) {
-    const QString pair = QStringLiteral("%1 → %2").arg(from, to);
-    switch (anomaly.kind) {
-        case LinkAnomaly::OneWay:
-            return ConnectivityPage::tr("%1: one-way failure").arg(pair);
-        case LinkAnomaly::Unreachable:
-            return ConnectivityPage::tr("%1: unreachable").arg(pair);
-        case LinkAnomaly::PartialFailure:
-            return ConnectivityPage::tr("%1 ↔ %2: some probes fail").arg(from, to);
-        case LinkAnomaly::AsymmetricRtt:
-            break;
-    }
-    return ConnectivityPage::tr("%1: asymmetric RTT").arg(pair);
+QString formatDirection(const QString& from, const QString& to) {
+    return QStringLiteral("%1 → %2").arg(from, to);
 }
 
 }  // namespace
@@ -115,8 +103,8 @@ ConnectivityPage::ConnectivityPage(ConnectivityModel& model, QWidget* parent)
     setAccessibleName(tr("Connectivity"));
     m_emptyMeasure->setAccessibleName(m_measure->accessibleName());
     updateMeasureButtons();
-    m_anomalyTitle->setText(tr("Link problems (%1)").arg(m_anomalyList->count()));
-    m_anomalyList->setAccessibleName(tr("Link problems"));
+    m_failureTitle->setText(tr("Failed probes (%1)").arg(m_failureList->count()));
+    m_failureList->setAccessibleName(tr("Failed probes"));
     showLinkDetails();
     refresh();
     setTraits({.mainView = m_matrix});
@@ -155,21 +143,21 @@ QWidget* ConnectivityPage::makeSidePanel() {
     panel->setFixedWidth(kSideWidth);
     auto* bar = gui::makePanel(panel, QStringLiteral("linksPanelBar"), "dockTitle");
     setScaledHeight(*bar, 32);
-    m_anomalyTitle = makeLabel(bar, QStringLiteral("linkProblemsTitle"), FontRole::Heading);
-    makeRowLayout(bar, {m_anomalyTitle}, {.margins = {12, 0, 12, 0}, .spacing = kInheritedSpacing});
+    m_failureTitle = makeLabel(bar, QStringLiteral("failedProbesTitle"), FontRole::Heading);
+    makeRowLayout(bar, {m_failureTitle}, {.margins = {12, 0, 12, 0}, .spacing = kInheritedSpacing});
     m_partitionNote = makeParagraph(panel, QStringLiteral("linksPartitionNote"));
     m_partitionNote->setContentsMargins(12, 8, 12, 8);
     m_partitionNote->setText(
         tr("Links between the partition groups may be missing here. Swimscope skips a pair unless "
            "a member list has both nodes alive, because a probe could merge separate clusters."));
-    m_anomalyList = makeWidget<QListWidget>(panel, QStringLiteral("linkProblems"));
-    m_anomalyList->setFrameShape(QFrame::NoFrame);
-    m_anomalyList->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_anomalyList->setWordWrap(true);
-    connect(m_anomalyList, &QListWidget::currentRowChanged, this, [this](int row) {
-        if (row >= 0 && row < static_cast<int>(m_model.anomalies().size())) {
-            const LinkAnomaly& anomaly = m_model.anomalies()[static_cast<std::size_t>(row)];
-            selectPair(anomaly.from, anomaly.to);
+    m_failureList = makeWidget<QListWidget>(panel, QStringLiteral("failedProbes"));
+    m_failureList->setFrameShape(QFrame::NoFrame);
+    m_failureList->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_failureList->setWordWrap(true);
+    connect(m_failureList, &QListWidget::currentRowChanged, this, [this](int row) {
+        if (row >= 0 && row < static_cast<int>(m_model.failedProbes().size())) {
+            const FailedProbe& failure = m_model.failedProbes()[static_cast<std::size_t>(row)];
+            selectPair(failure.from, failure.to);
         }
     });
     auto* body = makeWidget<QWidget>(panel, QStringLiteral("linkBody"));
@@ -183,7 +171,7 @@ QWidget* ConnectivityPage::makeSidePanel() {
                      {.margins = {12, 12, 12, 12}, .spacing = 10});
     QScrollArea* scroll = makeScrollArea(panel, QStringLiteral("linkScroll"), body);
     makeColumnLayout(panel,
-                     {bar, m_partitionNote, {m_anomalyList, 1}, makeHairline(panel), {scroll, 1}},
+                     {bar, m_partitionNote, {m_failureList, 1}, makeHairline(panel), {scroll, 1}},
                      {.margins = {1, 0, 0, 0}});
     return panel;
 }
@@ -294,38 +282,38 @@ void ConnectivityPage::refresh() {
     m_progress->setText(any ? progressText() : QString());
     updateMeasureButtons();
     m_matrix->syncWithModel();
-    updateAnomalyList();
+    updateFailureList();
     showLinkDetails();
 }
 
-void ConnectivityPage::updateAnomalyList() {
+void ConnectivityPage::updateFailureList() {
     QStringList texts;
     const auto elide = [this](const NodeName& name) {
-        return elideMiddle(name.escaped(), m_anomalyList->font(), scaled(kAnomalyNameWidth));
+        return elideMiddle(name.escaped(), m_failureList->font(), scaled(kFailureNameWidth));
     };
-    for (const LinkAnomaly& anomaly : m_model.anomalies()) {
-        texts << describeAnomaly(anomaly, elide(anomaly.from), elide(anomaly.to));
+    for (const FailedProbe& failure : m_model.failedProbes()) {
+        texts << formatDirection(elide(failure.from), elide(failure.to));
     }
     // A count would imply that the skipped links work.
-    m_anomalyTitle->setText(m_model.isPartitioned() ? tr("Link problems")
-                                                    : tr("Link problems (%1)").arg(texts.size()));
+    m_failureTitle->setText(m_model.isPartitioned() ? tr("Failed probes")
+                                                    : tr("Failed probes (%1)").arg(texts.size()));
     m_partitionNote->setVisible(m_model.isPartitioned());
     QStringList current;
-    for (int row = 0; row < m_anomalyList->count(); ++row) {
-        current << m_anomalyList->item(row)->text();
+    for (int row = 0; row < m_failureList->count(); ++row) {
+        current << m_failureList->item(row)->text();
     }
     if (current != texts) {
-        const QSignalBlocker blocker(m_anomalyList);
-        m_anomalyList->clear();
-        m_anomalyList->addItems(texts);
-        for (int row = 0; row < m_anomalyList->count(); ++row) {
-            const LinkAnomaly& anomaly = m_model.anomalies()[static_cast<std::size_t>(row)];
-            m_anomalyList->item(row)->setToolTip(TextFormat::toolTip(
-                describeAnomaly(anomaly, anomaly.from.escaped(), anomaly.to.escaped())));
+        const QSignalBlocker blocker(m_failureList);
+        m_failureList->clear();
+        m_failureList->addItems(texts);
+        for (int row = 0; row < m_failureList->count(); ++row) {
+            const FailedProbe& failure = m_model.failedProbes()[static_cast<std::size_t>(row)];
+            m_failureList->item(row)->setToolTip(
+                TextFormat::toolTip(formatDirection(failure.from.escaped(), failure.to.escaped())));
         }
     }
-    if (m_matrix->selectedRow() < 0 && !m_model.anomalies().empty()) {
-        selectPair(m_model.anomalies().front().from, m_model.anomalies().front().to);
+    if (m_matrix->selectedRow() < 0 && !m_model.failedProbes().empty()) {
+        selectPair(m_model.failedProbes().front().from, m_model.failedProbes().front().to);
     }
 }
 

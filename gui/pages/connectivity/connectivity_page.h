@@ -49,7 +49,7 @@ private:
     /// Returns the progress text: how many pairs were measured and how many could not be.
     QString progressText() const;
     void updateMeasureButtons();
-    void updateAnomalyList();
+    void updateFailureList();
     void showLinkDetails();
 
     ConnectivityModel& m_model;
@@ -59,9 +59,9 @@ private:
     ConnectivityMatrix* m_matrix;
     QLabel* m_empty;
     QPushButton* m_emptyMeasure;
-    QLabel* m_anomalyTitle;
+    QLabel* m_failureTitle;
     QLabel* m_partitionNote;
-    QListWidget* m_anomalyList;
+    QListWidget* m_failureList;
     QLabel* m_pair;
     QLabel* m_summary;
     PropertyGrid* m_grid;

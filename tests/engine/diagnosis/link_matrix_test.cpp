@@ -296,6 +296,7 @@ TEST(LinkMatrix, BrokenLinkIsOneFinding) {
     }
     EXPECT_EQ(scenario.text(CauseCode::LinkBroken),
               "Link down: a-01 and a-02 cannot reach each other");
+    EXPECT_EQ(scenario.findings().at(0).links, (std::vector<BrokenLink>{{"a-01", "a-02"}}));
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 

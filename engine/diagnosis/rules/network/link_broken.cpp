@@ -44,7 +44,7 @@ void reportSingleLinks(const std::vector<const LinkTracker::Links::value_type*>&
         std::vector<std::string> pairs;
         for (const auto* entry : broken) {
             const auto& [first, second] = entry->first;
-            finding.culprit(first).culprit(second);
+            finding.culprit(first).culprit(second).link({first, second});
             pairs.push_back(first + " – " + second);
         }
         finding
@@ -65,15 +65,19 @@ void reportSingleLinks(const std::vector<const LinkTracker::Links::value_type*>&
                        "Other nodes relay their gossip and probes.",
                        from, to))
         .culprit(from)
-        .culprit(to);
+        .culprit(to)
+        .link({from, to});
 }
 
 void reportBrokenLinks(const RuleContext& context, Reporter& out) {
     reportUntestedLinks(context, out);
     const LinkPattern& links = context.evidence.connectivity.links;
     for (const auto& [name, peers] : links.peersOfFaultyNodes) {
-        out.add(name)
-            .text(phrase("Links down: {0} cannot reach some of its peers", name))
+        FindingBuilder& finding = out.add(name);
+        for (const std::string& peer : peers) {
+            finding.link({name, peer});
+        }
+        finding.text(phrase("Links down: {0} cannot reach some of its peers", name))
             .evidence(phrase("Unreachable peers: {0}", formatList(peers, 12)))
             .advice(phrase("Check the inbound and outbound firewall rules and the routes of {0} "
                            "for these peers.",

@@ -15,6 +15,7 @@ void reportOneWayLinks(const RuleContext& context, Reporter& out) {
         const auto [from, to] =
             failed == &link.forward ? names : std::pair(names.second, names.first);
         FindingBuilder& finding = out.add(from + ">" + to).culprit(from).culprit(to);
+        finding.link({from, to, /*isOneWay=*/true});
         if (link.forward.failures > 0 && link.back.failures > 0) {
             finding.text(phrase("One-way link: packets from {0} to {1} are dropped", from, to))
                 .evidence(phrase("One-way tests show that the reverse direction works, but pings "

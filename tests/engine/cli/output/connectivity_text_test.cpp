@@ -34,24 +34,12 @@ TEST(ConnectivityText, SortsNumbersInNamesByValue) {
     EXPECT_LT(text.find("n2"), text.find("n10")) << text;
 }
 
-TEST(ConnectivityText, AsymmetricPairsComeFirst) {
-    const std::string text =
-        connectivityText(makeLinkMap({{"a", "b", LinkVerdict::Unreachable, {}, {}, {}},
-                                      {"b", "a", LinkVerdict::Unreachable, {}, {}, {}},
-                                      {"c", "d", LinkVerdict::Unreachable, {}, {}, true},
-                                      {"d", "c", LinkVerdict::Unreachable, {}, {}, false}}));
-    const auto oneWay = text.find("d -> c: packets do not arrive");
-    const auto both = text.find("a -> b: no ack");
-    ASSERT_NE(oneWay, std::string::npos) << text;
-    ASSERT_NE(both, std::string::npos) << text;
-    EXPECT_LT(oneWay, both);
-}
-
 TEST(ConnectivityText, DoesNotBlameTheDirectionThatDelivers) {
     const std::string text =
         connectivityText(makeLinkMap({{"a", "b", LinkVerdict::Unreachable, {}, {}, true},
                                       {"b", "a", LinkVerdict::Unreachable, {}, {}, false}}));
     EXPECT_NE(text.find("a               -     no ack\n"), std::string::npos) << text;
+    EXPECT_NE(text.find("b -> a: packets do not arrive"), std::string::npos) << text;
     EXPECT_NE(text.find("b               FAIL  -\n"), std::string::npos) << text;
 }
 

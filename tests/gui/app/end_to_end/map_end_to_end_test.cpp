@@ -86,18 +86,45 @@ private Q_SLOTS:
         HistoryModel& history = m_fixture->bridge->history();
         const auto [from, until] = history.info().extent.value();
         bool hasPartition = false;
-        bool hasBrokenLink = false;
         for (int step = 1; step <= kSteps; ++step) {
             history.seek(from + (until - from) * step / kSteps);
             m_fixture->cluster.drain();
             compareWithTable();
             hasPartition |= snapshot().partition.has_value();
-            hasBrokenLink |= !snapshot().brokenLinks.isEmpty();
         }
         const QString name = QTest::currentDataTag();
-        QCOMPARE(hasPartition, name.contains("partition") || name.contains("isolated"));
-        QVERIFY(hasBrokenLink || !name.contains("link_broken"));
+        // Version 0.4.0 did not record the groups of a partial partition.
+        const bool isSeparated = name.contains("partition") || name.contains("isolated");
+        QCOMPARE(hasPartition, isSeparated && !name.contains("partial"));
         QCOMPARE(packetSource(), "No packets in a replay");
+    }
+
+    void drawsTheLinkThatAFindingNames() {
+        observe({});
+        QVERIFY(m_fixture->cluster.apply(swimscope::sim::Cut{1, 0, /*oneWay=*/true}));
+        m_fixture->advance(std::chrono::minutes(3));
+        const MapLink link{*snapshot().find("web-2"), *snapshot().find("web-1"), /*isOneWay=*/true};
+        QCOMPARE(snapshot().brokenLinks, QList<MapLink>{link});
+    }
+
+    void drawsNoLinkToAStoppedProcess() {
+        observe({});
+        m_fixture->cluster.kill("db-1");
+        QVERIFY(
+            !m_fixture->cluster.advanceUntil([this] { return !snapshot().brokenLinks.isEmpty(); }));
+    }
+
+    void numbersTheLargestGroupFirst() {
+        observe({});
+        // The smaller group has api-1, which is first by name.
+        for (const swimscope::sim::HostId from : {0u, 1u, 4u}) {
+            for (const swimscope::sim::HostId to : {2u, 3u}) {
+                QVERIFY(m_fixture->cluster.apply(swimscope::sim::Cut{from, to}));
+            }
+        }
+        m_fixture->advance(std::chrono::minutes(1));
+        QCOMPARE(snapshot().groups.value(0).title, "Group 1");
+        QCOMPARE(snapshot().groups.value(0).nodes.size(), 3);
     }
 
     void sharesTheSelectionTheFilterAndTheMenu() {

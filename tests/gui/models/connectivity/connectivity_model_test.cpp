@@ -69,42 +69,24 @@ private Q_SLOTS:
         addProbeResult(events, "a", "b", Verdict::Unreachable, -1, true);
         addProbeResult(events, "b", "a", Verdict::Unreachable, -1, false);
         model.apply(addProbeResult(events, "b", "a", Verdict::Unreachable).take());
-        QCOMPARE(model.anomalies().at(0).kind, LinkAnomaly::OneWay);
-        QCOMPARE(model.anomalies().at(0).from, NodeName("b"));
+        QVERIFY(model.link(1, 0)->delivers == false);
 
         addProbeResult(events, "b", "a", Verdict::Reachable, 1);
         model.apply(addProbeResult(events, "b", "a", Verdict::Unreachable).take());
-        QCOMPARE(model.anomalies().at(0).kind, LinkAnomaly::Unreachable);
+        QVERIFY(!model.link(1, 0)->delivers.has_value());
     }
 
-    void listsOneWayLinksFirst() {
+    void listsFailedProbesUntilTheySucceed() {
         ConnectivityModel model;
         EventBuilder events;
-        addProbeResult(events, "a", "c", Verdict::Reachable, 95);
-        addProbeResult(events, "a", "b", Verdict::Unreachable);
-        addProbeResult(events, "b", "a", Verdict::Unreachable);
-        addProbeResult(events, "c", "d", Verdict::Unreachable, -1, false);
-        addProbeResult(events, "d", "c", Verdict::Unreachable, -1, true);
-        addProbeResult(events, "a", "c", Verdict::Reachable, 90);
-        addProbeResult(events, "c", "a", Verdict::Reachable, 2);
-        model.apply(events.take());
-        QCOMPARE(model.anomalies().size(), std::size_t{3});
-        QCOMPARE(model.anomalies()[0].kind, LinkAnomaly::OneWay);
-        QCOMPARE(model.anomalies()[0].from, NodeName("c"));
-        QCOMPARE(model.anomalies()[0].to, NodeName("d"));
-        QCOMPARE(model.anomalies()[1].kind, LinkAnomaly::Unreachable);
-        QCOMPARE(model.anomalies()[2].kind, LinkAnomaly::AsymmetricRtt);
-        QCOMPARE(model.anomalies()[2].from, NodeName("a"));
-    }
-
-    void processingDelayIsNotAnAnomaly() {
-        ConnectivityModel model;
-        EventBuilder events;
-        addProbeResult(events, "a", "b", Verdict::Reachable, 12);
-        addProbeResult(events, "a", "b", Verdict::Reachable, 25);
-        addProbeResult(events, "b", "a", Verdict::Reachable, 1);
-        model.apply(events.take());
-        QVERIFY(model.anomalies().empty());
+        addProbeResult(events, "n10", "n1", Verdict::Unreachable);
+        addProbeResult(events, "n2", "n1", Verdict::Unreachable);
+        model.apply(addProbeResult(events, "n1", "n2", Verdict::HelperUnresponsive).take());
+        QCOMPARE(model.failedProbes().size(), std::size_t{2});
+        QCOMPARE(model.failedProbes()[0].from, NodeName("n2"));
+        model.apply(addProbeResult(events, "n2", "n1", Verdict::Reachable).take());
+        QCOMPARE(model.failedProbes().size(), std::size_t{1});
+        QCOMPARE(model.failedProbes()[0].from, NodeName("n10"));
     }
 
     void countsUnmeasuredNewNodes() {
@@ -125,44 +107,6 @@ private Q_SLOTS:
         addProbeResult(events, "c", "a", Verdict::Reachable, 4);
         model.apply(events.add(events::StatusUpdated{status}).take());
         QCOMPARE(model.unmeasuredNodeCount(), 0);
-    }
-
-    void reclassifiesRemeasuredPair() {
-        ConnectivityModel model;
-        EventBuilder events;
-        addProbeResult(events, "a", "b", Verdict::Unreachable, -1);
-        addProbeResult(events, "b", "a", Verdict::Reachable, 2);
-        model.apply(events.take());
-        QCOMPARE(model.anomalies().size(), std::size_t{1});
-        QCOMPARE(model.anomalies()[0].kind, LinkAnomaly::PartialFailure);
-        addProbeResult(events, "a", "b", Verdict::Reachable, 400);
-        model.apply(events.take());
-        QVERIFY2(model.anomalies().empty(),
-                 "a single slow ping must not count as an asymmetric link");
-        addProbeResult(events, "a", "b", Verdict::Reachable, 300);
-        model.apply(events.take());
-        QCOMPARE(model.anomalies().size(), std::size_t{1});
-        QCOMPARE(model.anomalies()[0].kind, LinkAnomaly::AsymmetricRtt);
-        addProbeResult(events, "a", "b", Verdict::Reachable, 2);
-        model.apply(events.take());
-        QVERIFY(model.anomalies().empty());
-        QCOMPARE(model.measuredPairCount(), qint64{2});
-    }
-
-    void asymmetryRequiresTwoSlowMeasurements() {
-        ConnectivityModel model;
-        EventBuilder events;
-        const auto measure = [&](int forwardRttMs) {
-            model.beginMeasurement(1);
-            addProbeResult(events, "a", "b", Verdict::Reachable, forwardRttMs);
-            addProbeResult(events, "b", "a", Verdict::Reachable, 2);
-            model.apply(events.commandResult(1, /*ok=*/true, "done").take());
-            return model.anomalies().size();
-        };
-        QCOMPARE(measure(400), std::size_t{0});
-        QCOMPARE(measure(2), std::size_t{0});
-        QCOMPARE(measure(300), std::size_t{0});
-        QCOMPARE(measure(500), std::size_t{1});
     }
 
     void newMeasurementReplacesPrevious() {
@@ -189,7 +133,7 @@ private Q_SLOTS:
     }
 
     /// Once a node stops responding, its earlier probe results are stale and no longer count as
-    /// anomalies.
+    /// failures.
     void linksOfDownNodeAreStale() {
         ConnectivityModel model;
         EventBuilder events;
@@ -197,18 +141,18 @@ private Q_SLOTS:
         addProbeResult(events, "g", "a", Verdict::Unreachable);
         addProbeResult(events, "a", "b", Verdict::Reachable, 4);
         model.apply(events.take());
-        QCOMPARE(model.anomalies().size(), std::size_t{1});
+        QCOMPARE(model.failedProbes().size(), std::size_t{1});
         events.after(1000);
         const auto dead = StatusBuilder().deadWithoutAddress("g", events.instant());
         model.apply(events.add(events::StatusUpdated{dead}).take());
         QCOMPARE(model.freshness(0, 2), LinkFreshness::BeforeNodeDown);
         QCOMPARE(model.freshness(0, 1), LinkFreshness::Current);
-        QVERIFY(model.anomalies().empty());
+        QVERIFY(model.failedProbes().empty());
         events.after(1000);
         addProbeResult(events, "a", "g", Verdict::Unreachable);
         model.apply(events.take());
         QCOMPARE(model.freshness(0, 2), LinkFreshness::Current);
-        QCOMPARE(model.anomalies().size(), std::size_t{1});
+        QCOMPARE(model.failedProbes().size(), std::size_t{1});
     }
 
     void ignoresFailuresDuringConnectionLoss() {
@@ -228,12 +172,12 @@ private Q_SLOTS:
         model.apply(events.add(events::StatusUpdated{again}).take());
         QCOMPARE(model.freshness(1, 0), LinkFreshness::DuringOutage);
         QCOMPARE(model.freshness(0, 1), LinkFreshness::Current);
-        QVERIFY(model.anomalies().empty());
+        QVERIFY(model.failedProbes().empty());
         events.after(1000);
         addProbeResult(events, "b", "a", Verdict::Unreachable);
         model.apply(events.take());
         QCOMPARE(model.freshness(1, 0), LinkFreshness::Current);
-        QCOMPARE(model.anomalies().size(), std::size_t{1});
+        QCOMPARE(model.failedProbes().size(), std::size_t{1});
     }
 
     void exportsOneRecordPerPair() {

@@ -98,20 +98,20 @@ private Q_SLOTS:
         ConnectivityPage view(model);
         view.show();
         const auto& note = *view.findChild<QLabel*>("linksPartitionNote");
-        const auto& title = *view.findChild<QLabel*>("linkProblemsTitle");
+        const auto& title = *view.findChild<QLabel*>("failedProbesTitle");
         auto status = std::make_shared<diagnosis::ClusterStatus>(*StatusBuilder().build());
         status->partitions = {{"a", "b"}, {"c"}};
         EventBuilder builder;
         addProbeResult(builder, "a", "b", Verdict::Reachable);
         model.apply(builder.add(events::StatusUpdated{status}).take());
         QVERIFY(note.isVisible());
-        QCOMPARE(title.text(), "Link problems");
+        QCOMPARE(title.text(), "Failed probes");
         model.apply(builder.add(events::StatusUpdated{StatusBuilder().build()}).take());
         QVERIFY(!note.isVisible());
-        QCOMPARE(title.text(), "Link problems (0)");
+        QCOMPARE(title.text(), "Failed probes (0)");
     }
 
-    void selectsAnomalousLinkFirst() {
+    void selectsFailedProbeFirst() {
         ConnectivityModel model;
         ConnectivityPage view(model);
         view.resize(1000, 600);
@@ -121,9 +121,9 @@ private Q_SLOTS:
         addProbeResult(builder, "b", "a", Verdict::Unreachable);
         addProbeResult(builder, "a", "c", Verdict::Reachable);
         model.apply(builder.take());
-        QCOMPARE(view.findChild<QListWidget*>("linkProblems")->count(), 1);
-        QCOMPARE(view.findChild<QListWidget*>("linkProblems")->item(0)->text(),
-                 QStringLiteral("b ↔ a: some probes fail"));
+        QCOMPARE(view.findChild<QListWidget*>("failedProbes")->count(), 1);
+        QCOMPARE(view.findChild<QListWidget*>("failedProbes")->item(0)->text(),
+                 QStringLiteral("b → a"));
         QCOMPARE(view.findChild<QLabel*>("linkPair")->text(), QStringLiteral("b to a"));
         QCOMPARE(view.findChild<QLabel*>("linkReverse")->text(), QStringLiteral("reachable"));
         QCOMPARE(view.findChild<QLabel*>("linksProgress")->text(), QStringLiteral("3 of 6 pairs"));
