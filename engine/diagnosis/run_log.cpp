@@ -13,10 +13,10 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// An incarnation is unusual if it exceeds the median by both this factor and this difference. A
-/// few restarts and tag updates stay below that.
+/// An incarnation is unusual if it exceeds the median by both this factor and this difference. Up
+/// to three restarts or tag updates stay below that.
 constexpr std::uint64_t kUnusualIncarnationFactor = 4;
-constexpr std::uint64_t kUnusualIncarnationExcess = 10;
+constexpr std::uint64_t kUnusualIncarnationExcess = 4;
 /// A run has one such finding, and no history stores it.
 constexpr const char* kUnexplainedFindingId = "00000000";
 
@@ -102,8 +102,9 @@ void RunLog::add(const Change& change) {
 void RunLog::add(const FindingEvent& event) {
     const Finding& finding = *event.finding;
     if (event.kind == FindingEvent::Kind::Ended && finding.severity != Severity::Info) {
+        // A single run does not repeat every probe, so the end of a finding proves no recovery.
         record(Kind::ResolvedFinding, finding.nodes.empty() ? "" : finding.nodes.front(),
-               phrase("Resolved during the run: {0}", finding.text));
+               phrase("Observed earlier in the run: {0}", finding.text));
     }
 }
 

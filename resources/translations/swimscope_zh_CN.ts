@@ -4,6 +4,18 @@
     <context>
         <name>Engine</name>
         <message>
+            <source>Allow outbound TCP and UDP to the gossip port of {0} in this host's firewall. The same rules can block a node that runs on this host.</source>
+            <translation>请在本机防火墙中放行发往 {0} 的 gossip 端口的 TCP 和 UDP。同样的规则也可能阻断本机上运行的节点。</translation>
+        </message>
+        <message>
+            <source>Observed earlier in the run: {0}</source>
+            <translation>本次运行早些时候观察到：{0}</translation>
+        </message>
+        <message>
+            <source>Rings: each of the {0} groups has its own copy</source>
+            <translation>哈希环：{0} 个分组各有自己的副本</translation>
+        </message>
+        <message>
             <source>large TCP message (only the size was kept)</source>
             <translation>大型 TCP 消息（仅保留了大小）</translation>
         </message>
@@ -860,10 +872,6 @@
         <message>
             <source>The operating system rejected outbound traffic: {0}</source>
             <translation>操作系统拒绝了出站流量：{0}</translation>
-        </message>
-        <message>
-            <source>Allow outbound TCP and UDP to the gossip port in this host&apos;s firewall. This is not a cluster problem.</source>
-            <translation>请在本机防火墙中放行发往 Gossip 端口的出站 TCP 和 UDP 流量。这不是集群的问题。</translation>
         </message>
         <message>
             <source>Connection lost: this host has no network</source>
@@ -7840,10 +7848,6 @@
         <message>
             <source>No node responded during a part of the run</source>
             <translation>本次运行期间曾有一段时间没有节点响应</translation>
-        </message>
-        <message>
-            <source>Resolved during the run: {0}</source>
-            <translation>已在本次运行期间解决：{0}</translation>
         </message>
         <message>
             <source>{0} has incarnation {1}, and the median is {2}. Refuted suspicions, restarts and metadata updates increase it.</source>

@@ -88,6 +88,14 @@ class DiagnosisHostsTest(DiagnosisCase):
         self.wait_diagnosis(self.start_poller(agents[0]), "bad-advertise-address", "c",
                             running_nodes="abc")
 
+    def test_all_nodes_advertise_loopback(self):
+        options = [f"-advertise=127.0.0.1:{PORT}"]
+        seed = SerfAgent("a", self.network.address(), options=options)
+        for name in "bc":
+            SerfAgent(name, self.network.address(), [seed.address], options=options)
+        found = active_problems(active_findings(CliRun("status", seed.address).objects))
+        self.assertEqual({f["cause"] for f in found}, {"bad-advertise-address"}, describe(found))
+
     def test_hostile_member_list_causes_no_connections(self):
         unreachable = [row(f"x-{i}", f"10.200.{i // 250}.{i % 250 + 1}") for i in range(2000)]
         fake = FakeNode(self, self.network.CONSOLE,

@@ -45,16 +45,34 @@ std::vector<base::IpAddress> listVerifiedAddresses(const Evidence& evidence) {
     return verified;
 }
 
-/// A cluster that runs entirely on loopback is a test setup, so loopback addresses are invalid only
-/// beside routable ones.
+/// Returns true if a node on another host advertises a loopback address and port that a peer
+/// advertises too. Processes on one host would need different ports.
+bool isLoopbackSharedByHosts(const ClusterSnapshot& snapshot) {
+    const auto& collisions = snapshot.memberIndex().addressCollisions;
+    return std::ranges::any_of(collisions, [&](std::size_t member) {
+        const MemberStatus& status = snapshot.status(member);
+        const Reachability* reach = snapshot.reachability().find(status.name());
+        const bool isRemote = reach && reach->fetchedAt() && !reach->fetchedFrom().ip.isLoopback();
+        const auto sharesAddress = [&](std::size_t peer) {
+            return peer != member && isComparable(snapshot.status(peer)) &&
+                   snapshot.status(peer).address() == status.address();
+        };
+        return isRemote && status.address().ip.isLoopback() &&
+               std::ranges::any_of(collisions, sharesAddress);
+    });
+}
+
+/// A cluster that runs entirely on one host is a test setup, so loopback addresses are invalid only
+/// in a cluster with several hosts.
 void addInvalidAddressFacts(const ClusterSnapshot& snapshot, Evidence& evidence) {
     const MemberIndex& index = snapshot.memberIndex();
-    const bool hasRoutable =
-        snapshot.memberCount() > index.undialableOrAbsent.size() + index.loopbackCount;
+    const bool hasSeveralHosts =
+        snapshot.memberCount() > index.undialableOrAbsent.size() + index.loopbackCount ||
+        isLoopbackSharedByHosts(snapshot);
     for (const std::size_t member : index.undialableOrAbsent) {
         evidence.node(snapshot, member);
     }
-    if (hasRoutable && index.loopbackCount > 0) {
+    if (hasSeveralHosts && index.loopbackCount > 0) {
         for (std::size_t member = 0; member < snapshot.memberCount(); ++member) {
             if (snapshot.status(member).address().ip.isLoopback()) {
                 evidence.node(snapshot, member);
@@ -67,7 +85,7 @@ void addInvalidAddressFacts(const ClusterSnapshot& snapshot, Evidence& evidence)
                               snapshot.responderCount() > 1;
         const auto isInvalid = [&](const base::IpAddress& ip) {
             if (ip.isLoopback()) {
-                return hasRoutable || isRemote;
+                return hasSeveralHosts || isRemote;
             }
             return !isUnicastAddress(ip);
         };

@@ -42,7 +42,7 @@ bool hasConfirmedPollFailure(const ClusterSnapshot& snapshot, const MemberStatus
 }
 
 Phrase describeDeadReports(const MemberStatus& status, const Tally& tally) {
-    const Phrase observers = formatObserverCount(tally.total());
+    const Phrase observers = formatObserverCount(status.observerCount());
     if (status.incarnation() == swim::kMaxIncarnation) {
         return phrase("{0} is marked dead by {1} of {2} (maximum incarnation, cannot refute)",
                       status.name(), tally.dead, observers);
@@ -107,7 +107,7 @@ private:
         if (tally.suspect > 0) {
             addSymptom(Fact::ReportedSuspect,
                        phrase("{0} is suspected by {1} of {2}", status.name(), tally.suspect,
-                              formatObserverCount(tally.total())),
+                              formatObserverCount(status.observerCount())),
                        ensureFirstReportTimes()[m_member].suspect, suspecter);
         } else if (tally.dead == 0) {
             checkGossipSuspicions(status);
@@ -166,7 +166,7 @@ private:
         }
         addSymptom(Fact::ReportedDead,
                    phrase("{0} is responding but is marked as left by {1} of {2}", status.name(),
-                          reporters, formatObserverCount(sides.total())),
+                          reporters, formatObserverCount(status.observerCount())),
                    first);
     }
 
@@ -244,7 +244,7 @@ private:
             addSymptom(
                 Fact::Missing,
                 phrase("{0} is not listed by {1} of {2} ({3})", status.name(), without.size(),
-                       formatObserverCount(sides.total()),
+                       formatObserverCount(status.observerCount()),
                        formatList(m_snapshot.responderNames(without))),
                 earliestReportTime(without),
                 without.size() == 1 ? m_snapshot.responderName(without.front()) : std::string());

@@ -36,7 +36,14 @@ std::vector<std::string> listUndecodedKeys(const ObservationStore& store) {
     return {keys.begin(), keys.end()};
 }
 
-Check checkRings(const DskitTracker& dskit, const std::vector<std::string>& undecoded) {
+Check checkRings(const DskitTracker& dskit, const ClusterStatus& status,
+                 const std::vector<std::string>& undecoded) {
+    // The merged ring would count instances that no single group can use.
+    if (!status.partitions.empty()) {
+        return {Check::Kind::Product, Check::State::Failed,
+                phrase("Rings: each of the {0} groups has its own copy", status.partitions.size()),
+                "ring"};
+    }
     std::vector<Phrase> parts;
     for (const PartitionRing& ring : dskit.partitionRings()) {
         if (parts.size() < kMaxSummarizedRings) {
@@ -323,7 +330,7 @@ void DskitTracker::summarize(const ClusterStatus& status, const ObservationStore
         addFailure(
             phrase("Rings: only one ingester, so writes fail unless the replication factor is 1"));
     } else if (!rings().empty() || !partitionRings().empty()) {
-        summary.checks.push_back(checkRings(*this, listUndecodedKeys(store)));
+        summary.checks.push_back(checkRings(*this, status, listUndecodedKeys(store)));
     }
     if (rings().empty() && partitionRings().empty()) {
         return;

@@ -1714,7 +1714,7 @@ TEST(Analyzer, ReportsRespondingNodeThatPeersListAsLeft) {
         });
     }
     EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::Suspected),
-                                  "c is responding but is marked as left by 2 of 2 nodes"));
+                                  "c is responding but is marked as left by 2 of 3 nodes"));
     EXPECT_FALSE(scenario.status().headline.isHealthy());
 }
 

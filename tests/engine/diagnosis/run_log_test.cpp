@@ -27,8 +27,8 @@ protected:
 };
 
 TEST_F(RunLogTest, SteadyClusterHasNoFinding) {
-    EXPECT_FALSE(poll(wire::NodeState::Alive, 6));
-    EXPECT_FALSE(poll(wire::NodeState::Alive, 6));
+    EXPECT_FALSE(poll(wire::NodeState::Alive, 4));
+    EXPECT_FALSE(poll(wire::NodeState::Alive, 4));
 }
 
 TEST_F(RunLogTest, IgnoresNodeThatLeftBeforeTheRun) {
@@ -45,9 +45,9 @@ TEST_F(RunLogTest, ReportsRefutedSuspicionAsInfo) {
 }
 
 TEST_F(RunLogTest, ReportsHighIncarnation) {
-    const auto finding = poll(wire::NodeState::Alive, 40);
+    const auto finding = poll(wire::NodeState::Alive, 6);
     ASSERT_TRUE(finding);
-    EXPECT_TRUE(test::evidenceContains(&*finding, "x has incarnation 40, and the median is 1"));
+    EXPECT_TRUE(test::evidenceContains(&*finding, "x has incarnation 6, and the median is 1"));
 }
 
 TEST_F(RunLogTest, OmitsWhatAFindingExplains) {

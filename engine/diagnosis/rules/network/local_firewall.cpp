@@ -22,8 +22,10 @@ void reportLocalFirewall(const RuleContext& context, Reporter& out) {
         .text(phrase("Firewall on this host blocks traffic to {0}", formatList(names)))
         .evidence(phrase("The operating system rejected outbound traffic: {0}",
                          context.snapshot.reachability().find(names.front())->failure()->reason))
-        .advice(phrase("Allow outbound TCP and UDP to the gossip port in this host's firewall. "
-                       "This is not a cluster problem."))
+        .advice(
+            phrase("Allow outbound TCP and UDP to the gossip port of {0} in this host's firewall. "
+                   "The same rules can block a node that runs on this host.",
+                   formatList(names)))
         .affected(names);
 }
 

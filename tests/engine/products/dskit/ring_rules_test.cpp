@@ -284,6 +284,23 @@ TEST(RingRules, RestartAtTheSameAddressRaisesNoFinding) {
     EXPECT_EQ(scenario.status().successors.at("c-00000000"), "c-00000001");
 }
 
+TEST(RingRules, IngestersOfDisjointGroupsAreNotSummed) {
+    test::AnalyzerFixture scenario;
+    for (std::uint64_t now = kRingStart; now < kRingStart + 60; now += 5) {
+        scenario.wait(5s);
+        for (const std::string name : {"a", "b", "c"}) {
+            test::RingBuilder ring("collectors/ring");
+            ring.instance(name, test::addressForName(name).toString(), kRingActive, "", now);
+            scenario.pollRound({name}, [&](test::ViewBuilder& view) { view.state(ring.build()); });
+        }
+        scenario.status();
+    }
+    const auto text = [](const Check& check) { return check.text.english(); };
+    EXPECT_EQ(std::ranges::count(scenario.status().checks,
+                                 "Rings: each of the 3 groups has its own copy", text),
+              1);
+}
+
 TEST(RingRules, LastIngesterIsNeverHealthy) {
     for (const bool hasSeenTombstone : {true, false}) {
         test::AnalyzerFixture scenario;
