@@ -4,16 +4,240 @@
     <context>
         <name>Engine</name>
         <message>
+            <source>Add the gossip key of {0} to Swimscope. None of the configured keys decrypts the responses.</source>
+            <translation>请将 {0} 的 gossip 密钥添加到 Swimscope。已配置的密钥都无法解密其响应。</translation>
+        </message>
+        <message>
+            <source>Allow UDP on the gossip port between all nodes, starting with {0}. Without UDP, gossip spreads only through push/pull.</source>
+            <translation>请在所有节点之间放行 gossip 端口的 UDP，先从 {0} 开始。没有 UDP 时，gossip 只能通过推拉同步传播。</translation>
+        </message>
+        <message>
+            <source>Allow UDP on the gossip port between {0} and its peers, in both directions. Without UDP, gossip spreads only through push/pull.</source>
+            <translation>请在 {0} 与其他节点之间双向放行 gossip 端口的 UDP。没有 UDP 时，gossip 只能通过推拉同步传播。</translation>
+        </message>
+        <message>
             <source>Allow outbound TCP and UDP to the gossip port of {0} in this host's firewall. The same rules can block a node that runs on this host.</source>
             <translation>请在本机防火墙中放行发往 {0} 的 gossip 端口的 TCP 和 UDP。同样的规则也可能阻断本机上运行的节点。</translation>
+        </message>
+        <message>
+            <source>Check routing and firewalls between the group of {0} and the other nodes. Do not remove any node.</source>
+            <translation>请检查 {0} 所在分组与其他节点之间的路由和防火墙。不要移除任何节点。</translation>
+        </message>
+        <message>
+            <source>Check routing and firewalls between the group of {0} and the other nodes. {1}</source>
+            <translation>请检查 {0} 所在分组与其他节点之间的路由和防火墙。{1}</translation>
+        </message>
+        <message>
+            <source>Check routing, firewalls and packet loss between {0}. Do not remove any node.</source>
+            <translation>请检查 {0} 之间的路由、防火墙和丢包情况。不要移除任何节点。</translation>
+        </message>
+        <message>
+            <source>Check that a node runs at {0} and that the firewalls allow the gossip port. No member list has a node there.</source>
+            <translation>请检查 {0} 上是否有节点运行，以及防火墙是否放行 gossip 端口。所有成员表中都没有位于该处的节点。</translation>
+        </message>
+        <message>
+            <source>Check that gossip reaches {0}. Expect duplicate notifications until it does.</source>
+            <translation>请检查 gossip 能否到达 {0}。在此之前可能出现重复通知。</translation>
+        </message>
+        <message>
+            <source>Check that the firewalls of the nodes and of this host allow UDP on the gossip port. To locate the block, run Swimscope on a cluster host.</source>
+            <translation>请检查各节点和本机的防火墙是否放行 gossip 端口的 UDP。要定位阻断位置，请在集群主机上运行 Swimscope。</translation>
+        </message>
+        <message>
+            <source>Check that the firewalls of {0} allow inbound TCP and UDP on the gossip port, then the routes and the VPN of this host. If the peers log failed push/pulls, they are blocked too.</source>
+            <translation>请检查 {0} 的防火墙是否放行 gossip 端口的入站 TCP 和 UDP，再检查本机的路由和 VPN。如果其他节点的日志中有推拉同步失败，则它们也被阻断。</translation>
+        </message>
+        <message>
+            <source>Check that the node at {0} has the -memberlist.cluster-label of its peers. Set that label in the connection settings (CLI: --label).</source>
+            <translation>请检查 {0} 处节点的 -memberlist.cluster-label 是否与其他节点一致，并在连接设置中填写该值。</translation>
+        </message>
+        <message>
+            <source>Check that the node at {0} has the label of its peers, which is NAMESPACE/NAME with prometheus-operator. Set that label in the connection settings (CLI: --label).</source>
+            <translation>请检查 {0} 处节点的集群标签（label）是否与其他节点一致（prometheus-operator 使用 NAMESPACE/NAME），并在连接设置中填写该标签。</translation>
+        </message>
+        <message>
+            <source>Check that the other replicas can reach {0} over both TCP and UDP. The next successful push/pull repairs the silences.</source>
+            <translation>请检查其他副本能否通过 TCP 和 UDP 访问 {0}。下一次成功的推拉同步会修复静默。</translation>
+        </message>
+        <message>
+            <source>Check that {0} listens on the gossip port of its own address, and that the network policies allow that port. In its namespace, run: kubectl logs {0}</source>
+            <translation>请检查 {0} 是否在自身地址的 gossip 端口上监听，以及网络策略是否放行该端口。在其命名空间中运行：kubectl logs {0}</translation>
+        </message>
+        <message>
+            <source>Check the IPv{0} connectivity of this host and of the other nodes. If they lack it, set advertise addresses of one IP version on all nodes.</source>
+            <translation>请检查本机和其他节点的 IPv{0} 连通性。如果不通，请为所有节点设置同一 IP 版本的通告地址。</translation>
+        </message>
+        <message>
+            <source>Check the address, routing and firewalls. If the host is down, use the address of another node.</source>
+            <translation>请检查地址、路由和防火墙。如果该主机已宕机，请使用其他节点的地址。</translation>
+        </message>
+        <message>
+            <source>Check the advertise addresses of {0} and of the node that responds in its place. The address was reassigned or is advertised by mistake.</source>
+            <translation>请检查 {0} 以及代替它响应的节点的通告地址。该地址已被重新分配，或被错误地通告。</translation>
+        </message>
+        <message>
+            <source>Check the advertise addresses, unless this host is behind NAT or a port forward. To examine the other nodes, run Swimscope in the cluster's network.</source>
+            <translation>除非本机位于 NAT 或端口转发之后，否则请检查通告地址。要检查其他节点，请在集群网络内运行 Swimscope。</translation>
+        </message>
+        <message>
+            <source>Check the clocks of this host and of the replicas. If they are right, export the other silences, stop all replicas at the same time and delete their stored silences.</source>
+            <translation>请检查本机和各副本的时钟。如果时钟正确，请导出其他静默，同时停止所有副本并删除其存储的静默。</translation>
+        </message>
+        <message>
+            <source>Check the clocks of this host and of the replicas. If they are right, stop all replicas at the same time and delete their stored notification logs, which cause missing or duplicate notifications.</source>
+            <translation>请检查本机和各副本的时钟。如果时钟正确，请同时停止所有副本并删除其存储的通知日志，这些日志会导致通知缺失或重复。</translation>
+        </message>
+        <message>
+            <source>Check the clocks of {0} and of this host. If they are right, wait until that date, move the ring to a new key prefix, or stop all gossip members at the same time.</source>
+            <translation>请检查 {0} 和本机的时钟。如果时钟正确，请等到该日期、将哈希环迁移到新的键前缀，或同时停止所有 gossip 成员。</translation>
+        </message>
+        <message>
+            <source>Check the firewalls, routes and NAT on the links {0}. Other nodes relay their gossip and probes.</source>
+            <translation>请检查链路 {0} 上的防火墙、路由和 NAT。其他节点会转发它们的 gossip 和探测。</translation>
+        </message>
+        <message>
+            <source>Check the inbound and outbound firewall rules and the routes of {0} for {1}.</source>
+            <translation>请检查 {0} 上针对 {1} 的入站、出站防火墙规则和路由。</translation>
+        </message>
+        <message>
+            <source>Check the join addresses and network policies of {0}, and that the Service for joining is headless and sets publishNotReadyAddresses. For join errors, run in its namespace: kubectl logs {0}</source>
+            <translation>请检查 {0} 的加入地址和网络策略，并确认用于加入的 Service 为 headless 且设置了 publishNotReadyAddresses。要查看加入错误，请在其命名空间中运行：kubectl logs {0}</translation>
+        </message>
+        <message>
+            <source>Check the join addresses of {0}, and join it to {1}. If that fails, check the network between them.</source>
+            <translation>请检查 {0} 的加入地址，并让它加入 {1}。如果失败，请检查两者之间的网络。</translation>
+        </message>
+        <message>
+            <source>Check the join addresses of {0}, and run "{1}" there. If that fails, check the network to its peers.</source>
+            <translation>请检查 {0} 的加入地址，并在该节点上运行“{1}”。如果失败，请检查它到其他节点的网络。</translation>
+        </message>
+        <message>
+            <source>Check the join addresses of {0}. If the groups are separate clusters, connect to each one separately.</source>
+            <translation>请检查 {0} 的加入地址。如果各分组是独立的集群，请分别连接。</translation>
+        </message>
+        <message>
+            <source>Check the join addresses of {0}. If the groups belong to one cluster, join a node of each group to group 1.</source>
+            <translation>请检查 {0} 的加入地址。如果各分组属于同一集群，请让每个分组中的一个节点加入第 1 组。</translation>
+        </message>
+        <message>
+            <source>Check the join addresses of {0}. If the groups belong to one cluster, run "{1}" on a node outside group 1.</source>
+            <translation>请检查 {0} 的加入地址。如果各分组属于同一集群，请在第 1 组以外的节点上运行“{1}”。</translation>
+        </message>
+        <message>
+            <source>Check the links and rate limits between the group of {0} and the other nodes. Do not remove any node.</source>
+            <translation>请检查 {0} 所在分组与其他节点之间的链路和限速。不要移除任何节点。</translation>
+        </message>
+        <message>
+            <source>Check the logs of {0} for dropped gossip, and the network path to the instances. Do not remove the instances, because their heartbeats are current.</source>
+            <translation>请检查 {0} 的日志中是否有被丢弃的 gossip，并检查到各实例的网络路径。这些实例的心跳是最新的，不要移除。</translation>
+        </message>
+        <message>
+            <source>Check the metric alertmanager_cluster_messages_queued on each replica. If it grows, lower cluster.gossip-interval and cluster.pushpull-interval, or send fewer notifications.</source>
+            <translation>请检查每个副本的 alertmanager_cluster_messages_queued 指标。如果它持续增长，请调低 cluster.gossip-interval 和 cluster.pushpull-interval，或减少通知数量。</translation>
+        </message>
+        <message>
+            <source>Check the network between the largest group and {0}. Do not remove a running ingester.</source>
+            <translation>请检查最大分组与 {0} 之间的网络。不要移除正在运行的 ingester。</translation>
+        </message>
+        <message>
+            <source>Check the network between {0} and its peers on the gossip port, and do not remove the node. {1}</source>
+            <translation>请检查 {0} 与其他节点之间 gossip 端口的网络，不要移除该节点。{1}</translation>
+        </message>
+        <message>
+            <source>Check the network of {0} and the other flapping nodes for packet loss and short outages, and check for load that affects all of them.</source>
+            <translation>请检查 {0} 及其他抖动节点的网络是否存在丢包和短暂中断，并检查是否有影响所有这些节点的负载。</translation>
+        </message>
+        <message>
+            <source>Check the processes of {0}, and that no firewall is blocking this host. Connections succeeded earlier but are now refused.</source>
+            <translation>请检查 {0} 的进程，并确认没有防火墙阻断本机。连接之前成功过，但现在被拒绝。</translation>
+        </message>
+        <message>
+            <source>Check whether a key rotation is in progress on {0}, and complete it. Do not remove a key while a node uses it.</source>
+            <translation>请检查 {0} 是否正在轮换密钥，并完成轮换。不要移除仍有节点使用的密钥。</translation>
+        </message>
+        <message>
+            <source>Check whether an upgrade is in progress on {0}, and complete it.</source>
+            <translation>请检查 {0} 是否正在升级，并完成升级。</translation>
+        </message>
+        <message>
+            <source>Check whether the hosts of {0} are up. If they are, check routing and firewalls between them and the rest of the cluster.</source>
+            <translation>请检查 {0} 的主机是否在运行。如果在运行，请检查它们与集群其余部分之间的路由和防火墙。</translation>
+        </message>
+        <message>
+            <source>Check whether this cluster should include {0}. If not, set a separate label or gossip key for each cluster.</source>
+            <translation>请检查此集群是否应包含 {0}。如果不应包含，请为每个集群设置不同的集群标签（label）或 gossip 密钥。</translation>
+        </message>
+        <message>
+            <source>Check whether this host can reach {0}. If not, connect through a host that can (CLI: --via 'ssh HOST').</source>
+            <translation>请检查本机能否访问 {0}。如果不能，请通过能访问的主机连接。</translation>
+        </message>
+        <message>
+            <source>Check whether {0} are one renamed agent, or were started from a copied image or data directory. Do not delete the ID of a server: it is the server's Raft identity.</source>
+            <translation>请检查 {0} 是同一个改过名的 agent，还是从复制的镜像或数据目录启动的。不要删除服务器的 ID：它是服务器的 Raft 身份。</translation>
+        </message>
+        <message>
+            <source>Check whether {0} are separate nodes. If they are, set distinct names, because DNS and Consul ignore case.</source>
+            <translation>请检查 {0} 是否为不同的节点。如果是，请设置可区分的名称，因为 DNS 和 Consul 不区分大小写。</translation>
+        </message>
+        <message>
+            <source>Check whether {0} is running at both addresses, and if so, rename one process. Otherwise, the node has moved and some peers still list its old address.</source>
+            <translation>请检查 {0} 是否同时在两个地址上运行；如果是，请重命名其中一个进程。否则说明节点已迁移，而部分节点仍记录着旧地址。</translation>
         </message>
         <message>
             <source>Observed earlier in the run: {0}</source>
             <translation>本次运行早些时候观察到：{0}</translation>
         </message>
         <message>
+            <source>Restore {0}. Select Forget on the ring page only for an ingester that is permanently gone.</source>
+            <translation>请恢复 {0}。仅当 ingester 已永久下线时，才在哈希环页面上选择 Forget。</translation>
+        </message>
+        <message>
             <source>Rings: each of the {0} groups has its own copy</source>
             <translation>哈希环：{0} 个分组各有自己的副本</translation>
+        </message>
+        <message>
+            <source>Set a unique address and advertise address for each of {0}. Do not remove the nodes, because they are still running.</source>
+            <translation>请为 {0} 分别设置唯一的地址和通告地址。这些节点仍在运行，不要移除。</translation>
+        </message>
+        <message>
+            <source>Set a unique instance_id for each process that uses {0}. If two installations have merged, set a separate memberlist.cluster_label for each instead, and restart all nodes.</source>
+            <translation>请为每个使用 {0} 的进程设置唯一的 instance_id。如果是两套部署发生了合并，请改为分别设置 memberlist.cluster_label 并重启所有节点。</translation>
+        </message>
+        <message>
+            <source>Set a unique node name for each process that uses {0}.</source>
+            <translation>请为每个使用名称 {0} 的进程设置唯一的节点名称。</translation>
+        </message>
+        <message>
+            <source>Set instance_addr or instance_interface_names on {0}, so that each instance registers a unique address that its peers can reach.</source>
+            <translation>请在 {0} 上设置 instance_addr 或 instance_interface_names，使每个实例注册唯一且其他节点可访问的地址。</translation>
+        </message>
+        <message>
+            <source>Set the cluster's current gossip key on the node at {0}, also in any keyring file (Consul: serf/local.keyring), and restart the node. If its key is the new key of a rotation, add that key to Swimscope instead.</source>
+            <translation>请在 {0} 处的节点及其密钥环文件（Consul：serf/local.keyring）中设置集群当前的 gossip 密钥，然后重启该节点。如果它用的是轮换中的新密钥，请改为将该密钥添加到 Swimscope。</translation>
+        </message>
+        <message>
+            <source>Set the cluster's current gossip key on {0}, or on the other nodes if their key is the retired one. Also replace any keyring file there (Consul: serf/local.keyring), because it overrides the configured key.</source>
+            <translation>请在 {0} 上设置集群当前的 gossip 密钥；如果已停用的是其他节点的密钥，则在其他节点上设置。同时替换其密钥环文件（Consul：serf/local.keyring），因为该文件优先于配置的密钥。</translation>
+        </message>
+        <message>
+            <source>Set the key that 'serf keys -list' or 'consul keyring -list' shows, or a Go SecretKey as Base64, in the connection settings (CLI: --key-file or --remote-key-file).</source>
+            <translation>请在连接设置中填写“serf keys -list”或“consul keyring -list”显示的密钥，或 Base64 编码的 Go SecretKey。</translation>
+        </message>
+        <message>
+            <source>Set the same organizations on replicas that should work together, and run Grafana and Prometheus Alertmanagers in separate clusters. Until then, each group sends its own copy of every notification.</source>
+            <translation>请为需要协同工作的副本设置相同的组织，并将 Grafana 和 Prometheus 的 Alertmanager 放在不同集群中。在此之前，每个分组都会各自发送一份通知。</translation>
+        </message>
+        <message>
+            <source>Then join the nodes again, unless the application rejoins periodically.</source>
+            <translation>然后重新加入这些节点，除非应用会定期重新加入。</translation>
+        </message>
+        <message>
+            <source>Then restart the separated pods unless memberlist.rejoin_interval is set, and keep their ring entries.</source>
+            <translation>然后重启被隔开的 Pod（已设置 memberlist.rejoin_interval 的除外），并保留其哈希环条目。</translation>
+        </message>
+        <message>
+            <source>Upgrade or reconfigure {0}. All joins and push/pull syncs fail until each incompatible node is corrected or reaped.</source>
+            <translation>请升级或重新配置 {0}。在所有不兼容的节点被修正或清除之前，加入和推拉同步都会失败。</translation>
         </message>
         <message>
             <source>large TCP message (only the size was kept)</source>
@@ -126,6 +350,10 @@
         <message>
             <source>(no name)</source>
             <translation>（无名称）</translation>
+        </message>
+        <message>
+            <source>{0} If the key is right, set the label (CLI: --label).</source>
+            <translation>{0}如果密钥正确，请设置集群标签（label）。</translation>
         </message>
         <message>
             <source>{0} more</source>
@@ -762,10 +990,6 @@
             <translation>通告地址互换：{0} 与 {1}</translation>
         </message>
         <message>
-            <source>Set each node&apos;s advertise address to the address of its own host.</source>
-            <translation>请将每个节点的通告地址设为其所在主机的地址。</translation>
-        </message>
-        <message>
             <source>Restart {0}. If it is permanently gone, no action is needed because the cluster reaps it automatically.</source>
             <translation>请重启 {0}。如果它已永久下线，则无需处理，集群会自动将其清除。</translation>
         </message>
@@ -802,10 +1026,6 @@
             <translation>每个地址上都有一个独立进程以此名称响应，并通告该地址</translation>
         </message>
         <message>
-            <source>Set a unique node name for each process.</source>
-            <translation>请为每个进程设置唯一的节点名称。</translation>
-        </message>
-        <message>
             <source>Port forward or load balancer: {0}</source>
             <translation>端口转发或负载均衡器：{0}</translation>
         </message>
@@ -830,10 +1050,6 @@
             <translation>地址 {0} 原属于 {1}，现由 {2} 使用</translation>
         </message>
         <message>
-            <source>Check whether all these nodes belong in one cluster. If they do not, set a separate label or gossip key for each cluster.</source>
-            <translation>请检查这些节点是否都应属于同一个集群。如果不是，请为每个集群设置各自的标签（label）或 Gossip 密钥。</translation>
-        </message>
-        <message>
             <source>Node left but is still running: {0}</source>
             <translation>节点已离开但仍在运行：{0}</translation>
         </message>
@@ -850,20 +1066,12 @@
             <translation>这些名称仅在大小写、空白或不可见字符上有差别</translation>
         </message>
         <message>
-            <source>Check whether these are separate nodes. If they are, set distinct names, because DNS and Consul ignore case.</source>
-            <translation>请检查它们是否为不同的节点。如果是，请设置可区分的名称，因为 DNS 和 Consul 不区分大小写。</translation>
-        </message>
-        <message>
             <source>Duplicate node ID: {0}</source>
             <translation>节点 ID 重复：{0}</translation>
         </message>
         <message>
             <source>Node ID: {0}</source>
             <translation>节点 ID：{0}</translation>
-        </message>
-        <message>
-            <source>Check whether these are separate agents that were started from a copied image or data directory. A renamed agent also keeps its ID. Do not delete the ID of a server: it is the server&apos;s Raft identity.</source>
-            <translation>请检查它们是否为从复制的镜像或数据目录启动的不同 agent。改名后的 agent 也会保留其 ID。不要删除服务器的 ID：它是该服务器的 Raft 身份。</translation>
         </message>
         <message>
             <source>Firewall on this host blocks traffic to {0}</source>
@@ -944,18 +1152,6 @@
             <translation>请等待约一分钟，让其他节点清除旧条目。</translation>
         </message>
         <message>
-            <source>Add the gossip key that these nodes use. None of the configured keys decrypts their responses.</source>
-            <translation>请添加这些节点使用的 Gossip 密钥。已配置的密钥均无法解密其响应。</translation>
-        </message>
-        <message>
-            <source>Check that the processes are still running and that no firewall is blocking this host. Connections to {0} of these nodes succeeded earlier but are now refused. Peers take some time to detect a failure.</source>
-            <translation>请检查这些进程是否仍在运行，或是否有防火墙拒绝本机。其中 {0} 个节点此前有响应，现在拒绝连接。其他节点需要一段时间才能检测到故障。</translation>
-        </message>
-        <message>
-            <source>Check whether these addresses are reachable from this host. If not, connect through a host that reaches them (CLI: --via &apos;ssh HOST&apos;). The results do not include the member views of these nodes.</source>
-            <translation>请检查本机能否访问这些地址。如果不能，请通过能够访问它们的主机连接。当前结果不包含这些节点的成员视图。</translation>
-        </message>
-        <message>
             <source>Cannot poll {0}: {1}</source>
             <translation>无法轮询 {0}：{1}</translation>
         </message>
@@ -1004,10 +1200,6 @@
             <translation>请检查 {0} 的日志和线程转储，确认是否有事件处理函数或委托被阻塞。只有在其持续阻塞时才需要重启。</translation>
         </message>
         <message>
-            <source>Check whether a node is running at both addresses. If so, rename one of them. Otherwise, the node has moved and some peers still list its old address.</source>
-            <translation>请检查两个地址上是否都有节点在运行。如果是，请为其中一个改名；否则说明该节点已迁移，而部分节点仍列着其旧地址。</translation>
-        </message>
-        <message>
             <source>NAT or wrong advertise address: {0}</source>
             <translation>存在 NAT 或通告地址错误：{0}</translation>
         </message>
@@ -1022,10 +1214,6 @@
         <message>
             <source>Set the advertise address of {0} to one that its peers can reach.</source>
             <translation>请将 {0} 的通告地址设为其他节点可以访问的地址。</translation>
-        </message>
-        <message>
-            <source>Check the advertise addresses of both nodes. The address was reassigned or is advertised by mistake.</source>
-            <translation>请检查这两个节点的通告地址。该地址已被重新分配，或被错误通告。</translation>
         </message>
         <message>
             <source>gossip from {0}</source>
@@ -1094,10 +1282,6 @@
             <translation>{0}：Grafana 组织 {1}</translation>
         </message>
         <message>
-            <source>Check that the replica is receiving gossip. Expect duplicate notifications until it does.</source>
-            <translation>请检查该副本能否收到 Gossip。在此之前会出现重复通知。</translation>
-        </message>
-        <message>
             <source>Alertmanager replicas share no state (different organizations)</source>
             <translation>Alertmanager 副本之间不共享状态（组织不同）</translation>
         </message>
@@ -1140,10 +1324,6 @@
         <message>
             <source>Configured key #{0} decrypts responses from {1}</source>
             <translation>已配置的第 {0} 个密钥可解密 {1} 的响应</translation>
-        </message>
-        <message>
-            <source>Complete the upgrade if one is in progress.</source>
-            <translation>如果正在升级，请完成升级。</translation>
         </message>
         <message numerus="yes">
             <source>Key mismatch: {0} cannot decrypt messages from their peers</source>
@@ -3876,10 +4056,6 @@
             <translation>哈希环地址重复：{0}（{1}）</translation>
         </message>
         <message>
-            <source>Set instance_addr or instance_interface_names so that each instance registers a unique address that its peers can reach.</source>
-            <translation>请设置 instance_addr 或 instance_interface_names，使每个实例注册唯一且其他实例可访问的地址。</translation>
-        </message>
-        <message>
             <source>Last heartbeat: {0}</source>
             <translation>最近一次心跳：{0}</translation>
         </message>
@@ -3900,10 +4076,6 @@
             <translation>密钥不一致：{0} 使用不同的主密钥</translation>
         </message>
         <message>
-            <source>Complete the key rotation if one is in progress. Do not remove a key while a node uses it.</source>
-            <translation>如果正在轮换密钥，请完成轮换。请勿移除仍有节点在使用的密钥。</translation>
-        </message>
-        <message>
             <source>The node at {0} is running, but it encrypts with a key that is not configured. The configured keys work for other nodes.</source>
             <translation>{0} 上的节点正在运行，但其加密所用的密钥未在 Swimscope 中配置。已配置的密钥可用于其他节点。</translation>
         </message>
@@ -3914,10 +4086,6 @@
         <message>
             <source>Remove the label from the connection settings (CLI: --label) if the cluster uses none. Otherwise set the cluster&apos;s label on this node.</source>
             <translation>如果集群不使用标签（label），请从连接设置中删除标签；否则请在该节点上设置集群的标签。</translation>
-        </message>
-        <message>
-            <source>Check the node&apos;s -memberlist.cluster-label. If its peers have another label, correct the node. Otherwise set that label in the connection settings (CLI: --label).</source>
-            <translation>请检查该节点的 -memberlist.cluster-label。如果其对等节点使用其他标签（label），请更正该节点；否则请在连接设置中填写该标签。</translation>
         </message>
         <message>
             <source>Label mismatch: cannot poll {0}</source>
@@ -3992,10 +4160,6 @@
             <translation>本机没有到 {1} 的 IPv{0} 路由</translation>
         </message>
         <message>
-            <source>Check the IPv{0} connectivity of this host and of the other nodes. If they lack it, set advertise addresses of one IP version on all nodes. A peer that cannot send a probe may keep listing a node as alive.</source>
-            <translation>请检查本机及其他节点的 IPv{0} 连通性。如果不通，请为所有节点设置同一 IP 版本的通告地址。无法发出探测的节点可能会一直将目标节点列为存活。</translation>
-        </message>
-        <message>
             <source>{0} advertises {1}</source>
             <translation>{0} 通告的地址是 {1}</translation>
         </message>
@@ -4044,10 +4208,6 @@
             <translation>这些节点同时运行，且通告了相同的地址</translation>
         </message>
         <message>
-            <source>Set a unique address and advertise address on each host. Do not remove the nodes, because they are still running.</source>
-            <translation>请为每台主机设置唯一的地址和通告地址。这些节点仍在运行，请勿移除。</translation>
-        </message>
-        <message>
             <source>The names that respond at the address in further polls</source>
             <translation>后续轮询中在该地址响应的节点名称</translation>
         </message>
@@ -4074,10 +4234,6 @@
         <message>
             <source>Use this address only as a seed. Connect to each node at its own address to be sure which node responds.</source>
             <translation>请仅将此地址用作种子。请通过各节点自身的地址连接，以确定响应的是哪个节点。</translation>
-        </message>
-        <message>
-            <source>Set the same organizations on replicas that should work together. Run Grafana and Prometheus Alertmanagers in separate clusters, because they never share state. Until then, each group sends its own copy of every notification.</source>
-            <translation>请为需要协同工作的副本配置相同的组织。Grafana 与 Prometheus 的 Alertmanager 从不共享状态，请将它们放在不同的集群中。在此之前，每组副本都会各自发送全部通知。</translation>
         </message>
         <message>
             <source>Two clusters merged</source>
@@ -4144,10 +4300,6 @@
             <translation>agent 会重试连接故障节点，网络恢复后将自动合并。</translation>
         </message>
         <message>
-            <source>memberlist does not retry dead nodes. Unless the application rejoins periodically, join the nodes again once the network works.</source>
-            <translation>memberlist 不会重试连接失效节点。如果应用不会定期重新加入，请在网络恢复后让这些节点重新加入。</translation>
-        </message>
-        <message>
             <source>Node isolated: {0} (running, but cut off from its peers)</source>
             <translation>节点被隔离：{0}（正在运行，但与其他节点断开）</translation>
         </message>
@@ -4178,10 +4330,6 @@
         <message>
             <source>The links were not tested, because indirect probes need UDP</source>
             <translation>间接探测需要 UDP，因此未测试这些链路</translation>
-        </message>
-        <message>
-            <source>Check routing, firewalls and packet loss between these nodes. Do not remove any node.</source>
-            <translation>请检查这些节点之间的路由、防火墙和丢包情况。请勿移除任何节点。</translation>
         </message>
         <message>
             <source>Links down: {0} cannot reach some of its peers</source>
@@ -4316,10 +4464,6 @@
             <translation>部分网络分区：{0}，由 {1} 桥接</translation>
         </message>
         <message>
-            <source>Check routing and firewalls between the groups. Do not remove any node.</source>
-            <translation>请检查各组之间的路由和防火墙。请勿移除任何节点。</translation>
-        </message>
-        <message>
             <source>Nodes that reach several groups: {0}</source>
             <translation>能访问多个组的节点：{0}</translation>
         </message>
@@ -4344,24 +4488,12 @@
             <translation>所有组之间的间接探测</translation>
         </message>
         <message>
-            <source>Check the join addresses of these nodes. If the groups belong to one cluster, join a node of each group to another group. Otherwise connect to each cluster separately.</source>
-            <translation>请检查这些节点的加入地址。如果各组属于同一个集群，请让每组的一个节点加入另一组；否则请分别连接每个集群。</translation>
-        </message>
-        <message>
-            <source>Check the join addresses of these nodes. If the groups belong to one cluster, run &quot;{0}&quot; on a node outside group 1. Otherwise connect to each cluster separately.</source>
-            <translation>请检查这些节点的加入地址。如果各组属于同一个集群，请在第 1 组以外的节点上运行“{0}”；否则请分别连接每个集群。</translation>
-        </message>
-        <message>
             <source>Disjoint member lists: {0} groups ({1} nodes)</source>
             <translation>成员表互不相交：{0} 组（{1} 个节点）</translation>
         </message>
         <message>
             <source>Network partition: {0} ({1} nodes)</source>
             <translation>网络分区：{0}（{1} 个节点）</translation>
-        </message>
-        <message>
-            <source>Check routing and firewalls between the groups. {0}</source>
-            <translation>请检查各组之间的路由和防火墙。{0}</translation>
         </message>
         <message>
             <source>All groups respond to Swimscope, but each group reports the other groups as suspect or dead, or has reaped them</source>
@@ -4464,10 +4596,6 @@
             <translation>各组节点之间的 UDP 被阻断：{0}</translation>
         </message>
         <message>
-            <source>Allow UDP on the gossip port between these nodes, in both directions. Without UDP, gossip spreads only through push/pull.</source>
-            <translation>请在这些节点之间双向放行 Gossip 端口的 UDP。UDP 不通时，Gossip 只能通过推拉同步传播。</translation>
-        </message>
-        <message>
             <source>Ping series, and member lists after a failed probe</source>
             <translation>连续 ping，以及探测失败后的成员表</translation>
         </message>
@@ -4538,10 +4666,6 @@
         <message>
             <source>Swimscope has not reached their hosts, so they may still be running</source>
             <translation>Swimscope 尚未访问到这些节点的主机，因此它们可能仍在运行</translation>
-        </message>
-        <message>
-            <source>Check whether these hosts are up. If they are, check routing and firewalls between them and the rest of the cluster.</source>
-            <translation>请检查这些主机是否正在运行。如果是，请检查它们与集群其余节点之间的路由和防火墙。</translation>
         </message>
         <message>
             <source>The node at {0} stops responding to pings at times.</source>
@@ -4682,24 +4806,12 @@
             <translation>哈希环地址不可路由：{0}（{1}）</translation>
         </message>
         <message>
-            <source>Check which key the node uses as its primary key, and that all other nodes have that key. During a key rotation, also add the new key to Swimscope.</source>
-            <translation>请检查该节点使用哪个密钥作为主密钥，并确认其他所有节点都有该密钥。轮换密钥期间，还需将新密钥添加到 Swimscope。</translation>
-        </message>
-        <message>
             <source>Key order mismatch: {0} uses key #{1}, its peers use key #{2}</source>
             <translation>密钥顺序不一致：{0} 使用第 {1} 个密钥，其他节点使用第 {2} 个</translation>
         </message>
         <message>
-            <source>Upgrade or reconfigure the incompatible node. All joins and push/pull syncs fail while that node is listed. If the node is dead, they resume once it is reaped.</source>
-            <translation>请升级或重新配置不兼容的节点。只要该节点仍在成员表中，所有加入和推拉同步都会失败。如果该节点已失效，这些操作会在它被清除后恢复。</translation>
-        </message>
-        <message>
             <source>Check this host&apos;s network connection, VPN and routes, and that the address is not a broadcast address.</source>
             <translation>请检查本机的网络连接、VPN 和路由，并确认该地址不是广播地址。</translation>
-        </message>
-        <message>
-            <source>Check the advertise addresses. This result is expected behind NAT or a port forward. To examine the other nodes, run Swimscope in the cluster&apos;s network.</source>
-            <translation>请检查通告地址。通过 NAT 或端口转发连接时，此结果属于正常现象。如需检查其他节点，请在集群所在的网络中运行 Swimscope。</translation>
         </message>
         <message>
             <source>Set a new node ID on the agent that was started from a copied image or data directory: stop the agent, delete the file node-id in its data directory, and start it again.</source>
@@ -4708,10 +4820,6 @@
         <message>
             <source>Load balancer for unrelated nodes: {0}</source>
             <translation>负载均衡器后的节点互不相关：{0}</translation>
-        </message>
-        <message>
-            <source>Check whether these nodes belong to one cluster. If they do, check their join addresses, because the groups do not list each other. Otherwise connect to each cluster separately.</source>
-            <translation>请检查这些节点是否属于同一集群。如果是，请检查它们的加入地址，因为各组的成员表中都没有对方。否则，请分别连接各个集群。</translation>
         </message>
         <message>
             <source>Two clusters merged: {0} agents joined the {1} pool</source>
@@ -4740,10 +4848,6 @@
         <message>
             <source>UDP blocked: on the path to this host or in the whole cluster</source>
             <translation>UDP 被阻断：发生在通往本机的路径上或整个集群中</translation>
-        </message>
-        <message>
-            <source>Check that the firewalls of the nodes and of this host allow UDP on the gossip port. To locate the block, run Swimscope on a cluster host. If pings are lost there too, the cluster is affected.</source>
-            <translation>请检查各节点和本机的防火墙是否放行 Gossip 端口的 UDP。如需定位阻断位置，请在集群中的主机上运行 Swimscope。如果在那里 ping 也丢失，则说明集群受到影响。</translation>
         </message>
         <message>
             <source>The nodes are not suspected, which shows that TCP fallback pings succeed</source>
@@ -4794,10 +4898,6 @@
             <translation>{0}（{1}）缺少的记录数：{2}</translation>
         </message>
         <message>
-            <source>Check that the replicas can reach each other over both TCP and UDP. Large silences and push/pull syncs use TCP. The next successful sync repairs the silences.</source>
-            <translation>请检查各副本之间的 TCP 和 UDP 是否都能连通。较大的静默规则和推拉同步使用 TCP。下一次成功的同步会修复静默规则。</translation>
-        </message>
-        <message>
             <source>Name conflict: {0} is listed at {1} and {2}</source>
             <translation>名称冲突：{0} 同时列在 {1} 和 {2}</translation>
         </message>
@@ -4812,14 +4912,6 @@
         <message>
             <source>Indirect probes succeed within the groups and fail intermittently between them</source>
             <translation>间接探测在组内成功，在组间间歇性失败</translation>
-        </message>
-        <message>
-            <source>Check the links and rate limits between the groups. Do not remove any node.</source>
-            <translation>请检查各组之间的链路和速率限制。请勿移除任何节点。</translation>
-        </message>
-        <message>
-            <source>Check the network between these nodes for packet loss and short outages, and check for load that affects all of them.</source>
-            <translation>请检查这些节点之间的网络是否存在丢包和短暂中断，并检查是否有影响所有这些节点的负载。</translation>
         </message>
         <message>
             <source>Cannot send: the query has no name.</source>
@@ -5575,7 +5667,7 @@
         </message>
         <message>
             <source>Check that the missing nodes are running and have the right join addresses, key and label.</source>
-            <translation>请检查缺少的节点是否在运行，以及加入地址、密钥和集群标签是否正确。</translation>
+            <translation>请检查缺少的节点是否在运行，以及加入地址、密钥和集群标签（label）是否正确。</translation>
         </message>
         <message>
             <source>address used by two nodes</source>
@@ -5877,7 +5969,7 @@
         </message>
         <message>
             <source>Check that the ingesters are running, and that all components have the same join addresses (memberlist.join_members) and cluster label.</source>
-            <translation>请检查 ingester 是否在运行，以及所有组件的加入地址（memberlist.join_members）和集群标签是否相同。</translation>
+            <translation>请检查 ingester 是否在运行，以及所有组件的加入地址（memberlist.join_members）和集群标签（label）是否相同。</translation>
         </message>
         <message>
             <source>{0} lacks the recent heartbeats of {1}</source>
@@ -5886,18 +5978,6 @@
         <message>
             <source>Outdated copy of the ring: {0}</source>
             <translation>哈希环副本过时：{0}</translation>
-        </message>
-        <message>
-            <source>Install the same keys on {0} and the other nodes. Do not remove a node that is still running. An agent ignores its configured key once it has a keyring file, such as serf/local.keyring in Consul&apos;s data directory.</source>
-            <translation>请在 {0} 和其他节点上安装相同的密钥。请勿移除仍在运行的节点。agent 一旦有了密钥环文件（例如 Consul 数据目录中的 serf/local.keyring），就会忽略配置的密钥。</translation>
-        </message>
-        <message>
-            <source>Check the node&apos;s label. If its peers have another label, correct the node. Otherwise set that label in the connection settings (CLI: --label). prometheus-operator sets the label of Alertmanager to NAMESPACE/NAME.</source>
-            <translation>请检查该节点的集群标签。如果对等节点使用其他标签，请更正该节点；否则请在连接设置中设置该标签。prometheus-operator 会将 Alertmanager 的标签设为 NAMESPACE/NAME。</translation>
-        </message>
-        <message>
-            <source>{0} If the key is right, set the label (CLI: --label). A node that has a label and skips the inbound label check fails in the same way.</source>
-            <translation>{0}如果密钥正确，请设置集群标签。设有标签但跳过入站标签检查的节点也会出现同样的错误。</translation>
         </message>
         <message>
             <source>The ring {0} belongs to {1}</source>
@@ -5932,10 +6012,6 @@
             <translation>请检查 {0} 的 goroutine 转储中是否有未返回的 NotifyMsg 调用，以及日志中是否有“handler queue full”。</translation>
         </message>
         <message>
-            <source>Check the network between {0} and its peers on the gossip port. Do not remove the node. {1}</source>
-            <translation>请检查 {0} 与对等节点之间 gossip 端口的网络。请勿移除该节点。{1}</translation>
-        </message>
-        <message>
             <source>The group of {0} has {1} of {2} ingesters</source>
             <translation>{0} 所在的组拥有 {2} 个 ingester 中的 {1} 个</translation>
         </message>
@@ -5948,20 +6024,8 @@
             <translation>请检查 {0} 的负载及其到对等节点的网络路径。该节点正在运行，并能响应 Swimscope。</translation>
         </message>
         <message>
-            <source>Check that a node runs at each address and that the firewalls allow the gossip port. No member list has a node there.</source>
-            <translation>请检查每个地址上是否有节点在运行，以及防火墙是否放行 gossip 端口。所有成员表中都没有位于该地址的节点。</translation>
-        </message>
-        <message>
             <source>Check the log, the load and the clock of {0}. Do not remove the instance from the ring, because its process is running.</source>
             <translation>请检查 {0} 的日志、负载和时钟。其进程仍在运行，请勿从哈希环中移除该实例。</translation>
-        </message>
-        <message>
-            <source>Check the logs of these nodes for dropped gossip, and the gossip port between them and the instances. Do not remove the instances, because their heartbeats are current.</source>
-            <translation>请检查这些节点的日志中是否有被丢弃的 gossip，并检查它们与实例之间的 gossip 端口。实例的心跳正常，请勿移除。</translation>
-        </message>
-        <message>
-            <source>Once the network works, restart the separated pods, which rejoin by themselves only if memberlist.rejoin_interval is set. Do not remove their ring entries.</source>
-            <translation>网络恢复后，请重启被隔开的 Pod；只有设置了 memberlist.rejoin_interval，它们才会自动重新加入。请勿移除它们的哈希环条目。</translation>
         </message>
         <message>
             <source>Application state: equal on {0} nodes</source>
@@ -6314,10 +6378,6 @@
             <translation>{0} 在 {1} 有响应，但其成员表中没有其他节点</translation>
         </message>
         <message>
-            <source>Check the pod&apos;s join addresses and network policies. A Service for joining must be headless and set publishNotReadyAddresses. For join errors, run in its namespace: kubectl logs {0}</source>
-            <translation>请检查该 Pod 的加入地址和网络策略。用于加入的 Service 必须是无头 Service，并设置 publishNotReadyAddresses。要查看加入错误，请在其命名空间中运行：kubectl logs {0}</translation>
-        </message>
-        <message>
             <source>{0} has been running for more than a minute, but no member list has a live node at {1}</source>
             <translation>{0} 已运行超过一分钟，但没有任何成员表包含位于 {1} 的存活节点</translation>
         </message>
@@ -6336,10 +6396,6 @@
         <message>
             <source>Install the gossip key on all nodes or on none. To poll the encrypted nodes, set the key in the connection settings (CLI: --key-file or --remote-key-file).</source>
             <translation>请在所有节点上都安装 Gossip 密钥，或都不安装。如需轮询已加密的节点，请在连接设置中填写密钥。</translation>
-        </message>
-        <message>
-            <source>Set the current gossip key in the connection settings (CLI: --key-file or --remote-key-file). &apos;serf keys -list&apos; or &apos;consul keyring -list&apos; shows the key. An agent ignores its configured key once it has a keyring file, such as serf/local.keyring in Consul&apos;s data directory. Encode the text of a Go SecretKey as Base64.</source>
-            <translation>请在连接设置中设置当前的 gossip 密钥。“serf keys -list”或“consul keyring -list”可显示密钥。agent 一旦有了密钥环文件（例如 Consul 数据目录中的 serf/local.keyring），就会忽略配置的密钥。Go SecretKey 的文本需先编码为 Base64。</translation>
         </message>
         <message>
             <source>No step is waiting for an approval</source>
@@ -6392,10 +6448,6 @@
         <message>
             <source>Approved</source>
             <translation>已批准</translation>
-        </message>
-        <message>
-            <source>Check that the pod listens on the gossip port of its own address, and that the network policies allow that port. In its namespace, run: kubectl logs {0}</source>
-            <translation>请确认该 Pod 在自身地址的 Gossip 端口上监听，且网络策略允许该端口。请在其命名空间中运行：kubectl logs {0}</translation>
         </message>
         <message>
             <source>The debug container cannot run {0} ({1}). Set an image with a shell that the cluster can pull (CLI: --kube-image).</source>
@@ -6949,10 +7001,6 @@
             <source>Processes with one ID overwrite each other&apos;s ring entry</source>
             <translation>ID 相同的进程会互相覆盖对方的环条目</translation>
         </message>
-        <message>
-            <source>Check whether two installations have merged. If so, set a separate memberlist.cluster_label for each, and restart all nodes. Otherwise, set a unique instance_id for each process.</source>
-            <translation>请检查是否有两套部署发生了合并。如果是，请为每套部署设置单独的 memberlist.cluster_label 并重启所有节点；否则请为每个进程设置唯一的 instance_id。</translation>
-        </message>
         <message numerus="yes">
             <source>Duplicate instance IDs: {0}</source>
             <translation>
@@ -6966,10 +7014,6 @@
         <message>
             <source>With the default peer timeout of 15 s, this causes duplicate notifications</source>
             <translation>在默认的 15 秒 peer timeout 下，这会导致重复通知</translation>
-        </message>
-        <message>
-            <source>Check the metric alertmanager_cluster_messages_queued. If it grows, lower cluster.gossip-interval and cluster.pushpull-interval, or send fewer notifications. A higher cluster.peer-timeout also prevents duplicates, but delays the failover.</source>
-            <translation>请检查指标 alertmanager_cluster_messages_queued。如果它持续增长，请调低 cluster.gossip-interval 和 cluster.pushpull-interval，或减少通知数量。调高 cluster.peer-timeout 也能避免重复，但会延迟故障转移。</translation>
         </message>
         <message numerus="yes">
             <source>{0} had not received {1} updates, one of them at least {2} after its notification</source>
@@ -7200,14 +7244,6 @@
             <translation>该节点从未加入、重启后未重新加入，或被隔离至已清除其他节点</translation>
         </message>
         <message>
-            <source>Check the join addresses of {0}, and join it to {1}. If that fails, check the network between them. Do not remove the node.</source>
-            <translation>请检查 {0} 的加入地址，并让它加入 {1}。如果失败，请检查两者之间的网络。请勿移除该节点。</translation>
-        </message>
-        <message>
-            <source>Check the join addresses of {0}, and run &quot;{1}&quot; there. If that fails, check the network to its peers. Do not remove the node.</source>
-            <translation>请检查 {0} 的加入地址，并在该节点上运行“{1}”。如果失败，请检查它与其他节点之间的网络。请勿移除该节点。</translation>
-        </message>
-        <message>
             <source>No link is known to fail. The groups never joined, did not rejoin after a restart, or were separated before monitoring began.</source>
             <translation>未发现故障链路。各组从未相互加入、重启后未重新加入，或在监控开始前就已分离。</translation>
         </message>
@@ -7270,10 +7306,6 @@
             <translation>以最大一组的副本为准：{0}</translation>
         </message>
         <message>
-            <source>Check the network between the groups. Do not remove a running ingester.</source>
-            <translation>请检查各组之间的网络。请勿移除正在运行的 ingester。</translation>
-        </message>
-        <message>
             <source>Instance is LEAVING: {0} ({1})</source>
             <translation>实例处于 LEAVING 状态：{0}（{1}）</translation>
         </message>
@@ -7318,24 +7350,12 @@
             <translation>受影响的节点对：{0}</translation>
         </message>
         <message>
-            <source>Check the firewalls, routes and NAT between the advertise addresses of these nodes. Other nodes relay their gossip and probes.</source>
-            <translation>请检查这些节点的通告地址之间的防火墙、路由和 NAT。其他节点会转发它们的 gossip 和探测。</translation>
-        </message>
-        <message>
             <source>Indirect probes show that peers reach {0} over UDP</source>
             <translation>间接探测表明其他节点可通过 UDP 到达 {0}</translation>
         </message>
         <message>
             <source>Running, but unreachable from this host: {0}</source>
             <translation>正在运行，但本机无法到达：{0}</translation>
-        </message>
-        <message>
-            <source>Check that the firewalls of these nodes allow inbound TCP and UDP on the gossip port, then the routes and the VPN of this host. If the peers log failed push/pulls, they are blocked too.</source>
-            <translation>请确认这些节点的防火墙允许 gossip 端口的入站 TCP 和 UDP，再检查本机的路由和 VPN。如果其他节点的日志中有失败的 push/pull，则它们也被阻断。</translation>
-        </message>
-        <message>
-            <source>Check the unavailable ingesters. Restore them, or select Forget on the ring page for those that are permanently gone.</source>
-            <translation>请检查不可用的 ingester。恢复它们，或在哈希环页面上对已永久下线的实例选择 Forget。</translation>
         </message>
         <message>
             <source>Gossip port blocked: {0} (running, but unreachable)</source>
@@ -7470,10 +7490,6 @@
             <translation>已拒绝（{0}：{1}）</translation>
         </message>
         <message>
-            <source>Check the inbound and outbound firewall rules and the routes of {0} for these peers.</source>
-            <translation>请检查 {0} 针对这些对等节点的入站、出站防火墙规则和路由。</translation>
-        </message>
-        <message>
             <source>Check that the firewall of {0} admits all peers. The node is running, but this host cannot poll it either.</source>
             <translation>请检查 {0} 的防火墙是否放行所有对等节点。该节点正在运行，但本机也无法轮询它。</translation>
         </message>
@@ -7504,10 +7520,6 @@
         <message>
             <source>Cannot acknowledge {0}: expected a dead node or the ID of an active finding</source>
             <translation>无法将 {0} 标为已知：应为失效节点或未解决诊断的 ID</translation>
-        </message>
-        <message>
-            <source>Check the address, routing and firewalls. A closed port would have refused the connection immediately. If the host is down, use the address of another node.</source>
-            <translation>请检查地址、路由和防火墙。如果只是端口未开放，连接会立即被拒绝。如果该主机已宕机，请使用另一个节点的地址。</translation>
         </message>
         <message>
             <source>Check that the node is running and listening on this port (defaults: {0}). If it is down, use the address of another node.</source>
@@ -7878,10 +7890,6 @@
             <translation>合并时以最新的时间戳为准，因此重启和 Forget 都无法替换该条目。在该时间之前，无论进程是否运行，其状态都保持为 {0}，地址保持为 {1}。</translation>
         </message>
         <message>
-            <source>Check the clocks of {0} and of this host. If they are right, wait until that date, move the ring to a new key prefix, or stop all gossip members at the same time. A rolling restart keeps the entry.</source>
-            <translation>请检查 {0} 和本机的时钟。如果时钟正确，请等到该时间、将哈希环迁移到新的键前缀，或同时停止所有 gossip 成员。滚动重启会保留该条目。</translation>
-        </message>
-        <message>
             <source>Check the process and the host of {0}. Neither a restart nor Forget replaces its ring entry; see the finding clock-skew.</source>
             <translation>请检查 {0} 的进程和主机。重启和 Forget 都无法替换其哈希环条目；请参见诊断 clock-skew。</translation>
         </message>
@@ -8050,16 +8058,8 @@
             <translation>静默规则</translation>
         </message>
         <message>
-            <source>Check the clocks of this host and of the replicas. If they are right, these silences cannot be edited or expired. To remove them, export the other silences, stop all replicas at the same time and delete their stored silences.</source>
-            <translation>请检查本机和各副本的时钟。如果时钟正确，则无法编辑这些静默规则或使其过期。要移除它们，请导出其他静默规则，同时停止所有副本，并删除其存储的静默规则。</translation>
-        </message>
-        <message>
             <source>notification log entries</source>
             <translation>通知日志条目</translation>
-        </message>
-        <message>
-            <source>Check the clocks of this host and of the replicas. If they are right, expect missing or duplicate notifications for these groups. To remove the entries, stop all replicas at the same time and delete their stored notification logs.</source>
-            <translation>请检查本机和各副本的时钟。如果时钟正确，这些分组的通知可能缺失或重复。要移除这些条目，请同时停止所有副本，并删除其存储的通知日志。</translation>
         </message>
         <message>
             <source>ring entries</source>

@@ -95,10 +95,9 @@ void LogLagTracker::report(const RuleContext& context, Reporter& out) const {
         .evidence(evidence)
         .evidence(
             phrase("With the default peer timeout of 15 s, this causes duplicate notifications"))
-        .advice(phrase("Check the metric alertmanager_cluster_messages_queued. If it grows, lower "
-                       "cluster.gossip-interval and cluster.pushpull-interval, or send fewer "
-                       "notifications. A higher cluster.peer-timeout also prevents duplicates, but "
-                       "delays the failover."));
+        .advice(phrase("Check the metric alertmanager_cluster_messages_queued on each replica. If "
+                       "it grows, lower cluster.gossip-interval and cluster.pushpull-interval, or "
+                       "send fewer notifications."));
 }
 
 }  // namespace swimscope::products

@@ -68,7 +68,9 @@ void reportDivergedRecords(const RuleContext& context, bool isSilence,
         finding.text(isSilence ? phrase("Replica state diverged: silences differ")
                                : phrase("Replica state diverged: notifications differ"));
     }
+    std::vector<std::string> names;
     for (const auto& [name, count] : missingCounts) {
+        names.push_back(name);
         finding.culprit(name).evidence(
             phrase("Missing on {0} at {1}: {2}", name,
                    findStatus(context.snapshot, name)->address().toString(), count));
@@ -92,13 +94,13 @@ void reportDivergedRecords(const RuleContext& context, bool isSilence,
     }
     if (isSilence) {
         finding.advice(
-            phrase("Check that the replicas can reach each other over both TCP and "
-                   "UDP. Large silences and push/pull syncs use TCP. The next "
-                   "successful sync repairs the silences."));
+            phrase("Check that the other replicas can reach {0} over both TCP and UDP. The next "
+                   "successful push/pull repairs the silences.",
+                   formatList(names)));
     } else {
         finding.advice(
-            phrase("Check that the replica is receiving gossip. Expect duplicate "
-                   "notifications until it does."));
+            phrase("Check that gossip reaches {0}. Expect duplicate notifications until it does.",
+                   formatList(names)));
     }
 }
 
@@ -163,18 +165,16 @@ void reportFutureRecords(const RuleContext& context, const CopyTracker& copies, 
     };
     if (const auto entries = findInAnyCopy(kSilenceTable); !entries.empty()) {
         describeFutureEntries(phrase("silences"), entries, clocks, out.add("silences"))
-            .advice(phrase(
-                "Check the clocks of this host and of the replicas. If they are right, these "
-                "silences cannot be edited or expired. To remove them, export the other silences, "
-                "stop all replicas at the same time and delete their stored silences."));
+            .advice(phrase("Check the clocks of this host and of the replicas. If they are right, "
+                           "export the other silences, stop all replicas at the same time and "
+                           "delete their stored silences."));
     }
     if (const auto entries = findInAnyCopy(kNotificationTable); !entries.empty()) {
         describeFutureEntries(phrase("notification log entries"), entries, clocks,
                               out.add("notifications"))
-            .advice(phrase(
-                "Check the clocks of this host and of the replicas. If they are right, expect "
-                "missing or duplicate notifications for these groups. To remove the entries, stop "
-                "all replicas at the same time and delete their stored notification logs."));
+            .advice(phrase("Check the clocks of this host and of the replicas. If they are right, "
+                           "stop all replicas at the same time and delete their stored "
+                           "notification logs, which cause missing or duplicate notifications."));
     }
 }
 
@@ -208,10 +208,9 @@ void reportDisjointReplicas(const RuleContext& context, const CopyTracker& copie
     }
     FindingBuilder& finding = out.add("organizations").severity(Severity::Warning);
     finding.text(phrase("Alertmanager replicas share no state (different organizations)"))
-        .advice(phrase(
-            "Set the same organizations on replicas that should work together. Run Grafana "
-            "and Prometheus Alertmanagers in separate clusters, because they never share state. "
-            "Until then, each group sends its own copy of every notification."));
+        .advice(phrase("Set the same organizations on replicas that should work together, and run "
+                       "Grafana and Prometheus Alertmanagers in separate clusters. Until then, "
+                       "each group sends its own copy of every notification."));
     for (const auto& [organizations, names] : groups) {
         if (organizations.contains("")) {
             finding.culprits(names).evidence(

@@ -46,10 +46,10 @@ void reportFutureHeartbeat(const std::string& key, const RingTracker::Instance& 
             phrase("The newest timestamp wins, so neither a restart nor Forget replaces the entry. "
                    "Until that date, it stays {0} at {1}, whether or not the process runs.",
                    instance.entry.state, instance.entry.address))
-        .advice(phrase("Check the clocks of {0} and of this host. If they are right, wait until "
-                       "that date, move the ring to a new key prefix, or stop all gossip members "
-                       "at the same time. A rolling restart keeps the entry.",
-                       id));
+        .advice(phrase(
+            "Check the clocks of {0} and of this host. If they are right, wait until that date, "
+            "move the ring to a new key prefix, or stop all gossip members at the same time.",
+            id));
 }
 
 void reportSkewedClocks(const RuleContext& context, const RingTracker& tracker, Reporter& out) {

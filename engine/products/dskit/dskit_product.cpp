@@ -130,10 +130,8 @@ const Product& getDskitProduct() {
                                 "and Cortex, and its "
                                 "nodes do not accept UDP packets. Use Observe mode.")},
         .requiredChecks = {"member-views", "ring"},
-        .mergeAdvice =
-            phrase("Once the network works, restart the separated pods, which rejoin by "
-                   "themselves only if memberlist.rejoin_interval is set. Do not remove their "
-                   "ring entries."),
+        .mergeAdvice = phrase("Then restart the separated pods unless memberlist.rejoin_interval "
+                              "is set, and keep their ring entries."),
         .isolationImpact = base::Template<1>(
             "Requests through {0} fail once the heartbeats in its copy of the ring time out"),
     });

@@ -25,8 +25,9 @@ void reportRingAddress(const std::string& key, const std::string& address, const
         .evidence(phrase("Requests for these instances in {0} are sent to {1}, which is not the "
                          "address that identifies them in gossip",
                          key, address))
-        .advice(phrase("Set instance_addr or instance_interface_names so that each instance "
-                       "registers a unique address that its peers can reach."));
+        .advice(phrase("Set instance_addr or instance_interface_names on {0}, so that each "
+                       "instance registers a unique address that its peers can reach.",
+                       formatList(nodes)));
 }
 
 /// `reported` contains the nodes that have a finding, which covers all rings.

@@ -51,9 +51,10 @@ void reportOutdatedRings(const DskitTracker& dskit, Reporter& out) {
                              formatList(std::vector(ids.begin(), ids.end()))));
     }
     finding.text(phrase("Outdated copy of the ring: {0}", formatList(nodes, 2)))
-        .advice(phrase("Check the logs of these nodes for dropped gossip, and the gossip port "
-                       "between them and the instances. Do not remove the instances, because their "
-                       "heartbeats are current."));
+        .advice(
+            phrase("Check the logs of {0} for dropped gossip, and the network path to the "
+                   "instances. Do not remove the instances, because their heartbeats are current.",
+                   formatList(nodes)));
 }
 
 }  // namespace swimscope::products

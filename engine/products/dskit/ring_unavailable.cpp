@@ -156,13 +156,15 @@ void reportFailingWrites(const RuleContext& context, const RingStatus& ring, Rep
                          "Gossip does not show the factor."));
     if (group.empty()) {
         finding.advice(
-            phrase("Check the unavailable ingesters. Restore them, or select Forget on the ring "
-                   "page for those that are permanently gone."));
+            phrase("Restore {0}. Select Forget on the ring page only for an ingester that is "
+                   "permanently gone.",
+                   formatList(nodes)));
     } else {
         finding
             .evidence(phrase("The copy of the largest group was used: {0}", formatList(group, 3)))
-            .advice(
-                phrase("Check the network between the groups. Do not remove a running ingester."));
+            .advice(phrase("Check the network between the largest group and {0}. Do not remove a "
+                           "running ingester.",
+                           formatList(nodes)));
     }
     dateOutage(context.snapshot, nodes, finding);
 }

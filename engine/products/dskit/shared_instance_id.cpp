@@ -71,9 +71,10 @@ void reportSharedInstanceIds(const RuleContext& context, const DskitTracker& dsk
         .text(plural(ids.size(), "Duplicate instance ID: {0}", "Duplicate instance IDs: {0}",
                      formatList(ids, 2)))
         .evidence(phrase("Processes with one ID overwrite each other's ring entry"))
-        .advice(phrase("Check whether two installations have merged. If so, set a separate "
-                       "memberlist.cluster_label for each, and restart all nodes. Otherwise, set a "
-                       "unique instance_id for each process."));
+        .advice(phrase("Set a unique instance_id for each process that uses {0}. If two "
+                       "installations have merged, set a separate memberlist.cluster_label for "
+                       "each instead, and restart all nodes.",
+                       formatList(ids, 2)));
 }
 
 }  // namespace swimscope::products

@@ -689,13 +689,11 @@ TEST(Analyzer, AdvisesCheckingProcessesThatNowRefuse) {
         return unreachable ? unreachable->advice.english() : scenario.dump();
     };
     using poller::FetchError;
-    EXPECT_TRUE(advice(true, FetchError::Refused)
-                    .starts_with("Check that the processes are still running and that no firewall "
-                                 "is blocking this host. Connections to 2 of these nodes"));
-    EXPECT_TRUE(advice(false, FetchError::Refused)
-                    .starts_with("Check whether these addresses are reachable"));
-    EXPECT_TRUE(advice(true, FetchError::TimedOut)
-                    .starts_with("Check whether these addresses are reachable"));
+    EXPECT_TRUE(advice(true, FetchError::Refused).starts_with("Check the processes of "));
+    EXPECT_TRUE(
+        advice(false, FetchError::Refused).starts_with("Check whether this host can reach"));
+    EXPECT_TRUE(
+        advice(true, FetchError::TimedOut).starts_with("Check whether this host can reach"));
 }
 
 TEST(Analyzer, AdvisesRestartForRefusingNodeThatIsStillListed) {

@@ -100,7 +100,7 @@ TEST(Flapping, SeveralNodesWithCleanPathsSuggestLossBetweenThem) {
     }
     const Finding* flapping = scenario.find(CauseCode::Flapping);
     ASSERT_TRUE(flapping) << scenario.dump();
-    EXPECT_TRUE(flapping->advice.english().starts_with("Check the network between these nodes"));
+    EXPECT_TRUE(flapping->advice.english().ends_with("load that affects all of them."));
     EXPECT_EQ(std::ranges::count(flapping->candidates, CauseCode::PacketLoss, &Candidate::cause),
               1);
 }

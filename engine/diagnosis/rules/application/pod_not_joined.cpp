@@ -68,13 +68,12 @@ void describeUnjoinedPods(std::span<const UnjoinedPod> unjoined, FindingBuilder&
                      : phrase("{0} pods not joined: {1}", names.size(), formatList(names, 3)));
     finding.advice(
         unjoined.front().node.empty()
-            ? phrase(
-                  "Check that the pod listens on the gossip port of its own address, and that the "
-                  "network policies allow that port. In its namespace, run: kubectl logs {0}",
-                  names.front())
-            : phrase("Check the pod's join addresses and network policies. A Service for joining "
-                     "must be headless and set publishNotReadyAddresses. For join errors, run in "
-                     "its namespace: kubectl logs {0}",
+            ? phrase("Check that {0} listens on the gossip port of its own address, and that the "
+                     "network policies allow that port. In its namespace, run: kubectl logs {0}",
+                     names.front())
+            : phrase("Check the join addresses and network policies of {0}, and that the Service "
+                     "for joining is headless and sets publishNotReadyAddresses. For join errors, "
+                     "run in its namespace: kubectl logs {0}",
                      names.front()));
 }
 

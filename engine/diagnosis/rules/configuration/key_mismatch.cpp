@@ -44,16 +44,17 @@ void reportPrimaryKeys(const RuleContext& context, Reporter& out) {
     if (cutOff.empty()) {
         finding.severity(Severity::Info)
             .text(phrase("Key mismatch: different primary key on {0}", formatList(minority)))
-            .advice(phrase("Complete the key rotation if one is in progress. Do not remove a key "
-                           "while a node uses it."));
+            .advice(phrase("Check whether a key rotation is in progress on {0}, and complete it. "
+                           "Do not remove a key while a node uses it.",
+                           formatList(minority)));
     } else {
         finding.severity(findCutOffSeverity(snapshot, cutOff.size()))
             .text(plural(cutOff.size(), "Key mismatch: {0} cannot decrypt messages from its peers",
                          "Key mismatch: {0} cannot decrypt messages from their peers",
                          formatList(cutOff)))
-            .advice(phrase("Install the same keys on {0} and the other nodes. Do not remove a node "
-                           "that is still running. An agent ignores its configured key once it has "
-                           "a keyring file, such as serf/local.keyring in Consul's data directory.",
+            .advice(phrase("Set the cluster's current gossip key on {0}, or on the other nodes if "
+                           "their key is the retired one. Also replace any keyring file there "
+                           "(Consul: serf/local.keyring), because it overrides the configured key.",
                            formatList(cutOff)));
     }
     for (const std::string& name : cutOff.empty() ? minority : cutOff) {
@@ -65,9 +66,10 @@ EndpointMessage describeUnknownKey(const CheckedEndpoint& check) {
     return {phrase("The node at {0} is running, but it encrypts with a key that is not configured. "
                    "The configured keys work for other nodes.",
                    check.address.toString()),
-            phrase("Check which key the node uses as its primary key, and that all other nodes "
-                   "have that key. "
-                   "During a key rotation, also add the new key to Swimscope."),
+            phrase("Set the cluster's current gossip key on the node at {0}, also in any keyring "
+                   "file (Consul: serf/local.keyring), and restart the node. If its key is the new "
+                   "key of a rotation, add that key to Swimscope instead.",
+                   check.address.toString()),
             &check.first()};
 }
 

@@ -14,19 +14,19 @@ EndpointMessage describeLabelMismatch(const CheckedEndpoint& check) {
                        "cluster uses none. Otherwise set the cluster's label on this node."),
                 &last};
     }
-    return {
-        check.label.empty()
-            ? phrase("The node at {0} requires a label, but none is configured.", address)
-            : phrase("The label {1} does not match the one used by the node at {0}.", address,
-                     quoteUntrusted(check.label)),
-        poller::usesDskit(last.request.kind)
-            ? phrase("Check the node's -memberlist.cluster-label. If its peers have another label, "
-                     "correct the node. Otherwise set that label in the connection settings (CLI: "
-                     "--label).")
-            : phrase("Check the node's label. If its peers have another label, correct the node. "
-                     "Otherwise set that label in the connection settings (CLI: --label). "
-                     "prometheus-operator sets the label of Alertmanager to NAMESPACE/NAME."),
-        &check.first()};
+    return {check.label.empty()
+                ? phrase("The node at {0} requires a label, but none is configured.", address)
+                : phrase("The label {1} does not match the one used by the node at {0}.", address,
+                         quoteUntrusted(check.label)),
+            poller::usesDskit(last.request.kind)
+                ? phrase("Check that the node at {0} has the -memberlist.cluster-label of its "
+                         "peers. Set that label in the connection settings (CLI: --label).",
+                         check.address.toString())
+                : phrase("Check that the node at {0} has the label of its peers, which is "
+                         "NAMESPACE/NAME with prometheus-operator. Set that label in the "
+                         "connection settings (CLI: --label).",
+                         check.address.toString()),
+            &check.first()};
 }
 
 }  // namespace

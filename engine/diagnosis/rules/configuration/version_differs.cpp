@@ -66,7 +66,8 @@ void reportCompatibleVersions(const std::vector<poller::ViewRow>& rows, Reporter
                 .text(phrase("Different protocol version on {0}", formatList(names)))
                 .evidence(formatLabeledNames(formatVersions(versions), names))
                 .evidence(formatLabeledNames(formatVersions(majority->first), majority->second))
-                .advice(phrase("Complete the upgrade if one is in progress."))
+                .advice(phrase("Check whether an upgrade is in progress on {0}, and complete it.",
+                               formatList(names)))
                 .culprits(names);
         }
     }
@@ -90,13 +91,12 @@ EndpointMessage describeClash(const poller::VersionConflict& clash) {
                 phrase("Compare the protocol versions in the member list. Joins and push/pull "
                        "syncs fail until the versions are compatible.")};
     }
-    return {
-        plural(clash.incompatibleCount, "Incompatible protocol version: {0} {1}.",
-               "Incompatible protocol versions: each of {0} {1}.", formatIncompatibleNodes(clash),
-               clash.description),
-        phrase(
-            "Upgrade or reconfigure the incompatible node. All joins and push/pull syncs "
-            "fail while that node is listed. If the node is dead, they resume once it is reaped.")};
+    return {plural(clash.incompatibleCount, "Incompatible protocol version: {0} {1}.",
+                   "Incompatible protocol versions: each of {0} {1}.",
+                   formatIncompatibleNodes(clash), clash.description),
+            phrase("Upgrade or reconfigure {0}. All joins and push/pull syncs fail until each "
+                   "incompatible node is corrected or reaped.",
+                   formatIncompatibleNodes(clash))};
 }
 
 void reportVersions(const RuleContext& context, Reporter& out) {

@@ -6,10 +6,8 @@ namespace {
 
 EndpointMessage describeWrongKey(const CheckedEndpoint& check) {
     const Phrase advice = phrase(
-        "Set the current gossip key in the connection settings (CLI: --key-file or "
-        "--remote-key-file). 'serf keys -list' or 'consul keyring -list' shows the key. An agent "
-        "ignores its configured key once it has a keyring file, such as serf/local.keyring in "
-        "Consul's data directory. Encode the text of a Go SecretKey as Base64.");
+        "Set the key that 'serf keys -list' or 'consul keyring -list' shows, or a Go SecretKey as "
+        "Base64, in the connection settings (CLI: --key-file or --remote-key-file).");
     Phrase text;
     if (check.keys > 1) {
         // A text that is both hexadecimal and Base64 yields two keys, so a count would mislead.
@@ -22,11 +20,7 @@ EndpointMessage describeWrongKey(const CheckedEndpoint& check) {
     // The label is authenticated with each message, but a node reveals a label mismatch
     // before decryption unless it skips the label check.
     if (check.label.empty()) {
-        return {text,
-                phrase("{0} If the key is right, set the label (CLI: --label). A "
-                       "node that has a label and skips "
-                       "the inbound label check fails in the same way.",
-                       advice),
+        return {text, phrase("{0} If the key is right, set the label (CLI: --label).", advice),
                 &check.first()};
     }
     return {text, advice, &check.first()};

@@ -15,8 +15,8 @@ EndpointMessage describeNoRoute(const CheckedEndpoint& check) {
             &first};
     }
     return {phrase("Cannot connect to {0}: {1}.", check.address.toString(), first.detail),
-            phrase("Check the address, routing and firewalls. A closed port would have refused the "
-                   "connection immediately. If the host is down, use the address of another node."),
+            phrase("Check the address, routing and firewalls. If the host is down, use the address "
+                   "of another node."),
             &first};
 }
 

@@ -23,11 +23,9 @@ void reportAddressFamily(const RuleContext& context, Reporter& out) {
                            version));
     } else {
         finding.text(phrase("No IPv{0} route from this host to {1}", version, names))
-            .advice(
-                phrase("Check the IPv{0} connectivity of this host and of the other nodes. "
-                       "If they lack it, set advertise addresses of one IP version on all "
-                       "nodes. A peer that cannot send a probe may keep listing a node as alive.",
-                       version));
+            .advice(phrase("Check the IPv{0} connectivity of this host and of the other nodes. If "
+                           "they lack it, set advertise addresses of one IP version on all nodes.",
+                           version));
     }
     for (const NodeEvidence* node : nodes) {
         finding.culprit(node->name())

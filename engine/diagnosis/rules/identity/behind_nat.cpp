@@ -53,7 +53,7 @@ EndpointMessage describeForwardedNode(const CheckedEndpoint& check) {
                    "advertised addresses.",
                    check.address.toString(),
                    check.find(poller::CheckKind::AdvertisedPing)->address.toString()),
-            phrase("Check the advertise addresses. This result is expected behind NAT or a port "
+            phrase("Check the advertise addresses, unless this host is behind NAT or a port "
                    "forward. To examine the other nodes, run Swimscope in the cluster's network."),
             &check.first()};
 }

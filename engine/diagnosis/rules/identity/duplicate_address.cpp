@@ -20,8 +20,9 @@ void reportDuplicateAddresses(const RuleContext& context, Reporter& out) {
                          formatList(names)))
             .evidence(
                 phrase("These nodes are running at the same time and advertise the same address"))
-            .advice(phrase("Set a unique address and advertise address on each host. Do not remove "
-                           "the nodes, because they are still running."));
+            .advice(phrase("Set a unique address and advertise address for each of {0}. Do not "
+                           "remove the nodes, because they are still running.",
+                           formatList(names)));
         for (const std::string& name : names) {
             finding.culprit(name);
         }

@@ -19,9 +19,10 @@ Phrase formatDuplicateIdAdvice(const RuleContext& context, const std::vector<std
                      "data directory: stop the agent, delete the file node-id in its data "
                      "directory, and start it again.")
                : phrase(
-                     "Check whether these are separate agents that were started from a "
-                     "copied image or data directory. A renamed agent also keeps its ID. "
-                     "Do not delete the ID of a server: it is the server's Raft identity.");
+                     "Check whether {0} are one renamed agent, or were started from a copied image "
+                     "or data directory. Do not delete the ID of a server: it is the server's Raft "
+                     "identity.",
+                     formatList(names));
 }
 
 void reportDuplicateIds(const RuleContext& context, Reporter& out) {

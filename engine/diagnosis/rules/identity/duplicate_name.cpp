@@ -15,8 +15,9 @@ FindingBuilder& addNameConflict(Reporter& out, std::string_view name, const base
         .text(phrase("Name conflict: {0} is listed at {1} and {2}", name, first.toString(),
                      second.toString()))
         .advice(
-            phrase("Check whether a node is running at both addresses. If so, rename one of them. "
-                   "Otherwise, the node has moved and some peers still list its old address."));
+            phrase("Check whether {0} is running at both addresses, and if so, rename one process. "
+                   "Otherwise, the node has moved and some peers still list its old address.",
+                   name));
 }
 
 void reportDuplicateProcesses(const RuleContext& context, Reporter& out) {
@@ -27,7 +28,7 @@ void reportDuplicateProcesses(const RuleContext& context, Reporter& out) {
                          second.toString()))
             .evidence(phrase("Each address has a separate process that uses this name and "
                              "advertises that address"))
-            .advice(phrase("Set a unique node name for each process."));
+            .advice(phrase("Set a unique node name for each process that uses {0}.", name));
     }
 }
 

@@ -45,9 +45,9 @@ void reportLoadBalancers(const RuleContext& context, Reporter& out) {
         if (context.evidence.connectivity.commonAddress == endpoint) {
             finding.severity(Severity::Warning)
                 .text(phrase("Load balancer for unrelated nodes: {0}", address))
-                .advice(phrase("Check whether these nodes belong to one cluster. If they do, check "
-                               "their join addresses, because the groups do not list each other. "
-                               "Otherwise connect to each cluster separately."));
+                .advice(phrase("Check the join addresses of {0}. If the groups are separate "
+                               "clusters, connect to each one separately.",
+                               formatList(context.evidence.connectivity.groups.back())));
             addGroups(context, finding);
             continue;
         }

@@ -11,8 +11,9 @@ namespace {
 FindingBuilder& addMerge(Reporter& out, std::string_view subject,
                          const std::vector<std::string>& names) {
     return out.add(subject).culprits(names).advice(
-        phrase("Check whether all these nodes belong in one cluster. If they do not, set a "
-               "separate label or gossip key for each cluster."));
+        phrase("Check whether this cluster should include {0}. If not, set a separate label or "
+               "gossip key for each cluster.",
+               formatList(names)));
 }
 
 void reportMixedProducts(const ClusterSnapshot& snapshot, Reporter& out) {

@@ -50,8 +50,9 @@ void reportSimilarNames(const RuleContext& context, Reporter& out) {
                 .text(phrase("Similar node names: {0}", formatList(names)))
                 .evidence(
                     phrase("The names differ only in case, whitespace or invisible characters"))
-                .advice(phrase("Check whether these are separate nodes. If they are, set distinct "
-                               "names, because DNS and Consul ignore case."));
+                .advice(phrase("Check whether {0} are separate nodes. If they are, set distinct "
+                               "names, because DNS and Consul ignore case.",
+                               formatList(names)));
         }
     }
 }

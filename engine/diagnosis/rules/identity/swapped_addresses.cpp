@@ -15,8 +15,7 @@ void reportSwappedAddresses(const RuleContext& context, Reporter& out) {
                 .culprit(name)
                 .culprit(other)
                 .text(phrase("Swapped advertise addresses: {0} and {1}", name, other))
-                .advice(
-                    phrase("Set each node's advertise address to the address of its own host."));
+                .advice(phrase("Swap the advertise addresses of {0} and {1}.", name, other));
         }
     }
 }

@@ -124,9 +124,7 @@ Phrase formatMergeAdvice(const RuleContext& context) {
     if (const Phrase& advice = context.product().traits().mergeAdvice; !advice.empty()) {
         return advice;
     }
-    return phrase(
-        "memberlist does not retry dead nodes. Unless the application rejoins "
-        "periodically, join the nodes again once the network works.");
+    return phrase("Then join the nodes again, unless the application rejoins periodically.");
 }
 
 }  // namespace swimscope::diagnosis

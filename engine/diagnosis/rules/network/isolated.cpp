@@ -28,13 +28,13 @@ void describeUnjoinedNode(const RuleContext& context, const NodeEvidence& node,
     Phrase advice;
     if (command.empty()) {
         advice = phrase(
-            "Check the join addresses of {0}, and join it to {1}. If that fails, "
-            "check the network between them. Do not remove the node.",
+            "Check the join addresses of {0}, and join it to {1}. If that fails, check the network "
+            "between them.",
             node.name(), address);
     } else {
         advice = phrase(
-            "Check the join addresses of {0}, and run \"{1}\" there. If that "
-            "fails, check the network to its peers. Do not remove the node.",
+            "Check the join addresses of {0}, and run \"{1}\" there. If that fails, check the "
+            "network to its peers.",
             node.name(), command);
     }
     finding.text(phrase("Node isolated: {0} (running, but lists no peer)", node.name()))
@@ -65,8 +65,8 @@ void reportIsolatedNode(const RuleContext& context, const NodeEvidence& node,
         finding
             .text(phrase("Node isolated: {0} (running, but cut off from its peers)", node.name()))
             .evidence(evidence)
-            .advice(phrase("Check the network between {0} and its peers on the gossip port. "
-                           "Do not remove the node. {1}",
+            .advice(phrase("Check the network between {0} and its peers on the gossip port, and do "
+                           "not remove the node. {1}",
                            node.name(), formatMergeAdvice(context)));
     }
     if (const auto& impact = context.product().traits().isolationImpact) {

@@ -25,8 +25,9 @@ void reportUntestedLinks(const RuleContext& context, Reporter& out) {
             "These nodes respond to Swimscope but are repeatedly suspected by their peers: {0}",
             formatList(targets, 12)))
         .evidence(phrase("The links were not tested, because indirect probes need UDP"))
-        .advice(phrase("Check routing, firewalls and packet loss between these nodes. Do not "
-                       "remove any node."));
+        .advice(
+            phrase("Check routing, firewalls and packet loss between {0}. Do not remove any node.",
+                   formatList(targets)));
     for (const std::string& target : targets) {
         finding.culprit(target);
     }
@@ -50,8 +51,9 @@ void reportSingleLinks(const std::vector<const LinkTracker::Links::value_type*>&
         finding
             .text(phrase("Links down: {0} pairs of nodes cannot reach each other", broken.size()))
             .evidence(phrase("Affected pairs: {0}", formatList(pairs, 12)))
-            .advice(phrase("Check the firewalls, routes and NAT between the advertise addresses of "
-                           "these nodes. Other nodes relay their gossip and probes."));
+            .advice(phrase("Check the firewalls, routes and NAT on the links {0}. Other nodes "
+                           "relay their gossip and probes.",
+                           formatList(pairs, 3)));
         return;
     }
     const auto& [names, link] = *broken.front();
@@ -79,9 +81,9 @@ void reportBrokenLinks(const RuleContext& context, Reporter& out) {
         }
         finding.text(phrase("Links down: {0} cannot reach some of its peers", name))
             .evidence(phrase("Unreachable peers: {0}", formatList(peers, 12)))
-            .advice(phrase("Check the inbound and outbound firewall rules and the routes of {0} "
-                           "for these peers.",
-                           name))
+            .advice(phrase(
+                "Check the inbound and outbound firewall rules and the routes of {0} for {1}.",
+                name, formatList(peers)))
             .culprit(name)
             .affected(peers);
     }

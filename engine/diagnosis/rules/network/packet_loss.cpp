@@ -37,8 +37,9 @@ void reportPeerLoss(const RuleContext& context, Reporter& out) {
                                : phrase("Packet loss between groups: {0} ({1} nodes)", tags, sizes))
             .evidence(phrase("Indirect probes succeed within the groups and fail intermittently "
                              "between them"))
-            .advice(phrase("Check the links and rate limits between the groups. Do not remove any "
-                           "node."));
+            .advice(phrase("Check the links and rate limits between the group of {0} and the other "
+                           "nodes. Do not remove any node.",
+                           formatList(context.evidence.connectivity.groups.back())));
     }
     for (const NodeEvidence* node : context.evidence.nodesWith({Fact::PeerLinksLossy})) {
         out.add(node->name())

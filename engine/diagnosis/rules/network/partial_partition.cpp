@@ -15,7 +15,9 @@ void reportPartialPartition(const RuleContext& context, Reporter& out) {
         .text(bridges.empty() ? phrase("Partial partition: {0}, bridged by the local node", groups)
                               : phrase("Partial partition: {0}, bridged by {1}", groups,
                                        formatList(bridges, 2)))
-        .advice(phrase("Check routing and firewalls between the groups. Do not remove any node."))
+        .advice(phrase("Check routing and firewalls between the group of {0} and the other nodes. "
+                       "Do not remove any node.",
+                       formatList(connectivity.groups.back())))
         .since(connectivity.links.since);
     // While a partition recurs, an apparent bridge is usually a link that was not retested yet.
     const base::Instant now = context.snapshot.now();

@@ -14,15 +14,14 @@ void reportDisjointGroups(const RuleContext& context, FindingBuilder& finding) {
         first ? context.productOf(*first).formatJoin(first->address().toString()) : "";
     if (command.empty()) {
         finding.advice(
-            phrase("Check the join addresses of these nodes. If the groups belong to one "
-                   "cluster, join a node of each group to another group. Otherwise connect to "
-                   "each cluster separately."));
+            phrase("Check the join addresses of {0}. If the groups belong to one cluster, join a "
+                   "node of each group to group 1.",
+                   formatList(groups.back())));
     } else {
         finding.advice(
-            phrase("Check the join addresses of these nodes. If the groups belong to one "
-                   "cluster, run \"{0}\" on a node outside group 1. Otherwise connect to each "
-                   "cluster separately.",
-                   command));
+            phrase("Check the join addresses of {0}. If the groups belong to one cluster, run "
+                   "\"{1}\" on a node outside group 1.",
+                   formatList(groups.back()), command));
     }
     // A node that has just started lists only itself until it has joined.
     const MemberStatus* last = findStatus(context.snapshot, groups.back().front());
@@ -79,7 +78,8 @@ void reportPartition(const RuleContext& context, Reporter& out) {
         title = phrase("Network partition: {0} ({1} nodes)", tags, sizes);
     }
     finding.text(title).advice(
-        phrase("Check routing and firewalls between the groups. {0}", formatMergeAdvice(context)));
+        phrase("Check routing and firewalls between the group of {0} and the other nodes. {1}",
+               formatList(connectivity.groups.back()), formatMergeAdvice(context)));
     if (context.partitions.groups().size() >= connectivity.groups.size()) {
         finding.evidence(
             phrase("All groups respond to Swimscope, but each group reports the other "

@@ -111,8 +111,9 @@ void reportColocatedNodeUdp(const RuleContext& context, const std::string& name,
         .evidence(phrase("No indirect probe through {0} has succeeded, but a block of only "
                          "Swimscope's own port is not ruled out",
                          name))
-        .advice(phrase("Allow UDP on the gossip port between these nodes, in both directions. "
-                       "Without UDP, gossip spreads only through push/pull."))
+        .advice(phrase("Allow UDP on the gossip port between {0} and its peers, in both "
+                       "directions. Without UDP, gossip spreads only through push/pull.",
+                       name))
         .culprit(name)
         .affected(context.evidence.paths.tcpOnlyNodes);
 }
@@ -141,8 +142,7 @@ void reportLocalUdp(const RuleContext& context, Reporter& out) {
             phrase("Nodes respond over TCP, but UDP pings between them and this host are lost"))
         .evidence(phrase("UDP between the nodes cannot be tested and may be blocked too"))
         .advice(phrase("Check that the firewalls of the nodes and of this host allow UDP on the "
-                       "gossip port. To locate the block, run Swimscope on a cluster host. If "
-                       "pings are lost there too, the cluster is affected."))
+                       "gossip port. To locate the block, run Swimscope on a cluster host."))
         .affected(context.evidence.paths.tcpOnlyNodes);
 }
 
@@ -176,8 +176,9 @@ void reportUdpBetweenNodes(const RuleContext& context, Reporter& out) {
             finding.text(phrase("UDP blocked between groups of nodes: {0}", tags));
         }
         finding.evidence(fallback).advice(
-            phrase("Allow UDP on the gossip port between these nodes, in both directions. "
-                   "Without UDP, gossip spreads only through push/pull."));
+            phrase("Allow UDP on the gossip port between all nodes, starting with {0}. Without "
+                   "UDP, gossip spreads only through push/pull.",
+                   formatList(connectivity.groups.back())));
         addGroups(context, finding);
     }
 }

@@ -46,8 +46,9 @@ void reportFlappingNodes(const RuleContext& context, Reporter& out) {
     } else {
         // Clean paths from this host do not exclude loss between the nodes.
         finding.text(phrase("Several nodes flapping (repeated suspicions and refutations)"))
-            .advice(phrase("Check the network between these nodes for packet loss and short "
-                           "outages, and check for load that affects all of them."))
+            .advice(phrase("Check the network of {0} and the other flapping nodes for packet loss "
+                           "and short outages, and check for load that affects all of them.",
+                           worst))
             .candidate({CauseCode::PacketLoss, phrase("Indirect probes between all groups")});
     }
     for (const auto& [recoveries, symptom] : byRecoveries) {

@@ -35,8 +35,10 @@ void describeSymptom(const Symptom& symptom, bool isRunning, FindingBuilder& fin
             break;
         case Fact::Renamed:
             finding.text(phrase("Another node responds at the address of {0}", name))
-                .advice(phrase("Check the advertise addresses of both nodes. The address was "
-                               "reassigned or is advertised by mistake."));
+                .advice(
+                    phrase("Check the advertise addresses of {0} and of the node that responds in "
+                           "its place. The address was reassigned or is advertised by mistake.",
+                           name));
             break;
         case Fact::AddressMismatch:
             finding.text(phrase("Unexpected advertise address: {0}", name))
@@ -155,8 +157,9 @@ void reportJointFailure(const RuleContext& context, SymptomsByNode& byNode, Repo
     const auto dated = std::ranges::count_if(
         nodes, [](const NodeEvidence* node) { return !node->status.isStartTimeEstimated(); });
     finding.advice(
-        phrase("Check whether these hosts are up. If they are, check routing and firewalls "
-               "between them and the rest of the cluster."));
+        phrase("Check whether the hosts of {0} are up. If they are, check routing and firewalls "
+               "between them and the rest of the cluster.",
+               formatList(names)));
     const auto hasResponded = [](const NodeEvidence* node) {
         return node->status.lastResponseTime().has_value();
     };

@@ -14,11 +14,11 @@ bool hasExited(const Reachability& reach) {
 }
 
 Phrase formatUnreachableAdvice(const ClusterSnapshot& snapshot,
-                               const std::vector<Symptom>& symptoms) {
+                               const std::vector<std::string>& names) {
     std::size_t keys = 0;
     std::size_t ended = 0;
-    for (const Symptom& symptom : symptoms) {
-        if (const Reachability* reach = snapshot.reachability().find(symptom.node)) {
+    for (const std::string& name : names) {
+        if (const Reachability* reach = snapshot.reachability().find(name)) {
             if (reach->failsWith(poller::FetchError::KeyMismatch)) {
                 ++keys;
             }
@@ -27,23 +27,22 @@ Phrase formatUnreachableAdvice(const ClusterSnapshot& snapshot,
             }
         }
     }
-    if (keys == symptoms.size()) {
+    if (keys == names.size()) {
         return phrase(
-            "Add the gossip key that these nodes use. None of the configured keys decrypts their "
-            "responses.");
+            "Add the gossip key of {0} to Swimscope. None of the configured keys decrypts the "
+            "responses.",
+            formatList(names));
     }
-    if (2 * ended > symptoms.size()) {
+    if (2 * ended > names.size()) {
         return phrase(
-            "Check that the processes are still running and that no firewall is blocking this "
-            "host. Connections to {0} of these nodes succeeded earlier but are now refused. Peers "
-            "take some time to detect a failure.",
-            ended);
+            "Check the processes of {0}, and that no firewall is blocking this host. Connections "
+            "succeeded earlier but are now refused.",
+            formatList(names));
     }
     return phrase(
-        "Check whether these addresses are reachable from this host. If not, connect through a "
-        "host that reaches them (CLI: --via 'ssh HOST'). The results do not include the "
-        "member "
-        "views of these nodes.");
+        "Check whether this host can reach {0}. If not, connect through a host that can (CLI: "
+        "--via 'ssh HOST').",
+        formatList(names));
 }
 
 /// Returns true while indirect probes may still show that the failed polls are broken links of a
@@ -96,15 +95,15 @@ void reportUnreachableNodes(const RuleContext& context, Reporter& out) {
     }
     if (reached.size() == names.size()) {
         finding.text(phrase("Running, but unreachable from this host: {0}", formatList(names)))
-            .advice(phrase(
-                "Check that the firewalls of these nodes allow inbound TCP and UDP on the gossip "
-                "port, then the routes and the VPN of this host. If the peers log "
-                "failed push/pulls, they are blocked too."));
+            .advice(phrase("Check that the firewalls of {0} allow inbound TCP and UDP on the "
+                           "gossip port, then the routes and the VPN of this host. If the peers "
+                           "log failed push/pulls, they are blocked too.",
+                           formatList(names)));
     } else {
         finding
             .text(phrase("Cannot poll {0}: {1}", counted(names.size(), "{0} node", "{0} nodes"),
                          formatList(names)))
-            .advice(formatUnreachableAdvice(context.snapshot, symptoms));
+            .advice(formatUnreachableAdvice(context.snapshot, names));
     }
 }
 
@@ -125,8 +124,9 @@ void reportUnreachableSeeds(const RuleContext& context, Reporter& out) {
     }
     FindingBuilder& finding = out.add("seeds");
     finding.text(phrase("No node responds at {0}", formatList(names, 2)))
-        .advice(phrase("Check that a node runs at each address and that the firewalls allow the "
-                       "gossip port. No member list has a node there."));
+        .advice(phrase("Check that a node runs at {0} and that the firewalls allow the gossip "
+                       "port. No member list has a node there.",
+                       formatList(names)));
     for (const std::string& name : names) {
         const Reachability& reach = *snapshot.reachability().find(name);
         finding.culprit(name)
