@@ -16,9 +16,19 @@ void reportUnreachableNetwork(const RuleContext& context, Reporter& out) {
     }
     const NodeEvidence& first = *nodes.front();
     const std::string address = ownAddress(context.snapshot, first.member).toString();
-    FindingBuilder& finding = out.add("cluster");
+    // The finding of a loopback address continues as that of its node once the fault is proven.
+    const bool isLoopback = ownAddress(context.snapshot, first.member).ip.isLoopback();
+    FindingBuilder& finding = out.add(isLoopback ? first.name() : "cluster");
     finding.evidence(phrase("{0} responds at {1} but advertises {2}", first.name(),
                             first.reach->unadvertisedAddress()->toString(), address));
+    if (isLoopback) {
+        finding.severity(Severity::Info)
+            .culprit(first.name())
+            .text(phrase("Loopback advertise address: {0} ({1})", first.name(), address))
+            .advice(phrase("Set the advertise address of {0} to one that its peers can reach.",
+                           first.name()));
+        return;
+    }
     if (!first.facts.has(Fact::RespondsElsewhere)) {
         finding.severity(Severity::Info)
             .text(phrase("No node responds at its advertise address"))
