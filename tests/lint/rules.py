@@ -2,6 +2,7 @@
 
 import re
 
+from advice import concise_advice
 from citations import citations, names_in_documents
 from dense_statements import no_dense_statements
 from source_tree import Violation
@@ -532,4 +533,4 @@ RULES = [layers, gui_layers, product_boundary, no_causes_in_tracker,
          no_change_event_overrides, close_on_exec_sockets, no_work_markers, plain_statements,
          no_skipped_tests, no_sleeping_tests, unique_test_addresses, realtime_labels, parity_table,
          citations, names_in_documents, engine_translations, gui_translations, chinese_terms,
-         options_in_messages, security_tests, no_dense_statements]
+         options_in_messages, security_tests, no_dense_statements, concise_advice]

@@ -407,6 +407,15 @@ class TranslationRule(RuleTest):
                          "struct Terms { Q_DECLARE_TR_FUNCTIONS(Other) };")
 
 
+class AdviceRule(RuleTest):
+    def test_advice_is_short_and_begins_with_the_action(self):
+        path = "engine/products/a/a.cpp"
+        for text in ("{0} is down. Restart it.", "Restart {0}. Wait. Retry.", "{0} Wait. Retry.",
+                     "Restart these nodes."):
+            self.assertViolates(rules.concise_advice, path, f'f.advice(phrase("{text}"));')
+        self.assertPasses(rules.concise_advice, path, 'f.advice(phrase("Restart {0}. Wait."));')
+
+
 class GlossaryRule(RuleTest):
     """Each term has one Chinese translation in the GUI and the lessons."""
 
