@@ -101,7 +101,7 @@ private Q_SLOTS:
 
     void drawsTheLinkThatAFindingNames() {
         observe({});
-        QVERIFY(m_fixture->cluster.apply(swimscope::sim::Cut{1, 0, /*oneWay=*/true}));
+        QVERIFY(m_fixture->cluster.apply(swimscope::sim::Cut{2, 1, /*oneWay=*/true}));
         m_fixture->advance(std::chrono::minutes(3));
         const MapLink link{*snapshot().find("web-2"), *snapshot().find("web-1"), /*isOneWay=*/true};
         QCOMPARE(snapshot().brokenLinks, QList<MapLink>{link});
@@ -117,8 +117,8 @@ private Q_SLOTS:
     void numbersTheLargestGroupFirst() {
         observe({});
         // The smaller group has api-1, which is first by name.
-        for (const swimscope::sim::HostId from : {0u, 1u, 4u}) {
-            for (const swimscope::sim::HostId to : {2u, 3u}) {
+        for (const swimscope::sim::HostId from : {1u, 2u, 5u}) {
+            for (const swimscope::sim::HostId to : {3u, 4u}) {
                 QVERIFY(m_fixture->cluster.apply(swimscope::sim::Cut{from, to}));
             }
         }
