@@ -7,8 +7,10 @@
 
 #include "engine/diagnosis/coverage.h"
 #include "engine/diagnosis/findings/finding_tracker.h"
+#include "engine/diagnosis/findings/match_filter.h"
 #include "engine/diagnosis/formatting.h"
 #include "engine/diagnosis/headline.h"
+#include "engine/diagnosis/incident.h"
 #include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/observation_store.h"
 #include "engine/diagnosis/rules/registry.h"
@@ -103,7 +105,7 @@ struct Analyzer::Impl {
     /// Applies the inputs that concern the findings, the conclusions or the time between two
     /// evaluations.
     void applyToHistory(base::Instant now, const Input& input);
-    void acknowledgeFinding(const Acknowledged& change);
+    void acknowledgeIncident(const Acknowledged& change);
     static void addAddressEvidence(const ClusterSnapshot& snapshot, Finding& finding);
     void compareStates(ClusterStatus& next);
     void evaluate(base::Instant now);
@@ -135,7 +137,7 @@ void Analyzer::Impl::updateFindings(const Observations& observed, const Evidence
     bool hasAccessFault = false;
     for (Match& match : results.matches) {
         Finding& finding = match.finding;
-        if (isAccessFault(finding)) {
+        if (isAccessFault(finding.cause)) {
             hasAccessFault = true;
         }
         if (finding.evidence.empty()) {
@@ -150,7 +152,6 @@ void Analyzer::Impl::updateFindings(const Observations& observed, const Evidence
             match.isTentative = true;
         }
     }
-    using Visibility = FindingTracker::Visibility;
     Visibility visibility = Visibility::Partial;
     const bool isClusterSilent = evidence.cluster.has(Fact::NoNodeResponds);
     const bool hasLostAccess = isClusterSilent && hasAccessFault;
@@ -166,8 +167,10 @@ void Analyzer::Impl::updateFindings(const Observations& observed, const Evidence
     } else if (hasFirstResults && isConnected && store.firstResponseAt) {
         visibility = Visibility::Full;
     }
-    findingTracker.update({now, store.toWallTime(now), visibility, {observed, evidence}, periods},
-                          std::move(results.matches));
+    const NodeConditions conditions(observed, evidence);
+    const FindingContext context{now, store.toWallTime(now),
+                                 periods.recordVisibility(now, visibility), conditions, periods};
+    findingTracker.update(context, filterMatches(context, std::move(results.matches)));
 }
 
 void Analyzer::Impl::summarizeEvidence(const Evidence& evidence, ClusterStatus& next) {
@@ -341,6 +344,7 @@ void Analyzer::Impl::completeStatus(const ClusterSnapshot& snapshot, ClusterStat
     next.members = store.tracker.members();
     next.counts = store.tracker.memberIndex().counts;
     next.findings = findingTracker.findings();
+    next.resolvedFindings = findingTracker.resolvedFindings();
     next.pendingNodes = findingTracker.pendingNodes(now);
     next.podNames = store.pods.podNames;
     next.successors = conclusions.successors;
@@ -388,8 +392,17 @@ void Analyzer::Impl::collectChanges(base::Instant now, const ClusterStatus& next
     }
 }
 
-void Analyzer::Impl::acknowledgeFinding(const Acknowledged& change) {
-    if (const Finding* finding = findingTracker.acknowledge(change.subject, change.acknowledged)) {
+void Analyzer::Impl::acknowledgeIncident(const Acknowledged& change) {
+    const std::vector<Incident> incidents = listIncidents(*status);
+    const Incident* incident = findIncident(incidents, change.subject);
+    if (!incident) {
+        return;
+    }
+    for (const Finding* finding : incident->findings) {
+        if (finding->state != FindingState::Active) {
+            continue;
+        }
+        findingTracker.acknowledge(*finding, change.acknowledged);
         for (const std::string& node : finding->nodes) {
             store.tracker.acknowledge(node, change.acknowledged);
         }
@@ -399,9 +412,7 @@ void Analyzer::Impl::acknowledgeFinding(const Acknowledged& change) {
 
 void Analyzer::Impl::applyToHistory(base::Instant now, const Input& input) {
     if (const auto* restored = std::get_if<HistoryRestored>(&input)) {
-        std::vector<std::string> members;
         for (const SavedMember& member : restored->members) {
-            members.push_back(member.name);
             if (!member.successor.empty() && !store.tracker.hasMember(member.name)) {
                 conclusions.successors[member.name] = member.successor;
             }
@@ -409,10 +420,11 @@ void Analyzer::Impl::applyToHistory(base::Instant now, const Input& input) {
         for (SavedFinding saved : restored->findings) {
             saved.finding.since = store.toPastInstant(saved.since, now);
             findingTracker.restore(std::move(saved.finding),
-                                   store.toPastInstant(saved.observedUntil, now), members);
+                                   store.toPastInstant(saved.observedUntil, now));
         }
+        findingTracker.interrupt(now);
     } else if (status && std::holds_alternative<SystemResumed>(input)) {
-        findingTracker.interrupt();
+        findingTracker.interrupt(now);
         periods.recordGap(status->at, now);
         // A separation that was active before the gap may have lasted until its end.
         SeparationHistory& history = conclusions.separation;
@@ -446,8 +458,8 @@ poller::MemberViewRef Analyzer::decodeState(poller::MemberViewRef view) {
 
 bool Analyzer::apply(base::Instant now, const Input& input) {
     m_impl->applyToHistory(now, input);
-    if (const auto* change = std::get_if<Acknowledged>(&input)) {
-        m_impl->acknowledgeFinding(*change);
+    if (const auto* change = std::get_if<Acknowledged>(&input); change && m_impl->status) {
+        m_impl->acknowledgeIncident(*change);
     }
     if (const auto* fetched = std::get_if<poller::FetchSucceeded>(&input)) {
         poller::FetchSucceeded decoded = *fetched;

@@ -41,8 +41,7 @@ struct ClusterStatus {
     /// displays number the groups in this order. A bridge is in no group. Empty if there is no
     /// partition.
     std::vector<std::vector<std::string>> partitions;
-    /// The active and recovering findings: alarms first, then by severity, then outages of the
-    /// service, then by the number of affected nodes, then newest first.
+    /// The active findings: by severity, then outages of the service, then by rule precedence.
     std::vector<Finding> findings;
     /// The resolved findings of the incidents that are active or can still continue, at most
     /// kMaxResolvedFindings. See listIncidents().

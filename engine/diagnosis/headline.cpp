@@ -4,6 +4,7 @@
 
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/formatting.h"
+#include "engine/diagnosis/incident.h"
 #include "engine/diagnosis/rules/registry.h"
 
 namespace swimscope::diagnosis {
@@ -29,33 +30,38 @@ Headline describeStatus(Health health, const Phrase& detail, Headline::Page page
     return headline;
 }
 
-Headline describeFinding(const ClusterStatus& status, Health health, const Finding& finding) {
+Headline describeIncident(const ClusterStatus& status, const Incident& incident) {
+    const Finding& lead = *incident.lead;
     // A node without a known address appears in no member list, which only the finding explains.
-    const bool hasUnlistedNode = std::ranges::any_of(finding.nodes, [&status](const auto& name) {
+    const bool hasUnlistedNode = std::ranges::any_of(lead.nodes, [&status](const auto& name) {
         const MemberStatus* member = status.find(name);
         return !member || member->isDeadWithoutAddress();
     });
-    return {health,
-            finding.isAcknowledged && finding.isAlarm(),
-            finding.text,
-            hasUnlistedNode ? Headline::Page::Findings : pageForCause(finding.cause),
-            finding.nodes,
-            finding.since,
-            finding.startMargin};
+    Headline headline;
+    headline.isAcknowledged = incident.isAcknowledged();
+    headline.text = incident.heading;
+    headline.page = hasUnlistedNode ? Headline::Page::Findings : pageForCause(lead.cause);
+    headline.nodes = incident.nodes;
+    // A heading that summarizes several findings has no start.
+    if (incident.heading == lead.text) {
+        headline.since = lead.since;
+        headline.startMargin = lead.startMargin;
+    }
+    return headline;
 }
 
 std::optional<Headline> describeAlarms(const ClusterStatus& status) {
-    const auto count = std::ranges::count_if(status.findings, &Finding::isAlarm);
-    if (count == 0) {
+    std::vector<Incident> alarms = listIncidents(status);
+    std::erase_if(alarms, [](const Incident& incident) { return !incident.isAlarm(); });
+    if (alarms.empty()) {
         return std::nullopt;
     }
-    const std::span<const Finding> alarms(status.findings.data(), static_cast<std::size_t>(count));
-    const auto open = std::ranges::find(alarms, false, &Finding::isAcknowledged);
-    Headline headline = describeFinding(
-        status, alarms.front().severity == Severity::Critical ? Health::Critical : Health::Warning,
-        open == alarms.end() ? alarms.front() : *open);
+    const auto open = std::ranges::find(alarms, false, &Incident::isAcknowledged);
+    Headline headline = describeIncident(status, open == alarms.end() ? alarms.front() : *open);
+    headline.health =
+        alarms.front().severity == Severity::Critical ? Health::Critical : Health::Warning;
     if (const std::size_t more = alarms.size() - 1; more > 0) {
-        headline.text = plural(more, "{0} (and {1} more finding)", "{0} (and {1} more findings)",
+        headline.text = plural(more, "{0} (and {1} more incident)", "{0} (and {1} more incidents)",
                                headline.text, more);
     }
     if (headline.isAcknowledged) {
@@ -79,13 +85,6 @@ std::optional<Headline> describeStaleData(const ClusterStatus& status) {
 
 std::optional<Headline> describeConvergence(const ClusterStatus& status,
                                             const ProductSummary& product) {
-    const auto recovering =
-        std::ranges::find(status.findings, FindingState::Recovering, &Finding::state);
-    if (recovering != status.findings.end()) {
-        Headline headline = describeFinding(status, Health::Converging, *recovering);
-        headline.text = phrase("Converging: recovering from \"{0}\"", recovering->text);
-        return headline;
-    }
     if (!product.transition.empty()) {
         return describeStatus(Health::Converging, product.transition, Headline::Page::Nodes,
                               product.transitionNodes);

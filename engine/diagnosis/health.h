@@ -14,7 +14,7 @@ namespace swimscope::diagnosis {
 enum class Health : std::uint8_t {
     Critical,  ///< A critical finding is active.
     Warning,   ///< A warning is active.
-    /// A finding is pending or recovering, a node is suspect, dead or disputed, or member lists
+    /// A finding is pending, a node is suspect, dead or disputed, or member lists
     /// disagree about a live node. Nodes that left or were replaced do not count.
     Converging,
     Incomplete,  ///< A required check has not passed, nodes were skipped, or the data is stale.
@@ -30,7 +30,8 @@ struct Headline {
     Health health = Health::Incomplete;
     /// True if there are alarms and all of them are acknowledged.
     bool isAcknowledged = false;
-    /// The title of the first alarm, or else a sentence that starts with the status.
+    /// The heading of the first incident with an alarm, or else a sentence that starts with the
+    /// status.
     base::Phrase text;
     Page page = Page::Nodes;
     /// Members to highlight on that page.

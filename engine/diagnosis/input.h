@@ -36,7 +36,7 @@ struct SavedMember {
     bool operator==(const SavedMember&) const = default;
 };
 
-/// A finding that was unresolved at the end of an earlier run, or that a relapse could reopen.
+/// A finding that was unresolved at the end of an earlier run, or that had ended recently.
 struct SavedFinding {
     /// The times in its `since` and `until` are ignored.
     Finding finding;
@@ -118,11 +118,11 @@ struct InboundUdpChecked {
 struct UdpProbingChanged {
     bool isEnabled = false;
 };
-/// The user has set or cleared the acknowledgment of an active finding or a dead node. A finding
-/// includes its dead culprits. The acknowledgment of a node ends when the node returns or leaves.
-/// See Finding::isAcknowledged and MemberStatus::isOnlyInHistory().
+/// The user has set or cleared the acknowledgment of an incident or a dead node. An incident
+/// includes its active findings and their dead culprits. The acknowledgment of a node ends when the
+/// node returns or leaves. See Finding::isAcknowledged and MemberStatus::isOnlyInHistory().
 struct Acknowledged {
-    /// A Finding::id or a node name. Any other subject is ignored.
+    /// The ID of any finding of the incident, or a node name. Any other subject is ignored.
     std::string subject;
     bool acknowledged = true;
 };

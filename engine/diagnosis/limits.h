@@ -8,12 +8,12 @@ namespace swimscope::diagnosis {
 
 /// Maximum number of evidence lines per finding. The last line gives the number of omitted lines.
 inline constexpr std::size_t kMaxEvidenceLines = 12;
-/// Maximum number of evidence lines for several nodes with the same condition.
-inline constexpr std::size_t kMaxGroupEvidenceLines = 5;
 /// Maximum number of nodes listed in a finding.
 inline constexpr std::size_t kMaxFindingNodes = 256;
 /// Maximum number of tracked findings. Further matches are ignored, the least severe first.
 inline constexpr std::size_t kMaxFindings = 1000;
+/// Maximum number of failed nodes with a finding each. One more finding covers all failed nodes.
+inline constexpr std::size_t kMaxSeparateFailures = 64;
 /// Maximum number of resolved findings in a status.
 inline constexpr std::size_t kMaxResolvedFindings = 500;
 /// Maximum number of nodes for which reachability, pings and settings are tracked.
@@ -38,10 +38,6 @@ inline constexpr std::size_t kSeriesHistory = 6;
 inline constexpr std::size_t kRttHistory = 16;
 /// Maximum number of member views in the view matrix.
 inline constexpr std::size_t kMaxObservers = 65000;
-/// Maximum number of stages per finding. The first and the most recent ones are kept.
-inline constexpr std::size_t kMaxFindingStages = 24;
-/// Maximum number of episodes listed per finding. The most recent ones are kept.
-inline constexpr std::size_t kMaxFindingEpisodes = 32;
 /// Maximum numbers of downtime periods and of refutations recorded per node.
 inline constexpr std::size_t kMaxAbsences = 8;
 inline constexpr std::size_t kMaxRefutations = 16;

@@ -35,7 +35,8 @@ std::uint64_t findMedianIncarnation(const ClusterStatus& status) {
 bool mayAffectAnyNode(const Finding& finding) {
     const Rule& rule = findRule(finding.cause);
     const bool isTruncated = finding.nodes.size() >= kMaxFindingNodes;
-    return rule.spreadsSuspicions || rule.kind == RuleKind::Access || isTruncated;
+    const bool spreadsSuspicions = rule.explains.has(Fact::RepeatedRefutes);
+    return spreadsSuspicions || rule.kind == RuleKind::Access || isTruncated;
 }
 
 }  // namespace
@@ -167,7 +168,6 @@ std::optional<Finding> RunLog::findUnexplained(const ClusterStatus& last) const 
     finding.text = finding.nodes.empty()
                        ? phrase("Unexplained observations")
                        : phrase("Unexplained observations: {0}", formatList(finding.nodes));
-    finding.stages = {{{}, finding.text}};
     finding.nodes.resize(std::min(finding.nodes.size(), kMaxFindingNodes));
     if (entries.size() > kMaxEvidenceLines) {
         finding.evidence.resize(kMaxEvidenceLines - 1);

@@ -21,6 +21,10 @@ HistoryRestored saveHistory(const ClusterStatus& status, base::WallTime wallTime
     for (const Finding& finding : status.findings) {
         history.findings.push_back({finding, toWallTime(finding.since), wallTime});
     }
+    for (const Finding& finding : status.resolvedFindings) {
+        history.findings.push_back({finding, toWallTime(finding.since),
+                                    toWallTime(finding.until.value_or(finding.since))});
+    }
     return history;
 }
 

@@ -272,8 +272,13 @@ inline constexpr base::Duration kPollRoundTime = std::chrono::seconds(7);
 inline constexpr base::Duration kSporadicSampleTime = std::chrono::seconds(30);
 /// Equal faults that begin within this time form one incident: three poll intervals.
 inline constexpr base::Duration kGroupingWindow = std::chrono::seconds(15);
-/// A lesser cause replaces a cause that has been absent for this long: three poll intervals.
-inline constexpr base::Duration kRevisionTime = std::chrono::seconds(15);
+/// Time to fire for a symptom: three poll intervals, in which most symptoms pass or get a cause.
+inline constexpr base::Duration kSymptomFireTime = std::chrono::seconds(15);
+/// Time to fire for a rule that counts suspicions. A node that returns spreads its old suspicions
+/// until its next push/pull.
+inline constexpr base::Duration kAfterEffectTime = std::chrono::seconds(30);
+/// Time in which a session finds the faults that are already present: the limit of a single run.
+inline constexpr base::Duration kFirstResultsTime = std::chrono::seconds(15);
 /// Time without symptoms after which a fault is over: one poll interval.
 inline constexpr base::Duration kSettleTime = std::chrono::seconds(5);
 /// A symptom that lasts this long does not pass by itself: four push/pull intervals of memberlist's
@@ -282,10 +287,6 @@ inline constexpr base::Duration kMaxConvergenceTime = std::chrono::minutes(2);
 /// Findings about a node that are at most this far apart form one incident. It is the longest
 /// restart backoff of Kubernetes.
 inline constexpr base::Duration kIncidentGap = std::chrono::minutes(5);
-/// A stage of a finding that is shorter than two poll intervals may be a transition between others.
-inline constexpr base::Duration kMinStageTime = std::chrono::seconds(10);
-/// A severity is lowered only after this time, which is the delay of the shipped alert rules.
-inline constexpr base::Duration kMinCriticalTime = std::chrono::minutes(1);
 /// Time for which lost or late pings alone are pending: three ping series, which can locate them.
 inline constexpr base::Duration kPathTestTime = std::chrono::seconds(20);
 /// Trouble is widespread if it affects a third of the nodes, or this many. More findings would not

@@ -31,7 +31,7 @@ Rule makeClockSkewRule() {
         .code = kClockSkewCode,
         .severity = Severity::Warning,
         .cluster = {.report = reportProductFindings},
-        .recoveryTime = kSporadicSampleTime,
+        .clearTime = kSporadicSampleTime,
     };
 }
 

@@ -980,9 +980,9 @@
             <translation>[已知] {0}</translation>
         </message>
         <message numerus="yes">
-            <source>{0} (and {1} more findings)</source>
+            <source>{0} (and {1} more incidents)</source>
             <translation>
-                <numerusform>{0}（另有 {1} 项诊断）</numerusform>
+                <numerusform>{0}（另有 {1} 起故障）</numerusform>
             </translation>
         </message>
         <message>
@@ -5518,46 +5518,6 @@
             <translation>Serf 将 {0} 列为 failed，其他节点已不再探测它</translation>
         </message>
         <message>
-            <source>Last observed before a gap in monitoring</source>
-            <translation>监控中断前最后一次观察到</translation>
-        </message>
-        <message>
-            <source>No longer detected</source>
-            <translation>不再检测到</translation>
-        </message>
-        <message>
-            <source>Responding again, but not yet listed as alive by all peers</source>
-            <translation>已恢复响应，但尚未被所有节点列为存活</translation>
-        </message>
-        <message>
-            <source>Responding again</source>
-            <translation>已恢复响应</translation>
-        </message>
-        <message>
-            <source>Raised to critical</source>
-            <translation>升级为严重</translation>
-        </message>
-        <message>
-            <source>Lowered to a warning</source>
-            <translation>降级为警告</translation>
-        </message>
-        <message>
-            <source>First symptom</source>
-            <translation>首个症状</translation>
-        </message>
-        <message>
-            <source>Continued in another finding: {0}</source>
-            <translation>并入另一条诊断：{0}</translation>
-        </message>
-        <message>
-            <source>No longer a member: left, replaced or reaped</source>
-            <translation>不再是成员：已离开、被替换或被清除</translation>
-        </message>
-        <message>
-            <source>Listed as alive by all peers</source>
-            <translation>已被所有节点列为存活</translation>
-        </message>
-        <message>
             <source>More than a third of the nodes are down: {0} of {1}</source>
             <translation>超过三分之一的节点宕机：{1} 个中有 {0} 个</translation>
         </message>
@@ -5614,10 +5574,6 @@
         <message>
             <source>polling paused, showing earlier data</source>
             <translation>轮询已暂停，显示的是之前的数据</translation>
-        </message>
-        <message>
-            <source>Converging: recovering from &quot;{0}&quot;</source>
-            <translation>收敛中：正在从“{0}”恢复</translation>
         </message>
         <message>
             <source>no response from {0}</source>
@@ -7112,10 +7068,6 @@
             <translation>例如：{0}</translation>
         </message>
         <message>
-            <source>{0} of {1} nodes are marked dead by their peers, but not verified yet</source>
-            <translation>{1} 个节点中有 {0} 个被其他节点标记为死亡，但尚未验证</translation>
-        </message>
-        <message>
             <source>at {0}</source>
             <translation>{0}</translation>
         </message>
@@ -7228,6 +7180,10 @@
             <translation>{0}，每次约 {1}</translation>
         </message>
         <message>
+            <source>Check whether the condition lasts for {0} more (CLI: status --watch 5s).</source>
+            <translation>请检查该状况是否再持续 {0}。</translation>
+        </message>
+        <message>
             <source>all of {0}</source>
             <translation>{0} 的全部节点</translation>
         </message>
@@ -7320,10 +7276,6 @@
         <message>
             <source>after {0}</source>
             <translation>{0} 之后</translation>
-        </message>
-        <message>
-            <source>Check whether the condition lasts for {0} more (CLI: status --watch 5s). If it does: {1}</source>
-            <translation>请检查该状况是否再持续 {0}。如果持续：{1}</translation>
         </message>
         <message>
             <source>Unidentified process at {0}: it may have left the cluster</source>

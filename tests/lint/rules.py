@@ -198,9 +198,9 @@ def product_boundary(tree):
 def no_causes_in_tracker(tree):
     """The finding tracker reads the declared properties of rules, and names no cause."""
     for source in tree.engine():
-        if source.path.startswith("engine/diagnosis/findings/"):
+        if source.path.startswith("engine/diagnosis/findings/finding_"):
             for line, _ in source.matches(re.compile(r"\bCauseCode::\w"), source.code):
-                yield Violation(source.path, line, "declare a property in Rule or a Transition")
+                yield Violation(source.path, line, "declare a property in Rule")
 
 
 def full_include_paths(tree):

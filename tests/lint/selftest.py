@@ -60,7 +60,7 @@ class IncludeRules(RuleTest):
 
     def test_finding_tracker_names_no_cause(self):
         text = "bool isDead = cause == CauseCode::Dead;\n"
-        self.assertViolates(rules.no_causes_in_tracker, "engine/diagnosis/findings/a.cpp", text)
+        self.assertViolates(rules.no_causes_in_tracker, "engine/diagnosis/findings/finding_a.h", text)
         self.assertPasses(rules.no_causes_in_tracker, "engine/diagnosis/rules/a.cpp", text)
 
     def test_commented_include_is_ignored(self):

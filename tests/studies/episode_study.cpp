@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "engine/diagnosis/formatting.h"
+#include "engine/diagnosis/incident.h"
 #include "tests/studies/scenario.h"
 
 namespace swimscope::sim {
@@ -62,19 +62,25 @@ public:
 
     /// Returns what is wrong with the record, or an empty string.
     std::string findError() const {
-        if (m_findings.size() != 1) {
-            return std::to_string(m_findings.size()) + " findings";
+        std::vector<const diagnosis::Finding*> findings;
+        for (const auto& [id, finding] : m_findings) {
+            findings.push_back(&finding);
         }
-        const diagnosis::Finding& finding = m_findings.begin()->second;
+        const std::vector<diagnosis::Incident> incidents = groupIncidents(findings);
+        if (incidents.size() != 1) {
+            std::string error = std::to_string(incidents.size()) + " incidents";
+            for (const diagnosis::Incident& incident : incidents) {
+                error += "; " + incident.heading.english();
+            }
+            return error;
+        }
+        logLine("heading: " + incidents.front().heading.english());
+        const diagnosis::Finding& finding = *incidents.front().lead;
         if (!finding.until) {
             return "not resolved";
         }
         const auto isFaulty = [this](const std::string& name) { return isFaultyNode(name); };
         return std::ranges::all_of(finding.nodes, isFaulty) ? "" : "names a healthy node";
-    }
-
-    bool hasCountedEpisodes() const {
-        return m_findings.size() == 1 && m_findings.begin()->second.occurrences == kEpisodeCount;
     }
 
 private:
@@ -123,10 +129,9 @@ private:
                            severityName(finding.severity) + " " + finding.code() + ": ";
         if (finding.until) {
             logLine(line + base::formatList(finding.nodes).english() + " until " +
-                    std::to_string(finding.until->time_since_epoch() / 1s) + " s " +
-                    formatEpisodes(finding).english());
+                    std::to_string(finding.until->time_since_epoch() / 1s) + " s");
         } else if (event.isNotable) {
-            logLine(line + finding.stages.back().text.english());
+            logLine(line + finding.text.english());
             for (const base::Phrase& evidence : finding.evidence) {
                 logLine("    " + evidence.english());
             }
@@ -151,7 +156,6 @@ private:
 bool runEpisodeStudy(const EpisodeStudyOptions& options, std::ostream& out) {
     std::size_t total = 0;
     std::size_t correct = 0;
-    std::size_t counted = 0;
     for (const Scenario& scenario : repeatableScenarios()) {
         Incident incident = options.first;
         const bool isSelected = incident.scenario.empty() || incident.scenario == scenario.name;
@@ -165,7 +169,6 @@ bool runEpisodeStudy(const EpisodeStudyOptions& options, std::ostream& out) {
             const std::string error = runner.findError();
             ++total;
             correct += error.empty() ? 1 : 0;
-            counted += runner.hasCountedEpisodes() ? 1 : 0;
             if (!error.empty() || options.explain) {
                 out << "--cause " << scenario.name << " --seed " << incident.seed << ": "
                     << (error.empty() ? "correct" : error) << std::endl;
@@ -173,9 +176,8 @@ bool runEpisodeStudy(const EpisodeStudyOptions& options, std::ostream& out) {
         }
     }
     out << correct << " of " << total
-        << " incidents ended as one finding that names only faulty nodes (target: "
-        << kEpisodeGoalPercent << "%).\n"
-        << counted << " of " << total << " incidents were counted as three episodes.\n";
+        << " faults ended as one incident whose lead names only faulty nodes (target: "
+        << kEpisodeGoalPercent << "%).\n";
     return total > 0 && 100 * correct >= kEpisodeGoalPercent * total;
 }
 

@@ -10,6 +10,7 @@
 #include "engine/app_protocols/app_protocol.h"
 #include "engine/app_protocols/member_role.h"
 #include "engine/app_protocols/tags.h"
+#include "engine/diagnosis/incident.h"
 #include "engine/products/products.h"
 #include "tests/studies/incident_environment.h"
 #include "tests/studies/incident_oracle.h"
@@ -74,11 +75,19 @@ std::string findingKey(const Finding& finding) {
     return std::string(causeName(finding.cause)) + " " + finding.subject;
 }
 
+/// Returns the active findings in the order of display: the leads of all incidents come first.
 std::vector<Finding> listActiveFindings(const diagnosis::ClusterStatus& status) {
-    std::vector<Finding> findings = status.findings;
-    std::erase_if(findings, [](const Finding& finding) {
-        return finding.state != diagnosis::FindingState::Active;
-    });
+    std::vector<Finding> findings;
+    for (const diagnosis::Incident& incident : listIncidents(status)) {
+        if (incident.isActive()) {
+            findings.push_back(*incident.lead);
+        }
+    }
+    for (const Finding& finding : status.findings) {
+        if (std::ranges::count(findings, finding.id, &Finding::id) == 0) {
+            findings.push_back(finding);
+        }
+    }
     return findings;
 }
 
@@ -492,7 +501,7 @@ void IncidentRunner::recordFinding(const diagnosis::FindingEvent& event) {
     if (event.isNotable || event.kind != diagnosis::FindingEvent::Kind::Changed) {
         logLine("account:    " + finding.id + " since" + formatTimestamp(finding.since) +
                 findingStateName(finding.state) + " " + causeName(finding.cause) + ": " +
-                finding.stages.back().text.english());
+                finding.text.english());
     }
     if (m_hadOutage && finding.cause == diagnosis::CauseCode::ConnectionLost) {
         m_account.erase(finding.id);
@@ -527,9 +536,14 @@ void IncidentRunner::interruptObserver() {
 void IncidentRunner::scoreAccount() {
     const base::Duration tolerance = session::LiveSettings().pollInterval;
     std::string error;
-    if (m_account.size() != 1) {
-        error = std::to_string(m_account.size()) + " findings";
-    } else if (const base::Instant start = m_account.begin()->second.since;
+    std::vector<const Finding*> findings;
+    for (const auto& [id, finding] : m_account) {
+        findings.push_back(&finding);
+    }
+    const std::vector<diagnosis::Incident> incidents = groupIncidents(findings);
+    if (incidents.size() != 1) {
+        error = std::to_string(incidents.size()) + " incidents";
+    } else if (const base::Instant start = incidents.front().findings.front()->since;
                start < std::min(m_env.conditions().front().from, *m_firstSymptom) - tolerance ||
                start > *m_firstSymptom + tolerance) {
         error = "wrong start, the first symptom was at" + formatTimestamp(*m_firstSymptom);

@@ -12,6 +12,7 @@
 #include "engine/base/check.h"
 #include "engine/diagnosis/analyzer.h"
 #include "engine/diagnosis/cluster_status.h"
+#include "engine/diagnosis/incident.h"
 #include "engine/diagnosis/saved_history.h"
 #include "tests/support/product_state.h"
 #include "tests/support/view_builder.h"
@@ -94,9 +95,6 @@ public:
     /// Returns the active findings. The elements stay valid until they change.
     const std::vector<diagnosis::Finding>& findings() {
         std::vector<diagnosis::Finding> active = status().findings;
-        std::erase_if(active, [](const diagnosis::Finding& finding) {
-            return finding.state != diagnosis::FindingState::Active;
-        });
         if (active != m_active) {
             m_active = std::move(active);
         }

@@ -44,7 +44,7 @@ inline void expectSameMatrix(const diagnosis::ViewMatrix& a, const diagnosis::Vi
 }
 
 inline void expectSameStatus(const diagnosis::ClusterStatus& a, const diagnosis::ClusterStatus& b) {
-    static_assert(countFields<diagnosis::ClusterStatus>() == 24,
+    static_assert(countFields<diagnosis::ClusterStatus>() == 25,
                   "Compare the new field here, and add it to pb::StatusDelta");
     EXPECT_EQ(a.at, b.at);
     EXPECT_EQ(a.connectionLostSince, b.connectionLostSince);
@@ -52,6 +52,7 @@ inline void expectSameStatus(const diagnosis::ClusterStatus& a, const diagnosis:
     EXPECT_EQ(a.counts, b.counts);
     EXPECT_EQ(a.partitions, b.partitions);
     EXPECT_EQ(a.findings, b.findings);
+    EXPECT_EQ(a.resolvedFindings, b.resolvedFindings);
     EXPECT_EQ(a.pendingNodes, b.pendingNodes);
     EXPECT_EQ(a.successors, b.successors);
     EXPECT_EQ(a.probeRequests, b.probeRequests);

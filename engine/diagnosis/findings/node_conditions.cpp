@@ -95,22 +95,6 @@ bool NodeConditions::wasSeenToFail(std::string_view node, base::Instant since) c
            (!status.isStartTimeEstimated() && status.verdictSince() <= since);
 }
 
-std::optional<base::Instant> NodeConditions::findFailureTime(std::string_view node) const {
-    const MemberStatus* status = findStatus(m_snapshot, node);
-    if (!status || !status->history()->currentAbsence) {
-        return std::nullopt;
-    }
-    return status->history()->currentAbsence->from;
-}
-
-std::optional<base::Instant> NodeConditions::findReturnTime(std::string_view node) const {
-    const MemberStatus* status = findStatus(m_snapshot, node);
-    if (!status || status->history()->absences.empty()) {
-        return std::nullopt;
-    }
-    return status->history()->absences.back().until;
-}
-
 bool NodeConditions::isUnobservable(std::string_view node, base::Instant since) const {
     if (of(node) < NodeCondition::Silent) {
         return false;
@@ -122,25 +106,8 @@ bool NodeConditions::isUnobservable(std::string_view node, base::Instant since) 
     return status.verdict() != Verdict::Left;
 }
 
-bool NodeConditions::hasFailedNear(std::string_view node, base::Instant time) const {
-    if (of(node) < NodeCondition::Silent) {
-        return false;
-    }
-    const MemberHistory& history = *findStatus(m_snapshot, node)->history();
-    const std::optional<base::Instant> failedAt =
-        history.currentAbsence ? history.currentAbsence->from : history.failedAt;
-    return failedAt && std::chrono::abs(*failedAt - time) <= kGroupingWindow;
-}
-
 bool NodeConditions::isHung(std::string_view node) const {
     return m_evidence.factsOf(m_snapshot, node).has(Fact::ProcessSilent);
-}
-
-bool NodeConditions::isUnverified(std::string_view node) const {
-    using enum Fact;
-    return of(node) >= NodeCondition::Disputed &&
-           !m_evidence.factsOf(m_snapshot, node)
-                .hasAny({Answers, NoRoute, NoNetwork, Forbidden, AddressContested});
 }
 
 std::vector<std::string> NodeConditions::trace(const std::string& node) const {

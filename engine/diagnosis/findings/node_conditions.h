@@ -1,7 +1,6 @@
 #pragma once
 
 #include <cstdint>
-#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -32,19 +31,11 @@ public:
     std::size_t downCount() const;
     /// See Finding::isAcknowledged.
     bool isAcknowledged(const Finding& finding) const;
-    /// Returns true if the node seems to be down, and no contact has shown another way of failing.
-    bool isUnverified(std::string_view node) const;
     /// Returns true if the node does not respond, but was running until `since`.
     bool wasSeenToFail(std::string_view node, base::Instant since) const;
-    /// Returns when the node stopped responding, or nullopt if it responds.
-    std::optional<base::Instant> findFailureTime(std::string_view node) const;
-    /// Returns when the node last responded again after a failure, or nullopt if it never has.
-    std::optional<base::Instant> findReturnTime(std::string_view node) const;
     /// Returns true if the node is a member that cannot show a recovery, because it does not
     /// respond. The member lists decide for a node that this host has not reached after `since`.
     bool isUnobservable(std::string_view node, base::Instant since) const;
-    /// Returns true if the node is failing, and its failure began within kGroupingWindow of `time`.
-    bool hasFailedNear(std::string_view node, base::Instant time) const;
     /// Returns true if the node accepts connections but responds to nothing.
     bool isHung(std::string_view node) const;
     const Observations& observations() const { return m_observed; }

@@ -1,6 +1,9 @@
 #include "engine/diagnosis/findings/observation_periods.h"
 
+#include <algorithm>
+
 #include "engine/diagnosis/finding.h"
+#include "engine/diagnosis/thresholds.h"
 
 namespace swimscope::diagnosis {
 
@@ -16,6 +19,25 @@ void ObservationPeriods::recordGap(base::Instant lastObservedAt, base::Instant n
     if (m_firstObservedAt) {
         m_gap = Gap{m_gap && m_gap->isOpen ? m_gap->from : lastObservedAt, now};
     }
+}
+
+Visibility ObservationPeriods::recordVisibility(base::Instant now, Visibility visibility) {
+    if (visibility == Visibility::None) {
+        m_cutOff = Gap{m_cutOff ? m_cutOff->from : now, now};
+    }
+    if (!m_cutOff) {
+        return visibility;
+    }
+    const base::Duration length = m_cutOff->until - m_cutOff->from;
+    if (now > m_cutOff->until + std::min(kOutageRecoveryTime, 2 * length)) {
+        m_cutOff.reset();
+        return visibility;
+    }
+    return visibility == Visibility::Full ? Visibility::Returning : Visibility::None;
+}
+
+bool ObservationPeriods::isAtBeginning(base::Instant time) const {
+    return !m_firstObservedAt || time <= *m_firstObservedAt + kFirstResultsTime;
 }
 
 base::Instant ObservationPeriods::findLatestStart(base::Instant since) const {

@@ -1,10 +1,23 @@
 #pragma once
 
+#include <cstdint>
 #include <optional>
 
 #include "engine/base/time.h"
 
 namespace swimscope::diagnosis {
+
+/// How much of the cluster this host observes.
+enum class Visibility : std::uint8_t {
+    /// This host is or may be cut off, so its evidence about the nodes is meaningless.
+    None,
+    /// Nodes respond again, but the polls that failed during the outage have not been repeated.
+    Returning,
+    /// The first poll round has not ended, or no node returns its member list. A match is valid,
+    /// but the absence of one shows nothing.
+    Partial,
+    Full,
+};
 
 /// Records when the cluster was observed, which limits how precisely a start can be dated.
 ///
@@ -16,7 +29,12 @@ public:
     void recordObserved(base::Instant now);
     /// Records that the cluster has not been observed from `lastObservedAt` until `now`.
     void recordGap(base::Instant lastObservedAt, base::Instant now);
+    /// Records the visibility that the evidence shows at `now`. Returns that value, or a lower one
+    /// shortly after this host was cut off.
+    Visibility recordVisibility(base::Instant now, Visibility visibility);
 
+    /// Returns true until kFirstResultsTime after observation first began.
+    bool isAtBeginning(base::Instant time) const;
     /// Returns the latest possible start of a condition whose first symptom was at `since`. A
     /// symptom that began in the gap may have been caused by the gap, so it dates nothing.
     base::Instant findLatestStart(base::Instant since) const;
@@ -35,6 +53,8 @@ private:
 
     std::optional<base::Instant> m_firstObservedAt;
     std::optional<Gap> m_gap;
+    /// The latest period without any visibility.
+    std::optional<Gap> m_cutOff;
 };
 
 }  // namespace swimscope::diagnosis

@@ -106,14 +106,11 @@ FindingBuilder& FindingBuilder::eventAt(base::Instant time) {
     return *this;
 }
 
-FindingBuilder& FindingBuilder::events(std::vector<base::Instant> times, std::size_t minCount) {
-    if (times.size() < minCount) {
-        return *this;
+FindingBuilder& FindingBuilder::events(const std::vector<base::Instant>& times) {
+    for (const base::Instant time : times) {
+        eventAt(time);
     }
-    std::ranges::sort(times);
-    m_match.countedSince =
-        std::max(m_match.countedSince, std::optional(times[times.size() - minCount]));
-    return eventAt(times.back());
+    return *this;
 }
 
 FindingBuilder& FindingBuilder::routineFor(base::Duration time) {

@@ -41,8 +41,8 @@ public:
     FindingBuilder& markStartUnobserved();
     /// Sets Match::lastEventAt unless a later time is already set.
     FindingBuilder& eventAt(base::Instant time);
-    /// Updates Match::lastEventAt and Match::countedSince for a rule that needs `minCount` events.
-    FindingBuilder& events(std::vector<base::Instant> times, std::size_t minCount);
+    /// Calls eventAt() for each of the times.
+    FindingBuilder& events(const std::vector<base::Instant>& times);
     /// See Match::routineTime.
     FindingBuilder& routineFor(base::Duration time);
     /// Sets the start time unless an earlier one is already set.

@@ -11,14 +11,15 @@ namespace swimscope::diagnosis {
 
 /// The result of one rule in one evaluation. FindingTracker turns matches into findings.
 struct Match {
-    /// The description of the condition. Its `id`, `state`, `stages` and end are not set, and its
+    /// The description of the condition. Its `id`, `state` and end are not set, and its
     /// `nodes` are not limited. Its `startMargin` is zero unless the rule knows better.
     Finding finding;
     /// The culprits, followed by the healthy nodes that show symptoms of the fault.
     std::vector<std::string> involved = {};
     /// The kinds of the symptoms that the match explains.
     Facts symptoms = {};
-    /// True if the symptom may still pass, such as a suspicion that the node can refute.
+    /// True if the symptom may still pass, such as a suspicion that the node can refute. Such a
+    /// match fires only after kMaxConvergenceTime.
     bool isTentative = false;
     /// Time for which the condition is part of routine operation, such as a graceful shutdown.
     /// Until then, the match is tentative, or only info if its start was not observed.
@@ -26,18 +27,6 @@ struct Match {
     /// The time of the latest event, if the rule counts past events such as restarts. Such a rule
     /// keeps matching for a while after the fault. Not set if the condition is present now.
     std::optional<base::Instant> lastEventAt = {};
-    /// For such a rule, the latest time from which the events suffice for the match.
-    std::optional<base::Instant> countedSince = {};
 };
-
-/// Returns true if the finding consists of a separate match for each of its culprits.
-inline bool isAboutSingleNodes(const Finding& finding) {
-    return !finding.nodes.empty() && finding.subject == finding.nodes.front();
-}
-
-/// Returns true if the rule has a separate match for each node with the condition.
-inline bool isAboutOneNode(const Match& match) {
-    return match.finding.nodes.size() == 1 && isAboutSingleNodes(match.finding);
-}
 
 }  // namespace swimscope::diagnosis

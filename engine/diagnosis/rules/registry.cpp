@@ -24,8 +24,8 @@ void sortByLikelihood(std::vector<Candidate>& candidates) {
 /// Returns the leading `nodes` of `finding` whose probes keep its evidence current.
 std::span<const std::string> selectProbedNodes(const Finding& finding,
                                                std::span<const std::string> nodes) {
-    const bool needsEach = isSymptom(finding.cause) || isAboutSingleNodes(finding);
-    return nodes.first(std::min(nodes.size(), needsEach ? kMaxFindingNodes : kMaxProbedCulprits));
+    const std::size_t limit = isSymptom(finding.cause) ? kMaxFindingNodes : kMaxProbedCulprits;
+    return nodes.first(std::min(nodes.size(), limit));
 }
 
 /// One pass over the registry. Tracks which symptoms are explained.
@@ -161,7 +161,7 @@ private:
             }
         }
         // Past failures of a node do not explain what happens to its peers later.
-        if (match.lastEventAt && rule.effect == NodeEffect::Silence) {
+        if (match.lastEventAt && rule.explains.has(Fact::FetchFailed)) {
             std::erase_if(found, [&](std::size_t i) {
                 return m_symptoms[i].since > *match.lastEventAt + kGroupingWindow &&
                        std::ranges::count(match.involved, m_symptoms[i].node) == 0;
@@ -339,9 +339,6 @@ void addProbeRequests(const ClusterSnapshot& snapshot, const std::vector<Finding
         known.emplace(request.probe, request.node);
     }
     for (const Finding& finding : findings) {
-        if (finding.state != FindingState::Active) {
-            continue;
-        }
         std::vector<Probe> probes = findRule(finding.cause).probes;
         for (const Candidate& candidate : finding.candidates) {
             std::ranges::copy(findRule(candidate.cause).probes, std::back_inserter(probes));

@@ -121,26 +121,12 @@ enum class RuleKind : std::uint8_t {
     /// Like IndependentCause, for a fault of this host's access to the cluster. It hides the faults
     /// of the nodes and does not explain them.
     Access,
-    /// Like IndependentCause, for a consequence of failed nodes, such as a lost server. It becomes
-    /// part of the finding about those nodes.
-    Impact,
-    /// Like IndependentCause, for a service that cannot work, such as one without a quorum. It is a
-    /// finding of its own, because it begins and ends at other times than the failures behind it.
+    /// Like IndependentCause, for a service that cannot work, such as one without a quorum. It is
+    /// an incident of its own, because it begins and ends at other times than the failures behind
+    /// it.
     Outage,
     /// Reports symptoms that no cause explains. The findings list the candidate causes.
     Symptom,
-};
-
-/// What a fault does to its culprits.
-enum class NodeEffect : std::uint8_t {
-    /// The nodes work normally. The finding ends as soon as its rule stops matching.
-    None,
-    /// The nodes respond, but their peers may not list them as alive. The finding ends once the
-    /// member lists agree.
-    Disputes,
-    /// In addition, the nodes may stop responding. The finding absorbs every symptom of its
-    /// culprits, and is critical if more than a third of the nodes are down.
-    Silence,
 };
 
 /// How soon a fault produces the evidence for its rule.
@@ -185,18 +171,15 @@ struct Rule {
     /// findings, so that the evidence stays current.
     std::vector<Probe> probes = {};
 
-    // How FindingTracker treats the matches; see also relation.h and transitions.h.
-    NodeEffect effect = NodeEffect::None;
-    /// True if a culprit can cause suspicions of any healthy node. The finding absorbs them.
-    bool spreadsSuspicions = false;
     Detection detection = Detection::Sampled;
+    /// Time for which the rule must match before its finding is active, like `for` in Prometheus.
+    /// It must outlast the after-effects of other faults.
+    base::Duration fireTime = {};
     /// Time without a match after which the cause is gone. It must span the renewal of the
     /// evidence: kPollRoundTime for probes, and kSporadicSampleTime for random samples such as lost
     /// packets.
-    base::Duration recoveryTime = {};
+    base::Duration clearTime = {};
     OverloadSign overloadSign = OverloadSign::No;
-    /// True if any other cause or symptom of the same fault makes a better title.
-    bool isVague = false;
 
     /// The GUI page that shows the details.
     Headline::Page page = Headline::Page::Findings;

@@ -307,13 +307,12 @@ Rule makeRingUnhealthyRule() {
     return {
         .code = "ring-unhealthy",
         .severity = Severity::Warning,
-        .kind = RuleKind::Impact,
+        .kind = RuleKind::IndependentCause,
         .precedes = CauseCode::Dead,
         .explains = kNoContactSymptoms | Facts{Fact::Renamed},
         .cluster = {.report = reportUnhealthyRings},
         .groupTitle = base::Template<2>("{0} unhealthy ring instances: {1}"),
         .probes = {Probe::Poll},
-        .effect = NodeEffect::Silence,
         .detection = Detection::Prompt,
     };
 }

@@ -92,7 +92,6 @@ Rule makeDatacenterMismatchRule() {
         .precedes = CauseCode::KeyMismatch,
         .explains = {ReportedDead, ReportedSuspect, Missing, Reaped, LinkDown},
         .cluster = {.report = reportForeignAgents},
-        .effect = NodeEffect::Disputes,
     };
 }
 

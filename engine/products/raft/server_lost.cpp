@@ -100,7 +100,7 @@ Rule makeServerLostRule() {
     return {
         .code = "server-lost",
         .severity = Severity::Warning,
-        .kind = RuleKind::Impact,
+        .kind = RuleKind::IndependentCause,
         .precedes = CauseCode::TooFewNodes,
         .cluster = {.report = reportLostServers},
         .groupTitle = base::Template<2>("{0} servers lost: {1}"),

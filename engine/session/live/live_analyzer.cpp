@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "engine/diagnosis/cluster_status.h"
+#include "engine/diagnosis/incident.h"
 #include "engine/products/products.h"
 #include "engine/session/limits.h"
 
@@ -67,11 +68,12 @@ void LiveAnalyzer::apply(base::Instant now, const diagnosis::Input& input) {
 }
 
 bool LiveAnalyzer::acknowledge(base::Instant now, const std::string& subject, bool acknowledged) {
-    const auto finding = std::ranges::find(m_status->findings, subject, &diagnosis::Finding::id);
+    const std::vector<diagnosis::Incident> incidents = listIncidents(*m_status);
     bool accepted = false;
-    if (finding != m_status->findings.end()) {
-        accepted = acknowledged ? finding->state == diagnosis::FindingState::Active
-                                : finding->isAcknowledged;
+    if (const diagnosis::Incident* incident = findIncident(incidents, subject)) {
+        accepted = acknowledged ? incident->isActive()
+                                : std::ranges::any_of(incident->findings,
+                                                      &diagnosis::Finding::isAcknowledged);
     } else if (const diagnosis::MemberStatus* node = m_status->find(subject)) {
         accepted =
             acknowledged ? node->verdict() == diagnosis::Verdict::Dead : node->isAcknowledged();

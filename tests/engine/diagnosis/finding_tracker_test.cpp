@@ -1,13 +1,13 @@
-// Checks the account that a session gives of faults in a simulated cluster: the number of findings,
-// their starts, ends and stages, and the status.
+// Checks the account that a session gives of faults in a simulated cluster: the incidents,
+// the starts and ends of their findings, and the status.
 #include <algorithm>
 #include <map>
 
 #include <gtest/gtest.h>
 
 #include "engine/app_protocols/tags.h"
-#include "engine/diagnosis/findings/peak_stage.h"
 #include "engine/diagnosis/formatting.h"
+#include "engine/diagnosis/incident.h"
 #include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/rules/registry.h"
 #include "tests/support/analyzed_cluster.h"
@@ -45,24 +45,49 @@ protected:
     base::Instant now() const { return m_analysis->polled.cluster.now(); }
     session::SimulatedHost& host() { return m_analysis->polled.host; }
     const ClusterStatus& status() const { return m_analysis->status(); }
-    /// Returns the last version of every finding so far, in order of appearance.
-    std::vector<Finding> account() const {
-        std::vector<Finding> all;
+    /// Returns the incidents so far, oldest first. Also checks that no finding was reopened or
+    /// changed its cause or start.
+    std::vector<Incident> incidents() const {
+        std::map<std::string, const Finding*> latest;
         for (const FindingEvent& event : m_analysis->findingEvents) {
-            const auto known = std::ranges::find(all, event.finding->id, &Finding::id);
-            (known == all.end() ? all.emplace_back() : *known) = *event.finding;
+            const Finding& finding = *event.finding;
+            if (const Finding* before = std::exchange(latest[finding.id], &finding)) {
+                EXPECT_EQ(before->state, FindingState::Active);
+                EXPECT_EQ(before->cause, finding.cause);
+                EXPECT_EQ(before->since, finding.since);
+            }
         }
+        std::vector<const Finding*> findings;
+        for (const auto& [id, finding] : latest) {
+            findings.push_back(finding);
+        }
+        std::vector<Incident> all = groupIncidents(findings);
+        std::ranges::sort(all, {}, [](const Incident& each) { return each.findings[0]->since; });
         return all;
+    }
+    /// Returns the leading finding of each of those incidents.
+    std::vector<Finding> account() const {
+        std::vector<Finding> leads;
+        for (const Incident& incident : incidents()) {
+            leads.push_back(*incident.lead);
+        }
+        return leads;
+    }
+    /// Returns the findings of the first incident with this cause, oldest first.
+    std::vector<const Finding*> listPeriods(CauseCode cause) const {
+        std::vector<const Finding*> findings = incidents().at(0).findings;
+        std::erase_if(findings, [cause](const Finding* each) { return each->cause != cause; });
+        return findings;
     }
     std::ptrdiff_t countEvents(FindingEvent::Kind kind) const {
         return std::ranges::count(m_analysis->findingEvents, kind, &FindingEvent::kind);
     }
     void TearDown() override {
-        for (const Finding& finding : HasFailure() ? account() : std::vector<Finding>()) {
-            for (const FindingStage& stage : finding.stages) {
-                std::cout << finding.id << ' '
-                          << base::toSeconds(finding.since.time_since_epoch() + stage.offset)
-                          << " s: " << stage.text.english() << '\n';
+        for (const Incident& incident : HasFailure() ? incidents() : std::vector<Incident>()) {
+            for (const Finding* finding : incident.findings) {
+                std::cout << incident.id << ' ' << finding->since.time_since_epoch() / 1s << " to "
+                          << finding->until.value_or(now()).time_since_epoch() / 1s
+                          << " s: " << finding->text.english() << '\n';
             }
         }
     }
@@ -76,7 +101,7 @@ testing::AssertionResult isNear(base::Instant actual, base::Instant expected,
            << "off by " << base::toSeconds(actual - expected) << " s";
 }
 
-TEST_P(Account, FreezeIsOneFindingWithStages) {
+TEST_P(Account, FreezeEndsWhenTheNodeResponds) {
     start(7);
     const base::Instant frozen = inject(sim::Pause{4}, 25s);
     EXPECT_EQ(status().headline.health, Health::Warning);
@@ -86,13 +111,10 @@ TEST_P(Account, FreezeIsOneFindingWithStages) {
     EXPECT_EQ(finding.cause, CauseCode::Hung);
     EXPECT_TRUE(isNear(finding.since, frozen));
     ASSERT_EQ(finding.state, FindingState::Resolved);
-    // Some peers learn of the recovery only with their next push/pull.
-    EXPECT_TRUE(isNear(*finding.until, resumed + 20s, 20s));
+    EXPECT_TRUE(isNear(*finding.until, resumed));
     EXPECT_TRUE(finding.isStartObserved());
     EXPECT_TRUE(finding.isEndObserved());
-    EXPECT_GE(finding.stages.size(), 3u);
     EXPECT_TRUE(m_analysis->findingEvents.front().trace.at(0).starts_with("Facts about n-0004: "));
-    EXPECT_EQ(countEvents(FindingEvent::Kind::Began), 1);
     EXPECT_EQ(status().headline.health, Health::Healthy);
 }
 
@@ -112,10 +134,9 @@ TEST_P(Account, OutageOfThisHostLeavesOtherFindingsAlone) {
     ASSERT_EQ(after.size(), 3u);
     for (std::size_t i = 0; i < before.size(); ++i) {
         EXPECT_EQ(after[i].since, before[i].since);
-        EXPECT_EQ(after[i].cause, before[i].cause);
+        EXPECT_EQ(after[i].id, before[i].id);
         EXPECT_TRUE(after[i].isAlarm());
     }
-    EXPECT_EQ(countEvents(FindingEvent::Kind::Ended), 1);
     EXPECT_EQ(after[2].cause, CauseCode::ConnectionLost);
     EXPECT_TRUE(after[2].nodes.empty());
     EXPECT_FALSE(test::evidenceContains(&after[2], "nodes are down"));
@@ -135,50 +156,68 @@ TEST_P(Account, RestartKeepsFindingsAndEstimatesAnUnobservedEnd) {
     const std::vector<Finding> after = account();
     ASSERT_EQ(after.size(), 2u);
     EXPECT_EQ(after[0].since, before[0].since);
-    EXPECT_EQ(after[0].stages, before[0].stages);
+    EXPECT_EQ(after[0].id, before[0].id);
     EXPECT_TRUE(after[0].isAlarm());
     EXPECT_TRUE(isNear(after[1].until.value() + after[1].endMargin, stopped + 5min));
     EXPECT_TRUE(isNear(after[1].until.value(), stopped));
 }
 
-TEST_P(Account, SimultaneousFailuresAreOneFindingAndSeverityFollowsImpact) {
+TEST_P(Account, SimultaneousFailuresAreOneIncidentAndSeverityFollowsImpact) {
     start(8);
     inject(sim::Kill{2}, 3s);
     inject(sim::Kill{3}, 40s);
     ASSERT_EQ(account().size(), 1u);
     EXPECT_EQ(status().headline.text.english(), "2 nodes down: n-0002 and n-0003");
     EXPECT_EQ(status().headline.health, Health::Warning);
-    inject(sim::Kill{4}, 30s);
-    ASSERT_EQ(account().size(), 2u);
-    EXPECT_EQ(account()[0].severity, Severity::Warning);
-    EXPECT_EQ(account()[1].severity, Severity::Critical);
-    inject(sim::Restart{2}, 20s);
-    inject(sim::Restart{3}, 60s);
-    EXPECT_EQ(account()[0].state, FindingState::Resolved);
-    EXPECT_EQ(account()[0].text.english(), "2 nodes down: n-0002 and n-0003");
-    EXPECT_EQ(status().headline.health, Health::Warning);
-}
-
-TEST_P(Account, RelapseReopensTheFindingButAnotherFaultDoesNot) {
-    start(6);
-    for (int crash = 0; crash < 2; ++crash) {
-        inject(sim::Kill{3}, 25s);
-        inject(sim::Restart{3}, 70s);
-    }
+    const std::string id = incidents().at(0).id;
+    const base::Instant third = inject(sim::Kill{4}, 30s);
     ASSERT_EQ(account().size(), 1u);
-    EXPECT_EQ(account()[0].occurrences, 2u);
-    const base::Instant frozen = inject(sim::Pause{3}, 30s);
-    ASSERT_EQ(account().size(), 2u);
-    EXPECT_TRUE(isNear(account()[1].since, frozen));
+    EXPECT_EQ(status().headline.text.english(), "3 nodes down: n-0002, n-0003 and n-0004");
+    EXPECT_EQ(status().headline.health, Health::Critical);
+    EXPECT_TRUE(isNear(account()[0].since, third));
+    inject(sim::Restart{2}, 20s);
+    inject(sim::Restart{3}, 10min);
+    host().restart(20s);
+    run(30s);
+    EXPECT_EQ(status().headline.text.english(), "Node down: n-0004 (connection refused)");
+    EXPECT_EQ(status().headline.health, Health::Warning);
+    EXPECT_EQ(listIncidents(status()).at(0).id, id);
+    inject(sim::Restart{4}, 8min);
+    EXPECT_TRUE(listIncidents(status()).empty());
 }
 
-TEST_P(Account, ReturnOfAReapedNodeIsRecoveryUntilItRejoins) {
+TEST_P(Account, EachFaultOfANodeHasItsOwnPeriod) {
+    start(6);
+    const base::Instant frozen = inject(sim::Pause{3}, 47s);
+    const base::Instant killed = inject(sim::Kill{3}, 40s);
+    ASSERT_EQ(account().size(), 1u);
+    EXPECT_EQ(status().headline.text.english(), "n-0003: process hung, then down");
+    EXPECT_TRUE(isNear(listPeriods(CauseCode::Hung).at(0)->since, frozen));
+    EXPECT_TRUE(isNear(listPeriods(CauseCode::Hung).at(0)->until.value(), killed, 15s));
+    EXPECT_TRUE(isNear(listPeriods(CauseCode::Dead).at(0)->since, killed, 15s));
+}
+
+TEST_P(Account, MassFailureHasFewFindingsAndNoneEndsEarly) {
+    start(150, [](auto&, session::LiveSettings& settings) { settings.allowAnySubnet = true; });
+    inject(sim::Kill{150}, 60s);
+    for (sim::HostId node = 60; node < 150; ++node) {
+        inject(sim::Kill{node});
+    }
+    run(2min);
+    ASSERT_EQ(account().size(), 1u);
+    EXPECT_EQ(account()[0].nodes.size(), 91u);
+    EXPECT_EQ(account()[0].severity, Severity::Critical);
+    EXPECT_LT(status().findings.size(), 91u);
+    for (const Finding* finding : listPeriods(CauseCode::Dead)) {
+        EXPECT_FALSE(finding->until) << finding->text.english();
+    }
+}
+
+TEST_P(Account, ReturnOfAReapedNodeThatStaysCutOffIsOneIncident) {
     start(6);
     inject(sim::Pause{4}, 30s);
     inject(sim::Partition{{{4}}}, 60s);
-    inject(sim::Resume{4}, 45s);
-    EXPECT_EQ(status().headline.health, Health::Converging);
-    run(60s);
+    inject(sim::Resume{4}, 105s);
     ASSERT_EQ(account().size(), 1u);
     EXPECT_EQ(account()[0].cause, CauseCode::Isolated);
 }
@@ -187,13 +226,12 @@ TEST_P(Account, CrashDuringAPartitionIsItsOwnFinding) {
     start(8);
     inject(sim::Partition{{{6, 7, 8}}}, 50s);
     const base::Instant killed = inject(sim::Kill{6}, 40s);
-    ASSERT_EQ(account().size(), 2u);
-    EXPECT_EQ(account()[0].cause, CauseCode::Partition);
-    EXPECT_EQ(account()[1].cause, CauseCode::Dead);
-    EXPECT_TRUE(isNear(account()[1].since, killed));
+    EXPECT_EQ(account().at(0).cause, CauseCode::Partition);
+    ASSERT_NE(m_analysis->find(CauseCode::Dead), nullptr);
+    EXPECT_TRUE(isNear(m_analysis->find(CauseCode::Dead)->since, killed));
 }
 
-TEST_P(Account, HealedPartitionIsOneResolvedFinding) {
+TEST_P(Account, HealedPartitionIsOneResolvedIncident) {
     start(7);
     const base::Instant split = inject(sim::Partition{{{5, 6, 7}}}, 70s);
     inject(sim::Heal{});
@@ -205,7 +243,7 @@ TEST_P(Account, HealedPartitionIsOneResolvedFinding) {
     EXPECT_EQ(status().headline.health, Health::Healthy);
 }
 
-TEST_P(Account, ClusterWideStallIsOneFinding) {
+TEST_P(Account, ClusterWideStallIsOneIncident) {
     start(20);
     for (sim::HostId node = 1; node <= 20; ++node) {
         inject(sim::Stall{node, 1500ms + node * 100ms, 600ms});
@@ -244,7 +282,7 @@ TEST_P(Account, RepeatedGracefulRestartsAreOnlyEvents) {
     EXPECT_TRUE(account().empty());
 }
 
-TEST_P(Account, CrashesWithReplacementAreOneFindingThatIsInfoWhileTheCountHolds) {
+TEST_P(Account, CrashesWithReplacementAreOneIncidentThatIsInfoWhileTheCountHolds) {
     start(12);
     for (sim::HostId node = 2; node <= 9; ++node) {
         inject(sim::AddHost{});
@@ -277,7 +315,7 @@ TEST_P(Account, DeathDuringAnOutageOfThisHostBeganWithinThatOutage) {
     EXPECT_TRUE(isNear(dead.since - dead.startMargin, cut));
 }
 
-TEST_P(Account, RackIsOneFindingWheneverTheSessionStarts) {
+TEST_P(Account, RackIsOneIncidentWheneverTheSessionStarts) {
     for (const base::Duration delay : {-15s, 5s, 20s, 300s}) {
         sim::ClusterOptions options = test::convergedCluster(60, GetParam());
         options.simulateSerf = true;
@@ -297,10 +335,9 @@ TEST_P(Account, RackIsOneFindingWheneverTheSessionStarts) {
         SCOPED_TRACE(base::toSeconds(delay));
         ASSERT_EQ(account().size(), 1u);
         // Unlike a real agent, a simulated one returns no tags for a reaped node.
-        EXPECT_TRUE(account()[0].text.english().starts_with(
+        EXPECT_TRUE(status().headline.text.english().starts_with(
             delay < 1min ? "12 nodes down: all of rack=r0" : "12 nodes down: "));
-        EXPECT_EQ(account()[0].nodes.size(), 12u);
-        EXPECT_LE(account()[0].evidence.size(), 5u);
+        EXPECT_EQ(incidents()[0].nodes.size(), 12u);
         EXPECT_EQ(account()[0].isStartObserved(), delay < 0s);
     }
 }
@@ -342,9 +379,8 @@ TEST_P(Account, ExpectedCountReportsANodeThatNeverJoined) {
     inject(sim::AddHost{}, 3min);
     EXPECT_EQ(status().headline.health, Health::Healthy);
     inject(sim::Kill{3}, 40s);
-    ASSERT_EQ(status().findings.size(), 1u);
-    EXPECT_EQ(status().findings[0].cause, CauseCode::Dead);
-    EXPECT_EQ(status().findings[0].relatedCauses, std::vector<CauseCode>{CauseCode::TooFewNodes});
+    EXPECT_EQ(status().headline.text.english(), "Node down: n-0003 (connection refused)");
+    EXPECT_NE(m_analysis->find(CauseCode::TooFewNodes), nullptr);
 }
 
 TEST_P(Account, GivenAddressWithoutANodeIsAWarning) {
@@ -406,7 +442,7 @@ TEST_P(Account, HalfAnHourOfGracefulChurnRaisesNoWarning) {
     }
 }
 
-TEST_P(Account, RepeatedFreezeCountsItsEpisodes) {
+TEST_P(Account, RepeatedFreezeIsCounted) {
     start(7);
     std::vector<base::Instant> freezes;
     for (const base::Duration pause : {25s, 200s, 120s}) {
@@ -415,14 +451,13 @@ TEST_P(Account, RepeatedFreezeCountsItsEpisodes) {
         inject(sim::Resume{4}, pause);
     }
     ASSERT_EQ(account().size(), 1u);
-    const Finding finding = account().front();
-    ASSERT_EQ(finding.episodes.size(), freezes.size());
+    const std::vector<const Finding*> periods = listPeriods(CauseCode::Hung);
+    ASSERT_EQ(periods.size(), freezes.size());
     for (std::size_t i = 0; i < freezes.size(); ++i) {
-        const base::Instant began = finding.since + finding.episodes[i].offset;
-        EXPECT_TRUE(isNear(began, freezes[i]));
-        EXPECT_TRUE(isNear(began + finding.episodes[i].duration.value(), freezes[i] + 30s));
+        EXPECT_TRUE(isNear(periods[i]->since, freezes[i]));
+        EXPECT_TRUE(isNear(periods[i]->until.value(), freezes[i] + 30s));
     }
-    EXPECT_TRUE(formatEpisodes(finding).english().starts_with("3 times, about "));
+    EXPECT_NE(incidents()[0].heading.english().find("3 times, about "), std::string::npos);
 
     run(4min);
     const base::Instant frozen = inject(sim::Pause{4}, 30s);
@@ -440,10 +475,7 @@ TEST_P(Account, FlappingLinkBlamesNoPeer) {
     }
     run(3min);
     ASSERT_EQ(account().size(), 1u);
-    EXPECT_EQ(account()[0].occurrences, 5u);
-    for (const FindingEvent& event : m_analysis->findingEvents) {
-        EXPECT_EQ(event.finding->nodes, std::vector<std::string>{"n-0004"});
-    }
+    EXPECT_EQ(account()[0].nodes, std::vector<std::string>{"n-0004"});
 }
 
 TEST_P(Account, OtherFaultDuringARecoveryIsReported) {
@@ -502,31 +534,11 @@ TEST_P(Account, LaterPartitionExtendsNoEarlierFinding) {
     }
 }
 
-TEST_P(Account, BriefImprovementDoesNotLowerTheSeverity) {
-    start(8);
-    inject(sim::Kill{2});
-    inject(sim::Kill{3}, 40s);
-    inject(sim::Kill{4}, 30s);
-    const std::string id = account().at(1).id;
-    ASSERT_EQ(account()[1].severity, Severity::Critical);
-    const std::vector<FindingEvent>& events = m_analysis->findingEvents;
-    const auto earlierCount = std::ssize(events);
-    inject(sim::Restart{2}, 20s);
-    ASSERT_EQ(status().counts.dead, 2u);
-    inject(sim::Kill{2}, 30s);
-    EXPECT_TRUE(
-        std::none_of(events.begin() + earlierCount, events.end(), [&](const FindingEvent& event) {
-            return event.finding->id == id && event.finding->severity != Severity::Critical;
-        }));
-    inject(sim::Restart{2}, 80s);
-    EXPECT_EQ(account()[1].severity, Severity::Warning);
-}
-
 INSTANTIATE_TEST_SUITE_P(Seeds, Account, testing::Values(1, 2, 3));
 
 using LargeAccount = Account;
 
-TEST_P(LargeAccount, ClusterWideStallIsOneFinding) {
+TEST_P(LargeAccount, ClusterWideStallIsOneIncident) {
     constexpr sim::HostId kNodes = 200;
     start(kNodes, [](auto&, session::LiveSettings& settings) { settings.allowAnySubnet = true; });
     for (sim::HostId node = 1; node <= kNodes; ++node) {
@@ -565,40 +577,9 @@ TEST(FindingTracker, NodeThatLeftBeforeARestartIsNotDead) {
     }
 }
 
-TEST(FindingTracker, RecordKeepsTheWorstStageThatLasted) {
-    PeakStage peak;
-    base::Instant now;
-    const auto addStage = [&](CauseCode cause, Severity severity, base::Duration duration) {
-        peak.update(now, FindingBuilder(cause, severity, "a").build());
-        now += duration;
-        peak.extend(now);
-        return peak.description().finding.cause;
-    };
-    using enum Severity;
-    addStage(CauseCode::Unreachable, Warning, 4s);
-    EXPECT_EQ(addStage(CauseCode::Partition, Critical, 1s), CauseCode::Unreachable);
-    EXPECT_EQ(addStage(CauseCode::Suspected, Warning, 60s), CauseCode::Suspected);
-    EXPECT_EQ(addStage(CauseCode::Hung, Warning, 10s), CauseCode::Hung);
-    EXPECT_EQ(addStage(CauseCode::Dead, Warning, 20s), CauseCode::Dead);
-    EXPECT_EQ(addStage(CauseCode::Isolated, Warning, 15s), CauseCode::Dead);
-    EXPECT_EQ(addStage(CauseCode::Suspected, Critical, 10s), CauseCode::Suspected);
-}
-
 TEST(FindingTracker, EveryPossibleCauseHasAName) {
     for (const Rule& rule : builtinRules()) {
         EXPECT_EQ(rule.candidate.name.empty(), rule.candidate.requiresAny.isEmpty()) << rule.code;
-    }
-}
-
-TEST(FindingTracker, DeclaredEffectsAgreeWithTheExplainedSymptoms) {
-    for (const CauseCode code : products::all().causes()) {
-        const Rule& rule = findRule(code);
-        const bool hasSymptoms = !rule.explains.isEmpty() && rule.kind != RuleKind::Access;
-        EXPECT_EQ(rule.effect != NodeEffect::None, hasSymptoms) << rule.code;
-        EXPECT_TRUE(rule.effect != NodeEffect::Silence || rule.explains.has(Fact::FetchFailed))
-            << rule.code;
-        EXPECT_TRUE(!rule.spreadsSuspicions || rule.explains.has(Fact::ReportedSuspect))
-            << rule.code;
     }
 }
 
@@ -619,17 +600,9 @@ TEST(FindingTracker, LimitsAndRepairsFindingsFromADamagedHistory) {
     Finding damaged;
     damaged.id = "0badf00d";
     damaged.state = FindingState::Resolved;
-    damaged.episodes = {{5h, 1h}, {1h}};
-    damaged.progress.modify([](FindingProgress& progress) {
-        progress.presentAt = base::Duration::min();
-        progress.troubleAt = base::Duration::max();
-        progress.bestStage.emplace().cause = CauseCode::Unknown;
-        progress.currentStage.emplace().period.offset = 5h;
-    });
     damaged.nodes = test::memberNames("n", 2 * kMaxFindingNodes);
     for (int i = 0; i < 100; ++i) {
         damaged.evidence.push_back(base::verbatim(std::to_string(i)));
-        damaged.stages.push_back({base::Duration::max() / (1 + i), damaged.evidence.back()});
     }
     test::AnalyzerFixture scenario;
     scenario.feed(WallClockSynced{base::WallTime(1000h)});
@@ -640,7 +613,6 @@ TEST(FindingTracker, LimitsAndRepairsFindingsFromADamagedHistory) {
     EXPECT_EQ(finding.since, scenario.now());
     EXPECT_EQ(finding.nodes.size(), kMaxFindingNodes);
     EXPECT_LE(finding.evidence.size(), kMaxEvidenceLines);
-    EXPECT_EQ(finding.stages.size(), kMaxFindingStages);
     for (int round = 0; round < 4; ++round) {
         scenario.wait(5s).pollRound({"a", "b"}).status();
     }

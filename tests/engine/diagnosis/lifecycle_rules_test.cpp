@@ -45,8 +45,6 @@ TEST_F(LifecycleRules, CrashIsSymptomUntilPeersConfirmIt) {
         runRound({"f"});
         ASSERT_EQ(findings().size(), 1u) << dump();
         EXPECT_EQ(findings()[0].text.english(), "Node down: f (connection refused)");
-        EXPECT_EQ(findings()[0].stages.at(0).text.english(),
-                  "Node stopped: f (crash, restart or leave)");
     }
 }
 
@@ -179,9 +177,9 @@ TEST_F(LifecycleRules, RepeatedJointFailureIsOneFinding) {
         for (int round = 0; round < 5; ++round) {
             runRound({});
         }
-        EXPECT_EQ(status().findings.empty(), outage == 0) << dump();
+        EXPECT_TRUE(status().findings.empty()) << dump();
     }
-    EXPECT_EQ(status().findings.at(0).occurrences, 2u);
+    EXPECT_EQ(listIncidents(status()).size(), 1u);
 }
 
 }  // namespace

@@ -596,17 +596,6 @@ TEST(ServerRules, FailedProbeBetweenServersIsNoOutage) {
     EXPECT_EQ(scenario.count(findCause("no-quorum")), 0u) << scenario.dump();
 }
 
-TEST(ServerRules, PartitionKeepsAStageThatLastedTenSeconds) {
-    test::AnalyzerFixture scenario;
-    pollTwoConsulGroups(scenario, 3);
-    cutLargeConsulGroup(scenario);
-    const Finding* partition = scenario.find(CauseCode::Partition);
-    ASSERT_NE(partition, nullptr);
-    ASSERT_EQ(partition->stages.size(), 2u);
-    EXPECT_EQ(partition->stages[0].text.english(), "Network partition: 2 groups (4 + 2 nodes)");
-    EXPECT_LT(partition->stages[1].offset, kGroupingWindow);
-}
-
 TEST(ServerRules, ReportsClusterThatIsStillBootstrapping) {
     test::AnalyzerFixture scenario;
     ConsulPool pool = makeConsulServers(2);
@@ -725,9 +714,7 @@ TEST(ServerRules, LostQuorumIsAFindingBesideThoseOfTheDeadServers) {
     pollWithDeadServers(scenario, {});
     pollWithDeadServers(scenario, {"s3"});
     scenario.wait(1s).feedNoResponse("s2", poller::FetchError::Refused);
-    EXPECT_EQ(scenario.findings().at(0).relatedCauses,
-              std::vector<CauseCode>{findCause("server-lost")})
-        << scenario.dump();
+    EXPECT_NE(scenario.find(findCause("server-lost")), nullptr) << scenario.dump();
     pollWithDeadServers(scenario, {"s2", "s3"});
     const ClusterStatus& status = scenario.status();
     EXPECT_EQ(status.findings.at(0).cause, findCause("no-quorum"));

@@ -101,7 +101,6 @@ Rule makePodNotJoinedRule() {
         .kind = RuleKind::IndependentCause,
         .explains = {Fact::Missing, Fact::Reaped, Fact::ReportedDead},
         .cluster = {.report = reportUnjoinedPods},
-        .effect = NodeEffect::Disputes,
     };
 }
 

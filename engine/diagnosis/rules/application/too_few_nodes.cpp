@@ -57,10 +57,9 @@ Rule makeTooFewNodesRule() {
     return {
         .code = "too-few-nodes",
         .severity = Severity::Warning,
-        .kind = RuleKind::Impact,
+        .kind = RuleKind::IndependentCause,
         .cluster = {.report = reportTooFewNodes},
         .detection = Detection::Prompt,
-        .isVague = true,
         .page = Headline::Page::Nodes,
     };
 }

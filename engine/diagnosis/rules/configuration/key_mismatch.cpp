@@ -88,8 +88,6 @@ Rule makeKeyMismatchRule() {
                      .report = describeUnknownKey},
         .mismatchTitle = base::Template<1>("Key mismatch: unknown gossip key on {0}"),
         .probes = {Probe::Poll},
-        .effect = NodeEffect::Silence,
-        .spreadsSuspicions = true,
     };
 }
 

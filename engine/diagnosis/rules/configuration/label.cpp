@@ -42,7 +42,6 @@ Rule makeLabelRule() {
                      .excludedBy = {UdpAck, TcpAck, Http, Tls},
                      .report = describeLabelMismatch},
         .mismatchTitle = base::Template<1>("Label mismatch: cannot poll {0}"),
-        .effect = NodeEffect::Silence,
     };
 }
 

@@ -38,7 +38,6 @@ Rule makeNoKeyRule() {
                      .excludedBy = {PeersReadable},
                      .report = describeMissingKey},
         .mismatchTitle = base::Template<1>("No gossip key configured: cannot poll {0}"),
-        .effect = NodeEffect::Silence,
     };
 }
 

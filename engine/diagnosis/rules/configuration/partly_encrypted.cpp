@@ -95,7 +95,6 @@ Rule makePartlyEncryptedRule() {
         .cluster = {.report = reportMixedEncryption},
         .endpoint = {.requiresAll = {Plaintext}, .report = describePartlyEncrypted},
         .probes = {Probe::Poll},
-        .effect = NodeEffect::Silence,
     };
 }
 

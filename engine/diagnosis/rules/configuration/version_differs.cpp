@@ -143,7 +143,6 @@ Rule makeVersionDiffersRule() {
         .cluster = {.report = reportVersions},
         .endpoint = {.requiresAny = {VersionConflict, LocalVersionRejected},
                      .report = describeVersionConflict},
-        .effect = NodeEffect::Disputes,
     };
 }
 

@@ -39,7 +39,6 @@ Rule makeWrongKeyRule() {
                      .excludedBy = {OtherKeyAccepted, LabelNotExpected, PeersReadable},
                      .report = describeWrongKey},
         .mismatchTitle = base::Template<1>("Wrong gossip key: cannot poll {0}"),
-        .effect = NodeEffect::Silence,
     };
 }
 

@@ -24,7 +24,6 @@ Rule makeHttpRule() {
         .explains = kNoContactSymptoms,
         .endpoint = {.requiresAll = {Http}, .report = describeHttp},
         .mismatchTitle = base::Template<1>("HTTP server at the gossip address of {0}"),
-        .effect = NodeEffect::Silence,
     };
 }
 

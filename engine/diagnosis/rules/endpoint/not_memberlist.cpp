@@ -34,7 +34,6 @@ Rule makeNotMemberlistRule() {
                                     Dskit},
                      .report = describeUnknownProtocol},
         .mismatchTitle = base::Template<1>("Unknown protocol at the gossip address of {0}"),
-        .effect = NodeEffect::Silence,
     };
 }
 

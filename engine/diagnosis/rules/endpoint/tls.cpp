@@ -23,7 +23,6 @@ Rule makeTlsRule() {
         .explains = kNoContactSymptoms,
         .endpoint = {.requiresAll = {Tls}, .report = describeTls},
         .mismatchTitle = base::Template<1>("TLS server at the gossip address of {0}"),
-        .effect = NodeEffect::Silence,
     };
 }
 

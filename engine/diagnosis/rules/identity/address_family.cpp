@@ -43,9 +43,7 @@ Rule makeAddressFamilyRule() {
         .severity = Severity::Warning,
         .explains = kNoContactSymptoms | Facts{RepeatedRefutes},
         .cluster = {.report = reportAddressFamily},
-        .effect = NodeEffect::Silence,
-        .spreadsSuspicions = true,
-        .recoveryTime = kSporadicSampleTime,
+        .clearTime = kSporadicSampleTime,
     };
 }
 

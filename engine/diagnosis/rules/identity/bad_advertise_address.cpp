@@ -131,9 +131,7 @@ Rule makeBadAdvertiseAddressRule() {
              .excludedBy = {ProcessExited, RespondsOtherwise, Unresponsive},
              .check = phrase(
                  "A comparison of the advertise address with the addresses of the node's host")},
-        .effect = NodeEffect::Silence,
-        .spreadsSuspicions = true,
-        .recoveryTime = kSporadicSampleTime,
+        .clearTime = kSporadicSampleTime,
     };
 }
 

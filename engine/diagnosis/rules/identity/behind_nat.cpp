@@ -71,8 +71,6 @@ Rule makeBehindNatRule() {
         .endpoint = {.requiresAll = {AdvertisedUnreachable, Forwarded},
                      .excludedBy = {NoAck, UnexpectedName},
                      .report = describeForwardedNode},
-        .effect = NodeEffect::Disputes,
-        .spreadsSuspicions = true,
     };
 }
 

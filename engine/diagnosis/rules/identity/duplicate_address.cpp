@@ -53,9 +53,7 @@ Rule makeDuplicateAddressRule() {
                       .requiresAny = {Renamed},
                       .check = phrase("The names that respond at the address in further polls")},
         .probes = {Probe::Poll},
-        .effect = NodeEffect::Silence,
-        .spreadsSuspicions = true,
-        .recoveryTime = kSporadicSampleTime,
+        .clearTime = kSporadicSampleTime,
     };
 }
 

@@ -72,7 +72,6 @@ Rule makeDuplicateIdRule() {
         // Consul agents reject a peer that has their own ID.
         .explains = {Fact::Missing},
         .cluster = {.report = reportDuplicateIds},
-        .effect = NodeEffect::Disputes,
     };
 }
 

@@ -138,9 +138,7 @@ Rule makeDuplicateNameRule() {
         .explains = kNoContactSymptoms | Facts{Renamed, RepeatedRefutes, PingLoss},
         .cluster = {.report = reportDuplicateNames},
         .probes = {Probe::Poll},
-        .effect = NodeEffect::Silence,
-        .spreadsSuspicions = true,
-        .recoveryTime = kSporadicSampleTime,
+        .clearTime = kSporadicSampleTime,
     };
 }
 

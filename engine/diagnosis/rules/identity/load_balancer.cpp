@@ -79,7 +79,6 @@ Rule makeLoadBalancerRule() {
         .endpoint = {.requiresAll = {NameVaries},
                      .excludedBy = {SharedAddress},
                      .report = describeLoadBalancer},
-        .effect = NodeEffect::Disputes,
     };
 }
 

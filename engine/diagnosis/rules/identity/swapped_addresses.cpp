@@ -42,8 +42,6 @@ Rule makeSwappedAddressesRule() {
         .endpoint = {.requiresAll = {UnexpectedName, Swapped},
                      .excludedBy = {NameVaries},
                      .report = describeSwappedAddresses},
-        .effect = NodeEffect::Silence,
-        .spreadsSuspicions = true,
     };
 }
 

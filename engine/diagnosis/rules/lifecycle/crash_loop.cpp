@@ -135,9 +135,7 @@ Rule makeCrashLoopRule() {
         .candidate = {.name = phrase("crash loop"),
                       .requiresAny = {Restarted},
                       .check = phrase("The logs of the node")},
-        .effect = NodeEffect::Silence,
-        .spreadsSuspicions = true,
-        .recoveryTime = kSporadicSampleTime,
+        .clearTime = kSporadicSampleTime,
     };
 }
 

@@ -91,7 +91,6 @@ Rule makeDeadRule() {
                       .excludedBy = {ReachedByPeers},
                       .check = phrase("A connection to the node, and the reports of its peers")},
         .probes = {Probe::Poll, Probe::AddressLookup},
-        .effect = NodeEffect::Silence,
         .detection = Detection::Prompt,
         .page = Headline::Page::Nodes,
     };

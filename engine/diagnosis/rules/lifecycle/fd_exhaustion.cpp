@@ -43,7 +43,6 @@ Rule makeFdExhaustionRule() {
                       .requiresAny = {Unresponsive},
                       .check = phrase("Ping series and padded pings to the node")},
         .probes = {Probe::Poll, Probe::PingSeries, Probe::PaddedPings},
-        .effect = NodeEffect::Silence,
         .page = Headline::Page::Nodes,
     };
 }

@@ -44,7 +44,6 @@ Rule makeHungRule() {
                       .requiresAny = {Unresponsive},
                       .check = phrase("Ping series to the node, and its state on its peers")},
         .probes = {Probe::Poll, Probe::PingSeries},
-        .effect = NodeEffect::Silence,
         .detection = Detection::Prompt,
         .overloadSign = OverloadSign::WithOtherCauses,
         .page = Headline::Page::Nodes,

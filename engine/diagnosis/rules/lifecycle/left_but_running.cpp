@@ -76,7 +76,6 @@ Rule makeLeftButRunningRule() {
         .explains = {ReportedDead, ReportedSuspect, Missing, Reaped},
         .cluster = {.report = reportRunningAfterLeave},
         .probes = {Probe::Poll},
-        .effect = NodeEffect::Disputes,
     };
 }
 

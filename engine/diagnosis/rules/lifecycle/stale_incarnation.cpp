@@ -70,7 +70,6 @@ Rule makeStaleIncarnationRule() {
         .explains = {ReportedDead, ReportedSuspect, Missing},
         .cluster = {.excludedBy = {GroupsDiverged}, .report = reportStaleIncarnations},
         .probes = {Probe::Poll},
-        .effect = NodeEffect::Disputes,
         .page = Headline::Page::MemberViews,
     };
 }

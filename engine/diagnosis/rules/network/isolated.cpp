@@ -107,10 +107,8 @@ Rule makeIsolatedRule() {
                       .excludedBy = {PeerLinksWork, KeptAliveByTcp, FetchFailed, AddressUnknown},
                       .check = phrase("Indirect probes to and from the node")},
         .probes = {Probe::Poll, Probe::IndirectProbes},
-        .effect = NodeEffect::Disputes,
-        .spreadsSuspicions = true,
         .detection = Detection::Prompt,
-        .recoveryTime = kPollRoundTime,
+        .clearTime = kPollRoundTime,
         .overloadSign = OverloadSign::WithOtherCauses,
         .page = Headline::Page::MemberViews,
     };

@@ -116,9 +116,7 @@ Rule makeLinkBrokenRule() {
                       .excludedBy = {PeerLinksWork, PeerLinksFail, GroupsDiverged, FetchFailed},
                       .check = phrase("Indirect probes to and from the node")},
         .probes = {Probe::IndirectProbes},
-        .effect = NodeEffect::Disputes,
-        .spreadsSuspicions = true,
-        .recoveryTime = kPollRoundTime,
+        .clearTime = kPollRoundTime,
         .overloadSign = OverloadSign::WithOtherCauses,
         .page = Headline::Page::Connectivity,
     };

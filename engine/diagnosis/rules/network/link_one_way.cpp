@@ -47,8 +47,6 @@ Rule makeLinkOneWayRule() {
                       .requiresAny = {LinkDown},
                       .excludedBy = {PeerLinksFail, GroupsDiverged},
                       .check = phrase("One-way tests of the link")},
-        .effect = NodeEffect::Disputes,
-        .spreadsSuspicions = true,
         .overloadSign = OverloadSign::WithOtherCauses,
         .page = Headline::Page::Connectivity,
     };

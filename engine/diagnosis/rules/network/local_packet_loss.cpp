@@ -32,8 +32,7 @@ Rule makeLocalPacketLossRule() {
                       .excludedBy = {PathClean, PathLossy, PathSilent, PeerPathsLossy},
                       .check = phrase(
                           "Ping series to several nodes, compared with the loss between nodes")},
-        .effect = NodeEffect::Silence,
-        .recoveryTime = kSporadicSampleTime,
+        .clearTime = kSporadicSampleTime,
     };
 }
 

@@ -60,8 +60,6 @@ Rule makeMtuRule() {
                       .requiresAny = {Unresponsive, Truncated},
                       .check = phrase("Large pings in both directions")},
         .probes = {Probe::PaddedPings},
-        .effect = NodeEffect::Silence,
-        .spreadsSuspicions = true,
         .page = Headline::Page::Nodes,
     };
 }

@@ -33,9 +33,7 @@ Rule makeNetworkPacketLossRule() {
                       .excludedBy = {PathClean, PathLossy, PathSilent, PeerPathsClean},
                       .check = phrase(
                           "Ping series to several nodes, compared with the loss between nodes")},
-        .effect = NodeEffect::Silence,
-        .spreadsSuspicions = true,
-        .recoveryTime = kSporadicSampleTime,
+        .clearTime = kSporadicSampleTime,
     };
 }
 

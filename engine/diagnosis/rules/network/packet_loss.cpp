@@ -73,9 +73,7 @@ Rule makePacketLossRule() {
                       .excludedBy = {AllPathsLossy, PathSlow, AcksInBursts, Refused},
                       .check = phrase("Loss in a ping series, compared with other nodes")},
         .probes = {Probe::PingSeries},
-        .effect = NodeEffect::Silence,
-        .spreadsSuspicions = true,
-        .recoveryTime = kSporadicSampleTime,
+        .clearTime = kSporadicSampleTime,
         .overloadSign = OverloadSign::WithOtherCauses,
     };
 }

@@ -56,9 +56,7 @@ Rule makePartialPartitionRule() {
                       .excludedBy = {PeerLinksWork, PeerLinksFail, FetchFailed},
                       .check = phrase("Indirect probes between all groups")},
         .probes = {Probe::IndirectProbes},
-        .effect = NodeEffect::Disputes,
-        .spreadsSuspicions = true,
-        .recoveryTime = kPollRoundTime,
+        .clearTime = kPollRoundTime,
         .page = Headline::Page::Connectivity,
     };
 }

@@ -108,10 +108,8 @@ Rule makePartitionRule() {
                       .excludedBy = {PeerLinksWork, Refused, Unresponsive, RespondsOtherwise},
                       .check = phrase("Member lists and indirect probes from both sides")},
         .probes = {Probe::Poll, Probe::IndirectProbes},
-        .effect = NodeEffect::Disputes,
-        .spreadsSuspicions = true,
         .detection = Detection::Prompt,
-        .recoveryTime = kPollRoundTime,
+        .clearTime = kPollRoundTime,
         .page = Headline::Page::MemberViews,
     };
 }

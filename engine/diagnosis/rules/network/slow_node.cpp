@@ -45,8 +45,6 @@ Rule makeSlowNodeRule() {
                       .excludedBy = {PathSilent, Refused},
                       .check = phrase("RTT of a ping series, compared with other nodes")},
         .probes = {Probe::PingSeries},
-        .effect = NodeEffect::Silence,
-        .spreadsSuspicions = true,
         .overloadSign = OverloadSign::WithOtherCauses,
         .page = Headline::Page::Nodes,
     };

@@ -50,7 +50,6 @@ Rule makeTcpBlockedRule() {
                       .excludedBy = {ProcessExited},
                       .check = phrase("Ping series to the node")},
         .probes = {Probe::Poll, Probe::PingSeries},
-        .effect = NodeEffect::Silence,
         .page = Headline::Page::Nodes,
     };
 }

@@ -212,8 +212,6 @@ Rule makeUdpBlockedRule() {
                       .excludedBy = {CutOffFromPeers, GroupsCutOff},
                       .check = phrase("Ping series, and member lists after a failed probe")},
         .probes = {Probe::PingSeries},
-        .effect = NodeEffect::Disputes,
-        .spreadsSuspicions = true,
         .page = Headline::Page::Nodes,
     };
 }

@@ -57,8 +57,7 @@ void reportFlappingNodes(const RuleContext& context, Reporter& out) {
         } else {
             const MemberStatus& status = *findStatus(context.snapshot, symptom->node);
             finding.culprit(symptom->node)
-                .events(listRecoveries(status, context.snapshot.now(), base::Instant::min()),
-                        kFlapThreshold);
+                .events(listRecoveries(status, context.snapshot.now(), base::Instant::min()));
         }
     }
 }
@@ -75,9 +74,8 @@ Rule makeFlappingRule() {
                      RepeatedRefutes},
         .cluster = {.report = reportFlappingNodes},
         .probes = {Probe::Poll, Probe::PingSeries, Probe::IndirectProbes},
-        .effect = NodeEffect::Disputes,
-        .spreadsSuspicions = true,
-        .recoveryTime = kSporadicSampleTime,
+        .fireTime = kAfterEffectTime,
+        .clearTime = kSporadicSampleTime,
         .overloadSign = OverloadSign::WithOtherCauses,
         .page = Headline::Page::Nodes,
     };

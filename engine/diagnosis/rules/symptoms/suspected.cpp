@@ -303,10 +303,9 @@ Rule makeSuspectedRule() {
         .cluster = {.report = reportSuspectedNodes},
         .groupTitle = base::Template<2>("{0} nodes suspected or marked down: {1}"),
         .probes = {Probe::Poll},
-        .effect = NodeEffect::Silence,
-        .spreadsSuspicions = true,
         .detection = Detection::Prompt,
-        .recoveryTime = kPollRoundTime,
+        .fireTime = kSymptomFireTime,
+        .clearTime = kPollRoundTime,
         .overloadSign = OverloadSign::WithOtherCauses,
         .page = Headline::Page::Nodes,
     };

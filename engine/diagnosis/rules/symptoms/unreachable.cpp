@@ -159,10 +159,9 @@ Rule makeUnreachableRule() {
         .explains = {FetchFailed, NoAck},
         .cluster = {.report = reportUnreachable},
         .probes = {Probe::IndirectProbes},
-        .effect = NodeEffect::Silence,
-        .recoveryTime = kPollRoundTime,
+        .fireTime = kPollRoundTime,
+        .clearTime = kPollRoundTime,
         .overloadSign = OverloadSign::WithOtherCauses,
-        .isVague = true,
     };
 }
 

@@ -77,8 +77,8 @@ Rule makeUnresponsiveRule() {
         .cluster = {.report = reportUnresponsiveNodes},
         .endpoint = {.requiresAny = {Unresponsive, Closed, UnknownProtocol, LateAcks, PingLoss},
                      .report = describeUnexplainedResponse},
-        .effect = NodeEffect::Silence,
-        .recoveryTime = kPollRoundTime,
+        .fireTime = kPathTestTime,
+        .clearTime = kPollRoundTime,
         .overloadSign = OverloadSign::WithOtherCauses,
     };
 }

@@ -1,0 +1,226 @@
+#include "engine/diagnosis/findings/match_filter.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <span>
+
+#include "engine/diagnosis/limits.h"
+#include "engine/diagnosis/node_traits.h"
+#include "engine/diagnosis/rules/registry.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+constexpr std::string_view kClusterWideSubject = "whole cluster";
+/// More nodes than one faulty node can keep suspected at one probe per second.
+constexpr std::size_t kMassSuspicionCount = 60;
+
+void applyRoutineTime(const FindingContext& context, Match& match) {
+    Finding& finding = match.finding;
+    if (match.routineTime == base::Duration() || context.now >= finding.since + match.routineTime) {
+        return;
+    }
+    if (context.findStartMargin(finding) == base::Duration()) {
+        match.isTentative = true;
+        return;
+    }
+    finding.severity = Severity::Info;
+    finding.evidence.insert(finding.evidence.begin(),
+                            phrase("The start was not observed. The condition is routine for {0}, "
+                                   "and a fault if it lasts longer.",
+                                   formatDuration(match.routineTime)));
+    finding.advice =
+        phrase("Check whether the condition lasts for {0} more (CLI: status --watch 5s).",
+               formatDuration(match.routineTime));
+}
+
+/// Returns true if overload or an unreliable network can produce the match.
+bool isSignOfInstability(const Match& match, const NodeConditions& conditions) {
+    if (findRule(match.finding.cause).overloadSign == OverloadSign::No || match.involved.empty()) {
+        return false;
+    }
+    const bool isNodeGone = match.symptoms.hasAny({Fact::Reaped, Fact::PortClosed}) ||
+                            conditions.of(match.involved.front()) == NodeCondition::Gone;
+    return !isNodeGone;
+}
+
+/// Returns true if a large part of the cluster has a mix of the conditions that overload or an
+/// unreliable network produces, so that no single node is at fault.
+bool isTroubleWidespread(const std::vector<Match>& matches, const NodeConditions& conditions) {
+    std::set<std::string_view> nodes;
+    std::set<std::string_view> measuredNodes;
+    std::set<CauseCode> causes;
+    const auto isHung = [&conditions](const std::string& node) { return conditions.isHung(node); };
+    for (const Match& match : matches) {
+        if (match.isTentative || !isSignOfInstability(match, conditions)) {
+            continue;
+        }
+        const std::vector<std::string>& culprits = match.finding.nodes;
+        causes.insert(match.finding.cause);
+        nodes.insert(culprits.begin(), culprits.end());
+        // One faulty node can make all of its peers suspect, but it cannot delay their acks.
+        if (match.symptoms.has(Fact::LateAcks) || std::ranges::any_of(culprits, isHung)) {
+            measuredNodes.insert(culprits.begin(), culprits.end());
+        }
+    }
+    // The ping budget covers only a few nodes of a large cluster, so one sample must suffice.
+    if (!measuredNodes.empty() && nodes.size() >= kMassSuspicionCount) {
+        return true;
+    }
+    const auto sufficesByItself = [](CauseCode cause) {
+        return findRule(cause).overloadSign == OverloadSign::ByItself;
+    };
+    const bool suggestsOverload =
+        causes.size() > 1 || std::ranges::any_of(causes, sufficesByItself);
+    return suggestsOverload && measuredNodes.size() > kMaxSeparateSymptoms &&
+           nodes.size() >= std::min(conditions.nodeCount() / 3, kWidespreadNodeCount);
+}
+
+void combineWidespreadMatches(std::vector<Match>& matches, const NodeConditions& conditions) {
+    const auto signs = std::stable_partition(matches.begin(), matches.end(), [&](const Match& m) {
+        return !isSignOfInstability(m, conditions);
+    });
+    FindingBuilder summary(CauseCode::Unresponsive, Severity::Warning, kClusterWideSubject);
+    std::map<std::string, int> scores;
+    std::map<CauseCode, std::size_t> confirmed;
+    for (const Match& match : std::span(signs, matches.end())) {
+        const bool isCause = !isSymptom(match.finding.cause);
+        for (const std::string& node : match.finding.nodes) {
+            scores[node] += match.symptoms.count() + (isCause ? 2 : 0);
+        }
+        if (isCause) {
+            confirmed[match.finding.cause] += match.finding.nodes.size();
+        }
+        summary.setStartTimeIfEarlier(match.finding.since);
+    }
+    std::vector<std::string> nodes;
+    std::map<NodeCondition, std::size_t> counts;
+    for (const auto& [node, score] : scores) {
+        summary.culprit(nodes.emplace_back(node));
+        ++counts[conditions.of(node)];
+    }
+    std::ranges::stable_sort(nodes, std::greater(), [&](const auto& node) { return scores[node]; });
+    summary.text(phrase("Cluster unstable: many nodes respond late or are suspected"))
+        .evidence(phrase("{0} of {1} nodes are affected: {2} down, {3} not responding, {4} "
+                         "suspected while responding",
+                         nodes.size(), conditions.nodeCount(), counts[NodeCondition::Down],
+                         counts[NodeCondition::Silent], counts[NodeCondition::Disputed]))
+        .evidence(phrase("Worst nodes: {0}", formatList(nodes, 5)))
+        .advice(phrase("Check the CPU load, memory and network that the nodes share. No single "
+                       "node is at fault."));
+    for (const auto& [cause, count] : confirmed) {
+        summary.evidence(phrase("Confirmed for {0}: {1}", formatObserverCount(count),
+                                findRule(cause).candidate.name));
+    }
+    if (3 * nodes.size() > conditions.nodeCount()) {
+        summary.severity(Severity::Critical);
+    }
+    matches.erase(signs, matches.end());
+    matches.push_back(summary.build());
+}
+
+/// Returns the nodes of `failures` as one match. The failures have one cause, and are in order of
+/// their starts. `minCount` of them make a mass failure.
+Match describeMassFailure(const std::vector<Match*>& failures, std::size_t minCount,
+                          const NodeConditions& conditions) {
+    const Finding& decisive = failures[std::min(minCount, failures.size()) - 1]->finding;
+    FindingBuilder summary(decisive.cause, Severity::Warning, kClusterWideSubject);
+    std::set<std::string> names;
+    for (const Match* failure : failures) {
+        summary.culprits(failure->finding.nodes);
+        names.insert(failure->finding.nodes.begin(), failure->finding.nodes.end());
+        if (failure->finding.since >= decisive.since - kGroupingWindow) {
+            summary.setStartTimeIfEarlier(failure->finding.since);
+        }
+    }
+    if (!decisive.isStartObserved()) {
+        summary.markStartUnobserved();
+    }
+    const std::vector<std::string> nodes(names.begin(), names.end());
+    const Phrase group = formatNodeGroup(nodes, TraitIndex(conditions.observations()).list(nodes));
+    summary.text(phrase(*findRule(decisive.cause).groupTitle, nodes.size(), group))
+        .evidence(phrase("Affected nodes: {0}", formatList(nodes, 12)))
+        .evidence(phrase("For example: {0}", decisive.text))
+        .advice(phrase("Check what {0} have in common, and start with {1}.", formatList(nodes, 3),
+                       decisive.nodes.front()));
+    return summary.build();
+}
+
+/// Returns the matches of the cause that has the most nodes down, in order of their starts.
+std::vector<Match*> findLargestFailure(std::vector<Match>& matches,
+                                       const NodeConditions& conditions) {
+    const auto isDown = [&conditions](const std::string& node) {
+        return conditions.of(node) == NodeCondition::Down;
+    };
+    std::map<CauseCode, std::ptrdiff_t> downCounts;
+    std::map<CauseCode, std::vector<Match*>> failures;
+    for (Match& match : matches) {
+        const Finding& finding = match.finding;
+        if (match.isTentative || !finding.isAlarm() || !match.symptoms.hasAny(kNoContactSymptoms)) {
+            continue;
+        }
+        if (const auto count = std::ranges::count_if(finding.nodes, isDown); count > 0) {
+            downCounts[finding.cause] += count;
+            failures[finding.cause].push_back(&match);
+        }
+    }
+    if (failures.empty()) {
+        return {};
+    }
+    const auto most =
+        std::ranges::max_element(downCounts, {}, [](auto& each) { return each.second; });
+    std::vector<Match*>& largest = failures[most->first];
+    std::ranges::stable_sort(largest, {}, [](const Match* match) { return match->finding.since; });
+    return largest;
+}
+
+void combineMassFailure(std::vector<Match>& matches, const NodeConditions& conditions) {
+    const std::vector<Match*> failures = findLargestFailure(matches, conditions);
+    if (failures.empty()) {
+        return;
+    }
+    const std::size_t third = conditions.nodeCount() / 3;
+    const bool isCritical = conditions.downCount() > third;
+    if (!isCritical && failures.size() <= kMaxSeparateFailures) {
+        return;
+    }
+    Finding* mass = &failures.back()->finding;
+    if (failures.size() > 1 && findRule(mass->cause).groupTitle) {
+        Match combined =
+            describeMassFailure(failures, std::min(third, kMaxSeparateFailures) + 1, conditions);
+        // The oldest failures keep their matches, or their findings would end while the nodes are
+        // down.
+        const auto later =
+            std::span(failures).subspan(std::min(failures.size(), kMaxSeparateFailures));
+        const std::set<const Match*> dropped(later.begin(), later.end());
+        std::erase_if(matches, [&dropped](const Match& match) { return dropped.contains(&match); });
+        mass = &matches.emplace_back(std::move(combined)).finding;
+    }
+    if (isCritical) {
+        mass->severity = Severity::Critical;
+        mass->evidence.insert(mass->evidence.begin(),
+                              phrase("More than a third of the nodes are down: {0} of {1}",
+                                     conditions.downCount(), conditions.nodeCount()));
+    }
+}
+
+}  // namespace
+
+std::vector<Match> filterMatches(const FindingContext& context, std::vector<Match> matches) {
+    if (context.visibility <= Visibility::Returning) {
+        std::erase_if(matches,
+                      [](const Match& match) { return !isAccessFault(match.finding.cause); });
+    }
+    for (Match& match : matches) {
+        applyRoutineTime(context, match);
+    }
+    if (isTroubleWidespread(matches, context.conditions)) {
+        combineWidespreadMatches(matches, context.conditions);
+    }
+    combineMassFailure(matches, context.conditions);
+    return matches;
+}
+
+}  // namespace swimscope::diagnosis
