@@ -435,7 +435,7 @@ const std::vector<CommandSpec>& commandSpecs() {
          parseVerify},
         {"acknowledge", "acknowledge [--undo] NODE|ID",
          base::phrase(
-             "Acknowledge a finding or a dead node, or forget a node known only from the history."),
+             "Acknowledge an incident or dead node, or forget a node known only from the history."),
          parseAcknowledge, true},
         {"refresh", "refresh", base::phrase("Poll every node once, even while polling is paused."),
          parseRefresh},

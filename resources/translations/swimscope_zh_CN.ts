@@ -7470,8 +7470,8 @@
             <translation>已将 {0} 标为已知</translation>
         </message>
         <message>
-            <source>Cannot acknowledge {0}: expected a dead node or the ID of an active finding</source>
-            <translation>无法将 {0} 标为已知：应为失效节点或未解决诊断的 ID</translation>
+            <source>Cannot acknowledge {0}: expected a dead node or the ID of an active incident</source>
+            <translation>无法将 {0} 标为已知：应为失效节点或未解决故障的 ID</translation>
         </message>
         <message>
             <source>Check that the node is running and listening on this port (defaults: {0}). If it is down, use the address of another node.</source>
@@ -8166,8 +8166,8 @@
             <translation>显示或设置入站和出站流量是否必须加密。为运行中的集群启用加密期间，请将两者都关闭。</translation>
         </message>
         <message>
-            <source>Acknowledge a finding or a dead node, or forget a node known only from the history.</source>
-            <translation>将诊断或失效节点标为已知，或移除仅存在于历史记录中的节点。</translation>
+            <source>Acknowledge an incident or dead node, or forget a node known only from the history.</source>
+            <translation>将故障或失效节点标为已知，或移除仅存在于历史记录中的节点。</translation>
         </message>
         <message>
             <source>Poll every node once, even while polling is paused.</source>

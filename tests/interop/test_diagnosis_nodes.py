@@ -44,6 +44,23 @@ class DiagnosisNodesTest(DiagnosisCase):
         self.assert_verdicts(listed, c="dead")
         self.assertEqual(listed.status, 1)
 
+    def test_an_incident_is_acknowledged_after_its_first_finding_has_ended(self):
+        a, b, c = self.agents()
+        local = SwimscopeNode("local", self.network.address(), [a.address], app="serf")
+        wait_converged([a, b, c, local], {"a", "b", "c", "local"})
+        c.kill()
+        first = self.wait_diagnosis(local, "dead", "c")
+        c = SerfAgent("c", c.address.rsplit(":", 1)[0], [a.address])
+        wait_until(lambda: not active_findings(local.seen(bool)), "the recovery", REAP_TIMEOUT)
+        command = f"acknowledge {first['incident']}"
+        self.assertFalse(local.try_command(command)["ok"])
+        c.kill()
+        second = self.wait_diagnosis(local, "dead", "c")
+        self.assertNotEqual(second["id"], first["id"])
+        self.assertEqual(second["incident"], first["incident"])
+        local.execute(command)
+        local.wait_event("finding", id=second["id"], acknowledged=True)
+
     def test_killed_alertmanager_stays_dead_after_reaping(self):
         first = Alertmanager("am1", self.network.address(), self.scratch)
         rest = [Alertmanager(title, self.network.address(), self.scratch, [first.address])

@@ -539,7 +539,7 @@ void CommandRunner::operator()(const AcknowledgeCommand& command) {
             ok,
             ok ? base::phrase("Acknowledged {0}", name)
                : base::phrase(
-                     "Cannot acknowledge {0}: expected a dead node or the ID of an active finding",
+                     "Cannot acknowledge {0}: expected a dead node or the ID of an active incident",
                      name));
     } else {
         reply(ok, ok ? base::phrase("Removed the acknowledgment for {0}", name)
