@@ -20,8 +20,6 @@ const char* findingStateName(FindingState state) {
             return "pending";
         case FindingState::Active:
             return "active";
-        case FindingState::Recovering:
-            return "recovering";
         case FindingState::Resolved:
             break;
     }

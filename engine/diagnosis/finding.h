@@ -37,65 +37,12 @@ struct BrokenLink {
 
 /// The life cycle of a finding. FindingTracker specifies the transitions.
 enum class FindingState : std::uint8_t {
-    Pending,     ///< The symptom may still pass. Such a finding never leaves this layer.
-    Active,      ///< The cause is confirmed, or the symptom has lasted.
-    Recovering,  ///< The cause is gone, but its effects remain.
-    Resolved,    ///< The affected nodes respond, and the member lists agree.
+    Pending,  ///< The time to fire has not passed. Such a finding never leaves this layer.
+    Active,
+    Resolved,
 };
-/// Returns "pending", "active", "recovering" or "resolved".
+/// Returns "pending", "active" or "resolved".
 const char* findingStateName(FindingState state);
-
-/// One step in the course of a finding, such as an earlier hypothesis or the recovery.
-struct FindingStage {
-    /// Time since the start of the finding. Never negative.
-    base::Duration offset{};
-    base::Phrase text;
-
-    bool operator==(const FindingStage&) const = default;
-};
-
-/// One period in which the fault of a finding was present.
-struct FindingEpisode {
-    /// Time since the start of the finding. Never negative.
-    base::Duration offset{};
-    /// Time until the recovery began. Never negative, and not set while the episode lasts.
-    std::optional<base::Duration> duration = {};
-
-    bool operator==(const FindingEpisode&) const = default;
-};
-
-/// A stage that can become the record of a finding; see PeakStage. The fields are those of Finding.
-struct SavedStage {
-    CauseCode cause = CauseCode::Suspected;
-    Severity severity = Severity::Warning;
-    std::vector<CauseCode> relatedCauses;
-    std::string subject;
-    base::Phrase text;
-    std::vector<base::Phrase> evidence;
-    base::Phrase advice;
-    std::vector<std::string> nodes;
-    /// Has no duration while the stage lasts.
-    FindingEpisode period;
-
-    bool operator==(const SavedStage&) const = default;
-};
-
-/// The parts of a TrackedFinding that a later run needs to continue the finding.
-struct FindingProgress {
-    /// Times since the start of the finding. A time is not set while it is that of the latest
-    /// evaluation, so that a steady fault does not change its finding.
-    std::optional<base::Duration> matchedAt;
-    std::optional<base::Duration> presentAt;
-    std::optional<base::Duration> troubleAt;
-    bool hasSettled = false;
-    bool isUnconfirmed = false;
-    std::vector<CauseCode> causes;
-    std::vector<std::string> allCulprits;
-    std::optional<SavedStage> bestStage;
-    std::optional<SavedStage> currentStage;
-
-    bool operator==(const FindingProgress&) const = default;
-};
 
 /// A tag or subnet that a node shares with other nodes.
 struct NodeTrait {
@@ -110,18 +57,15 @@ struct NodeTrait {
 /// The margin of a start that no observation precedes.
 inline constexpr base::Duration kUnboundedMargin = base::Duration::max();
 
-/// One fault from its first symptom to its recovery. `id` and `since` never change, and the other
-/// fields are revised in place. A resolved finding describes the fault at its worst. The texts
-/// never include elapsed times.
+/// One cause for one subject during one period. `id`, `cause`, `subject` and `since` never change.
+/// A resolved finding has the worst description of its period. The texts never include elapsed
+/// times.
 struct Finding {
-    /// Eight hexadecimal digits, derived from the start time and the first node.
+    /// Eight hexadecimal digits, derived from the start time, the cause and the subject.
     std::string id;
     FindingState state = FindingState::Active;
     CauseCode cause = CauseCode::Suspected;
     Severity severity = Severity::Warning;
-    /// The codes of the other conditions that the same fault produces, such as `server-lost` for a
-    /// dead node. Their titles are part of `evidence`.
-    std::vector<CauseCode> relatedCauses;
     /// Distinguishes the matches of one rule. It is not displayed.
     std::string subject;
     /// The title: the condition and its subject, in about 70 characters at most.
@@ -130,10 +74,8 @@ struct Finding {
     std::vector<base::Phrase> evidence;
     /// The possible causes, the most likely first. Empty unless isSymptom(cause) is true.
     std::vector<Candidate> candidates;
-    /// The number of episodes, including those that `episodes` omits.
-    std::size_t occurrences = 1;
-    /// The recommended action, starting with an imperative. Empty while the finding is recovering.
-    /// A resolved finding has the advice that applied to its title.
+    /// The action and the nodes, in at most two sentences. It no longer applies once the finding is
+    /// resolved.
     base::Phrase advice;
     /// True if the advice is to remove a node from the cluster. That requires proof that the node
     /// is gone.
@@ -151,22 +93,15 @@ struct Finding {
     std::optional<base::Instant> until;
     base::Duration endMargin{};
     /// True if the user has acknowledged the finding, or every culprit as a dead node. The former
-    /// ends with a new cause, a new culprit or a higher severity, but not with a relapse. Such a
+    /// ends with a new culprit or a higher severity. Such a
     /// finding raises no notification, and the headline prefers other findings.
     bool isAcknowledged = false;
-    /// Oldest first, at most kMaxFindingStages.
-    std::vector<FindingStage> stages;
-    /// The latest episodes, oldest first, at most kMaxFindingEpisodes. Empty in a recording of
-    /// version 0.3.0.
-    std::vector<FindingEpisode> episodes = {};
     /// When the finding became active. Zero in a recording of version 0.4.0.
     base::WallTime firedAt{};
     /// The traits of the only culprit at that time, for the heading of the incident.
     std::vector<NodeTrait> traits = {};
     /// The recorded name of the code if `cause` is CauseCode::Unknown. Otherwise empty.
     std::string unknownCode = {};
-    /// Not displayed. Empty in a recording of version 0.3.0.
-    base::Shared<FindingProgress> progress = {};
     /// The links that the finding names, at most kMaxFindingNodes. Empty in a recording of version
     /// 0.4.0.
     std::vector<BrokenLink> links = {};
@@ -186,7 +121,7 @@ struct Finding {
 /// successive statuses.
 struct FindingEvent {
     enum class Kind : std::uint8_t {
-        /// The finding became active. After a relapse, its `id` is that of a finding that ended.
+        /// The finding became active. Only a recording of version 0.4.0 can reuse an `id`.
         Began,
         /// The finding was restored from the history. It began in an earlier run.
         Restored,

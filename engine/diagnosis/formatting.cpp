@@ -148,32 +148,6 @@ Phrase formatEnd(base::WallTime until, base::Duration margin, const TimeFormatte
     return formatInterval(format(until), format(findLatestEnd(until, margin)));
 }
 
-Phrase formatEpisodes(const Finding& finding) {
-    if (finding.occurrences <= 1) {
-        return {};
-    }
-    std::vector<base::Duration> durations;
-    for (const FindingEpisode& episode : finding.episodes) {
-        if (episode.duration) {
-            durations.emplace_back(
-                std::max(std::chrono::round<std::chrono::seconds>(*episode.duration),
-                         std::chrono::seconds(1)));
-        }
-    }
-    if (durations.size() < 2) {
-        return phrase("{0} times", finding.occurrences);
-    }
-    std::ranges::sort(durations);
-
-    if (durations.back() / 2 > durations.front()) {
-        return phrase("{0} times, {1} to {2} each", finding.occurrences,
-                      formatDuration(durations.front()), formatDuration(durations.back()));
-    }
-    const base::Duration median =
-        (durations[(durations.size() - 1) / 2] + durations[durations.size() / 2]) / 2;
-    return phrase("{0} times, about {1} each", finding.occurrences, formatDuration(median));
-}
-
 Phrase formatObserverCount(std::size_t count) {
     return counted(count, "{0} node", "{0} nodes");
 }

@@ -43,9 +43,6 @@ Phrase formatHealth(Health health);
 std::vector<Phrase> formatCandidates(std::span<const Candidate> candidates);
 /// Returns the name of the cause, without its deciding check.
 Phrase nameCandidate(const Candidate& candidate);
-/// Formats the episodes of a finding that has relapsed, for example "4 times, about 20 s each".
-/// Returns an empty phrase for a single episode.
-Phrase formatEpisodes(const Finding& finding);
 /// Formats a time of day for one front end.
 using TimeFormatter = std::function<std::string(base::WallTime)>;
 /// Formats a start as "at T", "between T and T" or "before T"; see Finding::since.

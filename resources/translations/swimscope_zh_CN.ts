@@ -7766,18 +7766,6 @@
             <translation>目前没有节点怀疑 {0}。其他 {2} 个节点中有 {1} 个将其列为存活。</translation>
         </message>
         <message>
-            <source>{0} times</source>
-            <translation>{0} 次</translation>
-        </message>
-        <message>
-            <source>{0} times, {1} to {2} each</source>
-            <translation>{0} 次，每次 {1}至 {2}</translation>
-        </message>
-        <message>
-            <source>{0} times, about {1} each</source>
-            <translation>{0} 次，每次约 {1}</translation>
-        </message>
-        <message>
             <source>{0} is reported dead (not verified) and may be down or only cut off</source>
             <translation>{0} 被报告为失效（未经验证），可能已宕机，也可能只是被隔离</translation>
         </message>

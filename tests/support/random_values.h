@@ -226,7 +226,6 @@ private:
             result.responses[0].request.kind = poller::CheckKind::AsConfigured;
         }
     }
-    static void repair(diagnosis::FindingStage& stage) { stage.offset = abs(stage.offset); }
     static void repair(diagnosis::Finding& finding) {
         finding.startMargin = abs(finding.startMargin);
         finding.endMargin = abs(finding.endMargin);

@@ -31,6 +31,7 @@ Finding withDescription(const Finding& finding, Finding description) {
     description.isAcknowledged = finding.isAcknowledged;
 
     description.nodes.resize(std::min(description.nodes.size(), kMaxFindingNodes));
+    description.links.resize(std::min(description.links.size(), kMaxFindingNodes));
     std::vector<Phrase>& lines = description.evidence;
     if (const std::size_t count = lines.size(); count > kMaxEvidenceLines) {
         lines.resize(kMaxEvidenceLines - 1);

@@ -264,8 +264,6 @@ std::optional<pb::FindingState> toWire(diagnosis::FindingState value) {
             return pb::FINDING_STATE_PENDING;
         case diagnosis::FindingState::Active:
             return pb::FINDING_STATE_ACTIVE;
-        case diagnosis::FindingState::Recovering:
-            return pb::FINDING_STATE_RECOVERING;
         case diagnosis::FindingState::Resolved:
             return pb::FINDING_STATE_RESOLVED;
     }

@@ -250,46 +250,6 @@ void map(Mapper& mapper, pb::Candidate& pb, diagnosis::Candidate& value) {
     PB_FIELD(check, check);
 }
 
-static void map(Mapper& mapper, pb::FindingStage& pb, diagnosis::FindingStage& value) {
-    PB_FIELD(offset, offset);
-    mapper.require(value.offset >= base::Duration::zero());
-    PB_FIELD(text, text);
-}
-
-static void map(Mapper& mapper, pb::FindingEpisode& pb, diagnosis::FindingEpisode& value) {
-    const auto isValid = [](base::Duration time) {
-        return time >= base::Duration::zero() && time <= diagnosis::kMaxHistoryAge;
-    };
-    PB_FIELD(offset, offset);
-    PB_OPTIONAL(duration, duration);
-    mapper.require(isValid(value.offset) && isValid(value.duration.value_or(base::Duration())));
-}
-
-static void map(Mapper& mapper, pb::SavedStage& pb, diagnosis::SavedStage& value) {
-    PB_FIELD(cause, cause);
-    PB_FIELD(severity, severity);
-    PB_REPEATED(related_causes, relatedCauses);
-    PB_FIELD(subject, subject);
-    PB_FIELD(text, text);
-    PB_REPEATED(evidence, evidence);
-    PB_FIELD(advice, advice);
-    PB_REPEATED(nodes, nodes);
-    PB_MESSAGE(period, period);
-}
-
-static void map(Mapper& mapper, pb::FindingProgress& pb, diagnosis::FindingProgress& value) {
-    mapper.charge(sizeof value);
-    PB_OPTIONAL(matched_at, matchedAt);
-    PB_OPTIONAL(present_at, presentAt);
-    PB_OPTIONAL(trouble_at, troubleAt);
-    PB_FIELD(has_settled, hasSettled);
-    PB_FIELD(is_unconfirmed, isUnconfirmed);
-    PB_REPEATED(causes, causes);
-    PB_REPEATED(all_culprits, allCulprits);
-    PB_OPTIONAL_MESSAGE(best_stage, bestStage);
-    PB_OPTIONAL_MESSAGE(current_stage, currentStage);
-}
-
 /// A code is printed without escaping, so it may contain only the characters of the known codes.
 static bool isValidCode(std::string_view code) {
     constexpr std::size_t kMaxCodeBytes = 64;
@@ -316,7 +276,6 @@ void map(Mapper& mapper, pb::Finding& pb, diagnosis::Finding& value) {
     PB_FIELD(text, text);
     PB_REPEATED(evidence, evidence);
     PB_REPEATED_MESSAGE(candidates, candidates);
-    PB_FIELD(occurrences, occurrences);
     PB_FIELD(advice, advice);
     PB_FIELD(advises_removal, advisesRemoval);
     PB_REPEATED_MESSAGE(links, links);
@@ -327,18 +286,13 @@ void map(Mapper& mapper, pb::Finding& pb, diagnosis::Finding& value) {
     PB_FIELD(id, id);
     PB_FIELD(fired_at, firedAt);
     PB_REPEATED_MESSAGE(traits, traits);
+    if (pb.state() == pb::FINDING_STATE_RECOVERING) {
+        pb.set_state(pb::FINDING_STATE_ACTIVE);
+    }
     PB_FIELD(state, state);
-    PB_REPEATED(related_causes, relatedCauses);
     PB_FIELD(end_margin, endMargin);
     PB_FIELD(is_acknowledged, isAcknowledged);
-    PB_REPEATED_MESSAGE(stages, stages);
-    PB_REPEATED_MESSAGE(episodes, episodes);
-    if (pb.has_progress() || *value.progress != diagnosis::FindingProgress()) {
-        value.progress.modify([&](diagnosis::FindingProgress& progress) {
-            map(mapper, *pb.mutable_progress(), progress);
-        });
-    }
-    mapper.require(value.occurrences > 0 && value.endMargin >= base::Duration());
+    mapper.require(value.endMargin >= base::Duration());
 }
 
 void mapTags(Mapper& mapper, google::protobuf::RepeatedPtrField<pb::Tag>& field,

@@ -8,6 +8,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/diagnosis/health.h"
+#include "engine/diagnosis/incident.h"
 #include "engine/diagnosis/member_status.h"
 #include "engine/products/products.h"
 #include "tests/support/recorded_inputs.h"
@@ -23,15 +24,12 @@ constexpr const char* kExpectedFindingsHeader =
     "# The findings that the analyzer must report for each recording in this folder.\n"
     "# See docs/internals/testing.md, \"Recorded incidents\". Each revision of a finding is one "
     "line:\n"
-    "# TIME #NUMBER STATE SEVERITY CODE[+RELATED] [NODES] TITLE\n";
+    "# TIME #NUMBER STATE SEVERITY CODE [NODES] TITLE\n";
 
 std::string formatRevision(const diagnosis::Finding& finding) {
     std::ostringstream line;
     line << diagnosis::findingStateName(finding.state) << ' '
          << diagnosis::severityName(finding.severity) << ' ' << diagnosis::causeName(finding.cause);
-    for (const diagnosis::CauseCode related : finding.relatedCauses) {
-        line << '+' << diagnosis::causeName(related);
-    }
     line << " [";
     for (std::size_t i = 0; i < finding.nodes.size(); ++i) {
         line << (i > 0 ? " " : "") << finding.nodes[i];
@@ -40,7 +38,8 @@ std::string formatRevision(const diagnosis::Finding& finding) {
     return line.str();
 }
 
-/// Returns the revisions of the findings, the numbers of changes, and the final verdicts.
+/// Returns the revisions of the findings, the incidents, the numbers of changes, and the final
+/// verdicts.
 std::string diagnoseIncident(const std::filesystem::path& file) {
     std::ostringstream text;
     diagnosis::Analyzer analyzer{products::all()};
@@ -67,6 +66,10 @@ std::string diagnoseIncident(const std::filesystem::path& file) {
         ADD_FAILURE() << file << ": "
                       << (analyzed ? "no evaluation" : analyzed.error().phrase().english());
         return {};
+    }
+    for (const diagnosis::Incident& incident : listIncidents(*last)) {
+        text << "incident #" << findings.at(incident.id).first << ": " << incident.heading.english()
+             << '\n';
     }
     std::map<std::string, std::size_t> changeCounts;
     for (const diagnosis::Change& change : analyzer.takeChanges()) {

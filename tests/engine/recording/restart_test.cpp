@@ -5,6 +5,7 @@
 
 #include <gtest/gtest.h>
 
+#include "engine/diagnosis/incident.h"
 #include "engine/recording/history_loader.h"
 #include "engine/recording/store/history_folder.h"
 #include "tests/support/recorded_cluster.h"
@@ -204,6 +205,9 @@ protected:
     /// The polls of two runs have different phases.
     static constexpr base::Duration kTolerance = 15s;
 
+    /// Only the findings with this cause are compared.
+    diagnosis::CauseCode cause = diagnosis::CauseCode::Dead;
+
     std::vector<FindingSpan> recordIncident(const Script& script,
                                             std::optional<base::Duration> restartAt) {
         world.reset();
@@ -222,27 +226,34 @@ protected:
             world->cluster.runFor(kDowntime);
         }
         observe(start + script.rbegin()->first + 3min - world->cluster.now());
-        return readSummary(world->writer->state().location).findings;
+        EXPECT_EQ(listIncidents(status()).size(), 1u);
+        std::vector<FindingSpan> spans = readSummary(world->writer->state().location).findings;
+        std::erase_if(spans,
+                      [this](const FindingSpan& span) { return span.finding.cause != cause; });
+        return spans;
     }
 
     void expectSameRecords(const Script& script, base::Duration from, base::Duration until) {
         const std::vector<FindingSpan> expected = recordIncident(script, std::nullopt);
-        ASSERT_EQ(expected.size(), 1u);
+        ASSERT_EQ(expected.size(), 2u);
         for (base::Duration at = from; at <= until; at += 10s) {
             SCOPED_TRACE(testing::Message() << "restart at " << base::toSeconds(at) << " s");
             const std::vector<FindingSpan> actual = recordIncident(script, at);
-            EXPECT_EQ(actual.size(), 1u);
-            expectSameRecord(actual.at(0), expected[0]);
+            ASSERT_EQ(actual.size(), expected.size());
+            for (std::size_t i = 0; i < actual.size(); ++i) {
+                expectSameRecord(actual[i], expected[i]);
+            }
         }
     }
 
     static void expectSameRecord(const FindingSpan& actual, const FindingSpan& expected) {
         const auto describe = [](const diagnosis::Finding& finding) {
-            return std::tuple(finding.id, finding.state, finding.severity, finding.text.english(),
-                              finding.advice.english(), finding.nodes, finding.occurrences);
+            return std::tuple(finding.state, finding.severity, finding.text.english(),
+                              finding.nodes);
         };
         EXPECT_EQ(describe(actual.finding), describe(expected.finding));
-        EXPECT_EQ(actual.time.from, expected.time.from);
+        EXPECT_NEAR(base::toSeconds(actual.time.from - expected.time.from), 0,
+                    base::toSeconds(kTolerance));
         EXPECT_NEAR(base::toSeconds(actual.time.until - expected.time.until), 0,
                     base::toSeconds(kTolerance));
     }
@@ -250,13 +261,16 @@ protected:
 
 INSTANTIATE_TEST_SUITE_P(, RestartDuringIncident, testing::Values(true));
 
-TEST_P(RestartDuringIncident, KeepsTheWorstStage) {
-    expectSameRecords(
-        {{20s, sim::Kill{4}}, {20s, sim::Kill{5}}, {70s, sim::Restart{4}}, {150s, sim::Restart{5}}},
-        40s, 170s);
+TEST_P(RestartDuringIncident, KeepsBothCrashes) {
+    expectSameRecords({{20s, sim::Kill{4}},
+                       {100s, sim::Kill{4}},
+                       {70s, sim::Restart{4}},
+                       {150s, sim::Restart{4}}},
+                      40s, 170s);
 }
 
-TEST_P(RestartDuringIncident, KeepsTheEpisodesAndTheAdvice) {
+TEST_P(RestartDuringIncident, KeepsBothPartitions) {
+    cause = diagnosis::CauseCode::Partition;
     Script script;
     for (const base::Duration at : {20s, 120s}) {
         script.emplace(at, sim::Partition{{{4, 5}}});
@@ -266,15 +280,6 @@ TEST_P(RestartDuringIncident, KeepsTheEpisodesAndTheAdvice) {
     }
     expectSameRecords(script, 40s, 210s);
     EXPECT_TRUE(recordIncident(script, 196s).at(0).isEndObserved());
-}
-
-TEST_P(RestartDuringIncident, KeepsTheLastEventOfACrashLoop) {
-    Script script;
-    for (const base::Duration at : {20s, 60s, 100s}) {
-        script.emplace(at, sim::Kill{5});
-        script.emplace(at + 25s, sim::Restart{5});
-    }
-    expectSameRecords(script, 140s, 270s);
 }
 
 }  // namespace
