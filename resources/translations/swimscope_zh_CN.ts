@@ -352,10 +352,6 @@
             <translation>（无名称）</translation>
         </message>
         <message>
-            <source>{0} If the key is right, set the label (CLI: --label).</source>
-            <translation>{0}如果密钥正确，请设置集群标签（label）。</translation>
-        </message>
-        <message>
             <source>{0} more</source>
             <translation>另外 {0} 个</translation>
         </message>
@@ -7182,6 +7178,14 @@
         <message>
             <source>Check whether the condition lasts for {0} more (CLI: status --watch 5s).</source>
             <translation>请检查该状况是否再持续 {0}。</translation>
+        </message>
+        <message>
+            <source>{0} If the key is right, check whether the agent has an older keyring file (Consul: serf/local.keyring), or set the label (CLI: --label).</source>
+            <translation>{0}如果密钥正确，请检查 agent 是否有较旧的密钥环文件（Consul：serf/local.keyring），或设置标签。</translation>
+        </message>
+        <message>
+            <source>{0} If the key is right, check whether the agent has an older keyring file (Consul: serf/local.keyring).</source>
+            <translation>{0}如果密钥正确，请检查 agent 是否有较旧的密钥环文件（Consul：serf/local.keyring）。</translation>
         </message>
         <message>
             <source>all of {0}</source>

@@ -20,10 +20,17 @@ EndpointMessage describeWrongKey(const CheckedEndpoint& check) {
     // The label is authenticated with each message, but a node reveals a label mismatch
     // before decryption unless it skips the label check.
     if (check.label.empty()) {
-        return {text, phrase("{0} If the key is right, set the label (CLI: --label).", advice),
+        return {text,
+                phrase("{0} If the key is right, check whether the agent has an older keyring file "
+                       "(Consul: serf/local.keyring), or set the label (CLI: --label).",
+                       advice),
                 &check.first()};
     }
-    return {text, advice, &check.first()};
+    return {text,
+            phrase("{0} If the key is right, check whether the agent has an older keyring file "
+                   "(Consul: serf/local.keyring).",
+                   advice),
+            &check.first()};
 }
 
 }  // namespace
