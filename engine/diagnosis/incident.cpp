@@ -8,7 +8,7 @@
 
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/incident_heading.h"
-#include "engine/diagnosis/thresholds.h"
+#include "engine/diagnosis/rules/registry.h"
 
 namespace swimscope::diagnosis {
 
@@ -73,20 +73,34 @@ FindingSets linkFindings(const std::vector<const Finding*>& findings) {
     return sets;
 }
 
-/// Returns a key that is lowest for Incident::lead.
-auto rankAsLead(const Finding* finding) {
-    const bool isActive = finding->state == FindingState::Active;
-    const base::Duration duration =
-        isActive ? base::Duration() : finding->until.value_or(finding->since) - finding->since;
-    return std::tuple(!isActive, isActive && finding->isAcknowledged,
-                      -static_cast<int>(finding->severity), isSymptom(finding->cause), -duration,
-                      finding->cause, -std::ssize(finding->nodes));
+/// Returns zero for an active finding.
+base::Duration measureFinding(const Finding* finding) {
+    const bool hasEnded = finding->state == FindingState::Resolved && finding->until;
+    return hasEnded ? *finding->until - finding->since : base::Duration();
+}
+
+/// See Incident::lead.
+const Finding* selectLead(const std::vector<const Finding*>& findings) {
+    base::Duration longest{};
+    for (const Finding* finding : findings) {
+        if (!isSymptom(finding->cause)) {
+            longest = std::max(longest, measureFinding(finding));
+        }
+    }
+    return std::ranges::min(findings, {}, [longest](const Finding* finding) {
+        const bool isActive = finding->state == FindingState::Active;
+        const bool isBrief = measureFinding(finding) < longest / 2;
+        const bool isConsequence = findRule(finding->cause).explains.isEmpty();
+        return std::tuple(!isActive, isActive && finding->isAcknowledged,
+                          -static_cast<int>(finding->severity), isBrief, isConsequence,
+                          isSymptom(finding->cause), finding->cause, -std::ssize(finding->nodes));
+    });
 }
 
 Incident summarizeIncident(std::vector<const Finding*> findings) {
     Incident incident;
     incident.id = std::ranges::min(findings, {}, &Finding::firedAt)->id;
-    incident.lead = std::ranges::min(findings, {}, rankAsLead);
+    incident.lead = selectLead(findings);
     incident.nodes = incident.lead->nodes;
     std::set<std::string_view> named(incident.lead->nodes.begin(), incident.lead->nodes.end());
     for (const Finding* finding : findings) {

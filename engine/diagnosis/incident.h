@@ -18,8 +18,9 @@ struct Incident {
     std::string id;
     /// In order of their starts. Never empty.
     std::vector<const Finding*> findings;
-    /// The finding to show first: an active one, then one that is not acknowledged, the most severe
-    /// one, a cause before a symptom, the longest resolved one, and the first by rule precedence.
+    /// The finding to show first. The criteria are, in order: active, not acknowledged, severe, at
+    /// least half as long as the longest cause, a cause before a symptom before a consequence such
+    /// as a lost server, and rule precedence.
     const Finding* lead = nullptr;
     /// The highest severity of the active findings, or of all findings if none is active.
     Severity severity = Severity::Info;

@@ -10,6 +10,9 @@ namespace swimscope::diagnosis {
 
 namespace {
 
+/// A recording rounds times to milliseconds.
+constexpr base::Duration kRoundingError = std::chrono::milliseconds(2);
+
 // Each describe function returns an empty phrase if the incident does not have its form.
 
 /// Describes the lead's condition on several nodes.
@@ -63,9 +66,9 @@ Phrase describeSuccession(const Incident& incident) {
         if (other->nodes != lead.nodes || other->cause == lead.cause || isSymptom(other->cause)) {
             continue;
         }
-        if (other->until && *other->until <= lead.since) {
+        if (other->until && *other->until <= lead.since + kRoundingError) {
             heading = format(*other, lead);
-        } else if (lead.until && *lead.until <= other->since) {
+        } else if (lead.until && *lead.until <= other->since + kRoundingError) {
             return format(lead, *other);
         }
     }

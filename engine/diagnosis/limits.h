@@ -12,8 +12,8 @@ inline constexpr std::size_t kMaxEvidenceLines = 12;
 inline constexpr std::size_t kMaxFindingNodes = 256;
 /// Maximum number of tracked findings. Further matches are ignored, the least severe first.
 inline constexpr std::size_t kMaxFindings = 1000;
-/// Maximum number of failed nodes with a finding each. One more finding covers all failed nodes.
-inline constexpr std::size_t kMaxSeparateFailures = 64;
+/// The same limit for one cause, so that a mass failure leaves room for other findings.
+inline constexpr std::size_t kMaxFindingsPerCause = 200;
 /// Maximum number of resolved findings in a status.
 inline constexpr std::size_t kMaxResolvedFindings = 500;
 /// Maximum number of nodes for which reachability, pings and settings are tracked.

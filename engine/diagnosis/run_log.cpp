@@ -34,9 +34,9 @@ std::uint64_t findMedianIncarnation(const ClusterStatus& status) {
 
 bool mayAffectAnyNode(const Finding& finding) {
     const Rule& rule = findRule(finding.cause);
-    const bool isTruncated = finding.nodes.size() >= kMaxFindingNodes;
+    const bool isWidespread = finding.nodes.size() > kMaxSeparateSymptoms;
     const bool spreadsSuspicions = rule.explains.has(Fact::RepeatedRefutes);
-    return spreadsSuspicions || rule.kind == RuleKind::Access || isTruncated;
+    return spreadsSuspicions || rule.kind == RuleKind::Access || isWidespread;
 }
 
 }  // namespace

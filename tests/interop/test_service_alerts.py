@@ -43,13 +43,14 @@ class ServiceAlertsTest(Case):
                    "Prometheus reports a healthy cluster")
         self.assertEqual(self.prometheus.firing(), [])
 
-    def critical_alerts(self):
-        """Omits the warning about the failed servers, which accompanies a lost quorum."""
+    def critical_alerts(self, cause):
+        """Omits the alert about the failed servers, which accompanies a lost quorum."""
         return [alert for alert in self.prometheus.firing()
-                if alert["labels"]["severity"] == "critical"]
+                if alert["labels"]["severity"] == "critical"
+                and alert["annotations"]["cause"] == cause]
 
     def assert_fires(self, cause):
-        alert, = wait_until(self.critical_alerts, "an alert fires", ALERT_TIMEOUT, 1)
+        alert, = wait_until(lambda: self.critical_alerts(cause), "an alert fires", ALERT_TIMEOUT, 1)
         self.assertEqual(set(alert["labels"]), {"alertname", "cluster", "id", "severity"})
         finding, = self.prometheus.query(f'swimscope_finding_info{{id="{alert["labels"]["id"]}"}}')
         self.assertEqual(finding["metric"]["cause"], cause)

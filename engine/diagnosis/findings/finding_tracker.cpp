@@ -78,18 +78,23 @@ std::vector<std::string> traceFinding(const FindingContext& context, const Findi
 }  // namespace
 
 void FindingTracker::update(const FindingContext& context, std::vector<Match> matches) {
+    std::map<CauseCode, std::size_t> counts;
     for (auto& [key, open] : m_open) {
         open.isMatching = false;
+        ++counts[key.first];
     }
-    // The first match of a key counts, and kMaxFindings drops the last matches.
+    // The first match of a key counts, and the limits drop the last matches.
     std::ranges::stable_sort(matches, std::greater(), [](const Match& match) {
-        return std::pair(!match.isTentative, match.finding.severity);
+        return std::tuple(!match.isTentative, match.finding.severity, match.finding.nodes.size());
     });
-    std::vector<OpenFinding*> due;
+    std::vector<std::pair<OpenFinding*, const Match*>> due;
     std::set<std::string_view> named;
     for (const Match& match : matches) {
         const Key key(match.finding.cause, match.finding.subject);
-        if (!m_open.contains(key) && m_open.size() < kMaxFindings) {
+        const bool hasRoom =
+            m_open.size() < kMaxFindings && counts[key.first] < kMaxFindingsPerCause;
+        if (hasRoom && !m_open.contains(key)) {
+            ++counts[key.first];
             OpenFinding& added = m_open[key];
             added.finding.state = FindingState::Pending;
             added.firstMatchedAt = context.now;
@@ -101,7 +106,7 @@ void FindingTracker::update(const FindingContext& context, std::vector<Match> ma
         OpenFinding& open = entry->second;
         if (recordMatch(context, open, match)) {
             open.finding.state = FindingState::Active;
-            due.push_back(&open);
+            due.emplace_back(&open, &match);
         }
         if (reportsOnNodes(open.finding)) {
             named.insert(match.finding.nodes.begin(), match.finding.nodes.end());
@@ -110,11 +115,11 @@ void FindingTracker::update(const FindingContext& context, std::vector<Match> ma
 
     if (!due.empty()) {
         const TraitIndex traits(context.conditions.observations());
-        for (OpenFinding* open : due) {
+        for (const auto& [open, match] : due) {
             if (open->finding.nodes.size() == 1) {
                 open->finding.traits = traits.list(open->finding.nodes);
             }
-            fire(context, *open);
+            fire(context, *open, *match);
         }
     }
 
@@ -174,8 +179,12 @@ bool FindingTracker::recordAbsence(const FindingContext& context, OpenFinding& o
         return false;
     }
 
+    const auto isNamed = [&named](const std::string& node) { return named.contains(node); };
+    if (isSymptom(finding.cause) && std::ranges::all_of(finding.nodes, isNamed)) {
+        return true;
+    }
     const auto isDownAndUnnamed = [&](const std::string& node) {
-        return !named.contains(node) && context.conditions.isUnobservable(node, finding.since);
+        return !isNamed(node) && context.conditions.isUnobservable(node, finding.since);
     };
     if (reportsOnNodes(finding) && std::ranges::any_of(finding.nodes, isDownAndUnnamed)) {
         if (wasPresent && !open.gapUntil) {
@@ -195,13 +204,13 @@ bool FindingTracker::recordAbsence(const FindingContext& context, OpenFinding& o
     return open.absentFor >= clearTime;
 }
 
-void FindingTracker::fire(const FindingContext& context, OpenFinding& open) {
+void FindingTracker::fire(const FindingContext& context, OpenFinding& open, const Match& match) {
     Finding& finding = open.finding;
     if (!isAccessFault(finding.cause)) {
         finding.since = context.periods.findLatestStart(finding.since);
     }
     finding.startMargin = context.findStartMargin(finding);
-    if (startsInEarlierFault(finding)) {
+    if (startsInEarlierFault(finding, match.lastEventAt.has_value())) {
         finding.since = open.firstMatchedAt;
         finding.startMargin = context.findStartMargin(finding);
     }
@@ -260,17 +269,20 @@ void FindingTracker::resolve(OpenFinding& open) {
     m_events.push_back({FindingEvent::Kind::Ended, m_resolved.back(), true});
 }
 
-bool FindingTracker::startsInEarlierFault(const Finding& finding) const {
-    const auto isEarlierFault = [&finding](const Finding& other, base::Instant end) {
+bool FindingTracker::startsInEarlierFault(const Finding& finding, bool countsEvents) const {
+    const auto isEarlierFault = [&](const Finding& other, base::Instant end) {
         if (end <= finding.since) {
             return false;
         }
         if (other.cause == finding.cause) {
             return other.subject == finding.subject;
         }
+        if (countsEvents || isSymptom(other.cause)) {
+            return false;
+        }
         const bool sharesNode =
             std::ranges::find_first_of(finding.nodes, other.nodes) != finding.nodes.end();
-        return sharesNode && !isSymptom(other.cause) &&
+        return sharesNode &&
                findRule(other.cause).explains.hasAny(findRule(finding.cause).explains);
     };
     for (const auto& [key, open] : m_open) {

@@ -23,6 +23,7 @@ namespace swimscope::diagnosis {
 ///  1. A finding is never reopened, merged or given another cause. Its description follows its
 ///     match. When it resolves, it keeps the most severe description, with the most nodes.
 ///  2. It does not clear while one of its nodes is down and no other finding names that node.
+///     A symptom clears at once if other findings name all its nodes.
 ///  3. Time without observation counts toward neither duration, and a start or end in such a gap is
 ///     a range. A restart is a gap. A condition that is present when monitoring begins has an
 ///     unknown age, and fires at once.
@@ -83,13 +84,14 @@ private:
     /// the nodes of the other findings.
     bool recordAbsence(const FindingContext& context, OpenFinding& open,
                        const std::set<std::string_view>& named) const;
-    void fire(const FindingContext& context, OpenFinding& open);
+    void fire(const FindingContext& context, OpenFinding& open, const Match& match);
     void resolve(OpenFinding& open);
     /// Replaces the description of an active finding.
     void revise(const FindingContext& context, OpenFinding& open, const Finding& description);
     void updateAcknowledgment(const FindingContext& context, OpenFinding& open);
-    /// Returns true if the first symptom of the finding belongs to a fault that has ended.
-    bool startsInEarlierFault(const Finding& finding) const;
+    /// Returns true if the first symptom of the finding belongs to a fault that has ended. The
+    /// events that a rule counts, such as crashes, can also have findings with other causes.
+    bool startsInEarlierFault(const Finding& finding, bool countsEvents) const;
     /// Removes the resolved findings whose incidents cannot continue.
     void pruneResolved(base::Instant now);
     /// Returns the active and the resolved findings.

@@ -5,7 +5,6 @@
 #include <set>
 #include <span>
 
-#include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/node_traits.h"
 #include "engine/diagnosis/rules/registry.h"
 
@@ -16,6 +15,8 @@ namespace {
 constexpr std::string_view kClusterWideSubject = "whole cluster";
 /// More nodes than one faulty node can keep suspected at one probe per second.
 constexpr std::size_t kMassSuspicionCount = 60;
+/// More failed nodes than a rack has, and well below kMaxFindingsPerCause.
+constexpr std::size_t kMassFailureCount = 64;
 
 void applyRoutineTime(const FindingContext& context, Match& match) {
     Finding& finding = match.finding;
@@ -176,6 +177,7 @@ std::vector<Match*> findLargestFailure(std::vector<Match>& matches,
     return largest;
 }
 
+/// The single matches stay, because each node returns at another time.
 void combineMassFailure(std::vector<Match>& matches, const NodeConditions& conditions) {
     const std::vector<Match*> failures = findLargestFailure(matches, conditions);
     if (failures.empty()) {
@@ -183,19 +185,13 @@ void combineMassFailure(std::vector<Match>& matches, const NodeConditions& condi
     }
     const std::size_t third = conditions.nodeCount() / 3;
     const bool isCritical = conditions.downCount() > third;
-    if (!isCritical && failures.size() <= kMaxSeparateFailures) {
+    if (!isCritical && failures.size() <= kMassFailureCount) {
         return;
     }
     Finding* mass = &failures.back()->finding;
     if (failures.size() > 1 && findRule(mass->cause).groupTitle) {
         Match combined =
-            describeMassFailure(failures, std::min(third, kMaxSeparateFailures) + 1, conditions);
-        // The oldest failures keep their matches, or their findings would end while the nodes are
-        // down.
-        const auto later =
-            std::span(failures).subspan(std::min(failures.size(), kMaxSeparateFailures));
-        const std::set<const Match*> dropped(later.begin(), later.end());
-        std::erase_if(matches, [&dropped](const Match& match) { return dropped.contains(&match); });
+            describeMassFailure(failures, std::min(third, kMassFailureCount) + 1, conditions);
         mass = &matches.emplace_back(std::move(combined)).finding;
     }
     if (isCritical) {

@@ -7,6 +7,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/diagnosis/analyzer.h"
+#include "engine/diagnosis/incident.h"
 #include "tests/support/analyzed_cluster.h"
 #include "tests/support/analyzer_fixture.h"
 
@@ -134,7 +135,12 @@ TEST(AnalyzerSimulation, BridgedPartitionBlamesNoNode) {
             return analysis.find(CauseCode::LinkBroken, "cluster") != nullptr;
         })) << analysis.dump();
         analysis.run(60s, [&] {
-            const std::vector<Finding>& now = analysis.status().findings;
+            std::vector<Finding> now;
+            for (const Incident& incident : listIncidents(analysis.status())) {
+                if (incident.isActive()) {
+                    now.push_back(*incident.lead);
+                }
+            }
             ++evaluations;
             if (const auto found = std::ranges::find_if(now, blamesMembers); found != now.end()) {
                 ++wrong;

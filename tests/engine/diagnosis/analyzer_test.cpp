@@ -683,7 +683,7 @@ TEST(Analyzer, AdvisesCheckingProcessesThatNowRefuse) {
         scenario.status();
         for (int i = 0; i < 4; ++i) {
             scenario.wait(5s).feedNoResponse("c", failure).feedNoResponse("d", failure);
-            scenario.pollRound({"a", "b"}, peers);
+            scenario.pollRound({"a", "b"}, peers).status();
         }
         const Finding* unreachable = scenario.find(CauseCode::Unreachable);
         return unreachable ? unreachable->advice.english() : scenario.dump();
@@ -1301,7 +1301,7 @@ TEST(Analyzer, DeadNodesSupersedeFlapping) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 5);
     scenario.pollRound(all);
-    for (std::uint32_t i = 1; i < 12; ++i) {
+    for (std::uint32_t i = 1; i < 18; ++i) {
         scenario.wait(5s).pollRound(all, [&](ViewBuilder& view) {
             if (i % 2 == 1) {
                 view.suspect("a-05", i);
@@ -1463,7 +1463,7 @@ TEST(Analyzer, UnacknowledgedFindingTakesTheHeadline) {
     const Headline headline = scenario.status().headline;
     EXPECT_EQ(headline.health, Health::Warning);
     EXPECT_EQ(headline.nodes, std::vector<std::string>{"a-01"});
-    EXPECT_NE(headline.text.english().find("1 more finding"), std::string::npos);
+    EXPECT_NE(headline.text.english().find("1 more incident"), std::string::npos);
 }
 
 TEST(Analyzer, SlowRestartIsAWarningEvenAfterOtherRestarts) {
@@ -1831,7 +1831,7 @@ TEST(Analyzer, ReportsTheSameFindingOnDay400AsOnTheFirstDay) {
         scenario.pollRound(all).status();
         scenario.wait(uptime).pollRound(all).status();
         const base::Instant began = scenario.wait(5s).now();
-        for (int i = 0; i < 3; ++i) {
+        for (int i = 0; i < 5; ++i) {
             scenario.pollRound(all, [](ViewBuilder& view) {
                 if (view.build()->observer != "a-04") {
                     view.suspect("a-04");

@@ -197,7 +197,7 @@ TEST_P(Account, EachFaultOfANodeHasItsOwnPeriod) {
     EXPECT_TRUE(isNear(listPeriods(CauseCode::Dead).at(0)->since, killed, 15s));
 }
 
-TEST_P(Account, MassFailureHasFewFindingsAndNoneEndsEarly) {
+TEST_P(Account, MassFailureEndsNoFindingOfANodeThatIsDown) {
     start(150, [](auto&, session::LiveSettings& settings) { settings.allowAnySubnet = true; });
     inject(sim::Kill{150}, 60s);
     for (sim::HostId node = 60; node < 150; ++node) {
@@ -207,7 +207,6 @@ TEST_P(Account, MassFailureHasFewFindingsAndNoneEndsEarly) {
     ASSERT_EQ(account().size(), 1u);
     EXPECT_EQ(account()[0].nodes.size(), 91u);
     EXPECT_EQ(account()[0].severity, Severity::Critical);
-    EXPECT_LT(status().findings.size(), 91u);
     for (const Finding* finding : listPeriods(CauseCode::Dead)) {
         EXPECT_FALSE(finding->until) << finding->text.english();
     }
@@ -526,7 +525,8 @@ TEST_P(Account, LaterPartitionExtendsNoEarlierFinding) {
                 inject(sim::JoinHosts{1, {2, 3}}, 25s);
             }
             run(2min);
-            const Finding earlier = account().at(index);
+            const Finding earlier =
+                *std::ranges::max(incidents().at(index).findings, {}, &Finding::until);
             EXPECT_EQ(earlier.nodes, std::vector<std::string>{"n-0005"});
             EXPECT_FALSE(test::evidenceContains(&earlier, "n-0006 is"));
             ASSERT_TRUE(isNear(earlier.until.value(), split - delay, 15s));

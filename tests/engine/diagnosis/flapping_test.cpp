@@ -58,8 +58,8 @@ TEST(Flapping, RecurringPartitionExplainsRefutations) {
     for (std::uint32_t incarnation = 1; incarnation <= 4; ++incarnation) {
         runPartition(scenario, incarnation);
     }
-    ASSERT_EQ(scenario.status().findings.size(), 1u);
-    EXPECT_EQ(scenario.status().findings[0].cause, CauseCode::Partition);
+    ASSERT_EQ(listIncidents(scenario.status()).size(), 1u);
+    EXPECT_EQ(listIncidents(scenario.status())[0].lead->cause, CauseCode::Partition);
     for (int round = 0; round < 30; ++round) {
         const std::vector<std::string> all{"a", "b", "c", "d", "e", "f"};
         scenario.wait(5s).pollRound(all, [&](ViewBuilder& view) {
@@ -90,7 +90,7 @@ TEST(Flapping, LossBetweenZonesNamesBothGroups) {
 TEST(Flapping, SeveralNodesWithCleanPathsSuggestLossBetweenThem) {
     AnalyzerFixture scenario;
     const std::vector<std::string> all{"a", "b", "c", "d"};
-    for (std::uint32_t round = 1; round <= 5; ++round) {
+    for (std::uint32_t round = 1; round <= 8; ++round) {
         scenario.wait(10s).pollRound(
             all, [round](ViewBuilder& view) { view.alive("a", round).alive("c", round); });
         for (const std::string& name : all) {

@@ -340,6 +340,7 @@ TEST(IdentityRules, ChangedAdvertiseAddressIsNotDuplicateName) {
     scenario.feed(RuleDisabled{CauseCode::BehindNat});
     for (int i = 0; i < 7; ++i) {
         round();
+        scenario.status();
     }
     EXPECT_EQ(scenario.text(CauseCode::Suspected), "Unexpected advertise address: c");
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();

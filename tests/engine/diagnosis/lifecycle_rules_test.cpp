@@ -89,8 +89,10 @@ TEST_F(LifecycleRules, ThreeCrashesAreCrashLoopOrSymptom) {
         runRound({});
     }
     EXPECT_EQ(text(CauseCode::CrashLoop), "Crash loop: f");
-    feed(RuleDisabled{CauseCode::CrashLoop}).wait(30s);
-    runRound({});
+    feed(RuleDisabled{CauseCode::CrashLoop});
+    for (int i = 0; i < 7; ++i) {
+        runRound({});
+    }
     ASSERT_EQ(findings().size(), 1u) << dump();
     EXPECT_EQ(text(CauseCode::Suspected), "Node keeps restarting: f");
 }
@@ -137,7 +139,7 @@ TEST_F(LifecycleRules, FirstOfSeveralSilentHostsIsNotDead) {
         pollRound({"a", "b", "c", "d"}, [](ViewBuilder& view) { view.alive("e").dead("f"); });
         EXPECT_EQ(count(CauseCode::Dead), 0u) << dump();
     }
-    EXPECT_EQ(findings().at(0).text.english(), "Node reported dead: f (not verified)");
+    EXPECT_EQ(text(CauseCode::Suspected), "Node reported dead: f (not verified)");
 }
 
 TEST_F(LifecycleRules, LastOfSeveralSilentHostsIsDeadOnlyAfterRetest) {

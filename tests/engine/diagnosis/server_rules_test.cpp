@@ -719,8 +719,7 @@ TEST(ServerRules, LostQuorumIsAFindingBesideThoseOfTheDeadServers) {
     const ClusterStatus& status = scenario.status();
     EXPECT_EQ(status.findings.at(0).cause, findCause("no-quorum"));
     EXPECT_TRUE(status.headline.text.english().starts_with("No quorum"));
-    EXPECT_EQ(status.findings.size(), 3u) << "one for each failure, and the outage";
-    EXPECT_EQ(std::ranges::count(status.findings, Severity::Critical, &Finding::severity), 1);
+    EXPECT_EQ(listIncidents(status).size(), 2u) << "the failures, and the outage";
 }
 
 TEST(ServerRules, ReportsNoQuorumOnlyAfterContactingServersThatFailedBeforeMonitoring) {

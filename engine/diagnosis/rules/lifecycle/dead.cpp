@@ -30,8 +30,10 @@ void reportDeadNode(const RuleContext& context, const NodeEvidence& node, Findin
     if (node.facts.has(Fact::VerdictDead)) {
         finding.sinceVerdict(status);
     }
-    for (const SuspicionRecord& suspicion : context.store.suspicions.openSuspicions(name)) {
-        finding.evidence(formatEvidence(suspicion, context.store.self));
+    // More suspicions would displace the direct evidence from the first lines.
+    if (const auto suspicions = context.store.suspicions.openSuspicions(name);
+        !suspicions.empty()) {
+        finding.evidence(formatEvidence(suspicions.front(), context.store.self));
     }
     const Tally tally = context.snapshot.matrix().tally(node.member);
     const std::string command = product.formatForceLeave(name, *status.role());

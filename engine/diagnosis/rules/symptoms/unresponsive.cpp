@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <map>
 
 #include "engine/diagnosis/rules/rule.h"
@@ -38,6 +39,14 @@ Phrase describePartialResponse(const RuleContext& context, const Symptom& sympto
                         symptom.node);
 }
 
+/// Returns true for lost pings in the first series of a session. The time to fire does not apply
+/// then, but a healthy network also loses pings.
+bool isFirstLoss(const RuleContext& context, const Symptom& symptom) {
+    return symptom.kind == Fact::PingLoss &&
+           context.store.firstResponseAt >
+               context.snapshot.now() - kFirstResultsTime - kPathTestTime;
+}
+
 void reportUnresponsiveNodes(const RuleContext& context, Reporter& out) {
     std::map<std::string, const Symptom*> byNode;
     for (const Symptom* symptom : context.unexplained) {
@@ -50,14 +59,21 @@ void reportUnresponsiveNodes(const RuleContext& context, Reporter& out) {
         finding.text(phrase("Several nodes respond only partly"))
             .advice(phrase("Check the network between this host and the cluster. The cause is not "
                            "confirmed."));
+        if (std::ranges::all_of(byNode,
+                                [&](auto& each) { return isFirstLoss(context, *each.second); })) {
+            finding.markTentative();
+        }
         for (const auto& [name, symptom] : byNode) {
             finding.culprit(name);
         }
         return;
     }
     for (const auto& [name, symptom] : byNode) {
-        out.add(name)
-            .culprit(name)
+        FindingBuilder& finding = out.add(name);
+        if (isFirstLoss(context, *symptom)) {
+            finding.markTentative();
+        }
+        finding.culprit(name)
             .text(describePartialResponse(context, *symptom))
             .advice(phrase("Check the log and load of {0} and the network path to it. The cause is "
                            "not confirmed.",
