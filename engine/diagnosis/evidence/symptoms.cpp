@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <iterator>
+#include <set>
 
 #include "engine/diagnosis/evidence/evidence.h"
 #include "engine/diagnosis/formatting.h"
@@ -57,11 +58,28 @@ Phrase describeReapedNode(const MemberStatus& status) {
     return phrase("{0} is no longer listed by any node", status.name());
 }
 
+/// Returns the times at which nodes responded again after they had been cut off or suspended for
+/// long enough to suspect their peers.
+std::set<base::Instant> listReturnTimes(const ClusterSnapshot& snapshot) {
+    std::set<base::Instant> times;
+    for (const std::size_t member : snapshot.nontrivialRows()) {
+        for (const Absence& absence : snapshot.status(member).history()->absences) {
+            if (!absence.refused && absence.until >= absence.from + kSuspicionDelay) {
+                times.insert(absence.until);
+            }
+        }
+    }
+    return times;
+}
+
 /// Checks one member at a time: first what its peers report, then how it responds to this host.
 class SymptomCollector {
 public:
     SymptomCollector(const Observations& observed, RecheckRequests& rechecks)
-        : m_observed(observed), m_snapshot(observed.snapshot), m_rechecks(rechecks) {}
+        : m_observed(observed),
+          m_snapshot(observed.snapshot),
+          m_rechecks(rechecks),
+          m_returnTimes(listReturnTimes(m_snapshot)) {}
 
     std::vector<Symptom> collect() {
         for (std::size_t responder = 0; responder < m_snapshot.responderCount(); ++responder) {
@@ -290,17 +308,26 @@ private:
     }
 
     void checkRefutations(const MemberStatus& status) {
+        if (!isFlapping(status, m_snapshot.now()) || m_snapshot.hasAnyPacketLoss()) {
+            return;
+        }
         // Recoveries are stored for longer than a partition lasts, so skip those that it caused.
         const base::Instant from = m_observed.previous.separation.partitionedAt + kSeparationEcho;
-        if (isFlapping(status, m_snapshot.now()) &&
-            countRecoveries(status, m_snapshot.now(), from) >= kFlapThreshold &&
-            !m_snapshot.hasAnyPacketLoss()) {
+        std::vector<base::Instant> recoveries = listRecoveries(status, m_snapshot.now(), from);
+        // A node that returns also spreads suspicions, which its healthy peers refute.
+        if (status.history()->absences.empty()) {
+            std::erase_if(recoveries, [this](base::Instant time) {
+                return m_returnTimes.lower_bound(time - kAfterEffectTime) !=
+                       m_returnTimes.upper_bound(time + kPollRoundTime);
+            });
+        }
+        if (std::ssize(recoveries) >= kFlapThreshold) {
             const auto suspecters =
                 m_observed.store.suspicions.refutedSuspicionOrigins(status.name());
             addSymptom(Fact::RepeatedRefutes,
                        phrase("{0} was suspected or marked dead and recovered {1} times",
                               status.name(), countRecoveries(status, m_snapshot.now())),
-                       listRecoveries(status, m_snapshot.now(), from).front(),
+                       recoveries.front(),
                        suspecters.size() == 1 ? *suspecters.begin() : std::string());
         }
     }
@@ -360,6 +387,7 @@ private:
     const Observations& m_observed;
     const ClusterSnapshot& m_snapshot;
     RecheckRequests& m_rechecks;
+    const std::set<base::Instant> m_returnTimes;
     /// Row of the member that is being checked.
     std::size_t m_member = 0;
     /// Number of responding observers that are Swimscope nodes.
