@@ -7188,6 +7188,10 @@
             <translation>{0}如果密钥正确，请检查 agent 是否有较旧的密钥环文件（Consul：serf/local.keyring）。</translation>
         </message>
         <message>
+            <source>Check whether {0} is still down.</source>
+            <translation>请检查 {0} 是否仍处于宕机状态。</translation>
+        </message>
+        <message>
             <source>all of {0}</source>
             <translation>{0} 的全部节点</translation>
         </message>

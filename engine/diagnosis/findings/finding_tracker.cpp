@@ -40,6 +40,12 @@ Finding withDescription(const Finding& finding, Finding description) {
     return description;
 }
 
+Finding withoutRemovalAdvice(Finding finding) {
+    finding.advice = phrase("Check whether {0} is still down.", formatList(finding.nodes));
+    finding.advisesRemoval = false;
+    return finding;
+}
+
 /// A service can recover without its failed nodes, so an outage does not report on them.
 bool reportsOnNodes(const Finding& finding) {
     return finding.isAlarm() && !isOutage(finding.cause) && !isAccessFault(finding.cause);
@@ -88,7 +94,7 @@ void FindingTracker::update(const FindingContext& context, std::vector<Match> ma
         return std::tuple(!match.isTentative, match.finding.severity, match.finding.nodes.size());
     });
     std::vector<std::pair<OpenFinding*, const Match*>> due;
-    std::set<std::string_view> named;
+    ReportedNodes reported;
     for (const Match& match : matches) {
         const Key key(match.finding.cause, match.finding.subject);
         const bool hasRoom =
@@ -108,8 +114,10 @@ void FindingTracker::update(const FindingContext& context, std::vector<Match> ma
             open.finding.state = FindingState::Active;
             due.emplace_back(&open, &match);
         }
-        if (reportsOnNodes(open.finding)) {
-            named.insert(match.finding.nodes.begin(), match.finding.nodes.end());
+        // A consequence, such as a lost server, does not replace the finding about the failure.
+        if (reportsOnNodes(open.finding) && !findRule(key.first).explains.isEmpty()) {
+            reported.culprits.insert(match.finding.nodes.begin(), match.finding.nodes.end());
+            reported.involved.insert(match.involved.begin(), match.involved.end());
         }
     }
 
@@ -126,7 +134,7 @@ void FindingTracker::update(const FindingContext& context, std::vector<Match> ma
     for (auto entry = m_open.begin(); entry != m_open.end();) {
         OpenFinding& open = entry->second;
         const bool isActive = open.finding.state == FindingState::Active;
-        if (!open.isMatching && recordAbsence(context, open, named)) {
+        if (!open.isMatching && recordAbsence(context, open, reported)) {
             if (isActive) {
                 resolve(open);
             }
@@ -134,6 +142,10 @@ void FindingTracker::update(const FindingContext& context, std::vector<Match> ma
             continue;
         }
         if (isActive) {
+            // Removal needs current proof that the node is gone.
+            if (!open.isMatching && open.finding.advisesRemoval) {
+                revise(context, open, withoutRemovalAdvice(open.finding));
+            }
             updateAcknowledgment(context, open);
         }
         ++entry;
@@ -169,22 +181,25 @@ bool FindingTracker::recordMatch(const FindingContext& context, OpenFinding& ope
 }
 
 bool FindingTracker::recordAbsence(const FindingContext& context, OpenFinding& open,
-                                   const std::set<std::string_view>& named) const {
+                                   const ReportedNodes& reported) const {
     const Finding& finding = open.finding;
     const bool wasPresent = open.absentFor == base::Duration();
-    if (!isAbsenceObserved(finding, context.visibility, !named.empty())) {
+    if (!isAbsenceObserved(finding, context.visibility, !reported.involved.empty())) {
         if (wasPresent) {
             open.gapUntil = context.now;
         }
         return false;
     }
 
-    const auto isNamed = [&named](const std::string& node) { return named.contains(node); };
-    if (isSymptom(finding.cause) && std::ranges::all_of(finding.nodes, isNamed)) {
+    const auto isExplained = [&](const std::string& node) {
+        return reported.involved.contains(node);
+    };
+    if (isSymptom(finding.cause) && std::ranges::all_of(finding.nodes, isExplained)) {
         return true;
     }
     const auto isDownAndUnnamed = [&](const std::string& node) {
-        return !isNamed(node) && context.conditions.isUnobservable(node, finding.since);
+        return !reported.culprits.contains(node) &&
+               context.conditions.isUnobservable(node, finding.since);
     };
     if (reportsOnNodes(finding) && std::ranges::any_of(finding.nodes, isDownAndUnnamed)) {
         if (wasPresent && !open.gapUntil) {
@@ -225,7 +240,7 @@ void FindingTracker::fire(const FindingContext& context, OpenFinding& open, cons
     finding.id = std::move(id);
     finding.isAcknowledged = context.conditions.isAcknowledged(finding);
 
-    open.worst = finding;
+    open.describedAt = context.now;
     m_events.push_back({FindingEvent::Kind::Began, finding, true, traceFinding(context, finding)});
 }
 
@@ -233,11 +248,17 @@ void FindingTracker::revise(const FindingContext& context, OpenFinding& open,
                             const Finding& description) {
     const Finding before = std::exchange(open.finding, withDescription(open.finding, description));
     const Finding& after = open.finding;
-    if (std::pair(after.severity, after.nodes.size()) >=
-        std::pair(open.worst.severity, open.worst.nodes.size())) {
+    const bool isNotable = before.severity != after.severity || before.text != after.text;
+    if (isNotable) {
+        open.describedAt = context.now;
+    }
+    const auto measure = [](const Finding& each) {
+        return std::pair(each.severity, each.nodes.size());
+    };
+    const bool isWorst = !open.worst || measure(after) >= measure(*open.worst);
+    if (isWorst && context.now >= open.describedAt + kSettleTime) {
         open.worst = after;
     }
-    const bool isNotable = before.severity != after.severity || before.text != after.text;
     if (isNotable || std::tie(before.nodes, before.advice, before.candidates) !=
                          std::tie(after.nodes, after.advice, after.candidates)) {
         m_events.push_back(
@@ -260,7 +281,7 @@ void FindingTracker::updateAcknowledgment(const FindingContext& context, OpenFin
 }
 
 void FindingTracker::resolve(OpenFinding& open) {
-    Finding finding = withDescription(open.finding, std::move(open.worst));
+    Finding finding = withDescription(open.finding, open.worst.value_or(open.finding));
     const base::Instant end = std::max(open.presentAt, finding.since);
     finding.state = FindingState::Resolved;
     finding.until = end;
@@ -341,7 +362,7 @@ void FindingTracker::restore(Finding finding, base::Instant observedUntil) {
     finding.until.reset();
     OpenFinding& open = m_open[key];
     open.finding = finding;
-    open.worst = finding;
+    open.describedAt = observedUntil;
     open.presentAt = observedUntil;
     if (finding.isAcknowledged) {
         open.acknowledged = finding;

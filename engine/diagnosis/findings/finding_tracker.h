@@ -23,7 +23,7 @@ namespace swimscope::diagnosis {
 ///  1. A finding is never reopened, merged or given another cause. Its description follows its
 ///     match. When it resolves, it keeps the most severe description, with the most nodes.
 ///  2. It does not clear while one of its nodes is down and no other finding names that node.
-///     A symptom clears at once if other findings name all its nodes.
+///     A symptom clears at once if other findings explain it.
 ///  3. Time without observation counts toward neither duration, and a start or end in such a gap is
 ///     a range. A restart is a gap. A condition that is present when monitoring begins has an
 ///     unknown age, and fires at once.
@@ -62,8 +62,9 @@ private:
     /// A pending or active finding.
     struct OpenFinding {
         Finding finding;
-        /// The description that the finding keeps when it resolves.
-        Finding worst = {};
+        /// The worst description that has lasted kSettleTime, and when the current one began.
+        std::optional<Finding> worst = {};
+        base::Instant describedAt{};
         /// The description that the user has acknowledged.
         std::optional<Finding> acknowledged = {};
         /// True if the latest update had a match.
@@ -78,12 +79,18 @@ private:
         base::Duration absentFor{};
     };
 
+    /// The nodes of the active findings that match in an update and explain symptoms.
+    struct ReportedNodes {
+        std::set<std::string_view> culprits;
+        /// See Match::involved.
+        std::set<std::string_view> involved;
+    };
+
     /// Records a match. Returns true if the finding is now due to fire.
     bool recordMatch(const FindingContext& context, OpenFinding& open, const Match& match);
-    /// Records the absence of a match. Returns true if the finding is now due to clear. `named` has
-    /// the nodes of the other findings.
+    /// Records the absence of a match. Returns true if the finding is now due to clear.
     bool recordAbsence(const FindingContext& context, OpenFinding& open,
-                       const std::set<std::string_view>& named) const;
+                       const ReportedNodes& reported) const;
     void fire(const FindingContext& context, OpenFinding& open, const Match& match);
     void resolve(OpenFinding& open);
     /// Replaces the description of an active finding.

@@ -100,10 +100,7 @@ bool NodeConditions::isUnobservable(std::string_view node, base::Instant since) 
         return false;
     }
     const MemberStatus& status = *findStatus(m_snapshot, node);
-    if (status.verdict() == Verdict::Alive) {
-        return status.lastResponseTime() > since;
-    }
-    return status.verdict() != Verdict::Left;
+    return status.verdict() != Verdict::Alive || status.lastResponseTime() > since;
 }
 
 bool NodeConditions::isHung(std::string_view node) const {

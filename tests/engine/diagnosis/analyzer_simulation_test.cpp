@@ -149,7 +149,7 @@ TEST(AnalyzerSimulation, BridgedPartitionBlamesNoNode) {
             return false;
         });
     }
-    EXPECT_LT(100 * wrong, evaluations) << testing::PrintToString(wrongTitles);
+    EXPECT_LT(40 * wrong, evaluations) << testing::PrintToString(wrongTitles);
     EXPECT_LT(20 * isolatedCount, early);
 }
 

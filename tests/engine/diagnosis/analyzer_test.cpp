@@ -681,7 +681,7 @@ TEST(Analyzer, AdvisesCheckingProcessesThatNowRefuse) {
             scenario.pollRound({"a", "b"}, peers);
         }
         scenario.status();
-        for (int i = 0; i < 4; ++i) {
+        for (int i = 0; i < 6; ++i) {
             scenario.wait(5s).feedNoResponse("c", failure).feedNoResponse("d", failure);
             scenario.pollRound({"a", "b"}, peers).status();
         }
