@@ -93,7 +93,7 @@ void FindingTracker::update(const FindingContext& context, std::vector<Match> ma
     std::ranges::stable_sort(matches, std::greater(), [](const Match& match) {
         return std::tuple(!match.isTentative, match.finding.severity, match.finding.nodes.size());
     });
-    std::vector<std::pair<OpenFinding*, const Match*>> due;
+    std::vector<OpenFinding*> due;
     ReportedNodes reported;
     for (const Match& match : matches) {
         const Key key(match.finding.cause, match.finding.subject);
@@ -112,7 +112,7 @@ void FindingTracker::update(const FindingContext& context, std::vector<Match> ma
         OpenFinding& open = entry->second;
         if (recordMatch(context, open, match)) {
             open.finding.state = FindingState::Active;
-            due.emplace_back(&open, &match);
+            due.push_back(&open);
         }
         // A consequence, such as a lost server, does not replace the finding about the failure.
         if (reportsOnNodes(open.finding) && !findRule(key.first).explains.isEmpty()) {
@@ -123,11 +123,11 @@ void FindingTracker::update(const FindingContext& context, std::vector<Match> ma
 
     if (!due.empty()) {
         const TraitIndex traits(context.conditions.observations());
-        for (const auto& [open, match] : due) {
+        for (OpenFinding* open : due) {
             if (open->finding.nodes.size() == 1) {
                 open->finding.traits = traits.list(open->finding.nodes);
             }
-            fire(context, *open, *match);
+            fire(context, *open);
         }
     }
 
@@ -157,6 +157,7 @@ void FindingTracker::update(const FindingContext& context, std::vector<Match> ma
 bool FindingTracker::recordMatch(const FindingContext& context, OpenFinding& open,
                                  const Match& match) {
     open.isMatching = true;
+    open.countsEvents = match.lastEventAt.has_value();
     open.matchedFor += context.now - std::max(m_updatedAt, open.firstMatchedAt);
     open.absentFor = {};
     open.gapUntil.reset();
@@ -177,7 +178,9 @@ bool FindingTracker::recordMatch(const FindingContext& context, OpenFinding& ope
     const base::Duration presentFor =
         std::max(open.matchedFor - (context.now - open.presentAt), base::Duration());
     const bool hasLasted = presentFor >= findRule(match.finding.cause).fireTime;
-    return isConfirmed && (hasLasted || context.periods.isAtBeginning(open.firstMatchedAt));
+    const bool hasUnknownAge =
+        !m_continuesRun && context.periods.isAtBeginning(open.firstMatchedAt);
+    return isConfirmed && (hasLasted || hasUnknownAge);
 }
 
 bool FindingTracker::recordAbsence(const FindingContext& context, OpenFinding& open,
@@ -194,7 +197,8 @@ bool FindingTracker::recordAbsence(const FindingContext& context, OpenFinding& o
     const auto isExplained = [&](const std::string& node) {
         return reported.involved.contains(node);
     };
-    if (isSymptom(finding.cause) && std::ranges::all_of(finding.nodes, isExplained)) {
+    if (isSymptom(finding.cause) && !open.countsEvents &&
+        std::ranges::all_of(finding.nodes, isExplained)) {
         return true;
     }
     const auto isDownAndUnnamed = [&](const std::string& node) {
@@ -219,13 +223,13 @@ bool FindingTracker::recordAbsence(const FindingContext& context, OpenFinding& o
     return open.absentFor >= clearTime;
 }
 
-void FindingTracker::fire(const FindingContext& context, OpenFinding& open, const Match& match) {
+void FindingTracker::fire(const FindingContext& context, OpenFinding& open) {
     Finding& finding = open.finding;
     if (!isAccessFault(finding.cause)) {
         finding.since = context.periods.findLatestStart(finding.since);
     }
     finding.startMargin = context.findStartMargin(finding);
-    if (startsInEarlierFault(finding, match.lastEventAt.has_value())) {
+    if (startsInEarlierFault(finding, open.countsEvents)) {
         finding.since = open.firstMatchedAt;
         finding.startMargin = context.findStartMargin(finding);
     }
@@ -364,6 +368,7 @@ void FindingTracker::restore(Finding finding, base::Instant observedUntil) {
     open.finding = finding;
     open.describedAt = observedUntil;
     open.presentAt = observedUntil;
+    m_continuesRun |= finding.isAlarm();
     if (finding.isAcknowledged) {
         open.acknowledged = finding;
     }

@@ -69,6 +69,8 @@ private:
         std::optional<Finding> acknowledged = {};
         /// True if the latest update had a match.
         bool isMatching = false;
+        /// True if the match has a Match::lastEventAt.
+        bool countsEvents = false;
         base::Instant firstMatchedAt{};
         /// The last time at which the condition was present.
         base::Instant presentAt{};
@@ -91,7 +93,7 @@ private:
     /// Records the absence of a match. Returns true if the finding is now due to clear.
     bool recordAbsence(const FindingContext& context, OpenFinding& open,
                        const ReportedNodes& reported) const;
-    void fire(const FindingContext& context, OpenFinding& open, const Match& match);
+    void fire(const FindingContext& context, OpenFinding& open);
     void resolve(OpenFinding& open);
     /// Replaces the description of an active finding.
     void revise(const FindingContext& context, OpenFinding& open, const Finding& description);
@@ -110,6 +112,8 @@ private:
     std::vector<base::Shared<Finding>> m_resolved;
     /// The time of the last update or interruption.
     base::Instant m_updatedAt{};
+    /// True if an alarm was restored. Its symptoms appear before its cause is confirmed again.
+    bool m_continuesRun = false;
     std::vector<FindingEvent> m_events;
 };
 

@@ -125,6 +125,8 @@ Rule makeNoQuorumRule() {
         .precedes = CauseCode::TooFewNodes,
         .cluster = {.report = reportQuorumLoss},
         .detection = Detection::Prompt,
+        // Servers that return respond to gossip before their API responds.
+        .clearTime = kSettleTime,
     };
 }
 

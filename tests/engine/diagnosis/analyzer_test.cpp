@@ -1312,7 +1312,7 @@ TEST(Analyzer, DeadNodesSupersedeFlapping) {
         scenario.status();
     }
     ASSERT_EQ(scenario.count(CauseCode::Flapping), 1u) << scenario.dump();
-    takeDown(scenario, all, {"a-02", "a-03", "a-04", "a-05"}, 4);
+    takeDown(scenario, all, {"a-02", "a-03", "a-04", "a-05"}, 8);
     EXPECT_EQ(scenario.status().headline.text.english().rfind("4 nodes down", 0), 0u)
         << scenario.dump();
     EXPECT_EQ(scenario.count(CauseCode::Flapping), 0u) << scenario.dump();

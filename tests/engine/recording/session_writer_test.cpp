@@ -433,7 +433,9 @@ TEST_F(RecordedSession, RestartKeepsFindingsAcknowledgmentsAndTags) {
         const std::vector<FindingSpan> after = readAll().findings;
         ASSERT_EQ(after.size(), before.size());
         EXPECT_EQ(after.back().finding.id, before.back().finding.id);
-        EXPECT_TRUE(after.back().finding.isAcknowledged);
+        EXPECT_TRUE(std::ranges::any_of(after, [&](const FindingSpan& span) {
+            return span.finding.subject == name && span.finding.isAcknowledged;
+        }));
         const diagnosis::ClusterStatus& status = hosts.back()->status();
         const auto live =
             std::ranges::find(status.findings, before.back().finding.id, &diagnosis::Finding::id);

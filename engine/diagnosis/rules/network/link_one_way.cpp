@@ -47,6 +47,7 @@ Rule makeLinkOneWayRule() {
                       .requiresAny = {LinkDown},
                       .excludedBy = {PeerLinksFail, GroupsDiverged},
                       .check = phrase("One-way tests of the link")},
+        .clearTime = kSporadicSampleTime,
         .overloadSign = OverloadSign::WithOtherCauses,
         .page = Headline::Page::Connectivity,
     };

@@ -226,7 +226,7 @@ TEST(RingRules, TwoIngestersAreDownOnlyAfterAPollAndThenStopWrites) {
     EXPECT_TRUE(scenario.status().undecidedUntil) << "a single run must wait for the polls";
     scenario.feedNoResponse("d", poller::FetchError::Refused)
         .feedNoResponse("e", poller::FetchError::Refused);
-    EXPECT_EQ(scenario.text(test::findCause("ring-unhealthy")),
+    EXPECT_EQ(listIncidents(scenario.status()).at(1).heading.english(),
               "2 unhealthy ring instances: d and e");
     EXPECT_EQ(scenario.findings().at(0).text.english(),
               "Writes fail: 2 of 5 ingesters are unavailable");
@@ -262,7 +262,7 @@ TEST(RingRules, LossOfOneZoneIsAWarningEvenBeforeItsNodesAreDead) {
         .feedNoResponse("c2", poller::FetchError::Refused);
     EXPECT_EQ(test::readRings(scenario.status()).at(0).summary().english(),
               "2 of 4 ingesters healthy, in 2 zones");
-    EXPECT_EQ(scenario.count(test::findCause("ring-unhealthy")), 1u);
+    EXPECT_EQ(listIncidents(scenario.status()).size(), 1u);
     EXPECT_EQ(scenario.status().headline.health, Health::Warning);
 }
 

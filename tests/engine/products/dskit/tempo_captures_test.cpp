@@ -47,7 +47,8 @@ TEST(TempoCaptures, StatusIsCriticalExactlyIfReadsFail) {
         EXPECT_EQ(headline.health, result.first) << name << scenario.dump();
         EXPECT_NE(headline.text.english().find(result.second), std::string::npos)
             << headline.text.english();
-        EXPECT_LE(scenario.findings().size(), result.first == Health::Critical ? 2u : 1u)
+        EXPECT_LE(listIncidents(scenario.status()).size(),
+                  result.first == Health::Critical ? 2u : 1u)
             << scenario.dump();
         EXPECT_EQ(scenario.status().pools.at(0).application, "Tempo");
     }

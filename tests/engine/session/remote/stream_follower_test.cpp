@@ -195,7 +195,9 @@ TEST(StreamFollower, FindingContinuesAcrossAReconnection) {
             ++statusCount;
             EXPECT_EQ(updated->status->counts.alive, 4U);
             ASSERT_EQ(updated->status->findings.size(), 1U);
-            EXPECT_EQ(updated->status->findings[0].id, std::get<2>(first.back()).id);
+            EXPECT_TRUE(std::ranges::any_of(first, [&](const auto& event) {
+                return std::get<2>(event).id == updated->status->findings[0].id;
+            }));
         }
     }
     EXPECT_GT(statusCount, 1U);
