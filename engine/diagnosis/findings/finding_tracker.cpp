@@ -256,12 +256,13 @@ void FindingTracker::revise(const FindingContext& context, OpenFinding& open,
     if (isNotable) {
         open.describedAt = context.now;
     }
-    const auto measure = [](const Finding& each) {
-        return std::pair(each.severity, each.nodes.size());
-    };
-    const bool isWorst = !open.worst || measure(after) >= measure(*open.worst);
-    if (isWorst && context.now >= open.describedAt + kSettleTime) {
+    const base::Duration lasted = context.now - open.describedAt;
+    const bool isWorst = !open.worst || std::tuple(after.severity, after.nodes.size(), lasted) >=
+                                            std::tuple(open.worst->severity,
+                                                       open.worst->nodes.size(), open.worstLasted);
+    if (isWorst && lasted >= kSettleTime) {
         open.worst = after;
+        open.worstLasted = lasted;
     }
     if (isNotable || std::tie(before.nodes, before.advice, before.candidates) !=
                          std::tie(after.nodes, after.advice, after.candidates)) {
@@ -366,7 +367,7 @@ void FindingTracker::restore(Finding finding, base::Instant observedUntil) {
     finding.until.reset();
     OpenFinding& open = m_open[key];
     open.finding = finding;
-    open.describedAt = observedUntil;
+    open.describedAt = finding.since;
     open.presentAt = observedUntil;
     m_continuesRun |= finding.isAlarm();
     if (finding.isAcknowledged) {

@@ -21,7 +21,7 @@ namespace swimscope::diagnosis {
 ///     Pending --(matches for Rule::fireTime)--> Active --(absent for Rule::clearTime)--> Resolved
 ///
 ///  1. A finding is never reopened, merged or given another cause. Its description follows its
-///     match. When it resolves, it keeps the most severe description, with the most nodes.
+///     match. When it resolves, it keeps the worst one, by severity, nodes and duration.
 ///  2. It does not clear while one of its nodes is down and no other finding names that node.
 ///     A symptom clears at once if other findings explain it.
 ///  3. Time without observation counts toward neither duration, and a start or end in such a gap is
@@ -62,8 +62,10 @@ private:
     /// A pending or active finding.
     struct OpenFinding {
         Finding finding;
-        /// The worst description that has lasted kSettleTime, and when the current one began.
+        /// The worst description that has lasted kSettleTime, and for how long it has applied.
         std::optional<Finding> worst = {};
+        base::Duration worstLasted{};
+        /// When the current title and severity began.
         base::Instant describedAt{};
         /// The description that the user has acknowledged.
         std::optional<Finding> acknowledged = {};

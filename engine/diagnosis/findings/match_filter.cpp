@@ -149,42 +149,47 @@ Match describeMassFailure(const std::vector<Match*>& failures, std::size_t minCo
     return summary.build();
 }
 
-/// Returns the matches of the cause that has the most nodes down, in order of their starts.
-std::vector<Match*> findLargestFailure(std::vector<Match>& matches,
-                                       const NodeConditions& conditions) {
+/// The matches of one cause that name nodes that are down.
+struct NodeFailures {
+    /// In order of their starts.
+    std::vector<Match*> matches;
+    std::size_t downCount = 0;
+};
+
+NodeFailures findLargestFailure(std::vector<Match>& matches, const NodeConditions& conditions) {
     const auto isDown = [&conditions](const std::string& node) {
         return conditions.of(node) == NodeCondition::Down;
     };
-    std::map<CauseCode, std::ptrdiff_t> downCounts;
-    std::map<CauseCode, std::vector<Match*>> failures;
+    std::map<CauseCode, NodeFailures> failures;
     for (Match& match : matches) {
         const Finding& finding = match.finding;
         if (match.isTentative || !finding.isAlarm() || !match.symptoms.hasAny(kNoContactSymptoms)) {
             continue;
         }
         if (const auto count = std::ranges::count_if(finding.nodes, isDown); count > 0) {
-            downCounts[finding.cause] += count;
-            failures[finding.cause].push_back(&match);
+            failures[finding.cause].downCount += static_cast<std::size_t>(count);
+            failures[finding.cause].matches.push_back(&match);
         }
     }
-    if (failures.empty()) {
-        return {};
+    NodeFailures largest;
+    for (auto& [cause, each] : failures) {
+        if (each.downCount > largest.downCount) {
+            largest = std::move(each);
+        }
     }
-    const auto most =
-        std::ranges::max_element(downCounts, {}, [](auto& each) { return each.second; });
-    std::vector<Match*>& largest = failures[most->first];
-    std::ranges::stable_sort(largest, {}, [](const Match* match) { return match->finding.since; });
+    std::ranges::stable_sort(largest.matches, {},
+                             [](const Match* match) { return match->finding.since; });
     return largest;
 }
 
 /// The single matches stay, because each node returns at another time.
 void combineMassFailure(std::vector<Match>& matches, const NodeConditions& conditions) {
-    const std::vector<Match*> failures = findLargestFailure(matches, conditions);
+    const auto [failures, downCount] = findLargestFailure(matches, conditions);
     if (failures.empty()) {
         return;
     }
     const std::size_t third = conditions.nodeCount() / 3;
-    const bool isCritical = conditions.downCount() > third;
+    const bool isCritical = downCount > third && conditions.downCount() > third;
     if (!isCritical && failures.size() <= kMassFailureCount) {
         return;
     }
@@ -198,7 +203,7 @@ void combineMassFailure(std::vector<Match>& matches, const NodeConditions& condi
         mass->severity = Severity::Critical;
         mass->evidence.insert(mass->evidence.begin(),
                               phrase("More than a third of the nodes are down: {0} of {1}",
-                                     conditions.downCount(), conditions.nodeCount()));
+                                     downCount, conditions.nodeCount()));
     }
 }
 

@@ -197,6 +197,17 @@ TEST_P(Account, EachFaultOfANodeHasItsOwnPeriod) {
     EXPECT_TRUE(isNear(listPeriods(CauseCode::Dead).at(0)->since, killed, 15s));
 }
 
+TEST_P(Account, PowerLossIsNotRecordedAsTheRefusalsDuringTheBoot) {
+    start(6);
+    inject(sim::Block{{4}, sim::Transport::Datagram});
+    inject(sim::Block{{4}, sim::Transport::Stream});
+    inject(sim::Kill{4}, 97s);
+    inject(sim::Heal{}, 33s);
+    inject(sim::Restart{4}, 40s);
+    ASSERT_EQ(account().at(0).state, FindingState::Resolved);
+    EXPECT_EQ(account()[0].text.english(), "Node down: n-0004 (host down or unreachable)");
+}
+
 TEST_P(Account, MassFailureEndsNoFindingOfANodeThatIsDown) {
     start(150, [](auto&, session::LiveSettings& settings) { settings.allowAnySubnet = true; });
     inject(sim::Kill{150}, 60s);
