@@ -90,10 +90,10 @@ const Finding* selectLead(const std::vector<const Finding*>& findings) {
     return std::ranges::min(findings, {}, [longest](const Finding* finding) {
         const bool isActive = finding->state == FindingState::Active;
         const bool isBrief = measureFinding(finding) < longest / 2;
-        const bool isConsequence = findRule(finding->cause).explains.isEmpty();
         return std::tuple(!isActive, isActive && finding->isAcknowledged,
-                          -static_cast<int>(finding->severity), isBrief, isConsequence,
-                          isSymptom(finding->cause), finding->cause, -std::ssize(finding->nodes));
+                          -static_cast<int>(finding->severity), isBrief,
+                          isConsequence(finding->cause), isSymptom(finding->cause), finding->cause,
+                          -std::ssize(finding->nodes));
     });
 }
 

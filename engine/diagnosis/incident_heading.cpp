@@ -82,14 +82,15 @@ std::optional<base::Duration> findTypicalDuration(const std::vector<const Findin
         if (!finding->until || !finding->isStartObserved() || !finding->isEndObserved()) {
             return std::nullopt;
         }
-        durations.emplace_back(
-            std::chrono::ceil<std::chrono::seconds>(*finding->until - finding->since));
+        durations.push_back(*finding->until - finding->since);
     }
     std::ranges::sort(durations);
     if (durations.back() / 2 >= durations.front()) {
         return std::nullopt;
     }
-    return durations[durations.size() / 2];
+    const std::size_t count = durations.size();
+    return std::chrono::round<std::chrono::seconds>(durations[(count - 1) / 2] / 2 +
+                                                    durations[count / 2] / 2);
 }
 
 /// Describes a repetition of the lead's condition.
@@ -124,15 +125,28 @@ Phrase describeRepetition(const Incident& incident) {
     return heading;
 }
 
-}  // namespace
-
-Phrase formatHeading(const Incident& incident) {
+Phrase describeLead(const Incident& incident) {
     for (const auto describe : {describeSharedCause, describeSuccession, describeRepetition}) {
         if (Phrase heading = describe(incident); !heading.empty()) {
             return heading;
         }
     }
     return incident.lead->text;
+}
+
+}  // namespace
+
+Phrase formatHeading(const Incident& incident) {
+    const Finding& lead = *incident.lead;
+    const auto isOtherFault = [&lead](const Finding* other) {
+        const bool isCause = !isSymptom(other->cause) && !isConsequence(other->cause);
+        const bool isDifferent = other->cause != lead.cause && other->nodes != lead.nodes;
+        return isCause && isDifferent && other->state == lead.state;
+    };
+    if (std::ranges::any_of(incident.findings, isOtherFault)) {
+        return phrase("{0}, among other faults", describeLead(incident));
+    }
+    return describeLead(incident);
 }
 
 }  // namespace swimscope::diagnosis

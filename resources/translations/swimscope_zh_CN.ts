@@ -7192,6 +7192,10 @@
             <translation>请检查 {0} 是否仍处于宕机状态。</translation>
         </message>
         <message>
+            <source>{0}, among other faults</source>
+            <translation>{0}，另有其他故障</translation>
+        </message>
+        <message>
             <source>all of {0}</source>
             <translation>{0} 的全部节点</translation>
         </message>

@@ -115,7 +115,7 @@ void FindingTracker::update(const FindingContext& context, std::vector<Match> ma
             due.push_back(&open);
         }
         // A consequence, such as a lost server, does not replace the finding about the failure.
-        if (reportsOnNodes(open.finding) && !findRule(key.first).explains.isEmpty()) {
+        if (reportsOnNodes(open.finding) && !isConsequence(key.first)) {
             reported.culprits.insert(match.finding.nodes.begin(), match.finding.nodes.end());
             reported.involved.insert(match.involved.begin(), match.involved.end());
         }

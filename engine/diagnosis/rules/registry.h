@@ -15,6 +15,10 @@ const Rule& findRule(CauseCode code);
 inline bool hasRule(CauseCode code) {
     return code != CauseCode::Unknown;
 }
+/// Returns true if the rule explains no symptom of a node, as for a lost server.
+inline bool isConsequence(CauseCode code) {
+    return findRule(code).explains.isEmpty();
+}
 
 /// Returns the first rule whose endpoint clause matches, or nullopt if the endpoint is healthy.
 std::optional<CauseCode> findEndpointCause(const Facts& facts);

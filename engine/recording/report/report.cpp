@@ -10,6 +10,7 @@
 #include "engine/base/format.h"
 #include "engine/base/text_list.h"
 #include "engine/diagnosis/formatting.h"
+#include "engine/diagnosis/thresholds.h"
 #include "engine/platform/file.h"
 #include "engine/recording/report/style_sheet.h"
 #include "engine/recording/report/timeline_svg.h"
@@ -47,21 +48,23 @@ Phrase describeEnd(const FindingSpan& span) {
     return phrase("Active when last observed");
 }
 
-/// Returns the findings that are visible without a click, in order of their starts: the lead, the
-/// outages, and one finding for each other cause that is active or confirmed.
+/// Returns the findings that are visible without a click, in order of their starts: the lead, one
+/// finding for each other active cause, and the confirmed causes. Of those that began together with
+/// one cause, only the one with the most nodes is listed.
 std::vector<const FindingSpan*> listMainFindings(const RecordedIncident& incident) {
     std::vector<const FindingSpan*> spans = incident.listOtherActiveCauses();
     spans.insert(spans.begin(), incident.lead);
-    std::set<std::string_view> causes;
-    for (const FindingSpan* span : spans) {
-        causes.insert(span->finding.code());
-    }
-    for (const FindingSpan* span : incident.spans) {
-        if (isSymptom(span->finding.cause) || std::ranges::count(spans, span) > 0) {
-            continue;
-        }
-        const bool isNewCause = causes.insert(span->finding.code()).second;
-        if ((isNewCause || isOutage(span->finding.cause)) &&
+    std::vector<const FindingSpan*> others = incident.spans;
+    std::ranges::stable_sort(others, std::greater(),
+                             [](const FindingSpan* span) { return span->finding.nodes.size(); });
+    for (const FindingSpan* span : others) {
+        const diagnosis::CauseCode cause = span->finding.cause;
+        const auto represents = [&](const FindingSpan* listed) {
+            return listed->finding.cause == cause &&
+                   std::chrono::abs(listed->time.from - span->time.from) <=
+                       diagnosis::kGroupingWindow;
+        };
+        if (!isSymptom(cause) && std::ranges::none_of(spans, represents) &&
             spans.size() < kMaxFindingsPerIncident) {
             spans.push_back(span);
         }

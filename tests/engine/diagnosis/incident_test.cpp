@@ -111,7 +111,7 @@ TEST_F(Incidents, NewFindingLeadsAnAcknowledgedIncident) {
     add(CauseCode::Dead, {"b"}, 1h);
     EXPECT_FALSE(group().at(0).isAcknowledged());
     EXPECT_EQ(group().at(0).severity, Severity::Critical);
-    EXPECT_EQ(headings(), Texts{"dead"});
+    EXPECT_EQ(headings(), Texts{"dead, among other faults"});
 }
 
 TEST_F(Incidents, InfoDoesNotConnectFailures) {
