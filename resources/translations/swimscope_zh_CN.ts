@@ -16,7 +16,7 @@
             <translation>请在 {0} 与其他节点之间双向放行 gossip 端口的 UDP。没有 UDP 时，gossip 只能通过推拉同步传播。</translation>
         </message>
         <message>
-            <source>Allow outbound TCP and UDP to the gossip port of {0} in this host's firewall. The same rules can block a node that runs on this host.</source>
+            <source>Allow outbound TCP and UDP to the gossip port of {0} in this host&apos;s firewall. The same rules can block a node that runs on this host.</source>
             <translation>请在本机防火墙中放行发往 {0} 的 gossip 端口的 TCP 和 UDP。同样的规则也可能阻断本机上运行的节点。</translation>
         </message>
         <message>
@@ -76,7 +76,7 @@
             <translation>请检查 {0} 以及代替它响应的节点的通告地址。该地址已被重新分配，或被错误地通告。</translation>
         </message>
         <message>
-            <source>Check the advertise addresses, unless this host is behind NAT or a port forward. To examine the other nodes, run Swimscope in the cluster's network.</source>
+            <source>Check the advertise addresses, unless this host is behind NAT or a port forward. To examine the other nodes, run Swimscope in the cluster&apos;s network.</source>
             <translation>除非本机位于 NAT 或端口转发之后，否则请检查通告地址。要检查其他节点，请在集群网络内运行 Swimscope。</translation>
         </message>
         <message>
@@ -108,7 +108,7 @@
             <translation>请检查 {0} 的加入地址，并让它加入 {1}。如果失败，请检查两者之间的网络。</translation>
         </message>
         <message>
-            <source>Check the join addresses of {0}, and run "{1}" there. If that fails, check the network to its peers.</source>
+            <source>Check the join addresses of {0}, and run &quot;{1}&quot; there. If that fails, check the network to its peers.</source>
             <translation>请检查 {0} 的加入地址，并在该节点上运行“{1}”。如果失败，请检查它到其他节点的网络。</translation>
         </message>
         <message>
@@ -120,7 +120,7 @@
             <translation>请检查 {0} 的加入地址。如果各分组属于同一集群，请让每个分组中的一个节点加入第 1 组。</translation>
         </message>
         <message>
-            <source>Check the join addresses of {0}. If the groups belong to one cluster, run "{1}" on a node outside group 1.</source>
+            <source>Check the join addresses of {0}. If the groups belong to one cluster, run &quot;{1}&quot; on a node outside group 1.</source>
             <translation>请检查 {0} 的加入地址。如果各分组属于同一集群，请在第 1 组以外的节点上运行“{1}”。</translation>
         </message>
         <message>
@@ -168,11 +168,11 @@
             <translation>请检查此集群是否应包含 {0}。如果不应包含，请为每个集群设置不同的集群标签（label）或 gossip 密钥。</translation>
         </message>
         <message>
-            <source>Check whether this host can reach {0}. If not, connect through a host that can (CLI: --via 'ssh HOST').</source>
+            <source>Check whether this host can reach {0}. If not, connect through a host that can (CLI: --via &apos;ssh HOST&apos;).</source>
             <translation>请检查本机能否访问 {0}。如果不能，请通过能访问的主机连接。</translation>
         </message>
         <message>
-            <source>Check whether {0} are one renamed agent, or were started from a copied image or data directory. Do not delete the ID of a server: it is the server's Raft identity.</source>
+            <source>Check whether {0} are one renamed agent, or were started from a copied image or data directory. Do not delete the ID of a server: it is the server&apos;s Raft identity.</source>
             <translation>请检查 {0} 是同一个改过名的 agent，还是从复制的镜像或数据目录启动的。不要删除服务器的 ID：它是服务器的 Raft 身份。</translation>
         </message>
         <message>
@@ -212,15 +212,15 @@
             <translation>请在 {0} 上设置 instance_addr 或 instance_interface_names，使每个实例注册唯一且其他节点可访问的地址。</translation>
         </message>
         <message>
-            <source>Set the cluster's current gossip key on the node at {0}, also in any keyring file (Consul: serf/local.keyring), and restart the node. If its key is the new key of a rotation, add that key to Swimscope instead.</source>
+            <source>Set the cluster&apos;s current gossip key on the node at {0}, also in any keyring file (Consul: serf/local.keyring), and restart the node. If its key is the new key of a rotation, add that key to Swimscope instead.</source>
             <translation>请在 {0} 处的节点及其密钥环文件（Consul：serf/local.keyring）中设置集群当前的 gossip 密钥，然后重启该节点。如果它用的是轮换中的新密钥，请改为将该密钥添加到 Swimscope。</translation>
         </message>
         <message>
-            <source>Set the cluster's current gossip key on {0}, or on the other nodes if their key is the retired one. Also replace any keyring file there (Consul: serf/local.keyring), because it overrides the configured key.</source>
+            <source>Set the cluster&apos;s current gossip key on {0}, or on the other nodes if their key is the retired one. Also replace any keyring file there (Consul: serf/local.keyring), because it overrides the configured key.</source>
             <translation>请在 {0} 上设置集群当前的 gossip 密钥；如果已停用的是其他节点的密钥，则在其他节点上设置。同时替换其密钥环文件（Consul：serf/local.keyring），因为该文件优先于配置的密钥。</translation>
         </message>
         <message>
-            <source>Set the key that 'serf keys -list' or 'consul keyring -list' shows, or a Go SecretKey as Base64, in the connection settings (CLI: --key-file or --remote-key-file).</source>
+            <source>Set the key that &apos;serf keys -list&apos; or &apos;consul keyring -list&apos; shows, or a Go SecretKey as Base64, in the connection settings (CLI: --key-file or --remote-key-file).</source>
             <translation>请在连接设置中填写“serf keys -list”或“consul keyring -list”显示的密钥，或 Base64 编码的 Go SecretKey。</translation>
         </message>
         <message>
@@ -6812,7 +6812,7 @@
             <translation>{0} 未达到法定人数：有响应的 {1} 服务器过少</translation>
         </message>
         <message>
-            <source>Restart or reconnect {0} with the same address and data directory. If that is impossible, follow {1}'s outage recovery with peers.json.</source>
+            <source>Restart or reconnect {0} with the same address and data directory. If that is impossible, follow {1}&apos;s outage recovery with peers.json.</source>
             <translation>请重启 {0} 或恢复其网络，并保持地址和数据目录不变。如果无法做到，请按照 {1} 的故障恢复流程使用 peers.json。</translation>
         </message>
         <message>
@@ -6824,7 +6824,7 @@
             <translation>请检查 {0} 的 region 设置。区域 {1} 各自需要 {2} 台服务器。</translation>
         </message>
         <message>
-            <source>Check that {0} can reach each other's RPC port, and check their logs for Raft, TLS and disk errors.</source>
+            <source>Check that {0} can reach each other&apos;s RPC port, and check their logs for Raft, TLS and disk errors.</source>
             <translation>请检查 {0} 能否互相访问 RPC 端口，并检查其日志中的 Raft、TLS 和磁盘错误。</translation>
         </message>
         <message>
