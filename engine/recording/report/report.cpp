@@ -4,7 +4,6 @@
 #include <chrono>
 #include <filesystem>
 #include <iterator>
-#include <set>
 #include <span>
 
 #include "engine/base/format.h"
