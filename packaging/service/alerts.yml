@@ -13,7 +13,7 @@ groups:
         expr: |
           (
             id:swimscope_finding_active:seconds5m{severity="warning"} > 60
-            or id:swimscope_finding_active:seconds5m{severity="critical"} > 30
+            or id:swimscope_finding_active:seconds5m{severity="critical"} > 15
           ) and on (cluster, id, severity, node) swimscope_finding_active
         keep_firing_for: 2m
         annotations:

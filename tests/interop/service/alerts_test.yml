@@ -40,16 +40,16 @@ tests:
     interval: 15s
     input_series:
       - series: swimscope_finding_active{instance="host:9946", cluster="prod", id="a", severity="critical"}
-        values: 1 1 stale 1x57
+        values: 1 stale 1x58
       - series: swimscope_cluster_up{instance="host:9946", cluster="prod"}
-        values: 1 1 stale 1x57
+        values: 1 stale 1x58
       - series: up{instance="host:9946", job="swimscope"}
-        values: 1 1 0 1x57
+        values: 1 0 1x58
     promql_expr_test:
       - expr: *firing_samples
         eval_time: 15m
         exp_samples:
-          - {labels: '{id="a", severity="critical"}', value: 58}
+          - {labels: '{id="a", severity="critical"}', value: 59}
 
   - name: a second incident has its own alert, and info has none
     interval: 15s
@@ -83,13 +83,13 @@ tests:
         eval_time: 15m
         exp_samples:
           - {labels: '{id="a", severity="warning"}', value: 24}
-          - {labels: '{id="a", severity="critical"}', value: 39}
+          - {labels: '{id="a", severity="critical"}', value: 40}
 
-  - name: repetitions of 30 seconds fire one alert from the second on, unless they are rare
+  - name: brief repetitions fire one alert from the second on, unless they are rare
     interval: 15s
     input_series:
       - series: swimscope_finding_active{cluster="prod", id="a", severity="critical"}
-        values: 1 1 stale _x5 1 1 stale _x5 1 1 stale _x5 1 1 stale _x5 1 1 stale _x5 1 1 stale _x5 1 1 stale _x5 1 1 stale _x5
+        values: 1 stale _x6 1 stale _x6 1 stale _x6 1 stale _x6 1 stale _x6 1 stale _x6 1 stale _x6 1 stale _x6
       - series: swimscope_finding_active{cluster="prod", id="b", severity="warning"}
         values: 1 1 stale _x17 1 1 stale _x17 1 1 stale _x17
       - {series: 'swimscope_cluster_up{cluster="prod"}', values: 1x60}
