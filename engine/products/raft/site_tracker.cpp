@@ -64,7 +64,10 @@ void addSiteEvidence(const ClusterSnapshot& snapshot, const Site& site, Evidence
         site.hasLeader() && site.hasMajority() && std::ranges::none_of(site.responding, isFailing);
     for (const std::string& name : site.lost) {
         const MemberStatus& server = *findStatus(snapshot, name);
-        factsOf(name).add(RemovedServer, server.wasRemoved());
+        // After a restart of the observer, the failure before a removal is no longer known.
+        const bool isLeaveUnobserved =
+            server.verdict() == Verdict::Left && server.isStartTimeEstimated();
+        factsOf(name).add(RemovedServer, server.wasRemoved() || isLeaveUnobserved);
         factsOf(name).add(LeaderConfirmed, isStable);
         factsOf(name).add(RemovalUnsafe, !isStable);
     }

@@ -225,6 +225,9 @@ TEST(LinkMatrix, ReportsDirectionOfOneWayLink) {
               "Asymmetric link: a-03 cannot reach a-01, but a-01 can reach a-03");
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
     probeAllLinks(scenario, all);
+    for (int round = 0; round < 7; ++round) {
+        scenario.wait(5s).pollRound(all).status();
+    }
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 

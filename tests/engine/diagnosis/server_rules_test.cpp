@@ -442,11 +442,18 @@ TEST(ServerRules, RemovedServerCountsAsDownOnlyIfItCrashed) {
                   hasCrashed ? Health::Warning : Health::Converging);
         pollConsul(scenario, {pool});
         EXPECT_EQ(scenario.status().headline.health, Health::Warning) << scenario.dump();
-        pool.depart("c1", pool.failed);
-        pollConsul(scenario, {pool});
-        EXPECT_EQ(scenario.status().headline.health,
-                  hasCrashed ? Health::Critical : Health::Warning)
-            << scenario.dump();
+        const std::vector<Finding> before = scenario.findings();
+        EXPECT_EQ(before.size(), hasCrashed ? 2u : 1u) << scenario.dump();
+
+        test::AnalyzerFixture restarted;
+        const base::WallTime now(1000h);
+        restarted.feed(WallClockSynced{now}).feed(scenario.saveHistory(now));
+        for (int round = 0; round < 4; ++round) {
+            pollConsul(restarted, {pool});
+        }
+        EXPECT_TRUE(
+            std::ranges::equal(restarted.findings(), before, {}, &Finding::id, &Finding::id))
+            << restarted.dump();
     }
 }
 

@@ -131,7 +131,8 @@ std::vector<std::string> listRemovedServers(const RuleContext& context, const Me
     const base::Instant time = peer.history()->failedAt.value_or(peer.verdictSince());
     std::vector<std::string> names;
     for (const NodeEvidence* server : context.evidence.nodesWith({Fact::RemovedServer})) {
-        if (std::chrono::abs(*server->status.history()->failedAt - time) <= kGroupingWindow) {
+        const std::optional<base::Instant>& failedAt = server->status.history()->failedAt;
+        if (failedAt && std::chrono::abs(*failedAt - time) <= kGroupingWindow) {
             names.emplace_back(server->name());
         }
     }
