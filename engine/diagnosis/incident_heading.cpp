@@ -13,6 +13,23 @@ namespace {
 /// A recording rounds times to milliseconds.
 constexpr base::Duration kRoundingError = std::chrono::milliseconds(2);
 
+/// Returns true for a resolved symptom that the causes of its own period do not account for, such
+/// as the outage of a whole rack.
+bool isSeparateSymptom(const Finding& symptom, const Incident& incident) {
+    if (!isSymptom(symptom.cause) || symptom.state != FindingState::Resolved) {
+        return false;
+    }
+    std::size_t explainedCount = 0;
+    for (const Finding* other : incident.findings) {
+        const bool overlaps = other->since - kPollRoundTime <= symptom.until &&
+                              other->until.value_or(symptom.since) >= symptom.since;
+        if (overlaps && !isSymptom(other->cause) && !isConsequence(other->cause)) {
+            explainedCount += other->nodes.size();
+        }
+    }
+    return explainedCount < symptom.nodes.size();
+}
+
 // Each describe function returns an empty phrase if the incident does not have its form.
 
 /// Describes the lead's condition on several nodes.
@@ -103,14 +120,12 @@ Phrase describeRepetition(const Incident& incident) {
     const bool isNodeDown = lead.cause == CauseCode::Dead && lead.nodes.size() == 1;
     std::vector<const Finding*> periods;
     for (const Finding* finding : incident.findings) {
-        if (isSymptom(finding->cause)) {
-            continue;
-        }
         const bool isSame = finding->cause == lead.cause && finding->nodes == lead.nodes;
         if (isSame && (isNodeDown || finding->text == lead.text)) {
             periods.push_back(finding);
-        } else if (finding->cause == CauseCode::CrashLoop) {
-            // The further exits have no findings of their own, so the count would be too low.
+        } else if (finding->cause == CauseCode::CrashLoop ||
+                   isSeparateSymptom(*finding, incident)) {
+            // Further periods have another code, so the count would be too low.
             return {};
         }
     }
@@ -138,10 +153,15 @@ Phrase describeLead(const Incident& incident) {
 
 Phrase formatHeading(const Incident& incident) {
     const Finding& lead = *incident.lead;
-    const auto isOtherFault = [&lead](const Finding* other) {
-        const bool isCause = !isSymptom(other->cause) && !isConsequence(other->cause);
-        const bool isDifferent = other->cause != lead.cause && other->nodes != lead.nodes;
-        return isCause && isDifferent && other->state == lead.state;
+    const auto isOtherFault = [&](const Finding* other) {
+        if (other->cause == lead.cause || other->nodes == lead.nodes ||
+            other->state != lead.state) {
+            return false;
+        }
+        if (isSymptom(other->cause)) {
+            return !isSymptom(lead.cause) && isSeparateSymptom(*other, incident);
+        }
+        return !isConsequence(other->cause);
     };
     if (std::ranges::any_of(incident.findings, isOtherFault)) {
         return phrase("{0}, among other faults", describeLead(incident));

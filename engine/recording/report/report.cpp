@@ -48,23 +48,31 @@ Phrase describeEnd(const FindingSpan& span) {
 }
 
 /// Returns the findings that are visible without a click, in order of their starts: the lead, one
-/// finding for each other active cause, and the confirmed causes. Of those that began together with
-/// one cause, only the one with the most nodes is listed.
+/// for each other active cause, and a few for each further fault. A fault consists of the findings
+/// with one cause that began together, and their symptoms.
 std::vector<const FindingSpan*> listMainFindings(const RecordedIncident& incident) {
     std::vector<const FindingSpan*> spans = incident.listOtherActiveCauses();
     spans.insert(spans.begin(), incident.lead);
     std::vector<const FindingSpan*> others = incident.spans;
-    std::ranges::stable_sort(others, std::greater(),
-                             [](const FindingSpan* span) { return span->finding.nodes.size(); });
+    std::ranges::stable_sort(others, std::greater(), [](const FindingSpan* span) {
+        return std::pair(span->finding.nodes.size(), !isSymptom(span->finding.cause));
+    });
     for (const FindingSpan* span : others) {
         const diagnosis::CauseCode cause = span->finding.cause;
-        const auto represents = [&](const FindingSpan* listed) {
-            return listed->finding.cause == cause &&
+        const auto isAlike = [&](const FindingSpan* listed) {
+            return (listed->finding.cause == cause || isSymptom(cause)) &&
                    std::chrono::abs(listed->time.from - span->time.from) <=
                        diagnosis::kGroupingWindow;
         };
-        if (!isSymptom(cause) && std::ranges::none_of(spans, represents) &&
-            spans.size() < kMaxFindingsPerIncident) {
+        const auto represents = [&](const FindingSpan* listed) {
+            return isAlike(listed) &&
+                   std::ranges::all_of(span->finding.nodes, [listed](const std::string& node) {
+                       return std::ranges::count(listed->finding.nodes, node) > 0;
+                   });
+        };
+        constexpr std::ptrdiff_t kMaxAlike = 3;
+        if (spans.size() < kMaxFindingsPerIncident && std::ranges::none_of(spans, represents) &&
+            std::ranges::count_if(spans, isAlike) < kMaxAlike) {
             spans.push_back(span);
         }
     }

@@ -88,6 +88,17 @@ TEST_F(Incidents, RepetitionHasADurationOnlyIfAllPeriodsAreSimilarAndObserved) {
     EXPECT_EQ(headings(), (Texts{"dead", "web-1 down 6 times"}));
 }
 
+TEST_F(Incidents, SymptomOfAnotherPeriodIsAFaultOfItsOwn) {
+    add(CauseCode::Suspected, {"a"}, 198s, 207s);
+    add(CauseCode::Hung, {"a"}, 200s, 218s);
+    add(CauseCode::Hung, {"a"}, 300s, 318s);
+    EXPECT_EQ(headings(), Texts{"hung, 2 times, about 18 s each"});
+    add(CauseCode::Suspected, {"a"}, 250s, 268s);
+    EXPECT_EQ(headings(), Texts{"hung"});
+    add(CauseCode::Suspected, {"a", "b", "c"}, 0s, 100s);
+    EXPECT_EQ(headings(), Texts{"hung, among other faults"});
+}
+
 TEST_F(Incidents, SuccessiveCausesAreBothNamed) {
     add(CauseCode::Suspected, {"db-1"}, 0s, 9s);
     add(CauseCode::Dead, {"db-1"}, 0s, 97s);

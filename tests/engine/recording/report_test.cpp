@@ -162,13 +162,14 @@ TEST_F(IncidentReport, EachOutageOfAnIncidentHasItsOwnTimeAndAdvice) {
                    "12:10:00", "advice 10", "<h4>title 13", "12:13:00", "advice 13"});
 }
 
-TEST_F(IncidentReport, CollapsesRepetitionsAndLongEvidence) {
+TEST_F(IncidentReport, ListsEachFaultAndCollapsesLongEvidence) {
     for (const auto start : {10min, 11min, 12min}) {
         addResolved(between(start, start + 15s)).evidence.assign(7, base::verbatim("line"));
     }
     render();
     expectInOrder({"<h3>[1] a down 3 times, about 15 s each", "<h4>Node down: a", "12:10:00",
-                   "<summary>2 more<", "<summary>2 more findings", "12:11:00", "12:12:00"});
+                   "<summary>2 more<", "12:11:00", "12:12:00"});
+    EXPECT_FALSE(has("more findings"));
 }
 
 TEST_F(IncidentReport, OmitsEvidenceAndAdviceFromAfterTheRange) {
