@@ -51,6 +51,11 @@ bool reportsOnNodes(const Finding& finding) {
     return finding.isAlarm() && !isOutage(finding.cause) && !isAccessFault(finding.cause);
 }
 
+/// A consequence, such as a lost server, does not replace the finding about the failure.
+bool reportsFailure(const Finding& finding) {
+    return reportsOnNodes(finding) && !isConsequence(finding.cause);
+}
+
 bool hasWorsened(const Finding& before, const Finding& after) {
     const auto isNew = [&before](const std::string& node) {
         return std::ranges::count(before.nodes, node) == 0;
@@ -85,16 +90,19 @@ std::vector<std::string> traceFinding(const FindingContext& context, const Findi
 
 void FindingTracker::update(const FindingContext& context, std::vector<Match> matches) {
     std::map<CauseCode, std::size_t> counts;
+    ReportedNodes reported;
     for (auto& [key, open] : m_open) {
         open.isMatching = false;
         ++counts[key.first];
+        if (reportsFailure(open.finding) && open.finding.nodes.size() == 1) {
+            reported.single.insert(open.finding.nodes.front());
+        }
     }
     // The first match of a key counts, and the limits drop the last matches.
     std::ranges::stable_sort(matches, std::greater(), [](const Match& match) {
         return std::tuple(!match.isTentative, match.finding.severity, match.finding.nodes.size());
     });
     std::vector<OpenFinding*> due;
-    ReportedNodes reported;
     for (const Match& match : matches) {
         const Key key(match.finding.cause, match.finding.subject);
         const bool hasRoom =
@@ -114,8 +122,7 @@ void FindingTracker::update(const FindingContext& context, std::vector<Match> ma
             open.finding.state = FindingState::Active;
             due.push_back(&open);
         }
-        // A consequence, such as a lost server, does not replace the finding about the failure.
-        if (reportsOnNodes(open.finding) && !isConsequence(key.first)) {
+        if (reportsFailure(open.finding)) {
             reported.culprits.insert(match.finding.nodes.begin(), match.finding.nodes.end());
             reported.involved.insert(match.involved.begin(), match.involved.end());
         }
@@ -202,8 +209,9 @@ bool FindingTracker::recordAbsence(const FindingContext& context, OpenFinding& o
         return true;
     }
     const auto isDownAndUnnamed = [&](const std::string& node) {
-        return !reported.culprits.contains(node) &&
-               context.conditions.isUnobservable(node, finding.since);
+        const bool isNamed = reported.culprits.contains(node) ||
+                             (finding.nodes.size() > 1 && reported.single.contains(node));
+        return !isNamed && context.conditions.isUnobservable(node, finding.since);
     };
     if (reportsOnNodes(finding) && std::ranges::any_of(finding.nodes, isDownAndUnnamed)) {
         if (wasPresent && !open.gapUntil) {

@@ -88,6 +88,8 @@ private:
         std::set<std::string_view> culprits;
         /// See Match::involved.
         std::set<std::string_view> involved;
+        /// The nodes that have such a finding of their own, even if it does not match.
+        std::set<std::string> single;
     };
 
     /// Records a match. Returns true if the finding is now due to fire.

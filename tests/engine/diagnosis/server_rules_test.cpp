@@ -425,6 +425,21 @@ TEST(ServerRules, FailedServerStaysLostAfterAutopilotRemovesIt) {
     EXPECT_EQ(scenario.count(findCause("server-lost")), 0u) << scenario.dump();
 }
 
+TEST(ServerRules, RemovedServerDoesNotProlongAMassFailure) {
+    test::AnalyzerFixture scenario;
+    ConsulPool pool = makeConsulServers(3);
+    pool.running["c1"] = pool.running["c2"] = {{"role", "node"}, {"dc", "dc1"}};
+    ConsulPool later = pool;
+    pollConsul(scenario, {pool});
+    pool.depart("s3", pool.failed);
+    pool.depart("c1", pool.failed);
+    pollConsul(scenario, {pool});
+    EXPECT_EQ(scenario.status().headline.health, Health::Critical) << scenario.dump();
+    later.depart("s3", later.left);
+    pollConsul(scenario, {later});
+    EXPECT_EQ(scenario.status().headline.health, Health::Warning) << scenario.dump();
+}
+
 TEST(ServerRules, RemovedServerCountsAsDownOnlyIfItCrashed) {
     for (const bool hasCrashed : {true, false}) {
         test::AnalyzerFixture scenario;
