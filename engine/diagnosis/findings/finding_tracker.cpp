@@ -56,6 +56,10 @@ bool reportsFailure(const Finding& finding) {
     return reportsOnNodes(finding) && !isConsequence(finding.cause);
 }
 
+bool shareNode(const Finding& a, const Finding& b) {
+    return std::ranges::find_first_of(a.nodes, b.nodes) != a.nodes.end();
+}
+
 bool hasWorsened(const Finding& before, const Finding& after) {
     const auto isNew = [&before](const std::string& node) {
         return std::ranges::count(before.nodes, node) == 0;
@@ -186,7 +190,7 @@ bool FindingTracker::recordMatch(const FindingContext& context, OpenFinding& ope
         std::max(open.matchedFor - (context.now - open.presentAt), base::Duration());
     const bool hasLasted = presentFor >= findRule(match.finding.cause).fireTime;
     const bool hasUnknownAge =
-        !m_continuesRun && context.periods.isAtBeginning(open.firstMatchedAt);
+        context.periods.isAtBeginning(open.firstMatchedAt) && !mayBelongToKnownFault(open.finding);
     return isConfirmed && (hasLasted || hasUnknownAge);
 }
 
@@ -303,6 +307,16 @@ void FindingTracker::resolve(OpenFinding& open) {
     m_events.push_back({FindingEvent::Kind::Ended, m_resolved.back(), true});
 }
 
+bool FindingTracker::mayBelongToKnownFault(const Finding& finding) const {
+    for (const auto& [key, open] : m_open) {
+        const bool isCause = reportsFailure(open.finding) && !isSymptom(key.first);
+        if (isCause && (open.gapUntil || shareNode(finding, open.finding))) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool FindingTracker::startsInEarlierFault(const Finding& finding, bool countsEvents) const {
     const auto isEarlierFault = [&](const Finding& other, base::Instant end) {
         if (end <= finding.since) {
@@ -314,9 +328,7 @@ bool FindingTracker::startsInEarlierFault(const Finding& finding, bool countsEve
         if (countsEvents || isSymptom(other.cause)) {
             return false;
         }
-        const bool sharesNode =
-            std::ranges::find_first_of(finding.nodes, other.nodes) != finding.nodes.end();
-        return sharesNode &&
+        return shareNode(finding, other) &&
                findRule(other.cause).explains.hasAny(findRule(finding.cause).explains);
     };
     for (const auto& [key, open] : m_open) {
@@ -377,7 +389,6 @@ void FindingTracker::restore(Finding finding, base::Instant observedUntil) {
     open.finding = finding;
     open.describedAt = finding.since;
     open.presentAt = observedUntil;
-    m_continuesRun |= finding.isAlarm();
     if (finding.isAcknowledged) {
         open.acknowledged = finding;
     }

@@ -26,7 +26,7 @@ namespace swimscope::diagnosis {
 ///     A symptom clears at once if other findings explain it.
 ///  3. Time without observation counts toward neither duration, and a start or end in such a gap is
 ///     a range. A restart is a gap. A condition that is present when monitoring begins has an
-///     unknown age, and fires at once.
+///     unknown age, and fires at once unless a known fault may explain it.
 ///
 /// Invariants, which checkInvariants() tests: IDs are distinct, the limits in limits.h hold, and
 /// exactly the resolved findings have an end, which does not precede their start.
@@ -102,6 +102,8 @@ private:
     /// Replaces the description of an active finding.
     void revise(const FindingContext& context, OpenFinding& open, const Finding& description);
     void updateAcknowledgment(const FindingContext& context, OpenFinding& open);
+    /// Returns true if an active cause names one of the nodes, or awaits confirmation after a gap.
+    bool mayBelongToKnownFault(const Finding& finding) const;
     /// Returns true if the first symptom of the finding belongs to a fault that has ended. The
     /// events that a rule counts, such as crashes, can also have findings with other causes.
     bool startsInEarlierFault(const Finding& finding, bool countsEvents) const;
@@ -116,8 +118,6 @@ private:
     std::vector<base::Shared<Finding>> m_resolved;
     /// The time of the last update or interruption.
     base::Instant m_updatedAt{};
-    /// True if an alarm was restored. Its symptoms appear before its cause is confirmed again.
-    bool m_continuesRun = false;
     std::vector<FindingEvent> m_events;
 };
 
