@@ -32,7 +32,7 @@ bool isSeparateSymptom(const Finding& symptom, const Incident& incident) {
 
 // Each describe function returns an empty phrase if the incident does not have its form.
 
-/// Describes the lead's condition on several nodes.
+/// Describes the lead's condition on several nodes, including those that are not verified yet.
 Phrase describeSharedCause(const Incident& incident) {
     const Finding& lead = *incident.lead;
     if (lead.nodes.size() != 1) {
@@ -45,6 +45,12 @@ Phrase describeSharedCause(const Incident& incident) {
                                 finding->nodes.size() == 1;
         if (isLikeLead && nodes.insert(finding->nodes.front()).second) {
             traits.insert(traits.end(), finding->traits.begin(), finding->traits.end());
+        }
+    }
+    for (const Finding* finding : incident.findings) {
+        const bool isUnverified = finding->cause == CauseCode::Suspected && finding->isAlarm();
+        if (lead.cause == CauseCode::Dead && isUnverified && finding->nodes.size() > nodes.size()) {
+            return finding->text;
         }
     }
     const std::size_t others = nodes.size() - 1;

@@ -4660,10 +4660,6 @@
             <translation>受影响的节点：{0}</translation>
         </message>
         <message>
-            <source>Swimscope has not reached their hosts, so they may still be running</source>
-            <translation>Swimscope 尚未访问到这些节点的主机，因此它们可能仍在运行</translation>
-        </message>
-        <message>
             <source>The node at {0} stops responding to pings at times.</source>
             <translation>{0} 上的节点有时不响应 ping。</translation>
         </message>
@@ -7194,6 +7190,14 @@
         <message>
             <source>{0}, among other faults</source>
             <translation>{0}，另有其他故障</translation>
+        </message>
+        <message>
+            <source>{0} nodes reported down (partly verified): {1}</source>
+            <translation>{0} 个节点被报告为宕机（部分已验证）：{1}</translation>
+        </message>
+        <message>
+            <source>Swimscope has not reached the hosts of {0}, so they may still be running</source>
+            <translation>Swimscope 尚未连通 {0} 的主机，因此它们可能仍在运行</translation>
         </message>
         <message>
             <source>all of {0}</source>

@@ -309,8 +309,12 @@ void FindingTracker::resolve(OpenFinding& open) {
 
 bool FindingTracker::mayBelongToKnownFault(const Finding& finding) const {
     for (const auto& [key, open] : m_open) {
+        const std::vector<std::string>& named = open.finding.nodes;
+        const auto isNamed = [&named](const std::string& node) {
+            return std::ranges::count(named, node) > 0;
+        };
         const bool isCause = reportsFailure(open.finding) && !isSymptom(key.first);
-        if (isCause && (open.gapUntil || shareNode(finding, open.finding))) {
+        if (isCause && (open.gapUntil || std::ranges::all_of(finding.nodes, isNamed))) {
             return true;
         }
     }

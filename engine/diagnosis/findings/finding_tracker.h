@@ -102,7 +102,7 @@ private:
     /// Replaces the description of an active finding.
     void revise(const FindingContext& context, OpenFinding& open, const Finding& description);
     void updateAcknowledgment(const FindingContext& context, OpenFinding& open);
-    /// Returns true if an active cause names one of the nodes, or awaits confirmation after a gap.
+    /// Returns true if an active cause names all of the nodes, or awaits confirmation after a gap.
     bool mayBelongToKnownFault(const Finding& finding) const;
     /// Returns true if the first symptom of the finding belongs to a fault that has ended. The
     /// events that a rule counts, such as crashes, can also have findings with other causes.

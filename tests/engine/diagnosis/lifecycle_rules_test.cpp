@@ -131,6 +131,20 @@ TEST_F(LifecycleRules, NodeThatPeersReachIsNoCandidateForDead) {
     EXPECT_EQ(countDeadCandidates(), 0);
 }
 
+TEST(JointFailure, IsOneIncidentWhileOnlySomeNodesAreVerified) {
+    test::AnalyzerFixture scenario;
+    for (int round = 0; round < 6; ++round) {
+        scenario.wait(5s).feedNoResponse("x", FetchError::Refused);
+        scenario
+            .pollRound(test::memberNames("n", 9),
+                       [](ViewBuilder& view) { view.dead("x").dead("y").dead("z"); })
+            .status();
+    }
+    EXPECT_EQ(scenario.count(CauseCode::Dead), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.status().headline.text.english(),
+              "3 nodes reported down (partly verified): x, y and z");
+}
+
 TEST_F(LifecycleRules, FirstOfSeveralSilentHostsIsNotDead) {
     for (int round = 0; round < 3; ++round) {
         wait(5s)

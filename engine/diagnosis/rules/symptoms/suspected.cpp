@@ -139,6 +139,18 @@ std::vector<std::string> listRemovedServers(const RuleContext& context, const Me
     return names;
 }
 
+/// Returns the nodes that failed together with `peer`, and whose hosts have refused a connection.
+std::vector<std::string> listExitedPeers(const RuleContext& context, const MemberStatus& peer) {
+    using enum Fact;
+    auto nodes =
+        context.evidence.nodesWith({VerdictDead, ProcessExited}, {HasSuccessor, IsSwimscope});
+    std::erase_if(nodes, [&peer](const NodeEvidence* node) {
+        return std::chrono::abs(node->status.verdictSince() - peer.verdictSince()) >
+               kGroupingWindow;
+    });
+    return listNames(nodes);
+}
+
 /// Reports the nodes that failed together as one finding, and removes their symptoms.
 void reportJointFailure(const RuleContext& context, SymptomsByNode& byNode, Reporter& out) {
     auto nodes =
@@ -151,6 +163,12 @@ void reportJointFailure(const RuleContext& context, SymptomsByNode& byNode, Repo
     std::vector<std::string> names = listNames(nodes);
     std::ranges::copy(listRemovedServers(context, nodes.front()->status),
                       std::back_inserter(names));
+    // The polling budget verifies a large group in parts, which are still one failure.
+    std::vector<std::string> exited;
+    if (std::ranges::none_of(nodes, [](const NodeEvidence* node) { return node->reach; })) {
+        exited = listExitedPeers(context, nodes.front()->status);
+    }
+    names.insert(names.end(), exited.begin(), exited.end());
     std::ranges::sort(names);
     finding.culprits(names);
     const Phrase group = formatNodeGroup(names, TraitIndex(context).list(names));
@@ -171,13 +189,16 @@ void reportJointFailure(const RuleContext& context, SymptomsByNode& byNode, Repo
                 phrase("Check the network of {0}, which may be isolated. To check the other nodes, "
                        "connect from a host that reaches them.",
                        source));
+    } else if (!exited.empty()) {
+        finding.text(phrase("{0} nodes reported down (partly verified): {1}", names.size(), group));
     } else if (dated >= 2) {
         finding.text(phrase("Outage or partition of {0} nodes: {1}", names.size(), group));
     } else {
         finding.text(phrase("{0} nodes reported down (not verified): {1}", names.size(), group));
     }
     finding.evidence(phrase("Affected nodes: {0}", formatList(names, 12)))
-        .evidence(phrase("Swimscope has not reached their hosts, so they may still be running"));
+        .evidence(phrase("Swimscope has not reached the hosts of {0}, so they may still be running",
+                         formatList(listNames(nodes))));
     const NodeEvidence* first = std::ranges::min(
         nodes, {}, [](const NodeEvidence* node) { return node->status.verdictSince(); });
     finding.sinceVerdict(first->status);
