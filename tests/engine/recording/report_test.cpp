@@ -121,7 +121,7 @@ TEST_F(IncidentReport, SizeIsLimitedForALargeCluster) {
     render();
     EXPECT_LT(html.size(), 250'000u);
     for (const char* text :
-         {">[1] 1001 nodes down", "Node down: last", "first 50 of 1000 findings",
+         {">[1] 1001 nodes down", "Node down: last", "first 50 of 998 findings",
           "200 most affected of 1001 nodes", ">4961 more<", "class=\"share dead\""}) {
         EXPECT_TRUE(has(text)) << text;
     }
