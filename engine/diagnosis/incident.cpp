@@ -73,7 +73,7 @@ FindingSets linkFindings(const std::vector<const Finding*>& findings) {
     return sets;
 }
 
-/// Returns zero for an active finding.
+/// Returns the duration of a resolved finding, or zero for an active one.
 base::Duration measureFinding(const Finding* finding) {
     const bool hasEnded = finding->state == FindingState::Resolved && finding->until;
     return hasEnded ? *finding->until - finding->since : base::Duration();

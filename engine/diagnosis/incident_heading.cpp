@@ -53,14 +53,15 @@ Phrase describeSharedCause(const Incident& incident) {
             return finding->text;
         }
     }
-    const std::size_t others = nodes.size() - 1;
-    if (others == 0) {
+    const std::size_t extraCount = nodes.size() - 1;
+    if (extraCount == 0) {
         return {};
     }
     if (const auto& title = findRule(lead.cause).groupTitle) {
         return phrase(*title, nodes.size(), formatNodeGroup({nodes.begin(), nodes.end()}, traits));
     }
-    return plural(others, "{0} (and {1} more node)", "{0} (and {1} more nodes)", lead.text, others);
+    return plural(extraCount, "{0} (and {1} more node)", "{0} (and {1} more nodes)", lead.text,
+                  extraCount);
 }
 
 Phrase nameCondition(const Finding& finding) {

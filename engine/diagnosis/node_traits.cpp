@@ -106,9 +106,9 @@ Phrase formatNodeGroup(const std::vector<std::string>& names,
     if (best.outside > 0) {
         return phrase("{0} of the {1} with {2}", best.inside, best.inside + best.outside, name);
     }
-    const std::size_t others = names.size() - best.inside;
-    return others == 0 ? phrase("all of {0}", name)
-                       : phrase("all of {0} and {1} more", name, others);
+    const std::size_t extraCount = names.size() - best.inside;
+    return extraCount == 0 ? phrase("all of {0}", name)
+                           : phrase("all of {0} and {1} more", name, extraCount);
 }
 
 }  // namespace swimscope::diagnosis

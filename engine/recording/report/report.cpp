@@ -53,11 +53,11 @@ Phrase describeEnd(const FindingSpan& span) {
 std::vector<const FindingSpan*> listMainFindings(const RecordedIncident& incident) {
     std::vector<const FindingSpan*> spans = incident.listOtherActiveCauses();
     spans.insert(spans.begin(), incident.lead);
-    std::vector<const FindingSpan*> others = incident.spans;
-    std::ranges::stable_sort(others, std::greater(), [](const FindingSpan* span) {
+    std::vector<const FindingSpan*> remaining = incident.spans;
+    std::ranges::stable_sort(remaining, std::greater(), [](const FindingSpan* span) {
         return std::pair(span->finding.nodes.size(), !isSymptom(span->finding.cause));
     });
-    for (const FindingSpan* span : others) {
+    for (const FindingSpan* span : remaining) {
         const diagnosis::CauseCode cause = span->finding.cause;
         const auto isAlike = [&](const FindingSpan* listed) {
             return (listed->finding.cause == cause || isSymptom(cause)) &&
@@ -400,25 +400,25 @@ Markup ReportWriter::writeIncident(std::size_t number, const RecordedIncident& i
     Markup content = element("h3", text(phrase("[{0}] {1}", number, incident.heading)) +
                                        Markup(" ") + writeBadge(incident.severity));
     const std::vector<const FindingSpan*> visible = listMainFindings(incident);
-    std::vector<const FindingSpan*> others = incident.spans;
+    std::vector<const FindingSpan*> remaining = incident.spans;
     for (const FindingSpan* span : visible) {
         if (visible.size() > 1 || incident.hasOwnHeading()) {
             content += writeTitle(span);
         }
         content += writeFields(*span);
-        std::erase(others, span);
+        std::erase(remaining, span);
     }
-    if (!others.empty()) {
-        const std::size_t count = std::min({others.size(), kMaxFindingsPerIncident,
+    if (!remaining.empty()) {
+        const std::size_t count = std::min({remaining.size(), kMaxFindingsPerIncident,
                                             kMaxCollapsedFindings / m_contents.incidents.size()});
         Markup details = element(
-            "summary", text(counted(others.size(), "{0} more finding", "{0} more findings")));
-        for (const FindingSpan* span : std::span(others).first(count)) {
+            "summary", text(counted(remaining.size(), "{0} more finding", "{0} more findings")));
+        for (const FindingSpan* span : std::span(remaining).first(count)) {
             details += writeTitle(span) + writeFields(*span);
         }
-        if (count < others.size()) {
+        if (count < remaining.size()) {
             details += note(
-                phrase("The report lists the first {0} of {1} findings.", count, others.size()));
+                phrase("The report lists the first {0} of {1} findings.", count, remaining.size()));
         }
         content += element("details", details);
     }

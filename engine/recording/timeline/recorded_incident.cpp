@@ -34,14 +34,14 @@ const FindingSpan* RecordedIncident::findSpan(std::string_view findingId) const 
 }
 
 std::vector<const FindingSpan*> RecordedIncident::listOtherActiveCauses() const {
-    std::vector<const FindingSpan*> others;
+    std::vector<const FindingSpan*> active;
     std::set<std::string_view> causes{lead->finding.code()};
     for (const FindingSpan* span : spans) {
         if (!span->isResolved && causes.insert(span->finding.code()).second) {
-            others.push_back(span);
+            active.push_back(span);
         }
     }
-    return others;
+    return active;
 }
 
 std::vector<RecordedIncident> groupSpans(const std::vector<const FindingSpan*>& spans) {
