@@ -87,6 +87,8 @@ public:
 
     /// Returns zeros if the protocol has no Lamport clocks.
     virtual LamportTimes lamportTimes() const { return {}; }
+    /// Advances each clock that is behind `times`, to continue the clocks of a replaced node.
+    virtual void advanceLamportTimes(const LamportTimes& /*times*/) {}
     /// Returns up to `maxEntries` of the user messages that are queued for broadcasts().
     virtual swim::QueueSample sampleQueue(std::size_t /*maxEntries*/) const { return {}; }
 
@@ -145,8 +147,6 @@ struct AppOptions {
     std::optional<base::Bytes> ackPayload = std::nullopt;
     /// Delegate protocol version of the plain protocol.
     std::uint8_t delegateVersion = 0;
-    /// The times at which the Serf protocol continues the clocks of a node that it replaces.
-    LamportTimes lamportTimes = {};
 };
 
 std::unique_ptr<AppProtocol> makePlainProtocol(AppOptions options);

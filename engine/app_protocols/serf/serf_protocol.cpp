@@ -52,9 +52,12 @@ SerfProtocol::SerfProtocol(AppOptions options)
     // checking tags().
     (void)setTags(std::move(options.tags));
     m_rawMeta = std::move(options.meta);
-    m_intents.mergeLamportTime(options.lamportTimes.member);
-    m_eventClock.advanceTo(options.lamportTimes.event);
-    m_queries.mergeLamportTime(options.lamportTimes.query);
+}
+
+void SerfProtocol::advanceLamportTimes(const LamportTimes& times) {
+    m_intents.mergeLamportTime(times.member);
+    m_eventClock.advanceTo(times.event);
+    m_queries.mergeLamportTime(times.query);
 }
 
 LamportTimes SerfProtocol::lamportTimes() const {

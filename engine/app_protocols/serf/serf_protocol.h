@@ -44,6 +44,7 @@ public:
     Tags tags() const override { return m_tags.configured; }
     base::Status setMeta(base::BytesView meta) override;
     LamportTimes lamportTimes() const override;
+    void advanceLamportTimes(const LamportTimes& times) override;
     swim::QueueSample sampleQueue(std::size_t maxEntries) const override;
     void setKeyring(const wire::Keyring& ring) override { m_queries.setKeyring(ring); }
     bool beginLeave(base::Instant now, bool hasReachablePeers) override {

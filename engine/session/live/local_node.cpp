@@ -116,12 +116,12 @@ base::Status LocalNode::createNode(std::vector<base::Endpoint> listen) {
     app_protocols::AppOptions appOptions = makeAppOptions(settings, setup);
     appOptions.retransmitMult = options->retransmitMult;
     appOptions.seed = m_environment.drawSeed();
+    auto protocol = products::all().find(setup.app).makeProtocol(std::move(appOptions));
     if (m_node && m_machine.hadPeers()) {
         // Peers ignore a message that is not newer than those of the previous node.
         options->previousIncarnation = node().timerSnapshot().incarnation;
-        appOptions.lamportTimes = m_node->protocol().lamportTimes();
+        protocol->advanceLamportTimes(m_node->protocol().lamportTimes());
     }
-    auto protocol = products::all().find(setup.app).makeProtocol(std::move(appOptions));
     // The tags are larger in JSON than in the formats that checkSettings() has tried.
     if (base::Status status =
             settings.tags.empty() ? base::Status() : protocol->setTags(settings.tags);
