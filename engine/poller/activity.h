@@ -3,14 +3,12 @@
 #include <deque>
 #include <functional>
 #include <optional>
-#include <span>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "engine/base/random.h"
-#include "engine/io/exchange_id.h"
-#include "engine/io/failure.h"
+#include "engine/io/task.h"
 #include "engine/poller/command.h"
 #include "engine/poller/event.h"
 #include "engine/poller/fallback_nodes.h"
@@ -22,6 +20,7 @@
 #include "engine/poller/probe/pairing_policy.h"
 #include "engine/poller/sender.h"
 #include "engine/poller/traffic_budget.h"
+#include "engine/poller/waiter_table.h"
 #include "engine/wire/security.h"
 
 namespace swimscope::poller {
@@ -70,6 +69,27 @@ struct PollerContext {
             name.empty() ? knownMembers.findByAddress(address) : knownMembers.find(name);
         return member && knownMembers.isAliveInEncryptedView(member->name(), address);
     }
+    /// Returns the time of the current input.
+    base::Instant now() const { return waiters.now(); }
+    /// Sends a UDP ping whose ack arrives in `inbox`. Returns the sequence number.
+    std::uint32_t sendPing(Inbox& inbox, const base::Endpoint& to, std::string_view node) {
+        const std::uint32_t seqNo = sender.nextSeqNo();
+        inbox.expect(AckKey{seqNo});
+        ++pings;
+        sender.sendPing(to, seqNo, node);
+        return seqNo;
+    }
+    /// Asks `helper` to ping this host with a target name that starts with `prefix`. That ping
+    /// arrives in `inbox`. Returns the sequence number of the request. Requires `options.self`.
+    std::uint32_t requestReversePing(Inbox& inbox, const base::Endpoint& helper,
+                                     std::string_view prefix) {
+        const std::uint32_t seqNo = sender.nextSeqNo();
+        const std::string target = std::string(prefix) + std::to_string(seqNo);
+        inbox.expect(PingKey{target});
+        ++indirectProbes;
+        sender.sendIndirectPing(helper, seqNo, options.localAddressFor(helper), target);
+        return seqNo;
+    }
     /// Appends an event to the poller's output queue.
     void emitEvent(PollerEvent event) { events.push_back(std::move(event)); }
     /// Emits the final result of a command. An activity calls this exactly once for each command it
@@ -88,6 +108,7 @@ struct PollerContext {
     base::Random random;
     const std::shared_ptr<io::ContactPolicy> contacts;
     Sender sender;
+    WaiterTable waiters;
     KnownMembers knownMembers;
     ViewBudget viewBudget;
     LocalNodeSource localNode;
@@ -113,12 +134,18 @@ struct PollerContext {
     std::uint64_t rejected = 0;
 };
 
-/// Base class for one task of the poller: polling, gossip sampling, connectivity measurement,
-/// reverse probes or endpoint checks. The poller offers each input to its activities in turn until
-/// a handler returns true. Activities are independent of each other. They recognize their replies
-/// by ping sequence number, stream ID or DNS lookup ID, all of which are unique within a poller.
-/// Replies that no activity is waiting for are ignored. The `now` argument never decreases between
-/// calls. Calling expire() early or repeatedly is harmless. No handler throws.
+/// Returns the earlier of two deadlines, or nullopt if neither is set.
+inline std::optional<base::Instant> earlierOf(std::optional<base::Instant> a,
+                                              std::optional<base::Instant> b) {
+    return !a || (b && *b < *a) ? b : a;
+}
+
+/// Base class for one feature of the poller, such as polling or gossip sampling. An activity
+/// accepts commands and decides when to contact which node. Each conversation with a node is an
+/// io::Task, which receives its replies and timeouts from the WaiterTable.
+///
+/// The poller offers each command and gossip message to its activities in turn until a handler
+/// returns true. The `now` argument never decreases. No handler throws.
 class Activity {
 public:
     explicit Activity(PollerContext& context) : m_context(context) {}
@@ -132,13 +159,6 @@ public:
     /// Cancels all work in progress and completes the pending commands.
     virtual void stop(base::Instant now) = 0;
 
-    virtual bool handleAck(base::Instant, const base::Endpoint&, const wire::Ack&) { return false; }
-    virtual bool handleNack(base::Instant, const base::Endpoint&, const wire::Nack&) {
-        return false;
-    }
-    virtual bool handlePing(base::Instant, const base::Endpoint&, const wire::Ping&) {
-        return false;
-    }
     /// Handles an alive, suspect, dead or user message. `body` excludes the type byte and is valid
     /// only during the call. Messages arrive in packet order, so they may precede or follow the ack
     /// in the same packet.
@@ -146,23 +166,8 @@ public:
                               base::BytesView) {
         return false;
     }
-    /// Handles a failure to send a UDP packet.
-    virtual bool handleSendError(base::Instant, const base::Endpoint&, const io::NetworkError&) {
-        return false;
-    }
 
-    virtual bool handleStreamOpened(base::Instant, io::ExchangeId) { return false; }
-    virtual bool handleStreamData(base::Instant, io::ExchangeId, base::BytesView) { return false; }
-    virtual bool handleStreamEnded(base::Instant, io::ExchangeId) { return false; }
-    virtual bool handleStreamFailed(base::Instant, io::ExchangeId, const io::NetworkError&) {
-        return false;
-    }
-    virtual bool handleHostResolved(base::Instant, io::ResolveId, std::span<const base::Endpoint>,
-                                    const base::LocalizedText&) {
-        return false;
-    }
-
-    /// Runs all timers that are due at `now`.
+    /// Starts the work that is due at `now`. An early or repeated call is harmless.
     virtual void expire(base::Instant) {}
     virtual std::optional<base::Instant> deadline() const { return std::nullopt; }
 

@@ -29,7 +29,7 @@ void Poller::Impl::createActivities() {
 }
 
 void Poller::Impl::submitCommand(base::Instant at, PollerCommandId id, PollerCommand command) {
-    now = at;
+    context.waiters.setTime(at);
     if (std::holds_alternative<StopPolling>(command)) {
         for (const auto& activity : activities) {
             activity->stop(at);
@@ -44,7 +44,7 @@ void Poller::Impl::submitCommand(base::Instant at, PollerCommandId id, PollerCom
 
 void Poller::Impl::handlePacket(base::Instant at, const base::Endpoint& from,
                                 base::BytesView bytes) {
-    now = at;
+    context.waiters.setTime(at);
     sender = from;
     bytesReceived += bytes.size();
     chargeUdp(wireBytesReceived, bytes.size());
@@ -57,78 +57,92 @@ void Poller::Impl::handlePacket(base::Instant at, const base::Endpoint& from,
 void Poller::Impl::chargeUdp(std::uint64_t& counter, std::size_t payload) {
     const std::uint64_t bytes = estimateUdpBytes(1, payload);
     counter += bytes;
-    context.budget.chargeUdp(now, bytes);
+    context.budget.chargeUdp(context.now(), bytes);
 }
 
 void Poller::Impl::chargeTcp(std::uint64_t& counter, std::size_t connections, std::size_t payload) {
     const std::uint64_t bytes = estimateTcpBytes(connections, payload);
     counter += bytes;
-    context.budget.chargeTcp(now, bytes);
+    context.budget.chargeTcp(context.now(), bytes);
 }
 
+void Poller::Impl::deliver(base::Instant at, const InputKey& key, const Input& input) {
+    context.waiters.setTime(at);
+    context.waiters.deliver(key, input);
+}
+
+template <typename Message>
+bool Poller::Impl::validate(wire::MessageType type, const base::Result<Message>& decoded) {
+    if (!decoded) {
+        const std::string name(wire::messageTypeName(static_cast<std::uint8_t>(type)));
+        reject(base::phrase("invalid {0} message: {1}", name, decoded.error().phrase()));
+        return false;
+    }
+    return true;
+}
+
+/// A reply that no task expects is late or meant for another node, so it is not an error.
 void Poller::Impl::onMessage(wire::MessageType type, base::BytesView body) {
     using wire::MessageType;
     scratch.clear();
-    // A reply that matches no request is late or meant for another node. Such a reply is ignored
-    // and is not reported as an error.
-    const auto pass = [&](const auto& decoded, auto offerTo) {
-        if (!decoded) {
-            reject(base::phrase(
-                "invalid {0} message: {1}",
-                std::string_view(wire::messageTypeName(static_cast<std::uint8_t>(type))),
-                decoded.error().phrase()));
-            return;
-        }
-        dispatch([&](Activity& activity) { return offerTo(activity, *decoded); });
-    };
     switch (type) {
         case MessageType::Ack:
-            pass(wire::decodeAck(body, scratch), [&](Activity& activity, const auto& ack) {
-                if (!activity.handleAck(now, sender, ack)) {
-                    return false;
-                }
-                context.contacts->addResponder(sender);
-                return true;
-            });
+            if (const auto ack = wire::decodeAck(body, scratch); validate(type, ack)) {
+                handleAck(*ack);
+            }
             return;
         case MessageType::Nack:
-            pass(wire::decodeNack(body, scratch), [&](Activity& activity, const auto& nack) {
-                return activity.handleNack(now, sender, nack);
-            });
+            if (const auto nack = wire::decodeNack(body, scratch); validate(type, nack)) {
+                context.waiters.deliver(NackKey{nack->seqNo},
+                                        {.kind = Input::Nack, .seqNo = nack->seqNo});
+            }
             return;
         case MessageType::Ping:
-            pass(wire::decodePing(body, scratch), [&](Activity& activity, const auto& ping) {
-                return activity.handlePing(now, sender, ping);
-            });
+            if (const auto ping = wire::decodePing(body, scratch); validate(type, ping)) {
+                context.waiters.deliver(PingKey{std::string(ping->node)},
+                                        {.kind = Input::Ping, .ping = &*ping, .from = sender});
+            }
             return;
         case MessageType::Alive:
         case MessageType::Suspect:
         case MessageType::Dead:
         case MessageType::User:
-            if (context.peerSecurity.isPlaintextRestricted() &&
-                context.peerSecurity.respondsInPlaintext(sender)) {
-                return;
-            }
-            if (type == MessageType::Dead) {
-                recordLeave(body);
-            }
-            // The local node must not receive plaintext that it would reject itself.
-            if (captureGossip && !(context.security.verifyIncoming &&
-                                   context.peerSecurity.respondsInPlaintext(sender))) {
-                gossip.push_back({sender, type, base::toBytes(body)});
-            }
-            dispatch(
-                [&](Activity& activity) { return activity.handleGossip(now, sender, type, body); });
+            handleGossip(type, body);
             return;
         default:
             return;
     }
 }
 
+void Poller::Impl::handleAck(const wire::Ack& ack) {
+    const Input input{
+        .kind = Input::Ack, .seqNo = ack.seqNo, .bytes = ack.payload.value_or(base::BytesView{})};
+    if (context.waiters.deliver(AckKey{ack.seqNo}, input)) {
+        context.contacts->addResponder(sender);
+    }
+}
+
+void Poller::Impl::handleGossip(wire::MessageType type, base::BytesView body) {
+    const bool isPlaintext = context.peerSecurity.respondsInPlaintext(sender);
+    if (isPlaintext && context.peerSecurity.isPlaintextRestricted()) {
+        return;
+    }
+    if (type == wire::MessageType::Dead) {
+        recordLeave(body);
+    }
+    // The local node must not receive plaintext that it would reject itself.
+    if (captureGossip && !(isPlaintext && context.security.verifyIncoming)) {
+        gossip.push_back({sender, type, base::toBytes(body)});
+    }
+    dispatch([&](Activity& activity) {
+        return activity.handleGossip(context.now(), sender, type, body);
+    });
+}
+
 void Poller::Impl::recordLeave(base::BytesView deadMessage) {
     const auto dead = wire::decodeDead(deadMessage, scratch);
     if (dead && dead->node == dead->from) {
-        context.pairing.handleLeave(now, dead->node);
+        context.pairing.handleLeave(context.now(), dead->node);
     }
 }
 
@@ -151,6 +165,7 @@ Poller::~Poller() = default;
 
 void Poller::submitCommand(base::Instant now, PollerCommandId id, PollerCommand command) {
     m_impl->submitCommand(now, id, std::move(command));
+    m_impl->context.waiters.runNotified();
 }
 
 const wire::Security& Poller::responseSecurity() const {
@@ -235,13 +250,13 @@ void Poller::datagram(base::Instant now, const base::Endpoint& from, base::Bytes
 
 void Poller::datagramFailed(base::Instant now, const base::Endpoint& to,
                             const io::NetworkError& error) {
-    m_impl->dispatch([&](Activity& activity) { return activity.handleSendError(now, to, error); });
+    m_impl->deliver(now, SendErrorKey(to), {.kind = Input::SendError, .error = &error});
 }
 
 void Poller::streamOpened(base::Instant now, io::ExchangeId id) {
-    m_impl->now = now;
+    m_impl->context.waiters.setTime(now);
     m_impl->chargeTcp(m_impl->wireBytesReceived, 1, 0);
-    m_impl->dispatch([&](Activity& activity) { return activity.handleStreamOpened(now, id); });
+    m_impl->deliver(now, id, {.kind = Input::Connected});
 }
 
 void Poller::streamAccepted(base::Instant, io::ExchangeId id, const base::Endpoint&) {
@@ -249,19 +264,18 @@ void Poller::streamAccepted(base::Instant, io::ExchangeId id, const base::Endpoi
 }
 
 void Poller::streamData(base::Instant now, io::ExchangeId id, base::BytesView bytes) {
-    m_impl->now = now;
+    m_impl->context.waiters.setTime(now);
     m_impl->bytesReceived += bytes.size();
     m_impl->chargeTcp(m_impl->wireBytesReceived, 0, bytes.size());
-    m_impl->dispatch([&](Activity& activity) { return activity.handleStreamData(now, id, bytes); });
+    m_impl->deliver(now, id, {.kind = Input::Data, .bytes = bytes});
 }
 
 void Poller::streamEnded(base::Instant now, io::ExchangeId id) {
-    m_impl->dispatch([&](Activity& activity) { return activity.handleStreamEnded(now, id); });
+    m_impl->deliver(now, id, {.kind = Input::Closed});
 }
 
 void Poller::streamFailed(base::Instant now, io::ExchangeId id, const io::NetworkError& error) {
-    m_impl->dispatch(
-        [&](Activity& activity) { return activity.handleStreamFailed(now, id, error); });
+    m_impl->deliver(now, id, {.kind = Input::Failed, .error = &error});
 }
 
 void Poller::resolved(base::Instant now, io::ResolveId id,
@@ -270,32 +284,29 @@ void Poller::resolved(base::Instant now, io::ResolveId id,
     for (const base::Endpoint& address : addresses) {
         m_impl->context.contacts->addSeed(address);
     }
-    m_impl->dispatch([&](Activity& activity) {
-        return activity.handleHostResolved(now, id, addresses, reason);
-    });
+    const io::NetworkError error{io::Failure::Other, reason};
+    m_impl->deliver(now, id, {.kind = Input::Resolved, .addresses = addresses, .error = &error});
 }
 
 void Poller::expire(base::Instant now) {
-    m_impl->now = now;
     for (const io::OpenStream& refused : m_impl->context.sender.takeRefusedStreams()) {
         streamFailed(now, refused.id,
                      {io::Failure::Other, io::ContactPolicy::describeRefusal(refused.to)});
     }
+    m_impl->context.waiters.expire(now);
     for (const auto& activity : m_impl->activities) {
         activity->expire(now);
     }
+    m_impl->context.waiters.runNotified();
 }
 
 std::optional<base::Instant> Poller::deadline() const {
     if (m_impl->context.sender.hasRefusedStreams()) {
-        return m_impl->now;
+        return m_impl->context.now();
     }
-    std::optional<base::Instant> first;
+    std::optional<base::Instant> first = m_impl->context.waiters.deadline();
     for (const auto& activity : m_impl->activities) {
-        const auto due = activity->deadline();
-        if (due && (!first || *due < *first)) {
-            first = due;
-        }
+        first = earlierOf(first, activity->deadline());
     }
     return first;
 }

@@ -9,7 +9,7 @@
 
 namespace swimscope::poller {
 
-/// Routes inputs to the activities. Register new activities in createActivities().
+/// Routes inputs to the activities and their tasks. Register new activities in createActivities().
 struct Poller::Impl final : wire::PacketSink {
     Impl(PollerOptions options, wire::Security security, std::uint64_t seed)
         : context(std::move(options), std::move(security), seed) {
@@ -22,10 +22,16 @@ struct Poller::Impl final : wire::PacketSink {
     void onMessage(wire::MessageType type, base::BytesView body) override;
     void onPacketFault(wire::PacketFault fault, const base::LocalizedText& reason,
                        base::BytesView bytes) override;
+    /// Returns true if the message was decoded, and otherwise reports it as rejected.
+    template <typename Message>
+    bool validate(wire::MessageType type, const base::Result<Message>& decoded);
+    void handleAck(const wire::Ack& ack);
+    void handleGossip(wire::MessageType type, base::BytesView body);
     /// Passes the message to the PairingPolicy if it announces a graceful leave.
     void recordLeave(base::BytesView deadMessage);
     void chargeUdp(std::uint64_t& counter, std::size_t payload);
     void chargeTcp(std::uint64_t& counter, std::size_t connections, std::size_t payload);
+    void deliver(base::Instant at, const InputKey& key, const Input& input);
     void reject(base::LocalizedText reason);
 
     template <typename Handler>
@@ -47,8 +53,7 @@ struct Poller::Impl final : wire::PacketSink {
     std::uint64_t wireBytesReceived = 0;
     bool captureGossip = false;
     std::vector<GossipMessage> gossip;
-    /// Time of the last input, and source address of the packet being decoded.
-    base::Instant now{};
+    /// Source address of the packet being decoded.
     base::Endpoint sender;
 };
 

@@ -1714,10 +1714,6 @@
             <translation>{0}；另有 {1} 个</translation>
         </message>
         <message>
-            <source>connection closed</source>
-            <translation>连接已关闭</translation>
-        </message>
-        <message>
             <source>the node returned an error: {0}</source>
             <translation>节点返回错误：{0}</translation>
         </message>

@@ -50,6 +50,8 @@ void FetchScheduler::cancelRound() {
             if (current->second.hasSlot) {
                 m_throttle.release();
             }
+            m_bufferedBytes -= current->second.bufferedBytes;
+            m_changed.erase(current->first);
             m_running.erase(current);
         }
     }
@@ -71,63 +73,28 @@ std::string FetchScheduler::responderName(const base::Endpoint& address) const {
     return found == m_responders.end() ? std::string() : found->second.name;
 }
 
-TcpRequest* FetchScheduler::findRequest(io::ExchangeId id) {
-    for (auto& [address, running] : m_running) {
-        if (TcpRequest* found = running.fetch->findRequest(id)) {
-            running.due = base::Instant::min();
-            return found;
-        }
-    }
-    return nullptr;
-}
-
-bool FetchScheduler::handleAck(base::Instant now, const wire::Ack& ack) {
-    const auto found = std::find_if(m_running.begin(), m_running.end(), [&](auto& entry) {
-        return entry.second.fetch->handleAck(now, ack);
-    });
-    if (found == m_running.end()) {
-        return false;
-    }
-    found->second.due = base::Instant::min();
-    return true;
-}
-
-bool FetchScheduler::handleSendError(const base::Endpoint& to, const io::NetworkError& error) {
-    const auto found = m_running.find(to);
-    if (found == m_running.end() || !found->second.fetch->handleSendError(to, error)) {
-        return false;
-    }
-    found->second.due = base::Instant::min();
-    return true;
-}
-
 void FetchScheduler::process(base::Instant now) {
-    for (auto next = m_running.begin(); next != m_running.end();) {
-        const auto current = next++;
-        ActiveFetch& running = current->second;
-        if (now < running.due) {
-            continue;
-        }
-        running.fetch->expire(now);
-        dispatchUpdates(now, running);
-        if (running.hasSlot && now >= running.fetch->idleDeadline()) {
-            running.hasSlot = false;
-            m_throttle.release();
-        }
-        if (running.fetch->isDone()) {
-            const ActiveFetch finished = std::move(running);
-            m_running.erase(current);
-            finish(now, finished);
-        } else {
-            running.due = nextDeadline(running);
-        }
+    for (const base::Endpoint& address : std::exchange(m_changed, {})) {
+        handleChange(now, address);
     }
+    enforceBufferLimit();
     startQueuedFetches(now);
 }
 
-base::Instant FetchScheduler::nextDeadline(const ActiveFetch& running) {
-    const base::Instant due = running.fetch->deadline();
-    return running.hasSlot ? std::min(due, running.fetch->idleDeadline()) : due;
+void FetchScheduler::handleChange(base::Instant now, const base::Endpoint& address) {
+    ActiveFetch& running = m_running.at(address);
+    m_bufferedBytes -= running.bufferedBytes;
+    running.bufferedBytes = running.fetch->bufferedBytes();
+    m_bufferedBytes += running.bufferedBytes;
+    dispatchUpdates(now, running);
+    if (running.hasSlot && running.fetch->isIdle()) {
+        running.hasSlot = false;
+        m_throttle.release();
+    }
+    if (running.fetch->isDone()) {
+        finish(now, running);
+        m_running.erase(address);
+    }
 }
 
 void FetchScheduler::dispatchUpdates(base::Instant now, ActiveFetch& running) {
@@ -185,7 +152,7 @@ void FetchScheduler::finish(base::Instant now, const ActiveFetch& finished) {
     if (m_responders.size() >= 2 * kMaxHosts && !m_responders.contains(address)) {
         m_responders.clear();
     }
-    m_responders[address] = finished.fetch->task().responder;
+    m_responders[address] = finished.fetch->responder();
 }
 
 /// Nodes that no member list reports as live are polled only to confirm that they are down. Those
@@ -254,9 +221,8 @@ void FetchScheduler::schedule(base::Instant now, Request request) {
             // A fetch from this node is still pending. Let the new poll round wait for its result
             // instead of starting a second fetch.
             busy.inRound = true;
-            busy.fetch->allowNewFailureReport(now);
+            busy.fetch->allowNewFailureReport();
             dispatchUpdates(now, busy);
-            busy.due = nextDeadline(busy);
         } else if (isRequired) {
             m_deferred.emplace(now + kBusyPause, std::move(request));
         }
@@ -267,8 +233,7 @@ void FetchScheduler::schedule(base::Instant now, Request request) {
     }
 }
 
-void FetchScheduler::omit(base::Instant now, const Request& request,
-                          const MemberFetch::FailureInfo& failure) {
+void FetchScheduler::omit(base::Instant now, const Request& request, const FetchFailure& failure) {
     m_listener.onFetchFailed(now, request, failure);
     if (request.commandId) {
         m_listener.onCommandFailed(now, *request.commandId, failure);
@@ -279,56 +244,40 @@ void FetchScheduler::omit(base::Instant now, const Request& request,
 
 void FetchScheduler::start(base::Instant now, Request request) {
     const base::Endpoint address = request.target.address;
-    MemberFetch::Task task;
-    task.address = address;
-    task.expectedName = m_listener.nameAtAddress(address);
-    task.presumedDown = request.presumedDown;
+    MemberFetch::Target target;
+    target.address = address;
+    target.expectedName = m_listener.nameAtAddress(address);
+    target.presumedDown = request.presumedDown;
     if (const auto known = m_responders.find(address); known != m_responders.end()) {
-        task.responder = known->second;
+        target.responder = known->second;
     }
-    if (task.responder.name.empty()) {
-        task.responder.name = request.target.name;
+    if (target.responder.name.empty()) {
+        target.responder.name = request.target.name;
     }
-    task.isOnDemand = request.commandId.has_value();
+    target.isOnDemand = request.commandId.has_value();
     m_throttle.acquire(now);
     ++m_context.fetches;
     ActiveFetch running;
     running.inRound = request.isInRound();
     running.request = std::move(request);
-    running.fetch = std::make_unique<MemberFetch>(now, m_context, m_identities, std::move(task));
-    running.due = nextDeadline(running);
+    const auto onChange = [this, address] {
+        m_changed.insert(address);
+        m_listener.onFetchChanged();
+    };
+    running.fetch =
+        std::make_unique<MemberFetch>(m_context, m_identities, std::move(target), onChange);
     m_running.emplace(address, std::move(running));
 }
 
-void FetchScheduler::enforceBufferLimit(base::Instant now) {
-    std::size_t total = 0;
-    ActiveFetch* longest = nullptr;
-    for (auto& [address, running] : m_running) {
-        total += running.fetch->bufferedBytes();
-        if (longest == nullptr ||
-            running.fetch->bufferedBytes() > longest->fetch->bufferedBytes()) {
-            longest = &running;
-        }
-    }
-    if (total > kMaxBufferedBytes) {
-        longest->fetch->finishWithPartialView(
-            now, base::phrase("aborted because pending responses exceed the buffer limit"));
-        longest->due = base::Instant::min();
+void FetchScheduler::enforceBufferLimit() {
+    if (m_bufferedBytes > kMaxBufferedBytes) {
+        const auto bytesOf = [](const auto& entry) { return entry.second.bufferedBytes; };
+        std::ranges::max_element(m_running, {}, bytesOf)->second.fetch->truncate();
     }
 }
 
 std::optional<base::Instant> FetchScheduler::deadline() const {
-    std::optional<base::Instant> first = m_nextSlot;
-    const auto consider = [&first](base::Instant when) {
-        first = first ? std::min(*first, when) : when;
-    };
-    for (const auto& [address, running] : m_running) {
-        consider(running.due);
-    }
-    if (!m_deferred.empty()) {
-        consider(m_deferred.begin()->first);
-    }
-    return first;
+    return m_deferred.empty() ? m_nextSlot : earlierOf(m_nextSlot, m_deferred.begin()->first);
 }
 
 }  // namespace swimscope::poller

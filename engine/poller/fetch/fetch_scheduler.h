@@ -2,7 +2,9 @@
 
 #include <deque>
 #include <map>
+#include <memory>
 #include <optional>
+#include <set>
 
 #include "engine/poller/fetch/identity_cache.h"
 #include "engine/poller/fetch/member_fetch.h"
@@ -33,6 +35,8 @@ public:
     class Listener {
     public:
         virtual ~Listener() = default;
+        /// Called from a task when a fetch has progressed. Must schedule a call of process().
+        virtual void onFetchChanged() = 0;
         /// Returns the name of the node listed at `address`, or an empty string.
         virtual std::string nameAtAddress(const base::Endpoint& address) const = 0;
         /// Called with a fetched member list. A push/pull response does not name its sender, so the
@@ -42,14 +46,14 @@ public:
                                       const MemberViewRef& view) = 0;
         /// Called when a fetch fails or stalls. A response may still follow.
         virtual void onFetchFailed(base::Instant now, const Request& request,
-                                   const MemberFetch::FailureInfo& failure) = 0;
+                                   const FetchFailure& failure) = 0;
         /// Called when a fetch that belongs to the poll round has failed and the follow-up pings to
         /// the node are done. The round then stops waiting for the node.
         virtual void onRoundFetchFailed(base::Instant now, const Request& request,
-                                        const MemberFetch::FailureInfo& failure) = 0;
+                                        const FetchFailure& failure) = 0;
         /// Called when the fetch for a FetchMembers command has finally failed.
         virtual void onCommandFailed(base::Instant now, PollerCommandId request,
-                                     const MemberFetch::FailureInfo& failure) = 0;
+                                     const FetchFailure& failure) = 0;
     };
 
     FetchScheduler(PollerContext& context, Listener& listener)
@@ -67,15 +71,7 @@ public:
     /// Returns the name of the node that last responded at `address`, or an empty string.
     std::string responderName(const base::Endpoint& address) const;
 
-    /// Returns the request that uses stream `id`, or null. Call process() after passing input to
-    /// the request.
-    TcpRequest* findRequest(io::ExchangeId id);
-    bool handleAck(base::Instant now, const wire::Ack& ack);
-    bool handleSendError(const base::Endpoint& to, const io::NetworkError& error);
-    /// Truncates the largest incomplete response if the total exceeds kMaxBufferedBytes. Call after
-    /// receiving data.
-    void enforceBufferLimit(base::Instant now);
-    /// Runs due timers, passes results to the listener and starts queued fetches.
+    /// Passes results to the listener and starts queued fetches.
     void process(base::Instant now);
     std::optional<base::Instant> deadline() const;
 
@@ -86,19 +82,20 @@ private:
         /// True if the poll round is waiting for this fetch.
         bool inRound = false;
         bool hasSlot = true;
-        /// Next time at which the fetch needs processing. Reset to Instant::min() when input
-        /// arrives.
-        base::Instant due = base::Instant::min();
+        /// The share of this fetch in `m_bufferedBytes`.
+        std::size_t bufferedBytes = 0;
     };
 
-    static base::Instant nextDeadline(const ActiveFetch& running);
+    void handleChange(base::Instant now, const base::Endpoint& address);
     void dispatchUpdates(base::Instant now, ActiveFetch& running);
     void finish(base::Instant now, const ActiveFetch& running);
+    /// Truncates the largest incomplete response if the total exceeds kMaxBufferedBytes.
+    void enforceBufferLimit();
     bool hasEligibleFetch() const;
     void startQueuedFetches(base::Instant now);
     void schedule(base::Instant now, Request request);
     /// Completes a request with `failure` without contacting the node.
-    void omit(base::Instant now, const Request& request, const MemberFetch::FailureInfo& failure);
+    void omit(base::Instant now, const Request& request, const FetchFailure& failure);
     void start(base::Instant now, Request request);
 
     PollerContext& m_context;
@@ -106,6 +103,9 @@ private:
     IdentityCache m_identities;
     Throttle m_throttle;
     std::map<base::Endpoint, ActiveFetch> m_running;
+    /// Addresses of the fetches that have progressed since process().
+    std::set<base::Endpoint> m_changed;
+    std::size_t m_bufferedBytes = 0;
     std::map<base::Endpoint, ResponderHistory> m_responders;
     /// Fetches waiting for a free concurrency slot. Fetches that only recheck dead, left or reaped
     /// nodes have the lowest priority.

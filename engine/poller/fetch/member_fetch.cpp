@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "engine/base/format.h"
+#include "engine/poller/fetch/name_search.h"
 #include "engine/poller/known_members.h"
 
 namespace swimscope::poller {
@@ -14,27 +15,25 @@ using namespace std::chrono_literals;
 
 /// Timeouts for an unresponsive node, measured from its last activity.
 struct Timeouts {
-    /// UDP pings start after `udpPingAfter`, and at most `pings` are sent. If the node accepts
-    /// connections, a TCP ping is sent after `tcpPingAfter`.
-    base::Duration udpPingAfter;
+    /// Delay before the presence check, and its maximum number of UDP pings.
+    base::Duration pingAfter;
     unsigned pings;
-    base::Duration tcpPingAfter;
     /// Delay before a failure is reported.
     base::Duration reportAfter;
     /// Connect timeout. The OS needs three seconds to detect that a host is absent from the local
     /// link.
     base::Duration connectTimeout;
 };
-constexpr Timeouts kDefaultTimeouts{1s, 2, 1s, 3s, base::Duration::max()};
-constexpr Timeouts kShortTimeouts{500ms, 1, 500ms, 1s, 4s};
+constexpr Timeouts kDefaultTimeouts{1s, 2, 3s, base::Duration::max()};
+constexpr Timeouts kShortTimeouts{500ms, 1, 1s, 4s};
 /// A fetch without activity for this long releases its concurrency slot.
 constexpr base::Duration kIdleTimeout = 500ms;
 /// Maximum time that a fetched member list is withheld while pings identify its sender, which a
 /// push/pull response does not name. After that, the list is reported without a name.
 constexpr base::Duration kNameSearchWait = 1s;
 
-const Timeouts& selectTimeouts(const MemberFetch::Task& task) {
-    return task.presumedDown ? kShortTimeouts : kDefaultTimeouts;
+const Timeouts& selectTimeouts(const MemberFetch::Target& target) {
+    return target.presumedDown ? kShortTimeouts : kDefaultTimeouts;
 }
 
 /// Returns the name of the live node that `view` lists at the polled address. If there are several,
@@ -75,323 +74,238 @@ void restrictToKnownMembers(MemberView& view, const KnownMembers& known) {
     }
 }
 
-MemberFetch::FailureInfo makeTimeoutFailure(const TcpRequest& request, base::Duration waited) {
-    if (request.isConnectionAccepted()) {
-        return MemberFetch::FailureInfo{
-            FetchError::Unresponsive,
-            base::phrase("connected, but no response within {0}", base::formatDuration(waited))};
-    }
-    return MemberFetch::FailureInfo{
-        FetchError::TimedOut,
-        base::phrase("connection timed out after {0}", base::formatDuration(waited))};
-}
-
 }  // namespace
 
-MemberFetch::MemberFetch(base::Instant now, PollerContext& context, IdentityCache& identities,
-                         Task task)
-    : m_context(context), m_identities(identities), m_task(std::move(task)), m_requestedAt(now) {
-    ResponderHistory& responder = m_task.responder;
+MemberFetch::MemberFetch(PollerContext& context, IdentityCache& identities, Target target,
+                         std::function<void()> onChange)
+    : m_context(context),
+      m_identities(identities),
+      m_target(std::move(target)),
+      m_onChange(std::move(onChange)) {
+    m_task = run();
+}
+
+io::Task<> MemberFetch::run() {
+    ResponderHistory& responder = m_target.responder;
     if (responder.name.empty()) {
-        responder.name = m_task.expectedName;
+        responder.name = m_target.expectedName;
     }
+
+    std::string nameBefore;
     // A node with another key would log an error for the ping too.
-    if (responder.name.empty() || responder.isStable() ||
-        context.keyBackoff.contains(m_task.address)) {
-        startFetch(now);
-    } else {
-        dial(now);
-    }
-    checkTimeouts(now);
-}
-
-void MemberFetch::dial(base::Instant now) {
-    const base::Duration timeout =
-        std::min(m_context.options.streamTimeout, selectTimeouts(m_task).connectTimeout);
-    const base::Duration left = timeout - (now - m_requestedAt);
-    const std::string& name = m_task.responder.name;
-    if (m_step == Step::VerifyingName) {
-        m_ping = std::make_unique<StreamPing>(now, m_context, m_task.address, name, left);
-    } else {
-        m_request = std::make_unique<PushPullRequest>(now, m_context, m_identities, m_task.address,
-                                                      name, left, m_task.isOnDemand);
-    }
-}
-
-TcpRequest* MemberFetch::findRequest(io::ExchangeId id) {
-    if (m_ping && m_ping->stream() == id) {
-        return m_ping.get();
-    }
-    if (m_request && m_request->stream() == id) {
-        return m_request.get();
-    }
-    if (StreamPing* ping = m_search ? m_search->findPing(id) : nullptr) {
-        return ping;
-    }
-    return m_check ? m_check->findPing(id) : nullptr;
-}
-
-bool MemberFetch::handleAck(base::Instant now, const wire::Ack& ack) {
-    if (!m_check || !m_check->handleAck(now, ack)) {
-        return false;
-    }
-    // The node acked a UDP ping while the TCP connection is still not established. The host is up,
-    // so the SYN was probably lost. Reconnect instead of waiting for the kernel's exponential
-    // backoff.
-    if (isWaiting() && !pendingRequest().isConnectionAccepted()) {
-        dial(now);
-    }
-    return true;
-}
-
-bool MemberFetch::handleSendError(const base::Endpoint& to, const io::NetworkError& error) {
-    return m_check && m_check->handleSendError(to, error);
-}
-
-void MemberFetch::expire(base::Instant now) {
-    if (m_ping) {
-        m_ping->expire(now);
-    }
-    if (m_request) {
-        m_request->expire(now);
-    }
-    if (m_search) {
-        m_search->expire(now);
-    }
-    advance(now);
-    if (m_check) {
-        m_check->expire(now);
-    }
-}
-
-MemberFetch::Updates MemberFetch::takeUpdates() {
-    Updates updates = std::exchange(m_updates, {});
-    if (m_check && (m_failure || !isWaiting())) {
-        updates.pings = m_check->takeResults();
-    }
-    return updates;
-}
-
-void MemberFetch::advance(base::Instant now) {
-    if (m_ping && m_ping->isDone()) {
-        handleNamePingDone(now);
-    }
-    if (m_request && m_request->isDone()) {
-        handleFetchDone(now);
-    }
-    if (m_search && m_search->isDone()) {
-        handleNameSearchDone();
-    }
-    if (m_search && !m_viewEmitted && now >= m_search->view().receivedAt + kNameSearchWait) {
-        m_viewEmitted = true;
-        m_updates.view = std::make_shared<const MemberView>(m_search->view());
-    }
-    if (isWaiting()) {
-        checkTimeouts(now);
-    }
-}
-
-void MemberFetch::handleNamePingDone(base::Instant now) {
-    const std::unique_ptr<StreamPing> ping = std::move(m_ping);
-    if (const auto& refusal = ping->connectionError()) {
-        fail(now,
-             {toFetchError(refusal->kind), base::phrase("cannot connect: {0}", refusal->reason)},
-             /*accepted=*/false);
-        return;
-    }
-    if (ping->timedOut()) {
-        fail(now, makeTimeoutFailure(*ping, m_context.options.streamTimeout),
-             ping->isConnectionAccepted());
-        return;
-    }
-    m_nameBefore = ping->rtt() ? ping->name() : std::string();
-    startFetch(now);
-}
-
-void MemberFetch::startFetch(base::Instant now) {
-    m_step = Step::Fetching;
-    m_requestedAt = now;
-    dial(now);
-}
-
-void MemberFetch::handleFetchDone(base::Instant now) {
-    const std::unique_ptr<PushPullRequest> request = std::move(m_request);
-    if (request->canRetryWithOtherKey() && !m_hasRetriedKey) {
-        m_hasRetriedKey = true;
-        startFetch(now);
-        return;
-    }
-    if (!request->view()) {
-        if (!tryOtherTransport(now, *request)) {
-            fail(now,
-                 m_firstFailure.value_or(
-                     FailureInfo{request->errorKind(), request->failureReason()}),
-                 request->isConnectionAccepted());
+    if (!responder.name.empty() && !responder.isStable() &&
+        !m_context.keyBackoff.contains(m_target.address)) {
+        const TcpPingResult ping = co_await dial().ping();
+        if (ping.dialError) {
+            fail(makeDialFailure(*ping.dialError));
+            co_return;
         }
-        return;
+        if (ping.hasTimedOut) {
+            fail(m_request->makeTimeoutFailure(m_context.options.streamTimeout));
+            co_return;
+        }
+        if (ping.rtt) {
+            nameBefore = responder.name;
+        }
     }
-    m_task.responder.closesOnBothTransports = false;
-    MemberView& view = *request->view();
-    view.expectedName = nameAtAddress(view, m_task.expectedName);
+
+    PushPullResult result = co_await pullWithAnyTransport();
+    if (!result.view) {
+        fail(std::move(result.failure));
+        co_return;
+    }
+    endRequest();
+    responder.closesOnBothTransports = false;
+
+    MemberView& view = *result.view;
+    view.expectedName = nameAtAddress(view, m_target.expectedName);
     if (!view.encrypted && m_context.peerSecurity.isPlaintextRestricted()) {
         restrictToKnownMembers(view, m_context.knownMembers);
         if (!view.find(view.expectedName) ||
             !m_context.canTrustPlaintext(view.address, view.expectedName)) {
-            fail(now,
-                 {FetchError::InvalidResponse,
+            fail({FetchError::InvalidResponse,
                   base::phrase("plaintext response ignored, because no encrypted member "
-                               "list has this node alive")},
-                 /*accepted=*/false);
-            return;
+                               "list has this node alive")});
+            co_return;
         }
     }
-    m_step = Step::Identifying;
-    m_search = std::make_unique<NameSearch>(now, m_context, std::move(view), m_task.responder,
-                                            m_nameBefore);
+
+    const io::Task<> earlyReport = reportUnnamedViewLater(view);
+    co_await identifySender(m_context, view, responder, nameBefore);
+    if (!m_hasView || !view.observer.empty()) {
+        reportView(std::move(view));
+    }
+    m_onChange();
 }
 
-/// If the peer closed the connection without sending data, it may expect the other TCP framing,
-/// either memberlist's standard one or that of dskit (Loki, Mimir). Retries once with that framing,
-/// unless an earlier fetch found that the peer rejects both.
-bool MemberFetch::tryOtherTransport(base::Instant now, const PushPullRequest& request) {
-    if (m_context.options.tcpOnly) {
-        return false;
+/// A peer that closes the connection without data may expect the other TCP framing: memberlist's or
+/// that of dskit (Loki, Mimir). Tries that framing, unless the peer has rejected both before.
+io::Task<PushPullResult> MemberFetch::pullWithAnyTransport() {
+    PushPullResult first = co_await pullWithAnyKey();
+    const bool wasClosed = m_request->isConnected() && first.failure.kind == FetchError::Closed;
+    if (!wasClosed || m_context.options.tcpOnly || m_target.responder.closesOnBothTransports) {
+        co_return first;
     }
-    const bool closed = request.isConnectionAccepted() && request.errorKind() == FetchError::Closed;
-    if (!m_firstFailure && (!closed || m_task.responder.closesOnBothTransports)) {
-        return false;
+
+    const bool wasTcpOnly = m_request->isTcpOnly();
+    m_context.knownMembers.setTcpOnly(m_target.address, !wasTcpOnly);
+    PushPullResult second = co_await pullWithAnyKey();
+    if (second.view) {
+        co_return second;
     }
-    m_context.knownMembers.setTcpOnly(m_task.address, !request.isTcpOnly());
-    if (m_firstFailure) {
-        m_task.responder.closesOnBothTransports = true;
-        return false;
-    }
-    m_firstFailure = {request.errorKind(), request.failureReason()};
-    startFetch(now);
-    return true;
+    m_context.knownMembers.setTcpOnly(m_target.address, wasTcpOnly);
+    m_target.responder.closesOnBothTransports = true;
+    co_return first;
 }
 
-void MemberFetch::handleNameSearchDone() {
-    MemberView view = std::exchange(m_search, nullptr)->takeResult(m_task.responder);
-    if (!m_viewEmitted || !view.observer.empty()) {
-        m_viewEmitted = true;
-        m_updates.view = std::make_shared<const MemberView>(std::move(view));
+io::Task<PushPullResult> MemberFetch::pullWithAnyKey() {
+    PushPullResult result = co_await dial().pushPull(m_identities, m_target.isOnDemand);
+    if (result.canRetryWithOtherKey) {
+        result = co_await dial().pushPull(m_identities, m_target.isOnDemand);
     }
-    m_step = Step::Done;
+    co_return result;
 }
 
-const TcpRequest& MemberFetch::pendingRequest() const {
-    return m_ping ? static_cast<const TcpRequest&>(*m_ping) : *m_request;
+TcpRequest& MemberFetch::dial() {
+    const auto handleProgress = [this] {
+        m_watchdog = watchRequest();
+        m_onChange();
+    };
+    const base::Duration timeout =
+        std::min(m_context.options.streamTimeout, selectTimeouts(m_target).connectTimeout);
+    m_request.emplace(m_context, m_target.address, m_target.responder.name, timeout,
+                      handleProgress);
+    handleProgress();
+    return *m_request;
 }
 
-base::Instant MemberFetch::lastActivity() const {
-    return std::max(m_requestedAt, pendingRequest().lastReceivedAt());
+void MemberFetch::endRequest() {
+    m_watchdog = {};
+    m_request.reset();
+    m_onChange();
 }
 
-base::Instant MemberFetch::idleDeadline() const {
-    if (isWaiting()) {
-        return lastActivity() + kIdleTimeout;
-    }
-    return m_step == Step::Done || m_viewEmitted ? base::Instant::min() : base::Instant::max();
-}
+io::Task<> MemberFetch::watchRequest() {
+    const Timeouts& timeouts = selectTimeouts(m_target);
+    const base::Instant since = m_request->lastActivity();
 
-void MemberFetch::checkTimeouts(base::Instant now) {
-    const Timeouts& timeouts = selectTimeouts(m_task);
-    const base::Duration silent = now - lastActivity();
-    if (!m_check && silent >= timeouts.udpPingAfter) {
-        startPresenceCheck(now);
-    }
-    const bool canStartTcpPing =
-        m_check && !m_check->hasTcpPing() && pendingRequest().isConnectionAccepted();
-    if (canStartTcpPing && silent >= timeouts.tcpPingAfter) {
-        m_check->startTcpPing(now);
-    }
-    if (!m_failure && silent >= timeouts.reportAfter) {
-        if (bufferedBytes() > 0) {
-            reportFailure(FailureInfo{FetchError::Truncated,
-                                      base::phrase("response stalled (no data for {0})",
-                                                   base::formatDuration(timeouts.reportAfter))});
-        } else {
-            reportFailure(makeTimeoutFailure(pendingRequest(), timeouts.reportAfter));
-        }
-    }
-}
+    co_await m_context.waiters.sleepUntil(since + kIdleTimeout);
+    m_hasStalled = true;
+    m_onChange();
 
-base::Instant MemberFetch::deadline() const {
-    base::Instant due = base::Instant::max();
-    const auto consider = [&due](base::Instant when) { due = std::min(due, when); };
-    if (m_check && !m_check->isDone()) {
-        consider(*m_check->deadline());
-    }
-    if (m_search) {
-        consider(m_search->deadline());
-        consider(m_viewEmitted ? due : m_search->view().receivedAt + kNameSearchWait);
-    }
-    if (!isWaiting()) {
-        return due;
-    }
-    const Timeouts& timeouts = selectTimeouts(m_task);
-    const base::Instant lastActive = lastActivity();
-    consider(pendingRequest().deadline());
-    if (!m_check) {
-        consider(lastActive + timeouts.udpPingAfter);
-    } else if (!m_check->hasTcpPing() && pendingRequest().isConnectionAccepted()) {
-        consider(lastActive + timeouts.tcpPingAfter);
-    }
-    if (!m_failure) {
-        consider(lastActive + timeouts.reportAfter);
-    }
-    return due;
-}
+    co_await m_context.waiters.sleepUntil(since + timeouts.pingAfter);
+    checkPresence(m_request->isConnected());
 
-void MemberFetch::allowNewFailureReport(base::Instant now) {
+    co_await m_context.waiters.sleepUntil(since + timeouts.reportAfter);
     if (m_failure) {
-        m_failure.reset();
-        if (m_check && m_check->isDone()) {
-            m_check.reset();
+        co_return;
+    }
+    if (bufferedBytes() > 0) {
+        reportFailure(
+            {FetchError::Truncated, base::phrase("response stalled (no data for {0})",
+                                                 base::formatDuration(timeouts.reportAfter))});
+    } else {
+        reportFailure(m_request->makeTimeoutFailure(timeouts.reportAfter));
+    }
+}
+
+void MemberFetch::allowNewFailureReport() {
+    if (!m_failure) {
+        return;
+    }
+    m_failure.reset();
+    if (!isCheckingPresence()) {
+        m_udpPing = {};
+        m_tcpPing = {};
+    }
+    m_watchdog = watchRequest();
+}
+
+io::Task<> MemberFetch::reportUnnamedViewLater(const MemberView& view) {
+    co_await m_context.waiters.sleepUntil(view.receivedAt + kNameSearchWait);
+    reportView(view);
+}
+
+void MemberFetch::checkPresence(bool acceptsConnections) {
+    if (!m_udpPing.hasStarted() && !m_context.knownMembers.isTcpOnly(m_target.address)) {
+        m_udpPing = pingOverUdp();
+    }
+    if (!m_tcpPing.hasStarted() && acceptsConnections) {
+        m_tcpPing = pingOverTcp();
+    }
+}
+
+io::Task<> MemberFetch::pingOverUdp() {
+    PingCompleted result{m_target.responder.name, m_target.address, std::nullopt, {}};
+    Inbox inbox(m_context.waiters);
+    inbox.expect(SendErrorKey(result.address));
+    Input reply;
+    for (unsigned i = 0; i < selectTimeouts(m_target).pings && reply.kind == Input::Timeout; ++i) {
+        m_context.sendPing(inbox, result.address, result.node);
+        reply = co_await inbox.receive(m_context.now() + m_context.options.pingTimeout);
+    }
+
+    if (reply.kind == Input::SendError) {
+        result.failure = reply.error->kind;
+    } else if (reply.kind == Input::Ack) {
+        result.rtt = reply.elapsed;
+        result.payload = base::toBytes(reply.bytes);
+        // The host is up, so the SYN was probably lost. Skip the kernel's exponential backoff.
+        if (m_request && !m_request->isConnected()) {
+            m_request->redial();
         }
-        checkTimeouts(now);
     }
-}
-
-void MemberFetch::finishWithPartialView(base::Instant now, const base::LocalizedText& reason) {
-    if (m_request) {
-        m_request->finishWithPartialView(now, reason);
-        advance(now);
+    // The node may have turned out to be TCP-only meanwhile. A missing ack then means nothing.
+    if (!m_context.knownMembers.isTcpOnly(result.address)) {
+        m_updates.pings.push_back(std::move(result));
     }
+    m_onChange();
 }
 
-void MemberFetch::startPresenceCheck(base::Instant now) {
-    m_check = std::make_unique<PresenceCheck>(now, m_context, m_task.address, m_task.responder.name,
-                                              selectTimeouts(m_task).pings);
+io::Task<> MemberFetch::pingOverTcp() {
+    PingCompleted result{m_target.responder.name, m_target.address, std::nullopt, {}};
+    TcpRequest request(m_context, result.address, result.node, 2 * m_context.options.pingTimeout);
+    const TcpPingResult ping = co_await request.ping();
+    result.viaTcp = true;
+    result.rtt = ping.rtt;
+    if (ping.dialError) {
+        result.failure = ping.dialError->kind;
+    }
+    m_updates.pings.push_back(std::move(result));
+    m_onChange();
 }
 
-void MemberFetch::reportFailure(FailureInfo failure) {
+MemberFetch::Updates MemberFetch::takeUpdates() {
+    if (isWaiting() && !m_failure) {
+        return {};
+    }
+    return std::exchange(m_updates, {});
+}
+
+void MemberFetch::reportView(MemberView view) {
+    m_hasView = true;
+    m_updates.view = std::make_shared<const MemberView>(std::move(view));
+    m_onChange();
+}
+
+void MemberFetch::reportFailure(FetchFailure failure) {
     if (!m_failure || m_failure->kind != failure.kind) {
         m_updates.failure = failure;
     }
     m_failure = std::move(failure);
+    m_onChange();
 }
 
-void MemberFetch::fail(base::Instant now, FailureInfo failure, bool accepted) {
-    m_step = Step::Done;
-    // The flag records that the peer closed the connection with both the standard and the dskit
-    // framing, so that later fetches try only one. Any other failure suggests that the program at
-    // this address has stopped or changed. In that case, clear the flag so that both are tried
-    // again.
-    bool& closesOnBothTransports = m_task.responder.closesOnBothTransports;
+void MemberFetch::fail(FetchFailure failure) {
+    const bool wasConnected = m_request && m_request->isConnected();
+    endRequest();
+    // Any other failure suggests that the program has changed, so both transports are tried again.
     if (failure.kind != FetchError::Closed) {
-        closesOnBothTransports = false;
+        m_target.responder.closesOnBothTransports = false;
     }
-    // After a failed fetch, ping the node to test whether it is still running. Skip this on a key
-    // mismatch, because the node could not decrypt the pings either.
+    // A node with another key could not decrypt the pings either.
     if (failure.kind != FetchError::KeyMismatch) {
-        if (!m_check) {
-            startPresenceCheck(now);
-        }
-        if (accepted && !m_check->hasTcpPing()) {
-            m_check->startTcpPing(now);
-        }
+        checkPresence(wasConnected);
     }
     reportFailure(std::move(failure));
 }

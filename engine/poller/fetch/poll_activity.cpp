@@ -31,6 +31,25 @@ const ViewRow* findOwnRow(const MemberView& view) {
     return hasOneScope && !view.partial ? view.find(view.expectedName) : nullptr;
 }
 
+using HostAddresses = base::Result<std::vector<base::Endpoint>>;
+
+/// Returns 1 to kMaxAddressesPerName addresses. The driver enforces the timeout.
+io::Task<HostAddresses> resolveHost(PollerContext& context, const base::Seed& seed) {
+    Inbox inbox(context.waiters);
+    inbox.expect(context.sender.resolve(seed.host, seed.port));
+    const Input lookup = co_await inbox.receive();
+    const auto usable =
+        lookup.addresses.first(std::min(lookup.addresses.size(), kMaxAddressesPerName));
+    if (!usable.empty()) {
+        co_return std::vector<base::Endpoint>(usable.begin(), usable.end());
+    }
+    const base::LocalizedText& reason = lookup.error->reason;
+    base::Error error;
+    error.text = reason.empty() ? base::phrase("the host name did not resolve to an address")
+                                : base::phrase("DNS lookup failed: {0}", reason);
+    co_return error;
+}
+
 }  // namespace
 
 PollProgress PollActivity::ActivePoll::progress(base::Instant now, const KnownMembers& knownMembers,
@@ -51,14 +70,8 @@ bool PollActivity::handleCommand(base::Instant now, PollerCommandId id,
         begin(now, id, *pollCommand);
     } else if (const auto* members = std::get_if<PollMembers>(&command)) {
         begin(now, id, *members);
-    } else if (const auto* seek = std::get_if<AddFormerMember>(&command)) {
-        m_former.add(now, *seek);
-        if (context().knownMembers.canPoll(seek->address)) {
-            m_scheduler.add({{seek->address, seek->name}, std::nullopt, /*presumedDown=*/true});
-        }
-        context().completeCommand(id, /*ok=*/true,
-                                  base::phrase("Polling {0} at its last known address, {1}",
-                                               seek->name, seek->address.toString()));
+    } else if (const auto* former = std::get_if<AddFormerMember>(&command)) {
+        begin(now, id, *former);
     } else {
         return false;
     }
@@ -80,8 +93,19 @@ void PollActivity::begin(PollerCommandId id, const FetchMembers& fetch) {
         tryNextAddress(id);
         return;
     }
-    const auto lookup = context().sender.resolve(seed->host, seed->port);
-    m_lookups.emplace(lookup, Lookup{id, fetch.address, seed->name});
+    m_requestLookups.add(resolveRequest(id, *seed));
+}
+
+io::Task<> PollActivity::resolveRequest(PollerCommandId id, base::Seed host) {
+    const HostAddresses addresses = co_await resolveHost(context(), host);
+    Request& request = m_requests.at(id);
+    if (addresses) {
+        request.addresses.assign(addresses->begin(), addresses->end());
+    } else {
+        request.reason = addresses.error();
+    }
+    tryNextAddress(id);
+    m_advance.request();
 }
 
 void PollActivity::begin(base::Instant now, PollerCommandId id, const PollMembers& command) {
@@ -104,6 +128,16 @@ void PollActivity::begin(base::Instant now, PollerCommandId id, const PollMember
         }
     }
     context().completeCommand(id, /*ok=*/true, base::phrase("Polls queued"));
+}
+
+void PollActivity::begin(base::Instant now, PollerCommandId id, const AddFormerMember& member) {
+    m_former.add(now, member);
+    if (context().knownMembers.canPoll(member.address)) {
+        m_scheduler.add({{member.address, member.name}, std::nullopt, /*presumedDown=*/true});
+    }
+    context().completeCommand(id, /*ok=*/true,
+                              base::phrase("Polling {0} at its last known address, {1}",
+                                           member.name, member.address.toString()));
 }
 
 void PollActivity::tryNextAddress(PollerCommandId id) {
@@ -147,7 +181,7 @@ void PollActivity::endPoll(const base::Phrase& reason) {
     if (!m_poll) {
         return;
     }
-    std::erase_if(m_lookups, [](const auto& entry) { return !entry.second.request; });
+    m_seedLookups.cancel();
     m_scheduler.cancelRound();
     const std::uint64_t rounds = m_poll->rounds - (m_poll->round ? 1 : 0);
     context().completeCommand(m_poll->id, m_poll->hadResponse,
@@ -211,9 +245,7 @@ void PollActivity::addSeed(const std::string& text) {
         }
         addSeed(target);
     } else {
-        ++m_poll->lookups;
-        const auto lookup = context().sender.resolve(seed->host, seed->port);
-        m_lookups.emplace(lookup, Lookup{std::nullopt, text, seed->name});
+        m_seedLookups.add(resolveSeed(text, *seed));
     }
 }
 
@@ -227,91 +259,19 @@ void PollActivity::addSeed(const PollTarget& target) {
     }
 }
 
-bool PollActivity::handleHostResolved(base::Instant now, io::ResolveId id,
-                                      std::span<const base::Endpoint> addresses,
-                                      const base::LocalizedText& reason) {
-    const auto found = m_lookups.find(id);
-    if (found == m_lookups.end()) {
-        return false;
-    }
-    const Lookup lookup = std::move(found->second);
-    m_lookups.erase(found);
-    const auto usable = addresses.first(std::min(addresses.size(), kMaxAddressesPerName));
-    const base::LocalizedText noAddress =
-        reason.empty() ? base::phrase("the host name did not resolve to an address")
-                       : base::phrase("DNS lookup failed: {0}", reason);
-    if (lookup.request) {
-        Request& request = m_requests.at(*lookup.request);
-        request.addresses.assign(usable.begin(), usable.end());
-        request.reason = noAddress;
-        tryNextAddress(*lookup.request);
+io::Task<> PollActivity::resolveSeed(std::string text, base::Seed seed) {
+    ++m_poll->lookups;
+    const HostAddresses addresses = co_await resolveHost(context(), seed);
+    --m_poll->lookups;
+    if (addresses) {
+        for (const base::Endpoint& address : *addresses) {
+            addSeed(PollTarget{address, seed.name});
+        }
     } else {
-        --m_poll->lookups;
-        for (const base::Endpoint& address : usable) {
-            addSeed(PollTarget{address, lookup.name});
-        }
-        if (usable.empty()) {
-            m_poll->round->addUnusable(lookup.text, noAddress);
-            m_poll->unresolvedSeeds.push_back(base::phrase("{0}: {1}", lookup.text, noAddress));
-        }
+        m_poll->round->addUnusable(text, addresses.error());
+        m_poll->unresolvedSeeds.push_back(base::phrase("{0}: {1}", text, addresses.error()));
     }
-    advance(now);
-    return true;
-}
-
-bool PollActivity::handleAck(base::Instant now, const base::Endpoint&, const wire::Ack& ack) {
-    const bool handled = m_scheduler.handleAck(now, ack);
-    if (handled) {
-        advance(now);
-    }
-    return handled;
-}
-
-bool PollActivity::handleSendError(base::Instant now, const base::Endpoint& to,
-                                   const io::NetworkError& error) {
-    const bool handled = m_scheduler.handleSendError(to, error);
-    if (handled) {
-        advance(now);
-    }
-    return handled;
-}
-
-bool PollActivity::handleStreamOpened(base::Instant now, io::ExchangeId id) {
-    TcpRequest* request = m_scheduler.findRequest(id);
-    if (request != nullptr) {
-        request->handleStreamOpened(now);
-        advance(now);
-    }
-    return request != nullptr;
-}
-
-bool PollActivity::handleStreamData(base::Instant now, io::ExchangeId id, base::BytesView bytes) {
-    TcpRequest* request = m_scheduler.findRequest(id);
-    if (request != nullptr) {
-        request->handleStreamData(now, bytes);
-        m_scheduler.enforceBufferLimit(now);
-        advance(now);
-    }
-    return request != nullptr;
-}
-
-bool PollActivity::handleStreamEnded(base::Instant now, io::ExchangeId id) {
-    TcpRequest* request = m_scheduler.findRequest(id);
-    if (request != nullptr) {
-        request->handleStreamEnded(now);
-        advance(now);
-    }
-    return request != nullptr;
-}
-
-bool PollActivity::handleStreamFailed(base::Instant now, io::ExchangeId id,
-                                      const io::NetworkError& error) {
-    TcpRequest* request = m_scheduler.findRequest(id);
-    if (request != nullptr) {
-        request->handleStreamFailed(now, error);
-        advance(now);
-    }
-    return request != nullptr;
+    m_advance.request();
 }
 
 void PollActivity::expire(base::Instant now) {
@@ -329,11 +289,7 @@ std::optional<base::Instant> PollActivity::deadline() const {
     if (const auto pairingDue = context().pairing.deadline()) {
         return pairingDue;
     }
-    const auto due = m_scheduler.deadline();
-    if (!m_poll || !m_poll->nextRound) {
-        return due;
-    }
-    return due ? std::min(*due, *m_poll->nextRound) : *m_poll->nextRound;
+    return earlierOf(m_scheduler.deadline(), m_poll ? m_poll->nextRound : std::nullopt);
 }
 
 /// Starts all fetches that can run now and ends the round if it is complete.
@@ -520,7 +476,7 @@ void PollActivity::onFetchSucceeded(base::Instant now, const FetchScheduler::Req
 }
 
 void PollActivity::onFetchFailed(base::Instant now, const FetchScheduler::Request& request,
-                                 const MemberFetch::FailureInfo& failure) {
+                                 const FetchFailure& failure) {
     if (m_scheduler.isFallback(request)) {
         return;
     }
@@ -545,7 +501,7 @@ void PollActivity::onFetchFailed(base::Instant now, const FetchScheduler::Reques
 }
 
 void PollActivity::onRoundFetchFailed(base::Instant now, const FetchScheduler::Request& request,
-                                      const MemberFetch::FailureInfo& failure) {
+                                      const FetchFailure& failure) {
     if (m_poll && m_poll->round) {
         m_poll->round->recordFailure(request.target, failure.reason);
         emitProgress(now);
@@ -553,7 +509,7 @@ void PollActivity::onRoundFetchFailed(base::Instant now, const FetchScheduler::R
 }
 
 void PollActivity::onCommandFailed(base::Instant, PollerCommandId request,
-                                   const MemberFetch::FailureInfo& failure) {
+                                   const FetchFailure& failure) {
     m_requests.at(request).reason = failure.reason;
     tryNextAddress(request);
 }

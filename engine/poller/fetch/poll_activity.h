@@ -4,9 +4,9 @@
 #include <map>
 #include <memory>
 #include <optional>
-#include <span>
 #include <string>
 
+#include "engine/base/seed.h"
 #include "engine/poller/activity.h"
 #include "engine/poller/fetch/fetch_scheduler.h"
 #include "engine/poller/fetch/former_members.h"
@@ -27,17 +27,6 @@ public:
     bool handleCommand(base::Instant now, PollerCommandId id,
                        const PollerCommand& command) override;
     void stop(base::Instant now) override;
-    bool handleAck(base::Instant now, const base::Endpoint& from, const wire::Ack& ack) override;
-    bool handleSendError(base::Instant now, const base::Endpoint& to,
-                         const io::NetworkError& error) override;
-    bool handleStreamOpened(base::Instant now, io::ExchangeId id) override;
-    bool handleStreamData(base::Instant now, io::ExchangeId id, base::BytesView bytes) override;
-    bool handleStreamEnded(base::Instant now, io::ExchangeId id) override;
-    bool handleStreamFailed(base::Instant now, io::ExchangeId id,
-                            const io::NetworkError& error) override;
-    bool handleHostResolved(base::Instant now, io::ResolveId id,
-                            std::span<const base::Endpoint> addresses,
-                            const base::LocalizedText& reason) override;
     void expire(base::Instant now) override;
     std::optional<base::Instant> deadline() const override;
 
@@ -76,28 +65,26 @@ private:
         PollProgress progress(base::Instant now, const KnownMembers& knownMembers,
                               const PollSampler& sampler) const;
     };
-    /// A pending DNS lookup for a FetchMembers command or a seed.
-    struct Lookup {
-        std::optional<PollerCommandId> request;
-        std::string text;
-        std::string name;
-    };
 
     /// See AddFormerMember::isGuess.
     bool isWrongGuess(const FetchScheduler::Request& request, const MemberView& view) const;
+    void onFetchChanged() override { m_advance.request(); }
     std::string nameAtAddress(const base::Endpoint& address) const override;
     void onFetchSucceeded(base::Instant now, const FetchScheduler::Request& request,
                           const MemberViewRef& view) override;
     void onFetchFailed(base::Instant now, const FetchScheduler::Request& request,
-                       const MemberFetch::FailureInfo& failure) override;
+                       const FetchFailure& failure) override;
     void onRoundFetchFailed(base::Instant now, const FetchScheduler::Request& request,
-                            const MemberFetch::FailureInfo& failure) override;
+                            const FetchFailure& failure) override;
     void onCommandFailed(base::Instant now, PollerCommandId request,
-                         const MemberFetch::FailureInfo& failure) override;
+                         const FetchFailure& failure) override;
 
     void begin(PollerCommandId id, const FetchMembers& fetch);
     void begin(base::Instant now, PollerCommandId id, const PollCluster& pollCommand);
     void begin(base::Instant now, PollerCommandId id, const PollMembers& command);
+    void begin(base::Instant now, PollerCommandId id, const AddFormerMember& member);
+    io::Task<> resolveRequest(PollerCommandId id, base::Seed host);
+    io::Task<> resolveSeed(std::string text, base::Seed seed);
     void tryNextAddress(PollerCommandId id);
     void endPoll(const base::Phrase& reason);
     void startRound(base::Instant now);
@@ -113,11 +100,13 @@ private:
     FetchScheduler m_scheduler;
     PollSampler m_sampler;
     FormerMembers m_former;
-    std::map<io::ResolveId, Lookup> m_lookups;
     std::map<PollerCommandId, Request> m_requests;
     std::optional<ActivePoll> m_poll;
     /// True from StopPolling until the next PollCluster. PollMembers then has no effect.
     bool m_isStopped = false;
+    io::DeferredCall m_advance{context().waiters, [this](base::Instant now) { advance(now); }};
+    io::TaskGroup m_requestLookups;
+    io::TaskGroup m_seedLookups;
 };
 
 }  // namespace swimscope::poller

@@ -1,114 +1,96 @@
 #pragma once
 
+#include <functional>
+#include <optional>
 #include <string_view>
 
-#include "engine/base/address.h"
-#include "engine/base/bytes.h"
-#include "engine/base/time.h"
-#include "engine/io/exchange_id.h"
-#include "engine/io/failure.h"
-#include "engine/poller/activity.h"
+#include "engine/poller/connection.h"
+#include "engine/poller/fetch/fetch_response.h"
 #include "engine/wire/stream_codec.h"
 
 namespace swimscope::poller {
 
-/// Base class for one request on an outbound TCP connection. The destructor closes the connection.
+struct FetchFailure {
+    FetchError kind = FetchError::Other;
+    base::LocalizedText reason;
+};
+
+struct TcpPingResult {
+    /// Time from the ping to the ack, or nullopt if no ack arrived.
+    std::optional<base::Duration> rtt;
+    /// Set if the connection could not be established.
+    std::optional<io::NetworkError> dialError;
+    /// True if the peer neither responded nor closed the connection in time.
+    bool hasTimedOut = false;
+    /// True if the peer replied with a push/pull. Pings cannot identify such a peer.
+    bool ignoresNames = false;
+};
+
+struct PushPullResult {
+    /// The member list, without the name of its sender. If unset, `failure` gives the reason.
+    std::optional<MemberView> view;
+    FetchFailure failure;
+    /// True if the node rejected the encryption, and a new request would use another key or
+    /// plaintext.
+    bool canRetryWithOtherKey = false;
+};
+
+FetchFailure makeDialFailure(const io::NetworkError& error);
+
+/// One memberlist request on its own TCP connection. Call either ping() or pushPull(), once and
+/// directly after the constructor. Other tasks may use the remaining functions meanwhile.
 class TcpRequest {
 public:
-    /// Starts connecting immediately, with `timeout` as the connect timeout. `name` is the expected
-    /// node name.
-    TcpRequest(PollerContext& context, const base::Endpoint& at, std::string_view name,
-               base::Duration timeout)
-        : m_context(context),
-          m_address(at),
-          m_stream(context.sender.open(at, timeout, name)),
-          m_tcpOnly(context.knownMembers.isTcpOnly(at)) {}
-    virtual ~TcpRequest() { close(); }
-    TcpRequest(const TcpRequest&) = delete;
-    TcpRequest& operator=(const TcpRequest&) = delete;
+    /// Dials `address`. `node` is the expected node name, if known. `onProgress` is called when the
+    /// connection is established and when a part of the response arrives.
+    TcpRequest(
+        PollerContext& context, const base::Endpoint& address, std::string_view node,
+        base::Duration timeout, std::function<void()> onProgress = [] {});
+    ~TcpRequest();
 
-    io::ExchangeId stream() const { return m_stream; }
-    /// Returns true if the peer accepted the connection.
-    bool isConnectionAccepted() const { return m_accepted; }
-    bool isDone() const { return m_done; }
-    /// Returns true if the request uses dskit's TCP transport.
-    bool isTcpOnly() const { return m_tcpOnly; }
-    /// Returns the time at which data last arrived, or Instant::min() if none has.
-    base::Instant lastReceivedAt() const { return m_lastReceivedAt; }
+    /// Pings the expected node. Any other node closes the connection (protocol.md 2.4). The timeout
+    /// covers the whole request.
+    io::Task<TcpPingResult> ping();
+    /// Sends an empty push/pull (protocol.md 6.5). The timeout covers connecting, and
+    /// PollerOptions::streamTimeout the response. For `isOnDemand`, see ViewBudget::canKeepState().
+    io::Task<PushPullResult> pushPull(IdentityCache& identities, bool isOnDemand);
 
-    void handleStreamOpened(base::Instant now) {
-        if (m_accepted || m_done) {
-            return;
-        }
-        m_accepted = true;
-        if (m_tcpOnly) {
-            m_context.sender.sendDskitStreamType(m_stream);
-        }
-        m_context.sender.sendLabel(m_stream);
-        sendRequest(now);
-    }
-    void handleStreamData(base::Instant now, base::BytesView bytes) {
-        if (m_accepted && !m_done) {
-            m_lastReceivedAt = now;
-            read(now, bytes);
-        }
-    }
-    virtual void handleStreamEnded(base::Instant now) = 0;
-    /// Handles a connection failure.
-    void handleStreamFailed(base::Instant now, const io::NetworkError& error) {
-        m_open = false;
-        handleError(now, error);
-    }
-    virtual void expire(base::Instant now) = 0;
-    virtual base::Instant deadline() const = 0;
+    bool isConnected() const { return m_isConnected; }
+    /// Returns true if the request uses dskit's transport.
+    bool isTcpOnly() const { return m_isTcpOnly; }
+    /// Returns the time of the last data or, without any, of the start of the request.
+    base::Instant lastActivity() const { return m_lastActivity; }
+    std::size_t bufferedBytes() const { return m_decoder ? m_decoder->bytesReceived() : 0; }
+    /// Returns the failure for a peer that has sent nothing for `waited`.
+    FetchFailure makeTimeoutFailure(base::Duration waited) const;
 
-protected:
-    /// Sends the request. Called once the connection is established.
-    virtual void sendRequest(base::Instant now) = 0;
-    virtual void read(base::Instant now, base::BytesView bytes) = 0;
-    virtual void handleError(base::Instant now, const io::NetworkError& error) = 0;
-
-    PollerContext& context() { return m_context; }
-    const PollerContext& context() const { return m_context; }
-    const base::Endpoint& address() const { return m_address; }
-    const wire::Security& requestSecurity() const {
-        return m_context.peerSecurity.forRequests(m_address);
-    }
-    /// Records the encryption of a complete response. Returns true if the node rejected the
-    /// request's encryption and another configured setting may work.
-    bool recordEncryption(const wire::StreamDecoder& response) {
-        m_context.contacts->addResponder(m_address);
-        return m_context.peerSecurity.handleResponse(
-            m_address, response.keyIndex(), std::holds_alternative<wire::Err>(response.message()));
-    }
-    /// Delays later polls if `response` expanded by more than kMaxFreeCompressionRatio.
-    void chargeDecompression(const wire::StreamDecoder& response) {
-        const std::size_t cost = response.decompressionBufferSize() / kMaxFreeCompressionRatio;
-        if (cost > response.bytesReceived()) {
-            m_context.budget.chargeTcp(m_lastReceivedAt, cost - response.bytesReceived());
-        }
-    }
-    void finish() {
-        m_done = true;
-        close();
-    }
+    /// See Connection::redial().
+    void redial() { m_connection.redial(); }
+    /// Ends the request with the data received so far, because kMaxBufferedBytes is exceeded.
+    void truncate() { m_connection.interrupt(); }
 
 private:
-    void close() {
-        if (m_open) {
-            m_open = false;
-            m_context.sender.close(m_stream);
-        }
-    }
+    using Progress = wire::StreamDecoder::Progress;
+
+    /// Waits for the connection and sends the stream's headers.
+    io::Task<Input> connect(base::Instant deadline);
+    /// Reads until the decoder has finished or the connection has ended. Returns the last input.
+    io::Task<Input> readResponse(wire::StreamDecoder::NodeParsing parsing, base::Instant deadline);
+    /// Records the encryption of a complete response; see PeerSecurity::handleResponse().
+    bool recordEncryption();
+    /// Returns the reason why a response that ended with `last` is not a complete push/pull.
+    std::optional<FetchFailure> findFailure(const Input& last, base::Instant deadline) const;
+    MemberView makeView(FetchResponse response, base::Instant requestedAt) const;
 
     PollerContext& m_context;
-    base::Endpoint m_address;
-    io::ExchangeId m_stream;
-    bool m_tcpOnly;
-    bool m_open = true;
-    bool m_accepted = false;
-    bool m_done = false;
-    base::Instant m_lastReceivedAt = base::Instant::min();
+    Connection m_connection;
+    base::Duration m_timeout;
+    std::function<void()> m_onProgress;
+    bool m_isTcpOnly;
+    bool m_isConnected = false;
+    base::Instant m_lastActivity;
+    std::optional<wire::StreamDecoder> m_decoder;
+    Progress m_progress = Progress::NeedMore;
 };
 
 }  // namespace swimscope::poller

@@ -92,7 +92,7 @@ std::optional<GossipReceived> decodeGossip(wire::MessageType type, base::BytesVi
 bool GossipSampler::handleCommand(base::Instant now, PollerCommandId id,
                                   const PollerCommand& command) {
     if (const auto* ping = std::get_if<PingMember>(&command)) {
-        pingOnce(now, id, ping->name);
+        m_singlePings.add(pingOnce(id, ping->name));
         return true;
     }
     const auto* request = std::get_if<SampleGossip>(&command);
@@ -130,7 +130,7 @@ void GossipSampler::stop(base::Instant) {
         context().completeCommand(*m_id, /*ok=*/true, base::phrase("Gossip sampling stopped"));
     }
     m_id.reset();
-    m_sent.clear();
+    m_samples.cancel();
     m_missed.clear();
     m_retryQueue.clear();
     context().priorityTargets.clear();
@@ -184,59 +184,53 @@ void GossipSampler::recordMiss(const std::string& name) {
     }
 }
 
-void GossipSampler::pingOnce(base::Instant now, PollerCommandId id, const std::string& name) {
+io::Task<> GossipSampler::pingOnce(PollerCommandId id, std::string name) {
+    const auto fail = [&](const base::Phrase& text) {
+        context().completeCommand(id, /*ok=*/false, text);
+    };
     const KnownMember* member = context().knownMembers.find(name);
-    const std::uint32_t seqNo = context().sender.nextSeqNo();
     if (member == nullptr) {
-        context().completeCommand(id, /*ok=*/false,
-                                  base::phrase("Cannot ping {0}: no node has this name", name));
-    } else if (!context().knownMembers.canPing(member->address())) {
-        context().completeCommand(
-            id, /*ok=*/false,
-            base::phrase("Cannot ping {0}: the node is TCP-only or excluded from pings", name));
-    } else if (!m_requested.add(seqNo, now + context().options.pingTimeout, {id, name, now})) {
-        context().completeCommand(
-            id, /*ok=*/false,
-            base::phrase("Cannot ping {0}: earlier probes are still pending", name));
-    } else {
-        ++context().pings;
-        context().sender.sendPing(member->address(), seqNo, name);
+        fail(base::phrase("Cannot ping {0}: no node has this name", name));
+        co_return;
     }
+    if (!context().knownMembers.canPing(member->address())) {
+        fail(base::phrase("Cannot ping {0}: the node is TCP-only or excluded from pings", name));
+        co_return;
+    }
+    if (m_singlePings.size() >= kMaxPendingAcks) {
+        fail(base::phrase("Cannot ping {0}: earlier probes are still pending", name));
+        co_return;
+    }
+
+    Inbox inbox(context().waiters);
+    context().sendPing(inbox, member->address(), name);
+    const Input reply = co_await inbox.receive(context().now() + context().options.pingTimeout);
+    if (reply.kind == Input::Timeout) {
+        fail(base::phrase("No response from {0}", name));
+        co_return;
+    }
+    const auto rtt = base::formatDuration(reply.elapsed, base::DurationStyle::Milliseconds);
+    context().completeCommand(id, /*ok=*/true, base::phrase("Ack from {0} (RTT {1})", name, rtt));
 }
 
-void GossipSampler::pingNext(base::Instant now) {
-    const KnownMember* next = nextTarget(now);
-    if (next == nullptr) {
-        return;
+io::Task<> GossipSampler::sample(std::string name, base::Endpoint address) {
+    PingCompleted result{name, address, std::nullopt, {}};
+    Inbox inbox(context().waiters);
+    context().sendPing(inbox, address, name);
+    Input reply = co_await inbox.receive(context().now() + context().options.pingTimeout);
+    if (reply.kind == Input::Timeout) {
+        recordMiss(name);
+        m_symptomEnd = context().now() + kSymptomTime;
+        context().emitEvent(result);
+        result.isLate = true;
+        reply = co_await inbox.receive(context().now() + kLateAckTime);
     }
-    const std::uint32_t seqNo = context().sender.nextSeqNo();
-    if (m_sent.add(seqNo, now + context().options.pingTimeout,
-                   {std::string(next->name()), next->address(), now, seqNo})) {
-        ++context().pings;
-        context().sender.sendPing(next->address(), seqNo, next->name());
+    if (reply.kind == Input::Ack) {
+        m_missed.erase(name);
+        result.rtt = reply.elapsed;
+        result.payload = base::toBytes(reply.bytes);
+        context().emitEvent(std::move(result));
     }
-}
-
-bool GossipSampler::handleAck(base::Instant now, const base::Endpoint&, const wire::Ack& ack) {
-    if (const auto ping = m_requested.take(ack.seqNo)) {
-        context().completeCommand(
-            ping->id, /*ok=*/true,
-            base::phrase(
-                "Ack from {0} (RTT {1})", ping->name,
-                base::formatDuration(now - ping->time, base::DurationStyle::Milliseconds)));
-        return true;
-    }
-    auto sent = m_sent.take(ack.seqNo);
-    if (!sent) {
-        return false;
-    }
-    m_missed.erase(sent->name);
-    const base::Duration rtt = now - sent->time;
-    PingCompleted result{std::move(sent->name), sent->to, rtt,
-                         base::toBytes(ack.payload.value_or(base::BytesView{}))};
-    result.isLate = sent->hasTimedOut;
-    context().emitEvent(std::move(result));
-    return true;
 }
 
 bool GossipSampler::handleGossip(base::Instant, const base::Endpoint& from, wire::MessageType type,
@@ -263,42 +257,28 @@ bool GossipSampler::handleGossip(base::Instant, const base::Endpoint& from, wire
 }
 
 void GossipSampler::expire(base::Instant now) {
-    while (const auto ping = m_requested.takeDue(now)) {
-        context().completeCommand(ping->id, /*ok=*/false,
-                                  base::phrase("No response from {0}", ping->name));
+    const auto due = deadline();
+    if (!due || now < *due) {
+        return;
     }
-    while (auto lost = m_sent.takeDue(now)) {
-        if (lost->hasTimedOut) {
-            continue;
-        }
-        lost->hasTimedOut = true;
-        m_sent.add(lost->seqNo, now + kLateAckTime, *lost);
-        recordMiss(lost->name);
-        m_symptomEnd = now + kSymptomTime;
-        context().emitEvent(PingCompleted{std::move(lost->name), lost->to, std::nullopt, {}});
+    const KnownMember* target = nextTarget(now);
+    if (target && m_samples.size() < kMaxPendingAcks) {
+        m_samples.add(sample(std::string(target->name()), target->address()));
     }
-    if (hasTargets() && now >= std::max(m_next, context().budget.availableAt())) {
-        pingNext(now);
-        const base::Duration interval =
-            m_id ? m_interval : intervalForRate(context().options.samplesPerSecond);
-        // Skip missed intervals to avoid a burst after a suspend.
-        m_next = std::max(m_next + interval, now);
-        if (m_next == now) {
-            m_next = now + interval;
-        }
+    const base::Duration interval =
+        m_id ? m_interval : intervalForRate(context().options.samplesPerSecond);
+    m_next += interval;
+    // Skip missed intervals to avoid a burst after a suspend.
+    if (m_next <= now) {
+        m_next = now + interval;
     }
 }
 
 std::optional<base::Instant> GossipSampler::deadline() const {
-    std::optional<base::Instant> lost = m_sent.deadline();
-    if (const auto requested = m_requested.deadline()) {
-        lost = std::min(*requested, lost.value_or(*requested));
-    }
     if (!hasTargets()) {
-        return lost;
+        return std::nullopt;
     }
-    const base::Instant next = std::max(m_next, context().budget.availableAt());
-    return lost ? std::min(*lost, next) : next;
+    return std::max(m_next, context().budget.availableAt());
 }
 
 }  // namespace swimscope::poller

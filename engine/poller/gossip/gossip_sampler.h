@@ -9,7 +9,6 @@
 
 #include "engine/poller/activity.h"
 #include "engine/poller/gossip/gossip_deduplicator.h"
-#include "engine/poller/pending_acks.h"
 
 namespace swimscope::poller {
 
@@ -25,29 +24,14 @@ public:
     bool handleCommand(base::Instant now, PollerCommandId id,
                        const PollerCommand& command) override;
     void stop(base::Instant now) override;
-    bool handleAck(base::Instant now, const base::Endpoint& from, const wire::Ack& ack) override;
     bool handleGossip(base::Instant now, const base::Endpoint& from, wire::MessageType type,
                       base::BytesView body) override;
     void expire(base::Instant now) override;
     std::optional<base::Instant> deadline() const override;
 
 private:
-    struct SentPing {
-        std::string name;
-        base::Endpoint to;
-        base::Instant time{};
-        std::uint32_t seqNo = 0;
-        bool hasTimedOut = false;
-    };
-
-    struct RequestedPing {
-        PollerCommandId id = 0;
-        std::string name;
-        base::Instant time{};
-    };
-
-    void pingOnce(base::Instant now, PollerCommandId id, const std::string& name);
-    void pingNext(base::Instant now);
+    io::Task<> pingOnce(PollerCommandId id, std::string name);
+    io::Task<> sample(std::string name, base::Endpoint address);
     const KnownMember* nextTarget(base::Instant now);
     bool hasTargets() const { return m_id || !context().priorityTargets.empty(); }
     void recordMiss(const std::string& name);
@@ -66,9 +50,9 @@ private:
     std::map<std::string, std::uint32_t> m_missed;
     std::deque<std::string> m_retryQueue;
     bool m_lastWasRetry = false;
-    PendingAcks<SentPing> m_sent;
-    PendingAcks<RequestedPing> m_requested;
     GossipDeduplicator m_deduplicator;
+    io::TaskGroup m_samples;
+    io::TaskGroup m_singlePings;
 };
 
 /// Decodes a gossip message, leaving the sender fields unset. On failure, returns nullopt and sets

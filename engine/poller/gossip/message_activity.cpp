@@ -1,9 +1,7 @@
 #include "engine/poller/gossip/message_activity.h"
 
-#include <algorithm>
-#include <utility>
-
 #include "engine/base/format.h"
+#include "engine/poller/connection.h"
 
 namespace swimscope::poller {
 
@@ -16,25 +14,80 @@ constexpr base::Duration kSendErrorDelay = std::chrono::milliseconds(1);
 
 }  // namespace
 
-bool MessageActivity::handleCommand(base::Instant now, PollerCommandId id,
+bool MessageActivity::handleCommand(base::Instant, PollerCommandId id,
                                     const PollerCommand& command) {
     const auto* message = std::get_if<SendMessage>(&command);
     if (message == nullptr) {
         return false;
     }
-    const auto transfer = m_transfers.insert(m_transfers.end(), {id, *message, now});
     if (const auto refusal = findRefusal(message->address)) {
-        fail(transfer, *refusal);
+        fail(id, *message, *refusal);
     } else if (message->isReliable) {
-        transfer->deadline += kReliableMessageTimeout;
-        transfer->stream =
-            context().sender.open(message->address, kReliableMessageTimeout, message->node);
+        m_transfers.add(sendOverTcp(id, *message));
     } else {
-        transfer->deadline += kSendErrorDelay;
-        context().exemptBytes += message->payload.size();
-        context().sender.sendUserPacket(message->address, message->payload);
+        m_transfers.add(sendOverUdp(id, *message));
     }
     return true;
+}
+
+io::Task<> MessageActivity::sendOverUdp(PollerCommandId id, SendMessage message) {
+    Inbox inbox(context().waiters);
+    inbox.expect(SendErrorKey(message.address));
+    context().exemptBytes += message.payload.size();
+    context().sender.sendUserPacket(message.address, message.payload);
+    const Input input = co_await inbox.receive(context().now() + kSendErrorDelay);
+    if (input.kind == Input::SendError) {
+        fail(id, message, input.error->reason);
+        co_return;
+    }
+    context().completeCommand(id, /*ok=*/true,
+                              base::phrase("Sent to {0} (UDP, {1} B, unacknowledged)", message.node,
+                                           message.payload.size()));
+}
+
+io::Task<> MessageActivity::sendOverTcp(PollerCommandId id, SendMessage message) {
+    const auto timeout = base::formatDuration(kReliableMessageTimeout);
+    Connection connection(context(), message.address, message.node, kReliableMessageTimeout);
+    const base::Instant end = connection.dialDeadline();
+    Input input = co_await connection.receive(end);
+    if (input.kind == Input::Failed) {
+        fail(id, message, input.error->reason);
+        co_return;
+    }
+    if (input.kind != Input::Connected) {
+        fail(id, message, base::phrase("no response within {0}", timeout));
+        co_return;
+    }
+    // A poll may have changed the node's encryption setting since the command.
+    if (const auto refusal = findRefusal(message.address)) {
+        fail(id, message, *refusal);
+        co_return;
+    }
+
+    const std::size_t size = message.payload.size();
+    context().exemptBytes += size;
+    context().sender.sendLabel(connection.id());
+    context().sender.sendUserStream(connection.id(), message.payload,
+                                    context().peerSecurity.forRequests(message.address));
+
+    input = co_await connection.receive(end);
+    if (input.kind == Input::Closed) {
+        context().completeCommand(
+            id, /*ok=*/true,
+            base::phrase("Sent to the address of {0} (TCP, {1} B, unacknowledged)", message.node,
+                         size));
+    } else if (input.kind == Input::Failed) {
+        fail(id, message, input.error->reason);
+    } else if (input.kind == Input::Data) {
+        fail(id, message, base::phrase("the node returned an error. Check its key and its log."));
+    } else {
+        const base::Phrase text = base::phrase(
+            "Timeout after {2}: {0} did not close the connection and "
+            "may not have read the message (TCP, {1} B)",
+            message.node, size, timeout);
+        context().emitEvent(
+            PollerResult{id, /*final=*/true, /*ok=*/false, text, /*isCloseTimeout=*/true});
+    }
 }
 
 std::optional<base::Phrase> MessageActivity::findRefusal(const base::Endpoint& to) const {
@@ -50,115 +103,10 @@ std::optional<base::Phrase> MessageActivity::findRefusal(const base::Endpoint& t
     return std::nullopt;
 }
 
-bool MessageActivity::handleSendError(base::Instant, const base::Endpoint& to,
-                                      const io::NetworkError& error) {
-    const auto transfer = std::ranges::find_if(m_transfers, [&to](const Transfer& each) {
-        return !each.message.isReliable && each.message.address == to;
-    });
-    if (transfer == m_transfers.end()) {
-        return false;
-    }
-    fail(transfer, error.reason);
-    return true;
-}
-
-bool MessageActivity::handleStreamOpened(base::Instant, io::ExchangeId stream) {
-    const auto transfer = find(stream);
-    if (transfer == m_transfers.end()) {
-        return false;
-    }
-    const SendMessage& message = transfer->message;
-    // A poll may have changed the node's encryption setting since the command.
-    if (const auto refusal = findRefusal(message.address)) {
-        fail(transfer, *refusal);
-    } else if (!transfer->isConnected) {
-        transfer->isConnected = true;
-        context().exemptBytes += message.payload.size();
-        context().sender.sendLabel(stream);
-        context().sender.sendUserStream(stream, message.payload,
-                                        context().peerSecurity.forRequests(message.address));
-    }
-    return true;
-}
-
-bool MessageActivity::handleStreamData(base::Instant, io::ExchangeId stream, base::BytesView) {
-    const auto transfer = find(stream);
-    if (transfer == m_transfers.end()) {
-        return false;
-    }
-    fail(transfer, base::phrase("the node returned an error. Check its key and its log."));
-    return true;
-}
-
-bool MessageActivity::handleStreamEnded(base::Instant, io::ExchangeId stream) {
-    const auto transfer = find(stream);
-    if (transfer == m_transfers.end()) {
-        return false;
-    }
-    finish(transfer, transfer->isConnected,
-           base::phrase("Sent to the address of {0} (TCP, {1} B, unacknowledged)",
-                        transfer->message.node, transfer->message.payload.size()));
-    return true;
-}
-
-bool MessageActivity::handleStreamFailed(base::Instant, io::ExchangeId stream,
-                                         const io::NetworkError& error) {
-    const auto transfer = find(stream);
-    if (transfer == m_transfers.end()) {
-        return false;
-    }
-    transfer->stream.reset();
-    fail(transfer, error.reason);
-    return true;
-}
-
-void MessageActivity::expire(base::Instant now) {
-    for (auto next = m_transfers.begin(); next != m_transfers.end();) {
-        const auto transfer = next++;
-        if (now < transfer->deadline) {
-            continue;
-        }
-        const SendMessage& message = transfer->message;
-        const auto timeout = base::formatDuration(kReliableMessageTimeout);
-        if (!message.isReliable) {
-            finish(transfer, /*ok=*/true,
-                   base::phrase("Sent to {0} (UDP, {1} B, unacknowledged)", message.node,
-                                message.payload.size()));
-        } else if (transfer->isConnected) {
-            transfer->isCloseTimeout = true;
-            finish(transfer, /*ok=*/false,
-                   base::phrase("Timeout after {2}: {0} did not close the connection and "
-                                "may not have read the message (TCP, {1} B)",
-                                message.node, message.payload.size(), timeout));
-        } else {
-            fail(transfer, base::phrase("no response within {0}", timeout));
-        }
-    }
-}
-
-std::optional<base::Instant> MessageActivity::deadline() const {
-    if (m_transfers.empty()) {
-        return std::nullopt;
-    }
-    return std::ranges::min_element(m_transfers, {}, &Transfer::deadline)->deadline;
-}
-
-MessageActivity::Iterator MessageActivity::find(io::ExchangeId stream) {
-    return std::ranges::find(m_transfers, std::optional(stream), &Transfer::stream);
-}
-
-void MessageActivity::fail(Iterator transfer, const base::LocalizedText& reason) {
-    finish(transfer, /*ok=*/false,
-           base::phrase("Cannot send to {0}: {1}", transfer->message.node, reason));
-}
-
-void MessageActivity::finish(Iterator transfer, bool ok, base::Phrase text) {
-    if (transfer->stream) {
-        context().sender.close(*transfer->stream);
-    }
-    context().emitEvent(
-        PollerResult{transfer->id, /*final=*/true, ok, std::move(text), transfer->isCloseTimeout});
-    m_transfers.erase(transfer);
+void MessageActivity::fail(PollerCommandId id, const SendMessage& message,
+                           const base::LocalizedText& reason) {
+    context().completeCommand(id, /*ok=*/false,
+                              base::phrase("Cannot send to {0}: {1}", message.node, reason));
 }
 
 }  // namespace swimscope::poller

@@ -1,6 +1,6 @@
 #pragma once
 
-#include <list>
+#include <optional>
 
 #include "engine/poller/activity.h"
 
@@ -16,35 +16,15 @@ public:
                        const PollerCommand& command) override;
     /// Does nothing, because a pause or a mode change must not abort a message.
     void stop(base::Instant) override {}
-    bool handleSendError(base::Instant now, const base::Endpoint& to,
-                         const io::NetworkError& error) override;
-    bool handleStreamOpened(base::Instant now, io::ExchangeId stream) override;
-    bool handleStreamData(base::Instant now, io::ExchangeId stream, base::BytesView bytes) override;
-    bool handleStreamEnded(base::Instant now, io::ExchangeId stream) override;
-    bool handleStreamFailed(base::Instant now, io::ExchangeId stream,
-                            const io::NetworkError& error) override;
-    void expire(base::Instant now) override;
-    std::optional<base::Instant> deadline() const override;
 
 private:
-    struct Transfer {
-        PollerCommandId id = 0;
-        SendMessage message;
-        base::Instant deadline;
-        /// Empty for UDP, and after the connection has failed.
-        std::optional<io::ExchangeId> stream = {};
-        bool isConnected = false;
-        bool isCloseTimeout = false;
-    };
-    using Iterator = std::list<Transfer>::iterator;
-
-    Iterator find(io::ExchangeId stream);
+    io::Task<> sendOverUdp(PollerCommandId id, SendMessage message);
+    io::Task<> sendOverTcp(PollerCommandId id, SendMessage message);
     /// Returns the reason why no message may be sent to `to`, if there is one.
     std::optional<base::Phrase> findRefusal(const base::Endpoint& to) const;
-    void fail(Iterator transfer, const base::LocalizedText& reason);
-    void finish(Iterator transfer, bool ok, base::Phrase text);
+    void fail(PollerCommandId id, const SendMessage& message, const base::LocalizedText& reason);
 
-    std::list<Transfer> m_transfers;
+    io::TaskGroup m_transfers;
 };
 
 }  // namespace swimscope::poller

@@ -24,85 +24,84 @@ constexpr base::Duration kTrialTimeout = 2s;
 /// Time to wait for the second ack of a trial. It also limits the rate of the trials.
 constexpr base::Duration kSecondAckWait = 200ms;
 
+enum class SizeResult : std::uint8_t { Acked, TooLarge, NoResponse };
+
+/// `packetSize` includes the IP and UDP headers. Returns the sequence number.
+std::uint32_t sendPaddedPing(PollerContext& context, Inbox& inbox, const SendPaddedPings& target,
+                             std::size_t packetSize) {
+    const std::size_t overhead = target.address.ip.isV4() ? kIpv4Overhead : kIpv6Overhead;
+    const std::uint32_t seqNo = context.sender.nextSeqNo();
+    inbox.expect(AckKey{seqNo});
+    ++context.pings;
+    context.sender.sendPaddedPing(target.address, seqNo, target.node,
+                                  std::max(packetSize, overhead) - overhead);
+    return seqNo;
+}
+
+/// Repeats trials until a ping of `size` bytes is acked or has been lost `maxLosses` times.
+io::Task<SizeResult> testSize(PollerContext& context, const SendPaddedPings& target,
+                              std::size_t size, int maxLosses, std::size_t controlSize = 0) {
+    int losses = 0;
+    int silentTrials = 0;
+    while (losses < maxLosses && silentTrials < kMaxSilentTrials) {
+        // The padded ping goes first, so that a rate limit drops the control ping instead.
+        Inbox inbox(context.waiters);
+        const std::uint32_t padded = sendPaddedPing(context, inbox, target, size);
+        sendPaddedPing(context, inbox, target, controlSize);
+
+        base::Instant end = context.now() + kTrialTimeout;
+        const Input first = co_await inbox.receive(end);
+        if (first.kind == Input::Timeout) {
+            ++silentTrials;
+            continue;
+        }
+        end = std::min(end, context.now() + kSecondAckWait);
+        const Input second = co_await inbox.receive(end);
+        co_await context.waiters.sleepUntil(end);
+        if (first.seqNo == padded || second.seqNo == padded) {
+            co_return SizeResult::Acked;
+        }
+        silentTrials = 0;
+        ++losses;
+    }
+    co_return losses == maxLosses ? SizeResult::TooLarge : SizeResult::NoResponse;
+}
+
 }  // namespace
 
-PacketSizeSearch::PacketSizeSearch(base::Instant now, PollerContext& context,
-                                   const SendPaddedPings& command)
-    : m_context(context), m_result{command.node, command.address}, m_next(now) {}
+io::Task<PaddedPingsCompleted> searchPacketSize(PollerContext& context,
+                                                const base::Endpoint& address,
+                                                const std::string& node) {
+    const SendPaddedPings target{node, address};
+    PaddedPingsCompleted search{node, address};
 
-bool PacketSizeSearch::handleAck(base::Instant now, std::uint32_t seqNo) {
-    if (!m_trial || (seqNo != m_trial->paddedSeqNo && seqNo != m_trial->controlSeqNo)) {
-        return false;
+    SizeResult result = co_await testSize(context, target, kLargestPacket, kLossesPerSize);
+    if (result == SizeResult::Acked) {
+        search.result = PaddedPingsCompleted::Result::NoLimit;
+        co_return search;
     }
-    if (seqNo == m_trial->paddedSeqNo) {
-        m_trial->isPaddedAcked = true;
-    } else {
-        m_trial->isControlAcked = true;
-    }
-    m_next = std::min(m_next, now + kSecondAckWait);
-    return true;
-}
 
-bool PacketSizeSearch::isConfirming() const {
-    return m_smallestLost == m_largestAcked + kSizeStep;
-}
-
-std::size_t PacketSizeSearch::selectSize() const {
-    if (m_smallestLost == 0) {
-        return kLargestPacket;
-    }
-    return isConfirming() ? m_smallestLost
-                          : (m_largestAcked + m_smallestLost) / 2 / kSizeStep * kSizeStep;
-}
-
-bool PacketSizeSearch::evaluateTrial() {
-    using Result = PaddedPingsCompleted::Result;
-    if (!m_trial->isPaddedAcked && !m_trial->isControlAcked) {
-        ++m_silentTrials;
-        return m_silentTrials == kMaxSilentTrials;
-    }
-    m_silentTrials = 0;
-    if (m_trial->isPaddedAcked) {
-        if (m_smallestLost == 0) {
-            m_result.result = Result::NoLimit;
+    std::size_t largestAcked = 0;
+    std::size_t smallestLost = kLargestPacket;
+    while (result != SizeResult::NoResponse && largestAcked + kSizeStep < smallestLost) {
+        const std::size_t size = (largestAcked + smallestLost) / 2 / kSizeStep * kSizeStep;
+        result = co_await testSize(context, target, size, kLossesPerSize);
+        if (result == SizeResult::Acked) {
+            largestAcked = size;
+        } else {
+            smallestLost = size;
         }
-        if (m_smallestLost == 0 || isConfirming()) {
-            return true;
-        }
-        m_largestAcked = selectSize();
-        m_losses = 0;
-        return false;
     }
-    ++m_losses;
-    if (m_losses == kLossesToConfirm) {
-        m_result.result = Result::Limited;
-        m_result.maxPacketSize = m_largestAcked;
-        return true;
+    if (result == SizeResult::NoResponse) {
+        co_return search;
     }
-    if (m_losses == kLossesPerSize && !isConfirming()) {
-        m_smallestLost = selectSize();
-        m_losses = 0;
-    }
-    return false;
-}
 
-std::optional<PollerEvent> PacketSizeSearch::advance(base::Instant now) {
-    if (m_trial && evaluateTrial()) {
-        return m_result;
+    result = co_await testSize(context, target, smallestLost, kLossesToConfirm, largestAcked);
+    if (result == SizeResult::TooLarge) {
+        search.result = PaddedPingsCompleted::Result::Limited;
+        search.maxPacketSize = largestAcked;
     }
-    // The padded ping goes first, so that a rate limit drops the control ping instead.
-    m_trial = {sendPing(selectSize()), sendPing(isConfirming() ? m_largestAcked : 0)};
-    m_next = now + kTrialTimeout;
-    return std::nullopt;
-}
-
-std::uint32_t PacketSizeSearch::sendPing(std::size_t packetSize) {
-    const std::size_t overhead = m_result.address.ip.isV4() ? kIpv4Overhead : kIpv6Overhead;
-    const std::uint32_t seqNo = m_context.sender.nextSeqNo();
-    ++m_context.pings;
-    m_context.sender.sendPaddedPing(m_result.address, seqNo, m_result.node,
-                                    std::max(packetSize, overhead) - overhead);
-    return seqNo;
+    co_return search;
 }
 
 }  // namespace swimscope::poller

@@ -1,11 +1,10 @@
 #pragma once
 
-#include <deque>
-#include <memory>
-#include <utility>
+#include <algorithm>
+#include <list>
 #include <variant>
 
-#include "engine/poller/path/path_probe.h"
+#include "engine/poller/activity.h"
 
 namespace swimscope::poller {
 
@@ -18,26 +17,26 @@ public:
     bool handleCommand(base::Instant now, PollerCommandId id,
                        const PollerCommand& command) override;
     void stop(base::Instant now) override;
-    bool handleAck(base::Instant now, const base::Endpoint& from, const wire::Ack& ack) override;
-    bool handleNack(base::Instant now, const base::Endpoint& from, const wire::Nack& nack) override;
     void expire(base::Instant now) override;
     std::optional<base::Instant> deadline() const override;
 
 private:
     using Command = std::variant<SendPingSeries, SendPaddedPings>;
-    struct Task {
+    struct Probe {
         PollerCommandId id = 0;
         Command command;
-        /// Null while the task is queued.
-        std::unique_ptr<PathProbe> probe = {};
     };
 
     void enqueue(PollerCommandId id, const Command& command, const base::Endpoint& address);
-    /// Starts or advances the task if it is due. Returns true if it has completed.
-    bool run(base::Instant now, Task& task);
+    bool canStartProbe() const {
+        return m_runningCount < std::min(m_probes.size(), kMaxRunningPathProbes);
+    }
+    io::Task<> run(std::list<Probe>::iterator probe);
 
-    /// The first kMaxRunningPathProbes tasks may run.
-    std::deque<Task> m_tasks;
+    /// The running probes, followed by the queued ones.
+    std::list<Probe> m_probes;
+    std::size_t m_runningCount = 0;
+    io::TaskGroup m_tasks;
 };
 
 }  // namespace swimscope::poller

@@ -1,7 +1,7 @@
 #include "engine/poller/path/ping_series.h"
 
 #include <algorithm>
-#include <utility>
+#include <map>
 
 namespace swimscope::poller {
 
@@ -21,88 +21,88 @@ constexpr base::Duration kMaxSeriesDuration = 12s;
 constexpr base::Duration kSeriesBackoffDelay = 500ms;
 constexpr base::Duration kMaxSeriesInterval = 2s;
 
-}  // namespace
+/// The targets of the pending indirect probes, by sequence number.
+using PendingPeers = std::map<std::uint32_t, std::string>;
 
-PingSeries::PingSeries(base::Instant now, PollerContext& context, const SendPingSeries& command)
-    : m_context(context),
-      m_result{command.node, command.address},
-      m_startedAt(now),
-      m_next(now),
-      m_lastAckAt(now) {}
-
-bool PingSeries::handleAck(base::Instant now, std::uint32_t seqNo) {
-    const auto pending = m_pendingPings.extract(seqNo);
-    if (!pending) {
-        return recordPeerReply(seqNo, /*isAcked=*/true);
+/// Asks `helper` to ping a random member. Returns false if that member is not eligible.
+bool probeRandomPeer(PollerContext& context, Inbox& inbox, const LinkNode& helper,
+                     PendingPeers& pending) {
+    const auto members = context.knownMembers.all();
+    if (members.empty()) {
+        return false;
     }
-    PingSample& ping = m_result.pings[pending.mapped()];
-    ping.rtt = now - ping.sentAt;
-    m_lastAckAt = now;
-    if (ping.sentAt + kSeriesInterval >= m_startedAt + kSeriesDuration) {
-        m_isComplete = true;
+    const KnownMember& peer = members[context.random.nextBelow(members.size())];
+    if (peer.address() == helper.address || !context.knownMembers.canPing(peer)) {
+        return false;
     }
-    m_next = std::min(m_next, now + kSeriesInterval);
+    const LinkNode target{std::string(peer.name()), peer.address()};
+    if (context.pairing.check(context.now(), helper, target) != PairingPolicy::Decision::Allowed) {
+        return false;
+    }
+    const std::uint32_t seqNo = context.sender.nextSeqNo();
+    pending.emplace(seqNo, target.name);
+    inbox.expect(AckKey{seqNo});
+    inbox.expect(NackKey{seqNo});
+    context.probeLimiter.recordRequest(context.now(), helper.address, base::Duration{});
+    ++context.indirectProbes;
+    context.sender.sendIndirectPing(helper.address, seqNo, target.address, target.name);
     return true;
 }
 
-bool PingSeries::handleNack(std::uint32_t seqNo) {
-    return recordPeerReply(seqNo, /*isAcked=*/false);
-}
+}  // namespace
 
-bool PingSeries::recordPeerReply(std::uint32_t seqNo, bool isAcked) {
-    const auto pending = m_pendingPeers.extract(seqNo);
-    if (pending) {
-        m_result.peers.push_back({pending.mapped(), isAcked});
-    }
-    return !pending.empty();
-}
+io::Task<PingSeriesCompleted> runPingSeries(PollerContext& context, const base::Endpoint& address,
+                                            const std::string& node) {
+    const base::Instant start = context.now();
+    const base::Instant plannedEnd = start + kSeriesDuration;
+    const base::Instant latestEnd = start + kMaxSeriesDuration;
+    PingSeriesCompleted series{node, address};
+    Inbox inbox(context.waiters);
+    std::map<std::uint32_t, std::size_t> pingIndexes;
+    PendingPeers peers;
+    base::Instant lastAckAt = start;
+    // Packet loss causes link scans that exhaust the shared rate limit, so the series has its own.
+    base::Instant nextPeerProbe = start;
+    bool isComplete = false;
 
-std::optional<PollerEvent> PingSeries::advance(base::Instant now) {
-    if (m_isComplete || now >= m_startedAt + kMaxSeriesDuration) {
-        // The acks for the last pings are still in transit.
-        while (m_isComplete && !m_result.pings.back().rtt) {
-            m_result.pings.pop_back();
+    while (!isComplete && context.now() < latestEnd) {
+        const base::Instant sentAt = context.now();
+        pingIndexes.emplace(context.sendPing(inbox, address, node), series.pings.size());
+        series.pings.push_back({sentAt, std::nullopt});
+
+        const base::Duration backoff = sentAt - lastAckAt - kSeriesBackoffDelay;
+        const bool isResponsive = lastAckAt > start && backoff <= base::Duration{};
+        // A nack follows only after the probe timeout, so leave time for it before the series ends.
+        const bool isPeerProbeDue =
+            sentAt >= nextPeerProbe && sentAt + context.options.pingTimeout < plannedEnd;
+        if (isResponsive && isPeerProbeDue &&
+            probeRandomPeer(context, inbox, {node, address}, peers)) {
+            nextPeerProbe = sentAt + intervalForRate(context.options.linksPerHelper);
         }
-        return std::move(m_result);
-    }
-    const std::uint32_t seqNo = m_context.sender.nextSeqNo();
-    m_pendingPings.emplace(seqNo, m_result.pings.size());
-    m_result.pings.push_back({now, std::nullopt});
-    ++m_context.pings;
-    m_context.sender.sendPing(m_result.address, seqNo, m_result.node);
 
-    const base::Duration backoff = now - m_lastAckAt - kSeriesBackoffDelay;
-    // A nack follows only after the probe timeout, so leave time for it before the series ends.
-    if (m_lastAckAt > m_startedAt && backoff <= base::Duration{} &&
-        now + m_context.options.pingTimeout < m_startedAt + kSeriesDuration) {
-        requestIndirectProbe(now);
+        base::Instant nextPing =
+            std::min(sentAt + std::clamp(backoff, kSeriesInterval, kMaxSeriesInterval), latestEnd);
+        while (context.now() < nextPing) {
+            const Input reply = co_await inbox.receive(nextPing);
+            if (const auto peer = peers.extract(reply.seqNo)) {
+                series.peers.push_back({peer.mapped(), reply.kind == Input::Ack});
+            } else if (const auto index = pingIndexes.extract(reply.seqNo)) {
+                PingSample& ping = series.pings[index.mapped()];
+                ping.rtt = reply.elapsed;
+                lastAckAt = context.now();
+                nextPing = std::min(nextPing, lastAckAt + kSeriesInterval);
+                if (ping.sentAt + kSeriesInterval >= plannedEnd) {
+                    isComplete = true;
+                }
+            }
+        }
     }
-    m_next = std::min(now + std::clamp(backoff, kSeriesInterval, kMaxSeriesInterval),
-                      m_startedAt + kMaxSeriesDuration);
-    return std::nullopt;
-}
 
-void PingSeries::requestIndirectProbe(base::Instant now) {
-    const auto members = m_context.knownMembers.all();
-    if (members.empty() || now < m_nextPeerProbe) {
-        return;
+    // The acks for the last pings are still in transit.
+    while (isComplete && !series.pings.back().rtt) {
+        series.pings.pop_back();
     }
-    const KnownMember& peer = members[m_context.random.nextBelow(members.size())];
-    if (peer.address() == m_result.address || !m_context.knownMembers.canPing(peer)) {
-        return;
-    }
-    const LinkNode helper{m_result.node, m_result.address};
-    const LinkNode target{std::string(peer.name()), peer.address()};
-    if (m_context.pairing.check(now, helper, target) != PairingPolicy::Decision::Allowed) {
-        return;
-    }
-    const std::uint32_t seqNo = m_context.sender.nextSeqNo();
-    m_pendingPeers.emplace(seqNo, peer.name());
-    // Packet loss causes link scans that exhaust the shared limit, so the series has its own.
-    m_nextPeerProbe = now + intervalForRate(m_context.options.linksPerHelper);
-    m_context.probeLimiter.recordRequest(now, m_result.address, base::Duration{});
-    ++m_context.indirectProbes;
-    m_context.sender.sendIndirectPing(m_result.address, seqNo, peer.address(), peer.name());
+    co_return series;
 }
 
 }  // namespace swimscope::poller

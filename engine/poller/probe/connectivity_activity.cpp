@@ -141,27 +141,4 @@ std::optional<base::Instant> ConnectivityActivity::deadline() const {
                : m_prober.deadline();
 }
 
-bool ConnectivityActivity::handleAck(base::Instant now, const base::Endpoint&,
-                                     const wire::Ack& ack) {
-    if (!m_prober.handleAck(now, ack)) {
-        return false;
-    }
-    expire(now);
-    return true;
-}
-
-bool ConnectivityActivity::handleNack(base::Instant now, const base::Endpoint&,
-                                      const wire::Nack& nack) {
-    if (!m_prober.handleNack(now, nack)) {
-        return false;
-    }
-    expire(now);
-    return true;
-}
-
-bool ConnectivityActivity::handlePing(base::Instant, const base::Endpoint&,
-                                      const wire::Ping& ping) {
-    return m_prober.handlePing(ping);
-}
-
 }  // namespace swimscope::poller

@@ -20,9 +20,6 @@ public:
     bool handleCommand(base::Instant now, PollerCommandId id,
                        const PollerCommand& command) override;
     void stop(base::Instant now) override;
-    bool handleAck(base::Instant now, const base::Endpoint& from, const wire::Ack& ack) override;
-    bool handleNack(base::Instant now, const base::Endpoint& from, const wire::Nack& nack) override;
-    bool handlePing(base::Instant now, const base::Endpoint& from, const wire::Ping& ping) override;
     void expire(base::Instant now) override;
     std::optional<base::Instant> deadline() const override;
 
@@ -47,7 +44,8 @@ private:
     void endRound(bool ok, base::Phrase text);
 
     std::optional<Round> m_round;
-    LinkProber m_prober{context(), context().options.linksPerHelper};
+    LinkProber m_prober{context(), context().options.linksPerHelper,
+                        [this](base::Instant now) { expire(now); }};
 };
 
 }  // namespace swimscope::poller

@@ -1,7 +1,6 @@
 #include "engine/poller/probe/link_prober.h"
 
 #include <algorithm>
-#include <charconv>
 
 #include "engine/poller/limits.h"
 
@@ -21,53 +20,52 @@ constexpr std::string_view kOneWayPrefix = "swimscope-link-";
 
 }  // namespace
 
-LinkProber::LinkProber(PollerContext& context, double perHelper)
-    : m_context(context), m_helperInterval(intervalForRate(perHelper)) {}
+LinkProber::LinkProber(PollerContext& context, double perHelper,
+                       io::DeferredCall::Function onProgress)
+    : m_context(context),
+      m_helperInterval(intervalForRate(perHelper)),
+      m_onProgress(context.waiters, std::move(onProgress)) {}
 
 void LinkProber::addProbe(const LinkNode& from, const LinkNode& to) {
-    m_tasks.push_back({from, to});
+    m_queue.push_back({from, to});
 }
 
 void LinkProber::addRetest(const LinkNode& from, const LinkNode& to) {
-    m_tasks.push_back({from, to, /*isLastAttempt=*/true});
+    m_queue.push_back({from, to, /*isLastAttempt=*/true});
 }
 
 void LinkProber::addOneWayTest(const LinkNode& from, const LinkNode& to, const LinkProbed& probed) {
     if (m_context.options.self) {
-        m_tasks.push_front({from, to, /*isLastAttempt=*/false, probed});
+        m_queue.push_front({from, to, /*isLastAttempt=*/false, probed});
     }
 }
 
 void LinkProber::clear() {
-    m_tasks.clear();
-    m_probes.clear();
-    m_pings.clear();
+    m_queue.clear();
+    m_probes.cancel();
+    m_pings.cancel();
     m_baselines.clear();
     m_results.clear();
     m_skippedCount = 0;
     m_hasResponse = false;
 }
 
-base::Instant LinkProber::readyAt(const Task& task) const {
-    return std::max(task.notBefore,
-                    m_context.probeLimiter.readyAt(m_context.budget.availableAt(), task.helper()));
+base::Instant LinkProber::readyAt(const Attempt& attempt) const {
+    return std::max(attempt.notBefore, m_context.probeLimiter.readyAt(
+                                           m_context.budget.availableAt(), attempt.helper()));
 }
 
 void LinkProber::advance(base::Instant now) {
-    while (m_pings.takeDue(now)) {
-    }
-    while (auto probe = m_probes.takeDue(now)) {
-        finish(now, *std::move(probe), LinkProbed::Verdict::HelperUnresponsive);
-    }
     while (m_probes.size() < kMaxPendingAcks && m_context.probeLimiter.globalReadyAt() <= now) {
-        const auto ready = std::find_if(m_tasks.begin(), m_tasks.end(),
-                                        [&](const Task& task) { return readyAt(task) <= now; });
-        if (ready == m_tasks.end()) {
+        const auto ready =
+            std::find_if(m_queue.begin(), m_queue.end(),
+                         [&](const Attempt& attempt) { return readyAt(attempt) <= now; });
+        if (ready == m_queue.end()) {
             return;
         }
-        Task task = std::move(*ready);
-        m_tasks.erase(ready);
-        start(now, std::move(task));
+        Attempt attempt = std::move(*ready);
+        m_queue.erase(ready);
+        start(now, std::move(attempt));
     }
 }
 
@@ -75,55 +73,124 @@ std::optional<base::Instant> LinkProber::deadline() const {
     const base::Instant earliest =
         std::max(m_context.probeLimiter.globalReadyAt(), m_context.budget.availableAt());
     std::optional<base::Instant> first;
-    // This function runs after every event, so stop at the first task that waits only for the
+    // This function runs after every event, so stop at the first attempt that waits only for the
     // overall limits.
-    for (auto task = m_tasks.begin();
-         task != m_tasks.end() && first != earliest && m_probes.size() < kMaxPendingAcks; ++task) {
-        first = earlierOf(first, readyAt(*task));
+    for (auto attempt = m_queue.begin();
+         attempt != m_queue.end() && first != earliest && m_probes.size() < kMaxPendingAcks;
+         ++attempt) {
+        first = earlierOf(first, readyAt(*attempt));
     }
-    return earlierOf(first, m_probes.deadline());
+    return first;
 }
 
-void LinkProber::start(base::Instant now, Task task) {
-    const PairingPolicy::Decision decision = m_context.pairing.check(now, task.from, task.to);
+void LinkProber::start(base::Instant now, Attempt attempt) {
+    const PairingPolicy::Decision decision = m_context.pairing.check(now, attempt.from, attempt.to);
     if (decision == PairingPolicy::Decision::Allowed) {
-        task.pollDeadline.reset();
-        send(now, std::move(task));
+        attempt.pollDeadline.reset();
+        m_context.probeLimiter.recordRequest(now, attempt.helper(), m_helperInterval);
+        m_probes.add(attempt.probed ? testOneWay(std::move(attempt)) : probe(std::move(attempt)));
         return;
     }
-    if (!task.pollDeadline) {
-        task.pollDeadline = now + m_context.options.streamTimeout;
+    if (!attempt.pollDeadline) {
+        attempt.pollDeadline = now + m_context.options.streamTimeout;
     }
-    if (decision == PairingPolicy::Decision::NeedsPoll && now < *task.pollDeadline) {
+    if (decision == PairingPolicy::Decision::NeedsPoll && now < *attempt.pollDeadline) {
         // Without any ack, a slow poll would be mistaken for blocked UDP.
         if (!m_hasResponse) {
-            pingDirectly(now, task.from, kBaselineMaxAge);
+            pingDirectly(now, attempt.from, kBaselineMaxAge);
         }
-        task.notBefore = now + kPairingRecheckInterval;
-        m_tasks.push_back(std::move(task));
-    } else if (!task.probed) {
+        attempt.notBefore = now + kPairingRecheckInterval;
+        m_queue.push_back(std::move(attempt));
+    } else if (!attempt.probed) {
         ++m_skippedCount;
     }
 }
 
-void LinkProber::send(base::Instant now, Task task) {
-    LinkNode target = task.to;
-    if (!task.probed && task.isLastAttempt) {
-        pingDirectly(now, task.from, kSimultaneousPingAge);
-        pingDirectly(now, task.to, kSimultaneousPingAge);
-    } else if (!task.probed) {
-        const bool isKnown = findRtt(task.from, base::Instant::min()).has_value();
-        pingDirectly(now, task.from, isKnown ? kBaselineMaxAge : kSimultaneousPingAge);
+io::Task<> LinkProber::probe(Attempt attempt) {
+    const LinkNode& from = attempt.from;
+    const LinkNode& to = attempt.to;
+    const base::Instant sentAt = m_context.now();
+    if (attempt.isLastAttempt) {
+        pingDirectly(sentAt, from, kSimultaneousPingAge);
+        pingDirectly(sentAt, to, kSimultaneousPingAge);
+    } else {
+        const bool isKnown = findRtt(from, base::Instant::min()).has_value();
+        pingDirectly(sentAt, from, isKnown ? kBaselineMaxAge : kSimultaneousPingAge);
     }
     const std::uint32_t seqNo = m_context.sender.nextSeqNo();
-    if (task.probed) {
-        target = {std::string(kOneWayPrefix) + std::to_string(seqNo),
-                  m_context.options.localAddressFor(task.helper())};
-    }
+    Inbox inbox(m_context.waiters);
+    inbox.expect(AckKey{seqNo});
+    inbox.expect(NackKey{seqNo});
     ++m_context.indirectProbes;
-    m_context.probeLimiter.recordRequest(now, task.helper(), m_helperInterval);
-    m_context.sender.sendIndirectPing(task.helper(), seqNo, target.address, target.name);
-    m_probes.add(seqNo, now + kLinkReplyTimeout, {std::move(task), now});
+    m_context.sender.sendIndirectPing(from.address, seqNo, to.address, to.name);
+
+    const Input reply = co_await inbox.receive(sentAt + kLinkReplyTimeout);
+    if (!concludeAttempt(attempt, reply)) {
+        co_return;
+    }
+    std::optional<base::Duration> timeAtHelper;
+    if (const auto rtt = findRtt(from, base::Instant::min())) {
+        timeAtHelper = std::max(base::Duration::zero(), reply.elapsed - *rtt);
+    }
+    LinkProbed& link = m_results.emplace_back();
+    link.from = from.name;
+    link.to = to.name;
+    if (reply.kind == Input::Ack) {
+        link.verdict = LinkProbed::Verdict::Reachable;
+        link.rtt = timeAtHelper;
+    } else if (reply.kind == Input::Nack) {
+        link.verdict = LinkProbed::Verdict::Unreachable;
+        link.probeTimeout = timeAtHelper;
+        const auto helperRtt = findRtt(from, sentAt - kSimultaneousPingAge);
+        const auto targetRtt = findRtt(to, sentAt - kSimultaneousPingAge);
+        link.isInconclusive = !helperRtt || !targetRtt ||
+                              2 * std::chrono::abs(*helperRtt - *targetRtt) >= link.probeTimeout;
+    } else {
+        link.verdict = LinkProbed::Verdict::HelperUnresponsive;
+    }
+}
+
+io::Task<> LinkProber::testOneWay(Attempt attempt) {
+    const LinkNode& from = attempt.from;
+    const LinkNode& to = attempt.to;
+    const base::Instant end = m_context.now() + kLinkReplyTimeout;
+    Inbox inbox(m_context.waiters);
+    const std::uint32_t seqNo = m_context.requestReversePing(inbox, to.address, kOneWayPrefix);
+    inbox.expect(AckKey{seqNo});
+    inbox.expect(NackKey{seqNo});
+
+    Input reply = co_await inbox.receive(end);
+    const bool wasPinged = reply.kind == Input::Ping;
+    if (wasPinged) {
+        // Send twice, because the packet from this host may itself be lost.
+        for (int i = 0; i < 2; ++i) {
+            ++m_context.pings;
+            m_context.sender.sendPingWithReplyAddress(from.address, reply.ping->seqNo, from.name,
+                                                      to.address, to.name);
+        }
+        reply = co_await inbox.receive(end);
+    }
+    if (!concludeAttempt(attempt, reply)) {
+        co_return;
+    }
+    // If the helper's ping never arrived, no ack was triggered and a nack proves nothing.
+    if (reply.kind == Input::Ack || (reply.kind == Input::Nack && wasPinged)) {
+        attempt.probed->oneWayDelivered = reply.kind == Input::Ack;
+        m_results.push_back(*std::move(attempt.probed));
+    }
+}
+
+bool LinkProber::concludeAttempt(const Attempt& attempt, const Input& reply) {
+    m_onProgress.request();
+    if (reply.kind != Input::Timeout) {
+        m_hasResponse = true;
+    }
+    if (reply.kind == Input::Ack || attempt.isLastAttempt) {
+        return true;
+    }
+    m_queue.push_front(attempt);
+    m_queue.front().isLastAttempt = true;
+    return false;
 }
 
 void LinkProber::pingDirectly(base::Instant now, const LinkNode& node, base::Duration maxAge) {
@@ -131,14 +198,22 @@ void LinkProber::pingDirectly(base::Instant now, const LinkNode& node, base::Dur
         m_baselines.clear();
     }
     Baseline& baseline = m_baselines[node.address];
-    if (baseline.lastSentAt >= now - maxAge) {
-        return;
-    }
-    const std::uint32_t seqNo = m_context.sender.nextSeqNo();
-    if (m_pings.add(seqNo, now + kLinkReplyTimeout, {node.address, now})) {
+    if (baseline.lastSentAt < now - maxAge && m_pings.size() < kMaxPendingAcks) {
         baseline.lastSentAt = now;
-        ++m_context.pings;
-        m_context.sender.sendPing(node.address, seqNo, node.name);
+        m_pings.add(measureRtt(node));
+    }
+}
+
+io::Task<> LinkProber::measureRtt(LinkNode node) {
+    const base::Instant sentAt = m_context.now();
+    Inbox inbox(m_context.waiters);
+    m_context.sendPing(inbox, node.address, node.name);
+    const Input reply = co_await inbox.receive(sentAt + kLinkReplyTimeout);
+    if (reply.kind == Input::Ack) {
+        Baseline& baseline = m_baselines[node.address];
+        baseline.rtt = reply.elapsed;
+        baseline.measuredAt = sentAt;
+        m_hasResponse = true;
     }
 }
 
@@ -146,87 +221,6 @@ std::optional<base::Duration> LinkProber::findRtt(const LinkNode& node, base::In
     const auto known = m_baselines.find(node.address);
     return known != m_baselines.end() && known->second.measuredAt >= since ? known->second.rtt
                                                                            : std::nullopt;
-}
-
-bool LinkProber::handleAck(base::Instant now, const wire::Ack& ack) {
-    if (const auto ping = m_pings.take(ack.seqNo)) {
-        Baseline& baseline = m_baselines[ping->address];
-        baseline.rtt = now - ping->sentAt;
-        baseline.measuredAt = ping->sentAt;
-    } else if (auto probe = m_probes.take(ack.seqNo)) {
-        finish(now, *std::move(probe), LinkProbed::Verdict::Reachable);
-    } else {
-        return false;
-    }
-    m_hasResponse = true;
-    return true;
-}
-
-bool LinkProber::handleNack(base::Instant now, const wire::Nack& nack) {
-    auto probe = m_probes.take(nack.seqNo);
-    if (!probe) {
-        return false;
-    }
-    m_hasResponse = true;
-    finish(now, *std::move(probe), LinkProbed::Verdict::Unreachable);
-    return true;
-}
-
-bool LinkProber::handlePing(const wire::Ping& ping) {
-    if (!ping.node.starts_with(kOneWayPrefix)) {
-        return false;
-    }
-    std::uint32_t seqNo = 0;
-    std::from_chars(ping.node.data() + kOneWayPrefix.size(), ping.node.data() + ping.node.size(),
-                    seqNo);
-    Probe* probe = m_probes.find(seqNo);
-    if (probe == nullptr || !probe->task.probed) {
-        return false;
-    }
-    if (!probe->isPingReceived) {
-        probe->isPingReceived = true;
-        const Task& task = probe->task;
-        // Send twice, because the packet from this host may itself be lost.
-        for (int i = 0; i < 2; ++i) {
-            ++m_context.pings;
-            m_context.sender.sendPingWithReplyAddress(task.from.address, ping.seqNo, task.from.name,
-                                                      task.to.address, task.to.name);
-        }
-    }
-    return true;
-}
-
-void LinkProber::finish(base::Instant now, Probe probe, LinkProbed::Verdict verdict) {
-    using enum LinkProbed::Verdict;
-    Task& task = probe.task;
-    if (verdict != Reachable && !task.isLastAttempt) {
-        task.isLastAttempt = true;
-        m_tasks.push_front(std::move(task));
-        return;
-    }
-    if (task.probed) {
-        // If the helper's ping never arrived, no ack was triggered and a nack proves nothing.
-        if (verdict == Reachable || (verdict == Unreachable && probe.isPingReceived)) {
-            task.probed->oneWayDelivered = verdict == Reachable;
-            m_results.push_back(*std::move(task.probed));
-        }
-        return;
-    }
-    LinkProbed& link = m_results.emplace_back();
-    link.from = task.from.name;
-    link.to = task.to.name;
-    link.verdict = verdict;
-    const auto knownRtt = findRtt(task.from, base::Instant::min());
-    if (knownRtt && verdict != HelperUnresponsive) {
-        (verdict == Reachable ? link.rtt : link.probeTimeout) =
-            std::max(base::Duration::zero(), now - probe.sentAt - *knownRtt);
-    }
-    if (verdict == Unreachable) {
-        const auto helperRtt = findRtt(task.from, probe.sentAt - kSimultaneousPingAge);
-        const auto targetRtt = findRtt(task.to, probe.sentAt - kSimultaneousPingAge);
-        link.isInconclusive = !helperRtt || !targetRtt ||
-                              2 * std::chrono::abs(*helperRtt - *targetRtt) >= link.probeTimeout;
-    }
 }
 
 }  // namespace swimscope::poller

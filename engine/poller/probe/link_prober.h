@@ -8,7 +8,6 @@
 #include <vector>
 
 #include "engine/poller/activity.h"
-#include "engine/poller/pending_acks.h"
 
 namespace swimscope::poller {
 
@@ -26,8 +25,9 @@ namespace swimscope::poller {
 /// both.
 class LinkProber {
 public:
-    /// `perHelper` is the maximum number of requests per second to one node.
-    LinkProber(PollerContext& context, double perHelper);
+    /// `perHelper` is the maximum number of requests per second to one node. `onProgress` is called
+    /// after a probe has ended, and should call advance() and takeResults().
+    LinkProber(PollerContext& context, double perHelper, io::DeferredCall::Function onProgress);
 
     /// Queues a probe from `from` to `to`.
     void addProbe(const LinkNode& from, const LinkNode& to);
@@ -40,45 +40,31 @@ public:
     void clear();
 
     /// Returns the number of probes that have not been sent yet.
-    std::size_t queuedCount() const { return m_tasks.size(); }
+    std::size_t queuedCount() const { return m_queue.size(); }
     /// Returns the number of probes that have been skipped since clear().
     std::size_t skippedCount() const { return m_skippedCount; }
-    bool isIdle() const { return m_tasks.empty() && m_probes.empty(); }
+    bool isIdle() const { return m_queue.empty() && m_probes.empty(); }
     /// Returns true if any node has responded since clear().
     bool hasResponse() const { return m_hasResponse; }
 
-    /// These handlers return true if the message belongs to this prober.
-    bool handleAck(base::Instant now, const wire::Ack& ack);
-    bool handleNack(base::Instant now, const wire::Nack& nack);
-    bool handlePing(const wire::Ping& ping);
-    /// Handles timeouts and sends the queued probes that the limits allow.
+    /// Sends the queued probes that the limits allow.
     void advance(base::Instant now);
     std::optional<base::Instant> deadline() const;
     /// Returns the results collected since the last call.
     std::vector<LinkProbed> takeResults() { return std::exchange(m_results, {}); }
 
 private:
-    struct Task {
+    struct Attempt {
         LinkNode from;
         LinkNode to;
         bool isLastAttempt = false;
         /// Set for a one-way test.
         std::optional<LinkProbed> probed = {};
-        /// While the task waits for a poll: the time of its next check, and the end of the wait.
+        /// While the attempt waits for a poll: the time of its next check, and the end of the wait.
         base::Instant notBefore = base::Instant::min();
         std::optional<base::Instant> pollDeadline = {};
 
         const base::Endpoint& helper() const { return probed ? to.address : from.address; }
-    };
-    struct Probe {
-        Task task;
-        base::Instant sentAt{};
-        /// True once the helper of a one-way test has pinged this host.
-        bool isPingReceived = false;
-    };
-    struct DirectPing {
-        base::Endpoint address;
-        base::Instant sentAt{};
     };
     /// The direct pings to one node.
     struct Baseline {
@@ -88,32 +74,30 @@ private:
         base::Instant measuredAt = base::Instant::min();
     };
 
-    base::Instant readyAt(const Task& task) const;
-    /// Sends, postpones or skips the task, as the PairingPolicy decides.
-    void start(base::Instant now, Task task);
-    void send(base::Instant now, Task task);
+    base::Instant readyAt(const Attempt& attempt) const;
+    /// Sends, postpones or skips the attempt, as the PairingPolicy decides.
+    void start(base::Instant now, Attempt attempt);
+    io::Task<> probe(Attempt attempt);
+    io::Task<> testOneWay(Attempt attempt);
+    /// Records the end of an attempt. Returns false if a second attempt has been queued.
+    bool concludeAttempt(const Attempt& attempt, const Input& reply);
     /// Pings `node` unless that was done within `maxAge`.
     void pingDirectly(base::Instant now, const LinkNode& node, base::Duration maxAge);
     /// Returns the RTT from this host to `node`, if a ping sent at or after `since` was acked.
     std::optional<base::Duration> findRtt(const LinkNode& node, base::Instant since) const;
-    void finish(base::Instant now, Probe probe, LinkProbed::Verdict verdict);
+    io::Task<> measureRtt(LinkNode node);
 
     PollerContext& m_context;
     base::Duration m_helperInterval;
-    std::deque<Task> m_tasks;
-    PendingAcks<Probe> m_probes;
-    PendingAcks<DirectPing> m_pings;
+    std::deque<Attempt> m_queue;
     /// At most kMaxHosts entries.
     std::map<base::Endpoint, Baseline> m_baselines;
     std::vector<LinkProbed> m_results;
     std::size_t m_skippedCount = 0;
     bool m_hasResponse = false;
+    io::DeferredCall m_onProgress;
+    io::TaskGroup m_probes;
+    io::TaskGroup m_pings;
 };
-
-/// Returns the earlier of two deadlines, or nullopt if neither is set.
-inline std::optional<base::Instant> earlierOf(std::optional<base::Instant> a,
-                                              std::optional<base::Instant> b) {
-    return !a || (b && *b < *a) ? b : a;
-}
 
 }  // namespace swimscope::poller

@@ -252,24 +252,4 @@ std::optional<base::Instant> LinkSampler::deadline() const {
     return m_failures.empty() ? next : earlierOf(next, m_nextRetest);
 }
 
-bool LinkSampler::handleAck(base::Instant now, const base::Endpoint&, const wire::Ack& ack) {
-    if (!m_prober.handleAck(now, ack)) {
-        return false;
-    }
-    expire(now);
-    return true;
-}
-
-bool LinkSampler::handleNack(base::Instant now, const base::Endpoint&, const wire::Nack& nack) {
-    if (!m_prober.handleNack(now, nack)) {
-        return false;
-    }
-    expire(now);
-    return true;
-}
-
-bool LinkSampler::handlePing(base::Instant, const base::Endpoint&, const wire::Ping& ping) {
-    return m_prober.handlePing(ping);
-}
-
 }  // namespace swimscope::poller

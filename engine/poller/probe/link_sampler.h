@@ -25,9 +25,6 @@ public:
     bool handleCommand(base::Instant now, PollerCommandId id,
                        const PollerCommand& command) override;
     void stop(base::Instant now) override;
-    bool handleAck(base::Instant now, const base::Endpoint& from, const wire::Ack& ack) override;
-    bool handleNack(base::Instant now, const base::Endpoint& from, const wire::Nack& nack) override;
-    bool handlePing(base::Instant now, const base::Endpoint& from, const wire::Ping& ping) override;
     void expire(base::Instant now) override;
     std::optional<base::Instant> deadline() const override;
 
@@ -56,7 +53,8 @@ private:
     /// Measures a link again if its RTT is unusual, along with three detours through other nodes.
     void checkRtt(base::Instant now, const LinkProbed& probed);
 
-    LinkProber m_prober{context(), context().options.scanLinksPerHelper};
+    LinkProber m_prober{context(), context().options.scanLinksPerHelper,
+                        [this](base::Instant now) { expire(now); }};
     /// Empty while sampling is off.
     std::optional<base::Instant> m_nextSample;
     /// Number of samples taken. It selects the next pair.

@@ -59,7 +59,7 @@ void ReverseProbeActivity::stop(base::Instant) {
         context().completeCommand(*m_id, /*ok=*/true, base::phrase("Reverse probes stopped"));
     }
     m_id.reset();
-    m_pending.clear();
+    m_probes.cancel();
 }
 
 void ReverseProbeActivity::sendNextProbe(base::Instant now) {
@@ -78,117 +78,93 @@ void ReverseProbeActivity::sendNextProbe(base::Instant now) {
     const base::Duration minSpacing =
         m_sentCount < kReverseProbeBurst ? base::Duration{} : m_spacing;
     m_next = now + std::max(m_interval / liveCount, minSpacing);
-    const std::uint32_t seqNo = context().sender.nextSeqNo();
-    PendingProbe pending;
-    pending.name = helper->name();
-    pending.address = helper->address();
-    pending.token = kReverseProbeToken + std::to_string(seqNo);
-    context().probeLimiter.recordRequest(now, helper->address());
-    pending.requests = context().probeLimiter.requestCount(helper->address());
-    const std::string token = pending.token;
-    if (m_pending.add(seqNo, now + kNackTimeout, std::move(pending))) {
-        ++context().indirectProbes;
-        context().sender.sendIndirectPing(
-            helper->address(), seqNo, context().options.localAddressFor(helper->address()), token);
+    if (m_probes.size() < kMaxPendingAcks) {
+        m_probes.add(probe(m_lastTarget, helper->address()));
     }
 }
 
-bool ReverseProbeActivity::handlePing(base::Instant now, const base::Endpoint& from,
-                                      const wire::Ping& ping) {
-    const std::string_view prefix = kReverseProbeToken;
-    if (ping.node.substr(0, prefix.size()) != prefix) {
-        return false;
+io::Task<> ReverseProbeActivity::probe(std::string name, base::Endpoint address) {
+    const base::Instant end = context().now() + kNackTimeout;
+    context().probeLimiter.recordRequest(context().now(), address);
+    ReverseProbeReceived result;
+    result.node = name;
+    result.requestCount = context().probeLimiter.requestCount(address);
+    Inbox inbox(context().waiters);
+    const std::uint32_t seqNo = context().requestReversePing(inbox, address, kReverseProbeToken);
+    inbox.expect(NackKey{seqNo});
+
+    const Input first = co_await inbox.receive(end);
+    if (first.kind != Input::Ping) {
+        recordMiss();
+        co_return;
     }
-    std::uint32_t number = 0;
-    for (const char digit : ping.node.substr(prefix.size())) {
-        number = number * 10 + static_cast<std::uint32_t>(digit - '0');
-    }
-    PendingProbe* pending = m_pending.find(number);
-    if (pending == nullptr || pending->token != ping.node || pending->pingedAt) {
-        return true;
-    }
-    pending->pingedAt = now;
-    ReverseProbeReceived& result = pending->result;
-    result.node = pending->name;
+    const wire::Ping& ping = *first.ping;
     result.advertisedName = ping.sourceNode;
     result.advertisedAddress = {
         base::IpAddress::fromBytes(ping.sourceAddr).value_or(base::IpAddress{}).unmapped(),
         ping.sourcePort};
-    result.source = from;
+    result.source = first.from;
     result.seqNo = ping.seqNo;
-    result.requestCount = pending->requests;
     // Another node may have taken the member's address. Old versions omit the source name.
-    if (ping.sourceNode.empty() || ping.sourceNode == pending->name) {
-        compareWithPreviousProbe(now, number, *pending);
+    if (ping.sourceNode.empty() || ping.sourceNode == name) {
+        compareWithPreviousProbe({ping.seqNo, result.requestCount, context().now(), seqNo, address},
+                                 result);
     }
-    return true;
+
+    // The ping is not acked, so the member sends a nack one probe timeout later. Both packets take
+    // the same path, so the time between their arrivals equals that timeout.
+    const Input second = co_await inbox.receive(end);
+    if (second.kind == Input::Nack) {
+        result.probeTimeout = second.elapsed - first.elapsed;
+    }
+    m_suppressWarning = true;
+    context().emitEvent(std::move(result));
 }
 
 /// Compares the sequence number of the member's ping with that of its previous ping to this host.
 /// The increase gives the member's probe rate, and a decrease indicates a restart.
-void ReverseProbeActivity::compareWithPreviousProbe(base::Instant now, std::uint32_t number,
-                                                    PendingProbe& pending) {
-    ReverseProbeReceived& result = pending.result;
-    const auto found = m_last.find(pending.name);
+void ReverseProbeActivity::compareWithPreviousProbe(const Sample& current,
+                                                    ReverseProbeReceived& result) {
+    const auto found = m_last.find(result.node);
     // Two processes with one name have unrelated sequence numbers.
-    if (found != m_last.end() && found->second.address == pending.address) {
-        const PreviousProbe& last = found->second;
-        // Ignore a reordered ping. After a network outage, the ping for an older request may arrive
-        // late.
-        if (number - last.requestSeqNo > std::numeric_limits<std::uint32_t>::max() / 2) {
-            return;
+    if (found == m_last.end() || found->second.address != current.address) {
+        const KnownMembers& known = context().knownMembers;
+        if (m_last.size() > 2 * known.all().size()) {
+            std::erase_if(m_last, [&known](const auto& entry) { return !known.find(entry.first); });
         }
-        const bool counted = pending.requests >= last.requests;
-        const bool hasDecreased = result.seqNo < last.seqNo;
-        // A restarted node counts from zero, so its sequence number is its number of pings.
-        const std::uint64_t all = hasDecreased ? result.seqNo : result.seqNo - last.seqNo;
-        const bool isCounter = static_cast<double>(all) <=
-                               kMaxPingRate * std::max(1.0, base::toSeconds(now - last.time));
-        result.restarted = isCounter && hasDecreased;
-        const bool isMonotonic = isCounter && !hasDecreased;
-        if (isMonotonic && counted && now > last.time) {
-            const std::uint64_t requested = pending.requests - last.requests;
-            // The member's sequence number grows by one for each ping that the poller requested and
-            // for each regular probe, so the difference is the number of regular probes. If the
-            // number grew by less than the requests alone, the member must have restarted and
-            // counted past its old value. The probe count is then unknown.
-            if (all >= requested) {
-                result.probeCount =
-                    ProbeCount{static_cast<double>(all - requested), now - last.time};
-            }
-        }
-    } else if (const KnownMembers& known = context().knownMembers;
-               m_last.size() > 2 * known.all().size()) {
-        std::erase_if(m_last, [&known](const auto& entry) { return !known.find(entry.first); });
-    }
-    m_last[pending.name] = {result.seqNo, pending.requests, now, number, pending.address};
-}
-
-bool ReverseProbeActivity::handleNack(base::Instant now, const base::Endpoint&,
-                                      const wire::Nack& nack) {
-    auto pending = m_pending.take(nack.seqNo);
-    if (!pending) {
-        return false;
-    }
-    if (pending->pingedAt) {
-        // The poller leaves the member's ping unacked, so the member sends a nack one probe timeout
-        // later. Both packets take the same path to this host, so the time between their arrivals
-        // equals that timeout.
-        pending->result.probeTimeout = now - *pending->pingedAt;
-    }
-    finish(*pending);
-    return true;
-}
-
-void ReverseProbeActivity::finish(const PendingProbe& pending) {
-    if (pending.pingedAt) {
-        m_missedCount = 0;
-        m_suppressWarning = true;
-        context().emitEvent(pending.result);
+        m_last[result.node] = current;
         return;
     }
+    const Sample last = found->second;
+    // Ignore a reordered ping. After a network outage, the ping for an older request may arrive
+    // late.
+    if (current.requestSeqNo - last.requestSeqNo > std::numeric_limits<std::uint32_t>::max() / 2) {
+        return;
+    }
+    found->second = current;
+
+    const base::Duration period = current.time - last.time;
+    const bool hasDecreased = current.seqNo < last.seqNo;
+    // A restarted node counts from zero, so its sequence number is its number of pings.
+    const std::uint64_t pings = hasDecreased ? current.seqNo : current.seqNo - last.seqNo;
+    if (static_cast<double>(pings) > kMaxPingRate * std::max(1.0, base::toSeconds(period))) {
+        return;
+    }
+    result.restarted = hasDecreased;
+    if (hasDecreased || current.requests < last.requests || period <= base::Duration{}) {
+        return;
+    }
+    // The pings that the poller did not request are regular probes. With fewer pings than requests,
+    // the member has restarted and counted past its old number, so the count is unknown.
+    const std::uint64_t requested = current.requests - last.requests;
+    if (pings >= requested) {
+        result.probeCount = ProbeCount{static_cast<double>(pings - requested), period};
+    }
+}
+
+void ReverseProbeActivity::recordMiss() {
     ++m_missedCount;
-    if (m_missedCount >= kMissesBeforeWarning && !m_suppressWarning && m_id) {
+    if (m_missedCount >= kMissesBeforeWarning && !m_suppressWarning) {
         m_suppressWarning = true;
         context().emitEvent(PollerResult{
             *m_id, /*final=*/false, /*ok=*/false,
@@ -198,20 +174,13 @@ void ReverseProbeActivity::finish(const PendingProbe& pending) {
 }
 
 void ReverseProbeActivity::expire(base::Instant now) {
-    while (const auto pending = m_pending.takeDue(now)) {
-        finish(*pending);
-    }
     if (m_id && now >= m_next) {
         sendNextProbe(now);
     }
 }
 
 std::optional<base::Instant> ReverseProbeActivity::deadline() const {
-    const auto overdue = m_pending.deadline();
-    if (!m_id) {
-        return overdue;
-    }
-    return overdue ? std::min(*overdue, m_next) : m_next;
+    return m_id ? std::optional(m_next) : std::nullopt;
 }
 
 }  // namespace swimscope::poller

@@ -6,7 +6,6 @@
 #include <string>
 
 #include "engine/poller/activity.h"
-#include "engine/poller/pending_acks.h"
 
 namespace swimscope::poller {
 
@@ -21,24 +20,14 @@ public:
     bool handleCommand(base::Instant now, PollerCommandId id,
                        const PollerCommand& command) override;
     void stop(base::Instant now) override;
-    bool handleNack(base::Instant now, const base::Endpoint& from, const wire::Nack& nack) override;
-    bool handlePing(base::Instant now, const base::Endpoint& from, const wire::Ping& ping) override;
     void expire(base::Instant now) override;
     std::optional<base::Instant> deadline() const override;
 
 private:
-    struct PendingProbe {
-        std::string name;
-        base::Endpoint address;
-        std::string token;
-        /// Number of requests sent to the member, including this one.
-        std::uint64_t requests = 0;
-        /// Arrival time of the member's ping.
-        std::optional<base::Instant> pingedAt;
-        ReverseProbeReceived result;
-    };
-    struct PreviousProbe {
+    /// One ping from a member.
+    struct Sample {
         std::uint32_t seqNo = 0;
+        /// Number of requests sent to the member, including this one.
         std::uint64_t requests = 0;
         base::Instant time{};
         /// Sequence number of the poller's request.
@@ -47,8 +36,9 @@ private:
     };
 
     void sendNextProbe(base::Instant now);
-    void compareWithPreviousProbe(base::Instant now, std::uint32_t number, PendingProbe& pending);
-    void finish(const PendingProbe& pending);
+    io::Task<> probe(std::string name, base::Endpoint address);
+    void compareWithPreviousProbe(const Sample& current, ReverseProbeReceived& result);
+    void recordMiss();
 
     std::optional<PollerCommandId> m_id;
     base::Duration m_interval{};
@@ -57,10 +47,10 @@ private:
     base::Instant m_next{};
     /// Name of the most recently probed member.
     std::string m_lastTarget;
-    PendingAcks<PendingProbe> m_pending;
-    std::map<std::string, PreviousProbe> m_last;
+    std::map<std::string, Sample> m_last;
     std::size_t m_missedCount = 0;
     bool m_suppressWarning = false;
+    io::TaskGroup m_probes;
 };
 
 }  // namespace swimscope::poller

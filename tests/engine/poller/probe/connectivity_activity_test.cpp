@@ -222,16 +222,5 @@ TEST(ConnectivityActivity, RequiresTwoLiveMembers) {
     EXPECT_FALSE(result->ok);
 }
 
-TEST(ConnectivityActivity, IgnoresUnrelatedPings) {
-    PollerContext context(PollerOptions{}, wire::Security{}, /*seed=*/1);
-    ConnectivityActivity activity(context);
-    wire::Ping ping;
-    ping.node = "other-node";
-    EXPECT_FALSE(activity.handlePing({}, {}, ping));
-    ping.node = "swimscope-link-99999999999999999999x";
-    EXPECT_FALSE(activity.handlePing({}, {}, ping));
-    EXPECT_EQ(context.sender.packetsSent(), 0u);
-}
-
 }  // namespace
 }  // namespace swimscope::poller

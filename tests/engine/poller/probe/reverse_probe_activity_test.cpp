@@ -136,16 +136,5 @@ TEST(ReverseProbe, WarnsOnceIfNoPingArrives) {
               1);
 }
 
-TEST(ReverseProbe, IgnoresUnrelatedPings) {
-    PollerContext context(reverseProbeOptions(), wire::Security{}, /*seed=*/1);
-    ReverseProbeActivity activity(context);
-    wire::Ping ping;
-    ping.node = "other-node";
-    EXPECT_FALSE(activity.handlePing({}, {}, ping));
-    ping.node = "swimscope-pulse-12";
-    EXPECT_TRUE(activity.handlePing({}, {}, ping));
-    EXPECT_TRUE(context.events.empty());
-}
-
 }  // namespace
 }  // namespace swimscope::poller

@@ -1,4 +1,4 @@
-#include "engine/poller/fetch/push_pull_request.h"
+#include "engine/poller/fetch/tcp_request.h"
 
 #include <gtest/gtest.h>
 
@@ -13,7 +13,7 @@ using test::convergedCluster;
 using test::PolledCluster;
 using namespace std::chrono_literals;
 
-TEST(PushPullRequest, FetchesCompleteMemberList) {
+TEST(TcpRequest, FetchesCompleteMemberList) {
     PolledCluster polled(convergedCluster(5));
     const auto result = polled.run(FetchMembers{polled.addressOf(2)});
     ASSERT_TRUE(result && result->ok) << result->text;
@@ -44,7 +44,7 @@ struct SecurityCase {
     bool compressed;
 };
 
-TEST(PushPullRequest, SupportsAllSecuritySettings) {
+TEST(TcpRequest, SupportsAllSecuritySettings) {
     for (const SecurityCase& entry :
          {SecurityCase{"plain", {}, "", 2, false}, SecurityCase{"compressed", {}, "", 2, true},
           SecurityCase{"label", {}, "lab", 2, false},
@@ -66,7 +66,7 @@ TEST(PushPullRequest, SupportsAllSecuritySettings) {
     }
 }
 
-TEST(PushPullRequest, IdentifiesObserverBehindPortForward) {
+TEST(TcpRequest, IdentifiesObserverBehindPortForward) {
     PolledCluster polled(convergedCluster(9));
     const base::Endpoint forwardedAddress{base::IpAddress::v4(127, 0, 0, 1), 17946};
     polled.cluster.forwardPort(forwardedAddress, 6);
@@ -87,7 +87,7 @@ TEST(PushPullRequest, IdentifiesObserverBehindPortForward) {
     }
 }
 
-TEST(PushPullRequest, ReportsFailureReason) {
+TEST(TcpRequest, ReportsFailureReason) {
     struct FailureCase {
         const char* expected;
         FetchError error;
@@ -130,7 +130,7 @@ TEST(PushPullRequest, ReportsFailureReason) {
     }
 }
 
-TEST(PushPullRequest, DeadHostIsRefusedOrTimesOut) {
+TEST(TcpRequest, DeadHostIsRefusedOrTimesOut) {
     PolledCluster polled(convergedCluster(3));
     ASSERT_TRUE(polled.cluster.apply(sim::Kill{2}));
     const auto refused = polled.run(FetchMembers{polled.addressOf(2)});
@@ -146,7 +146,7 @@ TEST(PushPullRequest, DeadHostIsRefusedOrTimesOut) {
     EXPECT_EQ(events[1].error, FetchError::TimedOut);
 }
 
-TEST(PushPullRequest, StoppedProcessIsUnresponsive) {
+TEST(TcpRequest, StoppedProcessIsUnresponsive) {
     PolledCluster polled(convergedCluster(3));
     ASSERT_TRUE(polled.cluster.apply(sim::Pause{2}));
     const auto result = polled.run(FetchMembers{polled.addressOf(2)});
@@ -182,7 +182,7 @@ MemberViewRef takeView(Poller& poller) {
     return nullptr;
 }
 
-TEST(PushPullRequest, DecodesAllMemberlistVersions) {
+TEST(TcpRequest, DecodesAllMemberlistVersions) {
     int read = 0;
     for (const std::string& generation : test::vectorVersions()) {
         for (const test::Json& vector : test::loadCases(generation + "/streams.json")) {
@@ -220,7 +220,7 @@ TEST(PushPullRequest, DecodesAllMemberlistVersions) {
     EXPECT_GE(read, 4);
 }
 
-TEST(PushPullRequest, DialsIpv4AndIpv6) {
+TEST(TcpRequest, DialsIpv4AndIpv6) {
     for (const char* text : {"[2001:db8::7]:8301", "10.0.0.7:8301"}) {
         Poller poller({}, {}, /*seed=*/1);
         poller.submitCommand({}, 1, FetchMembers{text});
