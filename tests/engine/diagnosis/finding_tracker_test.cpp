@@ -536,8 +536,12 @@ TEST_P(Account, LaterPartitionExtendsNoEarlierFinding) {
                 inject(sim::JoinHosts{1, {2, 3}}, 25s);
             }
             run(2min);
-            const Finding earlier =
-                *std::ranges::max(incidents().at(index).findings, {}, &Finding::until);
+            // The incident also contains the partition if that has n-0005 in a minority group.
+            std::vector<const Finding*> findings = incidents().at(index).findings;
+            std::erase_if(findings,
+                          [&](const Finding* each) { return each->since > split - delay; });
+            ASSERT_FALSE(findings.empty());
+            const Finding earlier = *std::ranges::max(findings, {}, &Finding::until);
             EXPECT_EQ(earlier.nodes, std::vector<std::string>{"n-0005"});
             EXPECT_FALSE(test::evidenceContains(&earlier, "n-0006 is"));
             ASSERT_TRUE(isNear(earlier.until.value(), split - delay, 15s));
