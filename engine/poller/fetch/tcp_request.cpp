@@ -192,7 +192,6 @@ io::Task<Input> TcpRequest::connect(base::Instant deadline) {
             m_context.sender.sendDskitStreamType(m_connection.id());
         }
         m_context.sender.sendLabel(m_connection.id());
-        m_onProgress();
     }
     co_return input;
 }
@@ -201,15 +200,15 @@ io::Task<Input> TcpRequest::readResponse(wire::StreamDecoder::NodeParsing parsin
                                          base::Instant deadline) {
     m_decoder.emplace(m_context.peerSecurity.forResponses(), wire::StreamDecoder::Role::Dialer,
                       parsing);
-    Input input = co_await m_connection.receive(deadline);
-    while (input.kind == Input::Data) {
-        m_lastActivity = m_context.now();
-        m_progress = m_decoder->feed(input.bytes);
-        if (m_progress != Progress::NeedMore) {
-            break;
-        }
+    Input input;
+    while (m_progress == Progress::NeedMore) {
         m_onProgress();
         input = co_await m_connection.receive(deadline);
+        if (input.kind != Input::Data) {
+            break;
+        }
+        m_lastActivity = m_context.now();
+        m_progress = m_decoder->feed(input.bytes);
     }
     if (input.kind == Input::Closed) {
         m_progress = m_decoder->endOfInput();

@@ -42,7 +42,7 @@ FetchFailure makeDialFailure(const io::NetworkError& error);
 class TcpRequest {
 public:
     /// Dials `address`. `node` is the expected node name, if known. `onProgress` is called when the
-    /// connection is established and when a part of the response arrives.
+    /// request has been sent and when a part of the response arrives.
     TcpRequest(
         PollerContext& context, const base::Endpoint& address, std::string_view node,
         base::Duration timeout, std::function<void()> onProgress = [] {});
