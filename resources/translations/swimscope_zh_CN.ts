@@ -184,6 +184,10 @@
             <translation>请检查 {0} 是否同时在两个地址上运行；如果是，请重命名其中一个进程。否则说明节点已迁移，而部分节点仍记录着旧地址。</translation>
         </message>
         <message>
+            <source>Check which application data makes the state so large, and reduce that data.</source>
+            <translation>请检查是哪些应用数据导致状态过大，并减少这些数据。</translation>
+        </message>
+        <message>
             <source>Observed earlier in the run: {0}</source>
             <translation>本次运行早些时候观察到：{0}</translation>
         </message>
@@ -226,6 +230,10 @@
         <message>
             <source>Set the same organizations on replicas that should work together, and run Grafana and Prometheus Alertmanagers in separate clusters. Until then, each group sends its own copy of every notification.</source>
             <translation>请为需要协同工作的副本设置相同的组织，并将 Grafana 和 Prometheus 的 Alertmanager 放在不同集群中。在此之前，每个分组都会各自发送一份通知。</translation>
+        </message>
+        <message>
+            <source>The state of the node at {0} exceeds the memberlist limit of 20 MiB, so no node can join through it.</source>
+            <translation>{0} 上节点的状态超过了 memberlist 的 20 MiB 上限，因此任何节点都无法通过它加入。</translation>
         </message>
         <message>
             <source>Then join the nodes again, unless the application rejoins periodically.</source>

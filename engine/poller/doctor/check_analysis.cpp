@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "engine/poller/limits.h"
-#include "engine/wire/limits.h"
 #include "engine/wire/message.h"
 
 namespace swimscope::poller {
@@ -16,6 +15,11 @@ namespace {
 
 /// Type byte 0x0a, four length bytes and the encryption version (protocol.md 2.4).
 constexpr std::size_t kEncryptedHeaderSize = 6;
+/// A node sends its state even above the receiver's limit, but a length above this is implausible.
+constexpr std::size_t kMaxAnnouncedLength = 1u << 30;
+/// CheckResponse::detail of an oversized state. Recordings contain this text, so it must not
+/// change.
+constexpr std::string_view kOversizedDetail = "the state exceeds the size limit";
 
 /// An RTT from which a ping series is worth its time: half of the default LAN probe timeout.
 constexpr base::Duration kSuspiciousRtt = std::chrono::milliseconds(250);
@@ -65,7 +69,7 @@ bool isEncrypted(base::BytesView head) {
     for (std::size_t i = 1; i <= 4; ++i) {
         length = length << 8 | head[i];
     }
-    return length > 0 && length <= wire::kMaxEncryptedStream;
+    return length > 0 && length <= kMaxAnnouncedLength;
 }
 
 bool isMemberlistResponse(base::BytesView head) {
@@ -140,6 +144,10 @@ CheckReply classifyPrefix(const RawCheckResponse& raw, std::string& detail) {
     if (isEncrypted(head) && raw.fault == wire::StreamFault::Undecryptable) {
         return CheckReply::WrongKey;
     }
+    if (isMemberlistResponse(head) && raw.fault == wire::StreamFault::TooLarge) {
+        detail = kOversizedDetail;
+        return CheckReply::Truncated;
+    }
     const bool damaged =
         raw.fault == wire::StreamFault::BadMessage || raw.fault == wire::StreamFault::BadCompress;
     if (isMemberlistResponse(head) && !damaged) {
@@ -189,6 +197,10 @@ CheckResponse classifyResponse(CheckRequest request, const RawCheckResponse& raw
     return response;
 }
 
+bool isOversized(const CheckResponse& response) {
+    return response.reply == CheckReply::Truncated && response.detail == kOversizedDetail;
+}
+
 bool needsPingResults(const EndpointCheckResult& result) {
     const CheckResponse* first = result.find(CheckKind::AsConfigured);
     if (first == nullptr) {
@@ -214,6 +226,9 @@ bool needsPingSeries(const EndpointCheckResult& result) {
         return pings.rtt && (pings.sent > 1 || *pings.rtt > kSuspiciousRtt);
     };
     const CheckResponse& first = result.first();
+    if (isOversized(first)) {
+        return false;
+    }
     const bool isUnreachable =
         first.reply == CheckReply::NotConnected && first.failure != io::Failure::Refused;
     const bool isSilent = first.reply == CheckReply::Unresponsive ||

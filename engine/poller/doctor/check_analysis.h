@@ -36,6 +36,8 @@ struct RawCheckResponse {
 /// message if the end is End::Done.
 CheckResponse classifyResponse(CheckRequest request, const RawCheckResponse& raw,
                                const wire::StreamMessage* done);
+/// Returns true if the response announces a state that memberlist rejects for its size.
+bool isOversized(const CheckResponse& response);
 
 /// Returns the next request to try, or nullopt if the result is already conclusive.
 std::optional<CheckRequest> nextCheckRequest(const EndpointCheckResult& result);

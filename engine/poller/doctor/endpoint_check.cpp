@@ -91,6 +91,10 @@ io::Task<> EndpointCheck::run() {
         const std::optional<CheckRequest> request = nextCheckRequest(m_result);
         if (request) {
             CheckResponse response = co_await exchange(*request);
+            // A pause of the node or a lost segment also delays the close, so it must happen twice.
+            if (response.reply == CheckReply::LabelRead) {
+                response = co_await exchange(*request);
+            }
             m_result.responses.push_back(std::move(response));
         } else if (isPinging && needsPingResults(m_result)) {
             co_await m_pingProgress.wait();
@@ -269,7 +273,13 @@ io::Task<> EndpointCheck::readResponse(Connection& connection, CheckKind kind,
     const base::Duration followUpDelay =
         splitsLabel(kind) ? kPartialLabelDelay + m_result.first().elapsed : stepTimeout() / 2;
     Input input = co_await connection.receive(m_context.now() + followUpDelay);
-    if (input.kind == Input::Timeout) {
+    const bool needsMemberList =
+        kind == CheckKind::AsConfigured && m_result.scope != CheckScope::Protocol;
+    if (input.kind == Input::Timeout && needsMemberList && m_result.hasUdpAck()) {
+        // The node is running and may be encoding a large state, so wait as long as memberlist
+        // does.
+        input = co_await connection.receive(deadline);
+    } else if (input.kind == Input::Timeout) {
         raw.followUpSent = true;
         if (splitsLabel(kind)) {
             m_context.sender.sendLabelSuffix(connection.id());

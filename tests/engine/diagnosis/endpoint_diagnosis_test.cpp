@@ -470,6 +470,61 @@ TEST(EndpointDiagnosis, ReportsTruncatedResponse) {
     expectComplete(diagnoseAt(peer), CauseCode::BrokenOff);
 }
 
+/// Diagnoses a node that acks pings and sends `response` to the first push/pull after `delay`.
+std::optional<EndpointDiagnosis> diagnoseSlowNode(const FakeMember& member,
+                                                  const base::Bytes& response,
+                                                  base::Duration delay) {
+    ScriptedPeer peer({}, test::makeSecurity(member.security.keyring.keys()));
+    member.attachTo(peer);
+    peer.stream = [&](const base::Bytes& request) {
+        return peer.streams == 1 ? StreamResponse{} : member.stream(request);
+    };
+    peer.command(1, poller::CheckEndpoint{kAddress, {}});
+    const base::Instant respondAt = peer.now + delay;
+    peer.run(delay);
+    peer.now = respondAt;
+    peer.poller.streamData(peer.now, io::ExchangeId{1}, response);
+    // Any command makes the peer collect the poller's output.
+    peer.command(2, poller::PollMembers{});
+    peer.run();
+    const auto check = peer.checkResult();
+    return check ? std::optional(diagnoseEndpoint(*check, products::all())) : std::nullopt;
+}
+
+TEST(EndpointDiagnosis, WaitsAsLongAsMemberlistForARunningNode) {
+    const FakeMember member;
+    expectComplete(diagnoseSlowNode(member, member.encodeState(), 9s), kHealthy);
+    EXPECT_FALSE(diagnoseSlowNode(member, member.encodeState(), 11s).value().isHealthy());
+}
+
+TEST(EndpointDiagnosis, NamesAStateAboveTheSizeLimit) {
+    const base::Bytes state = wire::encodePushPull(/*join=*/false, {}, base::Bytes(21u << 20));
+    const auto expectNamed = [](const FakeMember& member, const base::Bytes& response) {
+        for (const base::Duration delay : {0s, 4s}) {
+            const auto finding = diagnoseSlowNode(member, response, delay);
+            expectComplete(finding, CauseCode::BrokenOff);
+            EXPECT_NE(finding.value().text.english().find("20 MiB"), std::string::npos);
+        }
+    };
+    FakeMember member;
+    expectNamed(member, state);
+    expectNamed(member, wire::compressStream(state));
+    member.security = test::makeSecurity({test::testKey('A')});
+    expectNamed(member, member.sealMessage(state));
+}
+
+TEST(EndpointDiagnosis, OneLateCloseDoesNotProveALabel) {
+    for (std::size_t paused = 1; paused <= 6; ++paused) {
+        ScriptedPeer peer;
+        peer.stream = [&](const base::Bytes& request) {
+            const bool isPaused = peer.streams == paused && request.size() <= 2;
+            return StreamResponse{{}, /*close=*/!isPaused, {}};
+        };
+        SCOPED_TRACE(paused);
+        expectComplete(diagnoseAt(peer), CauseCode::NotMemberlist);
+    }
+}
+
 TEST(EndpointDiagnosis, TimesOutOnStalledMemberList) {
     ScriptedPeer peer;
     peer.stream = [](const auto&) {

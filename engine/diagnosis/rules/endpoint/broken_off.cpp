@@ -1,4 +1,5 @@
 #include "engine/diagnosis/rules/rule.h"
+#include "engine/poller/doctor/check_analysis.h"
 
 namespace swimscope::diagnosis {
 
@@ -6,6 +7,14 @@ namespace {
 
 EndpointMessage describeTruncatedResponse(const CheckedEndpoint& check) {
     const poller::CheckResponse& first = check.first();
+    if (poller::isOversized(first)) {
+        return {
+            phrase("The state of the node at {0} exceeds the memberlist limit of 20 MiB, so no "
+                   "node can join through it.",
+                   check.address.toString()),
+            phrase("Check which application data makes the state so large, and reduce that data."),
+            &first};
+    }
     return {first.detail.empty()
                 ? phrase("The response from {0} was truncated after {1} bytes.",
                          check.address.toString(), first.received)
