@@ -26,7 +26,7 @@ set(realtime_suites
   platform.WakeupEvent
   recording.Store
   session.AttachedSession session.Commands session.DemoClusterTest session.FallbackPingResponder
-  session.JoinSession session.KeyReloadTest session.LiveDriver session.LiveDriverTest
+  session.JoinSession session.KeyReloadTest session.LiveDriverTest
   session.LiveSession session.ObserveSession session.ObservingEngine session.RemoteSession
   session.SerfCommands session.SessionTraffic session.StreamFollower)
 

@@ -456,7 +456,7 @@ Description describe(const SessionStarted& event, const Context&) {
     const std::string address = event.address.toString();
     if (!event.name.empty() && event.app == "auto") {
         return nodeEvent(phrase("session"), Severity::Info, event.name,
-                         phrase("Checking the cluster; listening on {0}", address),
+                         phrase("Checking the cluster before joining at {0}", address),
                          base::verbatim("Swimscope"));
     }
     base::Phrase summary;
@@ -471,6 +471,12 @@ Description describe(const SessionStarted& event, const Context&) {
 }
 
 Description describe(const ConnectionState& event, const Context&) {
+    // "Connection refused" is the system's error for a closed port.
+    if (event.kind == ConnectionState::Kind::Refused) {
+        const Phrase summary =
+            event.plan->needsConsent() ? phrase("waiting for confirmation") : phrase("not joined");
+        return sessionEvent(phrase("connection"), Severity::Info, summary, event.text);
+    }
     return sessionEvent(phrase("connection"), Severity::Info,
                         base::verbatim(connectionStateName(event.kind)), event.text);
 }

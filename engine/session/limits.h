@@ -87,8 +87,13 @@ inline constexpr base::Duration kSeedBackoffMax = std::chrono::seconds(4);
 inline constexpr base::Duration kPreJoinPollTimeout = std::chrono::seconds(2);
 /// Time after which a JoinCommand fails if no seed has returned a member list or an error.
 inline constexpr base::Duration kJoinCommandTimeout = std::chrono::seconds(6);
-/// Time for which a polled member list shows that its address still belongs to the cluster.
-inline constexpr base::Duration kSeedCheckValidity = std::chrono::seconds(8);
+/// Maximum age of a seed's member list when the local node dials that seed.
+inline constexpr base::Duration kSeedPollValidity = std::chrono::seconds(1);
+/// Time to wait for a better seed if a list has only a few former members. It covers the longest
+/// pause between two SYN retransmissions of a poll that began during an outage.
+inline constexpr base::Duration kBetterSeedTimeout = std::chrono::seconds(5);
+/// Interval at which a join that waits for consent repeats the checks whose result can change.
+inline constexpr base::Duration kRiskRecheckInterval = std::chrono::seconds(5);
 /// A local node without peers starts over if only nodes of another cluster respond for this long,
 /// as after a restart of all nodes under new names.
 inline constexpr base::Duration kClusterReplacedTime = std::chrono::seconds(8);
@@ -110,6 +115,8 @@ inline constexpr base::Duration kReverseProbeInterval = std::chrono::seconds(1);
 inline constexpr base::Duration kListingPollDelay = std::chrono::milliseconds(700);
 /// Time after a join in which a peer's closed port may be a crash that the join has caused.
 inline constexpr base::Duration kJoinCrashWindow = std::chrono::seconds(10);
+/// A peer is watched for such a crash if it has responded at most this long before the join.
+inline constexpr base::Duration kWatchedPeerAge = std::chrono::seconds(8);
 /// Maximum number of peers that are watched for such a crash, and that are polled for it at a time.
 inline constexpr std::size_t kMaxWatchedPeers = 64;
 inline constexpr std::size_t kMaxCrashPolls = 3;
@@ -125,10 +132,6 @@ inline constexpr std::size_t kMaxLastKnownPeers = 16;
 /// Assumed maximum number of nodes on one host. If the local node has more live peers than this,
 /// some must be remote, so their addresses need not be checked.
 inline constexpr std::size_t kMaxColocatedNodes = 8;
-/// After this host's address changes, peers still bind the local node's name to the old address.
-/// The node therefore rejoins under the old address and leaves gracefully to free the name. If the
-/// rejoin has not completed after this time, the node sends the leave anyway.
-inline constexpr base::Duration kRejoinTimeout = std::chrono::seconds(10);
 /// Maximum number of seeds that are diagnosed when no seed responds. Diagnosing more seeds would
 /// add no information.
 inline constexpr std::size_t kMaxSeedsChecked = 8;

@@ -492,10 +492,6 @@
             <translation>Alertmanager 会把已加入的 Swimscope 计为副本，这可能使告警无法发现丢失的副本。Swimscope 离开后，每个副本都会在 6 小时内报告一个失效的对等节点。</translation>
         </message>
         <message>
-            <source>No seed has returned a member list</source>
-            <translation>没有种子返回成员表</translation>
-        </message>
-        <message>
             <source>Duplicate node name: {0} is already used by {1}</source>
             <translation>节点名称重复：{0} 已被 {1} 使用</translation>
         </message>
@@ -2110,18 +2106,6 @@
             <translation>{0}。正在重试。</translation>
         </message>
         <message>
-            <source>Peers list the local node at {0}, another address of this host. Switching to that address.</source>
-            <translation>其他节点记录的本地节点地址为 {0}，这是本机的另一个地址。正在切换到该地址。</translation>
-        </message>
-        <message>
-            <source>No traffic received from any peer. Restarting the local node so that it does not spread false suspicions when it rejoins.</source>
-            <translation>未收到任何节点的消息。正在重启本地节点，以免其重新加入时传播错误的怀疑。</translation>
-        </message>
-        <message>
-            <source>This host&apos;s address changed from {0} to {1}. Leaving with the old address and rejoining with the new one.</source>
-            <translation>本机地址已从 {0} 变为 {1}。正在以旧地址离开，并以新地址重新加入。</translation>
-        </message>
-        <message>
             <source>Checking that nodes can ping this host before joining.</source>
             <translation>加入之前，正在检查各节点能否 ping 通本机。</translation>
         </message>
@@ -2162,14 +2146,6 @@
             <translation>各节点有响应，但都未列出本地节点。允许列表、协议版本不匹配或应用规则阻止了加入。请使用“观察”模式。</translation>
         </message>
         <message>
-            <source>The local node has no live peers outside this host. Retrying the seeds and the last known nodes.</source>
-            <translation>本地节点在本机之外没有存活的对端节点。正在重试种子节点和最后已知的节点。</translation>
-        </message>
-        <message>
-            <source>The local node has no live peers. Retrying the seeds and the last known nodes.</source>
-            <translation>本地节点没有存活的对端节点。正在重试种子节点和最后已知的节点。</translation>
-        </message>
-        <message>
             <source>The local node is the only cluster member. Other nodes can join at {0}.</source>
             <translation>本地节点是唯一的集群成员。其他节点可通过 {0} 加入。</translation>
         </message>
@@ -2184,10 +2160,6 @@
         <message>
             <source>No leave message was needed because the local node had not joined.</source>
             <translation>本地节点未加入集群，无需发送离开消息。</translation>
-        </message>
-        <message>
-            <source>The local node left the cluster gracefully.</source>
-            <translation>本地节点已正常离开集群。</translation>
         </message>
         <message>
             <source>Swimscope is not a cluster member.</source>
@@ -2234,10 +2206,6 @@
         <message>
             <source>Name conflict: the agent at {1} also uses the name {0}. The local node is rejoining as {2}. Check that agent: if it has stopped gossiping, restart it about a minute after {0} is listed as failed.</source>
             <translation>名称冲突：位于 {1} 的 agent 也在使用名称 {0}。本地节点将以 {2} 的名称重新加入。请检查该 agent：如果它已停止 Gossip，请在 {0} 被列为失效约一分钟后将其重启。</translation>
-        </message>
-        <message>
-            <source>The local node stopped, and Swimscope switched to Observe mode: {0}</source>
-            <translation>本地节点已停止，Swimscope 已切换到“观察”模式：{0}</translation>
         </message>
         <message>
             <source>Session ended without joining a cluster.</source>
@@ -6438,10 +6406,6 @@
             <translation>主机密钥已更改，这可能表示存在攻击。请在终端中运行该 ssh 命令以查看详情。</translation>
         </message>
         <message>
-            <source>Checking the cluster; listening on {0}</source>
-            <translation>正在检查集群；监听地址 {0}</translation>
-        </message>
-        <message>
             <source>a key is set, but the node accepts only plaintext</source>
             <translation>已设置密钥，但该节点只接受明文</translation>
         </message>
@@ -7202,6 +7166,70 @@
         <message>
             <source>Swimscope has not reached the hosts of {0}, so they may still be running</source>
             <translation>Swimscope 尚未连通 {0} 的主机，因此它们可能仍在运行</translation>
+        </message>
+        <message>
+            <source>Run Swimscope on a cluster host if this host is behind NAT (CLI: --via), or else check that the firewalls allow inbound UDP.</source>
+            <translation>如果本机位于 NAT 之后，请在集群主机上运行 Swimscope；否则请检查防火墙是否允许入站 UDP。</translation>
+        </message>
+        <message>
+            <source>Checking the cluster before joining at {0}</source>
+            <translation>正在检查集群，随后以地址 {0} 加入</translation>
+        </message>
+        <message>
+            <source>waiting for confirmation</source>
+            <translation>等待确认</translation>
+        </message>
+        <message>
+            <source>not joined</source>
+            <translation>未加入</translation>
+        </message>
+        <message>
+            <source>The local node will join with this change</source>
+            <translation>本地节点加入时将应用此更改</translation>
+        </message>
+        <message>
+            <source>Cannot show the health score: the local node is not running</source>
+            <translation>无法显示本地健康系数：本地节点未运行</translation>
+        </message>
+        <message>
+            <source>Cannot change the keys: {0}</source>
+            <translation>无法更改密钥：{0}</translation>
+        </message>
+        <message>
+            <source>No seed has returned a member list of the cluster</source>
+            <translation>没有种子节点返回该集群的成员表</translation>
+        </message>
+        <message>
+            <source>Nodes cannot ping this host over UDP and would repeatedly suspect the local node. Behind NAT, join from a cluster host (CLI: --via). Otherwise, check that the firewalls allow inbound UDP.</source>
+            <translation>节点无法通过 UDP ping 本机，因此会反复怀疑本地节点。如果位于 NAT 之后，请从集群主机加入；否则请检查防火墙是否允许入站 UDP。</translation>
+        </message>
+        <message>
+            <source>Checking the cluster before joining.</source>
+            <translation>正在进行加入前的集群检查。</translation>
+        </message>
+        <message>
+            <source>The local node has no live peers outside this host. It will rejoin when its cluster responds.</source>
+            <translation>本地节点在本机之外没有存活的对端节点。集群响应后将重新加入。</translation>
+        </message>
+        <message>
+            <source>The local node has no live peers. It will rejoin when its cluster responds.</source>
+            <translation>本地节点没有存活的对端节点。集群响应后将重新加入。</translation>
+        </message>
+        <message>
+            <source>No leave message was sent because the local node had no peers.</source>
+            <translation>本地节点没有对端节点，因此未发送离开消息。</translation>
+        </message>
+        <message>
+            <source>Cannot join: the command was interrupted</source>
+            <translation>无法加入：命令已中断</translation>
+        </message>
+        <message>
+            <source>This host&apos;s address changed from {0} to {1}. Rejoining with the new address.</source>
+            <translation>本机地址已从 {0} 变为 {1}。正在使用新地址重新加入。</translation>
+        </message>
+        <message>
+            <source>No traffic received from any peer. Stopping the local node so that it does not spread false suspicions when it rejoins.</source>
+            <translation>未收到任何对端节点的流量。正在停止本地节点，以免重新加入时传播错误的怀疑。</translation>
         </message>
         <message>
             <source>all of {0}</source>
@@ -8104,10 +8132,6 @@
         <message>
             <source>The console has no &quot;status&quot; command. Run &quot;members&quot; here, or &quot;swimscope-node status ADDRESS&quot; in a shell.</source>
             <translation>控制台没有“status”命令。请在此运行“members”，或在 shell 中运行“swimscope-node status ADDRESS”。</translation>
-        </message>
-        <message>
-            <source>Nodes cannot ping this host over UDP and would repeatedly suspect the local node. Swimscope keeps testing inbound UDP on port {0}.</source>
-            <translation>各节点无法通过 UDP ping 通本机，会反复怀疑本地节点。Swimscope 会持续测试端口 {0} 的入站 UDP。</translation>
         </message>
         <message>
             <source>The key was not in the keyring</source>

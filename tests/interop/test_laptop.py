@@ -77,9 +77,10 @@ class LaptopTest(Case):
     def test_reconnecting_agents_do_not_add_the_node(self):
         agents, home = self.agents_with_failed_node()
         # The seed does not respond, so nothing shows that the agents belong to its cluster.
-        self.start("laptop", home, self.network.address(), "--app", "serf")
+        laptop = self.start("laptop", home, self.network.address(), "--app", "serf")
+        laptop.wait(lambda e: e["event"] == "notice" and is_join_retry(e["text"]), "a retry")
         for agent in agents:
-            agent.wait(lambda line: "has not joined a cluster yet" in line, "the refusal")
+            agent.wait(lambda line: "attempting reconnect" in line, "a redial", since=agent.mark())
             self.assertEqual(agent.status("laptop"), "unknown")
 
     def test_node_with_blocked_udp_does_not_join_after_a_suspend(self):
@@ -227,21 +228,19 @@ class LaptopTest(Case):
         self.assertFalse(all(agent.seen(lambda line: "EventMemberFailed: laptop" in line)
                              for agent in agents))
 
-    def test_leaves_its_old_address_after_resuming_in_another_network(self):
+    def test_rejoins_after_resuming_in_another_network(self):
         agents, laptop, home = self.joined()
         laptop.stop()
         self.network.unplug(home)
         agents[0].wait_status("laptop", "failed")
         self.network.plug(home, "10.98.0.8")
         resumed = laptop.resume()
-        self.wait_leave_event(agents)
         for agent in agents:
             wait_until(
                 lambda agent=agent: agent.members()["laptop"]["addr"].startswith("10.98.0.8:") and
-                agent.members()["laptop"]["status"] == "alive", "the new address")
+                agent.members()["laptop"]["status"] == "alive", "the new address", REAP_TIMEOUT)
         self.record(
             f"rejoined at the new address {time.monotonic() - resumed:.1f} s after resuming")
-        # The acknowledgment of the first leave must not count for the second one.
         since = laptop.mark()
         self.network.unplug(home)
         self.wait_state(laptop, "offline", since)
@@ -249,23 +248,13 @@ class LaptopTest(Case):
         laptop.wait(lambda e: e["event"] == "result" and not e["ok"] and
                     "no network" in e["text"], "the failed leave", since=since)
 
-    def test_rejoins_at_its_known_address_after_a_crash(self):
-        for reads_first in (True, False):
-            agents, laptop, home = self.joined()
-            laptop.kill()
-            self.network.plug(home, f"10.98.0.{11 + reads_first}")
-            if not reads_first:
-                self.network.rules(home, "meta l4proto tcp drop")
-            laptop = self.start("laptop", home, agents[0].address,
-                                "--app", "auto" if reads_first else "serf")
-            if not reads_first:
-                laptop.wait(lambda e: e["event"] == "notice" and is_join_retry(e["text"]),
-                            "the notice about the unreachable seed")
-                self.network.rules(home)
-            self.wait_state(laptop, "joined", since=0)
-            for agent in agents:
-                self.assertEqual(agent.members()["laptop"]["addr"], f"{home}:7946")
-                self.assertEqual(agent.status("laptop"), "alive")
+    def test_does_not_keep_its_old_entry_alive_at_a_second_address(self):
+        agents, laptop, home = self.joined()
+        laptop.kill()
+        self.network.plug(home, "10.98.0.11")
+        self.start("laptop", home, agents[0].address, "--advertise", "10.98.0.11")
+        wait_until(lambda: agents[0].members()["laptop"]["addr"] == "10.98.0.11:7946",
+                   "the new address", REAP_TIMEOUT)
 
     def test_rejoins_automatically_and_leaves_gracefully(self):
         agents, laptop, home = self.joined()
@@ -289,12 +278,6 @@ class LaptopTest(Case):
         os.kill(laptop.pid, signal.SIGTERM)
         laptop.wait_event("ended")
         wait_left(agents, "laptop")
-
-    def wait_leave_event(self, agents):
-        wait_until(
-            lambda: any(
-                agent.seen(lambda line: "EventMemberLeave: laptop" in line) for agent in agents),
-            "an agent logs the leave")
 
     def wait_state(self, laptop, wait_state, since):
         laptop.wait(lambda e: e["event"] == "connection" and e["state"] == wait_state, wait_state,

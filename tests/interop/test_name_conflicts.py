@@ -58,13 +58,12 @@ class NameConflictTest(Case):
         self.node("db", a).wait_event("connection", state="refused")
         self.node("db", a, more=["--reuse-name"]).wait_event("connection", state="joined")
 
-    def test_a_refused_node_releases_the_address_of_the_failed_agent(self):
+    def test_a_refused_node_does_not_take_the_address_of_the_failed_agent(self):
         a, _, db = self.cluster()
         db.kill()
         host = db.address.split(":")[0]
         local = self.node("db", a, host)
         local.wait_event("connection", state="refused")
-        local.wait(lambda e: e["event"] == "started" and e["address"] != db.address, "another port")
         restarted = SerfAgent("db", host, [a.address])
         wait_converged([a, restarted], {"a", "b", "db"})
 
@@ -104,7 +103,6 @@ class NameConflictTest(Case):
         self.assertIn("restart", warning["text"])
         renamed = f"swimscope-{os.uname().nodename}"
         a.wait_status(renamed, "alive")
-        self.assertFalse(local.events("started", node=renamed, app="auto"))
         a.wait_status("db", "failed")
         self.assertFalse(a.seen(lambda line: "messageLeaveType" in line))
 

@@ -19,7 +19,7 @@ bool isAnyOf(const session::SessionCommand* command) {
 bool needsPeers(const session::SessionCommand* command) {
     return isAnyOf<session::SendCommand, session::BroadcastCommand, session::UserEventCommand,
                    session::QueryCommand, session::PingCommand, session::MembersCommand,
-                   session::ConnectivityCommand>(command);
+                   session::HealthCommand, session::ConnectivityCommand>(command);
 }
 
 bool startsJoin(const session::SessionCommand* command) {

@@ -13,6 +13,7 @@
 #include "engine/diagnosis/formatting.h"
 #include "engine/products/products.h"
 #include "engine/session/live/join/join_planner.h"
+#include "engine/session/live/key_change.h"
 #include "engine/session/live/message_nodes.h"
 #include "engine/session/sent_message.h"
 #include "engine/session/settings.h"
@@ -38,8 +39,8 @@ base::Phrase summarizeMembers(const std::vector<swim::Member>& members) {
     return base::plural(members.size(), "{0} node: {1}", "{0} nodes: {1}", members.size(), states);
 }
 
-/// Returns true if a command that sends no message requires the local node of Join mode.
-bool needsLocalNode(const SessionCommand& command) {
+/// Returns true if a command that sends no message requires Join mode.
+bool needsJoinMode(const SessionCommand& command) {
     return std::visit(
         [](const auto& alternative) {
             using Alternative = std::decay_t<decltype(alternative)>;
@@ -93,15 +94,15 @@ void CommandRunner::run(base::Instant now, swim::CommandId id, SessionCommand co
         m_outbox.report(*std::move(sent));
     }
     const bool isGossip = sendsMessage && !std::holds_alternative<SendCommand>(command);
-    if (!m_modes.localNode() && (isGossip || needsLocalNode(command))) {
+    if (!m_modes.supervisor() && (isGossip || needsJoinMode(command))) {
         reply(false, base::phrase("This command requires Join mode. Run \"mode join\" first."));
         return;
     }
-    if (sendsMessage && m_modes.localNode() && localNode().machine().in<join::Left>()) {
+    if (sendsMessage && m_modes.hasLeft()) {
         reply(false, base::phrase("The local node has already left"));
         return;
     }
-    if (isGossip && !localNode().machine().isAdmitted()) {
+    if (isGossip && !m_modes.isAdmitted()) {
         reply(false, base::phrase("Cannot send: the local node has not joined the cluster."));
         return;
     }
@@ -133,7 +134,7 @@ void CommandRunner::operator()(const JoinCommand& join) {
 
 void CommandRunner::operator()(const AcceptJoinCommand& accept) {
     const events::JoinPlan* plan =
-        m_modes.localNode() ? localNode().machine().pendingPlan() : nullptr;
+        m_modes.supervisor() ? m_modes.supervisor()->pendingPlan() : nullptr;
     if (plan == nullptr) {
         reply(false, base::phrase("Cannot accept: no join is waiting for confirmation"));
         return;
@@ -152,12 +153,13 @@ void CommandRunner::operator()(const AcceptJoinCommand& accept) {
         return;
     }
     if (accept.name) {
+        if (const base::Status status = m_modes.checkRename(*accept.name); !status) {
+            reply(false, status.error());
+            return;
+        }
         settings.name = *accept.name;
-        m_modes.joinRenamed(m_now, m_id, std::move(settings));
-        return;
     }
-    m_settings = std::move(settings);
-    localNode().apply(m_now, join::Accept{m_id});
+    m_modes.acceptPlan(m_now, m_id, std::move(settings));
 }
 
 void CommandRunner::operator()(const LeaveCommand&) {
@@ -176,7 +178,7 @@ void CommandRunner::operator()(const MembersCommand&) {
 const diagnosis::Product& CommandRunner::findClusterApplication() {
     const diagnosis::Product& own = products::all().find(app().name());
     return &own == &products::all().plain()
-               ? products::all().find(localNode().machine().detectedApp())
+               ? products::all().find(m_modes.supervisor()->detectedApp())
                : own;
 }
 
@@ -242,7 +244,7 @@ base::Result<poller::SendMessage> CommandRunner::prepareNonMemberMessage(const S
 }
 
 void CommandRunner::operator()(const SendCommand& send) {
-    if (!m_modes.localNode() || !localNode().machine().isAdmitted()) {
+    if (!m_modes.isAdmitted()) {
         auto message = prepareNonMemberMessage(send);
         if (!message) {
             reply(false, message.error());
@@ -332,7 +334,7 @@ void CommandRunner::operator()(const UserEventCommand& event) {
 }
 
 void CommandRunner::operator()(const QueryCommand& command) {
-    if (localNode().machine().isUdpBlocked()) {
+    if (m_modes.supervisor()->isUdpBlocked()) {
         reply(false, base::phrase("Cannot send: query responses use UDP, which is blocked "
                                   "between this host and the cluster."));
         return;
@@ -350,7 +352,7 @@ void CommandRunner::sendBroadcast(events::Delivery delivery,
     }
     m_outbox.recipients().trackGossip(
         m_now, describeGossipedMessage(node(), m_id, delivery, broadcast->bytes));
-    if (localNode().machine().isUdpBlocked()) {
+    if (m_modes.supervisor()->isUdpBlocked()) {
         sendBroadcastOverTcp(*std::move(broadcast), node().members());
         return;
     }
@@ -415,13 +417,8 @@ void CommandRunner::operator()(const PingCommand& ping) {
     sendToNode(std::move(request));
 }
 
-void CommandRunner::storeMetadata(app_protocols::Tags tags, base::Bytes meta) {
-    m_settings.tags = std::move(tags);
-    m_settings.meta = meta.empty() ? std::nullopt : std::optional(std::move(meta));
-}
-
 std::optional<base::Phrase> CommandRunner::checkTags(const app_protocols::Tags& tags) {
-    for (const swim::Member& peer : node().members()) {
+    for (const swim::Member& peer : m_modes.memberListing().members) {
         const app_protocols::MemberRole role =
             products::all().describeMember(peer.identity->meta());
         if (auto reason = products::all().find(role.productId).checkTags(tags, role)) {
@@ -436,18 +433,22 @@ void CommandRunner::operator()(const SetMetaCommand& set) {
         reply(false, *std::move(reason));
         return;
     }
-    const base::Status status = app().setMeta(set.meta);
+    LiveSettings changed = m_settings;
+    changed.tags.clear();
+    changed.meta = set.meta.empty() ? std::nullopt : std::optional(set.meta);
+    const base::Status status =
+        m_modes.localNode() ? app().setMeta(set.meta) : checkMetadata(changed);
     if (!status) {
         reply(false, status.error());
-    } else {
-        storeMetadata({}, set.meta);
-        m_modes.warnAboutTags();
-        announceMetadata();
+        return;
     }
+    m_settings = std::move(changed);
+    m_modes.warnAboutTags();
+    announceMetadata();
 }
 
 void CommandRunner::operator()(const SetTagsCommand& set) {
-    app_protocols::Tags tags = app().tags();
+    app_protocols::Tags tags = m_modes.localNode() ? app().tags() : m_settings.tags;
     for (const auto& [key, value] : set.tags) {
         if (value.empty() && key == app_protocols::kSwimscopeTag && !tags.contains(key)) {
             reply(
@@ -466,25 +467,40 @@ void CommandRunner::operator()(const SetTagsCommand& set) {
         reply(false, *std::move(reason));
         return;
     }
-    const base::Status status = app().setTags(tags);
+    LiveSettings changed = m_settings;
+    changed.tags = tags;
+    const base::Status status = m_modes.localNode() ? app().setTags(tags) : checkMetadata(changed);
     if (!status) {
         reply(false, status.error());
-    } else {
-        storeMetadata(std::move(tags), {});
-        if (set.tags.contains("role")) {
-            m_modes.warnAboutTags();
-        }
-        announceMetadata();
+        return;
     }
+    m_settings.tags = std::move(tags);
+    m_settings.meta.reset();
+    if (set.tags.contains("role")) {
+        m_modes.warnAboutTags();
+    }
+    announceMetadata();
+}
+
+void CommandRunner::replyStored() {
+    reply(true, base::phrase("The local node will join with this change"));
 }
 
 void CommandRunner::announceMetadata() {
+    if (!m_modes.localNode()) {
+        replyStored();
+        return;
+    }
     swim::UpdateNode update;
-    update.pushPulls = localNode().machine().isUdpBlocked() ? swim::kAnnouncementPushPulls : 0;
+    update.pushPulls = m_modes.supervisor()->isUdpBlocked() ? swim::kAnnouncementPushPulls : 0;
     sendToNode(update);
 }
 
 void CommandRunner::operator()(const HealthCommand&) {
+    if (!m_modes.localNode()) {
+        reply(false, base::phrase("Cannot show the health score: the local node is not running"));
+        return;
+    }
     const std::uint32_t score = node().counters().health;
     const std::uint32_t maxScore = node().options().awarenessMaxMultiplier - 1;
     events::NodeMetrics metrics = localNode().collectMetrics();
@@ -500,6 +516,14 @@ void CommandRunner::operator()(const HealthCommand&) {
 }
 
 void CommandRunner::operator()(const KeysCommand& keys) {
+    if (!m_modes.localNode() && keys.action != KeysCommand::Action::List) {
+        if (const base::Status status = changeStoredKeys(keys, m_settings, m_monitor)) {
+            replyStored();
+        } else {
+            reply(false, base::phrase("Cannot change the keys: {0}", status.error().phrase()));
+        }
+        return;
+    }
     switch (keys.action) {
         case KeysCommand::Action::List:
             listKeys();
@@ -517,12 +541,20 @@ void CommandRunner::operator()(const KeysCommand& keys) {
 }
 
 void CommandRunner::operator()(const SetVerificationCommand& verify) {
-    sendToNode(swim::SetGossipVerify{verify.incoming, verify.outgoing});
+    if (m_modes.localNode()) {
+        sendToNode(swim::SetGossipVerify{verify.incoming, verify.outgoing});
+        return;
+    }
+    m_settings.verifyIncoming = verify.incoming.value_or(m_settings.verifyIncoming);
+    m_settings.verifyOutgoing = verify.outgoing.value_or(m_settings.verifyOutgoing);
+    if (auto security = makeSecurity(m_settings)) {
+        m_monitor.setSecurity(*std::move(security));
+    }
+    replyStored();
 }
 
 void CommandRunner::listKeys() {
-    const wire::Security& security = node().security();
-    const std::size_t count = security.keyring.keys().size();
+    const std::size_t count = m_settings.keys.size();
     if (count == 0) {
         reply(true, base::phrase("No keys installed. Traffic is not encrypted."));
     } else {
@@ -590,8 +622,8 @@ void CommandRunner::operator()(const ApproveCommand&) {
 
 void CommandRunner::operator()(const WatchCommand& watch) {
     m_sampler.setEnabled(watch.localNode);
-    const bool canUseUdp = m_modes.localNode() ? !localNode().machine().isUdpBlocked()
-                                               : m_settings.mode == AccessMode::Observe;
+    const bool canUseUdp = m_modes.supervisor() ? !m_modes.supervisor()->isUdpBlocked()
+                                                : m_settings.mode == AccessMode::Observe;
     if (canUseUdp && m_monitor.polls().isRunning()) {
         m_monitor.poller().poller().pingFirst(m_now, watch.unmeasuredNodes);
         m_monitor.poller().transport().flush();

@@ -74,8 +74,8 @@ private:
     std::optional<base::Phrase> checkTags(const app_protocols::Tags& tags);
     void reportProgress(base::Phrase text);
     void reply(bool ok, base::LocalizedText text);
-    /// Stores metadata set by the user, so that a restarted local node announces it again.
-    void storeMetadata(app_protocols::Tags tags, base::Bytes meta);
+    /// Reports a change of the settings while Join mode has no local node.
+    void replyStored();
     void listKeys();
 
     LiveSettings& m_settings;

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "engine/base/redactor.h"
+#include "engine/session/live/key_change.h"
 #include "engine/wire/packet_codec.h"
 
 namespace swimscope::session {
@@ -21,7 +22,7 @@ void KeyReloader::handlePolls(base::Instant now, const ClusterMonitor::Output& o
         m_nextRead = now;
     }
     const std::vector<base::Bytes>& keys = m_monitor.fileKeys();
-    for (const join::Input& input : output.inputs) {
+    for (const JoinInput& input : output.inputs) {
         const auto* view = std::get_if<poller::MemberViewRef>(&input);
         const auto index = view ? (*view)->key() : std::nullopt;
         if (index && *index < keys.size() && std::erase(m_unusedKeys, keys[*index]) > 0) {
@@ -78,28 +79,7 @@ void KeyReloader::reload(base::Instant now) {
 }
 
 void KeyReloader::install(base::Instant now, const base::Bytes& key, bool isPrimary) {
-    if (LocalNode* local = m_modes.localNode()) {
-        local->submit(now, kInternalIds, swim::KeyAdd{key});
-        if (isPrimary) {
-            local->submit(now, kInternalIds, swim::KeyUse{key});
-        }
-        local->syncKeys();
-        return;
-    }
-    auto security = makeSecurity(m_config.settings);
-    if (!security) {
-        return;
-    }
-    if (!security->keyring.add(key)) {
-        return;
-    }
-    if (isPrimary) {
-        if (!security->keyring.use(key)) {
-            return;
-        }
-    }
-    m_config.settings.keys = security->keyring.keys();
-    m_monitor.setSecurity(*std::move(security));
+    installKey(now, key, isPrimary, m_config.settings, m_monitor, m_modes.localNode());
 }
 
 }  // namespace swimscope::session

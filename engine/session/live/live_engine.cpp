@@ -32,6 +32,7 @@ void LiveEngine::start(base::Instant now) {
 
 void LiveEngine::execute(base::Instant now, swim::CommandId id, SessionCommand command) {
     m_outbox.setTime(now);
+    checkForSuspend(now);
     m_lastActivity = now;
     m_commands.run(now, id, std::move(command));
     drain(now);
@@ -53,6 +54,7 @@ void LiveEngine::setPods(base::Instant now, const diagnosis::PodsListed& pods) {
 
 void LiveEngine::finish(base::Instant now) {
     m_outbox.setTime(now);
+    checkForSuspend(now);
     m_modes.finish(now);
     drain(now);
 }
@@ -65,9 +67,6 @@ void LiveEngine::drain(base::Instant now) {
         m_modes.handlePolls(now, output.inputs);
         if (LocalNode* node = m_modes.localNode()) {
             node->injectGossip(now, output.gossip);
-            for (join::Input& input : output.inputs) {
-                node->apply(now, std::move(input));
-            }
             const bool wasActive = node->drain(now, isIdle(now));
             if (wasActive) {
                 m_lastActivity = now;
@@ -86,6 +85,7 @@ base::Instant LiveEngine::deadline() const {
 
 void LiveEngine::expire(base::Instant now) {
     m_outbox.setTime(now);
+    checkForSuspend(now);
     const auto isDue = [now](std::optional<base::Instant> time) { return time && now >= *time; };
     if (isDue(m_outbox.deadline())) {
         m_outbox.flush();
@@ -137,13 +137,16 @@ bool LiveEngine::isIdle(base::Instant now) {
     return m_monitor.polls().isIdle(m_monitor.status()) && now >= m_lastActivity + kHealthyInterval;
 }
 
-void LiveEngine::tick(base::Instant now) {
+void LiveEngine::checkForSuspend(base::Instant now) {
     if (m_clocks.detectSuspend(m_environment.clocksAt(now))) {
         m_monitor.polls().widen();
-        if (m_modes.localNode()) {
-            m_modes.localNode()->apply(now, join::Resumed{});
+        if (m_modes.supervisor()) {
+            m_modes.supervisor()->handleResume(now);
         }
     }
+}
+
+void LiveEngine::tick(base::Instant now) {
     m_keys.tick(now);
     if (!isIdle(now) || now >= m_lastRefresh + kHealthyInterval - kTickInterval / 2) {
         m_lastRefresh = now;

@@ -13,7 +13,7 @@ namespace swimscope::session {
 /// simulator. After each input, the caller drains takeEvents() and then reads deadline(). `now`
 /// must never decrease.
 ///
-/// ModeMachine owns the LocalNode, whose JoinMachine decides when to join and leave. CommandRunner
+/// ModeMachine owns the JoinSupervisor, which creates and destroys the LocalNode. CommandRunner
 /// executes commands, and EventOutbox collects the events. ClusterMonitor returns its inputs for
 /// the local node to drain(), so the monitor never calls back into a running node.
 class LiveEngine {
@@ -49,6 +49,8 @@ private:
     /// Returns true if the joined cluster is unchanged and there has been no recent command or
     /// non-routine node event; see LiveSettings::emitMetrics.
     bool isIdle(base::Instant now);
+    /// Precedes each input that could use the outdated member list of the local node.
+    void checkForSuspend(base::Instant now);
     void tick(base::Instant now);
 
     SessionConfig m_config;

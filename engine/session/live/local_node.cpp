@@ -36,10 +36,10 @@ bool isRoutineEvent(const swim::Event* event) {
 
 /// Returns the address at which this host can reach the local node. The advertise address may be
 /// unreachable from here, for example behind NAT.
-base::Endpoint findPollAddress(const NodeAddress& address, const Environment& environment) {
-    const base::Endpoint& bound = address.bound();
-    if (std::ranges::count(environment.interfaces(), address.advertised().ip) > 0) {
-        return address.advertised();
+base::Endpoint findPollAddress(const base::Endpoint& advertised, const base::Endpoint& bound,
+                               const Environment& environment) {
+    if (std::ranges::count(environment.interfaces(), advertised.ip) > 0) {
+        return advertised;
     }
     return {bound.ip.isUnspecified() ? base::IpAddress::v4(127, 0, 0, 1) : bound.ip, bound.port};
 }
@@ -64,29 +64,22 @@ base::Phrase formatQueryResult(const app_protocols::QueryFinished& query) {
 }  // namespace
 
 LocalNode::LocalNode(SessionConfig& config, Environment& environment, ClusterMonitor& monitor,
-                     EventOutbox& outbox, JoinCrashDetector& crashes, JoinOptions options)
+                     EventOutbox& outbox, Listener& listener, NodeSetup setup,
+                     std::shared_ptr<ClusterFilter> filter)
     : m_config(config),
       m_environment(environment),
       m_monitor(monitor),
       m_outbox(outbox),
-      m_crashes(crashes),
-      m_machine(config, environment, std::move(options)) {}
+      m_listener(listener),
+      m_setup(std::move(setup)),
+      m_filter(std::move(filter)) {}
 
-base::Status LocalNode::createNode(std::vector<base::Endpoint> listen) {
+base::Status LocalNode::create(std::unique_ptr<Transport> transport,
+                               const base::Endpoint& advertised,
+                               std::uint32_t previousIncarnation) {
     const LiveSettings& settings = m_config.settings;
-    m_transport.reset();
-    auto transport = m_environment.openTransport(listen);
-    if (!transport && (settings.bind.empty() || m_node)) {
-        // Fall back to any free port. An agent on this host may be using the default port, or
-        // another process may have taken the previous port during a restart.
-        listen.front().port = 0;
-        transport = m_environment.openTransport(listen);
-    }
     auto options = makeOptions(settings);
     auto security = makeSecurity(settings);
-    if (!transport) {
-        return base::Error{transport.error()};
-    }
     if (!options) {
         return base::Error{options.error()};
     }
@@ -96,13 +89,12 @@ base::Status LocalNode::createNode(std::vector<base::Endpoint> listen) {
     if (m_config.context.tuneNode) {
         m_config.context.tuneNode(*options);
     }
-    m_machine.setBound((*transport)->localEndpoint());
-    options->advertise = m_machine.address().advertised();
+    options->advertise = advertised;
+    options->previousIncarnation = previousIncarnation;
     options->bulkEvents = true;
     options->lateAckTime = poller::kLateAckTime;
-    options->peerFilter = m_machine.filter();
-    const NodeSetup setup = m_machine.setup();
-    options->versions.pCur = security->protocolVersion = setup.protocolVersion;
+    options->peerFilter = m_filter;
+    options->versions.pCur = security->protocolVersion = m_setup.protocolVersion;
     options->contacts = m_monitor.poller().contacts();
     if (settings.seeds.empty()) {
         // The first node of a cluster is its own seed.
@@ -113,15 +105,10 @@ base::Status LocalNode::createNode(std::vector<base::Endpoint> listen) {
         return status;
     }
     m_warnings = SetupWarningDetector(options->advertise);
-    app_protocols::AppOptions appOptions = makeAppOptions(settings, setup);
+    app_protocols::AppOptions appOptions = makeAppOptions(settings, m_setup);
     appOptions.retransmitMult = options->retransmitMult;
     appOptions.seed = m_environment.drawSeed();
-    auto protocol = products::all().find(setup.app).makeProtocol(std::move(appOptions));
-    if (m_node && m_machine.hadPeers()) {
-        // Peers ignore a message that is not newer than those of the previous node.
-        options->previousIncarnation = node().timerSnapshot().incarnation;
-        protocol->advanceLamportTimes(m_node->protocol().lamportTimes());
-    }
+    auto protocol = products::all().find(m_setup.app).makeProtocol(std::move(appOptions));
     // The tags are larger in JSON than in the formats that checkSettings() has tried.
     if (base::Status status =
             settings.tags.empty() ? base::Status() : protocol->setTags(settings.tags);
@@ -131,10 +118,7 @@ base::Status LocalNode::createNode(std::vector<base::Endpoint> listen) {
     m_node = std::make_unique<app_protocols::AppNode>(
         *std::move(options), *std::move(security), std::move(protocol), m_environment.drawSeed());
     m_node->enableRawMessages();
-    m_gossipedQueries.clear();
-    m_countedTraffic = {};
-    m_withheldJoin.clear();
-    m_transport = *std::move(transport);
+    m_transport = std::move(transport);
     // The poller also probes the local node, and uses it as a helper.
     const auto isPoller = [&host = m_monitor.poller()](const base::Endpoint& peer, bool isTcp) {
         return isTcp ? host.transport().hasOutboundStream(peer) : peer == host.address();
@@ -147,45 +131,40 @@ base::Status LocalNode::createNode(std::vector<base::Endpoint> listen) {
 }
 
 void LocalNode::start(base::Instant now) {
-    const AddressChoice& address = m_machine.address().choice();
-    const bool isNewAddress = address.address != m_lastStarted.address;
-    reportStarted();
-    if (isNewAddress) {
-        warn(address.warning);
-    }
-    if (isNewAddress && address.note) {
-        m_outbox.notify(events::SessionNotice::Severity::Info, *address.note);
-    }
+    m_filter->renew(now);
     m_node->start(now);
     m_transport->start();
-    m_machine.start(context(now));
-    if (m_machine.isAdmitted()) {
-        attachToMonitor(now);
-    } else {
-        m_monitor.ignoreLocalNode(m_config.settings.name, m_machine.address().advertised());
-    }
+    setAdmitted(now, true);
 }
 
-void LocalNode::reportStarted() {
+void LocalNode::stop(base::Instant now) {
+    cancelCommands();
+    syncKeys();
+    m_monitor.detachLocalNode(now);
+}
+
+events::SessionStarted LocalNode::describe() const {
     const LiveSettings& settings = m_config.settings;
-    const bool isDetecting =
-        settings.app == "auto" && m_machine.isPlanning() && !settings.seeds.empty();
-    const events::SessionStarted started{settings.name,
-                                         m_machine.address().advertised(),
-                                         isDetecting ? "auto" : std::string(protocol().name()),
-                                         settings.label,
-                                         !settings.keys.empty(),
-                                         findPayloadLimits(*m_node)};
-    // A restart that changes none of these is of no interest to the user.
-    if (started.name != m_lastStarted.name || started.address != m_lastStarted.address ||
-        started.app != m_lastStarted.app) {
-        m_lastStarted = started;
-        m_outbox.report(started);
-    }
+    return {m_setup.name,   node().options().advertise, std::string(m_node->protocol().name()),
+            settings.label, !settings.keys.empty(),     findPayloadLimits(*m_node)};
 }
 
-void LocalNode::attachToMonitor(base::Instant now) {
-    const base::Endpoint address = findPollAddress(m_machine.address(), m_environment);
+bool LocalNode::isOwnView(const poller::MemberView& view) const {
+    return isViewOf(view, m_setup.name, node().options().advertise);
+}
+
+void LocalNode::setAdmitted(base::Instant now, bool isAdmitted) {
+    const base::Endpoint& advertised = node().options().advertise;
+    if (isAdmitted == m_monitor.hasLocalNode()) {
+        return;
+    }
+    if (!isAdmitted) {
+        m_monitor.detachLocalNode(now);
+        m_monitor.ignoreLocalNode(m_setup.name, advertised);
+        return;
+    }
+    const base::Endpoint address =
+        findPollAddress(advertised, m_transport->localEndpoint(), m_environment);
     m_monitor.attachLocalNode(
         now, m_config.settings.name, address,
         [this, address](base::Instant at) { return m_view.makeView(at, *m_node, address); });
@@ -195,18 +174,10 @@ void LocalNode::attachToMonitor(base::Instant now) {
 }
 
 void LocalNode::cancelCommands() {
-    for (const swim::CommandId waiting : m_machine.cancelCommands()) {
-        m_pendingCommands.insert(waiting);
-    }
-    releaseNode();
-}
-
-void LocalNode::releaseNode() {
     for (const swim::CommandId id : std::exchange(m_pendingCommands, {})) {
         m_outbox.reply(id, false,
                        base::phrase("Cannot finish the command: the local node has stopped"));
     }
-    m_pendingSeeds.clear();
 }
 
 void LocalNode::storeSecurity() {
@@ -217,49 +188,9 @@ void LocalNode::storeSecurity() {
     m_config.settings.verifyOutgoing = security.verifyOutgoing;
 }
 
-std::optional<base::Instant> LocalNode::deadline() const {
-    const auto machine = m_machine.deadline();
-    const auto view = m_view.deadline();
-    if (machine && view) {
-        return std::min(machine, view);
-    }
-    return machine ? machine : view;
-}
-
-base::Status LocalNode::expire(base::Instant now) {
-    const auto* restarting = m_machine.in<join::Restarting>();
-    if (restarting == nullptr) {
-        publishView(now);
-        m_machine.expire(context(now));
-        return {};
-    }
-    releaseNode();
-    if (std::string name = m_machine.setup().name; name != m_config.settings.name) {
-        m_outbox.notify(
-            events::SessionNotice::Severity::Info,
-            base::phrase(
-                "Joining as {0}, because {1}.", name,
-                products::all().find(m_machine.detectedApp()).traits().join.lastNameReason));
-        m_monitor.detachLocalNode(now);
-        m_config.settings.name = std::move(name);
-    }
-    base::Status status = createNode(m_machine.address().listenAddresses(restarting->port));
-    if (status) {
-        start(now);
-    }
-    return status;
-}
-
-void LocalNode::apply(base::Instant now, join::Input input) {
-    m_machine.apply(context(now), std::move(input));
-}
-
 void LocalNode::submit(base::Instant now, swim::CommandId id, swim::Command command) {
     if (id < kInternalIds) {
         m_pendingCommands.insert(id);
-        if (const auto* request = std::get_if<swim::Join>(&command)) {
-            m_pendingSeeds[id] = request->seeds;
-        }
     }
     m_node->submitCommand(now, id, std::move(command));
     m_transport->flush();
@@ -309,9 +240,6 @@ bool LocalNode::drain(base::Instant now, bool isIdle) {
     bool isActive = false;
     std::vector<app_protocols::AppNode::AnyEvent> nodeEvents;
     do {
-        for (JoinAction& action : m_machine.takeActions()) {
-            perform(now, std::move(action));
-        }
         m_node->takeEvents(nodeEvents);
         for (app_protocols::AppNode::AnyEvent& event : nodeEvents) {
             if (auto* message = std::get_if<app_protocols::AppNode::RawMessage>(&event)) {
@@ -339,40 +267,7 @@ bool LocalNode::drain(base::Instant now, bool isIdle) {
         }
     } while (!nodeEvents.empty());
     storeSecurity();
-    // Until the node is admitted, the cluster is displayed from the polled member lists only.
-    if (m_machine.isAdmitted() != m_monitor.hasLocalNode()) {
-        if (m_machine.isAdmitted()) {
-            attachToMonitor(now);
-        } else {
-            m_monitor.detachLocalNode(now);
-            m_monitor.ignoreLocalNode(m_config.settings.name, m_machine.address().advertised());
-        }
-    }
     return isActive;
-}
-
-void LocalNode::perform(base::Instant now, JoinAction action) {
-    if (auto* command = std::get_if<NodeCommand>(&action)) {
-        submit(now, command->id, std::move(command->command));
-    } else if (auto* request = std::get_if<poller::PollerCommand>(&action)) {
-        m_monitor.submitInternal(std::move(*request));
-    } else if (std::holds_alternative<PollNow>(action)) {
-        syncKeys();
-        m_monitor.resumePolling(now);
-        m_monitor.polls().requestPoll();
-    } else if (const auto* lookup = std::get_if<LookUpName>(&action)) {
-        m_monitor.submitInternal(poller::SendAppQuery{
-            lookup->agent,
-            app_protocols::encodeAddressQuery(m_config.settings.name, lookup->queryLTime,
-                                              static_cast<std::uint32_t>(m_environment.drawSeed()),
-                                              m_monitor.poller().address()),
-            static_cast<std::uint8_t>(app_protocols::SerfType::QueryResponse)});
-    } else if (std::holds_alternative<ReportStarted>(action)) {
-        reportStarted();
-        m_outbox.batchJoins(std::exchange(m_withheldJoin, {}));
-    } else {
-        m_outbox.report(std::get<events::SessionEvent>(std::move(action)));
-    }
 }
 
 bool LocalNode::consumeQueryProgress(const swim::Event& event) {
@@ -395,7 +290,7 @@ void LocalNode::handleRawMessage(base::Instant now, app_protocols::AppNode::RawM
     for (const app_protocols::AppEvent& event : message.decoded) {
         const auto* query = std::get_if<app_protocols::QueryReceived>(&event);
         if (query != nullptr && query->conflictsWith) {
-            apply(now, join::NameClaimed{*query->conflictsWith});
+            m_listener.handleNameClaim(*query->conflictsWith);
         } else if (const auto* finished = std::get_if<app_protocols::QueryFinished>(&event)) {
             finishedQueries.push_back(*finished);
         }
@@ -422,11 +317,9 @@ void LocalNode::handleAppEvent(app_protocols::AppEvent event) {
 }
 
 void LocalNode::handleNodeEvent(base::Instant now, swim::Event event, bool isDeferred) {
-    m_machine.handleNodeEvent(context(now), event);
+    m_filter->handleNodeEvent(event);
+    m_listener.handleNodeEvent(now, event);
     warn(m_warnings.onEvent(event));
-    if (m_machine.isProgramUnknown()) {
-        m_crashes.handleNodeEvent(now, event);
-    }
     if (isMembershipEvent(event)) {
         m_monitor.polls().widen();
         m_view.handleChange(now, node().table());
@@ -434,17 +327,10 @@ void LocalNode::handleNodeEvent(base::Instant now, swim::Event event, bool isDef
     if (const auto* suspected = std::get_if<swim::NodeSuspected>(&event)) {
         m_monitor.polls().checkSuspect(std::string(suspected->member.name()));
     }
-    if (m_machine.isAdmitted()) {
+    if (isAdmitted()) {
         m_monitor.analyzer().handle(now, event);
     }
-    if (m_machine.isPlanning() && std::holds_alternative<swim::NodeLeft>(event)) {
-        return;
-    }
     if (auto* joined = std::get_if<swim::NodeJoined>(&event)) {
-        if (m_machine.isPlanning()) {
-            m_withheldJoin = {std::move(joined->member)};
-            return;
-        }
         m_outbox.batchJoins({std::move(joined->member)});
         return;
     }
@@ -461,14 +347,9 @@ void LocalNode::handleNodeEvent(base::Instant now, swim::Event event, bool isDef
         }
         if (result->final) {
             m_pendingCommands.erase(result->id);
-            if (const auto seeds = m_pendingSeeds.extract(result->id); seeds && result->ok) {
-                addSeeds(m_config.settings, seeds.mapped());
-            }
         }
     } else if (const auto* exchange = std::get_if<swim::PushPullDone>(&event)) {
-        if (m_transport->hasOutboundStream(exchange->peer)) {
-            apply(now, join::SelfConnected{});
-        } else if (m_monitor.poller().transport().hasOutboundStream(exchange->peer)) {
+        if (m_monitor.poller().transport().hasOutboundStream(exchange->peer)) {
             return;
         }
     } else if (const auto* ack = std::get_if<swim::ProbeAnswered>(&event)) {
@@ -485,20 +366,13 @@ void LocalNode::handleNodeEvent(base::Instant now, swim::Event event, bool isDef
 }
 
 void LocalNode::tick(base::Instant now) {
-    if (!m_machine.in<join::Left>()) {
-        publishView(now);
+    publishView(now);
+    // Serf's payload is a network coordinate, which would become stale. Agents accept an empty one.
+    auto ackPayload = usesSerfProtocol(protocol().name()) ? std::nullopt : protocol().ackPayload();
+    const base::Status status = m_transport->startFallbackResponder(node(), std::move(ackPayload));
+    if (!status) {
+        warn(status.error().phrase());
     }
-    if (m_machine.filter()->isAnsweringProbes()) {
-        // Serf's payload is a network coordinate, which would become stale. Agents accept an empty
-        // one.
-        auto ackPayload =
-            usesSerfProtocol(protocol().name()) ? std::nullopt : protocol().ackPayload();
-        if (const auto status = m_transport->startFallbackResponder(node(), std::move(ackPayload));
-            !status) {
-            warn(status.error().phrase());
-        }
-    }
-    apply(now, join::Tick{});
     warn(m_warnings.onMetrics(node().counters(), m_transport->droppedPackets()));
     m_monitor.poller().addLocalNodeTraffic(m_countedTraffic, node().counters());
     m_countedTraffic = node().counters();
@@ -513,7 +387,7 @@ void LocalNode::tick(base::Instant now) {
 }
 
 base::Duration LocalNode::prepareNextTick(base::Instant now) {
-    m_machine.confirmAwake(now);
+    m_filter->renew(now);
     const auto probe = node().timerSnapshot().nextProbe;
     if (!probe || node().options().probeInterval % kTickInterval != base::Duration::zero()) {
         return kTickInterval;

@@ -1,40 +1,53 @@
 #pragma once
 
-#include <map>
 #include <memory>
 #include <optional>
 #include <set>
 #include <span>
 
 #include "engine/app_protocols/app_node.h"
-#include "engine/session/live/join/join_crash_detector.h"
-#include "engine/session/live/join/join_machine.h"
+#include "engine/session/live/join/cluster_filter.h"
+#include "engine/session/live/join/join_planner.h"
 #include "engine/session/live/local_member_view.h"
 #include "engine/session/live/monitor/cluster_monitor.h"
 #include "engine/session/live/warnings.h"
 
 namespace swimscope::session {
 
-/// Runs the local node under the control of a JoinMachine. It performs the machine's actions and
-/// passes the node's events to the machine, the monitor and the outbox. Performs no I/O.
+/// One local node with its sockets. Its name, address and protocol never change. It passes the
+/// node's events to the listener, the monitor and the outbox. Performs no I/O.
 class LocalNode {
 public:
-    /// All references must outlive the object. The node's current keys, verification flags and
-    /// seeds are stored in `config`, and a restart uses the settings that are then in it.
-    LocalNode(SessionConfig& config, Environment& environment, ClusterMonitor& monitor,
-              EventOutbox& outbox, JoinCrashDetector& crashes, JoinOptions options);
+    /// Called from drain(). The callbacks must not destroy the node.
+    class Listener {
+    public:
+        virtual ~Listener() = default;
+        virtual void handleNodeEvent(base::Instant now, const swim::Event& event) = 0;
+        /// A Serf query has reported that the agent at `claimant` also uses the node's name.
+        virtual void handleNameClaim(const base::Endpoint& claimant) = 0;
+    };
 
-    /// Binds the sockets and creates the node. Must succeed before any other call.
-    base::Status bind() { return createNode(m_config.listen); }
+    /// All references must outlive the object. The node stores its current keys and verification
+    /// flags in `config`, from which the next node takes them.
+    LocalNode(SessionConfig& config, Environment& environment, ClusterMonitor& monitor,
+              EventOutbox& outbox, Listener& listener, NodeSetup setup,
+              std::shared_ptr<ClusterFilter> filter);
+
+    /// Creates the node on bound sockets. Fails if the settings are invalid for this address or
+    /// setup. Must succeed before any other call.
+    base::Status create(std::unique_ptr<Transport> transport, const base::Endpoint& advertised,
+                        std::uint32_t previousIncarnation);
     void start(base::Instant now);
+    /// Cancels the commands and detaches the node from the monitor, before its destruction.
+    void stop(base::Instant now);
     /// Fails all unfinished commands.
     void cancelCommands();
-    /// Replaces the node if the machine is in the state join::Restarting. After an error, the
-    /// object must be destroyed.
-    base::Status expire(base::Instant now);
-    std::optional<base::Instant> deadline() const;
+    /// While the cluster refuses the node, the monitor uses only the polled member lists.
+    void setAdmitted(base::Instant now, bool isAdmitted);
+    bool isAdmitted() const { return m_monitor.hasLocalNode(); }
+    /// Returns when publishView() must be called.
+    std::optional<base::Instant> deadline() const { return m_view.deadline(); }
 
-    void apply(base::Instant now, join::Input input);
     void submit(base::Instant now, swim::CommandId id, swim::Command command);
     /// Gossips a Serf query. On success, the final result of the command `id` follows later.
     base::Status sendQuery(base::Instant now, swim::CommandId id,
@@ -42,7 +55,7 @@ public:
     /// Passes gossip that the poller received to the node, unless the sender is dead or unknown.
     /// The poller contacts such nodes too, and their gossip could merge two clusters by accident.
     void injectGossip(base::Instant now, std::span<const poller::GossipMessage> messages);
-    /// Handles the node's events and the machine's actions until none remain. While `isIdle`,
+    /// Handles the node's events until none remain. While `isIdle`,
     /// routine events are deferred. Returns true if any event was not routine.
     bool drain(base::Instant now, bool isIdle);
     /// Passes the member list to the analyzer if that is due.
@@ -56,17 +69,19 @@ public:
     /// stalls, the responder still wakes in time to ack, because peers wait a full probe interval.
     base::Duration prepareNextTick(base::Instant now);
 
-    const JoinMachine& machine() const { return m_machine; }
+    const NodeSetup& setup() const { return m_setup; }
+    ClusterFilter& filter() { return *m_filter; }
+    /// Returns true if the member list has another node that is alive or suspect.
+    bool hasPeers() const { return node().liveCount() > 1; }
+    /// Returns true if the poller has read `view` from this node.
+    bool isOwnView(const poller::MemberView& view) const;
+    events::SessionStarted describe() const;
     const swim::Node& node() const { return m_node->node(); }
     app_protocols::AppProtocol& protocol() { return m_node->protocol(); }
     bool isFlushed() const { return m_transport->isIdle(); }
     events::NodeMetrics collectMetrics() const;
 
 private:
-    base::Status createNode(std::vector<base::Endpoint> listen);
-    JoinContext context(base::Instant now) const { return {now, node(), m_monitor.status()}; }
-    void perform(base::Instant now, JoinAction action);
-    void attachToMonitor(base::Instant now);
     /// Passes the progress of a query's gossip to the RecipientTracker. Returns false for any other
     /// event.
     bool consumeQueryProgress(const swim::Event& event);
@@ -74,18 +89,16 @@ private:
     void finishQuery(const app_protocols::QueryFinished& query);
     void handleAppEvent(app_protocols::AppEvent event);
     void handleNodeEvent(base::Instant now, swim::Event event, bool isDeferred);
-    /// Fails the commands that the node has not finished.
-    void releaseNode();
     void storeSecurity();
-    void reportStarted();
     void warn(const std::optional<base::Phrase>& warning);
 
     SessionConfig& m_config;
     Environment& m_environment;
     ClusterMonitor& m_monitor;
     EventOutbox& m_outbox;
-    JoinCrashDetector& m_crashes;
-    JoinMachine m_machine;
+    Listener& m_listener;
+    const NodeSetup m_setup;
+    const std::shared_ptr<ClusterFilter> m_filter;
     std::unique_ptr<app_protocols::AppNode> m_node;
     std::unique_ptr<Transport> m_transport;
     LocalMemberView m_view;
@@ -94,11 +107,6 @@ private:
     std::set<swim::CommandId> m_pendingCommands;
     /// The queries that are still being gossiped. The end of the gossip is not their result.
     std::set<swim::CommandId> m_gossipedQueries;
-    /// The seeds of the pending joins. They become seeds of the session if the join succeeds.
-    std::map<swim::CommandId, std::vector<std::string>> m_pendingSeeds;
-    /// The node's own join, which is withheld until the node has a plan.
-    std::vector<swim::Member> m_withheldJoin;
-    events::SessionStarted m_lastStarted;
     events::NodeMetrics m_lastMetrics;
     /// The counters as they were last added to the session's total traffic.
     swim::Counters m_countedTraffic;

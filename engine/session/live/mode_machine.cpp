@@ -51,25 +51,16 @@ swim::Timing findClosestPreset(base::Duration probeTimeout) {
 }  // namespace
 
 base::Status ModeMachine::bind() {
-    return m_config.settings.mode == AccessMode::Join ? createNode({}) : base::Status();
+    return m_config.settings.mode == AccessMode::Join ? createSupervisor() : base::Status();
 }
 
 void ModeMachine::start(base::Instant now) {
-    if (!m_node) {
+    if (!m_join) {
         reportObserving(now);
         return;
     }
     warnAboutTags();
-    m_node->start(now);
-    const std::uint16_t wanted = m_config.listen.front().port;
-    const std::uint16_t bound = m_node->machine().address().bound().port;
-    if (wanted != 0 && bound != wanted) {
-        m_outbox.report(SessionNotice{
-            SessionNotice::Severity::Warning,
-            base::phrase("Port {0} is in use, so the local node listens on port {1}. Check that "
-                         "the firewall allows inbound UDP and TCP on that port.",
-                         wanted, bound)});
-    }
+    m_join->start(now, {});
 }
 
 void ModeMachine::warnAboutTags() {
@@ -96,33 +87,32 @@ AccessMode ModeMachine::selectedMode() const {
 }
 
 void ModeMachine::setMode(base::Instant now, swim::CommandId id, AccessMode mode,
-                          JoinOptions options) {
+                          JoinCommand request) {
     if (std::optional<AccessMode>* next = nextMode(); next && *next) {
         *next = mode;
         m_outbox.reply(id, true,
                        base::phrase("The mode will change after the local node has left"));
-    } else if (m_node && m_node->machine().in<join::Leaving>()) {
-        m_outbox.reply(id, false, base::phrase("The local node is already leaving"));
+    } else if (std::holds_alternative<Leaving>(m_state)) {
+        rejectAfterLeave(id);
     } else if (next || hasEnded()) {
         m_outbox.reply(
             id, false,
             base::phrase(
                 "The session ended when the local node left. Reconnect to continue. To leave "
                 "without ending the session, use \"mode observe-tcp\" instead of \"leave\"."));
-    } else if (m_node && mode == AccessMode::Join) {
-        m_node->apply(now, join::Retry{});
+    } else if (m_join && mode == AccessMode::Join) {
+        m_join->retry(now);
         m_outbox.reply(id, true, base::phrase("Retrying the join through the seeds"));
-    } else if (m_node) {
+    } else if (m_join) {
         expireConsent(m_config.settings);
-        revertJoinCommand();
         m_state = Leaving{mode};
-        m_node->apply(now, join::Leave{id});
+        m_join->leave(now, id);
     } else if (mode == m_config.settings.mode) {
         m_state = Observing{};
         m_outbox.reply(id, true, base::phrase("This mode is already active"));
     } else if (mode == AccessMode::Join) {
         const base::Status status = enterJoinMode(
-            now, findNameOwner(m_config.settings.name, m_monitor.status()), std::move(options));
+            now, findNameOwner(m_config.settings.name, m_monitor.status()), std::move(request));
         m_outbox.reply(id, static_cast<bool>(status),
                        status ? base::phrase("Joining the cluster") : status.error().phrase());
     } else {
@@ -132,73 +122,52 @@ void ModeMachine::setMode(base::Instant now, swim::CommandId id, AccessMode mode
 }
 
 void ModeMachine::join(base::Instant now, swim::CommandId id, JoinCommand command) {
-    if (!m_node) {
-        addCommandSeeds(command.seeds);
-        setMode(now, id, AccessMode::Join, {.allowsMerge = command.allowMerge});
-    } else if (!command.allowMerge && revertJoinCommand()) {
-        // The node's plan depends on the seeds of the earlier command, so the node is replaced.
-        addCommandSeeds(command.seeds);
-        m_state = Leaving{AccessMode::Join};
-        m_node->apply(now, join::Leave{kInternalIds});
-        m_outbox.reply(id, true, base::phrase("Joining the cluster"));
-    } else if (m_config.settings.autoStart) {
-        m_node->apply(now, join::JoinVia{id, std::move(command)});
+    if (!m_join) {
+        setMode(now, id, AccessMode::Join, std::move(command));
+    } else if (std::holds_alternative<Joining>(m_state)) {
+        m_join->join(now, id, std::move(command));
     } else {
-        m_node->submit(now, id, swim::Join{std::move(command.seeds), /*allowsMerge=*/true});
+        rejectAfterLeave(id);
     }
 }
 
-void ModeMachine::joinRenamed(base::Instant now, swim::CommandId id, LiveSettings settings) {
-    if (m_node->machine().isAdmitted() || settings.seeds.empty()) {
-        m_outbox.reply(
-            id, false,
-            base::phrase("Cannot rename the local node: it is already a cluster member"));
-        return;
+base::Status ModeMachine::checkRename(const std::string& name) const {
+    if (isAdmitted()) {
+        return base::Error{
+            base::phrase("Cannot rename the local node: it is already a cluster member")};
     }
-    if (const base::Status status = checkName(settings.name); !status) {
-        m_outbox.reply(id, false, status.error().phrase());
-        return;
+    if (const auto owner = findNameOwner(name, m_monitor.status())) {
+        return base::Error{describeNameInUse(name, *owner)};
     }
-    if (const auto owner = findNameOwner(settings.name, m_monitor.status())) {
-        m_outbox.reply(id, false, describeNameInUse(settings.name, *owner));
-        return;
+    return checkName(name);
+}
+
+void ModeMachine::acceptPlan(base::Instant now, swim::CommandId id, LiveSettings settings) {
+    if (settings.name != m_config.settings.name) {
+        settings.acceptedRisks.erase(events::JoinRisk::Kind::NameReuse);
+        m_config.hasDefaultName = false;
     }
-    m_state = Leaving{AccessMode::Join};
-    m_node->apply(now, join::Leave{kInternalIds});
-    settings.acceptedRisks.erase(events::JoinRisk::Kind::NameReuse);
     m_config.settings = std::move(settings);
-    m_config.hasDefaultName = false;
-    m_outbox.reply(id, true, base::phrase("Joining the cluster"));
-}
-
-void ModeMachine::addCommandSeeds(const std::vector<std::string>& seeds) {
-    m_targetBeforeCommand = JoinTarget{m_config.settings.seeds, *m_formerMembers};
-    addSeeds(m_config.settings, seeds);
-}
-
-bool ModeMachine::revertJoinCommand() {
-    const bool isUnsettled =
-        std::holds_alternative<Joining>(m_state) && m_node->machine().isPlanning();
-    if (!m_targetBeforeCommand || !isUnsettled) {
-        return false;
-    }
-    m_config.settings.seeds = std::move(m_targetBeforeCommand->seeds);
-    *m_formerMembers = std::move(m_targetBeforeCommand->formerMembers);
-    m_targetBeforeCommand.reset();
-    return true;
+    m_join->acceptPlan(now, id);
 }
 
 void ModeMachine::leave(base::Instant now, swim::CommandId id) {
-    if (!m_node) {
+    if (!m_join) {
         m_outbox.reply(id, true,
                        base::phrase("Cannot leave: Swimscope has not joined the cluster"));
-        return;
-    }
-    if (std::holds_alternative<Joining>(m_state)) {
+    } else if (std::holds_alternative<Joining>(m_state)) {
         m_state = Leaving{};
         m_monitor.close(now);
+        m_join->leave(now, id);
+    } else {
+        rejectAfterLeave(id);
     }
-    m_node->apply(now, join::Leave{id});
+}
+
+void ModeMachine::rejectAfterLeave(swim::CommandId id) {
+    m_outbox.reply(id, false,
+                   hasLeft() ? base::phrase("The local node has already left")
+                             : base::phrase("The local node is already leaving"));
 }
 
 void ModeMachine::finish(base::Instant now) {
@@ -221,22 +190,22 @@ void ModeMachine::tick(base::Instant now) {
     if (owner && owner->isSwimscopeNode() && owner->verdict() == diagnosis::Verdict::Left) {
         (void)enterJoinMode(now, std::nullopt);
     }
-    m_monitor.analyzer().apply(
-        now, diagnosis::InboundUdpChecked{!m_node || !m_node->machine().isUdpBlocked()});
-    if (m_node) {
-        m_node->tick(now);
-    }
-    if (m_node && !m_node->machine().isPlanning()) {
-        m_targetBeforeCommand.reset();
+    m_monitor.analyzer().apply(now,
+                               diagnosis::InboundUdpChecked{!m_join || !m_join->isUdpBlocked()});
+    if (m_join) {
+        m_join->tick(now);
     }
 }
 
-void ModeMachine::handlePolls(base::Instant now, const std::vector<join::Input>& inputs) {
-    for (const join::Input& input : inputs) {
+void ModeMachine::handlePolls(base::Instant now, const std::vector<JoinInput>& inputs) {
+    for (const JoinInput& input : inputs) {
         if (const auto* view = std::get_if<poller::MemberViewRef>(&input)) {
             m_crashes.handleView(now, **view, m_config.settings.name);
         } else if (const auto* failure = std::get_if<poller::FetchFailed>(&input)) {
             m_crashes.handleFailure(now, *failure);
+        }
+        if (m_join) {
+            m_join->handleInput(now, input);
         }
     }
 }
@@ -265,17 +234,13 @@ std::optional<base::Instant> ModeMachine::deadline() const {
     if (const auto* draining = std::get_if<Draining>(&m_state)) {
         return draining->nextCheck;
     }
-    if (!m_node || hasEnded()) {
+    if (!m_join || hasEnded()) {
         return std::nullopt;
     }
-    const JoinMachine& machine = m_node->machine();
-    // The join machine cannot advance from these states by itself, so expire() is due at once.
-    const bool isAborted = machine.in<join::NameConflict>() || machine.in<join::ClusterReplaced>();
-    const bool isDue = machine.in<join::Restarting>() || machine.in<join::Left>() || isAborted;
-    if (isDue) {
+    if (m_join->result()) {
         return base::Instant{};
     }
-    const auto node = m_node->deadline();
+    const auto node = m_join->deadline();
     const auto crashes =
         std::holds_alternative<Joining>(m_state) ? m_crashes.deadline() : std::nullopt;
     if (node && crashes) {
@@ -285,82 +250,91 @@ std::optional<base::Instant> ModeMachine::deadline() const {
 }
 
 void ModeMachine::expire(base::Instant now) {
-    if (!m_node || hasEnded()) {
+    if (!m_join || hasEnded()) {
+        return;
+    }
+    if (auto* draining = std::get_if<Draining>(&m_state)) {
+        draining->nextCheck = now + kExitPoll;
+        if (!localNode() || localNode()->isFlushed() || now >= draining->deadline) {
+            finishDraining(now, draining->next);
+        }
         return;
     }
     if (std::holds_alternative<Joining>(m_state)) {
         checkForCrashes(now);
     }
-    if (auto* draining = std::get_if<Draining>(&m_state)) {
-        draining->nextCheck = now + kExitPoll;
-        if (m_node->isFlushed() || now >= draining->deadline) {
-            finishDraining(now, draining->next);
-        }
-    } else if (const auto* left = m_node->machine().in<join::Left>()) {
+    if (m_join->result()) {
+        handleResult(now, *m_join->result());
+    } else {
+        m_join->expire(now);
+    }
+}
+
+void ModeMachine::handleResult(base::Instant now, JoinSupervisor::Result result) {
+    if (const auto* left = std::get_if<JoinSupervisor::Left>(&result)) {
         const std::optional<AccessMode> next = *nextMode();
         if (!next) {
             m_outbox.report(events::SessionEnded{left->summary});
         }
         m_state = Draining{next, now, now + kExitDrain};
-    } else if (const auto* conflict = m_node->machine().in<join::NameConflict>()) {
+    } else if (const auto* conflict = std::get_if<JoinSupervisor::NameConflict>(&result)) {
         resolveNameConflict(now, *conflict);
-    } else if (m_node->machine().in<join::ClusterReplaced>()) {
+    } else if (const auto* failed = std::get_if<JoinSupervisor::Failed>(&result)) {
+        m_outbox.notify(SessionNotice::Severity::Error,
+                        base::phrase("Cannot join, observing instead: {0}", failed->reason));
+        destroySupervisor(now);
+        enterObserveMode(now, AccessMode::Observe);
+    } else {
         m_outbox.notify(
             SessionNotice::Severity::Warning,
             base::phrase(
                 "Only nodes of another cluster respond. Checking that cluster before joining it."));
-        destroyNode(now);
+        const JoinCommand request = m_join->request();
+        destroySupervisor(now);
         // All consent was given for the previous cluster.
         m_config.settings.acceptedRisks.clear();
         *m_formerMembers = {};
-        if (!enterJoinMode(now, std::nullopt)) {
+        if (!enterJoinMode(now, std::nullopt, request)) {
             enterObserveMode(now, AccessMode::Observe);
         }
-    } else if (const base::Status status = m_node->expire(now); !status) {
-        m_outbox.notify(
-            SessionNotice::Severity::Error,
-            base::phrase("The local node stopped, and Swimscope switched to Observe mode: {0}",
-                         status.error().phrase()));
-        destroyNode(now);
-        enterObserveMode(now, AccessMode::Observe);
     }
 }
 
 void ModeMachine::finishDraining(base::Instant now, std::optional<AccessMode> next) {
     if (!next) {
-        m_node->cancelCommands();
+        if (localNode()) {
+            localNode()->cancelCommands();
+        }
         m_state = Ended{};
         return;
     }
-    destroyNode(now);
+    destroySupervisor(now);
     enterObserveMode(now, std::min(*next, AccessMode::Observe));
     if (next == AccessMode::Join) {
         (void)enterJoinMode(now, findNameOwner(m_config.settings.name, m_monitor.status()));
     }
 }
 
-base::Status ModeMachine::createNode(JoinOptions options) {
-    options.formerMembers = m_formerMembers;
-    auto node = std::make_unique<LocalNode>(m_config, m_environment, m_monitor, m_outbox, m_crashes,
-                                            options);
-    base::Status status = node->bind();
+base::Status ModeMachine::createSupervisor() {
+    auto created = std::make_unique<JoinSupervisor>(m_config, m_environment, m_monitor, m_outbox,
+                                                    m_crashes, m_formerMembers);
+    base::Status status = created->prepare();
     if (status) {
-        m_node = std::move(node);
+        m_join = std::move(created);
         m_state = Joining{};
     }
     return status;
 }
 
-void ModeMachine::destroyNode(base::Instant now) {
-    m_node->cancelCommands();
-    m_monitor.detachLocalNode(now);
+void ModeMachine::destroySupervisor(base::Instant now) {
+    m_join->stop(now);
+    m_join.reset();
     m_crashes.cancel();
-    m_node.reset();
 }
 
 base::Status ModeMachine::enterJoinMode(base::Instant now,
                                         const std::optional<base::Endpoint>& owner,
-                                        JoinOptions options) {
+                                        JoinCommand request) {
     LiveSettings& settings = m_config.settings;
     if (settings.mode != AccessMode::Join && m_config.bind.port != 0) {
         // The poller has bound the configured port, so the local node takes an ephemeral port.
@@ -376,7 +350,7 @@ base::Status ModeMachine::enterJoinMode(base::Instant now,
     }
     base::Status status = owner ? pickFreeName(*owner) : base::Status();
     if (status) {
-        status = createNode(std::move(options));
+        status = createSupervisor();
     }
     if (!status) {
         m_state = Observing{};
@@ -386,13 +360,8 @@ base::Status ModeMachine::enterJoinMode(base::Instant now,
     }
     settings.mode = AccessMode::Join;
     m_monitor.setMode(now, AccessMode::Join);
-    start(now);
-    if (settings.seeds.size() > 1) {
-        // A newly added seed may belong to a different cluster than the one polled so far.
-        for (const std::string& seed : settings.seeds) {
-            m_monitor.submitInternal(poller::FetchMembers{seed});
-        }
-    }
+    warnAboutTags();
+    m_join->start(now, std::move(request));
     return status;
 }
 
@@ -417,9 +386,9 @@ void ModeMachine::reportObserving(base::Instant now) {
 
 /// Replaces the local node without sending a leave. A leave would remove the other node with that
 /// name from the cluster and from Consul's catalog.
-void ModeMachine::resolveNameConflict(base::Instant now, join::NameConflict conflict) {
-    const std::string app(localNode()->protocol().name());
-    destroyNode(now);
+void ModeMachine::resolveNameConflict(base::Instant now, JoinSupervisor::NameConflict conflict) {
+    const JoinCommand request = m_join->request();
+    destroySupervisor(now);
     std::optional<base::Endpoint> owner = conflict.other;
     if (conflict.isClaimed) {
         LiveSettings& settings = m_config.settings;
@@ -435,11 +404,8 @@ void ModeMachine::resolveNameConflict(base::Instant now, join::NameConflict conf
         settings.name = free;
         m_config.hasDefaultName = true;
         owner.reset();
-        // Serf peers keep gossiping to this address, so the renamed node must decode Serf messages
-        // from the start instead of waiting for a poll to detect the application.
-        settings.app = app;
     }
-    if (!enterJoinMode(now, owner, {.isRenamed = conflict.isClaimed})) {
+    if (!enterJoinMode(now, owner, request)) {
         enterObserveMode(now, AccessMode::ObserveTcp);
         m_state = Observing{/*waitsForName=*/!conflict.isClaimed};
     }
@@ -472,18 +438,17 @@ std::string ModeMachine::findFreeName() const {
 }
 
 events::MemberListing ModeMachine::memberListing() const {
-    const bool isAdmitted = m_node && m_node->machine().isAdmitted();
     events::MemberListing listing;
     std::unordered_set<std::string_view> listed;
-    if (isAdmitted) {
-        listing.members = m_node->node().members();
+    if (isAdmitted()) {
+        listing.members = localNode()->node().members();
         for (const swim::Member& member : listing.members) {
             listed.insert(member.name());
         }
     }
     for (const diagnosis::MemberStatus& member : m_monitor.status().members) {
         const bool notAlive = member.verdict() != diagnosis::Verdict::Alive;
-        if (!isAdmitted || (notAlive && !listed.contains(member.name()))) {
+        if (!isAdmitted() || (notAlive && !listed.contains(member.name()))) {
             listing.members.push_back(diagnosis::toMember(member));
         }
     }

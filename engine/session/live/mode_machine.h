@@ -7,24 +7,20 @@
 #include <vector>
 
 #include "engine/session/live/join/join_crash_detector.h"
-#include "engine/session/live/local_node.h"
+#include "engine/session/live/join/join_supervisor.h"
 
 namespace swimscope::session {
 
-/// Switches a live session between its modes and ends it. It creates and destroys the local node,
-/// while the poller and the analyzer keep their state. Performs no I/O.
+/// Switches a live session between its modes and ends it. Join mode adds a JoinSupervisor, while
+/// the poller and the analyzer keep their state. Performs no I/O.
 ///
 /// | State     | Input or condition                              | New state            |
 /// |-----------|-------------------------------------------------|----------------------|
 /// | Observing | Join mode is selected, or the name became free  | Joining              |
 /// | Observing | finish()                                        | Ended                |
-/// | Joining   | name conflict, and the node can be renamed      | Joining (new node)   |
-/// | Joining   | another cluster has replaced the joined one     | Joining (new node)   |
-/// | Joining   | name conflict over a name that the user chose   | Observing            |
-/// | Joining   | a restart cannot bind its sockets               | Observing            |
+/// | Joining   | another name or another cluster is needed       | Joining (new plan)   |
+/// | Joining   | the user's name is taken, or a bind fails       | Observing            |
 /// | Joining   | an Observe mode is selected, leave(), finish()  | Leaving              |
-/// | Joining   | join() replaces an unsettled join()             | Leaving, to Join     |
-/// | Joining   | joinRenamed()                                   | Leaving, to Join     |
 /// | Joining   | the join has crashed peers (JoinCrashDetector)  | Leaving, to Observe  |
 /// | Leaving   | the node has left                               | Draining             |
 /// | Draining  | the node's TCP streams are closed, or deadline  | `next`, or Ended     |
@@ -37,23 +33,24 @@ public:
                 EventOutbox& outbox)
         : m_config(config), m_environment(environment), m_monitor(monitor), m_outbox(outbox) {}
 
-    /// Creates the local node if the session starts in Join mode.
+    /// Fails if the session starts in Join mode and could not create a local node.
     base::Status bind();
     void start(base::Instant now);
     /// Each of these three produces one final result with `id`.
-    void setMode(base::Instant now, swim::CommandId id, AccessMode mode, JoinOptions options = {});
+    void setMode(base::Instant now, swim::CommandId id, AccessMode mode, JoinCommand request = {});
     void join(base::Instant now, swim::CommandId id, JoinCommand command);
     void leave(base::Instant now, swim::CommandId id);
-    /// Replaces a local node that waits for consent by one with `settings`, which have another
-    /// name. Produces one final result with `id`, and changes nothing if it fails.
-    void joinRenamed(base::Instant now, swim::CommandId id, LiveSettings settings);
+    /// Fails if a join that waits for consent cannot continue under this name.
+    base::Status checkRename(const std::string& name) const;
+    /// Continues the join that waits for consent with `settings`. Produces one final result with
+    /// `id`.
+    void acceptPlan(base::Instant now, swim::CommandId id, LiveSettings settings);
     /// Leaves the cluster if necessary and ends the session.
     void finish(base::Instant now);
     void tick(base::Instant now);
     /// Handles what the poller has received, in any mode.
-    void handlePolls(base::Instant now, const std::vector<join::Input>& inputs);
-    /// Only this function destroys a node, so that a transport is never destroyed while it is
-    /// delivering input.
+    void handlePolls(base::Instant now, const std::vector<JoinInput>& inputs);
+    /// May destroy the local node, so never call this while a transport is delivering input.
     void expire(base::Instant now);
     std::optional<base::Instant> deadline() const;
 
@@ -61,7 +58,13 @@ public:
     /// Returns the current mode, or the mode that follows a leave in progress.
     AccessMode selectedMode() const;
     /// Returns null in the Observe modes.
-    LocalNode* localNode() const { return m_node.get(); }
+    JoinSupervisor* supervisor() const { return m_join.get(); }
+    /// Returns null in the Observe modes, and in Join mode between attempts.
+    LocalNode* localNode() const { return m_join ? m_join->node() : nullptr; }
+    bool isAdmitted() const { return localNode() && localNode()->isAdmitted(); }
+    bool hasLeft() const {
+        return m_join && (std::holds_alternative<Draining>(m_state) || hasEnded());
+    }
     /// Returns the local node's member list plus the non-alive members that it has reaped. Without
     /// an admitted local node, returns all known members with their verdicts.
     events::MemberListing memberListing() const;
@@ -83,28 +86,23 @@ private:
         base::Instant deadline;
     };
     struct Ended {};
-    /// What a join command in an Observe mode changes before its plan is settled.
-    struct JoinTarget {
-        std::vector<std::string> seeds;
-        KnownNodes formerMembers;
-    };
 
     /// Returns the `next` of the current state, or null if it has none.
     std::optional<AccessMode>* nextMode();
-    /// Undoes a join command whose plan is still unsettled. Returns false if there is none.
-    bool revertJoinCommand();
-    void addCommandSeeds(const std::vector<std::string>& seeds);
-    base::Status createNode(JoinOptions options);
-    void destroyNode(base::Instant now);
-    /// Creates and starts the local node, or reports why that failed. `owner` is the address of a
+    base::Status createSupervisor();
+    void destroySupervisor(base::Instant now);
+    void handleResult(base::Instant now, JoinSupervisor::Result result);
+    /// Reports that the command `id` has arrived after a leave.
+    void rejectAfterLeave(swim::CommandId id);
+    /// Starts a supervisor, or reports why that failed. `owner` is the address of a
     /// node that already uses the name.
     base::Status enterJoinMode(base::Instant now, const std::optional<base::Endpoint>& owner,
-                               JoinOptions options = {});
+                               JoinCommand request = {});
     void enterObserveMode(base::Instant now, AccessMode mode);
     void reportObserving(base::Instant now);
     /// Polls the peers after a join, and switches to Observe mode if the join has crashed them.
     void checkForCrashes(base::Instant now);
-    void resolveNameConflict(base::Instant now, join::NameConflict conflict);
+    void resolveNameConflict(base::Instant now, JoinSupervisor::NameConflict conflict);
     /// Replaces a default name that is in use. Fails if the user chose the name.
     base::Status pickFreeName(const base::Endpoint& owner);
     /// Returns the first of "swimscope-HOST", "swimscope-HOST-2", ... that is not in use.
@@ -117,10 +115,9 @@ private:
     EventOutbox& m_outbox;
     std::variant<Observing, Joining, Leaving, Draining, Ended> m_state;
     JoinCrashDetector m_crashes;
-    std::unique_ptr<LocalNode> m_node;
-    /// Outlives the local node, so that a later one returns to the same cluster.
+    /// Outlives the supervisor, so that a later one returns to the same cluster.
     std::shared_ptr<KnownNodes> m_formerMembers = std::make_shared<KnownNodes>();
-    std::optional<JoinTarget> m_targetBeforeCommand;
+    std::unique_ptr<JoinSupervisor> m_join;
 };
 
 }  // namespace swimscope::session

@@ -14,6 +14,9 @@ namespace swimscope::swim {
 
 namespace {
 
+/// Minimum connect timeout of a filtered push/pull, which allows one SYN retransmission.
+constexpr base::Duration kFilteredConnectTimeout = std::chrono::seconds(2);
+
 using Progress = wire::StreamDecoder::Progress;
 
 PushPullSize measurePushPull(const Exchange& exchange, const wire::PushPull& state) {
@@ -31,7 +34,12 @@ io::ExchangeId ExchangeManager::pushPull(const base::Endpoint& to, std::uint64_t
     const auto id = nextId();
     Exchange exchange = Exchange::pushPull(id, to, join, m_core.security).withPeerName(node);
     exchange.setFiltered(!allowsMerge && m_core.withholdsMemberList());
-    open(std::move(exchange), m_core.options.tcpTimeout);
+    base::Duration timeout = m_core.options.tcpTimeout;
+    if (exchange.isFiltered()) {
+        // A connection that stays pending could reach the next owner of a silent address.
+        timeout = std::min(timeout, std::max(kFilteredConnectTimeout, m_core.options.probeTimeout));
+    }
+    open(std::move(exchange), timeout);
     return id;
 }
 

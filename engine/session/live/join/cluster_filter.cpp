@@ -1,7 +1,6 @@
 #include "engine/session/live/join/cluster_filter.h"
 
 #include <algorithm>
-#include <tuple>
 #include <unordered_set>
 #include <utility>
 
@@ -11,7 +10,6 @@
 #include "engine/app_protocols/serf/serf_state_codec.h"
 #include "engine/products/products.h"
 #include "engine/session/limits.h"
-#include "engine/session/live/join/seed_cluster_check.h"
 
 namespace swimscope::session {
 
@@ -21,39 +19,17 @@ namespace {
 /// restarts from a snapshot continues its previous clock.
 constexpr std::uint64_t kInitialSerfClock = 1;
 
-base::Endpoint toUnmapped(const base::Endpoint& address) {
-    return {address.ip.unmapped(), address.port};
-}
-
 bool hasLiveApplicationNode(std::span<const ListedNode> list) {
     return std::ranges::any_of(list, &ListedNode::isLiveApplicationNode);
 }
 
 }  // namespace
 
-ClusterFilter::ClusterFilter(const LiveSettings& settings,
+ClusterFilter::ClusterFilter(std::string name, bool acceptsAnyPeer,
                              std::shared_ptr<KnownNodes> formerMembers)
-    : m_settings(settings),
-      m_acceptsAnyPeer(settings.seeds.empty() || settings.allowMerge),
+    : m_name(std::move(name)),
+      m_acceptsAnyPeer(acceptsAnyPeer),
       m_formerMembers(std::move(formerMembers)) {}
-
-void ClusterFilter::discardMembers() {
-    m_isOutdated = true;
-    m_isSearching = true;
-    m_lastMatch.reset();
-    // The polls of a node that had members were compared with those members.
-    if (m_members.hasApplicationNode()) {
-        m_polls.clear();
-    }
-    m_members = {};
-}
-
-void ClusterFilter::handleNodeStart(base::Instant now) {
-    // The previous node may have reported members since discardMembers().
-    discardMembers();
-    m_isOutdated = false;
-    renew(now);
-}
 
 void ClusterFilter::renew(base::Instant now) {
     m_now = now;
@@ -62,10 +38,7 @@ void ClusterFilter::renew(base::Instant now) {
 }
 
 bool ClusterFilter::isOpen() const {
-    if (m_acceptsAnyPeer) {
-        return m_isActive;
-    }
-    return m_isActive && !m_isOutdated && m_now - m_renewedAt <= kSuspendGap;
+    return m_acceptsAnyPeer || m_now - m_renewedAt <= kSuspendGap;
 }
 
 void ClusterFilter::handleNodeEvent(const swim::Event& event) {
@@ -83,28 +56,25 @@ void ClusterFilter::handleNodeEvent(const swim::Event& event) {
 }
 
 void ClusterFilter::addMember(const swim::Member& member) {
-    if (member.name() == m_settings.name) {
-        m_address = member.identity->address();
+    if (member.name() == m_name) {
         return;
     }
     const ListedNode node{member.name(), member.identity->address(), /*isLive=*/true,
                           app_protocols::isSwimscope(member.identity->meta())};
     m_members.add(node);
     m_formerMembers->add(node);
-    m_foreignOnly.reset();
     m_lastMatch.reset();
 }
 
 void ClusterFilter::removeMember(const swim::Member& member) {
     m_members.remove(member.name(), member.identity->address());
-    m_polls.erase(toUnmapped(member.identity->address()));
     m_lastMatch.reset();
 }
 
 ClusterFilter::PeerList ClusterFilter::readList(const poller::MemberView& view) const {
     PeerList list;
-    list.peers = listPeers(view, m_settings.name);
-    if (const poller::ViewRow* own = view.find(m_settings.name)) {
+    list.peers = listPeers(view, m_name);
+    if (const poller::ViewRow* own = view.find(m_name)) {
         list.namesLocalNode = true;
         list.listsLocalNodeAsLive = wire::isLiveState(own->state);
     }
@@ -120,9 +90,9 @@ ClusterFilter::PeerList ClusterFilter::readList(const poller::MemberView& view) 
 ClusterFilter::PeerList ClusterFilter::readList(std::span<const wire::PushNodeState> rows,
                                                 base::BytesView userState) const {
     PeerList list;
-    list.peers = listPeers(rows, m_settings.name);
+    list.peers = listPeers(rows, m_name);
     for (const wire::PushNodeState& row : rows) {
-        if (row.name == m_settings.name) {
+        if (row.name == m_name) {
             list.namesLocalNode = true;
             list.listsLocalNodeAsLive = wire::isLiveState(wire::parseNodeState(row.state));
         }
@@ -149,7 +119,7 @@ void ClusterFilter::addSerfNames(PeerList& list, std::span<const std::string_vie
         listed.insert(peer.name);
     }
     for (const std::string_view name : names) {
-        if (name == m_settings.name) {
+        if (name == m_name) {
             list.namesLocalNode = true;
         } else if (!listed.contains(name)) {
             list.reapedNames.emplace_back(name);
@@ -203,45 +173,22 @@ bool ClusterFilter::admit(const PeerList& list) {
     return true;
 }
 
-std::optional<ClusterFilter::Rank> ClusterFilter::rankView(const poller::MemberView& view) {
-    if (m_lastMatch && m_lastMatch->first == view.rows) {
-        return m_lastMatch->second;
-    }
+std::optional<ClusterFilter::Rank> ClusterFilter::rank(const poller::MemberView& view) const {
     const PeerList list = readList(view);
-    if (m_formerMembers->isEmpty()) {
-        m_formerMembers->add(selectIdentifyingNodes(list.peers));
-    }
     if (!matches(list)) {
         return std::nullopt;
     }
-    const Rank rank{hasLiveApplicationNode(list.peers), list.namesLocalNode,
-                    m_formerMembers->countShared(list.peers)};
-    m_lastMatch = {view.rows, rank};
-    return rank;
+    return Rank{hasLiveApplicationNode(list.peers), list.namesLocalNode,
+                m_formerMembers->countShared(list.peers)};
 }
 
-void ClusterFilter::handleView(const poller::MemberView& view) {
-    if (m_polls.size() >= kMaxKnownNodes) {
-        m_polls.clear();
+bool ClusterFilter::handleView(const poller::MemberView& view) {
+    const bool isMatch = (m_lastMatch && *m_lastMatch == view.rows) || matches(readList(view));
+    if (isMatch) {
+        m_lastMatch = view.rows;
     }
-    const poller::ViewRow* own = view.find(m_settings.name);
-    const bool isLocalNode = view.observer == m_settings.name && own &&
-                             own->identity->address().isSameAddress(m_address);
-    if (isLocalNode) {
-        // The lowest rank lets a node that is its own only seed report that.
-        m_polls[toUnmapped(view.address)] = {view.receivedAt, Rank{}};
-        return;
-    }
-    const std::optional<Rank> rank = rankView(view);
-    m_polls[toUnmapped(view.address)] = {view.receivedAt, rank};
-    m_members.setWithdrawn(view.address, !rank);
-    if (rank || !isSearching()) {
-        m_foreignOnly.reset();
-    } else if (m_foreignOnly) {
-        m_foreignOnly->second = view.receivedAt;
-    } else {
-        m_foreignOnly = {view.receivedAt, view.receivedAt};
-    }
+    m_members.setWithdrawn(view.address, !isMatch);
+    return isMatch;
 }
 
 bool ClusterFilter::isForeign(const poller::MemberView& view) const {
@@ -249,51 +196,7 @@ bool ClusterFilter::isForeign(const poller::MemberView& view) const {
 }
 
 bool ClusterFilter::isInCluster(std::string_view name, const base::Endpoint& address) const {
-    if (m_members.isTrusted(name, address)) {
-        return true;
-    }
-    const auto poll = m_polls.find(toUnmapped(address));
-    const bool hadForeignList = poll != m_polls.end() && !poll->second.rank;
-    return isSearching() && m_formerMembers->contains(name, address) && !hadForeignList;
-}
-
-std::optional<ClusterFilter::SeedChoice> ClusterFilter::selectSeed(
-    const std::vector<std::string>& seeds, base::Instant since) const {
-    std::map<base::Endpoint, std::string> seedsByAddress;
-    bool areAllSeedsPolled = true;
-    for (const std::string& seed : seeds) {
-        const std::set<base::Endpoint> address = seedAddresses({seed});
-        // A host name has no known address.
-        const auto poll = address.empty() ? m_polls.end() : m_polls.find(*address.begin());
-        if (poll != m_polls.end() && poll->second.at >= since) {
-            seedsByAddress.emplace(poll->first, seed);
-        } else {
-            areAllSeedsPolled = false;
-        }
-    }
-
-    std::optional<std::tuple<Rank, bool, base::Instant, base::Endpoint>> best;
-    for (const auto& [address, poll] : m_polls) {
-        const bool isSeed = seedsByAddress.contains(address);
-        const bool hasRecentRank = poll.rank && poll.at >= since;
-        const bool isCandidate = hasRecentRank && (isSeed || poll.rank != Rank{});
-        if (isCandidate) {
-            best = std::max(best, {{*poll.rank, isSeed, poll.at, address}});
-        }
-    }
-    if (!best) {
-        return std::nullopt;
-    }
-
-    const auto& [rank, isSeed, polledAt, address] = *best;
-    const bool hasMostFormerMembers = 2 * rank.formerMemberCount > m_formerMembers->size();
-    const bool isOwnCluster = rank.hasApplicationNode && rank.namesLocalNode;
-    return SeedChoice{isSeed ? seedsByAddress.at(address) : address.toString(),
-                      areAllSeedsPolled || hasMostFormerMembers || isOwnCluster};
-}
-
-bool ClusterFilter::isClusterReplaced() const {
-    return m_foreignOnly && m_foreignOnly->second - m_foreignOnly->first >= kClusterReplacedTime;
+    return isTrusted(name, address) || (isSearching() && m_formerMembers->contains(name, address));
 }
 
 bool ClusterFilter::canGossipWith(const base::Endpoint& peer) const {

@@ -79,9 +79,8 @@ void JoinCrashDetector::handleNodeEvent(base::Instant now, const swim::Event& ev
         peer->respondedAt = now;
     }
     if (!m_joinedAt) {
-        std::erase_if(m_peers, [now](const Peer& peer) {
-            return now > peer.respondedAt + kSeedCheckValidity;
-        });
+        std::erase_if(m_peers,
+                      [now](const Peer& peer) { return now > peer.respondedAt + kWatchedPeerAge; });
     }
     m_joinedAt = now;
     m_nextPoll = now + kFirstCrashPollDelay;

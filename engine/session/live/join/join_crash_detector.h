@@ -17,7 +17,7 @@ namespace swimscope::session {
 ///
 /// A *join* is a push/pull that the local node has completed in order to join, and its other side
 /// is a *contacted* peer. A peer is *watched* if it has returned a member list at most
-/// kSeedCheckValidity before the join, and all later polls show it alive, or if it responds
+/// kWatchedPeerAge before the join, and all later polls show it alive, or if it responds
 /// after the join. A watched peer has *crashed* if its port refuses a connection within
 /// kJoinCrashWindow after the join, unless it has left.
 ///

@@ -281,7 +281,7 @@ std::vector<events::JoinRisk> listRisks(const SessionConfig& config, const JoinF
     const bool isLoopback =
         peers.empty() ? facts.address.ip.isLoopback() : std::ranges::all_of(peers, isOnLoopback);
     const bool isLocal = isLoopback && !config.isRemote;
-    const bool isUnknown = !facts.view || isUnknownProgram(*facts.view, settings.name);
+    const bool isUnknown = isUnknownProgram(*facts.view, settings.name);
     if (isUnknown) {
         const bool hasPayloads =
             std::ranges::any_of(peers, hasMetadata) || facts.ackFormat != PayloadFormat::Empty;
@@ -300,9 +300,7 @@ std::vector<events::JoinRisk> listRisks(const SessionConfig& config, const JoinF
                     "All nodes will list the local node, probe it and detect when it leaves."));
         }
     }
-    if (facts.view) {
-        add(RiskKind::Application, describeApplicationRisk(settings, *facts.view));
-    }
+    add(RiskKind::Application, describeApplicationRisk(settings, *facts.view));
     add(RiskKind::NameReuse, facts.nameRisk);
     if (facts.mergesClusters) {
         add(RiskKind::Merge, base::phrase("The seeds belong to different clusters, and joining "
@@ -311,8 +309,8 @@ std::vector<events::JoinRisk> listRisks(const SessionConfig& config, const JoinF
     if (facts.isUdpBlocked) {
         add(RiskKind::InboundUdp,
             base::phrase("Nodes cannot ping this host over UDP and would repeatedly suspect the "
-                         "local node. Swimscope keeps testing inbound UDP on port {0}.",
-                         facts.address.port));
+                         "local node. Behind NAT, join from a cluster host (CLI: --via). "
+                         "Otherwise, check that the firewalls allow inbound UDP."));
     }
     return risks;
 }
@@ -347,12 +345,8 @@ bool isUnknownProgram(const poller::MemberView& view, const std::string& self) {
 
 PlannedJoin planJoin(const SessionConfig& config, const JoinFacts& facts) {
     const LiveSettings& settings = config.settings;
-    ProgramRows rows;
-    NodeSetup setup = makeDefaultSetup(settings);
-    if (facts.view) {
-        rows = listProgramNodes(*facts.view, settings.name);
-        setup = selectSetup(settings, *facts.view, rows, facts.ackFormat);
-    }
+    ProgramRows rows = listProgramNodes(*facts.view, settings.name);
+    NodeSetup setup = selectSetup(settings, *facts.view, rows, facts.ackFormat);
     const auto protocol =
         products::all().find(setup.app).makeProtocol(makeAppOptions(settings, setup));
     const auto ackPayload = usesSerfProtocol(setup.app) ? std::nullopt : protocol->ackPayload();

@@ -13,13 +13,13 @@ namespace swimscope::session {
 
 /// The results of the checks that precede a join.
 struct JoinFacts {
-    /// A peer's complete member list. Null if no seed has returned one.
+    /// A peer's complete member list. Must not be null.
     poller::MemberViewRef view = {};
     /// The format of a peer's ack payload.
     app_protocols::PayloadFormat ackFormat = app_protocols::PayloadFormat::Empty;
     /// The local node's advertise address.
     base::Endpoint address = {};
-    /// See NameCheck::describeRisk().
+    /// See JoinChecks::checkSerfName().
     std::optional<base::Phrase> nameRisk = {};
     bool mergesClusters = false;
     bool isUdpBlocked = false;

@@ -12,6 +12,9 @@ base::Phrase describeJoining(const JoinStateInputs& inputs) {
     if (inputs.checkingInbound) {
         return base::phrase("Checking that nodes can ping this host before joining.");
     }
+    if (!inputs.hasNode && !inputs.conflictAddress) {
+        return base::phrase("Checking the cluster before joining.");
+    }
     if (inputs.unrefutable) {
         return base::phrase(
             "The local node was suspected at the maximum incarnation, which cannot be "
@@ -73,13 +76,12 @@ base::Phrase describeRefused(const JoinStateInputs& inputs) {
 base::Phrase describeAlone(const JoinStateInputs& inputs) {
     if (inputs.onlyColocatedPeers) {
         return base::phrase(
-            "The local node has no live peers outside this host. Retrying the seeds and "
-            "the last known nodes.");
+            "The local node has no live peers outside this host. It will rejoin when its cluster "
+            "responds.");
     }
-    if (inputs.hasSeeds) {
+    if (!inputs.isFounder) {
         return base::phrase(
-            "The local node has no live peers. Retrying the seeds and "
-            "the last known nodes.");
+            "The local node has no live peers. It will rejoin when its cluster responds.");
     }
     return base::phrase(
         "The local node is the only cluster member. Other nodes "
@@ -97,9 +99,6 @@ std::optional<events::ConnectionState> JoinStateTracker::update(base::Instant no
     next.since = m_initialized && next.kind == m_state.kind ? m_state.since : now;
     next.listedBy = inputs.listedBy;
     next.observerCount = inputs.observers;
-    if (next.kind != Kind::Leaving && next.kind != Kind::Left) {
-        m_awaitingAdmission = next.kind == Kind::Connecting || next.kind == Kind::Refused;
-    }
     if (next.kind == Kind::Refused) {
         next.plan = inputs.plan;
     }
@@ -114,7 +113,7 @@ std::optional<events::ConnectionState> JoinStateTracker::update(base::Instant no
 
 JoinStateTracker::Kind JoinStateTracker::classify(base::Instant now,
                                                   const JoinStateInputs& inputs) {
-    if (inputs.left) {
+    if (inputs.leaveSummary) {
         return Kind::Left;
     }
     if (inputs.leaving) {
@@ -131,10 +130,10 @@ JoinStateTracker::Kind JoinStateTracker::classify(base::Instant now,
     }
     if (inputs.livePeers == 0) {
         m_unlistedSince.reset();
-        if (inputs.checkingInbound) {
+        if (inputs.checkingInbound || (inputs.conflictAddress && !inputs.hasNode)) {
             return Kind::Joining;
         }
-        if (m_wasListed || inputs.isFounder || !inputs.hasSeeds) {
+        if (m_wasListed || inputs.isFounder) {
             return Kind::Alone;
         }
         return inputs.observers > 0 ? Kind::Joining : Kind::Connecting;
@@ -146,9 +145,6 @@ JoinStateTracker::Kind JoinStateTracker::classify(base::Instant now,
         m_wasListed = true;
         m_unlistedSince.reset();
         return Kind::Joined;
-    }
-    if (inputs.nameTaken) {
-        return Kind::Refused;
     }
     if (inputs.observers == 0) {
         // No peer could be polled, so there is no evidence that the local node was removed. A node
@@ -181,16 +177,7 @@ base::Phrase JoinStateTracker::describe(Kind kind, const JoinStateInputs& inputs
         case Kind::Leaving:
             return base::phrase("Sending the leave message to peers.");
         case Kind::Left:
-            if (m_awaitingAdmission) {
-                return base::phrase(
-                    "No leave message was needed because the local node had not joined.");
-            }
-            if (inputs.leaveUnacked) {
-                return base::phrase(
-                    "No peer acknowledged the leave message. Peers may mark the local node as "
-                    "dead.");
-            }
-            return base::phrase("The local node left the cluster gracefully.");
+            return *inputs.leaveSummary;
         case Kind::Observing:
         case Kind::Reconnecting:
             break;

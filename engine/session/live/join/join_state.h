@@ -13,11 +13,10 @@ struct JoinStateInputs {
     /// True if this host has a reachable address, or the local node runs on loopback.
     bool online = true;
     bool leaving = false;
-    bool left = false;
-    /// True if no peer acknowledged the leave.
-    bool leaveUnacked = false;
-    /// True if there are seeds or previously known members to contact.
-    bool hasSeeds = false;
+    /// Describes the leave once it has finished.
+    std::optional<base::Phrase> leaveSummary;
+    /// False until an attempt has passed the checks, and between attempts.
+    bool hasNode = true;
     /// True if the local node has started the cluster, so it needs no admission.
     bool isFounder = false;
     /// Number of peers that the local node considers alive.
@@ -40,11 +39,8 @@ struct JoinStateInputs {
     events::JoinPlan plan;
     /// Reason why the local node cannot join with its current configuration, with advice.
     std::optional<base::Phrase> refusal;
-    /// `conflictAddress` is set if peers list the local node's name at a different address.
-    /// `nameTaken` is true if a node with that name responds there, which means that the entry will
-    /// not be reaped.
+    /// Set if peers list the local node's name at a different address.
     std::optional<base::Endpoint> conflictAddress;
-    bool nameTaken = false;
     std::string name;
     /// The product's advice for the case that no peer lists the local node. May be empty.
     base::Phrase refusalAdvice;
@@ -66,9 +62,6 @@ public:
     /// Returns the new state if it or its text has changed, and nullopt otherwise.
     std::optional<events::ConnectionState> update(base::Instant now, const JoinStateInputs& inputs);
     const events::ConnectionState& state() const { return m_state; }
-    /// Returns true if the local node is still connecting or its join was refused. The value no
-    /// longer changes once the node starts to leave.
-    bool isAwaitingAdmission() const { return m_awaitingAdmission; }
 
 private:
     using Kind = events::ConnectionState::Kind;
@@ -77,7 +70,6 @@ private:
 
     events::ConnectionState m_state;
     bool m_initialized = false;
-    bool m_awaitingAdmission = true;
     /// True if a peer has listed the local node at some point.
     bool m_wasListed = false;
     /// Time since which the local node has live peers but none of them lists it.

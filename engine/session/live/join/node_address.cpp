@@ -4,55 +4,37 @@
 
 namespace swimscope::session {
 
-std::vector<base::Endpoint> NodeAddress::listenAddresses(std::uint16_t port) const {
-    std::vector<base::Endpoint> listen = m_listen;
-    listen.front().port = port;
-    return listen;
-}
-
-void NodeAddress::setBound(const base::Endpoint& bound, bool keepsLostAddress) {
-    m_bound = bound;
-    if (keepsLostAddress && isAutomatic() && !hasInterface(advertised().ip)) {
-        m_choice.address.port = bound.port;
-    } else {
+base::Result<std::unique_ptr<Transport>> NodeAddress::bind() {
+    auto transport = m_environment.openTransport(m_listen);
+    if (!transport && (m_config.settings.bind.empty() || m_bound.port != 0)) {
+        // An agent on this host may be using the default port, or another process may have taken
+        // the port between two attempts.
+        m_listen.front().port = 0;
+        transport = m_environment.openTransport(m_listen);
+    }
+    if (transport) {
+        m_bound = (*transport)->localEndpoint();
+        m_listen.front().port = m_bound.port;
         m_choice = select();
     }
+    return transport;
 }
 
 AddressChoice NodeAddress::select() const {
-    AddressChoice choice = chooseAddress(
-        m_bound, m_config.advertise, m_environment.interfaces(), !m_config.settings.keys.empty(),
-        m_clusterIp, m_clusterIp ? m_environment.findRoute(*m_clusterIp) : std::nullopt);
-    if (m_adopted && m_adopted->port == m_bound.port && hasInterface(m_adopted->ip)) {
-        choice.address = *m_adopted;
-    }
-    return choice;
+    return chooseAddress(m_bound, m_config.advertise, m_environment.interfaces(),
+                         !m_config.settings.keys.empty(), m_clusterIp,
+                         m_clusterIp ? m_environment.findRoute(*m_clusterIp) : std::nullopt);
 }
 
-bool NodeAddress::matchFamily(const base::IpAddress& member) {
+void NodeAddress::selectFor(const base::IpAddress& member) {
     if (!m_clusterIp && isAutomatic()) {
         m_clusterIp = member.unmapped();
         if (m_config.settings.bind.empty() && !m_clusterIp->isV4()) {
             m_listen.front().ip = *base::IpAddress::parse("::");
         }
     }
-    return select().address != advertised();
-}
-
-bool NodeAddress::adopt(const base::Endpoint& listed) {
-    // If the node listens on all interfaces, any address of this host with the node's port belongs
-    // to the node. No other program can respond there.
-    const bool isAlternative =
-        isAutomatic() && listed.port == m_bound.port && listed != advertised();
-    const bool isOwn = isAlternative && !listed.ip.isLoopback() && hasInterface(listed.ip);
-    if (isOwn) {
-        m_adopted = listed;
-    }
-    return isOwn;
-}
-
-bool NodeAddress::isAdoptionPending() const {
-    return m_adopted && *m_adopted != advertised() && select().address == *m_adopted;
+    // Another process may have taken the port. An error recurs when the node is created.
+    (void)bind();
 }
 
 std::optional<base::Endpoint> NodeAddress::findReplacement() const {

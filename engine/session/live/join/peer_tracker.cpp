@@ -19,9 +19,9 @@ bool isLivePeer(const swim::Node& node, swim::Slot row) {
 
 }  // namespace
 
-bool isRespondingPeer(const diagnosis::MemberStatus& member, const JoinContext& context) {
+bool isRespondingPeer(const diagnosis::MemberStatus& member, std::string_view self) {
     return member.verdict() == diagnosis::Verdict::Alive && member.lastResponseTime() &&
-           member.name() != context.node.options().name;
+           member.name() != self;
 }
 
 std::size_t PeerTracker::countLive(const swim::Node& node) const {
@@ -36,11 +36,18 @@ std::size_t PeerTracker::countLive(const swim::Node& node) const {
         }));
 }
 
-bool PeerTracker::hasOnlyColocatedPeers(const swim::Node& node) const {
-    return countLive(node) == 0 && node.liveCount() > 1;
+bool PeerTracker::isSeparatedFrom(const swim::Node& node, const poller::MemberView& view) const {
+    const auto isRemotePeer = [&](swim::Slot row) {
+        return wire::isLiveState(node.table().state(row)) &&
+               node.table().name(row) != node.options().name &&
+               !isColocated(node.table().identity(row).address().ip);
+    };
+    return !isColocated(view.address.ip) &&
+           std::ranges::none_of(node.table().probeOrder(), isRemotePeer);
 }
 
-bool PeerTracker::areRemoteNodesDown(const diagnosis::ClusterStatus& status) const {
+bool PeerTracker::areRemoteNodesDown() const {
+    const diagnosis::ClusterStatus& status = m_monitor.status();
     // In an outage of this host, running nodes appear to be dead.
     if (status.connectionLostSince) {
         return false;
@@ -52,24 +59,65 @@ bool PeerTracker::areRemoteNodesDown(const diagnosis::ClusterStatus& status) con
     });
 }
 
-bool PeerTracker::isLeaveAck(const JoinContext& context, const swim::Event& event) const {
-    const auto* exchange = std::get_if<swim::PushPullDone>(&event);
-    const bool hasPushedLeave = exchange && exchange->initiated && context.node.hasLeft();
-    if (!hasPushedLeave) {
-        return false;
-    }
-    return !isColocated(exchange->peer.ip) || areRemoteNodesDown(context.status);
+bool PeerTracker::listsLocalNode(std::string_view peer) const {
+    const diagnosis::ViewMatrix& views = m_monitor.status().matrix;
+    const auto own = views.findMember(m_settings.name);
+    const auto column = views.findObserver(std::string(peer));
+    const poller::ViewRow* row = own && column ? views.row(*own, *column) : nullptr;
+    return row && row->identity->address().isSameAddress(m_address.advertised());
 }
 
-void PeerTracker::addResponding(const JoinContext& context) {
-    for (const diagnosis::MemberStatus& member : context.status.members) {
-        if (m_lastKnown.size() < kMaxLastKnownPeers && isRespondingPeer(member, context)) {
+std::vector<base::Endpoint> PeerTracker::selectLeaveRecipients(const ClusterFilter& filter) const {
+    std::vector<base::Endpoint> recipients;
+    for (const diagnosis::MemberStatus& member : m_monitor.status().members) {
+        if (recipients.size() == kMaxLastKnownPeers) {
+            break;
+        }
+        if (!isRespondingPeer(member, m_settings.name) ||
+            !filter.isInCluster(member.name(), member.address())) {
+            continue;
+        }
+        if (filter.isTrusted(member.name(), member.address()) || listsLocalNode(member.name())) {
+            recipients.push_back(member.address());
+        }
+    }
+    // Notify remote peers first. A peer on this host acknowledges the leave even when the network
+    // is down, so its acknowledgment does not show that the leave reached the cluster.
+    std::stable_partition(recipients.begin(), recipients.end(), [this](const base::Endpoint& peer) {
+        return !m_address.isOnThisHost(peer.ip);
+    });
+    return recipients;
+}
+
+bool PeerTracker::isLeaveAck(const swim::Node& node, const swim::PushPullDone& exchange) const {
+    if (!exchange.initiated || !node.hasLeft()) {
+        return false;
+    }
+    return !isColocated(exchange.peer.ip) || areRemoteNodesDown();
+}
+
+void PeerTracker::addResponding() {
+    for (const diagnosis::MemberStatus& member : m_monitor.status().members) {
+        if (m_lastKnown.size() < kMaxLastKnownPeers && isRespondingPeer(member, m_settings.name)) {
             m_lastKnown.push_back(member.address().toString());
         }
     }
 }
 
+bool PeerTracker::hasRespondingPeer(const KnownNodes& members) const {
+    for (const diagnosis::MemberStatus& member : m_monitor.status().members) {
+        if (isRespondingPeer(member, m_settings.name) &&
+            members.contains(member.name(), member.address())) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void PeerTracker::updateLastKnown(const swim::Node& node) {
+    if (countLive(node) == 0) {
+        return;
+    }
     m_hadPeers = true;
     m_lastKnown.clear();
     for (const swim::Slot row : node.table().probeOrder()) {
@@ -87,42 +135,42 @@ void PeerTracker::updateLastKnown(const swim::Node& node) {
 }
 
 void PeerTracker::handleNodeEvent(const swim::Event& event) {
-    if (const auto* result = std::get_if<swim::CommandResult>(&event)) {
-        if (result->id == kOwnerPingId) {
-            m_ownEntry.doesOwnerRespond = m_ownEntry.owner && result->ok;
-        }
-    } else if (const auto* refuted = std::get_if<swim::SelfRefuted>(&event)) {
+    if (const auto* refuted = std::get_if<swim::SelfRefuted>(&event)) {
         if (refuted->incarnation == 0) {
             m_ownEntry.isUnrefutable = true;
         }
     } else if (const auto* taken = std::get_if<swim::NameTaken>(&event)) {
         m_ownEntry.owner =
             taken->holder == base::Endpoint{} ? std::nullopt : std::optional(taken->holder);
-        m_ownEntry.doesOwnerRespond = false;
     }
 }
 
-JoinStateInputs PeerTracker::update(const JoinContext& context) {
+JoinStateInputs PeerTracker::update(const swim::Node* node) {
     JoinStateInputs inputs;
-    inputs.name = context.node.options().name;
+    inputs.name = m_settings.name;
     inputs.address = m_address.advertised().toString();
     inputs.online = m_address.isOnline();
-    inputs.livePeers = countLive(context.node);
-    inputs.onlyColocatedPeers = hasOnlyColocatedPeers(context.node);
     inputs.conflictAddress = m_ownEntry.owner;
-    inputs.nameTaken = m_ownEntry.doesOwnerRespond;
     inputs.unrefutable = m_ownEntry.isUnrefutable;
-    countListings(context, inputs);
+    countListings(inputs);
     inputs.refusalAdvice =
-        products::all().find(context.status.productId).traits().join.refusalAdvice;
-    if (inputs.livePeers > 0) {
-        updateLastKnown(context.node);
+        products::all().find(m_monitor.status().productId).traits().join.refusalAdvice;
+    inputs.hasNode = node != nullptr;
+    if (!node) {
+        // Peers can list only an earlier node.
+        inputs.listedBy = 0;
+        return inputs;
     }
+    inputs.livePeers = countLive(*node);
+    inputs.onlyColocatedPeers =
+        inputs.livePeers == 0 &&
+        node->countByState()[static_cast<std::size_t>(swim::State::Alive)] > 1;
+    updateLastKnown(*node);
     return inputs;
 }
 
-void PeerTracker::countListings(const JoinContext& context, JoinStateInputs& inputs) const {
-    const diagnosis::ViewMatrix& views = context.status.matrix;
+void PeerTracker::countListings(JoinStateInputs& inputs) const {
+    const diagnosis::ViewMatrix& views = m_monitor.status().matrix;
     const auto own = views.findMember(inputs.name);
     for (std::size_t i = 0; i < views.observers().size(); ++i) {
         if (!views.isResponding(i) || views.observers()[i] == inputs.name) {
@@ -141,53 +189,46 @@ void PeerTracker::countListings(const JoinContext& context, JoinStateInputs& inp
             inputs.suspectedIncarnation = std::max(inputs.suspectedIncarnation, row->incarnation);
         } else if (row->state == wire::NodeState::Alive && isHere) {
             ++inputs.listedBy;
-        } else if (row->state == wire::NodeState::Alive) {
+        } else if (wire::isLiveState(row->state)) {
             inputs.conflictAddress = row->identity->address();
         }
     }
 }
 
-std::vector<std::string> PeerTracker::detectRemoval(const JoinContext& context,
-                                                    const ClusterFilter& filter) {
-    const diagnosis::ViewMatrix& views = context.status.matrix;
-    const std::string& name = context.node.options().name;
+bool PeerTracker::detectRemoval(const ClusterFilter& filter) {
+    const diagnosis::ViewMatrix& views = m_monitor.status().matrix;
+    const std::string& name = m_settings.name;
     const auto own = views.findMember(name);
-    std::vector<std::string> addresses;
+    bool hasResponder = false;
     for (std::size_t i = 0; i < views.observers().size(); ++i) {
-        const diagnosis::MemberStatus* peer = context.status.find(views.observers()[i]);
+        const diagnosis::MemberStatus* peer = m_monitor.status().find(views.observers()[i]);
         const bool isApplicationPeer = peer && peer->name() != name && !peer->isSwimscopeNode();
         if (!views.isResponding(i) || !isApplicationPeer ||
             !filter.isInCluster(peer->name(), peer->address())) {
             continue;
         }
         if (own && views.row(*own, i)) {
-            m_wasListed = true;
-            return {};
+            m_ownEntry.wasListed = true;
+            return false;
         }
-        if (m_wasListed && addresses.size() < kMaxLastKnownPeers) {
-            addresses.push_back(peer->address().toString());
-        }
+        hasResponder = true;
     }
-    if (!addresses.empty()) {
-        m_wasListed = false;
+    if (!hasResponder) {
+        return false;
     }
-    return addresses;
+    return std::exchange(m_ownEntry.wasListed, false);
 }
 
-void PeerTracker::verifyListing(const JoinContext& context, bool isAwaitingListing) {
-    if (m_ownEntry.owner) {
-        m_actions.emplace_back(NodeCommand{
-            swim::SendPing{context.node.options().name, m_ownEntry.owner}, kOwnerPingId});
-    }
+void PeerTracker::verifyListing(base::Instant now, bool isAwaitingListing) {
     if (!isAwaitingListing) {
         m_pollDelay = {};
     } else if (m_pollDelay == base::Duration::zero()) {
         m_pollDelay = kListingPollDelay;
-        m_nextPoll = context.now + m_pollDelay;
-    } else if (context.now >= m_nextPoll) {
-        m_actions.emplace_back(PollNow{});
+        m_nextPoll = now + m_pollDelay;
+    } else if (now >= m_nextPoll) {
+        m_monitor.pollNow(now);
         m_pollDelay *= 2;
-        m_nextPoll = context.now + m_pollDelay;
+        m_nextPoll = now + m_pollDelay;
     }
 }
 

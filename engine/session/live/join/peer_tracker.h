@@ -6,56 +6,65 @@
 
 #include "engine/diagnosis/member_status.h"
 #include "engine/session/live/join/cluster_filter.h"
-#include "engine/session/live/join/join_action.h"
 #include "engine/session/live/join/join_state.h"
 #include "engine/session/live/join/node_address.h"
+#include "engine/session/live/monitor/cluster_monitor.h"
 
 namespace swimscope::session {
 
-/// Returns true if `member` is alive, has responded to the poller and is not the local node.
-bool isRespondingPeer(const diagnosis::MemberStatus& member, const JoinContext& context);
+/// Returns true if `member` is alive, has responded to the poller and is not named `self`.
+bool isRespondingPeer(const diagnosis::MemberStatus& member, std::string_view self);
 
 /// Tracks the local node's peers and how their member lists show the local node.
 class PeerTracker {
 public:
-    PeerTracker(const NodeAddress& address, JoinActions& actions)
-        : m_address(address), m_actions(actions) {}
+    /// All references must outlive the tracker.
+    PeerTracker(const LiveSettings& settings, const NodeAddress& address, ClusterMonitor& monitor)
+        : m_settings(settings), m_address(address), m_monitor(monitor) {}
 
     /// Returns the number of peers that the local node considers alive. If the node has ever had a
     /// peer on another host, peers on this host are not counted. Otherwise, nodes on this host that
     /// lose the network together would keep each other as live peers and never rejoin.
     std::size_t countLive(const swim::Node& node) const;
-    /// Returns true if the node has live peers, but countLive() counts none of them.
-    bool hasOnlyColocatedPeers(const swim::Node& node) const;
-    /// Returns true if `event` is a push/pull that the node has completed after leaving. This
-    /// counts as an acknowledgment, because memberlist does not acknowledge the leave message
-    /// itself. A peer on this host counts only if all other nodes are known to be down.
-    bool isLeaveAck(const JoinContext& context, const swim::Event& event) const;
+    /// Returns true if the sender of `view` runs outside this host, and the node has no live or
+    /// suspected peer there. In a cluster on one host, returns true if the node has no peer.
+    bool isSeparatedFrom(const swim::Node& node, const poller::MemberView& view) const;
     bool hadPeers() const { return m_hadPeers; }
     /// Returns the addresses of the most recently seen live peers, which serve as additional seeds.
     const std::vector<std::string>& lastKnown() const { return m_lastKnown; }
+    void updateLastKnown(const swim::Node& node);
     /// Adds the members that respond to the poller to lastKnown(), so that the cluster observed so
     /// far is joined even if its seeds are dead.
-    void addResponding(const JoinContext& context);
+    void addResponding();
+    /// Returns true if one of `members` responds to the poller.
+    bool hasRespondingPeer(const KnownNodes& members) const;
+
+    /// Returns the responding peers that are trusted or list the local node. Random members may not
+    /// exist if the member list contains thousands of bogus entries.
+    std::vector<base::Endpoint> selectLeaveRecipients(const ClusterFilter& filter) const;
+    /// Returns true if the node has started `exchange` and has left. This counts as an
+    /// acknowledgment, because memberlist does not acknowledge the leave message itself. A peer on
+    /// this host counts only if all other nodes are known to be down.
+    bool isLeaveAck(const swim::Node& node, const swim::PushPullDone& exchange) const;
 
     void handleNodeEvent(const swim::Event& event);
-    void handleRestart() { m_ownEntry = {}; }
-    /// Updates lastKnown() and returns the inputs that derive from the member lists.
-    JoinStateInputs update(const JoinContext& context);
-    /// Polls early while `isAwaitingListing`, instead of waiting for the next round. If peers list
-    /// the local node's name at a different address, checks whether a node responds there.
-    void verifyListing(const JoinContext& context, bool isAwaitingListing);
-    /// Returns the addresses of the cluster's nodes through which to rejoin, once, when all of them
-    /// have dropped the local node's entry. This happens if the cluster restarts. The local node
-    /// may still have live peers, because probes succeed again or because of other Swimscope nodes.
-    std::vector<std::string> detectRemoval(const JoinContext& context, const ClusterFilter& filter);
+    void handleNodeStop() { m_ownEntry = {}; }
+    /// Updates lastKnown() and returns the inputs that derive from the member lists. `node` is null
+    /// between attempts.
+    JoinStateInputs update(const swim::Node* node);
+    /// Polls early while `isAwaitingListing`, instead of waiting for the next round.
+    void verifyListing(base::Instant now, bool isAwaitingListing);
+    /// Returns true once when all responding nodes of the cluster have dropped the entry with the
+    /// local node's name. This happens if the cluster restarts or reaps an old entry. The local
+    /// node may still have live peers, because probes succeed or because of other Swimscope nodes.
+    bool detectRemoval(const ClusterFilter& filter);
 
 private:
     /// What the running node has learned about the peers' entry for its name.
     struct OwnEntry {
         /// The entry's address, if it is not the local node's.
         std::optional<base::Endpoint> owner;
-        bool doesOwnerRespond = false;
+        bool wasListed = false;
         /// True if the entry is suspected at the maximum incarnation.
         bool isUnrefutable = false;
     };
@@ -64,16 +73,16 @@ private:
     bool isColocated(const base::IpAddress& ip) const {
         return m_hadRemotePeers && m_address.isOnThisHost(ip);
     }
-    bool areRemoteNodesDown(const diagnosis::ClusterStatus& status) const;
-    void updateLastKnown(const swim::Node& node);
-    void countListings(const JoinContext& context, JoinStateInputs& inputs) const;
+    bool areRemoteNodesDown() const;
+    bool listsLocalNode(std::string_view peer) const;
+    void countListings(JoinStateInputs& inputs) const;
 
+    const LiveSettings& m_settings;
     const NodeAddress& m_address;
-    JoinActions& m_actions;
+    ClusterMonitor& m_monitor;
     std::vector<std::string> m_lastKnown;
     bool m_hadPeers = false;
     bool m_hadRemotePeers = false;
-    bool m_wasListed = false;
     OwnEntry m_ownEntry;
     base::Instant m_nextPoll{};
     base::Duration m_pollDelay{};

@@ -17,6 +17,10 @@ std::set<base::Endpoint> seedAddresses(const std::vector<std::string>& seeds);
 /// Returns true if one of the seeds has this address. Seeds given by host name never match.
 bool containsAddress(const std::vector<std::string>& seeds, const base::Endpoint& address);
 
+/// Returns true if one of the seeds has this address, or is a host name, which can have any
+/// address.
+bool canBeSeed(const std::vector<std::string>& seeds, const base::Endpoint& address);
+
 /// Checks before a join whether all seeds belong to the same cluster.
 class SeedClusterCheck {
 public:
@@ -32,7 +36,8 @@ public:
     }
     /// Returns true if the member lists of two seeds have no member in common.
     bool hasMultipleClusters() const { return !m_foreignSeeds.empty(); }
-    bool hasHostName() const { return m_hasHostName; }
+    /// Returns the latest end of isAwaitingSeeds().
+    base::Instant deadline() const { return m_deadline; }
 
 private:
     bool m_hasHostName = false;

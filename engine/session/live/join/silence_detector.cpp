@@ -35,37 +35,31 @@ base::Duration isolationTimeout(const swim::Node& node) {
 
 }  // namespace
 
-void SilenceDetector::handleRestart(base::Instant now) {
-    m_receivedCount = 0;
-    m_lastReceived = now;
-    m_isUdpBlocked = false;
-}
-
 bool SilenceDetector::isTcpWorking(const swim::Node& node) const {
     return m_lastPolled > m_lastReceived + isolationTimeout(node) / 2;
 }
 
-bool SilenceDetector::detectIsolation(const JoinContext& context, const JoinStateInputs& inputs) {
-    const swim::Node& node = context.node;
+bool SilenceDetector::detectIsolation(base::Instant now, const JoinStateInputs& inputs) {
+    const swim::Node& node = m_node.node();
     const std::uint64_t received = countReceivedMessages(node.counters());
     // No traffic is expected until a peer lists the local node.
     if (received != m_receivedCount || (received == 0 && inputs.listedBy == 0)) {
         m_receivedCount = received;
-        m_lastReceived = context.now;
+        m_lastReceived = now;
         m_isUdpBlocked = false;
         return false;
     }
-    const base::Duration silence = context.now - m_lastReceived;
+    const base::Duration silence = now - m_lastReceived;
     if (inputs.listedBy > 0 && node.liveCount() > 2 * (inputs.observers + 1) &&
         silence >= std::max(kIsolationTimeout / 2, 2 * node.options().probeInterval)) {
-        pingRespondingPeers(context);
+        pingRespondingPeers(now);
     }
     // Poll over TCP now, because the next regular poll may come after the isolation timeout.
     const base::Instant halfway = m_lastReceived + isolationTimeout(node) / 2;
-    if (inputs.livePeers > 0 && context.now > halfway &&
+    if (inputs.livePeers > 0 && now > halfway &&
         std::max(m_lastPolled, m_lastPollRequest) <= halfway) {
-        m_lastPollRequest = context.now;
-        m_actions.emplace_back(PollNow{});
+        m_lastPollRequest = now;
+        m_monitor.pollNow(now);
     }
     if (silence < isolationTimeout(node)) {
         return false;
@@ -78,7 +72,7 @@ bool SilenceDetector::detectIsolation(const JoinContext& context, const JoinStat
     }
     if (m_isUdpBlocked) {
         // TCP probes still succeed, so the node suspects no peer and needs no restart.
-        refuteOverTcp(node, inputs);
+        refuteOverTcp(now, inputs);
         return false;
     }
     // If the node has never received anything, it has not lost a working connection. If there is
@@ -91,15 +85,16 @@ bool SilenceDetector::detectIsolation(const JoinContext& context, const JoinStat
 
 /// If most members are down, all regular probes may go to dead members. Without these extra pings
 /// to peers that respond to polls, the node would wrongly conclude that it is isolated.
-void SilenceDetector::pingRespondingPeers(const JoinContext& context) {
-    const swim::MemberTable& table = context.node.table();
+void SilenceDetector::pingRespondingPeers(base::Instant now) {
+    const swim::MemberTable& table = m_node.node().table();
     std::uint32_t remaining = kSilencePingCount;
-    for (const diagnosis::MemberStatus& member : context.status.members) {
-        const swim::Slot row = isRespondingPeer(member, context) && !member.nodeVerdict().indirect
-                                   ? table.find(member.name())
-                                   : swim::MemberTable::kNone;
+    for (const diagnosis::MemberStatus& member : m_monitor.status().members) {
+        const swim::Slot row =
+            isRespondingPeer(member, m_node.setup().name) && !member.nodeVerdict().indirect
+                ? table.find(member.name())
+                : swim::MemberTable::kNone;
         if (row != swim::MemberTable::kNone && table.state(row) == swim::State::Alive) {
-            m_actions.emplace_back(NodeCommand{swim::SendPing{std::string(member.name())}});
+            m_node.submit(now, kInternalIds, swim::SendPing{std::string(member.name())});
             --remaining;
             if (remaining == 0) {
                 return;
@@ -109,12 +104,13 @@ void SilenceDetector::pingRespondingPeers(const JoinContext& context) {
 }
 
 /// Refutes through push/pull, because UDP delivers neither the suspicion nor the refutation.
-void SilenceDetector::refuteOverTcp(const swim::Node& node, const JoinStateInputs& inputs) {
+void SilenceDetector::refuteOverTcp(base::Instant now, const JoinStateInputs& inputs) {
+    const swim::Node& node = m_node.node();
     const swim::Slot self = node.table().find(inputs.name);
     if (inputs.suspectedBy > 0 && self != swim::MemberTable::kNone &&
         node.table().incarnation(self) == inputs.suspectedIncarnation) {
-        m_actions.emplace_back(
-            NodeCommand{swim::UpdateNode{.pushPulls = swim::kAnnouncementPushPulls}});
+        m_node.submit(now, kInternalIds,
+                      swim::UpdateNode{.pushPulls = swim::kAnnouncementPushPulls});
     }
 }
 

@@ -2,8 +2,8 @@
 
 #include <cstdint>
 
-#include "engine/session/live/join/join_action.h"
 #include "engine/session/live/join/join_state.h"
+#include "engine/session/live/local_node.h"
 
 namespace swimscope::session {
 
@@ -11,25 +11,27 @@ namespace swimscope::session {
 /// blocked, or the node is isolated.
 class SilenceDetector {
 public:
-    explicit SilenceDetector(JoinActions& actions) : m_actions(actions) {}
+    /// `now` is the start of the node. Both references must outlive the detector.
+    SilenceDetector(base::Instant now, LocalNode& node, ClusterMonitor& monitor)
+        : m_node(node), m_monitor(monitor), m_lastReceived(now) {}
 
-    void handleRestart(base::Instant now);
     /// Records that a peer has responded to a poll over TCP.
     void handlePoll(base::Instant now) { m_lastPolled = now; }
-    /// Returns true if the node must be restarted with an empty member list. An isolated node marks
+    /// Returns true if the node must be replaced. An isolated node marks
     /// all peers dead and would gossip that when it reconnects. Called about once per second.
-    bool detectIsolation(const JoinContext& context, const JoinStateInputs& inputs);
-    /// Returns true if a poll has succeeded in the second half of the silence.
-    bool isTcpWorking(const swim::Node& node) const;
+    bool detectIsolation(base::Instant now, const JoinStateInputs& inputs);
     /// Returns true if peers list the local node but no UDP packet has arrived from them recently,
     /// so probes succeed only over TCP.
     bool isUdpBlocked() const { return m_isUdpBlocked; }
 
 private:
-    void pingRespondingPeers(const JoinContext& context);
-    void refuteOverTcp(const swim::Node& node, const JoinStateInputs& inputs);
+    /// Returns true if a poll has succeeded in the second half of the silence.
+    bool isTcpWorking(const swim::Node& node) const;
+    void pingRespondingPeers(base::Instant now);
+    void refuteOverTcp(base::Instant now, const JoinStateInputs& inputs);
 
-    JoinActions& m_actions;
+    LocalNode& m_node;
+    ClusterMonitor& m_monitor;
     /// Number of UDP messages received from peers, and the time of the last one.
     std::uint64_t m_receivedCount = 0;
     base::Instant m_lastReceived{};

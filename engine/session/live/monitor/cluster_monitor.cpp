@@ -32,6 +32,13 @@ diagnosis::EndpointDiagnosis diagnoseForApp(const poller::EndpointCheckResult& c
 
 }  // namespace
 
+bool isViewOf(const poller::MemberView& view, std::string_view name,
+              const base::Endpoint& address) {
+    const poller::ViewRow* own = view.find(name);
+    const bool mayBeSender = view.observer == name || view.rows.size() == 1;
+    return mayBeSender && own && own->identity->address().isSameAddress(address);
+}
+
 ClusterMonitor::ClusterMonitor(base::Instant now, SessionConfig config, Environment& environment,
                                EventOutbox& outbox)
     : m_config(std::move(config)),
@@ -104,6 +111,11 @@ void ClusterMonitor::resumePolling(base::Instant now) {
     if (m_polls.isPaused()) {
         configurePolling(now, {.paused = false});
     }
+}
+
+void ClusterMonitor::pollNow(base::Instant now) {
+    resumePolling(now);
+    m_polls.requestPoll();
 }
 
 void ClusterMonitor::setMode(base::Instant now, AccessMode mode) {
@@ -189,13 +201,6 @@ poller::MemberViewRef ClusterMonitor::renumberKey(poller::MemberViewRef view) co
 void ClusterMonitor::attachLocalNode(base::Instant now, const std::string& name,
                                      const base::Endpoint& address,
                                      std::function<poller::MemberViewRef(base::Instant)> readView) {
-    if (m_polls.localNode() == address) {
-        return;
-    }
-    if (hasLocalNode()) {
-        // Keep the old address from being reported as unresponsive.
-        m_analyzer.apply(now, diagnosis::LocalNodeStopped{m_polls.localNode()->toString()});
-    }
     m_ignoredNode.reset();
     m_analyzer.apply(now, diagnosis::LocalNodeStarted{name});
     m_poller.poller().setGossipCapture(true);
@@ -236,10 +241,7 @@ bool ClusterMonitor::isFromIgnoredNode(const poller::PollerEvent& event) const {
     }
     const auto& [name, address] = *m_ignoredNode;
     if (const auto* fetched = std::get_if<poller::FetchSucceeded>(&event)) {
-        // Another node with the same name must stay visible, so that the conflict is detected.
-        const poller::ViewRow* own = fetched->view->find(name);
-        const bool mayBeSender = fetched->view->observer == name || fetched->view->rows.size() == 1;
-        return mayBeSender && own && own->identity->address().isSameAddress(address);
+        return isViewOf(*fetched->view, name, address);
     }
     if (const auto* probe = std::get_if<poller::ReverseProbeReceived>(&event)) {
         return probe->node == name;
@@ -267,7 +269,11 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
     }
     m_polls.handleEvent(event);
     if (const auto* result = std::get_if<poller::PollerResult>(&event)) {
-        handleResult(now, *result);
+        if (result->id < kInternalIds) {
+            handleResult(now, *result);
+        } else if (result->final) {
+            output.inputs.emplace_back(*result);
+        }
     } else if (const auto* checked = std::get_if<poller::EndpointChecked>(&event)) {
         m_analyzer.handle(now, event);
         handleCheck(*checked, output);
@@ -447,9 +453,6 @@ void ClusterMonitor::reportSample(const poller::GossipReceived& gossip) {
 }
 
 void ClusterMonitor::handleResult(base::Instant now, const poller::PollerResult& result) {
-    if (result.id >= kInternalIds) {
-        return;
-    }
     // Report the status and traffic first, so that a caller waiting for the result already has
     // them.
     m_analyzer.evaluate(now);

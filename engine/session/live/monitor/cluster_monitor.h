@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "engine/session/live/join/join_machine.h"
+#include "engine/session/live/join/join_inbox.h"
 #include "engine/session/live/monitor/history_restorer.h"
 #include "engine/session/live/monitor/poll_schedule.h"
 #include "engine/session/live/monitor/probe_dispatcher.h"
@@ -14,6 +14,10 @@
 
 namespace swimscope::session {
 
+/// Returns true if the node with this name and advertise address has sent `view`. Another node with
+/// the same name does not count.
+bool isViewOf(const poller::MemberView& view, std::string_view name, const base::Endpoint& address);
+
 /// Polls a cluster and passes the poller's events to the analyzer, to the schedules that decide the
 /// next requests and to the outbox. It also runs in Join mode, so that Join mode has the same
 /// information as Observe mode. Performs no I/O.
@@ -22,7 +26,7 @@ public:
     /// What the poller has received for the local node.
     struct Output {
         std::vector<poller::GossipMessage> gossip;
-        std::vector<join::Input> inputs;
+        std::vector<JoinInput> inputs;
         /// True if no key has decrypted a response.
         bool hasKeyMismatch = false;
     };
@@ -47,8 +51,8 @@ public:
 
     /// Sets the access mode, which determines what the poller may send. Ends a pause.
     void setMode(base::Instant now, AccessMode mode);
-    /// Ends a pause. Joining and leaving depend on current member lists.
-    void resumePolling(base::Instant now);
+    /// Starts a poll round and ends a pause. Joining and leaving depend on current member lists.
+    void pollNow(base::Instant now);
     /// Applies a validated command, and reports and returns the resulting state.
     events::PollingState configurePolling(base::Instant now, const SetPollingCommand& command);
     /// Queues a poller command. Its result is reported like that of any other session command.
@@ -64,7 +68,7 @@ public:
     /// into fileKeys(). Keys that are not in the file follow the keys of the file.
     poller::MemberViewRef renumberKey(poller::MemberViewRef view) const;
 
-    /// Adds the local node as a poll seed, or updates its address. Poll rounds call `readView`
+    /// Adds the local node as a poll seed. Poll rounds call `readView`
     /// instead of connecting to `address`.
     void attachLocalNode(base::Instant now, const std::string& name, const base::Endpoint& address,
                          std::function<poller::MemberViewRef(base::Instant)> readView);
@@ -87,6 +91,7 @@ public:
     const diagnosis::ClusterStatus& status() const { return m_analyzer.status(); }
 
 private:
+    void resumePolling(base::Instant now);
     void handleEvent(base::Instant now, poller::PollerEvent event, Output& output);
     void handleFetch(base::Instant now, poller::PollerEvent event, Output& output);
     void handleCheck(const poller::EndpointChecked& checked, Output& output);

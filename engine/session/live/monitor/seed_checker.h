@@ -14,7 +14,7 @@ public:
     SeedChecker(const SessionConfig& config, PollerHost& poller)
         : m_config(config), m_poller(poller) {}
 
-    /// Pass no failures in Join mode, where the SeedJoiner reports such seeds.
+    /// Pass no failures in Join mode, where the SeedDiagnoser reports such seeds.
     /// `isConnected` is true if a node has responded and the connection is not lost.
     void handleEvent(const poller::PollerEvent& event, bool isConnected);
     /// Returns false once a response has made the results of the pending checks obsolete.

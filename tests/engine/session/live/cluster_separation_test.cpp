@@ -71,7 +71,9 @@ TEST_P(ClusterSeparation, ReturnsAfterANodeHasMovedInObserveMode) {
 TEST_P(ClusterSeparation, QuitsRightAfterASuspendWithoutItsOldMemberList) {
     scheduleMoveOfSeed();
     laptop.host.suspend(2min, laptopIp(0));
-    EXPECT_EQ(laptop.logOut(), "Left the cluster.") << laptop.transcript();
+    const std::size_t connections = laptop.host.nodeConnections;
+    EXPECT_NE(laptop.logOut(), "Left the cluster.") << laptop.transcript();
+    EXPECT_EQ(laptop.host.nodeConnections, connections);
 }
 
 TEST_P(ClusterSeparation, ReturnsAfterAFullRestart) {
@@ -214,7 +216,7 @@ TEST(MergeOption, LetsARejoinMergeTheClusters) {
     EXPECT_FALSE(world.areApart());
 }
 
-TEST(SerfRejoin, AcceptsTheRedialOfAgentsThatReplacedAllMembersDuringAnOutage) {
+TEST(SerfRejoin, NeedsANewAddressIfAllMembersWereReplacedDuringAnOutage) {
     TwoClusters world(/*isSerf=*/true);
     Laptop& laptop = world.laptop;
     world.startRange(1, 3, 'a');
@@ -229,6 +231,8 @@ TEST(SerfRejoin, AcceptsTheRedialOfAgentsThatReplacedAllMembersDuringAnOutage) {
     laptop.cluster.runFor(3min);
     ASSERT_EQ(world.find(4)->node->table().size(), 3u) << "only the Serf state has the old names";
     laptop.host.setCutOff(false);
+    EXPECT_FALSE(world.awaitLaptopInA(1min));
+    EXPECT_TRUE(laptop.execute(JoinCommand{{ClusterAgent::addressOf(5).toString()}}).ok);
     EXPECT_TRUE(world.awaitLaptopInA());
     EXPECT_FALSE(laptop.hasReported("another cluster")) << laptop.transcript();
 }
@@ -280,7 +284,8 @@ TEST(SerfRejoin, SendsOnlyItsOwnStatusAndKeepsItsClocks) {
 
     ClusterAgent& restarted = world.start(1, 'a');
     ASSERT_TRUE(laptop.await([&] { return restarted.hasListedLaptop; }));
-    EXPECT_GT(restarted.lastSerfState.eventLTime, 70u);
+    EXPECT_LE(restarted.lastSerfState.eventLTime, 1u) << "the seed has not replied yet";
+    EXPECT_TRUE(laptop.await([&] { return restarted.lastSerfState.eventLTime > 70; }, 1min));
     EXPECT_TRUE(restarted.lastSerfState.leftMembers.empty());
     EXPECT_EQ(restarted.lastSerfState.statusLTimes.count("n2"), 0u);
 }
@@ -432,14 +437,106 @@ TEST_P(RandomSeparation, LocalNodeReturnsToItsCluster) {
     EXPECT_TRUE(world.areApart());
 }
 
-/// Returns the seeds 1 to 8, or only SWIMSCOPE_SEED if it is set.
-auto separationSeeds() {
-    const char* chosen = std::getenv("SWIMSCOPE_SEED");
-    const std::uint64_t first = chosen ? std::strtoull(chosen, nullptr, 10) : 1;
-    return testing::Range(first, first + (chosen ? 1 : 8));
+/// A cluster 'a' of one to three nodes, whose hosts go silent and are taken over by 'b'.
+class RandomTakeover : public testing::TestWithParam<std::uint64_t> {
+protected:
+    void SetUp() override {
+        std::cout << "repeat with SWIMSCOPE_SEED=" << GetParam() << "\n";
+        laptop.settings.joinConfirmation = JoinConfirmation::Products;
+        laptop.settings.acceptedRisks.insert(Risk::Membership);
+        world.startRange(1, size, 'a');
+        for (ClusterAgent* agent : world.running('a')) {
+            if (agent->agent) {
+                agent->agent->addUserEvents(kEventCount);
+            }
+        }
+        if (random.nextBelow(2) == 0) {
+            world.start(9, 'b');
+        }
+        laptop.start();
+        ASSERT_TRUE(world.awaitLaptopInA());
+        laptop.cluster.runFor(kJoinCrashWindow + drawTime(40s));
+    }
+    void TearDown() override {
+        laptop.cluster.runFor(drawTime(90s));
+        laptop.logOut();
+        laptop.cluster.runFor(20s);
+        EXPECT_TRUE(world.areApart());
+        EXPECT_FALSE(world.hasBListedLaptop()) << laptop.transcript();
+        for (const ClusterAgent* agent : world.running('b')) {
+            EXPECT_LT(agent->maxReceivedEventClock, kEventCount) << laptop.transcript();
+        }
+    }
+
+    base::Duration drawTime(std::chrono::milliseconds limit) {
+        return std::chrono::milliseconds(
+            random.nextBelow(static_cast<std::uint64_t>(limit.count())));
+    }
+    void silenceCluster() {
+        for (ClusterAgent* agent : world.running('a')) {
+            agent->stop();
+        }
+    }
+    void takeOverAddresses() {
+        for (int host = 1; host <= size; ++host) {
+            world.start(host, 'b', "x" + std::to_string(host));
+            laptop.cluster.runFor(drawTime(2s));
+        }
+    }
+
+    /// An earlier takeover is a limit that docs/SECURITY.md describes.
+    static constexpr base::Duration kConnectTimeout = 2s;
+    static constexpr std::uint64_t kEventCount = 70;
+    const int size = 1 + static_cast<int>(GetParam() % 3);
+    base::Random random{GetParam()};
+    TwoClusters world{/*isSerf=*/GetParam() % 2 == 0, GetParam()};
+    Laptop& laptop = world.laptop;
+};
+
+TEST_P(RandomTakeover, AfterTheHostsWentSilent) {
+    silenceCluster();
+    ASSERT_TRUE(laptop.awaitState(StateKind::Alone));
+    laptop.cluster.runFor(kConnectTimeout + drawTime(8s));
+    takeOverAddresses();
 }
 
-INSTANTIATE_TEST_SUITE_P(Seeds, RandomSeparation, separationSeeds());
+TEST_P(RandomTakeover, DuringASuspend) {
+    silenceCluster();
+    for (int host = 1; host <= size; ++host) {
+        laptop.cluster.scheduleAt(laptop.cluster.now() + drawTime(25s), [this, host] {
+            world.start(host, 'b', "x" + std::to_string(host));
+        });
+    }
+    laptop.host.suspend(kSuspendGap + 1s + drawTime(9s), laptopIp(0));
+}
+
+TEST_P(RandomTakeover, WhileTheDialIsPending) {
+    // The hosts go silent between the poll and the dial of the rejoin.
+    bool isDialing = false;
+    laptop.host.suspend(kSuspendGap + 1s + drawTime(90s), laptopIp(0));
+    laptop.host.submit(MembersCommand{});
+    ASSERT_FALSE(laptop.host.hasLocalNode());
+    laptop.host.onAction = [&](const io::Action& action) {
+        if (std::holds_alternative<io::OpenStream>(action) && laptop.host.hasLocalNode()) {
+            isDialing = true;
+            silenceCluster();
+        }
+    };
+    EXPECT_TRUE(laptop.await([&] { return isDialing; }));
+    laptop.host.onAction = {};
+    laptop.cluster.runFor(kConnectTimeout + drawTime(4s));
+    takeOverAddresses();
+}
+
+/// Returns the seeds 1 to `count`, or only SWIMSCOPE_SEED if it is set.
+auto separationSeeds(std::uint64_t count) {
+    const char* chosen = std::getenv("SWIMSCOPE_SEED");
+    const std::uint64_t first = chosen ? std::strtoull(chosen, nullptr, 10) : 1;
+    return testing::Range(first, first + (chosen ? 1 : count));
+}
+
+INSTANTIATE_TEST_SUITE_P(Seeds, RandomSeparation, separationSeeds(8));
+INSTANTIATE_TEST_SUITE_P(Seeds, RandomTakeover, separationSeeds(24));
 
 }  // namespace
 }  // namespace swimscope::session

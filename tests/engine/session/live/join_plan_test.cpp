@@ -93,6 +93,23 @@ TEST(JoinPlan, AsksAgainIfTheEditedNameBelongsToAFailedAgent) {
     EXPECT_TRUE(laptop.awaitState(StateKind::Joined)) << laptop.transcript();
 }
 
+TEST(JoinPlan, AsksAboutAReapedSerfNameWhoseOwnerIsUnknown) {
+    for (const std::string name : {"laptop", "other"}) {
+        Program agent("", "");
+        app_protocols::SerfPushPull state;
+        state.statusLTimes = {{"program", 1}, {name, 2}};
+        agent.state = app_protocols::encode(state);
+        Laptop laptop;
+        agent.start(laptop.cluster);
+        laptop.settings.seeds = {agent.address.toString()};
+        laptop.start();
+        laptop.cluster.runFor(20s);
+        // This agent answers no query for the tags of the reaped member.
+        EXPECT_EQ(laptop.state().plan->hasRisk(Risk::NameReuse), name == "laptop");
+        EXPECT_EQ(laptop.host.nodeConnections == 0, name == "laptop");
+    }
+}
+
 TEST(JoinPlan, ListsAllRisksAtOnceAndAcceptsOnlyTheGivenOnes) {
     Program other("", "");
     Laptop laptop;
@@ -465,10 +482,7 @@ TEST(ClusterFilter, LeavesTheHealingOfAPartitionToTheCluster) {
 }
 
 TEST(ClusterFilter, LearnsTheSourceAddressOfANodeBehindNat) {
-    LiveSettings settings;
-    settings.seeds = {"10.0.0.1"};
-    ClusterFilter filter(settings, std::make_shared<KnownNodes>());
-    filter.activate();
+    ClusterFilter filter("laptop", /*acceptsAnyPeer=*/false, std::make_shared<KnownNodes>());
     swim::Member member;
     member.identity =
         swim::Identity::create({"n1", *base::Endpoint::parse("10.0.0.1:7946"), {}, {}});
@@ -486,9 +500,10 @@ TEST(ClusterFilter, LearnsTheSourceAddressOfANodeBehindNat) {
     EXPECT_FALSE(filter.canGossipWith(source));
 }
 
-TEST(JoinPlan, RestartDoesNotRepeatAddressWarning) {
+TEST(JoinPlan, WarnsOnceAboutTheAddress) {
     Laptop laptop(serfCluster());
     laptop.settings.advertise = "127.0.0.1";
+    laptop.settings.acceptedRisks.insert(Risk::InboundUdp);
     laptop.start();
     ASSERT_TRUE(laptop.await([&] { return laptop.all<events::SessionStarted>().size() > 1; }));
     const std::string warning = "is reachable only from this host";

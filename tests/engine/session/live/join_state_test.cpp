@@ -23,7 +23,6 @@ struct JoinStateTrackerTest : testing::Test {
 };
 
 TEST_F(JoinStateTrackerTest, ReportsEachStateOnceUntilJoined) {
-    inputs.hasSeeds = true;
     EXPECT_TRUE(tracker.update(now, inputs));
     EXPECT_FALSE(tracker.update(now + 1s, inputs));
     EXPECT_EQ(after(2s), Kind::Connecting);
@@ -78,25 +77,14 @@ TEST_F(JoinStateTrackerTest, NodeMarkedDeadIsNotRefused) {
               std::string::npos);
 }
 
-TEST_F(JoinStateTrackerTest, RefusedImmediatelyWhenNameOwnerResponds) {
-    inputs.livePeers = inputs.observers = 2;
-    inputs.conflictAddress = base::Endpoint{base::IpAddress::v4(10, 0, 0, 9), 7946};
-    inputs.name = "twin";
-    inputs.nameTaken = true;
-    EXPECT_EQ(after(0s), Kind::Refused);
-    EXPECT_EQ(tracker.state().text.english(),
-              "The name twin is in use by the node at 10.0.0.9:7946. Join with a different name.");
-}
-
 TEST_F(JoinStateTrackerTest, JoiningDuringInboundCheck) {
-    inputs.hasSeeds = inputs.checkingInbound = true;
+    inputs.checkingInbound = true;
     EXPECT_EQ(after(0s), Kind::Joining);
     EXPECT_NE(tracker.state().text.english().find("Checking that nodes can ping this host"),
               std::string::npos);
 }
 
 TEST_F(JoinStateTrackerTest, ReportsRefusalReasonUntilPeersAppear) {
-    inputs.hasSeeds = true;
     inputs.refusal = base::phrase("The cluster is encrypted, but no gossip key is configured.");
     EXPECT_EQ(after(0s), Kind::Refused);
     EXPECT_EQ(tracker.state().text, *inputs.refusal);
@@ -106,7 +94,6 @@ TEST_F(JoinStateTrackerTest, ReportsRefusalReasonUntilPeersAppear) {
 
 TEST_F(JoinStateTrackerTest, AloneWithoutPeersAndOfflineWithoutNetwork) {
     inputs.livePeers = inputs.observers = inputs.listedBy = 1;
-    inputs.hasSeeds = true;
     EXPECT_EQ(after(0s), Kind::Joined);
     inputs.livePeers = 0;
     EXPECT_EQ(after(1s), Kind::Alone);
@@ -114,21 +101,9 @@ TEST_F(JoinStateTrackerTest, AloneWithoutPeersAndOfflineWithoutNetwork) {
     EXPECT_EQ(after(1s), Kind::Offline);
     inputs.leaving = true;
     EXPECT_EQ(after(1s), Kind::Leaving);
-    inputs.left = true;
+    inputs.leaveSummary = base::phrase("Left the cluster.");
     EXPECT_EQ(after(1s), Kind::Left);
-    EXPECT_EQ(tracker.state().text.english(), "The local node left the cluster gracefully.");
-}
-
-TEST_F(JoinStateTrackerTest, LeaveWithoutAdmissionNotifiesNoPeer) {
-    inputs.hasSeeds = true;
-    EXPECT_EQ(after(0s), Kind::Connecting);
-    inputs.leaving = true;
-    EXPECT_EQ(after(1s), Kind::Leaving);
-    inputs.left = true;
-    EXPECT_EQ(after(1s), Kind::Left);
-    EXPECT_TRUE(tracker.isAwaitingAdmission());
-    EXPECT_EQ(tracker.state().text.english(),
-              "No leave message was needed because the local node had not joined.");
+    EXPECT_EQ(tracker.state().text.english(), "Left the cluster.");
 }
 
 TEST_F(JoinStateTrackerTest, StaysJoiningWhenPeersCannotBePolled) {

@@ -65,23 +65,6 @@ TEST_F(LiveDriverTest, FallbackAnswersPingsWhenEngineStalls) {
     EXPECT_EQ(answered, 3);
 }
 
-/// A node that listens on all interfaces is reachable at every local address, not just the
-/// advertised one.
-TEST(LiveDriver, RejectsOwnAddressAsSeed) {
-    LiveSettings settings = memberSettings("solo");
-    settings.bind = "0.0.0.0:0";
-    settings.advertise = "127.0.0.1";
-    SessionHarness first(settings);
-    const std::string port = std::to_string(base::Endpoint::parse(addressOf(first))->port);
-    first.end();
-    settings.bind = "0.0.0.0:" + port;
-    settings.seeds = {"127.0.0.2:" + port};
-    SessionHarness session(settings);
-    EXPECT_TRUE(session.awaitEvent<events::SessionNotice>([](const events::SessionNotice& notice) {
-        return notice.text.find("the address belongs to the local node") != std::string::npos;
-    })) << session.error;
-}
-
 TEST(ObservingEngine, ReportsTrafficAndMemberViews) {
     SessionHarness stopped(memberSettings("gone"));
     SessionHarness survivor(memberSettings("stays"));

@@ -57,14 +57,51 @@ TEST(SimulatedSession, RejoinsAfterSixtySecondsOfflineWithoutSpreadingSuspicions
     EXPECT_EQ(sumIncarnations(), before) << "no peer had to refute a suspicion";
 }
 
-TEST(SimulatedSession, LeavesItsOldAddressAfterAnAddressChange) {
-    for (const base::Duration asleep : {0s, 20s}) {
+TEST(SimulatedSession, ReturnsAtANewAddressOnceTheOldEntryIsReaped) {
+    for (const base::Duration asleep : {0s, 7s, 20s, 300s}) {
         Laptop laptop;
         laptop.join();
         laptop.host.suspend(asleep, laptopIp(1));
-        EXPECT_TRUE(laptop.await([&] { return laptop.countListing(swim::State::Left) > 0; }, 10s));
-        EXPECT_TRUE(laptop.await([&] { return laptop.isJoined(); }, 15s)) << laptop.transcript();
-        EXPECT_TRUE(laptop.hasReported("changed from 10.9.0.1:7946 to 10.9.1.1:7946"));
+        EXPECT_TRUE(laptop.await([&] { return laptop.isJoined(); }, 80s)) << laptop.transcript();
+        EXPECT_EQ(laptop.logOut(), "Left the cluster.");
+    }
+}
+
+TEST(SimulatedSession, KeepsChangesThatWereMadeBetweenAttempts) {
+    Laptop laptop;
+    laptop.join();
+    ASSERT_TRUE(laptop.execute(SetTagsCommand{{{"a", "1"}}}).ok);
+    laptop.host.setCutOff(true);
+    ASSERT_TRUE(laptop.await([&] { return !laptop.host.hasLocalNode(); }));
+    EXPECT_TRUE(laptop.execute(SetTagsCommand{{{"b", "2"}}}).ok);
+    EXPECT_FALSE(laptop.execute(SetTagsCommand{{{"c", std::string(600, 'x')}}}).ok);
+    EXPECT_FALSE(laptop.execute(BroadcastCommand{base::toBytes("lost")}).ok);
+    EXPECT_FALSE(laptop.execute(HealthCommand{}).ok);
+    laptop.cluster.runFor(47s);
+    laptop.host.setCutOff(false);
+    ASSERT_TRUE(laptop.await([&] { return laptop.isJoined(); })) << laptop.transcript();
+    EXPECT_TRUE(base::asText(laptop.cluster.node(2)->find("laptop")->identity->meta())
+                    .starts_with("a=1 b=2 s"));
+}
+
+TEST(SimulatedSession, ANodeWithoutSeedsOrWithMergeOutlivesItsPeers) {
+    for (const std::string way : {"default", "no seeds", "merge"}) {
+        SCOPED_TRACE(way);
+        Laptop laptop;
+        laptop.settings.allowMerge = way == "merge";
+        if (way == "no seeds") {
+            laptop.settings.seeds.clear();
+            laptop.start();
+            laptop.cluster.sendCommand(1, swim::Join{{"10.9.0.1"}});
+            ASSERT_TRUE(laptop.await([&] { return laptop.isJoined(); }));
+        } else {
+            laptop.join();
+        }
+        laptop.host.setCutOff(true);
+        EXPECT_EQ(laptop.await([&] { return !laptop.host.hasLocalNode(); }, 3min),
+                  way == "default");
+        laptop.host.setCutOff(false);
+        EXPECT_TRUE(laptop.await([&] { return laptop.isJoined(); })) << laptop.transcript();
     }
 }
 
@@ -85,14 +122,6 @@ TEST(SimulatedSession, LogoutLeavesGracefully) {
     EXPECT_TRUE(laptop.all<swim::CommandResult>().empty());
 }
 
-TEST(SimulatedSession, LogoutDuringAnAddressChangeLeavesGracefully) {
-    Laptop laptop;
-    laptop.join();
-    laptop.host.setAddress(laptopIp(1));
-    ASSERT_TRUE(laptop.await([&] { return laptop.countListing(swim::State::Left) > 0; }));
-    EXPECT_EQ(laptop.logOut(), "Left the cluster.") << laptop.transcript();
-}
-
 TEST(SimulatedSession, LogoutWithoutANetworkReportsTheLostLeave) {
     Laptop laptop;
     laptop.join();
@@ -109,7 +138,8 @@ TEST(SimulatedSession, StaysOutUntilInboundUdpWorks) {
     laptop.host.suspend(20s, laptopIp(1));
     laptop.cluster.runFor(30s);
     EXPECT_EQ(laptop.host.nodeConnections, 0u);
-    EXPECT_NE(laptop.all<events::SessionStarted>().back().address.port, kDefaultPort);
+    EXPECT_FALSE(laptop.host.hasLocalNode());
+    EXPECT_TRUE(laptop.hasReported("Behind NAT") && laptop.hasReported("--via"));
     laptop.host.setUdpBlocked(false);
     EXPECT_TRUE(laptop.await([&] { return laptop.isJoined(); })) << laptop.transcript();
     EXPECT_EQ(laptop.all<events::SessionStarted>().back().address.port, kDefaultPort);
@@ -163,7 +193,7 @@ TEST(SimulatedSession, JoinsServerOnlyClusterOnlyWhenForced) {
     EXPECT_TRUE(laptop.await([&] { return laptop.isJoined(); })) << laptop.transcript();
 }
 
-TEST(SimulatedSession, RestartsOnSamePortWhenSerfIsDetected) {
+TEST(SimulatedSession, CreatesTheNodeOnTheReportedPort) {
     Laptop laptop(serfCluster());
     laptop.settings.bind = "0.0.0.0:0";
     laptop.start();
@@ -188,13 +218,13 @@ TEST(SimulatedSession, ReportsTheFallbackFromTheDefaultPort) {
     }
 }
 
-TEST(SimulatedSession, ObservesWhenARestartCannotBind) {
+TEST(SimulatedSession, ObservesWhenAnAttemptCannotBind) {
     Laptop laptop(serfCluster());
     laptop.start();
     laptop.host.failsToBind = true;
     const swim::CommandId id = laptop.host.submit(JoinCommand{laptop.settings.seeds});
     EXPECT_TRUE(laptop.awaitState(StateKind::Observing));
-    EXPECT_TRUE(laptop.hasReported("switched to Observe mode: address already in use"));
+    EXPECT_TRUE(laptop.hasReported("observing instead: address already in use"));
     EXPECT_FALSE(laptop.host.hasLocalNode());
     EXPECT_EQ(laptop.resultsOf(id).size(), 1u);
 }
@@ -486,7 +516,7 @@ protected:
 TEST_P(RandomSession, JoinsAfterTheFaultsEndAndLeavesGracefully) {
     runSteps();
     laptop.cluster.runFor(15s);
-    if (!laptop.host.hasLocalNode()) {
+    if (laptop.state().mode != AccessMode::Join) {
         submit(SetModeCommand{AccessMode::Join});
     }
     laptop.cluster.runFor(4min);

@@ -82,6 +82,7 @@ public:
             return;
         }
         lastSerfState = *serf;
+        maxReceivedEventClock = std::max(maxReceivedEventClock, serf->eventLTime);
         for (const std::string& member : serf->leftMembers) {
             if (!listsAsAlive(member)) {
                 m_failed.erase(member);
@@ -102,6 +103,7 @@ public:
     /// The most entries that a push/pull started by the laptop has had.
     std::size_t maxEntriesFromLaptop = 0;
     app_protocols::SerfPushPull lastSerfState;
+    std::uint64_t maxReceivedEventClock = 0;
 
 private:
     void handleEvents() {

@@ -1,0 +1,291 @@
+#include "engine/session/live/join/join_checks.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/app_protocols/member_role.h"
+#include "engine/diagnosis/cluster_status.h"
+#include "engine/products/products.h"
+#include "engine/session/limits.h"
+
+namespace swimscope::session {
+
+namespace {
+
+constexpr int kNameLookupCount = 2;
+constexpr base::Duration kNameLookupTimeout = std::chrono::seconds(1);
+
+/// Runs a continuous probe of the poller for the lifetime of the object.
+class ScopedProbe {
+public:
+    ScopedProbe(ClusterMonitor& monitor, poller::SampleGossip start)
+        : m_monitor(monitor), m_stop(poller::SampleGossip{-1}) {
+        m_monitor.submitInternal(start);
+    }
+    ScopedProbe(ClusterMonitor& monitor, poller::RunReverseProbes start)
+        : m_monitor(monitor), m_stop(poller::RunReverseProbes{base::Duration(-1)}) {
+        m_monitor.submitInternal(start);
+    }
+    ScopedProbe(const ScopedProbe&) = delete;
+    ~ScopedProbe() { m_monitor.submitInternal(m_stop); }
+
+private:
+    ClusterMonitor& m_monitor;
+    const poller::PollerCommand m_stop;
+};
+
+bool isSwimscopeRow(const poller::ViewRow* row) {
+    return row != nullptr && app_protocols::isSwimscope(row->identity->meta());
+}
+
+bool isFromSwimscope(const poller::PingCompleted& ping, const diagnosis::ClusterStatus& status) {
+    const diagnosis::MemberStatus* sender = status.find(ping.node);
+    return sender != nullptr && sender->isSwimscopeNode();
+}
+
+/// Returns the address of the sender of `view` or of another live node, whichever can answer a
+/// lookup. Swimscope nodes answer none.
+std::optional<base::Endpoint> findLookupAgent(const poller::MemberView& view) {
+    if (!isSwimscopeRow(view.find(view.observer))) {
+        return view.address;
+    }
+    for (const poller::ViewRow& row : view.rows) {
+        if (row.state == wire::NodeState::Alive && !isSwimscopeRow(&row)) {
+            return row.identity->address();
+        }
+    }
+    return std::nullopt;
+}
+
+base::Phrase describeAgentName(const std::string& name, const base::Endpoint& agent) {
+    return base::phrase(
+        "The name {0} belongs to the agent last seen at {1}. If that agent restarts, it will "
+        "lose the name conflict and stop gossiping (CLI: --name or --reuse-name).",
+        name, agent.toString());
+}
+
+}  // namespace
+
+void JoinChecks::fetch(const std::vector<std::string>& targets) {
+    for (const std::string& target : targets) {
+        // Strip the optional "NAME/" prefix.
+        const std::string address = target.substr(target.find('/') + 1);
+        const auto isSameTarget = [&address](const auto& entry) { return entry.second == address; };
+        if (std::ranges::none_of(m_pendingFetches, isSameTarget)) {
+            m_pendingFetches[m_monitor.poller().submitInternal(poller::FetchMembers{address})] =
+                address;
+        }
+    }
+}
+
+io::Task<> JoinChecks::receiveList(SeedSelector& selector, base::Instant since,
+                                   base::Instant deadline) {
+    const std::optional<JoinInput> input = co_await m_inbox.receiveAny(deadline);
+    const auto* view = input ? std::get_if<poller::MemberViewRef>(&*input) : nullptr;
+    if (view && (*view)->requestedAt >= since) {
+        selector.handleView(*view, m_monitor.status());
+    }
+}
+
+io::Task<> JoinChecks::findSeed(SeedSelector& selector, std::vector<std::string> peers) {
+    const base::Instant since = m_inbox.now();
+    for (base::Duration timeout = kPreJoinPollTimeout;; timeout = kSeedBackoffMax) {
+        // In this order, the round shares the fetches of the seeds.
+        fetch(selector.seeds());
+        m_monitor.pollNow(m_inbox.now());
+        const base::Instant deadline = m_inbox.now() + timeout;
+        while (!selector.best() && m_inbox.now() < deadline) {
+            co_await receiveList(selector, since, deadline);
+        }
+        if (selector.best()) {
+            break;
+        }
+        if (selector.isClusterReplaced()) {
+            co_return;
+        }
+        fetch(peers);
+        m_diagnoser.diagnose(selector.seeds(),
+                             base::phrase("No seed has returned a member list of the cluster"));
+    }
+
+    if (!selector.isConfident()) {
+        // The network may have returned only after the other nodes were polled.
+        fetch(selector.seeds());
+        fetch(peers);
+    }
+    const base::Instant deadline = m_inbox.now() + kBetterSeedTimeout;
+    while (!selector.isConfident() && !m_pendingFetches.empty() && m_inbox.now() < deadline) {
+        co_await receiveList(selector, since, deadline);
+    }
+    while (selector.seedClusters().isAwaitingSeeds(m_inbox.now())) {
+        co_await receiveList(selector, since, selector.seedClusters().deadline());
+    }
+}
+
+io::Task<bool> JoinChecks::confirmSeed(const SeedSelector& selector) {
+    const poller::MemberViewRef seed = selector.best();
+    const base::Instant since = m_inbox.now();
+    if (since <= seed->receivedAt + kSeedPollValidity) {
+        co_return true;
+    }
+    fetch({seed->address.toString()});
+    // The rate limit can delay the poll, so there is no fixed timeout.
+    while (!m_pendingFetches.empty() || m_inbox.hasInputs()) {
+        const std::optional<JoinInput> input = co_await m_inbox.receiveAny(base::Instant::max());
+        const auto* view = std::get_if<poller::MemberViewRef>(&*input);
+        if (view && (*view)->address == seed->address && (*view)->receivedAt >= since) {
+            co_return selector.confirms(**view);
+        }
+        const auto* failure = std::get_if<poller::FetchFailed>(&*input);
+        if (failure && failure->address == seed->address) {
+            break;
+        }
+    }
+    co_return false;
+}
+
+io::Task<base::Result<std::vector<poller::MemberViewRef>>> JoinChecks::pollSeeds(
+    std::vector<std::string> seeds) {
+    // Only the results of these fetches count.
+    m_pendingFetches.clear();
+    fetch(seeds);
+    auto pending = m_pendingFetches;
+    std::map<base::Endpoint, poller::MemberViewRef> lists;
+    base::Phrase failure;
+    base::Instant deadline = m_inbox.now() + kJoinCommandTimeout;
+    while (!pending.empty()) {
+        const std::optional<JoinInput> input = co_await m_inbox.receiveAny(deadline);
+        if (!input) {
+            break;
+        }
+        const auto* view = std::get_if<poller::MemberViewRef>(&*input);
+        const auto* failed = std::get_if<poller::FetchFailed>(&*input);
+        const auto* result = std::get_if<poller::PollerResult>(&*input);
+        if (view && canBeSeed(seeds, (*view)->address)) {
+            lists[(*view)->address] = *view;
+            deadline = std::min(deadline, m_inbox.now() + kPreJoinPollTimeout);
+        } else if (failed && containsAddress(seeds, failed->address)) {
+            failure = base::phrase("{0}: {1}", failed->address.toString(), failed->reason);
+        } else if (result && pending.contains(result->id)) {
+            pending.erase(result->id);
+            if (!result->ok && failure.empty()) {
+                failure = result->text.phrase();
+            }
+        }
+    }
+    if (failure.empty()) {
+        failure = base::phrase("no other node has returned a member list");
+    }
+    if (lists.empty()) {
+        co_return base::Error{base::phrase("Cannot join any seed: {0}", failure)};
+    }
+    std::vector<poller::MemberViewRef> views;
+    for (const auto& entry : lists) {
+        views.push_back(entry.second);
+    }
+    co_return views;
+}
+
+io::Task<bool> JoinChecks::isRunningAt(std::string name, base::Endpoint address) {
+    fetch({address.toString()});
+    const base::Instant deadline = m_inbox.now() + kPreJoinPollTimeout;
+    for (;;) {
+        const auto view = co_await m_inbox.receive<poller::MemberViewRef>(deadline);
+        if (!view) {
+            co_return false;
+        }
+        if ((*view)->observer == name) {
+            co_return true;
+        }
+    }
+}
+
+io::Task<std::optional<base::Phrase>> JoinChecks::checkSerfName(std::string name,
+                                                                poller::MemberViewRef view) {
+    const poller::DecodedStateRef state = products::all().detectState(*view);
+    const diagnosis::Product& product = products::all().findProduct(state);
+    const poller::ViewRow* row = view->find(name);
+    if (!product.traits().usesSerfProtocol() || isSwimscopeRow(row)) {
+        co_return std::nullopt;
+    }
+    if (row != nullptr) {
+        co_return describeAgentName(name, row->identity->address());
+    }
+
+    // Serf lists failed and left members for a day or more, but its state has only their names. A
+    // query returns the tags, which show whether the member was an earlier Swimscope node.
+    const std::optional<std::uint64_t> clock = product.findLookupClock(*state, name);
+    const std::optional<base::Endpoint> agent = findLookupAgent(*view);
+    if (!clock || !agent) {
+        co_return std::nullopt;
+    }
+    for (int lookup = 0; lookup < kNameLookupCount; ++lookup) {
+        const auto queryId = static_cast<std::uint32_t>(m_environment.drawSeed());
+        m_monitor.submitInternal(poller::SendAppQuery{
+            *agent,
+            app_protocols::encodeAddressQuery(name, *clock, queryId, m_monitor.poller().address()),
+            static_cast<std::uint8_t>(app_protocols::SerfType::QueryResponse)});
+        const base::Instant deadline = m_inbox.now() + kNameLookupTimeout;
+        while (m_inbox.now() < deadline) {
+            const auto member =
+                co_await m_inbox.receive<app_protocols::SerfMemberAddress>(deadline);
+            if (!member || member->name != name) {
+                continue;
+            }
+            if (member->isSwimscope) {
+                co_return std::nullopt;
+            }
+            co_return describeAgentName(name, member->address);
+        }
+    }
+    co_return base::phrase(
+        "The cluster lists the name {0} as failed or left, and the UDP query for its owner "
+        "timed out (CLI: --name or --reuse-name).",
+        name);
+}
+
+io::Task<> JoinChecks::checkUdp(JoinFacts& facts, bool samplesAck, bool checksInbound) {
+    std::optional<ScopedProbe> pings;
+    std::optional<ScopedProbe> reverseProbes;
+    if (samplesAck) {
+        pings.emplace(m_monitor, poller::SampleGossip{});
+    }
+    if (checksInbound) {
+        reverseProbes.emplace(m_monitor, poller::RunReverseProbes{kReverseProbeInterval});
+    }
+    const base::Instant deadline = m_inbox.now() + kInboundCheckTimeout;
+    while (pings || reverseProbes) {
+        const std::optional<JoinInput> input = co_await m_inbox.receiveAny(deadline);
+        if (!input) {
+            break;
+        }
+        const auto* ping = std::get_if<poller::PingCompleted>(&*input);
+        if (ping && pings && !isFromSwimscope(*ping, m_monitor.status())) {
+            facts.ackFormat = app_protocols::detectPayloadFormat(ping->payload);
+            pings.reset();
+        } else if (std::holds_alternative<poller::ReverseProbeReceived>(*input)) {
+            reverseProbes.reset();
+        }
+    }
+    facts.isUdpBlocked = reverseProbes.has_value();
+}
+
+io::Task<> JoinChecks::awaitRiskChange(const events::JoinPlan& plan) {
+    using Risk = events::JoinRisk::Kind;
+    const events::JoinRiskKinds risks = plan.openRisks();
+    if (risks.contains(Risk::InboundUdp)) {
+        // This interval asks one member per second.
+        const base::Duration interval =
+            std::ssize(m_monitor.status().members) * kReverseProbeInterval;
+        const ScopedProbe probes(m_monitor, poller::RunReverseProbes{interval});
+        co_await m_inbox.receive<poller::ReverseProbeReceived>(base::Instant::max());
+        co_return;
+    }
+    // Clusters can merge, and a lookup of the name can succeed later.
+    const bool canEnd = risks.contains(Risk::Merge) || risks.contains(Risk::NameReuse);
+    do {
+        co_await m_inbox.wait(kRiskRecheckInterval);
+    } while (!canEnd || m_monitor.polls().isPaused());
+}
+
+}  // namespace swimscope::session

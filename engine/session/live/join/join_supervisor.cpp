@@ -1,0 +1,722 @@
+#include "engine/session/live/join/join_supervisor.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/diagnosis/cluster_status.h"
+#include "engine/products/products.h"
+#include "engine/session/limits.h"
+#include "engine/session/live/key_change.h"
+
+namespace swimscope::session {
+
+namespace {
+
+using ConnectionKind = events::ConnectionState::Kind;
+using NoticeSeverity = events::SessionNotice::Severity;
+using JoinRiskKind = events::JoinRisk::Kind;
+
+swim::CommandResult makeResult(bool ok, base::LocalizedText text) {
+    return {/*id=*/0, /*final=*/true, ok, std::move(text), {}};
+}
+
+std::optional<base::Phrase> describeAppMismatch(const std::string& configured,
+                                                const std::string& detected) {
+    if (configured == "auto" || usesSerfProtocol(configured) == usesSerfProtocol(detected)) {
+        return std::nullopt;
+    }
+    if (usesSerfProtocol(detected)) {
+        return base::phrase(
+            "The cluster uses Serf, but the local node is configured for plain memberlist, so "
+            "their messages are incompatible. Set the application to \"auto\" to match the "
+            "cluster.");
+    }
+    return base::phrase(
+        "The cluster uses plain memberlist, but the local node is configured for Serf, so their "
+        "messages are incompatible. Set the application to \"auto\" to match the cluster.");
+}
+
+std::vector<std::string> uniteSeeds(std::vector<std::string> seeds,
+                                    const std::vector<std::string>& more) {
+    for (const std::string& seed : more) {
+        if (std::ranges::count(seeds, seed) == 0) {
+            seeds.push_back(seed);
+        }
+    }
+    return seeds;
+}
+
+/// Returns the seed with this address as the user has entered it, or else the address.
+std::string formatSeed(const std::vector<std::string>& seeds, const base::Endpoint& address) {
+    for (const std::string& seed : seeds) {
+        if (containsAddress({seed}, address)) {
+            return seed;
+        }
+    }
+    return address.toString();
+}
+
+/// Returns what to dial after a poll of `address`. Any other seed may belong to another cluster.
+std::vector<std::string> listDialTargets(std::vector<std::string> seeds,
+                                         const base::Endpoint& address, bool allowsMerge) {
+    if (!allowsMerge) {
+        return {formatSeed(seeds, address)};
+    }
+    if (!containsAddress(seeds, address)) {
+        seeds.insert(seeds.begin(), address.toString());
+    }
+    return seeds;
+}
+
+}  // namespace
+
+base::Phrase describeNameInUse(const std::string& name, const base::Endpoint& owner) {
+    return base::phrase("The name {0} is in use by the node at {1}. Join with a different name.",
+                        name, owner.toString());
+}
+
+JoinSupervisor::JoinSupervisor(SessionConfig& config, Environment& environment,
+                               ClusterMonitor& monitor, EventOutbox& outbox,
+                               JoinCrashDetector& crashes,
+                               std::shared_ptr<KnownNodes>& formerMembers)
+    : m_config(config),
+      m_environment(environment),
+      m_monitor(monitor),
+      m_outbox(outbox),
+      m_crashes(crashes),
+      m_sessionMembers(formerMembers),
+      m_formerMembers(std::make_shared<KnownNodes>(*formerMembers)),
+      m_address(config, environment) {}
+
+// The sequences
+
+io::Task<> JoinSupervisor::runAttempt() {
+    const std::vector<std::string> seeds = listSeeds();
+    if (seeds.empty()) {
+        m_attempt.hasJoined = startNode({{}, makeDefaultSetup(m_config.settings)});
+        co_return;
+    }
+    for (base::Duration backoff = kSeedBackoffMin;;) {
+        SeedSelector selector({.name = m_config.settings.name,
+                               .seeds = seeds,
+                               .formerMembers = m_formerMembers,
+                               .allowsMerge = allowsMerge(),
+                               .comparesSeeds = !allowsMerge() && !m_peers.hadPeers()});
+        co_await m_checks.findSeed(selector, m_peers.lastKnown());
+        if (selector.isClusterReplaced()) {
+            m_result = ClusterReplaced{};
+            co_return;
+        }
+
+        // The node still exists after a failed dial.
+        std::optional<PlannedJoin> planned;
+        if (!m_node) {
+            planned = co_await obtainPlan(selector);
+            if (m_result) {
+                co_return;
+            }
+            if (!planned) {
+                continue;
+            }
+        }
+        const bool isConfirmed = co_await m_checks.confirmSeed(selector);
+        if (!isConfirmed) {
+            continue;
+        }
+        if (planned && !startNode(*planned)) {
+            co_return;
+        }
+
+        const std::vector targets = listDialTargets(seeds, selector.best()->address, allowsMerge());
+        const auto dialed = co_await dial(targets, allowsMerge());
+        if (m_node->hasPeers()) {
+            m_outbox.notify(NoticeSeverity::Info, dialed.text);
+            addSeeds(m_config.settings, std::exchange(m_request, {}).seeds);
+            m_diagnoser.reset();
+            m_attempt.hasJoined = true;
+            co_return;
+        }
+        m_diagnoser.diagnose(seeds, dialed.text.phrase());
+        co_await m_inbox.wait(backoff);
+        backoff = std::min(2 * backoff, kSeedBackoffMax);
+    }
+}
+
+io::Task<std::optional<PlannedJoin>> JoinSupervisor::obtainPlan(const SeedSelector& selector) {
+    const poller::MemberViewRef view = selector.best();
+    m_diagnoser.cancel();
+    m_address.selectFor(view->address.ip);
+    const std::optional<base::Endpoint> namesake = findNamesake(*view);
+    if (namesake) {
+        const bool isRunning = co_await m_checks.isRunningAt(m_config.settings.name, *namesake);
+        if (isRunning) {
+            m_result = NameConflict{*namesake};
+            co_return std::nullopt;
+        }
+    }
+
+    const PlannedJoin planned =
+        co_await checkAndPlan(view, selector.seedClusters().hasMultipleClusters());
+    if (planned.plan.needsConsent()) {
+        // acceptPlan() starts the next attempt, because the cluster can change until then.
+        m_pending = {planned.plan, m_request};
+        reportState();
+        co_await m_checks.awaitRiskChange(planned.plan);
+        co_return std::nullopt;
+    }
+    m_pending.reset();
+    if (namesake) {
+        // Peers reject a new address for a live name (protocol.md 4.4). If the old address belongs
+        // to this host, the acks of a new node would keep the old entry alive.
+        co_await m_inbox.wait(kSeedBackoffMin);
+        co_return std::nullopt;
+    }
+    co_return planned;
+}
+
+io::Task<PlannedJoin> JoinSupervisor::checkAndPlan(poller::MemberViewRef view,
+                                                   bool mergesClusters) {
+    const LiveSettings& settings = m_config.settings;
+    m_detectedApp = detectProduct(*view).traits().application;
+    if (const auto warning = describeAppMismatch(settings.app, m_detectedApp)) {
+        notifyOnce(NoticeSeverity::Warning, *warning);
+    }
+    JoinFacts facts{.view = view,
+                    .ackFormat = m_ackFormat,
+                    .address = m_address.advertised(),
+                    .mergesClusters = mergesClusters};
+
+    const bool isRejoin = !m_node && m_peers.hadPeers();
+    const bool mayReuseName =
+        m_config.hasDefaultName || settings.acceptedRisks.contains(JoinRiskKind::NameReuse);
+    if (!isRejoin && !mayReuseName) {
+        facts.nameRisk = co_await m_checks.checkSerfName(settings.name, view);
+    }
+
+    // UDP is checked before the consent, so that the user is asked about all risks at once.
+    const bool samplesAck =
+        !usesSerfProtocol(settings.app) && isUnknownProgram(*view, settings.name);
+    const bool isUdpWaived =
+        settings.app != "auto" || settings.acceptedRisks.contains(JoinRiskKind::InboundUdp);
+    m_attempt.isCheckingUdp = !isUdpWaived && !view->tcpOnly && !m_node;
+    co_await m_checks.checkUdp(facts, samplesAck, m_attempt.isCheckingUdp);
+    m_attempt.isCheckingUdp = false;
+    m_ackFormat = facts.ackFormat;
+    co_return planJoin(m_config, facts);
+}
+
+io::Task<swim::CommandResult> JoinSupervisor::dial(std::vector<std::string> seeds,
+                                                   bool allowsMerge) {
+    const swim::CommandId id = ++m_lastDialId;
+    m_node->submit(now(), id, swim::Join{std::move(seeds), allowsMerge});
+    for (;;) {
+        auto result = co_await m_inbox.receive<swim::CommandResult>(base::Instant::max());
+        if (result->id == id) {
+            co_return *result;
+        }
+    }
+}
+
+io::Task<> JoinSupervisor::runRedial(base::Endpoint address) {
+    m_attempt.isExcluded = false;
+    const std::vector targets =
+        listDialTargets(uniteSeeds(listSeeds(), m_peers.lastKnown()), address, allowsMerge());
+    const auto dialed = co_await dial(targets, allowsMerge());
+    if (dialed.ok && m_node->hasPeers()) {
+        m_outbox.notify(NoticeSeverity::Info, dialed.text);
+    }
+    co_await m_inbox.wait(kSeedBackoffMin);
+}
+
+io::Task<> JoinSupervisor::runJoinCommand(JoinCommand command) {
+    swim::CommandResult result = co_await checkAndDial(command);
+    if (result.ok) {
+        addSeeds(m_config.settings, command.seeds);
+    }
+    reply(std::move(result));
+}
+
+io::Task<swim::CommandResult> JoinSupervisor::checkAndDial(const JoinCommand& command) {
+    const auto views = co_await m_checks.pollSeeds(command.seeds);
+    if (!views) {
+        co_return makeResult(false, views.error());
+    }
+    const bool isAlone = !m_node->hasPeers();
+    SeedClusterCheck clusters(command.seeds);
+    std::vector<std::string> targets;
+    for (const poller::MemberViewRef& view : *views) {
+        const std::string name = m_config.settings.name;
+        if (const auto namesake = findNamesake(*view)) {
+            co_return makeResult(false, describeNameInUse(name, *namesake));
+        }
+        clusters.handleView(now(), *view, name);
+        const bool merges = m_node->filter().isForeign(*view) || clusters.hasMultipleClusters();
+        if (merges && !command.allowMerge) {
+            co_return makeResult(
+                false,
+                base::phrase("{0} belongs to a different cluster, and joining it would merge the "
+                             "two clusters. To merge them, run \"join --merge {0}\".",
+                             view->address.toString()));
+        }
+        // Another seed of a cluster that has passed the checks adds no risk.
+        const bool isFirstCluster = isAlone && targets.empty();
+        targets.push_back(formatSeed(command.seeds, view->address));
+        if (!isFirstCluster && !merges) {
+            continue;
+        }
+        const PlannedJoin planned = co_await checkAndPlan(view, /*mergesClusters=*/false);
+        if (planned.plan.needsConsent()) {
+            // The command fails instead of waiting, so that a script receives a result.
+            m_pending = {planned.plan, command};
+            co_return makeResult(false, describeOpenRisks(planned.plan));
+        }
+        if (isFirstCluster && planned.setup != m_node->setup()) {
+            stopNode();
+            if (!startNode(planned)) {
+                co_return makeResult(false, std::get<Failed>(*m_result).reason);
+            }
+            m_attempt.hasJoined = true;
+        }
+        applyRisks(planned.plan);
+    }
+    if (command.allowMerge) {
+        targets = command.seeds;
+    }
+    const auto dialed = co_await dial(targets, command.allowMerge);
+    co_return dialed;
+}
+
+io::Task<> JoinSupervisor::runLeave() {
+    const bool isRefused = m_connection.state().kind == ConnectionKind::Refused;
+    LeaveProgress leave{makeResult(
+        true, base::phrase("No leave message was sent because the local node had no peers."))};
+    if (m_node && !m_attempt.hasJoined && !m_node->hasPeers()) {
+        // A seed may be adding the node right now.
+        co_await m_inbox.receive<swim::PushPullDone>(now() + kSeedPollValidity);
+    }
+    if (m_node) {
+        leave = co_await leaveGracefully(*m_node, m_peers, m_inbox, isRefused);
+    }
+
+    swim::CommandResult& result = leave.result;
+    const bool wasSent = result.elapsed.has_value();
+    const bool hasJoined = m_attempt.hasJoined ? !isRefused : m_peers.hadPeers();
+    const bool needsAck = m_node ? wasSent : m_peers.hasRespondingPeer(*m_formerMembers);
+    base::LocalizedText summary = base::phrase("Left the cluster.");
+    if (!wasSent && !hasJoined) {
+        result = makeResult(
+            true,
+            base::phrase("No leave message was needed because the local node had not joined."));
+        summary = base::phrase("Session ended without joining a cluster.");
+    } else if (!leave.isAcked && !m_address.isOnline()) {
+        result.ok = false;
+        result.text = base::phrase(
+            "Cannot send the leave message: this host has no network connection. Peers will mark "
+            "the local node as dead.");
+    } else if (!leave.isAcked && needsAck) {
+        result.ok = false;
+        result.text = base::phrase(
+            "No peer acknowledged the leave message. Peers may mark the local node as dead.");
+    }
+    m_result = Left{result.ok && (m_node || !hasJoined) ? summary : result.text};
+    reply(std::move(result));
+}
+
+// The node
+
+base::Result<std::unique_ptr<LocalNode>> JoinSupervisor::makeNode(const NodeSetup& setup) {
+    auto transport = m_address.bind();
+    if (!transport) {
+        return base::Error{transport.error()};
+    }
+    LocalNode::Listener& listener = *this;
+    auto node = std::make_unique<LocalNode>(
+        m_config, m_environment, m_monitor, m_outbox, listener, setup,
+        std::make_shared<ClusterFilter>(setup.name, m_acceptsAnyPeer, m_formerMembers));
+    const base::Status status =
+        node->create(*std::move(transport), m_address.advertised(), m_incarnation);
+    if (!status) {
+        return base::Error{status.error()};
+    }
+    return node;
+}
+
+bool JoinSupervisor::startNode(const PlannedJoin& planned) {
+    if (planned.setup.name != m_config.settings.name) {
+        m_config.settings.name = planned.setup.name;
+        m_outbox.notify(
+            NoticeSeverity::Info,
+            base::phrase("Joining as {0}, because {1}.", planned.setup.name,
+                         products::all().find(m_detectedApp).traits().join.lastNameReason));
+    }
+    auto node = makeNode(planned.setup);
+    if (!node) {
+        m_result = Failed{node.error().phrase()};
+        return false;
+    }
+    m_node = *std::move(node);
+    m_sessionMembers = m_formerMembers;
+    m_silence.emplace(now(), *m_node, m_monitor);
+    if (const events::SessionStarted started = m_node->describe();
+        started.name != m_started.name || started.address != m_started.address ||
+        started.app != m_started.app) {
+        reportStarted(started);
+    }
+    applyRisks(planned.plan);
+    m_node->start(now());
+    return true;
+}
+
+void JoinSupervisor::stopNode() {
+    if (m_node) {
+        m_incarnation = m_node->node().timerSnapshot().incarnation;
+        // A node that has had no peer has not continued the previous clocks.
+        m_node->protocol().advanceLamportTimes(m_lamportTimes);
+        m_lamportTimes = m_node->protocol().lamportTimes();
+        m_node->stop(now());
+    }
+    m_silence.reset();
+    m_node.reset();
+    m_peers.handleNodeStop();
+    m_attempt = {};
+}
+
+// Commands
+
+base::Status JoinSupervisor::prepare() {
+    // This node never starts, so it neither sends nor receives.
+    const auto node = makeNode(makeDefaultSetup(m_config.settings));
+    if (!node) {
+        return base::Error{node.error()};
+    }
+    m_started = (*node)->describe();
+    m_started.app = "auto";
+    return {};
+}
+
+void JoinSupervisor::start(base::Instant now, JoinCommand request) {
+    m_inbox.setTime(now);
+    m_request = std::move(request);
+    m_acceptsAnyPeer = listSeeds().empty() || m_config.settings.allowMerge;
+    if (!listSeeds().empty()) {
+        reportStarted(m_started);
+        m_peers.addResponding();
+    }
+    startAttempt();
+}
+
+void JoinSupervisor::stop(base::Instant now) {
+    m_inbox.setTime(now);
+    cancelTask();
+    stopNode();
+}
+
+void JoinSupervisor::startAttempt() {
+    stop(now());
+    m_result.reset();
+    m_task = runAttempt();
+    reportState();
+}
+
+void JoinSupervisor::join(base::Instant now, swim::CommandId id, JoinCommand command) {
+    m_inbox.setTime(now);
+    m_pending.reset();
+    if (m_attempt.hasJoined) {
+        cancelTask();
+        m_taskCommand = id;
+        m_task = runJoinCommand(std::move(command));
+        return;
+    }
+    // The command replaces an earlier one, which may have led to another cluster.
+    m_request = std::move(command);
+    m_formerMembers = std::make_shared<KnownNodes>(*m_sessionMembers);
+    m_diagnoser.reset();
+    startAttempt();
+    m_outbox.reply(id, true, base::phrase("Joining the cluster"));
+}
+
+void JoinSupervisor::acceptPlan(base::Instant now, swim::CommandId id) {
+    m_inbox.setTime(now);
+    JoinCommand command = std::move(m_pending->command);
+    m_pending.reset();
+    if (m_node && m_node->hasPeers()) {
+        cancelTask();
+        m_taskCommand = id;
+        m_task = runJoinCommand(std::move(command));
+        return;
+    }
+    m_request = std::move(command);
+    // A seed may have moved to another cluster, so its list is compared with those of its peers.
+    m_peers.addResponding();
+    startAttempt();
+    m_outbox.reply(id, true, base::phrase("Joining the cluster"));
+}
+
+void JoinSupervisor::retry(base::Instant now) {
+    m_inbox.setTime(now);
+    m_diagnoser.cancel();
+    m_monitor.pollNow(now);
+    if (m_attempt.hasJoined && m_connection.state().kind == ConnectionKind::Refused) {
+        m_attempt.isExcluded = true;
+    }
+}
+
+void JoinSupervisor::leave(base::Instant now, swim::CommandId id) {
+    m_inbox.setTime(now);
+    if (m_result) {
+        // After a name conflict, a leave would remove the other node.
+        stop(now);
+        m_result.reset();
+    }
+    m_isLeaving = true;
+    m_pending.reset();
+    cancelTask();
+    m_taskCommand = id;
+    m_task = runLeave();
+}
+
+void JoinSupervisor::cancelTask() {
+    m_task = {};
+    m_inbox.clear();
+    reply(makeResult(false, base::phrase("Cannot join: the command was interrupted")));
+}
+
+void JoinSupervisor::reply(swim::CommandResult result) {
+    if (m_taskCommand) {
+        result.id = *std::exchange(m_taskCommand, std::nullopt);
+        m_outbox.report(swim::Event(std::move(result)));
+    }
+}
+
+// Inputs and disturbances
+
+void JoinSupervisor::handleInput(base::Instant now, JoinInput input) {
+    m_inbox.setTime(now);
+    if (const auto* view = std::get_if<poller::MemberViewRef>(&input)) {
+        if (m_node && m_node->isOwnView(**view)) {
+            return;
+        }
+        handleView(*view);
+    } else if (const auto* result = std::get_if<poller::PollerResult>(&input)) {
+        m_checks.handleResult(*result);
+    } else if (const auto* diagnosis = std::get_if<diagnosis::EndpointDiagnosis>(&input)) {
+        if (const auto key = m_diagnoser.handleDiagnosis(*diagnosis)) {
+            installKey(now, *key, /*isPrimary=*/true, m_config.settings, m_monitor, node());
+        }
+    }
+    m_inbox.post(std::move(input));
+}
+
+void JoinSupervisor::handleView(const poller::MemberViewRef& view) {
+    if (!m_node || m_isLeaving) {
+        return;
+    }
+    m_silence->handlePoll(now());
+    const bool matches = m_node->filter().handleView(*view);
+    if (matches && m_detectedApp.empty()) {
+        m_detectedApp = detectProduct(*view).traits().application;
+    }
+    const bool isMergeSeed = allowsMerge() && canBeSeed(listSeeds(), view->address);
+    if (!m_attempt.hasJoined || (!matches && !isMergeSeed)) {
+        return;
+    }
+    const bool isNameTaken = m_connection.state().listedBy == 0 && findNamesake(*view);
+    if (m_peers.isSeparatedFrom(m_node->node(), *view) || (isNameTaken && !m_acceptsAnyPeer)) {
+        m_attempt.isExcluded = true;
+    }
+    if (m_attempt.isExcluded && m_acceptsAnyPeer && !m_task.isPending()) {
+        m_task = runRedial(view->address);
+    }
+}
+
+void JoinSupervisor::handleNodeEvent(base::Instant now, const swim::Event& event) {
+    m_inbox.setTime(now);
+    m_peers.handleNodeEvent(event);
+    if (m_attempt.isProgramUnknown) {
+        m_crashes.handleNodeEvent(now, event);
+    }
+    if (const auto* result = std::get_if<swim::CommandResult>(&event); result && result->final) {
+        m_inbox.post(*result);
+    } else if (const auto* exchange = std::get_if<swim::PushPullDone>(&event)) {
+        if (m_node->hasPeers()) {
+            // A list has matched. Another Serf cluster would adopt these clocks from the first
+            // request, and then drop its own events as too old.
+            m_node->protocol().advanceLamportTimes(m_lamportTimes);
+            m_peers.updateLastKnown(m_node->node());
+        }
+        m_inbox.post(*exchange);
+    }
+}
+
+void JoinSupervisor::handleNameClaim(const base::Endpoint& claimant) {
+    if (!m_isLeaving) {
+        m_result = NameConflict{claimant, /*isClaimed=*/true};
+    }
+}
+
+void JoinSupervisor::handleResume(base::Instant now) {
+    m_inbox.setTime(now);
+    if (m_result) {
+        return;
+    }
+    if (m_isLeaving) {
+        const auto command = std::exchange(m_taskCommand, std::nullopt);
+        stop(now);
+        m_taskCommand = command;
+        m_task = runLeave();
+    } else if (m_acceptsAnyPeer && m_attempt.hasJoined) {
+        m_attempt.isExcluded = true;
+    } else {
+        startAttempt();
+    }
+}
+
+void JoinSupervisor::tick(base::Instant now) {
+    m_inbox.setTime(now);
+    if (m_node) {
+        m_node->tick(now);
+    }
+    const JoinStateInputs inputs = reportState();
+    if (!m_node || m_isLeaving || m_result) {
+        return;
+    }
+    if (const auto replacement = m_address.findReplacement()) {
+        m_outbox.notify(NoticeSeverity::Info,
+                        base::phrase("This host's address changed from {0} to {1}. Rejoining with "
+                                     "the new address.",
+                                     m_address.advertised().toString(), replacement->toString()));
+        startAttempt();
+        return;
+    }
+    const bool awaitsListing = m_connection.state().kind == ConnectionKind::Joining ||
+                               (inputs.isFounder && inputs.observers == 0);
+    m_peers.verifyListing(now, awaitsListing && inputs.livePeers > 0);
+    if (m_peers.detectRemoval(m_node->filter())) {
+        m_attempt.isExcluded = true;
+    }
+    const bool isIsolated = m_silence->detectIsolation(now, inputs);
+    if (m_acceptsAnyPeer || !m_attempt.hasJoined) {
+        return;
+    }
+    if (isIsolated) {
+        m_outbox.notify(
+            NoticeSeverity::Info,
+            base::phrase("No traffic received from any peer. Stopping the local node so "
+                         "that it does not spread false suspicions when it rejoins."));
+    }
+    if (isIsolated || m_attempt.isExcluded || !m_node->hasPeers()) {
+        startAttempt();
+    }
+}
+
+void JoinSupervisor::expire(base::Instant now) {
+    m_inbox.setTime(now);
+    if (m_node) {
+        m_node->publishView(now);
+    }
+    m_inbox.resume();
+}
+
+std::optional<base::Instant> JoinSupervisor::deadline() const {
+    const auto task = m_inbox.deadline();
+    const auto view = m_node ? m_node->deadline() : std::nullopt;
+    if (task && view) {
+        return std::min(task, view);
+    }
+    return task ? task : view;
+}
+
+// Queries and reports
+
+const events::JoinPlan* JoinSupervisor::pendingPlan() const {
+    return m_pending ? &m_pending->plan : nullptr;
+}
+
+bool JoinSupervisor::isUdpBlocked() const {
+    if (m_silence) {
+        return m_silence->isUdpBlocked();
+    }
+    return m_pending && m_pending->plan.hasRisk(JoinRiskKind::InboundUdp);
+}
+
+std::optional<base::Endpoint> JoinSupervisor::findNamesake(const poller::MemberView& view) const {
+    const poller::ViewRow* entry = view.find(m_config.settings.name);
+    if (!entry || !wire::isLiveState(entry->state) ||
+        entry->identity->address().isSameAddress(m_address.advertised())) {
+        return std::nullopt;
+    }
+    return entry->identity->address();
+}
+
+std::vector<std::string> JoinSupervisor::listSeeds() const {
+    return uniteSeeds(m_request.seeds, m_config.settings.seeds);
+}
+
+bool JoinSupervisor::allowsMerge() const {
+    const LiveSettings& settings = m_config.settings;
+    // The consent to a merge applies to the first join only.
+    const bool isAccepted =
+        settings.acceptedRisks.contains(JoinRiskKind::Merge) && !m_peers.hadPeers();
+    return settings.allowMerge || m_request.allowMerge || isAccepted;
+}
+
+JoinStateInputs JoinSupervisor::reportState() {
+    JoinStateInputs inputs = m_peers.update(m_node ? &m_node->node() : nullptr);
+    inputs.leaving = m_isLeaving;
+    if (m_isLeaving && m_result) {
+        inputs.leaveSummary = std::get<Left>(*m_result).summary.phrase();
+    }
+    inputs.isFounder = listSeeds().empty();
+    inputs.checkingInbound = m_attempt.isCheckingUdp;
+    inputs.refusal = m_diagnoser.refusal();
+    if (m_pending) {
+        inputs.plan = m_pending->plan;
+        inputs.refusal = describeOpenRisks(m_pending->plan);
+    }
+    if (auto state = m_connection.update(now(), inputs)) {
+        m_outbox.report(*std::move(state));
+    }
+    if (m_node && !m_isLeaving) {
+        m_node->setAdmitted(now(), m_connection.state().kind != ConnectionKind::Refused);
+    }
+    return inputs;
+}
+
+void JoinSupervisor::reportStarted(const events::SessionStarted& started) {
+    m_started = started;
+    m_outbox.report(started);
+    const AddressChoice& address = m_address.choice();
+    if (address.warning) {
+        notifyOnce(NoticeSeverity::Warning, *address.warning);
+    }
+    if (address.note && m_node) {
+        notifyOnce(NoticeSeverity::Info, *address.note);
+    }
+    const std::uint16_t wanted = m_config.listen.front().port;
+    if (m_node && wanted != 0 && m_address.bound().port != wanted) {
+        notifyOnce(NoticeSeverity::Warning,
+                   base::phrase("Port {0} is in use, so the local node listens on port {1}. Check "
+                                "that the firewall allows inbound UDP and TCP on that port.",
+                                wanted, m_address.bound().port));
+    }
+}
+
+void JoinSupervisor::applyRisks(const events::JoinPlan& plan) {
+    for (const events::JoinRisk& risk : plan.risks) {
+        if (risk.kind == JoinRiskKind::Application) {
+            notifyOnce(NoticeSeverity::Warning, risk.text);
+        } else if (risk.kind == JoinRiskKind::UnknownProgram) {
+            notifyOnce(NoticeSeverity::Info, risk.text);
+            m_attempt.isProgramUnknown = true;
+        }
+    }
+}
+
+void JoinSupervisor::notifyOnce(NoticeSeverity severity, const base::Phrase& text) {
+    if (std::ranges::count(m_notices, text) == 0) {
+        m_notices.push_back(text);
+        m_outbox.notify(severity, text);
+    }
+}
+
+}  // namespace swimscope::session

@@ -1,0 +1,193 @@
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "engine/session/live/join/graceful_leave.h"
+#include "engine/session/live/join/join_checks.h"
+#include "engine/session/live/join/join_crash_detector.h"
+#include "engine/session/live/join/peer_tracker.h"
+#include "engine/session/live/join/silence_detector.h"
+#include "engine/session/live/local_node.h"
+
+namespace swimscope::session {
+
+base::Phrase describeNameInUse(const std::string& name, const base::Endpoint& owner);
+
+/// Adds a local node to an observing session for as long as the session is in Join mode.
+///
+/// An *attempt* is one sequence: poll, check, plan, obtain consent, create the node, dial a seed
+/// and be a member; see runAttempt(). The node's name, address and protocol never change. A
+/// disturbance destroys the node without a leave and starts the next attempt, which waits for the
+/// cluster:
+///
+/// - This host was suspended for more than kSuspendGap, or has another address.
+/// - The node has lost all peers, or receives nothing from them (see SilenceDetector).
+/// - The cluster responds to polls, but has dropped the node or lists its name elsewhere.
+///
+/// The next node inherits the settings, the port, the incarnation and the Lamport clocks. A node
+/// that *accepts any peer*, because it has no seeds or LiveSettings::allowMerge, is replaced only
+/// for another address or protocol. After the other disturbances, it dials its cluster again.
+///
+/// One task runs at a time, and a new one cancels it. Performs no I/O. Only handleInput() and
+/// LocalNode::drain() may be called while a transport is delivering input.
+class JoinSupervisor final : private LocalNode::Listener {
+public:
+    struct Left {
+        /// Text for events::SessionEnded.
+        base::LocalizedText summary;
+    };
+    /// The running node at `other` uses the local node's name.
+    struct NameConflict {
+        base::Endpoint other;
+        /// True if a Serf query reported the conflict, so both nodes have announced the name.
+        bool isClaimed = false;
+    };
+    /// Only another cluster responds.
+    struct ClusterReplaced {};
+    /// The local node cannot be created.
+    struct Failed {
+        base::Phrase reason;
+    };
+    /// Why the supervisor makes no further attempt.
+    using Result = std::variant<Left, NameConflict, ClusterReplaced, Failed>;
+
+    /// All references must outlive the supervisor. `formerMembers` identifies the cluster of the
+    /// session (see ClusterFilter), and changes only once a node exists.
+    JoinSupervisor(SessionConfig& config, Environment& environment, ClusterMonitor& monitor,
+                   EventOutbox& outbox, JoinCrashDetector& crashes,
+                   std::shared_ptr<KnownNodes>& formerMembers);
+    JoinSupervisor(const JoinSupervisor&) = delete;
+
+    /// Selects the port, and fails if no node can be created with the current settings. Must
+    /// succeed before any other call.
+    base::Status prepare();
+    /// Starts the first attempt. The seeds of `request` are added to the settings if it succeeds.
+    void start(base::Instant now, JoinCommand request);
+    /// Destroys the node without a leave and fails all unfinished commands.
+    void stop(base::Instant now);
+
+    /// These three produce one final result with `id`. Call acceptPlan() only for a pendingPlan(),
+    /// after adding to LiveSettings::acceptedRisks. Call none of them after leave().
+    void join(base::Instant now, swim::CommandId id, JoinCommand command);
+    void acceptPlan(base::Instant now, swim::CommandId id);
+    void leave(base::Instant now, swim::CommandId id);
+    /// Tries again now if the join was refused.
+    void retry(base::Instant now);
+
+    void handleInput(base::Instant now, JoinInput input);
+    /// Call this first when this host resumes from a suspend.
+    void handleResume(base::Instant now);
+    /// Called about once per second, and less often while the session is idle.
+    void tick(base::Instant now);
+    void expire(base::Instant now);
+    std::optional<base::Instant> deadline() const;
+
+    /// Returns null until an attempt has passed the checks, and between attempts.
+    LocalNode* node() const { return m_node.get(); }
+    const std::optional<Result>& result() const { return m_result; }
+    const JoinCommand& request() const { return m_request; }
+    /// Returns the plan that waits for acceptPlan(), or null.
+    const events::JoinPlan* pendingPlan() const;
+    /// Returns the cluster's application as a value of `--app`. Empty before the first member list.
+    const std::string& detectedApp() const { return m_detectedApp; }
+    /// Returns true if peers respond over TCP but their UDP packets do not reach this host.
+    bool isUdpBlocked() const;
+
+private:
+    /// A plan that waits for consent, and the join to repeat once it is given.
+    struct PendingJoin {
+        events::JoinPlan plan;
+        JoinCommand command;
+    };
+
+    void handleNodeEvent(base::Instant now, const swim::Event& event) override;
+    void handleNameClaim(const base::Endpoint& claimant) override;
+
+    /// Call this before starting a task. Fails the command of the canceled task.
+    void cancelTask();
+    void reply(swim::CommandResult result);
+    void startAttempt();
+
+    io::Task<> runAttempt();
+    /// Returns a plan that needs no further consent for the list that `selector` has selected.
+    /// Returns nullopt if the attempt must poll again or has a result().
+    io::Task<std::optional<PlannedJoin>> obtainPlan(const SeedSelector& selector);
+    io::Task<PlannedJoin> checkAndPlan(poller::MemberViewRef view, bool mergesClusters);
+    /// Returns the result of the node's push/pulls with `seeds`.
+    io::Task<swim::CommandResult> dial(std::vector<std::string> seeds, bool allowsMerge);
+    io::Task<> runRedial(base::Endpoint address);
+    /// Lets the running node join through further seeds.
+    io::Task<> runJoinCommand(JoinCommand command);
+    io::Task<swim::CommandResult> checkAndDial(const JoinCommand& command);
+    io::Task<> runLeave();
+
+    base::Result<std::unique_ptr<LocalNode>> makeNode(const NodeSetup& setup);
+    /// Returns false and sets result() if the node cannot be created.
+    bool startNode(const PlannedJoin& planned);
+    void stopNode();
+    void handleView(const poller::MemberViewRef& view);
+    /// Returns the address at which `view` lists another live node with the local node's name.
+    std::optional<base::Endpoint> findNamesake(const poller::MemberView& view) const;
+    std::vector<std::string> listSeeds() const;
+    bool allowsMerge() const;
+    /// Reports the connection state if it has changed, and returns its inputs.
+    JoinStateInputs reportState();
+    void reportStarted(const events::SessionStarted& started);
+    /// Logs the risks, because the user may not have been asked, and arms the JoinCrashDetector.
+    void applyRisks(const events::JoinPlan& plan);
+    void notifyOnce(events::SessionNotice::Severity severity, const base::Phrase& text);
+    base::Instant now() const { return m_inbox.now(); }
+
+    SessionConfig& m_config;
+    Environment& m_environment;
+    ClusterMonitor& m_monitor;
+    EventOutbox& m_outbox;
+    JoinCrashDetector& m_crashes;
+    std::shared_ptr<KnownNodes>& m_sessionMembers;
+    JoinInbox m_inbox;
+    SeedDiagnoser m_diagnoser{m_monitor, m_outbox};
+    JoinChecks m_checks{m_environment, m_monitor, m_inbox, m_diagnoser};
+
+    // Kept between attempts.
+    bool m_acceptsAnyPeer = false;
+    JoinCommand m_request;
+    /// A copy of `m_sessionMembers` until a node exists, so that a refused join leaves no trace.
+    std::shared_ptr<KnownNodes> m_formerMembers;
+    NodeAddress m_address;
+    PeerTracker m_peers{m_config.settings, m_address, m_monitor};
+    std::string m_detectedApp;
+    app_protocols::PayloadFormat m_ackFormat = app_protocols::PayloadFormat::Empty;
+    /// Peers ignore a message that is not newer than those of the previous node.
+    std::uint32_t m_incarnation = 0;
+    app_protocols::LamportTimes m_lamportTimes;
+    std::optional<PendingJoin> m_pending;
+    std::optional<Result> m_result;
+    bool m_isLeaving = false;
+    JoinStateTracker m_connection;
+    events::SessionStarted m_started;
+    std::vector<base::Phrase> m_notices;
+    swim::CommandId m_lastDialId = kLeaveId;
+
+    // Discarded with the node.
+    struct Attempt {
+        bool isCheckingUdp = false;
+        bool isProgramUnknown = false;
+        /// True once the node has dialed a seed successfully, or needs none.
+        bool hasJoined = false;
+        /// True if a poll or a suspend has shown that the cluster no longer has the node.
+        bool isExcluded = false;
+    } m_attempt;
+    std::unique_ptr<LocalNode> m_node;
+    std::optional<SilenceDetector> m_silence;
+
+    /// The command whose result the task reports with reply().
+    std::optional<swim::CommandId> m_taskCommand;
+    /// Declared last, because the task refers to the other members.
+    io::Task<> m_task;
+};
+
+}  // namespace swimscope::session

@@ -1,0 +1,79 @@
+#include "engine/session/live/join/seed_selector.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/diagnosis/cluster_status.h"
+#include "engine/session/limits.h"
+
+namespace swimscope::session {
+
+namespace {
+
+/// Returns true if the monitored cluster is known and has no node of the list.
+bool isUnmonitored(const poller::MemberView& view, const diagnosis::ClusterStatus& status) {
+    const auto isMonitored = [&status](const poller::ViewRow& row) {
+        return status.find(row.name()) != nullptr;
+    };
+    return !status.members.empty() && std::ranges::none_of(view.rows, isMonitored);
+}
+
+}  // namespace
+
+SeedSelector::SeedSelector(SeedSearch search)
+    : m_search(std::move(search)),
+      m_filter(m_search.name, /*acceptsAnyPeer=*/false, m_search.formerMembers),
+      m_seedClusters(m_search.comparesSeeds ? SeedClusterCheck(m_search.seeds)
+                                            : SeedClusterCheck()) {}
+
+std::optional<ClusterFilter::Rank> SeedSelector::rank(const poller::MemberView& view) const {
+    if (const auto matched = m_filter.rank(view)) {
+        return matched;
+    }
+    // The former members are empty if the only node of the cluster has the local node's name.
+    if (m_search.allowsMerge || m_search.formerMembers->isEmpty()) {
+        return ClusterFilter::Rank{};
+    }
+    return std::nullopt;
+}
+
+void SeedSelector::handleView(const poller::MemberViewRef& view,
+                              const diagnosis::ClusterStatus& status) {
+    // The poller keeps polling a cluster that the user has once fetched or tried to join.
+    if (isUnmonitored(*view, status) && !canBeSeed(seeds(), view->address)) {
+        return;
+    }
+    m_seedClusters.handleView(view->receivedAt, *view, m_search.name);
+    if (m_search.formerMembers->isEmpty()) {
+        m_search.formerMembers->add(selectIdentifyingNodes(listPeers(*view, m_search.name)));
+    }
+    const auto viewRank = rank(*view);
+    if (!viewRank) {
+        m_firstForeignList = m_firstForeignList.value_or(view->receivedAt);
+        m_lastForeignList = view->receivedAt;
+        return;
+    }
+    if (!m_best || std::pair(*viewRank, containsAddress(seeds(), view->address)) >=
+                       std::pair(m_bestRank, containsAddress(seeds(), m_best->address))) {
+        m_best = view;
+        m_bestRank = *viewRank;
+    }
+}
+
+bool SeedSelector::isConfident() const {
+    const bool hasMostFormerMembers =
+        2 * m_bestRank.formerMemberCount > m_search.formerMembers->size();
+    return hasMostFormerMembers || (m_bestRank.hasApplicationNode && m_bestRank.namesLocalNode);
+}
+
+bool SeedSelector::confirms(const poller::MemberView& view) const {
+    const auto viewRank = rank(view);
+    return viewRank && 2 * viewRank->formerMemberCount >= m_bestRank.formerMemberCount;
+}
+
+bool SeedSelector::isClusterReplaced() const {
+    return !m_best && m_firstForeignList &&
+           m_lastForeignList - *m_firstForeignList >= kClusterReplacedTime;
+}
+
+}  // namespace swimscope::session
