@@ -84,6 +84,12 @@ Phrase formatOwnPortAdvice(const RuleContext& context) {
             "Check that the firewalls allow inbound UDP and TCP on port {0} of the local node.",
             self->address().port);
     }
+    if (context.store.inboundUdpBlocked) {
+        // The check before a join has failed. NAT passes the acks, but no ping from a node.
+        return phrase(
+            "Run Swimscope on a cluster host if this host is behind NAT (CLI: --via), or else "
+            "check that the firewalls allow inbound UDP.");
+    }
     return phrase(
         "Check that the firewalls allow inbound UDP on Swimscope's own port (CLI: --bind).");
 }
