@@ -998,8 +998,8 @@
             <translation>请重启 {0}。如果它已永久下线，请运行：{1}</translation>
         </message>
         <message>
-            <source>Stale entry from an earlier Swimscope session: {0}</source>
-            <translation>先前 Swimscope 会话遗留的条目：{0}</translation>
+            <source>Stale entry of an earlier Swimscope node: {0}</source>
+            <translation>先前 Swimscope 节点遗留的条目：{0}</translation>
         </message>
         <message>
             <source>Join the cluster as {0} and then leave gracefully, or wait for the cluster to reap the entry.</source>
@@ -7230,6 +7230,14 @@
         <message>
             <source>No traffic received from any peer. Stopping the local node so that it does not spread false suspicions when it rejoins.</source>
             <translation>未收到任何对端节点的流量。正在停止本地节点，以免重新加入时传播错误的怀疑。</translation>
+        </message>
+        <message>
+            <source>Cannot rejoin: only another cluster responds</source>
+            <translation>无法重新加入：只有另一个集群响应</translation>
+        </message>
+        <message>
+            <source>The join has not finished yet. {0}</source>
+            <translation>加入尚未完成。{0}</translation>
         </message>
         <message>
             <source>all of {0}</source>

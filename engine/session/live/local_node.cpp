@@ -9,6 +9,7 @@
 #include "engine/session/limits.h"
 #include "engine/session/live/message_nodes.h"
 #include "engine/swim/membership/member_table.h"
+#include "engine/wire/limits.h"
 
 namespace swimscope::session {
 
@@ -149,6 +150,14 @@ events::SessionStarted LocalNode::describe() const {
             settings.label, !settings.keys.empty(),     findPayloadLimits(*m_node)};
 }
 
+bool LocalNode::follows(const PlannedJoin& planned) {
+    if (m_setup != planned.setup || protocol().nodeMeta(wire::kMaxMeta) != planned.plan.meta) {
+        return false;
+    }
+    return usesSerfProtocol(m_setup.app) ||
+           protocol().ackPayload().value_or(base::Bytes()) == planned.plan.ackPayload;
+}
+
 bool LocalNode::isOwnView(const poller::MemberView& view) const {
     return isViewOf(view, m_setup.name, node().options().advertise);
 }
@@ -165,9 +174,9 @@ void LocalNode::setAdmitted(base::Instant now, bool isAdmitted) {
     }
     const base::Endpoint address =
         findPollAddress(advertised, m_transport->localEndpoint(), m_environment);
-    m_monitor.attachLocalNode(
-        now, m_config.settings.name, address,
-        [this, address](base::Instant at) { return m_view.makeView(at, *m_node, address); });
+    m_monitor.attachLocalNode(now, m_setup.name, address, [this, address](base::Instant at) {
+        return m_view.makeView(at, *m_node, address);
+    });
     // Peers may still list an earlier local node of that name as dead or left. Without the new
     // node's own member list, the analyzer would report that state.
     publishView(now);
@@ -354,7 +363,7 @@ void LocalNode::handleNodeEvent(base::Instant now, swim::Event event, bool isDef
         }
     } else if (const auto* ack = std::get_if<swim::ProbeAnswered>(&event)) {
         // An ack under the local node's name is a name conflict, which is reported as a finding.
-        if (ack->node == m_config.settings.name) {
+        if (ack->node == m_setup.name) {
             return;
         }
     }

@@ -70,6 +70,8 @@ public:
     base::Duration prepareNextTick(base::Instant now);
 
     const NodeSetup& setup() const { return m_setup; }
+    /// Returns true if the node has the setup and the payloads of `planned`.
+    bool follows(const PlannedJoin& planned);
     ClusterFilter& filter() { return *m_filter; }
     /// Returns true if the member list has another node that is alive or suspect.
     bool hasPeers() const { return node().liveCount() > 1; }

@@ -289,7 +289,7 @@ void ModeMachine::handleResult(base::Instant now, JoinSupervisor::Result result)
             SessionNotice::Severity::Warning,
             base::phrase(
                 "Only nodes of another cluster respond. Checking that cluster before joining it."));
-        const JoinCommand request = m_join->request();
+        const JoinCommand request{m_join->request().seeds};
         destroySupervisor(now);
         // All consent was given for the previous cluster.
         m_config.settings.acceptedRisks.clear();
@@ -387,9 +387,7 @@ void ModeMachine::reportObserving(base::Instant now) {
 /// Replaces the local node without sending a leave. A leave would remove the other node with that
 /// name from the cluster and from Consul's catalog.
 void ModeMachine::resolveNameConflict(base::Instant now, JoinSupervisor::NameConflict conflict) {
-    const JoinCommand request = m_join->request();
-    destroySupervisor(now);
-    std::optional<base::Endpoint> owner = conflict.other;
+    m_join->stop(now);
     if (conflict.isClaimed) {
         LiveSettings& settings = m_config.settings;
         const std::string free = findFreeName();
@@ -403,12 +401,15 @@ void ModeMachine::resolveNameConflict(base::Instant now, JoinSupervisor::NameCon
             /*persistent=*/true});
         settings.name = free;
         m_config.hasDefaultName = true;
-        owner.reset();
-    }
-    if (!enterJoinMode(now, owner, request)) {
+    } else if (const base::Status status = pickFreeName(conflict.other); !status) {
+        m_outbox.notify(SessionNotice::Severity::Error,
+                        base::phrase("Cannot join, observing instead: {0}", status.error()));
+        destroySupervisor(now);
         enterObserveMode(now, AccessMode::ObserveTcp);
-        m_state = Observing{/*waitsForName=*/!conflict.isClaimed};
+        m_state = Observing{/*waitsForName=*/true};
+        return;
     }
+    m_join->restart(now);
 }
 
 base::Status ModeMachine::pickFreeName(const base::Endpoint& owner) {

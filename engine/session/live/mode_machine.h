@@ -18,7 +18,7 @@ namespace swimscope::session {
 /// |-----------|-------------------------------------------------|----------------------|
 /// | Observing | Join mode is selected, or the name became free  | Joining              |
 /// | Observing | finish()                                        | Ended                |
-/// | Joining   | another name or another cluster is needed       | Joining (new plan)   |
+/// | Joining   | another cluster has replaced the joined one     | Joining (new plan)   |
 /// | Joining   | the user's name is taken, or a bind fails       | Observing            |
 /// | Joining   | an Observe mode is selected, leave(), finish()  | Leaving              |
 /// | Joining   | the join has crashed peers (JoinCrashDetector)  | Leaving, to Observe  |

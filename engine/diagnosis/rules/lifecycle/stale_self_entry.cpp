@@ -17,7 +17,7 @@ void reportStaleSelfEntries(const RuleContext& context, Reporter& out) {
         const std::string_view name = node->name();
         FindingBuilder& finding = out.add(name).culprit(name);
         finding.sinceVerdict(status)
-            .text(phrase("Stale entry from an earlier Swimscope session: {0}", name))
+            .text(phrase("Stale entry of an earlier Swimscope node: {0}", name))
             .evidence(
                 phrase("Peers report the node at {0} as failed, and its tags identify it as a "
                        "Swimscope node",
@@ -45,6 +45,8 @@ Rule makeStaleSelfEntryRule() {
         .code = "stale-self-entry",
         .severity = Severity::Info,
         .cluster = {.report = reportStaleSelfEntries},
+        // The entry of a replaced local node is stale until the next one has joined.
+        .fireTime = std::chrono::seconds(10),
     };
 }
 

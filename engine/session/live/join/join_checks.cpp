@@ -122,11 +122,11 @@ io::Task<> JoinChecks::findSeed(SeedSelector& selector, std::vector<std::string>
     }
 }
 
-io::Task<bool> JoinChecks::confirmSeed(const SeedSelector& selector) {
+io::Task<std::optional<base::Instant>> JoinChecks::confirmSeed(const SeedSelector& selector) {
     const poller::MemberViewRef seed = selector.best();
     const base::Instant since = m_inbox.now();
     if (since <= seed->receivedAt + kSeedPollValidity) {
-        co_return true;
+        co_return seed->receivedAt;
     }
     fetch({seed->address.toString()});
     // The rate limit can delay the poll, so there is no fixed timeout.
@@ -134,14 +134,14 @@ io::Task<bool> JoinChecks::confirmSeed(const SeedSelector& selector) {
         const std::optional<JoinInput> input = co_await m_inbox.receiveAny(base::Instant::max());
         const auto* view = std::get_if<poller::MemberViewRef>(&*input);
         if (view && (*view)->address == seed->address && (*view)->receivedAt >= since) {
-            co_return selector.confirms(**view);
+            co_return selector.confirms(**view) ? std::optional((*view)->receivedAt) : std::nullopt;
         }
         const auto* failure = std::get_if<poller::FetchFailed>(&*input);
         if (failure && failure->address == seed->address) {
             break;
         }
     }
-    co_return false;
+    co_return std::nullopt;
 }
 
 io::Task<base::Result<std::vector<poller::MemberViewRef>>> JoinChecks::pollSeeds(
@@ -150,7 +150,9 @@ io::Task<base::Result<std::vector<poller::MemberViewRef>>> JoinChecks::pollSeeds
     m_pendingFetches.clear();
     fetch(seeds);
     auto pending = m_pendingFetches;
-    std::map<base::Endpoint, poller::MemberViewRef> lists;
+    std::vector<poller::MemberViewRef> views;
+    // The list of a fetch directly precedes its result.
+    poller::MemberViewRef previous;
     base::Phrase failure;
     base::Instant deadline = m_inbox.now() + kJoinCommandTimeout;
     while (!pending.empty()) {
@@ -161,27 +163,24 @@ io::Task<base::Result<std::vector<poller::MemberViewRef>>> JoinChecks::pollSeeds
         const auto* view = std::get_if<poller::MemberViewRef>(&*input);
         const auto* failed = std::get_if<poller::FetchFailed>(&*input);
         const auto* result = std::get_if<poller::PollerResult>(&*input);
-        if (view && canBeSeed(seeds, (*view)->address)) {
-            lists[(*view)->address] = *view;
-            deadline = std::min(deadline, m_inbox.now() + kPreJoinPollTimeout);
-        } else if (failed && containsAddress(seeds, failed->address)) {
+        if (failed && containsAddress(seeds, failed->address)) {
             failure = base::phrase("{0}: {1}", failed->address.toString(), failed->reason);
         } else if (result && pending.contains(result->id)) {
             pending.erase(result->id);
-            if (!result->ok && failure.empty()) {
+            if (result->ok && previous) {
+                views.push_back(previous);
+                deadline = std::min(deadline, m_inbox.now() + kSeedPollValidity);
+            } else if (!result->ok && failure.empty()) {
                 failure = result->text.phrase();
             }
         }
+        previous = view ? *view : nullptr;
     }
     if (failure.empty()) {
         failure = base::phrase("no other node has returned a member list");
     }
-    if (lists.empty()) {
+    if (views.empty()) {
         co_return base::Error{base::phrase("Cannot join any seed: {0}", failure)};
-    }
-    std::vector<poller::MemberViewRef> views;
-    for (const auto& entry : lists) {
-        views.push_back(entry.second);
     }
     co_return views;
 }
@@ -194,7 +193,7 @@ io::Task<bool> JoinChecks::isRunningAt(std::string name, base::Endpoint address)
         if (!view) {
             co_return false;
         }
-        if ((*view)->observer == name) {
+        if (isViewOf(**view, name, address)) {
             co_return true;
         }
     }

@@ -28,10 +28,10 @@ public:
     /// Polls the seeds and the addresses `peers` until `selector` has a list or reports that the
     /// cluster was replaced. Has no time limit, and uses no list that was requested earlier.
     io::Task<> findSeed(SeedSelector& selector, std::vector<std::string> peers);
-    /// Returns true if the selected seed has just responded with a matching list. Polls the seed
-    /// again unless its list is younger than kSeedPollValidity.
-    io::Task<bool> confirmSeed(const SeedSelector& selector);
-    /// Returns one list for each of the seeds that responds within kPreJoinPollTimeout of the
+    /// Returns the time of the selected seed's list, or nullopt if it has no current matching list.
+    /// Polls the seed again unless its list is younger than kSeedPollValidity.
+    io::Task<std::optional<base::Instant>> confirmSeed(const SeedSelector& selector);
+    /// Returns one list for each of the seeds that responds within kSeedPollValidity of the
     /// first. Fails with the reason if none has responded after kJoinCommandTimeout.
     io::Task<base::Result<std::vector<poller::MemberViewRef>>> pollSeeds(
         std::vector<std::string> seeds);

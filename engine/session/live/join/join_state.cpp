@@ -9,7 +9,7 @@ namespace swimscope::session {
 namespace {
 
 base::Phrase describeJoining(const JoinStateInputs& inputs) {
-    if (inputs.checkingInbound) {
+    if (inputs.checkingInbound && !inputs.conflictAddress) {
         return base::phrase("Checking that nodes can ping this host before joining.");
     }
     if (!inputs.hasNode && !inputs.conflictAddress) {
@@ -128,9 +128,10 @@ JoinStateTracker::Kind JoinStateTracker::classify(base::Instant now,
         // member lists of those peers show the local node as alive, it still counts as joined.
         return !inputs.plan.needsConsent() && inputs.listedBy > 0 ? Kind::Joined : Kind::Refused;
     }
-    if (inputs.livePeers == 0) {
+    const bool awaitsOldEntry = !inputs.hasNode && inputs.conflictAddress;
+    if (inputs.livePeers == 0 && !awaitsOldEntry) {
         m_unlistedSince.reset();
-        if (inputs.checkingInbound || (inputs.conflictAddress && !inputs.hasNode)) {
+        if (inputs.checkingInbound) {
             return Kind::Joining;
         }
         if (m_wasListed || inputs.isFounder) {

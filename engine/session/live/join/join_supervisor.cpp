@@ -46,6 +46,15 @@ std::vector<std::string> uniteSeeds(std::vector<std::string> seeds,
     return seeds;
 }
 
+/// Returns the sender of an ack or a reverse probe, and an empty string for other inputs.
+std::string_view findProbedNode(const JoinInput& input) {
+    if (const auto* ping = std::get_if<poller::PingCompleted>(&input)) {
+        return ping->node;
+    }
+    const auto* probe = std::get_if<poller::ReverseProbeReceived>(&input);
+    return probe ? probe->node : std::string_view();
+}
+
 /// Returns the seed with this address as the user has entered it, or else the address.
 std::string formatSeed(const std::vector<std::string>& seeds, const base::Endpoint& address) {
     for (const std::string& seed : seeds) {
@@ -78,7 +87,7 @@ base::Phrase describeNameInUse(const std::string& name, const base::Endpoint& ow
 JoinSupervisor::JoinSupervisor(SessionConfig& config, Environment& environment,
                                ClusterMonitor& monitor, EventOutbox& outbox,
                                JoinCrashDetector& crashes,
-                               std::shared_ptr<KnownNodes>& formerMembers)
+                               const std::shared_ptr<KnownNodes>& formerMembers)
     : m_config(config),
       m_environment(environment),
       m_monitor(monitor),
@@ -93,50 +102,51 @@ JoinSupervisor::JoinSupervisor(SessionConfig& config, Environment& environment,
 io::Task<> JoinSupervisor::runAttempt() {
     const std::vector<std::string> seeds = listSeeds();
     if (seeds.empty()) {
-        m_attempt.hasJoined = startNode({{}, makeDefaultSetup(m_config.settings)});
+        m_attempt.hasJoined = m_node || startNode(makeDefaultSetup(m_config.settings));
         co_return;
     }
-    for (base::Duration backoff = kSeedBackoffMin;;) {
+    base::Duration backoff = kSeedBackoffMin;
+    while (!m_result) {
         SeedSelector selector({.name = m_config.settings.name,
                                .seeds = seeds,
                                .formerMembers = m_formerMembers,
-                               .allowsMerge = allowsMerge(),
                                .comparesSeeds = !allowsMerge() && !m_peers.hadPeers()});
         co_await m_checks.findSeed(selector, m_peers.lastKnown());
         if (selector.isClusterReplaced()) {
+            reply(makeResult(false, base::phrase("Cannot rejoin: only another cluster responds")));
             m_result = ClusterReplaced{};
             co_return;
         }
-
-        // The node still exists after a failed dial.
-        std::optional<PlannedJoin> planned;
-        if (!m_node) {
-            planned = co_await obtainPlan(selector);
-            if (m_result) {
-                co_return;
-            }
-            if (!planned) {
-                continue;
-            }
-        }
-        const bool isConfirmed = co_await m_checks.confirmSeed(selector);
-        if (!isConfirmed) {
+        const std::optional<PlannedJoin> planned = co_await obtainPlan(selector);
+        if (!planned) {
             continue;
         }
-        if (planned && !startNode(*planned)) {
+
+        // A node exists already if it was started without seeds, or if its last dial has failed.
+        if (hasPeers()) {
+            m_diagnoser.reset();
+            JoinCommand request = std::exchange(m_request, {});
+            co_await runJoinCommand(std::move(request));
             co_return;
         }
+        *m_sessionMembers = *m_formerMembers;
+        m_formerMembers = m_sessionMembers;
+        if (!m_node || !m_node->follows(*planned)) {
+            stopNode();
+            if (!startNode(planned->setup)) {
+                co_return;
+            }
+        }
+        applyRisks(planned->plan);
 
         const std::vector targets = listDialTargets(seeds, selector.best()->address, allowsMerge());
-        const auto dialed = co_await dial(targets, allowsMerge());
-        if (m_node->hasPeers()) {
-            m_outbox.notify(NoticeSeverity::Info, dialed.text);
+        co_await dialAndReport(targets);
+        // The consent to a merge does not outlast the lists for which it was given.
+        m_request.allowMerge = false;
+        if (hasPeers()) {
             addSeeds(m_config.settings, std::exchange(m_request, {}).seeds);
-            m_diagnoser.reset();
-            m_attempt.hasJoined = true;
             co_return;
         }
-        m_diagnoser.diagnose(seeds, dialed.text.phrase());
         co_await m_inbox.wait(backoff);
         backoff = std::min(2 * backoff, kSeedBackoffMax);
     }
@@ -144,12 +154,15 @@ io::Task<> JoinSupervisor::runAttempt() {
 
 io::Task<std::optional<PlannedJoin>> JoinSupervisor::obtainPlan(const SeedSelector& selector) {
     const poller::MemberViewRef view = selector.best();
-    m_diagnoser.cancel();
-    m_address.selectFor(view->address.ip);
+    if (!m_node) {
+        m_diagnoser.cancel();
+        m_address.selectFor(view->address.ip);
+    }
     const std::optional<base::Endpoint> namesake = findNamesake(*view);
     if (namesake) {
         const bool isRunning = co_await m_checks.isRunningAt(m_config.settings.name, *namesake);
         if (isRunning) {
+            reply(makeResult(false, describeNameInUse(m_config.settings.name, *namesake)));
             m_result = NameConflict{*namesake};
             co_return std::nullopt;
         }
@@ -157,10 +170,14 @@ io::Task<std::optional<PlannedJoin>> JoinSupervisor::obtainPlan(const SeedSelect
 
     const PlannedJoin planned =
         co_await checkAndPlan(view, selector.seedClusters().hasMultipleClusters());
+    // A check that has timed out proves nothing if the seed has stopped.
+    const std::optional<base::Instant> polledAt = co_await m_checks.confirmSeed(selector);
+    if (!polledAt) {
+        co_return std::nullopt;
+    }
     if (planned.plan.needsConsent()) {
-        // acceptPlan() starts the next attempt, because the cluster can change until then.
-        m_pending = {planned.plan, m_request};
-        reportState();
+        // acceptPlan() repeats the attempt, because the cluster can change until then.
+        askForConsent(planned.plan, m_request);
         co_await m_checks.awaitRiskChange(planned.plan);
         co_return std::nullopt;
     }
@@ -168,8 +185,13 @@ io::Task<std::optional<PlannedJoin>> JoinSupervisor::obtainPlan(const SeedSelect
     if (namesake) {
         // Peers reject a new address for a live name (protocol.md 4.4). If the old address belongs
         // to this host, the acks of a new node would keep the old entry alive.
-        co_await m_inbox.wait(kSeedBackoffMin);
+        co_await m_inbox.wait(kSeedBackoffMax);
         co_return std::nullopt;
+    }
+    if (planned.plan.hasRisk(JoinRiskKind::UnknownProgram)) {
+        // The minimum interval between two polls must not delay the first check for a crash.
+        co_await m_inbox.wait(*polledAt + poller::PollerOptions().minInterval -
+                              kFirstCrashPollDelay - now());
     }
     co_return planned;
 }
@@ -198,7 +220,7 @@ io::Task<PlannedJoin> JoinSupervisor::checkAndPlan(poller::MemberViewRef view,
         !usesSerfProtocol(settings.app) && isUnknownProgram(*view, settings.name);
     const bool isUdpWaived =
         settings.app != "auto" || settings.acceptedRisks.contains(JoinRiskKind::InboundUdp);
-    m_attempt.isCheckingUdp = !isUdpWaived && !view->tcpOnly && !m_node;
+    m_attempt.isCheckingUdp = !isUdpWaived && !view->tcpOnly && !hasPeers();
     co_await m_checks.checkUdp(facts, samplesAck, m_attempt.isCheckingUdp);
     m_attempt.isCheckingUdp = false;
     m_ackFormat = facts.ackFormat;
@@ -217,80 +239,106 @@ io::Task<swim::CommandResult> JoinSupervisor::dial(std::vector<std::string> seed
     }
 }
 
-io::Task<> JoinSupervisor::runRedial(base::Endpoint address) {
+io::Task<> JoinSupervisor::dialAndReport(std::vector<std::string> targets) {
     m_attempt.isExcluded = false;
-    const std::vector targets =
-        listDialTargets(uniteSeeds(listSeeds(), m_peers.lastKnown()), address, allowsMerge());
-    const auto dialed = co_await dial(targets, allowsMerge());
-    if (dialed.ok && m_node->hasPeers()) {
-        m_outbox.notify(NoticeSeverity::Info, dialed.text);
+    const swim::CommandResult dialed = co_await dial(targets, allowsMerge());
+    if (!dialed.ok || !hasPeers()) {
+        m_diagnoser.diagnose(targets, dialed.text.phrase());
+    } else {
+        m_diagnoser.reset();
+        if (!m_taskCommand) {
+            m_outbox.notify(NoticeSeverity::Info, dialed.text);
+        }
     }
-    co_await m_inbox.wait(kSeedBackoffMin);
+    reply(dialed);
+}
+
+io::Task<> JoinSupervisor::runRedial(std::vector<std::string> targets) {
+    co_await dialAndReport(targets);
+    co_await m_inbox.wait(kSeedBackoffMax);
 }
 
 io::Task<> JoinSupervisor::runJoinCommand(JoinCommand command) {
-    swim::CommandResult result = co_await checkAndDial(command);
-    if (result.ok) {
-        addSeeds(m_config.settings, command.seeds);
+    const auto views = co_await m_checks.pollSeeds(command.seeds);
+    const std::optional<base::Phrase> obstacle =
+        views ? findObstacle(*views, command) : views.error().phrase();
+    if (obstacle) {
+        reply(makeResult(false, *obstacle));
+        if (m_attempt.hasJoined) {
+            m_request = {};
+        } else {
+            co_await runAttempt();
+        }
+        co_return;
     }
-    reply(std::move(result));
+    if (hasPeers()) {
+        co_await joinAsMember(*views, command);
+        co_return;
+    }
+    // The command replaces an earlier one, which may have led to another cluster.
+    m_request = command;
+    m_formerMembers = std::make_shared<KnownNodes>(*m_sessionMembers);
+    if (command.allowMerge || m_formerMembers->isEmpty()) {
+        m_formerMembers->add(
+            selectIdentifyingNodes(listPeers(*views->front(), m_config.settings.name)));
+    }
+    co_await runAttempt();
 }
 
-io::Task<swim::CommandResult> JoinSupervisor::checkAndDial(const JoinCommand& command) {
-    const auto views = co_await m_checks.pollSeeds(command.seeds);
-    if (!views) {
-        co_return makeResult(false, views.error());
+std::optional<base::Phrase> JoinSupervisor::findObstacle(
+    const std::vector<poller::MemberViewRef>& views, const JoinCommand& command) const {
+    if (!m_attempt.hasJoined) {
+        return std::nullopt;
     }
-    const bool isAlone = !m_node->hasPeers();
-    SeedClusterCheck clusters(command.seeds);
-    std::vector<std::string> targets;
-    for (const poller::MemberViewRef& view : *views) {
-        const std::string name = m_config.settings.name;
+    for (const poller::MemberViewRef& view : views) {
         if (const auto namesake = findNamesake(*view)) {
-            co_return makeResult(false, describeNameInUse(name, *namesake));
+            return describeNameInUse(m_config.settings.name, *namesake);
         }
-        clusters.handleView(now(), *view, name);
-        const bool merges = m_node->filter().isForeign(*view) || clusters.hasMultipleClusters();
-        if (merges && !command.allowMerge) {
-            co_return makeResult(
-                false,
-                base::phrase("{0} belongs to a different cluster, and joining it would merge the "
-                             "two clusters. To merge them, run \"join --merge {0}\".",
-                             view->address.toString()));
+        if (!command.allowMerge && m_node->filter().isForeign(*view)) {
+            return base::phrase(
+                "{0} belongs to a different cluster, and joining it would merge the "
+                "two clusters. To merge them, run \"join --merge {0}\".",
+                view->address.toString());
         }
-        // Another seed of a cluster that has passed the checks adds no risk.
-        const bool isFirstCluster = isAlone && targets.empty();
+    }
+    return std::nullopt;
+}
+
+io::Task<> JoinSupervisor::joinAsMember(const std::vector<poller::MemberViewRef>& views,
+                                        const JoinCommand& command) {
+    std::vector<std::string> targets;
+    for (const poller::MemberViewRef& view : views) {
         targets.push_back(formatSeed(command.seeds, view->address));
-        if (!isFirstCluster && !merges) {
+        // Another seed of the node's own cluster adds no risk.
+        if (!m_node->filter().isForeign(*view)) {
             continue;
         }
         const PlannedJoin planned = co_await checkAndPlan(view, /*mergesClusters=*/false);
         if (planned.plan.needsConsent()) {
-            // The command fails instead of waiting, so that a script receives a result.
-            m_pending = {planned.plan, command};
-            co_return makeResult(false, describeOpenRisks(planned.plan));
-        }
-        if (isFirstCluster && planned.setup != m_node->setup()) {
-            stopNode();
-            if (!startNode(planned)) {
-                co_return makeResult(false, std::get<Failed>(*m_result).reason);
-            }
-            m_attempt.hasJoined = true;
+            askForConsent(planned.plan, command);
+            co_return;
         }
         applyRisks(planned.plan);
     }
-    if (command.allowMerge) {
-        targets = command.seeds;
+    const swim::CommandResult dialed = co_await dial(targets, command.allowMerge);
+    if (dialed.ok) {
+        addSeeds(m_config.settings, command.seeds);
     }
-    const auto dialed = co_await dial(targets, command.allowMerge);
-    co_return dialed;
+    reply(dialed);
+}
+
+void JoinSupervisor::askForConsent(const events::JoinPlan& plan, const JoinCommand& command) {
+    m_pending = {plan, command};
+    reportState();
+    // A command fails instead of waiting, so that a script receives a result.
+    reply(makeResult(false, describeOpenRisks(plan)));
 }
 
 io::Task<> JoinSupervisor::runLeave() {
     const bool isRefused = m_connection.state().kind == ConnectionKind::Refused;
     LeaveProgress leave{makeResult(
         true, base::phrase("No leave message was sent because the local node had no peers."))};
-    if (m_node && !m_attempt.hasJoined && !m_node->hasPeers()) {
+    if (m_node && !m_attempt.hasJoined) {
         // A seed may be adding the node right now.
         co_await m_inbox.receive<swim::PushPullDone>(now() + kSeedPollValidity);
     }
@@ -332,7 +380,7 @@ base::Result<std::unique_ptr<LocalNode>> JoinSupervisor::makeNode(const NodeSetu
     LocalNode::Listener& listener = *this;
     auto node = std::make_unique<LocalNode>(
         m_config, m_environment, m_monitor, m_outbox, listener, setup,
-        std::make_shared<ClusterFilter>(setup.name, m_acceptsAnyPeer, m_formerMembers));
+        std::make_shared<ClusterFilter>(setup.name, m_acceptsAnyPeer, m_sessionMembers));
     const base::Status status =
         node->create(*std::move(transport), m_address.advertised(), m_incarnation);
     if (!status) {
@@ -341,28 +389,26 @@ base::Result<std::unique_ptr<LocalNode>> JoinSupervisor::makeNode(const NodeSetu
     return node;
 }
 
-bool JoinSupervisor::startNode(const PlannedJoin& planned) {
-    if (planned.setup.name != m_config.settings.name) {
-        m_config.settings.name = planned.setup.name;
+bool JoinSupervisor::startNode(const NodeSetup& setup) {
+    if (setup.name != m_config.settings.name) {
+        m_config.settings.name = setup.name;
         m_outbox.notify(
             NoticeSeverity::Info,
-            base::phrase("Joining as {0}, because {1}.", planned.setup.name,
+            base::phrase("Joining as {0}, because {1}.", setup.name,
                          products::all().find(m_detectedApp).traits().join.lastNameReason));
     }
-    auto node = makeNode(planned.setup);
+    auto node = makeNode(setup);
     if (!node) {
         m_result = Failed{node.error().phrase()};
         return false;
     }
     m_node = *std::move(node);
-    m_sessionMembers = m_formerMembers;
     m_silence.emplace(now(), *m_node, m_monitor);
     if (const events::SessionStarted started = m_node->describe();
         started.name != m_started.name || started.address != m_started.address ||
         started.app != m_started.app) {
         reportStarted(started);
     }
-    applyRisks(planned.plan);
     m_node->start(now());
     return true;
 }
@@ -402,7 +448,7 @@ void JoinSupervisor::start(base::Instant now, JoinCommand request) {
         reportStarted(m_started);
         m_peers.addResponding();
     }
-    startAttempt();
+    restart(now);
 }
 
 void JoinSupervisor::stop(base::Instant now) {
@@ -411,44 +457,34 @@ void JoinSupervisor::stop(base::Instant now) {
     stopNode();
 }
 
-void JoinSupervisor::startAttempt() {
-    stop(now());
+void JoinSupervisor::restart(base::Instant now) {
+    stop(now);
     m_result.reset();
+    if (m_peers.hadPeers()) {
+        m_formerMembers = m_sessionMembers;
+    }
     m_task = runAttempt();
     reportState();
 }
 
 void JoinSupervisor::join(base::Instant now, swim::CommandId id, JoinCommand command) {
     m_inbox.setTime(now);
+    cancelTask();
     m_pending.reset();
-    if (m_attempt.hasJoined) {
-        cancelTask();
-        m_taskCommand = id;
-        m_task = runJoinCommand(std::move(command));
-        return;
-    }
-    // The command replaces an earlier one, which may have led to another cluster.
-    m_request = std::move(command);
-    m_formerMembers = std::make_shared<KnownNodes>(*m_sessionMembers);
-    m_diagnoser.reset();
-    startAttempt();
-    m_outbox.reply(id, true, base::phrase("Joining the cluster"));
+    m_taskCommand = id;
+    m_commandDeadline = now + kJoinResultTimeout;
+    m_task = runJoinCommand(std::move(command));
 }
 
 void JoinSupervisor::acceptPlan(base::Instant now, swim::CommandId id) {
-    m_inbox.setTime(now);
-    JoinCommand command = std::move(m_pending->command);
-    m_pending.reset();
-    if (m_node && m_node->hasPeers()) {
-        cancelTask();
-        m_taskCommand = id;
-        m_task = runJoinCommand(std::move(command));
+    if (m_attempt.hasJoined) {
+        join(now, id, m_pending->command);
         return;
     }
-    m_request = std::move(command);
+    m_pending.reset();
     // A seed may have moved to another cluster, so its list is compared with those of its peers.
     m_peers.addResponding();
-    startAttempt();
+    restart(now);
     m_outbox.reply(id, true, base::phrase("Joining the cluster"));
 }
 
@@ -499,10 +535,14 @@ void JoinSupervisor::handleInput(base::Instant now, JoinInput input) {
         handleView(*view);
     } else if (const auto* result = std::get_if<poller::PollerResult>(&input)) {
         m_checks.handleResult(*result);
-    } else if (const auto* diagnosis = std::get_if<diagnosis::EndpointDiagnosis>(&input)) {
-        if (const auto key = m_diagnoser.handleDiagnosis(*diagnosis)) {
+        if (const auto key = m_diagnoser.handleResult(*result)) {
             installKey(now, *key, /*isPrimary=*/true, m_config.settings, m_monitor, node());
         }
+    } else if (const auto* diagnosis = std::get_if<diagnosis::EndpointDiagnosis>(&input)) {
+        m_diagnoser.handleDiagnosis(*diagnosis);
+    } else if (findProbedNode(input) == m_config.settings.name) {
+        // A packet of the local node has never left this host.
+        return;
     }
     m_inbox.post(std::move(input));
 }
@@ -516,7 +556,7 @@ void JoinSupervisor::handleView(const poller::MemberViewRef& view) {
     if (matches && m_detectedApp.empty()) {
         m_detectedApp = detectProduct(*view).traits().application;
     }
-    const bool isMergeSeed = allowsMerge() && canBeSeed(listSeeds(), view->address);
+    const bool isMergeSeed = m_config.settings.allowMerge && canBeSeed(listSeeds(), view->address);
     if (!m_attempt.hasJoined || (!matches && !isMergeSeed)) {
         return;
     }
@@ -525,13 +565,17 @@ void JoinSupervisor::handleView(const poller::MemberViewRef& view) {
         m_attempt.isExcluded = true;
     }
     if (m_attempt.isExcluded && m_acceptsAnyPeer && !m_task.isPending()) {
-        m_task = runRedial(view->address);
+        m_task = runRedial(matches ? listDialTargets(listSeeds(), view->address, allowsMerge())
+                                   : listSeeds());
     }
 }
 
 void JoinSupervisor::handleNodeEvent(base::Instant now, const swim::Event& event) {
     m_inbox.setTime(now);
     m_peers.handleNodeEvent(event);
+    if (hasPeers()) {
+        m_attempt.hasJoined = true;
+    }
     if (m_attempt.isProgramUnknown) {
         m_crashes.handleNodeEvent(now, event);
     }
@@ -567,7 +611,7 @@ void JoinSupervisor::handleResume(base::Instant now) {
     } else if (m_acceptsAnyPeer && m_attempt.hasJoined) {
         m_attempt.isExcluded = true;
     } else {
-        startAttempt();
+        restart(now);
     }
 }
 
@@ -577,6 +621,10 @@ void JoinSupervisor::tick(base::Instant now) {
         m_node->tick(now);
     }
     const JoinStateInputs inputs = reportState();
+    if (!m_isLeaving && now >= m_commandDeadline) {
+        reply(makeResult(
+            false, base::phrase("The join has not finished yet. {0}", m_connection.state().text)));
+    }
     if (!m_node || m_isLeaving || m_result) {
         return;
     }
@@ -585,13 +633,13 @@ void JoinSupervisor::tick(base::Instant now) {
                         base::phrase("This host's address changed from {0} to {1}. Rejoining with "
                                      "the new address.",
                                      m_address.advertised().toString(), replacement->toString()));
-        startAttempt();
+        restart(now);
         return;
     }
     const bool awaitsListing = m_connection.state().kind == ConnectionKind::Joining ||
                                (inputs.isFounder && inputs.observers == 0);
     m_peers.verifyListing(now, awaitsListing && inputs.livePeers > 0);
-    if (m_peers.detectRemoval(m_node->filter())) {
+    if (m_peers.detectRemoval(now, m_node->filter())) {
         m_attempt.isExcluded = true;
     }
     const bool isIsolated = m_silence->detectIsolation(now, inputs);
@@ -605,7 +653,7 @@ void JoinSupervisor::tick(base::Instant now) {
                          "that it does not spread false suspicions when it rejoins."));
     }
     if (isIsolated || m_attempt.isExcluded || !m_node->hasPeers()) {
-        startAttempt();
+        restart(now);
     }
 }
 
@@ -633,7 +681,7 @@ const events::JoinPlan* JoinSupervisor::pendingPlan() const {
 }
 
 bool JoinSupervisor::isUdpBlocked() const {
-    if (m_silence) {
+    if (hasPeers()) {
         return m_silence->isUdpBlocked();
     }
     return m_pending && m_pending->plan.hasRisk(JoinRiskKind::InboundUdp);

@@ -56,10 +56,10 @@ public:
     using Result = std::variant<Left, NameConflict, ClusterReplaced, Failed>;
 
     /// All references must outlive the supervisor. `formerMembers` identifies the cluster of the
-    /// session (see ClusterFilter), and changes only once a node exists.
+    /// session (see ClusterFilter), and changes only once a plan is settled.
     JoinSupervisor(SessionConfig& config, Environment& environment, ClusterMonitor& monitor,
                    EventOutbox& outbox, JoinCrashDetector& crashes,
-                   std::shared_ptr<KnownNodes>& formerMembers);
+                   const std::shared_ptr<KnownNodes>& formerMembers);
     JoinSupervisor(const JoinSupervisor&) = delete;
 
     /// Selects the port, and fails if no node can be created with the current settings. Must
@@ -69,6 +69,8 @@ public:
     void start(base::Instant now, JoinCommand request);
     /// Destroys the node without a leave and fails all unfinished commands.
     void stop(base::Instant now);
+    /// Stops, and starts the next attempt with the current settings.
+    void restart(base::Instant now);
 
     /// These three produce one final result with `id`. Call acceptPlan() only for a pendingPlan(),
     /// after adding to LiveSettings::acceptedRisks. Call none of them after leave().
@@ -110,7 +112,6 @@ private:
     /// Call this before starting a task. Fails the command of the canceled task.
     void cancelTask();
     void reply(swim::CommandResult result);
-    void startAttempt();
 
     io::Task<> runAttempt();
     /// Returns a plan that needs no further consent for the list that `selector` has selected.
@@ -119,21 +120,28 @@ private:
     io::Task<PlannedJoin> checkAndPlan(poller::MemberViewRef view, bool mergesClusters);
     /// Returns the result of the node's push/pulls with `seeds`.
     io::Task<swim::CommandResult> dial(std::vector<std::string> seeds, bool allowsMerge);
-    io::Task<> runRedial(base::Endpoint address);
-    /// Lets the running node join through further seeds.
+    io::Task<> dialAndReport(std::vector<std::string> targets);
+    io::Task<> runRedial(std::vector<std::string> targets);
+    /// Polls the seeds of `command`. Unless the node has peers, continues with runAttempt().
     io::Task<> runJoinCommand(JoinCommand command);
-    io::Task<swim::CommandResult> checkAndDial(const JoinCommand& command);
+    /// Returns why a node that has joined must not dial the senders of `views`.
+    std::optional<base::Phrase> findObstacle(const std::vector<poller::MemberViewRef>& views,
+                                             const JoinCommand& command) const;
+    io::Task<> joinAsMember(const std::vector<poller::MemberViewRef>& views,
+                            const JoinCommand& command);
+    void askForConsent(const events::JoinPlan& plan, const JoinCommand& command);
     io::Task<> runLeave();
 
     base::Result<std::unique_ptr<LocalNode>> makeNode(const NodeSetup& setup);
     /// Returns false and sets result() if the node cannot be created.
-    bool startNode(const PlannedJoin& planned);
+    bool startNode(const NodeSetup& setup);
     void stopNode();
     void handleView(const poller::MemberViewRef& view);
     /// Returns the address at which `view` lists another live node with the local node's name.
     std::optional<base::Endpoint> findNamesake(const poller::MemberView& view) const;
     std::vector<std::string> listSeeds() const;
     bool allowsMerge() const;
+    bool hasPeers() const { return m_node && m_node->hasPeers(); }
     /// Reports the connection state if it has changed, and returns its inputs.
     JoinStateInputs reportState();
     void reportStarted(const events::SessionStarted& started);
@@ -147,7 +155,7 @@ private:
     ClusterMonitor& m_monitor;
     EventOutbox& m_outbox;
     JoinCrashDetector& m_crashes;
-    std::shared_ptr<KnownNodes>& m_sessionMembers;
+    const std::shared_ptr<KnownNodes> m_sessionMembers;
     JoinInbox m_inbox;
     SeedDiagnoser m_diagnoser{m_monitor, m_outbox};
     JoinChecks m_checks{m_environment, m_monitor, m_inbox, m_diagnoser};
@@ -155,7 +163,8 @@ private:
     // Kept between attempts.
     bool m_acceptsAnyPeer = false;
     JoinCommand m_request;
-    /// A copy of `m_sessionMembers` until a node exists, so that a refused join leaves no trace.
+    /// A copy of `m_sessionMembers` until a plan is settled, so that a refused join leaves no
+    /// trace.
     std::shared_ptr<KnownNodes> m_formerMembers;
     NodeAddress m_address;
     PeerTracker m_peers{m_config.settings, m_address, m_monitor};
@@ -176,7 +185,7 @@ private:
     struct Attempt {
         bool isCheckingUdp = false;
         bool isProgramUnknown = false;
-        /// True once the node has dialed a seed successfully, or needs none.
+        /// True once the node has had a peer, or if it has no seeds.
         bool hasJoined = false;
         /// True if a poll or a suspend has shown that the cluster no longer has the node.
         bool isExcluded = false;
@@ -186,6 +195,7 @@ private:
 
     /// The command whose result the task reports with reply().
     std::optional<swim::CommandId> m_taskCommand;
+    base::Instant m_commandDeadline{};
     /// Declared last, because the task refers to the other members.
     io::Task<> m_task;
 };

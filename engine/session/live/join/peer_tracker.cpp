@@ -159,6 +159,7 @@ JoinStateInputs PeerTracker::update(const swim::Node* node) {
     if (!node) {
         // Peers can list only an earlier node.
         inputs.listedBy = 0;
+        inputs.suspectedBy = 0;
         return inputs;
     }
     inputs.livePeers = countLive(*node);
@@ -195,11 +196,11 @@ void PeerTracker::countListings(JoinStateInputs& inputs) const {
     }
 }
 
-bool PeerTracker::detectRemoval(const ClusterFilter& filter) {
+bool PeerTracker::detectRemoval(base::Instant now, const ClusterFilter& filter) {
     const diagnosis::ViewMatrix& views = m_monitor.status().matrix;
     const std::string& name = m_settings.name;
     const auto own = views.findMember(name);
-    bool hasResponder = false;
+    bool isRemoved = false;
     for (std::size_t i = 0; i < views.observers().size(); ++i) {
         const diagnosis::MemberStatus* peer = m_monitor.status().find(views.observers()[i]);
         const bool isApplicationPeer = peer && peer->name() != name && !peer->isSwimscopeNode();
@@ -208,15 +209,19 @@ bool PeerTracker::detectRemoval(const ClusterFilter& filter) {
             continue;
         }
         if (own && views.row(*own, i)) {
-            m_ownEntry.wasListed = true;
+            m_ownEntry.listedSince = m_ownEntry.listedSince.value_or(now);
             return false;
         }
-        hasResponder = true;
+        // An earlier list may predate the gossip about the join.
+        if (m_ownEntry.listedSince &&
+            views.view(i)->receivedAt > *m_ownEntry.listedSince + kMinSpreadTime) {
+            isRemoved = true;
+        }
     }
-    if (!hasResponder) {
-        return false;
+    if (isRemoved) {
+        m_ownEntry.listedSince.reset();
     }
-    return std::exchange(m_ownEntry.wasListed, false);
+    return isRemoved;
 }
 
 void PeerTracker::verifyListing(base::Instant now, bool isAwaitingListing) {

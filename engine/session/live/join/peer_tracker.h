@@ -57,14 +57,15 @@ public:
     /// Returns true once when all responding nodes of the cluster have dropped the entry with the
     /// local node's name. This happens if the cluster restarts or reaps an old entry. The local
     /// node may still have live peers, because probes succeed or because of other Swimscope nodes.
-    bool detectRemoval(const ClusterFilter& filter);
+    bool detectRemoval(base::Instant now, const ClusterFilter& filter);
 
 private:
     /// What the running node has learned about the peers' entry for its name.
     struct OwnEntry {
         /// The entry's address, if it is not the local node's.
         std::optional<base::Endpoint> owner;
-        bool wasListed = false;
+        /// When a polled list first had the entry.
+        std::optional<base::Instant> listedSince;
         /// True if the entry is suspected at the maximum incarnation.
         bool isUnrefutable = false;
     };

@@ -9,13 +9,14 @@ namespace swimscope::session {
 
 void SeedDiagnoser::diagnose(const std::vector<std::string>& seeds, base::Phrase failure) {
     m_failure = std::move(failure);
-    if (m_pendingChecks > 0) {
+    if (!m_pendingChecks.empty()) {
         return;
     }
     m_diagnoses.clear();
-    m_pendingChecks = std::min(seeds.size(), kMaxSeedsChecked);
-    for (std::size_t i = 0; i < m_pendingChecks; ++i) {
-        m_monitor.submitInternal(poller::CheckEndpoint{seeds[i], {}});
+    for (std::size_t i = 0; i < std::min(seeds.size(), kMaxSeedsChecked); ++i) {
+        const poller::PollerCommandId id = m_monitor.poller().nextInternalId();
+        m_pendingChecks.insert(id);
+        m_monitor.submit(id, poller::CheckEndpoint{seeds[i], {}});
     }
 }
 
@@ -29,13 +30,17 @@ void SeedDiagnoser::reset() {
     m_lastNotice = {};
 }
 
-std::optional<base::Bytes> SeedDiagnoser::handleDiagnosis(diagnosis::EndpointDiagnosis diagnosis) {
-    if (m_pendingChecks == 0) {
-        return std::nullopt;
+void SeedDiagnoser::handleDiagnosis(const diagnosis::EndpointDiagnosis& diagnosis) {
+    if (!m_pendingChecks.empty()) {
+        m_diagnoses.push_back(diagnosis);
     }
-    m_diagnoses.push_back(std::move(diagnosis));
-    --m_pendingChecks;
-    if (m_pendingChecks > 0 || m_failure.empty()) {
+}
+
+std::optional<base::Bytes> SeedDiagnoser::handleResult(const poller::PollerResult& result) {
+    const bool wasPending = m_pendingChecks.erase(result.id) > 0;
+    // A pause cancels the checks, which then have no diagnosis.
+    const bool isCanceled = m_failure.empty() || m_diagnoses.empty();
+    if (!wasPending || !m_pendingChecks.empty() || isCanceled) {
         return std::nullopt;
     }
     const std::vector<base::Bytes>& keys = m_monitor.settings().keys;

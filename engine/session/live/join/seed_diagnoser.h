@@ -1,6 +1,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -19,9 +20,10 @@ public:
     /// Starts an endpoint check of each seed, unless checks are pending. `failure` is reported if
     /// they find no fault.
     void diagnose(const std::vector<std::string>& seeds, base::Phrase failure);
-    /// Collects the result of a check. After the last one, returns the secondary gossip key that a
+    void handleDiagnosis(const diagnosis::EndpointDiagnosis& diagnosis);
+    /// Handles the end of a check. After the last one, returns the secondary gossip key that a
     /// seed accepts, which the caller must make the primary key, or else reports the failure.
-    std::optional<base::Bytes> handleDiagnosis(diagnosis::EndpointDiagnosis diagnosis);
+    std::optional<base::Bytes> handleResult(const poller::PollerResult& result);
     /// Discards the failure and the results of pending checks.
     void cancel();
     /// Cancels, and allows the last reason to be reported again.
@@ -34,7 +36,7 @@ private:
 
     ClusterMonitor& m_monitor;
     EventOutbox& m_outbox;
-    std::size_t m_pendingChecks = 0;
+    std::set<poller::PollerCommandId> m_pendingChecks;
     diagnosis::EndpointDiagnoses m_diagnoses;
     base::Phrase m_failure;
     base::Phrase m_lastNotice;

@@ -31,7 +31,7 @@ std::optional<ClusterFilter::Rank> SeedSelector::rank(const poller::MemberView& 
         return matched;
     }
     // The former members are empty if the only node of the cluster has the local node's name.
-    if (m_search.allowsMerge || m_search.formerMembers->isEmpty()) {
+    if (m_search.formerMembers->isEmpty()) {
         return ClusterFilter::Rank{};
     }
     return std::nullopt;
@@ -43,9 +43,16 @@ void SeedSelector::handleView(const poller::MemberViewRef& view,
     if (isUnmonitored(*view, status) && !canBeSeed(seeds(), view->address)) {
         return;
     }
+    // The last node of a cluster responds for a moment after it has left.
+    const std::vector<ListedNode> peers = listPeers(*view, m_search.name);
+    const bool hasOnlyStoppedPeers =
+        !peers.empty() && std::ranges::none_of(peers, &ListedNode::isLive);
+    if (hasOnlyStoppedPeers && view->observer != m_search.name) {
+        return;
+    }
     m_seedClusters.handleView(view->receivedAt, *view, m_search.name);
     if (m_search.formerMembers->isEmpty()) {
-        m_search.formerMembers->add(selectIdentifyingNodes(listPeers(*view, m_search.name)));
+        m_search.formerMembers->add(selectIdentifyingNodes(peers));
     }
     const auto viewRank = rank(*view);
     if (!viewRank) {

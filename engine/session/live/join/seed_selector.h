@@ -18,8 +18,6 @@ struct SeedSearch {
     std::vector<std::string> seeds;
     /// See ClusterFilter. If there are none, the nodes of the first member list are added.
     std::shared_ptr<KnownNodes> formerMembers;
-    /// True if a foreign list may be selected too.
-    bool allowsMerge = false;
     /// True if the lists of all seeds are compared with each other.
     bool comparesSeeds = false;
 };

@@ -24,6 +24,16 @@ TEST(EventText, IncludesTimeNameAndAddress) {
         << text;
 }
 
+TEST(EventText, ARefusedJoinDoesNotReadLikeAClosedPort) {
+    events::ConnectionState state;
+    state.kind = events::ConnectionState::Kind::Refused;
+    EXPECT_NE(eventText(makeRecord(state)).find("connection not joined"), std::string::npos);
+    events::JoinPlan plan;
+    plan.risks.push_back({events::JoinRisk::Kind::Merge, {}, /*needsConsent=*/true});
+    state.plan = plan;
+    EXPECT_NE(eventText(makeRecord(state)).find("waiting for confirmation"), std::string::npos);
+}
+
 TEST(EventText, OmitsMetadataWithoutTags) {
     const auto formatJoin = [](const std::string& meta) {
         return eventText(makeRecord(swim::Event(swim::NodeJoined{aliveMember("n1", meta)})));

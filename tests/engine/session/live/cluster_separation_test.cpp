@@ -204,6 +204,7 @@ TEST(MergeOption, LetsARejoinMergeTheClusters) {
     world.startRange(1, 3, 'a');
     world.startRange(4, 5, 'b');
     laptop.settings.allowMerge = true;
+    laptop.settings.seeds.push_back(ClusterAgent::addressOf(2).toString());
     laptop.start();
     ASSERT_TRUE(world.awaitLaptopInA());
     laptop.cluster.runFor(10s);
@@ -214,6 +215,31 @@ TEST(MergeOption, LetsARejoinMergeTheClusters) {
     laptop.host.setCutOff(false);
     laptop.cluster.runFor(2min);
     EXPECT_FALSE(world.areApart());
+}
+
+TEST(MergeOption, DoesNotOutlastAFailedCommand) {
+    TwoClusters world(/*isSerf=*/false);
+    Laptop& laptop = world.laptop;
+    world.start(1, 'a');
+    laptop.start();
+    ASSERT_TRUE(world.awaitLaptopInA());
+    world.find(1)->stop();
+    laptop.cluster.runFor(20s);
+    EXPECT_FALSE(laptop.execute(JoinCommand{{"10.8.0.2"}, /*allowMerge=*/true}).ok);
+    world.start(1, 'b', "x1");
+    world.start(2, 'b', "x2");
+    EXPECT_TRUE(laptop.awaitState(StateKind::Refused)) << laptop.transcript();
+    EXPECT_FALSE(world.hasBListedLaptop());
+}
+
+TEST(SerfRejoin, DoesNotBlameUdpWhenTheLastPeerLeaves) {
+    TwoClusters world(/*isSerf=*/true);
+    world.start(1, 'a');
+    world.laptop.start();
+    ASSERT_TRUE(world.awaitLaptopInA());
+    world.find(1)->leave();
+    world.laptop.cluster.runFor(1min);
+    EXPECT_EQ(world.laptop.state().kind, StateKind::Alone) << world.laptop.transcript();
 }
 
 TEST(SerfRejoin, NeedsANewAddressIfAllMembersWereReplacedDuringAnOutage) {

@@ -145,6 +145,26 @@ TEST(SimulatedSession, StaysOutUntilInboundUdpWorks) {
     EXPECT_EQ(laptop.all<events::SessionStarted>().back().address.port, kDefaultPort);
 }
 
+TEST(SimulatedSession, ANodeWithoutSeedsChecksUdpBeforeItJoins) {
+    Laptop laptop;
+    const auto seeds = std::exchange(laptop.settings.seeds, {});
+    laptop.host.setUdpBlocked(true);
+    laptop.start();
+    EXPECT_FALSE(laptop.execute(JoinCommand{seeds}).ok);
+    EXPECT_TRUE(laptop.state().plan->hasRisk(Risk::InboundUdp));
+    EXPECT_TRUE(laptop.host.hasLocalNode());
+    EXPECT_EQ(laptop.host.nodeConnections, 0u);
+}
+
+TEST(SimulatedSession, DiagnosesASeedAfterAPauseHasCanceledTheCheck) {
+    Laptop laptop;
+    laptop.settings.seeds = {"10.8.0.1"};
+    laptop.start();
+    laptop.cluster.runFor(kPreJoinPollTimeout + 300ms);
+    laptop.execute(SetPollingCommand{.paused = true});
+    EXPECT_TRUE(laptop.await([&] { return laptop.hasReported("Join failed"); }));
+}
+
 TEST(SimulatedSession, StoppingWithoutHavingJoinedReportsNoLeave) {
     // The check of inbound UDP is still running after 3 s and has failed after 10 s.
     for (const base::Duration wait : {3s, 10s}) {

@@ -25,7 +25,8 @@ class JoinPromptTest : public QObject {
     std::optional<events::JoinPlan> m_plan;
 
     std::unique_ptr<session::Session> startSession(const ConnectionSettings& settings) {
-        m_plan = session::planJoin(*session::checkSettings(*applyConsents(settings)), {}).plan;
+        const auto view = MemberViewBuilder("n1").add("n1").build({});
+        m_plan = session::planJoin(*session::checkSettings(*applyConsents(settings)), {view}).plan;
         events::ConnectionState state;
         state.mode = AccessMode::Join;
         state.kind = events::ConnectionState::Kind::Refused;

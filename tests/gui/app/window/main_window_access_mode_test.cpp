@@ -254,8 +254,7 @@ private Q_SLOTS:
         QVERIFY(!m_fixture->find<QPushButton>("confirmDo").isEnabled());
         m_fixture->find<QLineEdit>("confirmTyped").setText("prod-eu");
         press(*m_fixture->window, "confirmDo");
-        m_fixture->advance();
-        QCOMPARE(kind(), Kind::Joined);
+        QVERIFY(m_fixture->cluster.advanceUntil([this] { return kind() == Kind::Joined; }));
     }
 
     void showsEachStateOfTenKillsInTheTableAndTheLane() {

@@ -490,7 +490,9 @@ private Q_SLOTS:
         checkDialog(QStringLiteral("allow sending"),
                     [&] { confirmAllowSending(context, &window()); });
         checkDialog(QStringLiteral("join"), [&] {
-            const auto planned = swimscope::session::planJoin({}, {.mergesClusters = true});
+            const auto view = MemberViewBuilder("n1").add("n1").build({});
+            const auto planned =
+                swimscope::session::planJoin({}, {.view = view, .mergesClusters = true});
             JoinDialog dialog(planned.plan, context.name, /*isProduction=*/true, &window());
             dialog.findChild<QPushButton*>("joinDetailsButton")->click();
             dialog.exec();
