@@ -90,6 +90,11 @@ private Q_SLOTS:
         QCOMPARE(sent.size(), 3);
         QVERIFY(sent[2].data(MessageLogModel::FailedRole).toBool());
         QVERIFY(!sent[0].data(MessageLogModel::FailedRole).toBool());
+        // With local timing, a peer that has missed the gossip learns of the join by push/pull.
+        QVERIFY(m_cluster->advanceUntil([this] {
+            return static_cast<int>(m_bridge->status().connectionState().listedBy) ==
+                   kDemoMembers - 1;
+        }));
         m_cluster->send(peer().escaped(), "scope", "reply");
         m_cluster->advance();
         QVERIFY(rows(m_bridge->messages(), {MessageLogModel::Detail}).contains("reply"));
