@@ -103,12 +103,12 @@ std::optional<events::ConnectionState> JoinStateTracker::update(base::Instant no
         next.plan = inputs.plan;
     }
     next.text = describe(next.kind, inputs);
-    if (m_initialized && next == m_state) {
-        return std::nullopt;
-    }
+    // The text contains the counts wherever they matter.
+    const bool isRepeated =
+        next.kind == m_state.kind && next.text == m_state.text && next.plan == m_state.plan;
     m_initialized = true;
     m_state = next;
-    return next;
+    return isRepeated ? std::nullopt : std::optional(next);
 }
 
 JoinStateTracker::Kind JoinStateTracker::classify(base::Instant now,

@@ -97,6 +97,8 @@ TEST_F(JoinStateTrackerTest, AloneWithoutPeersAndOfflineWithoutNetwork) {
     EXPECT_EQ(after(0s), Kind::Joined);
     inputs.livePeers = 0;
     EXPECT_EQ(after(1s), Kind::Alone);
+    inputs.listedBy = 0;
+    EXPECT_FALSE(tracker.update(now, inputs));
     inputs.online = false;
     EXPECT_EQ(after(1s), Kind::Offline);
     inputs.leaving = true;
