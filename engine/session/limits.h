@@ -87,8 +87,8 @@ inline constexpr base::Duration kSeedBackoffMax = std::chrono::seconds(4);
 inline constexpr base::Duration kPreJoinPollTimeout = std::chrono::seconds(2);
 /// Time after which a JoinCommand fails if no seed has returned a member list or an error.
 inline constexpr base::Duration kJoinCommandTimeout = std::chrono::seconds(6);
-/// Time after which a JoinCommand reports that its join is still in progress.
-inline constexpr base::Duration kJoinResultTimeout = std::chrono::seconds(25);
+/// Retry delay while the seeds refuse the poller, for example its key. They log each request.
+inline constexpr base::Duration kRefusedSeedBackoff = std::chrono::seconds(30);
 /// Maximum age of a seed's member list when the local node dials that seed.
 inline constexpr base::Duration kSeedPollValidity = std::chrono::seconds(1);
 /// Time to wait for a better seed if a list has only a few former members. It covers the longest

@@ -7232,12 +7232,8 @@
             <translation>未收到任何对端节点的流量。正在停止本地节点，以免重新加入时传播错误的怀疑。</translation>
         </message>
         <message>
-            <source>Cannot rejoin: only another cluster responds</source>
-            <translation>无法重新加入：只有另一个集群响应</translation>
-        </message>
-        <message>
-            <source>The join has not finished yet. {0}</source>
-            <translation>加入尚未完成。{0}</translation>
+            <source>Cannot join through {0}: the node has stopped or left</source>
+            <translation>无法通过 {0} 加入：该节点已停止或离开</translation>
         </message>
         <message>
             <source>all of {0}</source>

@@ -45,8 +45,6 @@ Rule makeStaleSelfEntryRule() {
         .code = "stale-self-entry",
         .severity = Severity::Info,
         .cluster = {.report = reportStaleSelfEntries},
-        // The entry of a replaced local node is stale until the next one has joined.
-        .fireTime = std::chrono::seconds(10),
     };
 }
 

@@ -93,7 +93,8 @@ io::Task<> JoinChecks::findSeed(SeedSelector& selector, std::vector<std::string>
         // In this order, the round shares the fetches of the seeds.
         fetch(selector.seeds());
         m_monitor.pollNow(m_inbox.now());
-        const base::Instant deadline = m_inbox.now() + timeout;
+        const base::Instant deadline =
+            m_inbox.now() + (m_diagnoser.refusal() ? kRefusedSeedBackoff : timeout);
         while (!selector.best() && m_inbox.now() < deadline) {
             co_await receiveList(selector, since, deadline);
         }
@@ -122,26 +123,38 @@ io::Task<> JoinChecks::findSeed(SeedSelector& selector, std::vector<std::string>
     }
 }
 
-io::Task<std::optional<base::Instant>> JoinChecks::confirmSeed(const SeedSelector& selector) {
-    const poller::MemberViewRef seed = selector.best();
+io::Task<poller::MemberViewRef> JoinChecks::poll(base::Endpoint address) {
     const base::Instant since = m_inbox.now();
-    if (since <= seed->receivedAt + kSeedPollValidity) {
-        co_return seed->receivedAt;
-    }
-    fetch({seed->address.toString()});
+    fetch({address.toString()});
     // The rate limit can delay the poll, so there is no fixed timeout.
     while (!m_pendingFetches.empty() || m_inbox.hasInputs()) {
         const std::optional<JoinInput> input = co_await m_inbox.receiveAny(base::Instant::max());
         const auto* view = std::get_if<poller::MemberViewRef>(&*input);
-        if (view && (*view)->address == seed->address && (*view)->receivedAt >= since) {
-            co_return selector.confirms(**view) ? std::optional((*view)->receivedAt) : std::nullopt;
+        if (view && (*view)->address == address && (*view)->receivedAt >= since) {
+            co_return *view;
         }
         const auto* failure = std::get_if<poller::FetchFailed>(&*input);
-        if (failure && failure->address == seed->address) {
+        if (failure && failure->address == address) {
             break;
         }
     }
-    co_return std::nullopt;
+    co_return nullptr;
+}
+
+io::Task<bool> JoinChecks::confirmSeed(const SeedSelector& selector, const events::JoinPlan& plan) {
+    poller::MemberViewRef seed = selector.best();
+    if (seed && m_inbox.now() > seed->receivedAt + kSeedPollValidity) {
+        seed = co_await poll(seed->address);
+    }
+    if (!seed || !selector.confirms(*seed)) {
+        co_return false;
+    }
+    if (plan.hasRisk(events::JoinRisk::Kind::UnknownProgram)) {
+        // The minimum interval between two polls must not delay the first check for a crash.
+        const base::Instant nextPoll = seed->receivedAt + poller::PollerOptions().minInterval;
+        co_await m_inbox.wait(nextPoll - kFirstCrashPollDelay - m_inbox.now());
+    }
+    co_return true;
 }
 
 io::Task<base::Result<std::vector<poller::MemberViewRef>>> JoinChecks::pollSeeds(

@@ -28,9 +28,9 @@ public:
     /// Polls the seeds and the addresses `peers` until `selector` has a list or reports that the
     /// cluster was replaced. Has no time limit, and uses no list that was requested earlier.
     io::Task<> findSeed(SeedSelector& selector, std::vector<std::string> peers);
-    /// Returns the time of the selected seed's list, or nullopt if it has no current matching list.
-    /// Polls the seed again unless its list is younger than kSeedPollValidity.
-    io::Task<std::optional<base::Instant>> confirmSeed(const SeedSelector& selector);
+    /// Returns true if the selected seed may be dialed now, because it has just responded with a
+    /// matching list. Polls the seed again unless its list is younger than kSeedPollValidity.
+    io::Task<bool> confirmSeed(const SeedSelector& selector, const events::JoinPlan& plan);
     /// Returns one list for each of the seeds that responds within kSeedPollValidity of the
     /// first. Fails with the reason if none has responded after kJoinCommandTimeout.
     io::Task<base::Result<std::vector<poller::MemberViewRef>>> pollSeeds(
@@ -52,6 +52,8 @@ public:
 private:
     /// Fetches the member list of each target that has no pending fetch.
     void fetch(const std::vector<std::string>& targets);
+    /// Returns a new list of `address`, or null.
+    io::Task<poller::MemberViewRef> poll(base::Endpoint address);
     /// Passes the next input to `selector` if it is a list that was requested at or after `since`.
     io::Task<> receiveList(SeedSelector& selector, base::Instant since, base::Instant deadline);
 

@@ -65,16 +65,20 @@ std::string formatSeed(const std::vector<std::string>& seeds, const base::Endpoi
     return address.toString();
 }
 
-/// Returns what to dial after a poll of `address`. Any other seed may belong to another cluster.
-std::vector<std::string> listDialTargets(std::vector<std::string> seeds,
-                                         const base::Endpoint& address, bool allowsMerge) {
-    if (!allowsMerge) {
-        return {formatSeed(seeds, address)};
+/// Adds the risks of the cluster of `other` to `plan`. The node cannot adapt its setup to both.
+void addRisks(events::JoinPlan& plan, const events::JoinPlan& other) {
+    for (const events::JoinRisk& risk : other.risks) {
+        if (std::ranges::count(plan.risks, risk) == 0) {
+            plan.risks.push_back(risk);
+        }
     }
-    if (!containsAddress(seeds, address)) {
-        seeds.insert(seeds.begin(), address.toString());
-    }
-    return seeds;
+}
+
+base::Phrase describeForeignSeed(const base::Endpoint& seed) {
+    return base::phrase(
+        "{0} belongs to a different cluster, and joining it would merge the "
+        "two clusters. To merge them, run \"join --merge {0}\".",
+        seed.toString());
 }
 
 }  // namespace
@@ -102,7 +106,8 @@ JoinSupervisor::JoinSupervisor(SessionConfig& config, Environment& environment,
 io::Task<> JoinSupervisor::runAttempt() {
     const std::vector<std::string> seeds = listSeeds();
     if (seeds.empty()) {
-        m_attempt.hasJoined = m_node || startNode(makeDefaultSetup(m_config.settings));
+        stopNode();
+        startNode(makeDefaultSetup(m_config.settings));
         co_return;
     }
     base::Duration backoff = kSeedBackoffMin;
@@ -110,10 +115,9 @@ io::Task<> JoinSupervisor::runAttempt() {
         SeedSelector selector({.name = m_config.settings.name,
                                .seeds = seeds,
                                .formerMembers = m_formerMembers,
-                               .comparesSeeds = !allowsMerge() && !m_peers.hadPeers()});
+                               .comparesSeeds = !m_peers.hadPeers()});
         co_await m_checks.findSeed(selector, m_peers.lastKnown());
         if (selector.isClusterReplaced()) {
-            reply(makeResult(false, base::phrase("Cannot rejoin: only another cluster responds")));
             m_result = ClusterReplaced{};
             co_return;
         }
@@ -121,30 +125,17 @@ io::Task<> JoinSupervisor::runAttempt() {
         if (!planned) {
             continue;
         }
-
-        // A node exists already if it was started without seeds, or if its last dial has failed.
-        if (hasPeers()) {
-            m_diagnoser.reset();
-            JoinCommand request = std::exchange(m_request, {});
-            co_await runJoinCommand(std::move(request));
+        // A peer may have contacted the node of an earlier dial.
+        if (hasPeers() || !provideNode(*planned, *m_formerMembers)) {
             co_return;
         }
-        *m_sessionMembers = *m_formerMembers;
-        m_formerMembers = m_sessionMembers;
-        if (!m_node || !m_node->follows(*planned)) {
-            stopNode();
-            if (!startNode(planned->setup)) {
-                co_return;
-            }
-        }
-        applyRisks(planned->plan);
-
-        const std::vector targets = listDialTargets(seeds, selector.best()->address, allowsMerge());
+        const std::vector targets = listDialTargets(selector);
         co_await dialAndReport(targets);
-        // The consent to a merge does not outlast the lists for which it was given.
-        m_request.allowMerge = false;
         if (hasPeers()) {
-            addSeeds(m_config.settings, std::exchange(m_request, {}).seeds);
+            if (canBeSeed(m_request.seeds, selector.best()->address)) {
+                addSeeds(m_config.settings, m_request.seeds);
+            }
+            m_request = {};
             co_return;
         }
         co_await m_inbox.wait(backoff);
@@ -162,44 +153,43 @@ io::Task<std::optional<PlannedJoin>> JoinSupervisor::obtainPlan(const SeedSelect
     if (namesake) {
         const bool isRunning = co_await m_checks.isRunningAt(m_config.settings.name, *namesake);
         if (isRunning) {
-            reply(makeResult(false, describeNameInUse(m_config.settings.name, *namesake)));
             m_result = NameConflict{*namesake};
             co_return std::nullopt;
         }
     }
 
-    const PlannedJoin planned =
-        co_await checkAndPlan(view, selector.seedClusters().hasMultipleClusters());
+    const bool hasTwoClusters = selector.seedClusters().hasMultipleClusters();
+    const std::vector views = selector.listViews(hasTwoClusters || allowsMerge());
+    const PlannedJoin planned = co_await checkAndPlan(views, hasTwoClusters && !allowsMerge());
     // A check that has timed out proves nothing if the seed has stopped.
-    const std::optional<base::Instant> polledAt = co_await m_checks.confirmSeed(selector);
-    if (!polledAt) {
+    const bool isConfirmed = co_await m_checks.confirmSeed(selector, planned.plan);
+    if (!isConfirmed) {
         co_return std::nullopt;
     }
     if (planned.plan.needsConsent()) {
         // acceptPlan() repeats the attempt, because the cluster can change until then.
-        askForConsent(planned.plan, m_request);
+        m_attempt.pendingPlan = planned.plan;
+        reportState();
         co_await m_checks.awaitRiskChange(planned.plan);
         co_return std::nullopt;
     }
-    m_pending.reset();
+    m_attempt.pendingPlan.reset();
     if (namesake) {
         // Peers reject a new address for a live name (protocol.md 4.4). If the old address belongs
         // to this host, the acks of a new node would keep the old entry alive.
         co_await m_inbox.wait(kSeedBackoffMax);
         co_return std::nullopt;
     }
-    if (planned.plan.hasRisk(JoinRiskKind::UnknownProgram)) {
-        // The minimum interval between two polls must not delay the first check for a crash.
-        co_await m_inbox.wait(*polledAt + poller::PollerOptions().minInterval -
-                              kFirstCrashPollDelay - now());
-    }
     co_return planned;
 }
 
-io::Task<PlannedJoin> JoinSupervisor::checkAndPlan(poller::MemberViewRef view,
+io::Task<PlannedJoin> JoinSupervisor::checkAndPlan(std::vector<poller::MemberViewRef> views,
                                                    bool mergesClusters) {
     const LiveSettings& settings = m_config.settings;
-    m_detectedApp = detectProduct(*view).traits().application;
+    const poller::MemberViewRef view = views.front();
+    if (!hasPeers()) {
+        m_detectedApp = detectProduct(*view).traits().application;
+    }
     if (const auto warning = describeAppMismatch(settings.app, m_detectedApp)) {
         notifyOnce(NoticeSeverity::Warning, *warning);
     }
@@ -211,8 +201,10 @@ io::Task<PlannedJoin> JoinSupervisor::checkAndPlan(poller::MemberViewRef view,
     const bool isRejoin = !m_node && m_peers.hadPeers();
     const bool mayReuseName =
         m_config.hasDefaultName || settings.acceptedRisks.contains(JoinRiskKind::NameReuse);
-    if (!isRejoin && !mayReuseName) {
-        facts.nameRisk = co_await m_checks.checkSerfName(settings.name, view);
+    for (const poller::MemberViewRef& each : views) {
+        if (!isRejoin && !mayReuseName && !facts.nameRisk) {
+            facts.nameRisk = co_await m_checks.checkSerfName(settings.name, each);
+        }
     }
 
     // UDP is checked before the consent, so that the user is asked about all risks at once.
@@ -224,7 +216,12 @@ io::Task<PlannedJoin> JoinSupervisor::checkAndPlan(poller::MemberViewRef view,
     co_await m_checks.checkUdp(facts, samplesAck, m_attempt.isCheckingUdp);
     m_attempt.isCheckingUdp = false;
     m_ackFormat = facts.ackFormat;
-    co_return planJoin(m_config, facts);
+    PlannedJoin planned = planJoin(m_config, facts);
+    for (std::size_t i = 1; i < views.size(); ++i) {
+        addRisks(planned.plan,
+                 planJoin(m_config, {.view = views[i], .address = facts.address}).plan);
+    }
+    co_return planned;
 }
 
 io::Task<swim::CommandResult> JoinSupervisor::dial(std::vector<std::string> seeds,
@@ -246,11 +243,9 @@ io::Task<> JoinSupervisor::dialAndReport(std::vector<std::string> targets) {
         m_diagnoser.diagnose(targets, dialed.text.phrase());
     } else {
         m_diagnoser.reset();
-        if (!m_taskCommand) {
-            m_outbox.notify(NoticeSeverity::Info, dialed.text);
-        }
+        m_refused.reset();
+        m_outbox.notify(NoticeSeverity::Info, dialed.text);
     }
-    reply(dialed);
 }
 
 io::Task<> JoinSupervisor::runRedial(std::vector<std::string> targets) {
@@ -259,79 +254,79 @@ io::Task<> JoinSupervisor::runRedial(std::vector<std::string> targets) {
 }
 
 io::Task<> JoinSupervisor::runJoinCommand(JoinCommand command) {
-    const auto views = co_await m_checks.pollSeeds(command.seeds);
-    const std::optional<base::Phrase> obstacle =
-        views ? findObstacle(*views, command) : views.error().phrase();
-    if (obstacle) {
-        reply(makeResult(false, *obstacle));
-        if (m_attempt.hasJoined) {
-            m_request = {};
-        } else {
-            co_await runAttempt();
-        }
-        co_return;
+    swim::CommandResult result = co_await joinThrough(command);
+    reportState();
+    reply(std::move(result));
+    if (!m_attempt.hasJoined && !m_result) {
+        co_await runAttempt();
     }
-    if (hasPeers()) {
-        co_await joinAsMember(*views, command);
-        co_return;
-    }
-    // The command replaces an earlier one, which may have led to another cluster.
-    m_request = command;
-    m_formerMembers = std::make_shared<KnownNodes>(*m_sessionMembers);
-    if (command.allowMerge || m_formerMembers->isEmpty()) {
-        m_formerMembers->add(
-            selectIdentifyingNodes(listPeers(*views->front(), m_config.settings.name)));
-    }
-    co_await runAttempt();
 }
 
-std::optional<base::Phrase> JoinSupervisor::findObstacle(
-    const std::vector<poller::MemberViewRef>& views, const JoinCommand& command) const {
-    if (!m_attempt.hasJoined) {
-        return std::nullopt;
+io::Task<swim::CommandResult> JoinSupervisor::joinThrough(const JoinCommand& command) {
+    const auto polled = co_await m_checks.pollSeeds(command.seeds);
+    if (!polled) {
+        co_return makeResult(false, polled.error());
     }
-    for (const poller::MemberViewRef& view : views) {
+    const std::string name = m_config.settings.name;
+    if (!m_node) {
+        m_address.selectFor(polled->front()->address.ip);
+    }
+
+    // Keep one list of each cluster of which the node is not a member.
+    const bool wasAlone = !hasPeers();
+    const auto members = std::make_shared<KnownNodes>(*m_sessionMembers);
+    const ClusterFilter knownClusters(name, /*acceptsAnyPeer=*/false, members);
+    std::vector<poller::MemberViewRef> clusters;
+    for (const poller::MemberViewRef& view : *polled) {
         if (const auto namesake = findNamesake(*view)) {
-            return describeNameInUse(m_config.settings.name, *namesake);
+            co_return makeResult(false, describeNameInUse(name, *namesake));
         }
-        if (!command.allowMerge && m_node->filter().isForeign(*view)) {
-            return base::phrase(
-                "{0} belongs to a different cluster, and joining it would merge the "
-                "two clusters. To merge them, run \"join --merge {0}\".",
-                view->address.toString());
+        const bool isForeign = (wasAlone ? knownClusters : m_node->filter()).isForeign(*view);
+        if (isForeign && !command.allowMerge) {
+            co_return makeResult(false, describeForeignSeed(view->address));
+        }
+        if (isForeign || (wasAlone && clusters.empty())) {
+            clusters.push_back(view);
+            members->add(selectIdentifyingNodes(listPeers(*view, name)));
         }
     }
-    return std::nullopt;
-}
 
-io::Task<> JoinSupervisor::joinAsMember(const std::vector<poller::MemberViewRef>& views,
-                                        const JoinCommand& command) {
-    std::vector<std::string> targets;
-    for (const poller::MemberViewRef& view : views) {
-        targets.push_back(formatSeed(command.seeds, view->address));
-        // Another seed of the node's own cluster adds no risk.
-        if (!m_node->filter().isForeign(*view)) {
-            continue;
+    if (!clusters.empty()) {
+        const PlannedJoin planned = co_await checkAndPlan(clusters, /*mergesClusters=*/false);
+        SeedSelector selector({.name = name, .seeds = command.seeds, .formerMembers = members});
+        selector.handleView(clusters.front(), m_monitor.status());
+        const bool isConfirmed = co_await m_checks.confirmSeed(selector, planned.plan);
+        if (!isConfirmed) {
+            co_return makeResult(
+                false, base::phrase("Cannot join through {0}: the node has stopped or left",
+                                    clusters.front()->address.toString()));
         }
-        const PlannedJoin planned = co_await checkAndPlan(view, /*mergesClusters=*/false);
         if (planned.plan.needsConsent()) {
-            askForConsent(planned.plan, command);
-            co_return;
+            // The command fails instead of waiting, so that a script receives a result.
+            m_refused = {planned.plan, command};
+            co_return makeResult(false, describeOpenRisks(planned.plan));
         }
-        applyRisks(planned.plan);
+        if (wasAlone && hasPeers()) {
+            // A peer has joined during the checks, and may belong to another cluster.
+            const swim::CommandResult repeated = co_await joinThrough(command);
+            co_return repeated;
+        }
+        if (!provideNode(planned, *members)) {
+            co_return makeResult(false, std::get<Failed>(*m_result).reason);
+        }
+    }
+
+    std::vector<std::string> targets;
+    for (const poller::MemberViewRef& view :
+         clusters.empty() || command.allowMerge ? *polled : clusters) {
+        targets.push_back(formatSeed(command.seeds, view->address));
     }
     const swim::CommandResult dialed = co_await dial(targets, command.allowMerge);
     if (dialed.ok) {
         addSeeds(m_config.settings, command.seeds);
+        m_diagnoser.reset();
     }
-    reply(dialed);
-}
-
-void JoinSupervisor::askForConsent(const events::JoinPlan& plan, const JoinCommand& command) {
-    m_pending = {plan, command};
-    reportState();
-    // A command fails instead of waiting, so that a script receives a result.
-    reply(makeResult(false, describeOpenRisks(plan)));
+    co_return dialed;
 }
 
 io::Task<> JoinSupervisor::runLeave() {
@@ -389,6 +384,21 @@ base::Result<std::unique_ptr<LocalNode>> JoinSupervisor::makeNode(const NodeSetu
     return node;
 }
 
+bool JoinSupervisor::provideNode(const PlannedJoin& planned, const KnownNodes& members) {
+    if (!hasPeers()) {
+        *m_sessionMembers = members;
+        m_formerMembers = m_sessionMembers;
+    }
+    if (!m_node || (!hasPeers() && !m_node->follows(planned))) {
+        stopNode();
+        if (!startNode(planned.setup)) {
+            return false;
+        }
+    }
+    applyRisks(planned.plan);
+    return true;
+}
+
 bool JoinSupervisor::startNode(const NodeSetup& setup) {
     if (setup.name != m_config.settings.name) {
         m_config.settings.name = setup.name;
@@ -409,6 +419,7 @@ bool JoinSupervisor::startNode(const NodeSetup& setup) {
         started.app != m_started.app) {
         reportStarted(started);
     }
+    m_attempt.hasJoined = listSeeds().empty();
     m_node->start(now());
     return true;
 }
@@ -454,14 +465,20 @@ void JoinSupervisor::start(base::Instant now, JoinCommand request) {
 void JoinSupervisor::stop(base::Instant now) {
     m_inbox.setTime(now);
     cancelTask();
+    if (!m_node && m_peers.hadPeers()) {
+        // Undoes the input of restart().
+        m_monitor.detachLocalNode(now);
+    }
     stopNode();
 }
 
 void JoinSupervisor::restart(base::Instant now) {
     stop(now);
     m_result.reset();
+    m_refused.reset();
     if (m_peers.hadPeers()) {
-        m_formerMembers = m_sessionMembers;
+        // Peers list the destroyed node as failed until the next one joins, which is no finding.
+        m_monitor.analyzer().apply(now, diagnosis::LocalNodeStarted{m_config.settings.name});
     }
     m_task = runAttempt();
     reportState();
@@ -470,18 +487,22 @@ void JoinSupervisor::restart(base::Instant now) {
 void JoinSupervisor::join(base::Instant now, swim::CommandId id, JoinCommand command) {
     m_inbox.setTime(now);
     cancelTask();
-    m_pending.reset();
+    m_refused.reset();
+    m_attempt.pendingPlan.reset();
+    if (!m_request.seeds.empty()) {
+        // The command replaces an earlier one, which may have led to another cluster.
+        m_request = {};
+        m_formerMembers = std::make_shared<KnownNodes>(*m_sessionMembers);
+    }
     m_taskCommand = id;
-    m_commandDeadline = now + kJoinResultTimeout;
     m_task = runJoinCommand(std::move(command));
 }
 
 void JoinSupervisor::acceptPlan(base::Instant now, swim::CommandId id) {
-    if (m_attempt.hasJoined) {
-        join(now, id, m_pending->command);
+    if (m_refused) {
+        join(now, id, m_refused->command);
         return;
     }
-    m_pending.reset();
     // A seed may have moved to another cluster, so its list is compared with those of its peers.
     m_peers.addResponding();
     restart(now);
@@ -505,7 +526,8 @@ void JoinSupervisor::leave(base::Instant now, swim::CommandId id) {
         m_result.reset();
     }
     m_isLeaving = true;
-    m_pending.reset();
+    m_refused.reset();
+    m_attempt.pendingPlan.reset();
     cancelTask();
     m_taskCommand = id;
     m_task = runLeave();
@@ -514,6 +536,7 @@ void JoinSupervisor::leave(base::Instant now, swim::CommandId id) {
 void JoinSupervisor::cancelTask() {
     m_task = {};
     m_inbox.clear();
+    m_attempt.isCheckingUdp = false;
     reply(makeResult(false, base::phrase("Cannot join: the command was interrupted")));
 }
 
@@ -565,8 +588,11 @@ void JoinSupervisor::handleView(const poller::MemberViewRef& view) {
         m_attempt.isExcluded = true;
     }
     if (m_attempt.isExcluded && m_acceptsAnyPeer && !m_task.isPending()) {
-        m_task = runRedial(matches ? listDialTargets(listSeeds(), view->address, allowsMerge())
-                                   : listSeeds());
+        std::vector<std::string> targets;
+        if (matches) {
+            targets.push_back(formatSeed(listSeeds(), view->address));
+        }
+        m_task = runRedial(allowsMerge() ? uniteSeeds(targets, listSeeds()) : targets);
     }
 }
 
@@ -610,7 +636,7 @@ void JoinSupervisor::handleResume(base::Instant now) {
         m_task = runLeave();
     } else if (m_acceptsAnyPeer && m_attempt.hasJoined) {
         m_attempt.isExcluded = true;
-    } else {
+    } else if (!m_attempt.pendingPlan) {
         restart(now);
     }
 }
@@ -621,10 +647,6 @@ void JoinSupervisor::tick(base::Instant now) {
         m_node->tick(now);
     }
     const JoinStateInputs inputs = reportState();
-    if (!m_isLeaving && now >= m_commandDeadline) {
-        reply(makeResult(
-            false, base::phrase("The join has not finished yet. {0}", m_connection.state().text)));
-    }
     if (!m_node || m_isLeaving || m_result) {
         return;
     }
@@ -677,14 +699,17 @@ std::optional<base::Instant> JoinSupervisor::deadline() const {
 // Queries and reports
 
 const events::JoinPlan* JoinSupervisor::pendingPlan() const {
-    return m_pending ? &m_pending->plan : nullptr;
+    if (m_refused) {
+        return &m_refused->plan;
+    }
+    return m_attempt.pendingPlan ? &*m_attempt.pendingPlan : nullptr;
 }
 
 bool JoinSupervisor::isUdpBlocked() const {
     if (hasPeers()) {
         return m_silence->isUdpBlocked();
     }
-    return m_pending && m_pending->plan.hasRisk(JoinRiskKind::InboundUdp);
+    return pendingPlan() && pendingPlan()->hasRisk(JoinRiskKind::InboundUdp);
 }
 
 std::optional<base::Endpoint> JoinSupervisor::findNamesake(const poller::MemberView& view) const {
@@ -698,6 +723,15 @@ std::optional<base::Endpoint> JoinSupervisor::findNamesake(const poller::MemberV
 
 std::vector<std::string> JoinSupervisor::listSeeds() const {
     return uniteSeeds(m_request.seeds, m_config.settings.seeds);
+}
+
+std::vector<std::string> JoinSupervisor::listDialTargets(const SeedSelector& selector) const {
+    std::vector<std::string> targets;
+    for (const poller::MemberViewRef& view : selector.listViews(allowsMerge())) {
+        targets.push_back(formatSeed(selector.seeds(), view->address));
+    }
+    // memberlist dials every seed, although one without a poll may belong to another cluster.
+    return m_config.settings.allowMerge ? uniteSeeds(targets, selector.seeds()) : targets;
 }
 
 bool JoinSupervisor::allowsMerge() const {
@@ -717,9 +751,9 @@ JoinStateInputs JoinSupervisor::reportState() {
     inputs.isFounder = listSeeds().empty();
     inputs.checkingInbound = m_attempt.isCheckingUdp;
     inputs.refusal = m_diagnoser.refusal();
-    if (m_pending) {
-        inputs.plan = m_pending->plan;
-        inputs.refusal = describeOpenRisks(m_pending->plan);
+    if (const events::JoinPlan* plan = pendingPlan()) {
+        inputs.plan = *plan;
+        inputs.refusal = describeOpenRisks(*plan);
     }
     if (auto state = m_connection.update(now(), inputs)) {
         m_outbox.report(*std::move(state));

@@ -100,8 +100,8 @@ public:
     bool isUdpBlocked() const;
 
 private:
-    /// A plan that waits for consent, and the join to repeat once it is given.
-    struct PendingJoin {
+    /// A command that has failed for lack of consent. acceptPlan() repeats it.
+    struct RefusedCommand {
         events::JoinPlan plan;
         JoinCommand command;
     };
@@ -117,29 +117,31 @@ private:
     /// Returns a plan that needs no further consent for the list that `selector` has selected.
     /// Returns nullopt if the attempt must poll again or has a result().
     io::Task<std::optional<PlannedJoin>> obtainPlan(const SeedSelector& selector);
-    io::Task<PlannedJoin> checkAndPlan(poller::MemberViewRef view, bool mergesClusters);
+    /// Plans the node for the first of `views`, with the risks of all of them.
+    io::Task<PlannedJoin> checkAndPlan(std::vector<poller::MemberViewRef> views,
+                                       bool mergesClusters);
     /// Returns the result of the node's push/pulls with `seeds`.
     io::Task<swim::CommandResult> dial(std::vector<std::string> seeds, bool allowsMerge);
     io::Task<> dialAndReport(std::vector<std::string> targets);
     io::Task<> runRedial(std::vector<std::string> targets);
-    /// Polls the seeds of `command`. Unless the node has peers, continues with runAttempt().
+    /// Interrupts the attempt for one joinThrough(), and continues it unless the node has joined.
     io::Task<> runJoinCommand(JoinCommand command);
-    /// Returns why a node that has joined must not dial the senders of `views`.
-    std::optional<base::Phrase> findObstacle(const std::vector<poller::MemberViewRef>& views,
-                                             const JoinCommand& command) const;
-    io::Task<> joinAsMember(const std::vector<poller::MemberViewRef>& views,
-                            const JoinCommand& command);
-    void askForConsent(const events::JoinPlan& plan, const JoinCommand& command);
+    /// Tries once to join through the seeds of `command` only.
+    io::Task<swim::CommandResult> joinThrough(const JoinCommand& command);
     io::Task<> runLeave();
 
     base::Result<std::unique_ptr<LocalNode>> makeNode(const NodeSetup& setup);
-    /// Returns false and sets result() if the node cannot be created.
+    /// Unless the node has peers, makes `members` the session's cluster and replaces a node that
+    /// does not follow the plan. Like startNode(), returns false and sets result() if no node can
+    /// be created.
+    bool provideNode(const PlannedJoin& planned, const KnownNodes& members);
     bool startNode(const NodeSetup& setup);
     void stopNode();
     void handleView(const poller::MemberViewRef& view);
     /// Returns the address at which `view` lists another live node with the local node's name.
     std::optional<base::Endpoint> findNamesake(const poller::MemberView& view) const;
     std::vector<std::string> listSeeds() const;
+    std::vector<std::string> listDialTargets(const SeedSelector& selector) const;
     bool allowsMerge() const;
     bool hasPeers() const { return m_node && m_node->hasPeers(); }
     /// Reports the connection state if it has changed, and returns its inputs.
@@ -162,6 +164,7 @@ private:
 
     // Kept between attempts.
     bool m_acceptsAnyPeer = false;
+    /// The command that has started Join mode, until it succeeds or another one replaces it.
     JoinCommand m_request;
     /// A copy of `m_sessionMembers` until a plan is settled, so that a refused join leaves no
     /// trace.
@@ -173,7 +176,7 @@ private:
     /// Peers ignore a message that is not newer than those of the previous node.
     std::uint32_t m_incarnation = 0;
     app_protocols::LamportTimes m_lamportTimes;
-    std::optional<PendingJoin> m_pending;
+    std::optional<RefusedCommand> m_refused;
     std::optional<Result> m_result;
     bool m_isLeaving = false;
     JoinStateTracker m_connection;
@@ -183,6 +186,7 @@ private:
 
     // Discarded with the node.
     struct Attempt {
+        std::optional<events::JoinPlan> pendingPlan;
         bool isCheckingUdp = false;
         bool isProgramUnknown = false;
         /// True once the node has had a peer, or if it has no seeds.
@@ -195,7 +199,6 @@ private:
 
     /// The command whose result the task reports with reply().
     std::optional<swim::CommandId> m_taskCommand;
-    base::Instant m_commandDeadline{};
     /// Declared last, because the task refers to the other members.
     io::Task<> m_task;
 };

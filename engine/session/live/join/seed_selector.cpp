@@ -56,6 +56,9 @@ void SeedSelector::handleView(const poller::MemberViewRef& view,
     }
     const auto viewRank = rank(*view);
     if (!viewRank) {
+        if (canBeSeed(seeds(), view->address) && m_foreignSeeds.size() < kMaxSeedsChecked) {
+            m_foreignSeeds[view->address] = view;
+        }
         m_firstForeignList = m_firstForeignList.value_or(view->receivedAt);
         m_lastForeignList = view->receivedAt;
         return;
@@ -65,6 +68,16 @@ void SeedSelector::handleView(const poller::MemberViewRef& view,
         m_best = view;
         m_bestRank = *viewRank;
     }
+}
+
+std::vector<poller::MemberViewRef> SeedSelector::listViews(bool includesForeign) const {
+    std::vector<poller::MemberViewRef> views{m_best};
+    if (includesForeign) {
+        for (const auto& [address, view] : m_foreignSeeds) {
+            views.push_back(view);
+        }
+    }
+    return views;
 }
 
 bool SeedSelector::isConfident() const {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -34,6 +35,8 @@ public:
     const std::vector<std::string>& seeds() const { return m_search.seeds; }
     /// Returns the best matching list, or null.
     const poller::MemberViewRef& best() const { return m_best; }
+    /// Returns best(), followed by the foreign lists of up to kMaxSeedsChecked seeds if requested.
+    std::vector<poller::MemberViewRef> listViews(bool includesForeign) const;
     /// Returns false if best() may belong to another cluster, to which a few former members have
     /// moved.
     bool isConfident() const;
@@ -52,6 +55,7 @@ private:
     SeedClusterCheck m_seedClusters;
     poller::MemberViewRef m_best;
     ClusterFilter::Rank m_bestRank;
+    std::map<base::Endpoint, poller::MemberViewRef> m_foreignSeeds;
     std::optional<base::Instant> m_firstForeignList;
     base::Instant m_lastForeignList{};
 };

@@ -232,6 +232,54 @@ TEST(MergeOption, DoesNotOutlastAFailedCommand) {
     EXPECT_FALSE(world.hasBListedLaptop());
 }
 
+TEST(MergeOption, ARefusedCommandLeavesNoTraceBetweenAttempts) {
+    for (const bool allowsMerge : {false, true}) {
+        Program other("{}", "");
+        Laptop laptop(serfCluster());
+        laptop.settings.acceptedRisks.clear();
+        other.start(laptop.cluster);
+        laptop.join();
+        const auto setSilent = [&laptop](bool isSilent) {
+            for (sim::HostId id = 1; id <= laptop.cluster.size(); ++id) {
+                for (const auto transport : {sim::Transport::Datagram, sim::Transport::Stream}) {
+                    ASSERT_TRUE(laptop.cluster.apply(sim::Block{{id}, transport, isSilent}));
+                }
+            }
+        };
+        setSilent(true);
+        ASSERT_TRUE(laptop.await([&] { return !laptop.host.hasLocalNode(); }));
+        EXPECT_FALSE(laptop.execute(JoinCommand{{other.address.toString()}, allowsMerge}).ok);
+        laptop.cluster.runFor(30s);
+        setSilent(false);
+        EXPECT_TRUE(laptop.awaitState(StateKind::Joined)) << laptop.transcript();
+        laptop.host.suspend(13s, laptopIp(0));
+        laptop.cluster.runFor(1min);
+        EXPECT_TRUE(other.peerNames.empty());
+        EXPECT_EQ(laptop.host.sessionState().seeds, laptop.settings.seeds);
+    }
+}
+
+TEST(MergeOption, AsksAboutTheRisksOfEveryCluster) {
+    for (const std::string way : {"option", "consent", "command"}) {
+        Program other("{}", "");
+        Laptop laptop(serfCluster());
+        other.start(laptop.cluster);
+        ASSERT_TRUE(
+            laptop.cluster.apply(sim::SetLatency{{other.id}, sim::Latency::constant(30ms)}));
+        const std::vector seeds{laptop.settings.seeds.front(), other.address.toString()};
+        laptop.settings.seeds = way == "command" ? std::vector<std::string>() : seeds;
+        laptop.settings.allowMerge = way == "option";
+        laptop.settings.acceptedRisks = {Risk::Merge};
+        laptop.start();
+        if (way == "command") {
+            laptop.execute(JoinCommand{seeds, /*allowMerge=*/true});
+        }
+        laptop.cluster.runFor(20s);
+        EXPECT_EQ(laptop.state().plan->openRisks(), std::set{Risk::UnknownProgram}) << way;
+        EXPECT_EQ(laptop.host.nodeConnections, 0u) << way;
+    }
+}
+
 TEST(SerfRejoin, DoesNotBlameUdpWhenTheLastPeerLeaves) {
     TwoClusters world(/*isSerf=*/true);
     world.start(1, 'a');

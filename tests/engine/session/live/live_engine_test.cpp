@@ -67,6 +67,24 @@ TEST(SimulatedSession, ReturnsAtANewAddressOnceTheOldEntryIsReaped) {
     }
 }
 
+TEST(SimulatedSession, ReportsNoFindingAboutTheNodeOfAnEarlierAttempt) {
+    for (const base::Duration asleep : {15s, 200s}) {
+        for (const std::uint64_t network : {0u, 1u}) {
+            Laptop laptop(serfCluster());
+            laptop.join();
+            laptop.cluster.runFor(20s);
+            laptop.host.suspend(asleep, laptopIp(network));
+            laptop.cluster.runFor(2min);
+            EXPECT_TRUE(laptop.isJoined()) << laptop.transcript();
+            for (const events::StatusUpdated& update : laptop.all<events::StatusUpdated>()) {
+                for (const diagnosis::Finding& finding : update.status->findings) {
+                    ASSERT_EQ(std::ranges::count(finding.nodes, "laptop"), 0) << finding.id;
+                }
+            }
+        }
+    }
+}
+
 TEST(SimulatedSession, KeepsChangesThatWereMadeBetweenAttempts) {
     Laptop laptop;
     laptop.join();
