@@ -22,6 +22,7 @@ class GenerationsTest(Case):
                      timing=timing)
         o1 = SwimscopeNode("o1", self.network.address(), [old.address], keys=keys, meta="m-o1",
                            timing=timing)
+        wait_converged([old, o1], {"old", "o1"})
         new = GoPeer("new", self.network.address(), o1.address, key=key, meta="m-new",
                      generation="new", timing=timing)
         o2 = SwimscopeNode("o2", self.network.address(), [new.address], keys=keys, meta="m-o2",
