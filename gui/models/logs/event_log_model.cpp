@@ -480,6 +480,10 @@ bool EventLogModel::matches(const EventLine& line) const {
     });
 }
 
+const FilteredLog<EventLine>& EventLogModel::lines() const {
+    return *m_log;
+}
+
 }  // namespace swimscope::gui
 
 #include "moc_event_log_model.cpp"

@@ -71,7 +71,7 @@ public:
     void setGroupVisible(Group group, bool visible);
     /// See EventLine::isRoutine. Such lines are hidden by default.
     void setRoutineVisible(bool visible);
-    const FilteredLog<EventLine>& lines() const { return *m_log; }
+    const FilteredLog<EventLine>& lines() const;
     int totalCount() const;
     /// Returns true if old lines were dropped to stay within the size limits.
     bool hasDroppedLines() const;
