@@ -6,10 +6,10 @@
 #include <utility>
 #include <vector>
 
+#include "engine/capture/copy_detector.h"
 #include "engine/events/event_record.h"
 #include "engine/products/products.h"
 #include "engine/session/event_deduplicator.h"
-#include "engine/session/live/copy_detector.h"
 #include "engine/session/live/environment.h"
 #include "engine/session/live/recipient_tracker.h"
 
@@ -75,7 +75,7 @@ private:
     std::vector<events::EventRecord> m_deferred;
     std::vector<swim::Member> m_joins;
     std::optional<base::Instant> m_batchDeadline;
-    CopyDetector m_copies;
+    capture::CopyDetector m_copies;
     RecipientTracker m_recipients{m_copies};
     const diagnosis::Product* m_product = &products::all().plain();
     events::ConnectionState m_connection;

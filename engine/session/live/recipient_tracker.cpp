@@ -249,7 +249,7 @@ void RecipientTracker::trackGossip(base::Instant now, const GossipedMessage& gos
 
 void RecipientTracker::recordBytes(swim::CommandId id, base::BytesView bytes) {
     // An ID is part of the bytes and makes them new, so messages with an ID need no special case.
-    const CopyDetector::Content content = m_copies.recordContent(bytes);
+    const capture::CopyDetector::Content content = m_copies.recordContent(bytes);
     const auto sending = findByCommand(id);
     if (sending == m_messages.end() || sending->second.hashes.contains(content.hash)) {
         return;

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "engine/app_protocols/serf/serf_message.h"
+#include "engine/capture/copy_detector.h"
 #include "engine/events/event_record.h"
-#include "engine/session/live/copy_detector.h"
 
 namespace swimscope::session {
 
@@ -49,7 +49,7 @@ struct GossipedMessage {
 class RecipientTracker {
 public:
     /// `copies` must outlive the tracker.
-    explicit RecipientTracker(CopyDetector& copies) : m_copies(copies) {}
+    explicit RecipientTracker(capture::CopyDetector& copies) : m_copies(copies) {}
 
     /// Handles an event that the session is about to report. MessageSent starts the tracking of a
     /// direct message.
@@ -132,7 +132,7 @@ private:
     static bool advance(base::Instant now, Message& message, bool canPoll);
     void finish(Messages::iterator entry);
 
-    CopyDetector& m_copies;
+    capture::CopyDetector& m_copies;
     Messages m_messages;
     /// The last finished direct message. A slow remote connection can still add to its group.
     std::optional<Message> m_lastDirect;

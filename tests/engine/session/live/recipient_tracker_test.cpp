@@ -174,14 +174,14 @@ TEST_F(Recipients, DuplicatesOfAnEnvelopeAreReportedUpToALimit) {
     joinPrograms(2);
     app_protocols::Envelope envelope;
     envelope.id = base::toBytes("12345678");
-    for (std::size_t i = 0; i < CopyDetector::kMaxCountedCopies; ++i) {
+    for (std::size_t i = 0; i < capture::CopyDetector::kMaxCountedCopies; ++i) {
         sendFromAllPrograms(app_protocols::encode(envelope));
     }
     const auto messages = laptop.all<app_protocols::AppMessage>();
     ASSERT_EQ(messages.size(), 1u);
     EXPECT_EQ(*messages[0].peer, "p1");
     const std::vector<std::string> senders = findCopySenders(messages[0].copyGroup);
-    ASSERT_EQ(senders.size(), CopyDetector::kMaxCountedCopies);
+    ASSERT_EQ(senders.size(), capture::CopyDetector::kMaxCountedCopies);
     EXPECT_EQ(senders[0], "p2");
 }
 
@@ -207,7 +207,7 @@ TEST_F(Recipients, PolledStateNeedsTheSameTimeNameAndPayload) {
 }
 
 TEST(RecipientLimits, LargeClusterHasFewPollsAndSmallUpdates) {
-    CopyDetector copies;
+    capture::CopyDetector copies;
     RecipientTracker tracker(copies);
     const base::Bytes bytes = app_protocols::encode(app_protocols::SerfUserEvent{1, "deploy", {}});
     GossipedMessage gossip{1, events::Delivery::UserEvent, bytes};

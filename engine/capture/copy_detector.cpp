@@ -1,9 +1,9 @@
-#include "engine/session/live/copy_detector.h"
+#include "engine/capture/copy_detector.h"
 
 #include <algorithm>
 #include <string_view>
 
-namespace swimscope::session {
+namespace swimscope::capture {
 
 namespace {
 
@@ -48,4 +48,4 @@ CopyDetector::Content CopyDetector::recordContent(base::BytesView bytes) {
     return {hash, isNew};
 }
 
-}  // namespace swimscope::session
+}  // namespace swimscope::capture

@@ -9,7 +9,7 @@
 #include "engine/base/bytes.h"
 #include "engine/base/time.h"
 
-namespace swimscope::session {
+namespace swimscope::capture {
 
 /// Recognizes the copies of a broadcast. A raw message has no ID, so UDP messages count as copies
 /// if they have the same content and arrive within kCopyWindow of the first.
@@ -54,4 +54,4 @@ private:
     std::uint64_t m_lastGroup = 0;
 };
 
-}  // namespace swimscope::session
+}  // namespace swimscope::capture
