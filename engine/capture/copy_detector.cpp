@@ -40,6 +40,13 @@ std::optional<std::uint64_t> CopyDetector::countCopy(base::BytesView bytes) {
     return group->second.id;
 }
 
+void CopyDetector::endGroupsUpTo(std::uint64_t group) {
+    while (!m_arrivals.empty() && m_groups.at(m_arrivals.front().second).id <= group) {
+        m_groups.erase(m_arrivals.front().second);
+        m_arrivals.pop_front();
+    }
+}
+
 CopyDetector::Content CopyDetector::recordContent(base::BytesView bytes) {
     m_knownContent.resize(kContentBits);
     const std::size_t hash = hashContent(bytes);

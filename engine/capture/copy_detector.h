@@ -28,6 +28,8 @@ public:
     /// Counts a copy and returns its group. Returns nullopt if the bytes have no group, or after
     /// kMaxCountedCopies.
     std::optional<std::uint64_t> countCopy(base::BytesView bytes);
+    /// Ends `group` and all older groups. Further copies then start new ones.
+    void endGroupsUpTo(std::uint64_t group);
 
     struct Content {
         std::size_t hash = 0;

@@ -27,5 +27,9 @@ inline constexpr std::size_t kMaxStreams = 512;
 inline constexpr std::size_t kMaxStreamBytes = 32u << 20;
 /// Maximum number of push/pull entries and of payload values that a description lists.
 inline constexpr std::size_t kMaxListedItems = 1000;
+/// Beyond this number, a spread keeps only the first transmission to each address.
+inline constexpr std::size_t kMaxTransmissions = 1000;
+/// Maximum memory of the unfinished spreads. Beyond it, the oldest one ends early.
+inline constexpr std::size_t kMaxSpreadBytes = 64u << 20;
 
 }  // namespace swimscope::capture

@@ -10,8 +10,8 @@
 #include "engine/base/time.h"
 #include "engine/wire/message.h"
 
-/// The capture of a session's own gossip traffic. Packets are not session events, so they cannot
-/// reach a recording or an attached session.
+/// Captured gossip traffic: a session's own, that of the demo's nodes, or that of a capture file.
+/// Packets are not session events, so they cannot reach a recording or an attached session.
 namespace swimscope::capture {
 
 /// One layer or message of a packet.
@@ -52,15 +52,25 @@ struct Packet {
     /// Position among all packets of the capture, from 1. Dropped packets leave gaps.
     std::uint64_t number = 0;
     base::WallTime time{};
-    bool isOutgoing = false;
     bool isTcp = false;
-    base::Endpoint peer{};
+    /// The session's own end is empty, because the session has several sockets.
+    base::Endpoint from{};
+    base::Endpoint to{};
     /// In depth-first order, starting with the whole packet.
     std::vector<Part> parts{};
     /// True for the polls and probes of the poller and their responses. A regular node would not
     /// cause this traffic.
     bool isMeasurement = false;
+    /// The messages that the packet carries, as events::MessageSent::group and as
+    /// app_protocols::AppMessage::copyGroup.
+    std::vector<std::uint64_t> sentGroups{};
+    std::vector<std::uint64_t> copyGroups{};
 
+    bool isOutgoing() const { return from.ip.empty(); }
+    /// Returns true if the session is neither the sender nor the recipient.
+    bool isBetweenPeers() const { return !from.ip.empty() && !to.ip.empty(); }
+    /// Returns the other end of the session's own traffic.
+    const base::Endpoint& peer() const { return isOutgoing() ? to : from; }
     std::uint64_t size() const { return parts.empty() ? 0 : parts.front().size; }
     /// Returns true for a large TCP message whose contents a background capture has skipped.
     bool hasOnlySize() const { return isTcp && parts.size() == 1; }

@@ -355,6 +355,18 @@ bool hasMessageContent(const Part& part, bool isTcp, const ContentPredicate& mat
     }
 }
 
+ProbeId makeProbeId(const Packet& packet, std::uint32_t seqNo, bool isReply) {
+    ProbeId id{seqNo, packet.from, packet.to};
+    if (isReply) {
+        std::swap(id.prober, id.responder);
+    }
+    if (!packet.isBetweenPeers()) {
+        id.prober.port = 0;
+        id.responder.port = 0;
+    }
+    return id;
+}
+
 Phrase describeLayer(const Part& part) {
     constexpr std::size_t kLabelHeader = 2;
     if (part.kind == Kind::Label && part.bytes.size() > kLabelHeader) {
@@ -423,8 +435,8 @@ PacketSummary summarize(const Packet& packet, bool previewsPayloads) {
                 summary.nodes.push_back(message.node);
             }
             if (message.seqNo && !summary.probe) {
-                const bool isPing = type == Type::Ping || type == Type::IndirectPing;
-                summary.probe = {*message.seqNo, isPing == packet.isOutgoing, packet.peer.ip};
+                summary.isReply = type == Type::Ack || type == Type::Nack;
+                summary.probe = makeProbeId(packet, *message.seqNo, summary.isReply);
             }
         }
     }

@@ -16,10 +16,10 @@ namespace swimscope::capture {
 /// Identifies one exchange of a ping or an indirect ping and its ack or nack.
 struct ProbeId {
     std::uint32_t seqNo = 0;
-    /// True if Swimscope has sent the ping.
-    bool isOwnPing = false;
-    /// The peer's port is omitted, because an ack can go to another port than the ping came from.
-    base::IpAddress peer{};
+    /// As in Packet. For the session's own traffic, the peer's port is 0, because an ack can go to
+    /// another port than the ping came from.
+    base::Endpoint prober{};
+    base::Endpoint responder{};
 
     bool operator==(const ProbeId&) const = default;
 };
@@ -33,6 +33,8 @@ struct PacketSummary {
     std::vector<std::string> nodes;
     /// Set if the packet has a ping, an indirect ping, an ack or a nack.
     std::optional<ProbeId> probe;
+    /// True if `probe` is from an ack or a nack.
+    bool isReply = false;
     PacketKind kind = PacketKind::Unknown;
 };
 /// With `previewsPayloads`, the text has the start of each user message. That decodes up to eight

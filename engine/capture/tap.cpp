@@ -28,10 +28,17 @@ std::vector<Part> dissectWith(const wire::Security& security, bool isOutgoing,
 bool isDirectMessage(const Packet& packet) {
     if (packet.hasOnlySize()) {
         // All other requests of the poller are small.
-        return packet.isOutgoing;
+        return packet.isOutgoing();
     }
     const auto first = std::ranges::find_if(packet.parts, &Part::isValidMessage);
     return first != packet.parts.end() && first->messageType() == wire::MessageType::User;
+}
+
+Packet makeOwnPacket(base::WallTime time, const base::Endpoint& peer, bool isOutgoing) {
+    if (isOutgoing) {
+        return {.time = time, .to = peer};
+    }
+    return {.time = time, .from = peer};
 }
 
 }  // namespace
@@ -98,10 +105,9 @@ void Tap::captureDatagram(const base::Endpoint& peer, bool isOutgoing, base::Byt
     const auto dissect = [bytes](const wire::Security& security) {
         return dissectDatagram(bytes, security);
     };
-    addPacket({.time = m_sources.wallTime(),
-               .isOutgoing = isOutgoing,
-               .peer = peer,
-               .parts = dissectWith(m_sources.security(), isOutgoing, dissect)});
+    Packet packet = makeOwnPacket(m_sources.wallTime(), peer, isOutgoing);
+    packet.parts = dissectWith(m_sources.security(), isOutgoing, dissect);
+    addPacket(std::move(packet));
 }
 
 void Tap::addStream(io::ExchangeId id, Stream stream) {
@@ -154,8 +160,8 @@ void Tap::flush(Stream& stream) {
     if (!m_queue.admit(m_sources.now())) {
         return;
     }
-    Packet packet{
-        .time = stream.since, .isOutgoing = stream.isOutgoing, .isTcp = true, .peer = stream.peer};
+    Packet packet = makeOwnPacket(stream.since, stream.peer, stream.isOutgoing);
+    packet.isTcp = true;
     if (bytes.empty()) {
         packet.parts.push_back({.size = size});
     } else {
@@ -182,7 +188,7 @@ base::Bytes Tap::takePending(Stream& stream) {
 
 void Tap::addPacket(Packet packet) {
     packet.isMeasurement =
-        m_sources.involvesPoller(packet.peer, packet.isTcp) && !isDirectMessage(packet);
+        m_sources.involvesPoller(packet.peer(), packet.isTcp) && !isDirectMessage(packet);
     m_queue.add(std::move(packet));
 }
 

@@ -90,6 +90,9 @@ std::size_t estimateSize(const EventRecord& record) {
     if (const auto* update = std::get_if<RecipientsUpdated>(&record.event)) {
         return update->nodes.size() * sizeof(RecipientResult);
     }
+    if (const auto* update = std::get_if<SpreadUpdated>(&record.event)) {
+        return estimateSize(*update->spread);
+    }
     if (const auto* local = std::get_if<LocalNodeSample>(&record.event)) {
         return local->queue.size() * sizeof(QueuedBroadcast);
     }

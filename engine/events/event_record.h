@@ -18,6 +18,7 @@
 #include "engine/events/connection_state.h"
 #include "engine/events/local_node_sample.h"
 #include "engine/events/recipients.h"
+#include "engine/events/spread.h"
 #include "engine/poller/event.h"
 #include "engine/swim/counters.h"
 #include "engine/swim/event.h"
@@ -151,7 +152,7 @@ using SessionEvent =
                  MemberListing, SessionEnded, poller::PollerEvent, StatusUpdated, diagnosis::Change,
                  diagnosis::SuspectedNode, EndpointDiagnosed, PollerMetrics, ConnectionState,
                  PollingState, MessageSent, diagnosis::FindingEvent, RecipientsUpdated,
-                 CopyReceived, LocalNodeSample>;
+                 CopyReceived, LocalNodeSample, SpreadUpdated>;
 
 /// An event with its timestamp and the ID of the node that it comes from. Thousands may be queued,
 /// so large, rare payloads are stored out of line (base::Shared).

@@ -7236,6 +7236,16 @@
             <translation>无法通过 {0} 加入：该节点已停止或离开</translation>
         </message>
         <message>
+            <source>Sent to {0}</source>
+            <translation>已发送至 {0}</translation>
+        </message>
+        <message numerus="yes">
+            <source>Sent to {0} of {1} nodes</source>
+            <translation>
+                <numerusform>已发送至 {1} 个节点中的 {0} 个</numerusform>
+            </translation>
+        </message>
+        <message>
             <source>all of {0}</source>
             <translation>{0} 的全部节点</translation>
         </message>

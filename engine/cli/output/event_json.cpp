@@ -313,6 +313,7 @@ public:
     std::string operator()(const events::PollerMetrics&) { return {}; }
     std::string operator()(const events::PollingState&) { return {}; }
     std::string operator()(const events::LocalNodeSample&) { return {}; }
+    std::string operator()(const events::SpreadUpdated&) { return {}; }
 
 private:
     JsonLine beginLine(const char* event) { return cli::beginLine(event, m_wall); }

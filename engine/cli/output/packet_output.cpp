@@ -29,8 +29,8 @@ JsonLine fieldJson(const capture::Field& field) {
 std::string packetJson(const capture::Packet& packet, std::string_view productId) {
     return beginLine("packet", packet.time)
         .add("number", packet.number)
-        .add("direction", packet.isOutgoing ? "out" : "in")
-        .add("peer", packet.peer.toString())
+        .add("direction", packet.isOutgoing() ? "out" : "in")
+        .add("peer", packet.peer().toString())
         .add("transport", packet.isTcp ? "tcp" : "udp")
         .add("bytes", packet.size())
         .add("measurement", packet.isMeasurement)
@@ -41,8 +41,8 @@ std::string packetJson(const capture::Packet& packet, std::string_view productId
 
 std::string packetText(const capture::Packet& packet) {
     return base::formatTime(packet.time, base::TimeStyle::Millisecond) + " packet     " +
-           (packet.isTcp ? "TCP" : "UDP") + (packet.isOutgoing ? " to   " : " from ") +
-           packet.peer.toString() + " " + base::formatSize(packet.size()).english() + ": " +
+           (packet.isTcp ? "TCP" : "UDP") + (packet.isOutgoing() ? " to   " : " from ") +
+           packet.peer().toString() + " " + base::formatSize(packet.size()).english() + ": " +
            base::printable(capture::summarize(packet).text.english()) +
            (packet.isMeasurement ? " [measurement]\n" : "\n");
 }

@@ -535,14 +535,13 @@ void map(Mapper& mapper, pb::CaptureRequest& pb, CaptureRequest& value) {
 
 /// Makes both lists equally long, and calls `mapElement` for each pair of elements.
 template <typename Stored, typename Element, typename MapElement>
-void mapEach(Mapper& mapper, Repeated<Stored>& pb, std::vector<Element>& list,
-             MapElement mapElement) {
+void mapEach(Mapper& mapper, Stored& pb, std::vector<Element>& list, MapElement mapElement) {
     if (mapper.isDecoding) {
         list.resize(static_cast<std::size_t>(pb.size()));
     }
     int index = 0;
     for (Element& element : list) {
-        Stored& stored = mapper.isDecoding ? pb[index] : *pb.Add();
+        auto& stored = mapper.isDecoding ? pb[index] : *pb.Add();
         mapElement(mapper, stored, element);
         ++index;
     }
@@ -559,10 +558,15 @@ void mapPart(Mapper& mapper, pb::PacketPart& pb, capture::Part& value) {
 
 void mapPacket(Mapper& mapper, pb::Packet& pb, capture::Packet& value) {
     MAP_FIELD(time, time);
-    MAP_FIELD(is_outgoing, isOutgoing);
     MAP_FIELD(is_tcp, isTcp);
     MAP_FIELD(is_measurement, isMeasurement);
-    MAP_NESTED(peer, peer);
+    MAP_NESTED(from, from);
+    MAP_NESTED(to, to);
+    const auto mapId = [](Mapper& inner, std::uint64_t& stored, std::uint64_t& id) {
+        stored = convert(inner, stored, id);
+    };
+    mapEach(mapper, *pb.mutable_sent_groups(), value.sentGroups, mapId);
+    mapEach(mapper, *pb.mutable_copy_groups(), value.copyGroups, mapId);
     mapEach(mapper, *pb.mutable_parts(), value.parts, mapPart);
     mapper.require(value.memoryUsage() <= capture::kMaxQueuedBytes);
 }

@@ -100,9 +100,9 @@ bool MessageMatcher::matchesRoute(const capture::Packet& packet,
         return true;
     }
     if (!m_isOutgoing) {
-        return !packet.isOutgoing;
+        return !packet.isOutgoing();
     }
-    return packet.isOutgoing && (!peer || m_content.nodes.contains(*peer));
+    return packet.isOutgoing() && (!peer || m_content.nodes.contains(*peer));
 }
 
 bool MessageMatcher::matchesPlainMessage(base::BytesView bytes) const {

@@ -29,7 +29,7 @@ constexpr std::size_t kMaxSearchDecodedBytes = 4096;
 constexpr std::size_t kMaxCounterpartDistance = 10'000;
 
 QString directionName(const capture::Packet& packet) {
-    return packet.isOutgoing ? QStringLiteral("out") : QStringLiteral("in");
+    return packet.isOutgoing() ? QStringLiteral("out") : QStringLiteral("in");
 }
 
 QString transportName(const capture::Packet& packet) {
@@ -37,7 +37,7 @@ QString transportName(const capture::Packet& packet) {
 }
 
 QString peerAddress(const capture::Packet& packet) {
-    return QString::fromStdString(packet.peer.toString());
+    return QString::fromStdString(packet.peer().toString());
 }
 
 QStringList toStringList(const std::vector<std::string_view>& names) {
@@ -84,7 +84,8 @@ QString formatPacketCell(const LoggedPacket& logged, int column, std::string_vie
             return TextFormat::timeOfDay(packet.time,
                                          /*withMilliseconds=*/true);
         case PacketLogModel::Direction:
-            return packet.isOutgoing ? PacketLogModel::tr("Sent") : PacketLogModel::tr("Received");
+            return packet.isOutgoing() ? PacketLogModel::tr("Sent")
+                                       : PacketLogModel::tr("Received");
         case PacketLogModel::Peer:
             return logged.peerName ? logged.peerName->escaped() : peerAddress(packet);
         case PacketLogModel::Transport:
@@ -152,7 +153,7 @@ bool matchesPacket(const LoggedPacket& logged, const FilterTerm& term) {
             return term.matchesText(directionName(packet));
         case PacketLogModel::Peer:
             return term.matchesAny({escapeOrEmpty(logged.peerName), peerAddress(packet),
-                                    QString::fromStdString(packet.peer.ip.toString())});
+                                    QString::fromStdString(packet.peer().ip.toString())});
         case PacketLogModel::Transport:
             return term.matchesText(transportName(packet));
         case PacketLogModel::Bytes:
@@ -231,13 +232,13 @@ const LoggedPacket* PacketLogModel::findCounterpart(int row) const {
     if (!logged.summary.probe) {
         return nullptr;
     }
-    const bool isPing = logged.summary.probe->isOwnPing == logged.packet.isOutgoing;
+    const bool isPing = !logged.summary.isReply;
     return m_log.findNearest(
         row, /*isForward=*/isPing, kMaxCounterpartDistance, [&](const LoggedPacket& other) {
             const bool isSameSocket = other.packet.isTcp == logged.packet.isTcp &&
                                       other.packet.isMeasurement == logged.packet.isMeasurement;
             return isSameSocket && other.summary.probe == logged.summary.probe &&
-                   other.packet.isOutgoing != logged.packet.isOutgoing;
+                   other.summary.isReply == isPing;
         });
 }
 
@@ -299,7 +300,7 @@ void PacketLogModel::preview(std::vector<capture::Packet> packets,
 }
 
 LoggedPacket PacketLogModel::makeRow(capture::Packet packet) {
-    std::optional<NodeName> name = m_peerNames.find(packet.peer);
+    std::optional<NodeName> name = m_peerNames.find(packet.peer());
     capture::PacketSummary summary = capture::summarize(packet);
     return {std::move(packet), std::move(summary), std::move(name)};
 }

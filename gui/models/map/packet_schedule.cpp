@@ -57,11 +57,11 @@ std::optional<MapPacket> MapPacket::fromCapture(const LoggedPacket& logged) {
     MapPacket packet{.peer = *logged.peerName,
                      .label = nameMapPacket(logged),
                      .kind = logged.summary.kind,
-                     .isOutgoing = logged.packet.isOutgoing,
+                     .isOutgoing = logged.packet.isOutgoing(),
                      .isMeasurement = logged.packet.isMeasurement};
     if (const std::optional<capture::ProbeId>& probe = logged.summary.probe) {
         packet.exchange = probe->seqNo;
-        packet.isReply = probe->isOwnPing != packet.isOutgoing;
+        packet.isReply = logged.summary.isReply;
     } else if (logged.packet.isTcp) {
         // Swimscope has dialed, because the source port of a peer's connection identifies no node.
         packet.exchange = 0;

@@ -196,9 +196,10 @@ TEST(Dissector, MessagesShareTheLimitsOfTheTree) {
 
 TEST(Dissector, PingAndAckHaveTheSameProbeId) {
     Packet ping = dissect(wire::encoded(wire::Ping{7, "n1", {}, 0, {}}), {});
-    const Packet ack = dissect(wire::encoded(wire::Ack{7, {}}), {});
+    Packet ack = dissect(wire::encoded(wire::Ack{7, {}}), {});
+    ping.from = ack.from = *base::Endpoint::parse("10.0.0.1:7946");
     EXPECT_NE(summarize(ping).probe, summarize(ack).probe) << "both were received";
-    ping.isOutgoing = true;
+    std::swap(ping.from, ping.to);
     EXPECT_EQ(summarize(ping).probe, summarize(ack).probe);
 }
 
