@@ -20,6 +20,7 @@ dependencies:
   - cli11
   - libboost-headers
   - libedit
+  - libpcap
   - libprotobuf
   - libsqlite
   - nlohmann_json

@@ -18,7 +18,7 @@ cli_build_packages=(
     g++ cmake ninja-build ccache pkgconf
     libasio-dev libc-ares-dev libprotobuf-dev protobuf-compiler libsnappy-dev libssl-dev zlib1g-dev
     libcli11-dev libspdlog-dev libsqlite3-dev libzstd-dev libboost-dev libtomlplusplus-dev
-    nlohmann-json3-dev
+    nlohmann-json3-dev libpcap-dev
 )
 build_packages=(
     "${cli_build_packages[@]}"

@@ -18,6 +18,7 @@ add_custom_target(unit_tests)
 # realtime_labels checks that the list is complete.
 set(realtime_suites
   base.TextFile
+  capture.PcapFifo capture.PcapPipe
   cli.AsyncStream cli.AsyncStreamTo cli.NodeProgram cli.PollProgram cli.TextStyle cli.WriteText
   library.Cluster
   net.DriverTest net.Loop net.PortHolder net.ResolverTest net.SocketsTest net.TcpChannelTest

@@ -58,6 +58,8 @@ function(find_archives)
   # pkg-config reports -l:libname.a as ":libname.a".
   list(TRANSFORM names REPLACE "^:lib(.+)\\.a$" "\\1")
   list(REMOVE_DUPLICATES names)
+  # Only the D-Bus capture of libpcap needs these, and no_shared_libraries.cpp replaces it.
+  list(REMOVE_ITEM names dbus-1 systemd)
   foreach(name ${names})
     unset(archive)
     find_library(archive lib${name}.a HINTS ${CMAKE_CXX_IMPLICIT_LINK_DIRECTORIES} NO_CACHE)

@@ -48,4 +48,27 @@ int __wrap_getservbyport_r(int, const char*, servent*, char*, std::size_t, serve
     return ENOENT;
 }
 
+int __wrap_getnetbyname_r(const char*, netent*, char*, std::size_t, netent** found, int*) {
+    *found = nullptr;
+    return ENOENT;
+}
+
+int __wrap_getprotobyname_r(const char*, protoent*, char*, std::size_t, protoent** found) {
+    *found = nullptr;
+    return ENOENT;
+}
+
+// libpcap can capture live from D-Bus, which needs libsystemd. Debian 12 has only a shared version
+// of that library. Swimscope only reads files, so these entry points report that no such device
+// exists.
+
+void* __wrap_dbus_create(const char*, char*, int* isDbusDevice) {
+    *isDbusDevice = 0;
+    return nullptr;
+}
+
+int __wrap_dbus_findalldevs(void*, char*) {
+    return 0;
+}
+
 }  // extern "C"

@@ -5088,6 +5088,30 @@
             <translation>无法访问 {0}：文件已被其他程序锁定</translation>
         </message>
         <message>
+            <source>the input is a terminal instead of a file or pipe</source>
+            <translation>输入是终端，而不是文件或管道</translation>
+        </message>
+        <message>
+            <source>the input is empty</source>
+            <translation>输入为空</translation>
+        </message>
+        <message>
+            <source>the input has no valid pcap or pcapng header ({0})</source>
+            <translation>输入没有有效的 pcap 或 pcapng 文件头（{0}）</translation>
+        </message>
+        <message>
+            <source>the link type {0} is not supported</source>
+            <translation>不支持链路类型 {0}</translation>
+        </message>
+        <message>
+            <source>the input ends in the middle of frame {0}</source>
+            <translation>输入在第 {0} 帧的中间结束</translation>
+        </message>
+        <message>
+            <source>frame {0} is damaged or unsupported ({1})</source>
+            <translation>第 {0} 帧已损坏或不受支持（{1}）</translation>
+        </message>
+        <message>
             <source>Cannot read {0}: the file is damaged</source>
             <translation>无法读取 {0}：文件已损坏</translation>
         </message>

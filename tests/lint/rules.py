@@ -79,6 +79,7 @@ LIBRARIES = {
     r"(zlib|zconf)\.h": {"wire"},
     r"google/protobuf/|.*\.pb\.h$": {"app_protocols", "products", "recording", "session"},
     r"(sqlite3|zstd)\.h": {"recording"},
+    r"pcap/": {"capture"},
     r"histedit\.h": {"cli"},
     r"CLI/": {"options", "cli"},
     r"(spdlog|fmt)/": {"logging"},

@@ -1,0 +1,196 @@
+#include "engine/capture/pcap/pcap_reader.h"
+
+#include <algorithm>
+#include <cstdio>
+#include <filesystem>
+#include <fstream>
+#include <memory>
+#include <string_view>
+
+#include <pcap/pcap.h>
+
+#include "engine/capture/pcap/duplicate_filter.h"
+#include "engine/capture/pcap/fragment_reassembler.h"
+#include "engine/capture/pcap/tcp_reassembler.h"
+#include "engine/platform/input_file.h"
+
+namespace swimscope::capture {
+
+namespace {
+
+constexpr std::uint64_t kFramesPerProgress = 1000;
+
+std::optional<LinkType> findLinkType(int dataLinkType) {
+    switch (dataLinkType) {
+        case DLT_EN10MB:
+            return LinkType::Ethernet;
+        case DLT_NULL:
+        case DLT_LOOP:
+            return LinkType::Loopback;
+        case DLT_RAW:
+        case DLT_IPV4:
+        case DLT_IPV6:
+            return LinkType::RawIp;
+        case DLT_LINUX_SLL:
+            return LinkType::CookedV1;
+        case DLT_LINUX_SLL2:
+            return LinkType::CookedV2;
+        default:
+            return std::nullopt;
+    }
+}
+
+CapturedFrame makeCapturedFrame(const pcap_pkthdr& header, const std::uint8_t* bytes) {
+    constexpr std::int64_t kYear2200 = 7'258'118'400;
+    const std::chrono::seconds seconds(std::clamp<std::int64_t>(header.ts.tv_sec, 0, kYear2200));
+    // With PCAP_TSTAMP_PRECISION_NANO, tv_usec counts nanoseconds.
+    const base::Duration fraction(std::clamp<std::int64_t>(header.ts.tv_usec, 0, 999'999'999));
+    return {.time = base::WallTime(seconds + fraction),
+            .bytes = {bytes, header.caplen},
+            .missingBytes = header.len - std::min(header.len, header.caplen)};
+}
+
+class PcapReader {
+public:
+    PcapReader(const std::string& path, PayloadSink& sink)
+        : m_sink(sink),
+          m_input(path, [this] { return reportProgress(/*isWaiting=*/true); }),
+          m_connections(sink) {}
+
+    base::Status read() {
+        const base::Status result = readFile();
+        // To libpcap, a stop and a read error are a premature end of the file.
+        const bool wasStopped = m_isStopped;
+        m_connections.finishAll();
+        reportProgress(/*isWaiting=*/false);
+        if (m_input.error()) {
+            return base::Error{base::verbatim(m_input.error().message())};
+        }
+        return wasStopped ? base::Status() : result;
+    }
+
+private:
+    base::Status readFile() {
+        if (m_input.isTerminal()) {
+            return base::Error{base::phrase("the input is a terminal instead of a file or pipe")};
+        }
+        std::FILE* const stream = m_input.openStream();
+        if (!stream) {
+            return base::Error{base::verbatim(m_input.error().message())};
+        }
+        char reason[PCAP_ERRBUF_SIZE] = "";
+        const std::unique_ptr<pcap_t, void (*)(pcap_t*)> file(
+            pcap_fopen_offline_with_tstamp_precision(stream, PCAP_TSTAMP_PRECISION_NANO, reason),
+            pcap_close);
+        if (file) {
+            return readFrames(file.get());
+        }
+        // libpcap owns the stream only after a success.
+        std::fclose(stream);
+        if (m_input.bytesRead() == 0) {
+            return base::Error{base::phrase("the input is empty")};
+        }
+        return base::Error{base::phrase("the input has no valid pcap or pcapng header ({0})",
+                                        std::string(reason))};
+    }
+
+    base::Status readFrames(pcap_t* file) {
+        const std::optional<LinkType> linkType = findLinkType(pcap_datalink(file));
+        if (!linkType) {
+            const std::string name = pcap_datalink_val_to_description_or_dlt(pcap_datalink(file));
+            return base::Error{base::phrase("the link type {0} is not supported", name)};
+        }
+        while (!m_isStopped) {
+            pcap_pkthdr* header = nullptr;
+            const std::uint8_t* bytes = nullptr;
+            const int result = pcap_next_ex(file, &header, &bytes);
+            if (result == PCAP_ERROR_BREAK) {
+                break;
+            }
+            if (result != 1) {
+                return base::Error{describeDamage(file)};
+            }
+            handleFrame(*linkType, makeCapturedFrame(*header, bytes));
+            ++m_frameCount;
+            if (m_frameCount % kFramesPerProgress == 0) {
+                reportProgress(/*isWaiting=*/false);
+            }
+        }
+        return {};
+    }
+
+    base::Phrase describeDamage(pcap_t* file) const {
+        if (std::feof(pcap_file(file)) != 0) {
+            return base::phrase("the input ends in the middle of frame {0}", m_frameCount + 1);
+        }
+        return base::phrase("frame {0} is damaged or unsupported ({1})", m_frameCount + 1,
+                            std::string(pcap_geterr(file)));
+    }
+
+    void handleFrame(LinkType linkType, const CapturedFrame& frame) {
+        m_connections.finishIdle(frame.time);
+        std::optional<IpPacket> packet = parseIpPacket(linkType, frame);
+        if (packet && packet->isFragment()) {
+            packet = m_fragments.add(*packet);
+        }
+        if (!packet) {
+            return;
+        }
+        if (const std::optional<TransportPayload> udp = parseUdp(*packet)) {
+            const bool isCooked = linkType == LinkType::CookedV1 || linkType == LinkType::CookedV2;
+            if (!isCooked || m_duplicates.admit(*packet, *udp)) {
+                m_sink.handlePayload(*udp);
+            }
+        } else if (const std::optional<TcpSegment> segment = parseTcp(*packet)) {
+            m_connections.add(*segment);
+        }
+    }
+
+    /// Returns false once the sink has requested a stop.
+    bool reportProgress(bool isWaiting) {
+        ReadProgress progress{.frameCount = m_frameCount, .isWaiting = isWaiting};
+        if (const std::optional<std::uint64_t> size = m_input.size()) {
+            // A file can grow while it is read.
+            const std::uint64_t position = m_input.bytesRead();
+            progress.fraction = position < *size ? static_cast<double>(position) / *size : 1.0;
+        }
+        if (!m_sink.handleProgress(progress)) {
+            m_isStopped = true;
+        }
+        return !m_isStopped;
+    }
+
+    PayloadSink& m_sink;
+    platform::InputFile m_input;
+    FragmentReassembler m_fragments;
+    DuplicateFilter m_duplicates;
+    TcpReassembler m_connections;
+    std::uint64_t m_frameCount = 0;
+    bool m_isStopped = false;
+};
+
+}  // namespace
+
+bool isCaptureFile(const std::string& path) {
+    // pcap with microseconds, pcap with nanoseconds, and pcapng. Each has two byte orders.
+    constexpr std::string_view kMagicNumbers[] = {"\xa1\xb2\xc3\xd4", "\xa1\xb2\x3c\x4d",
+                                                  "\n\r\r\n"};
+    std::error_code ignored;
+    if (path == "-" || std::filesystem::is_fifo(path, ignored)) {
+        return true;
+    }
+    if (!std::filesystem::is_regular_file(path, ignored)) {
+        return false;
+    }
+    std::string start(4, '\0');
+    std::ifstream(path, std::ios::binary).read(start.data(), std::ssize(start));
+    const std::string reversed(start.rbegin(), start.rend());
+    return std::ranges::any_of(
+        kMagicNumbers, [&](std::string_view magic) { return magic == start || magic == reversed; });
+}
+
+base::Status readPcap(const std::string& path, PayloadSink& sink) {
+    return PcapReader(path, sink).read();
+}
+
+}  // namespace swimscope::capture
