@@ -58,7 +58,8 @@ int runServeSubcommand(Arguments arguments) {
 }
 
 int runReplaySubcommand(Arguments arguments) {
-    return run(cli::parseReplayOptions(std::move(arguments)), cli::runReplay);
+    return run(cli::parseReplayOptions(std::move(arguments), readEnvironmentKeys()),
+               cli::runReplay);
 }
 
 int runReportSubcommand(Arguments arguments) {

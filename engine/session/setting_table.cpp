@@ -35,6 +35,7 @@ constexpr unsigned kNode = toBit(SettingRoute::Node);
 constexpr unsigned kPoll = toBit(SettingRoute::Poll);
 constexpr unsigned kStatus = toBit(SettingRoute::Status);
 constexpr unsigned kSend = toBit(SettingRoute::Send);
+constexpr unsigned kReplay = toBit(SettingRoute::Replay);
 constexpr unsigned kGui = toBit(SettingRoute::Gui);
 constexpr unsigned kService = toBit(SettingRoute::Service);
 constexpr unsigned kProfile = toBit(SettingRoute::Profile);
@@ -519,12 +520,12 @@ std::vector<Setting> makeRows() {
         {"mode", bindField(&S::mode, modes), kProfile | kRemote, kEngines},
         {"tcp_only", bindTcpOnly(), kStatus | kGui | kService, kEngines, "",
          "Observe over TCP only and do not measure RTT"},
-        {"keys", bindKeys(), kCli | kGui | kRemote, kEngines, "KEY",
+        {"keys", bindKeys(), kCli | kReplay | kGui | kRemote, kEngines, "KEY",
          "Use this gossip key (base64 or hex); repeatable, primary key first", "--key"},
-        {"key_file", bindKeyFile(), kCli | kGui | kService, kEngines, "FILE",
+        {"key_file", bindKeyFile(), kCli | kReplay | kGui | kService, kEngines, "FILE",
          "Read gossip keys from a file: one per line, a Serf or Consul keyring, or a "
          "configuration file"},
-        {"label", bindField(&S::label, text), kEveryRoute, kEngines, "TEXT",
+        {"label", bindField(&S::label, text), kEveryRoute | kReplay, kEngines, "TEXT",
          "Set the cluster label (default: none)"},
         {"app", bindField(&S::app, applications), kEveryRoute, kEngines,
          products::all().formatApplications(),

@@ -21,6 +21,7 @@ enum class SettingRoute : std::uint8_t {
     Poll,     ///< Options of `members`, `connectivity` and `doctor`.
     Status,   ///< Options of `status`.
     Send,     ///< Options of `send`.
+    Replay,   ///< Options of `replay`.
     Gui,      ///< Options of the GUI.
     Service,  ///< A [[cluster]] table of the service's file.
     Profile,  ///< A profile or a recent connection of the GUI.

@@ -7270,6 +7270,70 @@
             </translation>
         </message>
         <message>
+            <source>no key decrypts the packet</source>
+            <translation>没有密钥能解密该数据包</translation>
+        </message>
+        <message>
+            <source>{0} is suspect in the member list of {1}</source>
+            <translation>在 {1} 的成员表中，{0} 为可疑</translation>
+        </message>
+        <message>
+            <source>{0} is dead in the member list of {1}</source>
+            <translation>在 {1} 的成员表中，{0} 已失效</translation>
+        </message>
+        <message>
+            <source>{0} has left in the member list of {1}</source>
+            <translation>在 {1} 的成员表中，{0} 已离开</translation>
+        </message>
+        <message>
+            <source>The capture has only the traffic of {0}</source>
+            <translation>抓包中只有 {0} 的流量</translation>
+        </message>
+        <message>
+            <source>Some packets of the capture could not be decoded</source>
+            <translation>抓包中的部分数据包无法解码</translation>
+        </message>
+        <message>
+            <source>Cannot read the capture: {0}. Record one with: {1}</source>
+            <translation>无法读取抓包：{0}。请用此命令抓包：{1}</translation>
+        </message>
+        <message>
+            <source>Cannot read the capture after frame {0}: {1}. Record it again, and stop it with Ctrl+C: {2}</source>
+            <translation>无法读取第 {0} 帧之后的抓包：{1}。请重新抓包，并用 Ctrl+C 停止：{2}</translation>
+        </message>
+        <message>
+            <source>The snapshot length has cut packets at {0} bytes, so states and messages are missing. Record whole packets with: {1}</source>
+            <translation>快照长度将数据包截断为 {0} 字节，因此缺少状态和消息。请用此命令抓取完整的数据包：{1}</translation>
+        </message>
+        <message>
+            <source>Cannot decrypt some packets, the first from {0}. Add the gossip key of that node (CLI: --key-file).</source>
+            <translation>无法解密部分数据包，第一个来自 {0}。请添加该节点的 gossip 密钥。</translation>
+        </message>
+        <message>
+            <source>No given key decrypts the capture. Check the gossip key.</source>
+            <translation>给定的密钥都无法解密此抓包。请检查 gossip 密钥。</translation>
+        </message>
+        <message>
+            <source>The capture is encrypted. Set the gossip key (CLI: --key-file).</source>
+            <translation>抓包已加密。请设置 gossip 密钥。</translation>
+        </message>
+        <message>
+            <source>The gossip in the capture has no label. Remove the label.</source>
+            <translation>抓包中的 gossip 没有集群标识。请移除集群标识。</translation>
+        </message>
+        <message>
+            <source>The gossip in the capture has the label &quot;{0}&quot;. Set that label or none.</source>
+            <translation>抓包中 gossip 的集群标识为“{0}”。请设置该集群标识或留空。</translation>
+        </message>
+        <message>
+            <source>No gossip was found in the capture. Run this on a host of the cluster: {0}</source>
+            <translation>抓包中未找到 gossip。请在集群的一台主机上运行：{0}</translation>
+        </message>
+        <message>
+            <source>The capture has only the traffic of {0}. Packets between the other hosts are not visible.</source>
+            <translation>抓包中只有 {0} 的流量。其他主机之间的数据包不可见。</translation>
+        </message>
+        <message>
             <source>all of {0}</source>
             <translation>{0} 的全部节点</translation>
         </message>

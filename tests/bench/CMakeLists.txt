@@ -21,6 +21,12 @@ if(SWIMSCOPE_BENCH)
   target_link_libraries(silent PRIVATE swimscope_build_flags swimscope_library)
 endif()
 
+# The input of replay_cost.py.
+if(SWIMSCOPE_BENCH)
+  add_executable(write_capture capture/write_capture.cpp)
+  target_link_libraries(write_capture PRIVATE swimscope_build_flags swimscope_wire)
+endif()
+
 if(SWIMSCOPE_BENCH AND TARGET swimscope_gui_pages)
   add_executable(timeline_bench timeline/timeline_bench.cpp)
   target_link_libraries(timeline_bench PRIVATE swimscope_build_flags swimscope_gui_pages)

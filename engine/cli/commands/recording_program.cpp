@@ -7,6 +7,8 @@
 #include <utility>
 
 #include "engine/base/format.h"
+#include "engine/capture/pcap/pcap_reader.h"
+#include "engine/cli/commands/capture_program.h"
 #include "engine/cli/commands/subcommands.h"
 #include "engine/cli/output/event_text.h"
 #include "engine/cli/output/replay_printer.h"
@@ -26,10 +28,8 @@ constexpr const char* kRecordingFooter =
     "from the start (+90s) or the end (-5m) of the recording. A time without a zone is local.\n"
     "\nExit status: 0 success, 1 error, 2 invalid arguments.";
 
-void addRecordingFile(CLI::App& app, std::string& file) {
-    app.add_option("recording", file, "Read this recording or history database")
-        ->type_name("FILE")
-        ->required();
+void addRecordingFile(CLI::App& app, std::string& file, const std::string& help) {
+    app.add_option("recording", file, help)->type_name("FILE")->required();
     app.footer(kRecordingFooter);
 }
 
@@ -201,18 +201,45 @@ int runOnRecording(const std::string& file, const Stdio& stdio, Work work) {
 
 }  // namespace
 
-options::Parsed<ReplayOptions> parseReplayOptions(options::Arguments arguments) {
+options::Parsed<ReplayOptions> parseReplayOptions(options::Arguments arguments,
+                                                  const options::EnvironmentKeys& keys) {
     CLI::App app(kReplay.description, kReplay.programName());
     ReplayOptions options;
-    addRecordingFile(app, options.file);
+    addRecordingFile(app, options.file,
+                     "Read this recording, history database, pcap or pcapng file; - reads a "
+                     "capture from standard input");
     addTime(app, "--at", options.at,
             "Print the status at this time (default: print all findings and changes)");
-    options::addShowAll(app, options.showAll);
+    app.add_flag("--all", options.showAll,
+                 "List every node, finding and evidence line; for a capture, each transmission of "
+                 "a message");
     options::addJson(app, options.json);
-    return options::parse(app, std::move(arguments), options, [] {});
+    app.add_flag("--packets", options.printsPackets,
+                 "Print each packet of a capture; with --json, also its layers and fields");
+    options::GivenSettings given{session::SettingRoute::Replay, keys};
+    options::addSettingOptions(app, given);
+    return options::parse(app, std::move(arguments), options, [&] {
+        if (!capture::isCaptureFile(options.file)) {
+            std::error_code ignored;
+            if (options.printsPackets && std::filesystem::exists(options.file, ignored)) {
+                options::reject("Invalid --packets: expected a pcap or pcapng file");
+            }
+            return;
+        }
+        if (options.at) {
+            options::reject("Invalid --at: expected a recording, not a packet capture");
+        }
+        session::LiveSettings settings;
+        options::rejectIfFailed(given.applyTo(settings));
+        options.keys = settings.keys;
+        options.label = settings.label;
+    });
 }
 
 int runReplay(const ReplayOptions& options, const Stdio& stdio) {
+    if (capture::isCaptureFile(options.file)) {
+        return replayCapture(options, stdio);
+    }
     return runOnRecording(options.file, stdio, [&](const auto& source, OutputWriter& output) {
         return options.at ? printStatusAt(source, options, stdio, output)
                           : printWholeRecording(source, options, output);
@@ -222,7 +249,7 @@ int runReplay(const ReplayOptions& options, const Stdio& stdio) {
 options::Parsed<ReportOptions> parseReportOptions(options::Arguments arguments) {
     CLI::App app(kReport.description, kReport.programName());
     ReportOptions options;
-    addRecordingFile(app, options.file);
+    addRecordingFile(app, options.file, "Read this recording or history database");
     addTime(app, "--from", options.from,
             "Start at this time (default: the start of the recording)");
     addTime(app, "--until", options.until, "End at this time (default: the end of the recording)");

@@ -2,7 +2,9 @@
 
 #include <optional>
 #include <string>
+#include <vector>
 
+#include "engine/base/bytes.h"
 #include "engine/cli/commands/time_argument.h"
 #include "engine/cli/terminal/write_text.h"
 #include "engine/options/parsed.h"
@@ -15,6 +17,10 @@ struct ReplayOptions {
     std::optional<TimeArgument> at;
     bool json = false;
     bool showAll = false;
+    /// These apply only to a packet capture.
+    bool printsPackets = false;
+    std::vector<base::Bytes> keys;
+    std::string label;
 };
 
 struct ReportOptions {
@@ -26,8 +32,9 @@ struct ReportOptions {
 };
 
 /// Parses the arguments that follow "replay".
-options::Parsed<ReplayOptions> parseReplayOptions(options::Arguments arguments);
-/// Prints what `status --watch` printed, or the status at one time.
+options::Parsed<ReplayOptions> parseReplayOptions(options::Arguments arguments,
+                                                  const options::EnvironmentKeys& keys = {});
+/// Prints what `status --watch` printed, or the status at one time. See also replayCapture().
 int runReplay(const ReplayOptions& options, const Stdio& stdio);
 
 /// Parses the arguments that follow "report".

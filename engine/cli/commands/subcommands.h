@@ -25,7 +25,8 @@ inline constexpr Subcommand kJoin{"join", "Join a cluster as a node and read con
 inline constexpr Subcommand kSend{"send", "Send a message to nodes without joining."};
 inline constexpr Subcommand kServe{"serve",
                                    "Monitor clusters unattended and serve Prometheus metrics."};
-inline constexpr Subcommand kReplay{"replay", "Print the findings and changes in a recording."};
+inline constexpr Subcommand kReplay{"replay",
+                                    "Print the events in a recording or a packet capture."};
 inline constexpr Subcommand kReport{"report", "Write an HTML incident report from a recording."};
 inline constexpr Subcommand kSimulate{"simulate", "Simulate a cluster in virtual time."};
 inline constexpr Subcommand kStream{"stream", "Run the engine for a session that uses --via."};

@@ -27,11 +27,15 @@ JsonLine fieldJson(const capture::Field& field) {
 }
 
 std::string packetJson(const capture::Packet& packet, std::string_view productId) {
-    return beginLine("packet", packet.time)
-        .add("number", packet.number)
-        .add("direction", packet.isOutgoing() ? "out" : "in")
-        .add("peer", packet.peer().toString())
-        .add("transport", packet.isTcp ? "tcp" : "udp")
+    JsonLine json = beginLine("packet", packet.time);
+    json.add("number", packet.number);
+    if (packet.isBetweenPeers()) {
+        json.add("from", packet.from.toString()).add("to", packet.to.toString());
+    } else {
+        json.add("direction", packet.isOutgoing() ? "out" : "in")
+            .add("peer", packet.peer().toString());
+    }
+    return json.add("transport", packet.isTcp ? "tcp" : "udp")
         .add("bytes", packet.size())
         .add("measurement", packet.isMeasurement)
         .add("text", capture::summarize(packet).text.english())
@@ -39,21 +43,32 @@ std::string packetJson(const capture::Packet& packet, std::string_view productId
         .finish();
 }
 
+std::string formatPacketRoute(const capture::Packet& packet) {
+    if (packet.isBetweenPeers()) {
+        return "from " + packet.from.toString() + " to " + packet.to.toString();
+    }
+    return (packet.isOutgoing() ? "to   " : "from ") + packet.peer().toString();
+}
+
 std::string packetText(const capture::Packet& packet) {
     return base::formatTime(packet.time, base::TimeStyle::Millisecond) + " packet     " +
-           (packet.isTcp ? "TCP" : "UDP") + (packet.isOutgoing() ? " to   " : " from ") +
-           packet.peer().toString() + " " + base::formatSize(packet.size()).english() + ": " +
+           (packet.isTcp ? "TCP " : "UDP ") + formatPacketRoute(packet) + " " +
+           base::formatSize(packet.size()).english() + ": " +
            base::printable(capture::summarize(packet).text.english()) +
            (packet.isMeasurement ? " [measurement]\n" : "\n");
 }
 
 }  // namespace
 
+std::string formatPacket(const capture::Packet& packet, bool isJson, std::string_view productId) {
+    return isJson ? packetJson(packet, productId) : packetText(packet);
+}
+
 std::string formatPackets(const capture::PacketBatch& batch, bool isJson,
                           std::string_view productId, base::WallTime now) {
     std::string text;
     for (const capture::Packet& packet : batch.packets) {
-        text += isJson ? packetJson(packet, productId) : packetText(packet);
+        text += formatPacket(packet, isJson, productId);
     }
     if (batch.dropped == 0) {
         return text;

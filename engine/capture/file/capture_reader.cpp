@@ -1,0 +1,304 @@
+#include "engine/capture/file/capture_reader.h"
+
+#include <algorithm>
+#include <chrono>
+#include <utility>
+
+#include "engine/capture/file/gossip_decoder.h"
+#include "engine/capture/file/limits.h"
+#include "engine/capture/file/overheard_members.h"
+#include "engine/capture/spread_tracker.h"
+#include "engine/products/products.h"
+
+namespace swimscope::capture {
+
+namespace {
+
+/// The first packets of any capture can have one host in common, such as a seed.
+constexpr std::uint64_t kMinPacketsForOneHost = 40;
+
+/// Converts the times of packets to instants that never decrease. TCP messages are complete
+/// slightly out of order, and the clock of the capturing host can jump.
+class CaptureClock {
+public:
+    base::Instant advance(base::WallTime time) {
+        constexpr base::Duration kJump = std::chrono::minutes(1);
+        const base::Duration distance = std::chrono::abs(time - m_latest);
+        if (time > m_latest || distance > kJump) {
+            m_now += std::min(distance, kJump);
+            m_latest = time;
+        }
+        return m_now;
+    }
+
+private:
+    base::WallTime m_latest{};
+    base::Instant m_now{};
+};
+
+}  // namespace
+
+class CaptureReader::Impl {
+public:
+    explicit Impl(StepHandler handleStep)
+        : m_handleStep(std::move(handleStep)),
+          m_spreads(m_copies, {std::bind_front(&OverheardMembers::findName, &m_members),
+                               std::bind_front(&OverheardMembers::listLiveNodes, &m_members),
+                               [this]() -> const diagnosis::Product& {
+                                   return products::all().find(m_members.productId());
+                               }}) {}
+
+    void setSecurity(wire::Security security);
+    void handlePayload(const TransportPayload& payload);
+    bool handleProgress(const ReadProgress& progress);
+    void finish(const base::Status& result);
+
+private:
+    void recordCutPayload(const TransportPayload& payload);
+    void addGossip(Packet& packet, TransportPayload::Kind kind);
+    void addSpread(events::Spread spread);
+    void addEvent(base::WallTime time, events::SessionEvent event);
+    void deliverStep();
+    std::optional<std::string> findOnlyHost() const;
+    std::optional<CaptureNotice> makeNotice() const;
+
+    const StepHandler m_handleStep;
+    GossipDecoder m_decoder;
+    OverheardMembers m_members;
+    CopyDetector m_copies;
+    SpreadTracker m_spreads;
+    CaptureClock m_clock;
+
+    CaptureStep m_step;
+    std::size_t m_stepBytes = 0;
+    CaptureSummary m_summary;
+    std::uint64_t m_lastNumber = 0;
+    bool m_isStopped = false;
+
+    // The facts for the notice.
+    base::Status m_result;
+    std::optional<std::uint32_t> m_cutAt;
+    std::optional<base::Endpoint> m_undecryptedSender;
+    std::optional<std::string> m_otherLabel;
+    /// The hosts that are an end of all gossip between hosts. Unset until there is such gossip.
+    std::optional<std::vector<base::IpAddress>> m_commonHosts;
+};
+
+void CaptureReader::Impl::setSecurity(wire::Security security) {
+    m_decoder.setSecurity(std::move(security));
+    m_undecryptedSender.reset();
+    m_otherLabel.reset();
+}
+
+void CaptureReader::Impl::handlePayload(const TransportPayload& payload) {
+    if (payload.cutAt) {
+        recordCutPayload(payload);
+        return;
+    }
+    GossipDecoder::Result result = m_decoder.decode(payload);
+    switch (result.verdict) {
+        case GossipDecoder::Verdict::Foreign:
+            return;
+        case GossipDecoder::Verdict::OtherLabel:
+            m_otherLabel = m_otherLabel.value_or(result.label);
+            return;
+        case GossipDecoder::Verdict::Undecryptable:
+            m_undecryptedSender = m_undecryptedSender.value_or(payload.from);
+            break;
+        case GossipDecoder::Verdict::Rejected:
+            break;
+        case GossipDecoder::Verdict::Gossip:
+            if (result.isDskit) {
+                m_members.setProductId("dskit");
+            }
+            addGossip(result.packet, payload.kind);
+            break;
+    }
+    result.packet.number = ++m_lastNumber;
+    m_stepBytes += result.packet.memoryUsage();
+    m_step.packets.push_back(std::move(result.packet));
+    if (m_stepBytes >= kMaxStepBytes) {
+        deliverStep();
+    }
+}
+
+void CaptureReader::Impl::recordCutPayload(const TransportPayload& payload) {
+    // The snapshot length can be so short that no gossip address ever becomes known.
+    if (m_summary.packetCount == 0 || m_decoder.isGossipAddress(payload.to) ||
+        m_decoder.isGossipAddress(payload.from)) {
+        m_cutAt = payload.cutAt;
+    }
+}
+
+void CaptureReader::Impl::addGossip(Packet& packet, TransportPayload::Kind kind) {
+    const base::Instant now = m_clock.advance(packet.time);
+    while (std::optional<events::Spread> spread = m_spreads.takeFinished(now)) {
+        addSpread(*std::move(spread));
+    }
+    if (m_summary.packetCount == 0) {
+        m_summary.from = packet.time;
+    }
+    ++m_summary.packetCount;
+    m_summary.until = std::max(m_summary.until, packet.time);
+    if (packet.from.ip != packet.to.ip) {
+        if (!m_commonHosts) {
+            m_commonHosts = {packet.from.ip, packet.to.ip};
+        }
+        std::erase_if(*m_commonHosts, [&packet](const base::IpAddress& host) {
+            return host != packet.from.ip && host != packet.to.ip;
+        });
+    }
+    for (events::SessionEvent& event : m_members.add(packet, kind)) {
+        addEvent(packet.time, std::move(event));
+    }
+    m_spreads.add(now, packet);
+}
+
+void CaptureReader::Impl::addSpread(events::Spread spread) {
+    if (const std::optional<std::string> host = findOnlyHost()) {
+        spread.caveat = base::phrase("The capture has only the traffic of {0}", *host);
+    } else if (m_cutAt || m_undecryptedSender) {
+        spread.caveat = base::phrase("Some packets of the capture could not be decoded");
+    }
+    m_stepBytes += events::estimateSize(spread);
+    const base::WallTime time = spread.time;
+    addEvent(time, events::SpreadUpdated{std::make_shared<events::Spread>(std::move(spread))});
+    if (m_stepBytes >= kMaxStepBytes) {
+        deliverStep();
+    }
+}
+
+void CaptureReader::Impl::addEvent(base::WallTime time, events::SessionEvent event) {
+    m_stepBytes += sizeof(events::EventRecord);
+    m_step.records.push_back({0, toCaptureInstant(time), time, std::move(event)});
+}
+
+bool CaptureReader::Impl::handleProgress(const ReadProgress& progress) {
+    m_summary.frameCount = progress.frameCount;
+    m_summary.fraction = progress.fraction;
+    while (std::optional<events::Spread> spread = m_spreads.takeChanged()) {
+        addSpread(*std::move(spread));
+    }
+    deliverStep();
+    return !m_isStopped;
+}
+
+void CaptureReader::Impl::finish(const base::Status& result) {
+    while (std::optional<events::Spread> spread = m_spreads.takeFinished(base::Instant::max())) {
+        addSpread(*std::move(spread));
+    }
+    m_result = result;
+    m_summary.isFinished = true;
+    deliverStep();
+}
+
+void CaptureReader::Impl::deliverStep() {
+    if (diagnosis::ClusterStatusRef status = m_members.takeStatus(m_summary.until)) {
+        m_step.records.insert(m_step.records.begin(),
+                              events::EventRecord{0, toCaptureInstant(m_summary.until),
+                                                  m_summary.until, events::StatusUpdated{status}});
+    }
+    m_step.openSince = m_spreads.oldestTime();
+    m_step.summary = m_summary;
+    m_step.summary.notice = makeNotice();
+    m_stepBytes = 0;
+    const bool continues = m_handleStep(std::exchange(m_step, {}));
+    if (!continues) {
+        m_isStopped = true;
+    }
+}
+
+std::optional<std::string> CaptureReader::Impl::findOnlyHost() const {
+    if (!m_commonHosts || m_commonHosts->size() != 1) {
+        return std::nullopt;
+    }
+    return m_commonHosts->front().toString();
+}
+
+std::optional<CaptureNotice> CaptureReader::Impl::makeNotice() const {
+    using base::phrase;
+    using Notice = CaptureNotice;
+    // A filter for the port would drop IP fragments, and the nodes can have different ports.
+    const std::string command = "tcpdump -i any -s 0 -w gossip.pcap";
+    const bool hasGossip = m_summary.packetCount > 0;
+    if (!m_result) {
+        return Notice{Notice::Kind::Unreadable,
+                      m_summary.frameCount == 0
+                          ? phrase("Cannot read the capture: {0}. Record one with: {1}",
+                                   m_result.error().phrase(), command)
+                          : phrase("Cannot read the capture after frame {0}: {1}. Record it again, "
+                                   "and stop it with Ctrl+C: {2}",
+                                   m_summary.frameCount, m_result.error().phrase(), command)};
+    }
+    if (m_cutAt) {
+        return Notice{Notice::Kind::Truncated,
+                      phrase("The snapshot length has cut packets at {0} bytes, so states and "
+                             "messages are missing. Record whole packets with: {1}",
+                             *m_cutAt, command)};
+    }
+    if (m_undecryptedSender && hasGossip) {
+        return Notice{Notice::Kind::KeyNeeded,
+                      phrase("Cannot decrypt some packets, the first from {0}. Add the gossip key "
+                             "of that node (CLI: --key-file).",
+                             m_undecryptedSender->ip.toString())};
+    }
+    if (m_undecryptedSender) {
+        return Notice{
+            Notice::Kind::KeyNeeded,
+            m_decoder.hasKeys()
+                ? phrase("No given key decrypts the capture. Check the gossip key.")
+                : phrase("The capture is encrypted. Set the gossip key (CLI: --key-file).")};
+    }
+    if (!hasGossip && m_otherLabel) {
+        return Notice{
+            Notice::Kind::OtherLabel,
+            m_otherLabel->empty()
+                ? phrase("The gossip in the capture has no label. Remove the label.")
+                : phrase("The gossip in the capture has the label \"{0}\". Set that label "
+                         "or none.",
+                         *m_otherLabel)};
+    }
+    if (!hasGossip && m_summary.isFinished) {
+        return Notice{Notice::Kind::NoGossip,
+                      phrase("No gossip was found in the capture. Run this on a host of the "
+                             "cluster: {0}",
+                             command)};
+    }
+    const std::optional<std::string> host = findOnlyHost();
+    if (host && m_summary.packetCount >= kMinPacketsForOneHost) {
+        return Notice{Notice::Kind::OneHost,
+                      phrase("The capture has only the traffic of {0}. Packets between the other "
+                             "hosts are not visible.",
+                             *host)};
+    }
+    return std::nullopt;
+}
+
+CaptureReader::CaptureReader(wire::Security security, StepHandler handleStep)
+    : m_impl(std::make_unique<Impl>(std::move(handleStep))) {
+    setSecurity(std::move(security));
+}
+
+CaptureReader::~CaptureReader() = default;
+
+void CaptureReader::read(const std::string& path) {
+    finish(readPcap(path, *this));
+}
+
+void CaptureReader::setSecurity(wire::Security security) {
+    m_impl->setSecurity(std::move(security));
+}
+
+void CaptureReader::handlePayload(const TransportPayload& payload) {
+    m_impl->handlePayload(payload);
+}
+
+bool CaptureReader::handleProgress(const ReadProgress& progress) {
+    return m_impl->handleProgress(progress);
+}
+
+void CaptureReader::finish(const base::Status& result) {
+    m_impl->finish(result);
+}
+
+}  // namespace swimscope::capture

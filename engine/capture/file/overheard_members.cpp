@@ -1,0 +1,336 @@
+#include "engine/capture/file/overheard_members.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/capture/file/limits.h"
+#include "engine/diagnosis/cluster_status.h"
+#include "engine/diagnosis/tag_changes.h"
+#include "engine/products/products.h"
+#include "engine/wire/push_pull_reader.h"
+
+namespace swimscope::capture {
+
+namespace {
+
+using wire::NodeState;
+
+base::Endpoint readWireAddress(base::BytesView ip, std::uint16_t port) {
+    return {base::IpAddress::fromBytes(ip).value_or(base::IpAddress()).unmapped(), port};
+}
+
+bool isDown(const OverheardNode& node) {
+    return node.state == NodeState::Dead || node.state == NodeState::Left;
+}
+
+bool isNewerState(const OverheardNode& node, NodeState state, std::uint32_t incarnation) {
+    return node.state == NodeState::Unknown ||
+           std::pair(incarnation, state) > std::pair(node.incarnation, node.state);
+}
+
+/// Returns false for a copy of a known message, and for one that is older than all known ones.
+bool addReport(OverheardNode& node, std::uint32_t incarnation, NodeState state,
+               std::string_view author) {
+    const auto [report, isNew] =
+        node.reports.emplace(incarnation, state, author.substr(0, kMaxCaptureNameBytes));
+    if (node.reports.size() <= kMaxKnownReports) {
+        return isNew;
+    }
+    const bool isOldest = report == node.reports.begin();
+    node.reports.erase(node.reports.begin());
+    return !isOldest;
+}
+
+diagnosis::Change describeListedFailure(const std::string& node, NodeState state,
+                                        const std::string& sender, base::WallTime time) {
+    using diagnosis::Change;
+    using diagnosis::Severity;
+    const base::Instant at = toCaptureInstant(time);
+    if (state == NodeState::Suspect) {
+        return {Change::Kind::Suspected, at, node, Severity::Warning,
+                base::phrase("{0} is suspect in the member list of {1}", node, sender)};
+    }
+    if (state == NodeState::Dead) {
+        return {Change::Kind::Died, at, node, Severity::Warning,
+                base::phrase("{0} is dead in the member list of {1}", node, sender)};
+    }
+    return {Change::Kind::Left, at, node, Severity::Info,
+            base::phrase("{0} has left in the member list of {1}", node, sender)};
+}
+
+diagnosis::MemberStatus makeMemberStatus(const std::string& name, const OverheardNode& node) {
+    using diagnosis::Verdict;
+    // Indexed by NodeState.
+    constexpr Verdict kVerdicts[] = {Verdict::Alive, Verdict::Suspect, Verdict::Dead, Verdict::Left,
+                                     Verdict::Unknown};
+    const base::Bytes meta = node.meta.value_or(base::Bytes());
+    diagnosis::NodeEvaluation evaluation;
+    evaluation.nodeVerdict.verdict = kVerdicts[static_cast<std::size_t>(node.state)];
+    evaluation.since = toCaptureInstant(node.since);
+    evaluation.isStartTimeEstimated = true;
+    evaluation.incarnation = node.incarnation;
+    evaluation.wasEverListed = node.meta.has_value();
+    evaluation.role = products::all().describeMember(meta);
+    evaluation.isSwimscopeNode = evaluation.role->isSwimscope;
+    for (const auto& [incarnation, state, author] : node.reports) {
+        if (incarnation == node.incarnation && state == NodeState::Suspect) {
+            evaluation.suspectedBy.push_back(author);
+        }
+    }
+    return {wire::Identity::create(name, node.address, meta, node.versions), std::move(evaluation)};
+}
+
+}  // namespace
+
+std::vector<events::SessionEvent> OverheardMembers::add(Packet& packet,
+                                                        TransportPayload::Kind kind) {
+    if (!packet.isTcp) {
+        NodeDirectory::connect(m_nodes.addAddress(packet.from), m_nodes.addAddress(packet.to));
+        for (const Part& part : packet.parts) {
+            if (part.isValidMessage()) {
+                readPacketMessage(packet, part);
+            }
+        }
+        return std::exchange(m_events, {});
+    }
+
+    const bool isRequest = kind == TransportPayload::Kind::TcpRequest;
+    const base::Endpoint& listener = isRequest ? packet.to : packet.from;
+    base::Endpoint& dialer = isRequest ? packet.from : packet.to;
+    const Part& message = packet.parts.back();
+    const bool isPushPull =
+        message.isValidMessage() && message.messageType() == wire::MessageType::PushPull;
+    if (isPushPull) {
+        readPushPullNames(packet, m_nodes.addAddress(listener), isRequest);
+    }
+    dialer = m_nodes.findDialer(dialer.ip, m_nodes.find(listener)).value_or(dialer);
+    if (isPushPull) {
+        readPushPullStates(packet);
+    }
+    return std::exchange(m_events, {});
+}
+
+void OverheardMembers::readProbeSource(const Packet& packet, const auto& probe) {
+    const base::Endpoint advertised = readWireAddress(probe.sourceAddr, probe.sourcePort);
+    OverheardNode* const node = m_nodes.add(probe.sourceNode, advertised);
+    m_nodes.setSource(node, packet.from);
+    NodeDirectory::connect(node, m_nodes.find(packet.to));
+}
+
+void OverheardMembers::readFailure(const Packet& packet, NodeState state, const auto& message) {
+    for (OverheardNode* node : m_nodes.addName(message.node, m_nodes.find(packet.from))) {
+        if (isNewerState(*node, state, message.incarnation)) {
+            setState(*node, state, message.incarnation, packet.time);
+        }
+        if (!addReport(*node, message.incarnation, state, message.from)) {
+            continue;
+        }
+        const auto kind =
+            state == NodeState::Suspect ? poller::GossipKind::Suspect : poller::GossipKind::Dead;
+        poller::GossipReceived gossip = makeGossip(packet, kind, *node, message.incarnation);
+        gossip.from = state == NodeState::Left ? gossip.node : std::string(message.from);
+        m_events.emplace_back(poller::PollerEvent(std::move(gossip)));
+        m_reportedVersion.reset();
+    }
+}
+
+void OverheardMembers::readPacketMessage(const Packet& packet, const Part& part) {
+    wire::Scratch scratch;
+    const base::BytesView body = part.messageBody();
+    switch (part.messageType()) {
+        case wire::MessageType::Ping:
+            if (const auto ping = wire::decodePing(body, scratch)) {
+                readProbeSource(packet, *ping);
+                m_nodes.add(ping->node, packet.to);
+            }
+            break;
+        case wire::MessageType::IndirectPing:
+            if (const auto request = wire::decodeIndirectPing(body, scratch)) {
+                readProbeSource(packet, *request);
+            }
+            break;
+        case wire::MessageType::Alive:
+            if (const auto alive = wire::decodeAlive(body, scratch)) {
+                readAlive(packet, *alive);
+            }
+            break;
+        case wire::MessageType::Suspect:
+            if (const auto suspect = wire::decodeSuspect(body, scratch)) {
+                readFailure(packet, NodeState::Suspect, *suspect);
+            }
+            break;
+        case wire::MessageType::Dead:
+            if (const auto dead = wire::decodeDead(body, scratch)) {
+                const bool isLeave = dead->from == dead->node;
+                readFailure(packet, isLeave ? NodeState::Left : NodeState::Dead, *dead);
+            }
+            break;
+        default:
+            break;
+    }
+}
+
+void OverheardMembers::readAlive(const Packet& packet, const wire::Alive& alive) {
+    OverheardNode* const node = m_nodes.add(alive.node, readWireAddress(alive.addr, alive.port));
+    if (node == nullptr) {
+        return;
+    }
+    const OverheardNode* const sender = m_nodes.find(packet.from);
+    NodeDirectory::connect(node, sender);
+    const bool hasRestarted =
+        node == sender && isDown(*node) && alive.incarnation <= node->incarnation;
+    if (hasRestarted) {
+        node->state = NodeState::Unknown;
+        node->reports.clear();
+    }
+    applyEntry(packet, *node,
+               {alive.node, alive.addr, alive.port, alive.meta, alive.incarnation,
+                static_cast<std::int64_t>(NodeState::Alive), alive.vsn});
+}
+
+void OverheardMembers::readPushPullNames(const Packet& packet, const OverheardNode* listener,
+                                         bool isRequest) {
+    wire::PushPullReader reader(packet.parts.back().messageBody());
+    while (const std::optional<wire::PushNodeState> entry = reader.next()) {
+        OverheardNode* const node =
+            m_nodes.add(entry->name, readWireAddress(entry->addr, entry->port));
+        NodeDirectory::connect(node, listener);
+        const bool isFirstJoin = isRequest && reader.header().join && reader.header().nodes == 1;
+        if (node != nullptr && isFirstJoin && !node->meta) {
+            node->joinedAt = packet.time;
+        }
+    }
+}
+
+void OverheardMembers::readPushPullStates(const Packet& packet) {
+    wire::PushPullReader reader(packet.parts.back().messageBody());
+    while (const std::optional<wire::PushNodeState> entry = reader.next()) {
+        if (OverheardNode* node =
+                m_nodes.add(entry->name, readWireAddress(entry->addr, entry->port))) {
+            applyEntry(packet, *node, *entry);
+        }
+    }
+    if (m_productId.empty() && reader.isUserStateComplete()) {
+        poller::MemberView view;
+        view.userState = base::toBytes(reader.userState());
+        if (const poller::DecodedStateRef state = products::all().decodeState(view)) {
+            setProductId(state->productId);
+        }
+    }
+}
+
+void OverheardMembers::applyEntry(const Packet& packet, OverheardNode& node,
+                                  const wire::PushNodeState& entry) {
+    const NodeState state = wire::parseNodeState(entry.state);
+    const bool isNewer =
+        state != NodeState::Unknown && isNewerState(node, state, entry.incarnation);
+    if (isNewer) {
+        setState(node, state, entry.incarnation, packet.time);
+    }
+    if (isNewer && state == NodeState::Alive) {
+        poller::GossipReceived gossip =
+            makeGossip(packet, poller::GossipKind::Alive, node, entry.incarnation);
+        gossip.bytes = base::toBytes(entry.meta);
+        m_events.emplace_back(poller::PollerEvent(std::move(gossip)));
+    } else if (isNewer) {
+        m_events.emplace_back(describeListedFailure(m_nodes.displayName(node), state,
+                                                    findName(packet.from), packet.time));
+    }
+    if (isNewer || !node.meta) {
+        setMetadata(node, entry, packet.time);
+    }
+}
+
+void OverheardMembers::setState(OverheardNode& node, NodeState state, std::uint32_t incarnation,
+                                base::WallTime time) {
+    if (state != node.state) {
+        node.since = time;
+    }
+    node.state = state;
+    node.incarnation = incarnation;
+    m_reportedVersion.reset();
+}
+
+void OverheardMembers::setMetadata(OverheardNode& node, const wire::PushNodeState& entry,
+                                   base::WallTime time) {
+    const base::BytesView meta =
+        entry.meta.first(std::min(entry.meta.size(), kMaxCaptureMetaBytes));
+    if (node.meta && !diagnosis::isSameMetadata(*node.meta, meta)) {
+        const std::string name = m_nodes.displayName(node);
+        m_events.emplace_back(
+            diagnosis::Change{diagnosis::Change::Kind::TagsChanged, toCaptureInstant(time), name,
+                              diagnosis::Severity::Info,
+                              base::phrase("Tags updated on {0}: {1}", name,
+                                           diagnosis::formatTagChanges(*node.meta, meta))});
+    }
+    node.meta = base::toBytes(meta);
+    node.versions = base::toBytes(
+        entry.vsn.first(std::min(entry.vsn.size(), wire::Identity::kMaxVersionBytes)));
+    const app_protocols::MemberRole role = products::all().describeMember(meta);
+    if (!role.productId.empty()) {
+        setProductId(role.productId);
+    }
+    m_reportedVersion.reset();
+}
+
+poller::GossipReceived OverheardMembers::makeGossip(const Packet& packet, poller::GossipKind kind,
+                                                    const OverheardNode& node,
+                                                    std::uint32_t incarnation) const {
+    poller::GossipReceived gossip;
+    gossip.kind = kind;
+    gossip.sender = findName(packet.from);
+    gossip.senderAddress = packet.from;
+    gossip.node = m_nodes.displayName(node);
+    gossip.incarnation = incarnation;
+    gossip.address = node.address;
+    return gossip;
+}
+
+std::string OverheardMembers::findName(const base::Endpoint& address) const {
+    const OverheardNode* node = m_nodes.find(address);
+    return node != nullptr ? m_nodes.displayName(*node) : address.toString();
+}
+
+std::vector<std::string> OverheardMembers::listLiveNodes(const base::Endpoint& peer,
+                                                         base::WallTime time) const {
+    const OverheardNode* const member = m_nodes.find(peer);
+    std::vector<std::string> names;
+    for (const OverheardNode* node : m_nodes.list()) {
+        const bool wasAbsent = node->joinedAt > time || (isDown(*node) && node->since <= time);
+        // Every member is pinged by name, so a mere address belongs to a client or a proxy.
+        if (!wasAbsent && !node->name.empty() && NodeDirectory::isSameCluster(node, member)) {
+            names.push_back(m_nodes.displayName(*node));
+        }
+    }
+    std::ranges::sort(names);
+    return names;
+}
+
+void OverheardMembers::setProductId(std::string_view id) {
+    if (id != m_productId) {
+        m_productId = id;
+        m_reportedVersion.reset();
+    }
+}
+
+diagnosis::ClusterStatusRef OverheardMembers::takeStatus(base::WallTime now) {
+    if (m_reportedVersion == m_nodes.version()) {
+        return nullptr;
+    }
+    m_reportedVersion = m_nodes.version();
+    std::map<std::string, const OverheardNode*> sorted;
+    for (const OverheardNode* node : m_nodes.list()) {
+        sorted.emplace(m_nodes.displayName(*node), node);
+    }
+    auto status = std::make_shared<diagnosis::ClusterStatus>();
+    status->at = toCaptureInstant(now);
+    status->productId = m_productId;
+    for (const auto& [name, node] : sorted) {
+        diagnosis::MemberStatus member = makeMemberStatus(name, *node);
+        status->counts.add(member.nodeVerdict());
+        status->members.append(std::move(member));
+    }
+    return status;
+}
+
+}  // namespace swimscope::capture

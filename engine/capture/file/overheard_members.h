@@ -1,0 +1,62 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "engine/capture/file/node_directory.h"
+#include "engine/capture/packet.h"
+#include "engine/capture/pcap/pcap_reader.h"
+#include "engine/events/event_record.h"
+
+namespace swimscope::capture {
+
+/// Converts a time of a capture to the instant that its events and its status use.
+inline base::Instant toCaptureInstant(base::WallTime time) {
+    return base::Instant(time.time_since_epoch());
+}
+
+/// Derives the nodes and their states from captured gossip.
+///
+/// The states have memberlist's precedence: the higher incarnation wins, and then dead over suspect
+/// over alive. No timer runs, so a suspicion lasts until a packet ends it. Nothing is reaped
+/// either, so a dead node's own alive message applies at any incarnation: the node has restarted.
+class OverheardMembers {
+public:
+    /// Reads the messages of `packet`, and returns an event for each new piece of gossip. Replaces
+    /// the ephemeral port of a TCP connection with the dialer's gossip port, if that is known.
+    std::vector<events::SessionEvent> add(Packet& packet, TransportPayload::Kind kind);
+
+    /// See SpreadTracker::Cluster.
+    std::string findName(const base::Endpoint& address) const;
+    std::vector<std::string> listLiveNodes(const base::Endpoint& peer, base::WallTime time) const;
+
+    /// Empty for a plain program, and until metadata or a push/pull shows the product.
+    const std::string& productId() const { return m_productId; }
+    void setProductId(std::string_view id);
+    /// Returns null if nothing has changed since the last call.
+    diagnosis::ClusterStatusRef takeStatus(base::WallTime now);
+
+private:
+    void readPacketMessage(const Packet& packet, const Part& part);
+    void readProbeSource(const Packet& packet, const auto& probe);
+    void readAlive(const Packet& packet, const wire::Alive& alive);
+    void readFailure(const Packet& packet, wire::NodeState state, const auto& message);
+    void readPushPullNames(const Packet& packet, const OverheardNode* listener, bool isRequest);
+    void readPushPullStates(const Packet& packet);
+    void applyEntry(const Packet& packet, OverheardNode& node, const wire::PushNodeState& entry);
+    void setState(OverheardNode& node, wire::NodeState state, std::uint32_t incarnation,
+                  base::WallTime time);
+    void setMetadata(OverheardNode& node, const wire::PushNodeState& entry, base::WallTime time);
+    poller::GossipReceived makeGossip(const Packet& packet, poller::GossipKind kind,
+                                      const OverheardNode& node, std::uint32_t incarnation) const;
+
+    NodeDirectory m_nodes;
+    std::vector<events::SessionEvent> m_events;
+    std::string m_productId;
+    /// The NodeDirectory::version() of the last status. Unset if a node has changed since.
+    std::optional<std::uint64_t> m_reportedVersion = 0;
+};
+
+}  // namespace swimscope::capture
