@@ -128,6 +128,9 @@ void CaptureReader::Impl::recordCutPayload(const TransportPayload& payload) {
         m_decoder.isGossipAddress(payload.from)) {
         m_cutAt = payload.cutAt;
     }
+    if (payload.kind == TransportPayload::Kind::Udp && m_decoder.isGossipAddress(payload.to)) {
+        m_members.discardStates();
+    }
 }
 
 void CaptureReader::Impl::addGossip(Packet& packet, TransportPayload::Kind kind) {

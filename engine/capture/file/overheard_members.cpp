@@ -110,6 +110,13 @@ std::vector<events::SessionEvent> OverheardMembers::add(Packet& packet,
     return std::exchange(m_events, {});
 }
 
+void OverheardMembers::discardStates() {
+    if (m_hasStates) {
+        m_hasStates = false;
+        m_reportedVersion.reset();
+    }
+}
+
 void OverheardMembers::readProbeSource(const Packet& packet, const auto& probe) {
     const base::Endpoint advertised = readWireAddress(probe.sourceAddr, probe.sourcePort);
     OverheardNode* const node = m_nodes.add(probe.sourceNode, advertised);
@@ -326,7 +333,8 @@ diagnosis::ClusterStatusRef OverheardMembers::takeStatus(base::WallTime now) {
     status->at = toCaptureInstant(now);
     status->productId = m_productId;
     for (const auto& [name, node] : sorted) {
-        diagnosis::MemberStatus member = makeMemberStatus(name, *node);
+        const OverheardNode withoutState{.address = node->address};
+        diagnosis::MemberStatus member = makeMemberStatus(name, m_hasStates ? *node : withoutState);
         status->counts.add(member.nodeVerdict());
         status->members.append(std::move(member));
     }

@@ -27,6 +27,9 @@ public:
     /// Reads the messages of `packet`, and returns an event for each new piece of gossip. Replaces
     /// the ephemeral port of a TCP connection with the dialer's gossip port, if that is known.
     std::vector<events::SessionEvent> add(Packet& packet, TransportPayload::Kind kind);
+    /// Makes the status show every state as unknown. A short snapshot length keeps suspect and dead
+    /// messages but cuts the longer alive messages, so recovered nodes would stay dead.
+    void discardStates();
 
     /// See SpreadTracker::Cluster.
     std::string findName(const base::Endpoint& address) const;
@@ -55,6 +58,7 @@ private:
     NodeDirectory m_nodes;
     std::vector<events::SessionEvent> m_events;
     std::string m_productId;
+    bool m_hasStates = true;
     /// The NodeDirectory::version() of the last status. Unset if a node has changed since.
     std::optional<std::uint64_t> m_reportedVersion = 0;
 };

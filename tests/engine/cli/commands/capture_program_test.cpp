@@ -268,6 +268,15 @@ TEST_F(CaptureProgram, ACutOrDamagedCaptureGetsOneNotice) {
     EXPECT_EQ(std::ranges::count(errors, '\n'), 1);
 }
 
+TEST_F(CaptureProgram, ACutRefutationLeavesNoNodeDead) {
+    file = test::CaptureBuilder(test::CaptureBuilder::Link::Ethernet, 96);
+    send(1, 2, wire::encoded(wire::Dead{1, "n3", "n1"}));
+    send(3, 2, alive(3, 2, "role=web"));
+    replay();
+    EXPECT_EQ(select("gossip", {"kind"}), Texts{"dead"});
+    EXPECT_EQ(nodes().back(), "n3 unknown");
+}
+
 TEST_F(CaptureProgram, TextIsEscapedAndInTheOrderOfTime) {
     send(1, 2, user("first"));
     send(1, 2, wire::encoded(wire::Suspect{1, "\x1b[2J", "n1"}));
