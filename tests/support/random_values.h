@@ -160,6 +160,17 @@ private:
     }
     /// No decoder returns a null identity.
     void fillField(wire::IdentityRef& identity) { fill(identity); }
+    void fillField(std::shared_ptr<const events::Spread>& spread) { fill(spread); }
+    /// Generates the alternatives that events::Spread::message can have.
+    void fill(app_protocols::AppEvent& message) {
+        if (make<bool>()) {
+            message = make<app_protocols::AppMessage>();
+        } else if (make<bool>()) {
+            message = make<app_protocols::UserEvent>();
+        } else {
+            message = make<app_protocols::QueryReceived>();
+        }
+    }
     /// A view has either its decoded state, its opaque state, or the size and digest of that state.
     void fill(poller::MemberView& view) {
         fill<poller::MemberView>(view);

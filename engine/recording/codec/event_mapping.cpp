@@ -282,6 +282,39 @@ void map(Mapper& mapper, pb::CopyReceived& pb, events::CopyReceived& value) {
     PB_FIELD(peer, peer);
 }
 
+void map(Mapper& mapper, pb::SpreadTransmission& pb, events::Transmission& value) {
+    PB_FIELD(elapsed, elapsed);
+    PB_FIELD(from, from);
+    PB_FIELD(to, to);
+    PB_FIELD(is_tcp, isTcp);
+    PB_FIELD(is_first_copy, isFirstCopy);
+}
+
+bool mapSpreadContent(Mapper& mapper, pb::Spread& pb, app_protocols::AppEvent& value) {
+    PB_ALTERNATIVE(app_message, app_protocols::AppMessage);
+    PB_ALTERNATIVE(user_event, app_protocols::UserEvent);
+    PB_ALTERNATIVE(query_received, app_protocols::QueryReceived);
+    return false;
+}
+
+void map(Mapper& mapper, pb::Spread& pb, events::SpreadUpdated& update) {
+    auto spread = copyOrDefault(update.spread);
+    events::Spread& value = *spread;
+    PB_FIELD(copy_group, copyGroup);
+    PB_FIELD(sent_group, sentGroup);
+    PB_FIELD(time, time);
+    mapSpreadContent(mapper, pb, value.message);
+    PB_FIELD(origin, origin);
+    PB_REPEATED_MESSAGE(transmissions, transmissions);
+    PB_FIELD(transmission_count, transmissionCount);
+    PB_REPEATED(reached, reached);
+    PB_REPEATED(missed, missed);
+    PB_FIELD(missed_count, missedCount);
+    PB_FIELD(caveat, caveat);
+    PB_FIELD(is_final, isFinal);
+    update.spread = std::move(spread);
+}
+
 void map(Mapper& mapper, pb::MessageSent& pb, events::MessageSent& value) {
     value.omitted += mapper.redact(value.payload);
     PB_FIELD(id, id);
@@ -471,6 +504,7 @@ bool map(Mapper& mapper, pb::SessionEvent& pb, events::SessionEvent& value) {
     PB_ALTERNATIVE(message_sent, events::MessageSent);
     PB_ALTERNATIVE(recipients_updated, events::RecipientsUpdated);
     PB_ALTERNATIVE(copy_received, events::CopyReceived);
+    PB_ALTERNATIVE(spread_updated, events::SpreadUpdated);
     PB_ALTERNATIVE(query_response, app_protocols::QueryResponse);
     PB_ALTERNATIVE(query_finished, app_protocols::QueryFinished);
     PB_ALTERNATIVE(status, events::StatusUpdated);

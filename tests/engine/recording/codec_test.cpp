@@ -99,7 +99,7 @@ std::size_t measureGrowth(Entries entries, Entry next) {
 
 /// The session events that are deliberately not recorded, in addition to those that are inputs.
 using OmittedEvents = std::tuple<swim::MessageReceived, poller::PollerResult, events::MemberListing,
-                                 events::LocalNodeSample, events::SpreadUpdated>;
+                                 events::LocalNodeSample>;
 
 template <typename Event, typename... Omitted>
 constexpr bool isOmitted(std::tuple<Omitted...>*) {
