@@ -13,7 +13,8 @@ inline constexpr std::size_t kMaxPartBytes = 65'536;
 inline constexpr std::size_t kMaxPacketBytes = 4 * kMaxPartBytes;
 /// Maximum memory of the packets that wait for the consumer.
 inline constexpr std::size_t kMaxQueuedBytes = 2u << 20;
-/// A background capture keeps the newest packets within this number and this memory.
+/// A background capture keeps the newest packets within this number and this memory. The limits
+/// apply separately to the routine packets and to all others.
 inline constexpr std::size_t kMaxBackgroundPackets = 2000;
 inline constexpr std::size_t kMaxBackgroundBytes = 4'000'000;
 /// A background capture keeps only the size of a larger TCP message. The member lists of a large

@@ -53,4 +53,8 @@ PacketKind classify(const Packet& packet) {
     return kind;
 }
 
+bool isRoutine(const Packet& packet) {
+    return classify(packet) <= PacketKind::PushPull;
+}
+
 }  // namespace swimscope::capture

@@ -28,5 +28,7 @@ enum class PacketKind : std::uint8_t {
 /// Returns the most significant kind among the messages, so a ping with a piggybacked suspicion is
 /// Suspect. Builds no text, and accepts the packets of an untrusted remote engine.
 PacketKind classify(const Packet& packet);
+/// Returns true unless the packet has a user message, a membership change or an error.
+bool isRoutine(const Packet& packet);
 
 }  // namespace swimscope::capture

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "engine/capture/limits.h"
+#include "engine/capture/packet_kind.h"
 
 namespace swimscope::capture {
 
@@ -30,10 +31,11 @@ void PacketQueue::add(Packet packet) {
         ++m_dropped;
         return;
     }
-    m_bytes += packet.memoryUsage();
-    m_packets.push_back(std::move(packet));
+    List& list = isRoutine(packet) ? m_routine : m_notable;
+    list.bytes += packet.memoryUsage();
+    list.packets.push_back(std::move(packet));
     if (isBackground()) {
-        trimToBackgroundLimits();
+        list.trimToBackgroundLimits();
     }
 }
 
@@ -46,31 +48,36 @@ void PacketQueue::addDropped(std::uint64_t count) {
 PacketBatch PacketQueue::take() {
     const std::lock_guard lock(m_mutex);
     PacketBatch batch{.dropped = m_dropped};
-    batch.packets.assign(std::make_move_iterator(m_packets.begin()),
-                         std::make_move_iterator(m_packets.end()));
-    m_packets.clear();
+    for (List* list : {&m_routine, &m_notable}) {
+        std::ranges::move(list->packets, std::back_inserter(batch.packets));
+        list->packets.clear();
+        list->bytes = 0;
+    }
+    std::ranges::sort(batch.packets, {}, &Packet::number);
     m_dropped = 0;
-    m_bytes = 0;
     return batch;
 }
 
 std::vector<Packet> PacketQueue::copyAfter(std::uint64_t number, base::WallTime since) {
     const std::lock_guard lock(m_mutex);
     std::vector<Packet> copies;
-    std::copy_if(std::ranges::upper_bound(m_packets, number, {}, &Packet::number), m_packets.end(),
-                 std::back_inserter(copies),
-                 [since](const Packet& packet) { return packet.time >= since; });
+    for (const List* list : {&m_routine, &m_notable}) {
+        std::copy_if(std::ranges::upper_bound(list->packets, number, {}, &Packet::number),
+                     list->packets.end(), std::back_inserter(copies),
+                     [since](const Packet& packet) { return packet.time >= since; });
+    }
+    std::ranges::sort(copies, {}, &Packet::number);
     return copies;
 }
 
 bool PacketQueue::isFull() const {
-    return !isBackground() && m_bytes >= kMaxQueuedBytes;
+    return !isBackground() && m_routine.bytes + m_notable.bytes >= kMaxQueuedBytes;
 }
 
-void PacketQueue::trimToBackgroundLimits() {
-    while (m_packets.size() > kMaxBackgroundPackets || m_bytes > kMaxBackgroundBytes) {
-        m_bytes -= m_packets.front().memoryUsage();
-        m_packets.pop_front();
+void PacketQueue::List::trimToBackgroundLimits() {
+    while (packets.size() > kMaxBackgroundPackets || bytes > kMaxBackgroundBytes) {
+        bytes -= packets.front().memoryUsage();
+        packets.pop_front();
     }
 }
 

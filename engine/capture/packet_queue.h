@@ -13,7 +13,8 @@ namespace swimscope::capture {
 /// off. It drops and counts the packets above the limits in limits.h. Thread-safe.
 ///
 /// A background capture has no consumer yet. The queue then discards its oldest packets to make
-/// room for new ones, and does not count them as dropped.
+/// room for new ones, and does not count them as dropped. A routine packet displaces only routine
+/// packets; see isRoutine().
 class PacketQueue {
 public:
     void setEnabled(bool isEnabled) { m_isEnabled.store(isEnabled, std::memory_order_relaxed); }
@@ -33,15 +34,21 @@ public:
     std::vector<Packet> copyAfter(std::uint64_t number, base::WallTime since);
 
 private:
+    struct List {
+        void trimToBackgroundLimits();
+
+        std::deque<Packet> packets;
+        std::size_t bytes = 0;
+    };
+
     bool isFull() const;
-    void trimToBackgroundLimits();
 
     std::atomic<bool> m_isEnabled = false;
     std::atomic<bool> m_isBackground = false;
     std::mutex m_mutex;
-    std::deque<Packet> m_packets;
+    List m_routine;
+    List m_notable;
     std::uint64_t m_dropped = 0;
-    std::size_t m_bytes = 0;
     /// Number of all packets, including the dropped ones.
     std::uint64_t m_count = 0;
     base::Instant m_windowEnd{};
