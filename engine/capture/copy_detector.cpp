@@ -23,9 +23,7 @@ std::uint64_t CopyDetector::findOrAddGroup(base::Instant now, base::WallTime wal
     const std::size_t hash = hashContent(bytes);
     const auto [group, isNew] = m_groups.try_emplace(hash);
     if (isNew) {
-        const auto time = wallTime.time_since_epoch() / std::chrono::microseconds(1);
-        m_lastGroup = std::max(m_lastGroup + 1, static_cast<std::uint64_t>(time));
-        group->second.id = m_lastGroup;
+        group->second.id = makeGroup(wallTime);
         m_arrivals.emplace_back(now, hash);
     }
     return group->second.id;
@@ -38,6 +36,19 @@ std::optional<std::uint64_t> CopyDetector::countCopy(base::BytesView bytes) {
     }
     ++group->second.countedCopies;
     return group->second.id;
+}
+
+std::uint64_t CopyDetector::makeGroup(base::WallTime wallTime) {
+    const auto time = wallTime.time_since_epoch() / std::chrono::microseconds(1);
+    m_lastGroup = std::max(m_lastGroup + 1, static_cast<std::uint64_t>(time));
+    return m_lastGroup;
+}
+
+void CopyDetector::endGroup(base::BytesView bytes) {
+    const std::size_t hash = hashContent(bytes);
+    if (m_groups.erase(hash) > 0) {
+        std::erase_if(m_arrivals, [hash](const auto& arrival) { return arrival.second == hash; });
+    }
 }
 
 void CopyDetector::endGroupsUpTo(std::uint64_t group) {

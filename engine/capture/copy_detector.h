@@ -28,6 +28,10 @@ public:
     /// Counts a copy and returns its group. Returns nullopt if the bytes have no group, or after
     /// kMaxCountedCopies.
     std::optional<std::uint64_t> countCopy(base::BytesView bytes);
+    /// Returns a new group for a message that has no copies.
+    std::uint64_t makeGroup(base::WallTime wallTime);
+    /// Ends the group of `bytes`, if there is one.
+    void endGroup(base::BytesView bytes);
     /// Ends `group` and all older groups. Further copies then start new ones.
     void endGroupsUpTo(std::uint64_t group);
 

@@ -79,7 +79,7 @@ void Tap::streamFailed(base::Instant now, io::ExchangeId id, const io::NetworkEr
 
 void Tap::takeActions(std::vector<io::Action>& out) {
     m_machine.takeActions(out);
-    if (!m_queue.isEnabled() && m_streams.empty()) {
+    if (!m_queue.isEnabled() && m_streams.empty() && !m_sources.inspectsAllDatagrams) {
         return;
     }
     for (const io::Action& action : out) {
@@ -96,10 +96,8 @@ void Tap::takeActions(std::vector<io::Action>& out) {
 }
 
 void Tap::captureDatagram(const base::Endpoint& peer, bool isOutgoing, base::BytesView bytes) {
-    if (!m_queue.isEnabled()) {
-        return;
-    }
-    if (!m_queue.admit(m_sources.now())) {
+    const bool isAdmitted = m_queue.isEnabled() && m_queue.admit(m_sources.now());
+    if (!isAdmitted && !m_sources.inspectsAllDatagrams) {
         return;
     }
     const auto dissect = [bytes](const wire::Security& security) {
@@ -107,7 +105,7 @@ void Tap::captureDatagram(const base::Endpoint& peer, bool isOutgoing, base::Byt
     };
     Packet packet = makeOwnPacket(m_sources.wallTime(), peer, isOutgoing);
     packet.parts = dissectWith(m_sources.security(), isOutgoing, dissect);
-    addPacket(std::move(packet));
+    addPacket(std::move(packet), isAdmitted);
 }
 
 void Tap::addStream(io::ExchangeId id, Stream stream) {
@@ -172,7 +170,7 @@ void Tap::flush(Stream& stream) {
         };
         packet.parts = dissectWith(m_sources.security(), stream.isOutgoing, dissect);
     }
-    addPacket(std::move(packet));
+    addPacket(std::move(packet), /*isAdmitted=*/true);
 }
 
 void Tap::endStream(io::ExchangeId id) {
@@ -186,10 +184,13 @@ base::Bytes Tap::takePending(Stream& stream) {
     return std::exchange(stream.pending, {});
 }
 
-void Tap::addPacket(Packet packet) {
+void Tap::addPacket(Packet packet, bool isAdmitted) {
     packet.isMeasurement =
         m_sources.involvesPoller(packet.peer(), packet.isTcp) && !isDirectMessage(packet);
-    m_queue.add(std::move(packet));
+    const bool isWanted = m_sources.inspect(packet);
+    if (isWanted && isAdmitted) {
+        m_queue.add(std::move(packet));
+    }
 }
 
 }  // namespace swimscope::capture

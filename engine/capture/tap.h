@@ -22,6 +22,10 @@ public:
         std::function<base::WallTime()> wallTime;
         /// Returns true if the poller is one end of the traffic with `peer`.
         std::function<bool(const base::Endpoint& peer, bool isTcp)> involvesPoller;
+        /// Receives each dissected packet and may tag it. Returns false to omit it from the queue.
+        std::function<bool(Packet& packet)> inspect;
+        /// If true, `inspect` also receives the UDP packets that the queue does not admit.
+        bool inspectsAllDatagrams = false;
     };
 
     /// `machine` and `queue` must outlive the tap.
@@ -66,7 +70,7 @@ private:
     void flush(Stream& stream);
     void endStream(io::ExchangeId id);
     base::Bytes takePending(Stream& stream);
-    void addPacket(Packet packet);
+    void addPacket(Packet packet, bool isAdmitted);
 
     io::StateMachine& m_machine;
     PacketQueue& m_queue;

@@ -163,14 +163,25 @@ inline constexpr std::uint16_t kFirstDemoPort = 17946;
 inline constexpr int kDemoPortCount = 100;
 /// Maximum time for the nodes of the demo cluster to join each other.
 inline constexpr base::Duration kDemoStartTimeout = std::chrono::seconds(5);
-/// Number of members outside the demo cluster to which a demo node sends copies and echoes.
+/// Number of members outside the demo cluster to which a demo node sends echoes.
 inline constexpr std::size_t kMaxDemoGuests = 32;
 /// A demo node ignores a larger application state.
 inline constexpr std::size_t kMaxDemoStateBytes = 4096;
+/// Maximum memory of the demo's packets that wait for the session.
+inline constexpr std::size_t kMaxDemoTrafficBytes = 2u << 20;
+/// Interval at which a session takes those packets and reports the changed spreads.
+inline constexpr base::Duration kSpreadUpdateInterval = std::chrono::milliseconds(100);
+/// Number of unanswered link tests whose packets a demo session labels as measurements.
+inline constexpr std::size_t kMaxDemoLinkTests = 1024;
+/// Number of raw broadcasts that the demo cluster recognizes as already relayed.
+inline constexpr std::size_t kMaxDemoBroadcasts = 4096;
 /// Limits of FaultInjector. Peers time out long before their connection is the oldest of this many.
 inline constexpr std::size_t kMaxFrozenStreams = 48;
 inline constexpr std::size_t kMaxFrozenStreamBytes = 65'536;
 inline constexpr std::size_t kMaxDelayedPackets = 1024;
+
+/// Number of recent messages that PacketTagger links to their packets.
+inline constexpr std::size_t kMaxTaggedMessages = 1024;
 
 /// Limits of RecipientTracker. The time exceeds the longest timeout of a query.
 inline constexpr std::size_t kMaxTrackedMessages = 64;

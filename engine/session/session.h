@@ -23,6 +23,8 @@ class EntrySink;
 
 namespace swimscope::session {
 
+class DemoTraffic;
+
 /// A connection to a cluster. It runs its own engine thread, accepts commands and produces
 /// events. Any thread may call its methods, but only one thread may use a given session. Only the
 /// destructor blocks.
@@ -51,6 +53,9 @@ struct SessionContext {
     std::shared_ptr<recording::EntrySink> entrySink{};
     /// If set, receives the engine's traffic while it is enabled. An attached session has none.
     std::shared_ptr<capture::PacketQueue> packets{};
+    /// See DemoCluster::traffic(). If set together with `packets`, the session also captures that
+    /// traffic and emits events::SpreadUpdated.
+    std::shared_ptr<DemoTraffic> demoTraffic{};
     /// The nodes and findings that a remote engine restores, because that engine has no recording.
     diagnosis::HistoryRestored history{};
     /// The pods of a KubeSource when a remote engine starts. They replace the seeds.

@@ -51,9 +51,10 @@ base::Result<std::unique_ptr<session::Session>> createSession(const ConnectionSe
     if (!mapped) {
         return base::Error{mapped.error()};
     }
-    return session::startLive(
-        *std::move(mapped), ignoreWakeUp,
-        {.packets = settings.packets, .askpassEnvironment = settings.askpassEnvironment});
+    return session::startLive(*std::move(mapped), ignoreWakeUp,
+                              {.packets = settings.packets,
+                               .demoTraffic = settings.demoTraffic,
+                               .askpassEnvironment = settings.askpassEnvironment});
 }
 
 PacketLogModel::Source findPacketSource(const ConnectionSettings& settings) {
@@ -210,6 +211,7 @@ QString SessionBridge::startSession(ConnectionSettings settings) {
         demo = *std::move(cluster);
         static_cast<session::LiveSettings&>(settings) = demo->sessionSettings(settings);
     }
+    settings.demoTraffic = demo ? demo->traffic() : nullptr;
     settings.recording = m_recorder.makeSettings(settings);
     auto session = m_factory(settings);
     if (!session) {

@@ -8467,6 +8467,10 @@
                 <numerusform>另有 {0} 项诊断</numerusform>
             </translation>
         </message>
+        <message>
+            <source>Packets between programs outside the demo are not visible</source>
+            <translation>演示集群之外的程序之间的数据包不可见</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
@@ -14077,6 +14081,26 @@ Samples: %4 (latest %5 ago)</source>
             <source>Copy join address %1</source>
             <translation>复制加入地址 %1</translation>
         </message>
+        <message>
+            <source>Nodes relay broadcasts</source>
+            <translation>节点转发广播</translation>
+        </message>
+        <message>
+            <source>memberlist does not relay a broadcast. A program must queue it again in NotifyMsg.</source>
+            <translation>memberlist 不会转发广播。程序必须在 NotifyMsg 中将其重新加入队列。</translation>
+        </message>
+        <message>
+            <source>The nodes no longer relay. Send a broadcast to see which nodes it misses.</source>
+            <translation>节点已停止转发。发送一条广播，查看它会遗漏哪些节点。</translation>
+        </message>
+        <message>
+            <source>The nodes relay broadcasts again.</source>
+            <translation>节点已恢复转发广播。</translation>
+        </message>
+        <message>
+            <source>Serf always relays user events and queries</source>
+            <translation>Serf 始终转发用户事件和查询</translation>
+        </message>
     </context>
     <context>
         <name>ActionMenu</name>
@@ -15141,24 +15165,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>测量</translation>
         </message>
         <message>
-            <source>Sent</source>
-            <translation>发送</translation>
-        </message>
-        <message>
-            <source>Received</source>
-            <translation>接收</translation>
-        </message>
-        <message>
             <source>Time</source>
             <translation>时间</translation>
-        </message>
-        <message>
-            <source>Direction</source>
-            <translation>方向</translation>
-        </message>
-        <message>
-            <source>Peer</source>
-            <translation>对端</translation>
         </message>
         <message>
             <source>Transport</source>
@@ -15171,6 +15179,14 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Summary</source>
             <translation>摘要</translation>
+        </message>
+        <message>
+            <source>From</source>
+            <translation>发送方</translation>
+        </message>
+        <message>
+            <source>To</source>
+            <translation>接收方</translation>
         </message>
     </context>
     <context>
@@ -15216,20 +15232,12 @@ Samples: %4 (latest %5 ago)</source>
             <translation>仅列出 %1 的消息的数据包。</translation>
         </message>
         <message>
-            <source>The oldest packets were discarded to limit the memory use.</source>
-            <translation>为限制内存占用，最早的数据包已被清除。</translation>
-        </message>
-        <message>
             <source>A remote session captures packets only after this page is opened.</source>
             <translation>远程会话仅在打开此页面后才捕获数据包。</translation>
         </message>
         <message>
             <source>Packets</source>
             <translation>数据包</translation>
-        </message>
-        <message>
-            <source>Filter, e.g. type:suspect dir:in</source>
-            <translation>过滤，例如 type:suspect dir:in</translation>
         </message>
         <message>
             <source>Packets, oldest first</source>
@@ -15286,6 +15294,14 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>%1, %2 dropped</source>
             <translation>%1，已丢弃 %2 个</translation>
+        </message>
+        <message>
+            <source>Filter, e.g. type:suspect from:db-1</source>
+            <translation>过滤，例如 type:suspect from:db-1</translation>
+        </message>
+        <message>
+            <source>Older packets discarded to limit the memory use: %1. Routine traffic is discarded first.</source>
+            <translation>为限制内存占用，已清除 %1 个较早的数据包。常规流量最先被清除。</translation>
         </message>
     </context>
     <context>

@@ -339,7 +339,10 @@ private:
                     capture::Tap::Sources{
                         std::move(security), [this] { return m_host.now(); },
                         [this] { return m_host.bootTime + m_host.now().time_since_epoch(); },
-                        std::move(involvesPoller)});
+                        std::move(involvesPoller),
+                        [this](capture::Packet& packet) {
+                            return m_host.m_engine->inspectPacket(m_host.now(), packet);
+                        }});
             }
         }
         void start() override { replug(); }

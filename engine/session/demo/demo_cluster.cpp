@@ -45,6 +45,7 @@ struct DemoNetwork {
     /// Joins each responsive peer directly, so that the result does not depend on gossip.
     void joinPeers(DemoHost& host) const;
     LinkConditions findLink(const DemoHost& from, const base::Endpoint& to) const;
+    bool isGuest(const base::Endpoint& address) const;
     void heal();
 
     /// Runs `work` on the cluster's thread and returns its result.
@@ -69,6 +70,8 @@ struct DemoNetwork {
 
     const LiveSettings settings;
     net::Loop loop;
+    RelayPolicy relays;
+    const std::shared_ptr<DemoTraffic> traffic = std::make_shared<DemoTraffic>();
     std::vector<std::unique_ptr<DemoHost>> hosts;
     bool isPartitioned = false;
     std::thread thread;
@@ -76,7 +79,12 @@ struct DemoNetwork {
 
 base::Status DemoNetwork::startHosts() {
     for (const DemoIdentity& identity : kDemoIdentities) {
-        DemoHost::Config config{identity, settings, std::bind_front(&DemoNetwork::findLink, this),
+        DemoHost::Config config{identity,
+                                settings,
+                                std::bind_front(&DemoNetwork::findLink, this),
+                                std::bind_front(&DemoNetwork::isGuest, this),
+                                relays,
+                                *traffic,
                                 /*sendsFirstBroadcast=*/hosts.empty()};
         hosts.push_back(std::make_unique<DemoHost>(loop, std::move(config)));
         if (base::Status status = startOnFreePort(*hosts.back()); !status) {
@@ -132,6 +140,11 @@ LinkConditions DemoNetwork::findLink(const DemoHost& from, const base::Endpoint&
     return link;
 }
 
+bool DemoNetwork::isGuest(const base::Endpoint& address) const {
+    return std::ranges::none_of(
+        hosts, [&address](const auto& host) { return host->address().isSameAddress(address); });
+}
+
 void DemoNetwork::heal() {
     isPartitioned = false;
     for (const auto& host : hosts) {
@@ -151,6 +164,10 @@ public:
 
     std::vector<DemoNode> nodes() const override;
     std::vector<ExampleProgram> examplePrograms() const override;
+    std::shared_ptr<DemoTraffic> traffic() const override { return m_network->traffic; }
+    bool isRelaying() const override;
+    bool canStopRelaying() const override { return !usesSerfProtocol(m_network->settings.app); }
+    void setRelaying(bool isEnabled) override;
     bool isPartitioned() const override;
     base::Status degrade(const std::string& name, DemoNode::State state) override;
     base::Status restart(const std::string& name) override;
@@ -178,6 +195,14 @@ std::vector<DemoNode> LoopbackCluster::nodes() const {
 
 std::vector<ExampleProgram> LoopbackCluster::examplePrograms() const {
     return makeExamplePrograms(m_network->settings, joinAddress());
+}
+
+bool LoopbackCluster::isRelaying() const {
+    return m_network->call([this] { return m_network->relays.isEnabled(); });
+}
+
+void LoopbackCluster::setRelaying(bool isEnabled) {
+    m_network->call([this, isEnabled] { m_network->relays.setEnabled(isEnabled); });
 }
 
 bool LoopbackCluster::isPartitioned() const {

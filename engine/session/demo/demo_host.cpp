@@ -26,10 +26,12 @@ struct DemoHost::Process {
     Process(DemoHost& host, std::unique_ptr<app_protocols::AppNode> appNode,
             std::unique_ptr<net::Sockets> sockets)
         : node(std::move(appNode)),
-          messenger(*node),
+          messenger(*node, host.m_config.relays),
           faults(*node,
                  {[&host] { return host.m_loop.now(); },
-                  [&host](const base::Endpoint& to) { return host.m_config.findLink(host, to); }},
+                  [&host](const base::Endpoint& to) { return host.m_config.findLink(host, to); },
+                  std::bind_front(&DemoHost::recordSent, &host),
+                  std::bind_front(&DemoHost::recordReceived, &host)},
                  randomSeed()),
           driver(host.m_loop, std::move(sockets), faults,
                  [&host](base::Instant) { host.drainEvents(); }) {}
@@ -95,7 +97,7 @@ base::Result<std::unique_ptr<app_protocols::AppNode>> DemoHost::makeNode() const
     if (usesSerfProtocol(settings.app)) {
         protocol = products::all().find(settings.app).makeProtocol(std::move(appOptions));
     } else {
-        protocol = std::make_unique<DemoProtocol>(appOptions, m_startCount);
+        protocol = std::make_unique<DemoProtocol>(appOptions, m_startCount, m_config.relays);
     }
     return std::make_unique<app_protocols::AppNode>(std::move(options), *std::move(security),
                                                     std::move(protocol), randomSeed());
@@ -127,12 +129,24 @@ bool DemoHost::hasJoined() const {
            m_process->node->node().liveCount() >= kDemoIdentities.size();
 }
 
+void DemoHost::recordSent(const base::Endpoint& to, base::BytesView bytes) {
+    m_config.traffic.add(m_address, {to.ip.unmapped(), to.port}, bytes);
+}
+
+void DemoHost::recordReceived(const base::Endpoint& from, base::BytesView bytes) {
+    // A demo node has already recorded the packet as sent.
+    if (m_config.isGuest(from)) {
+        m_config.traffic.add(from, m_address, bytes);
+    }
+}
+
 void DemoHost::drainEvents() {
     std::vector<app_protocols::AppNode::AnyEvent> events;
     m_process->node->takeEvents(events);
     for (const app_protocols::AppNode::AnyEvent& event : events) {
         if (const auto* message = std::get_if<app_protocols::AppNode::RawMessage>(&event)) {
-            m_process->messenger.handleMessage(m_loop.now(), *message);
+            m_process->messenger.handleMessage(m_loop.now(), *message,
+                                               m_config.isGuest(message->received.from));
         } else if (const auto* nodeEvent = std::get_if<swim::Event>(&event)) {
             handleNodeEvent(*nodeEvent);
         }

@@ -10,7 +10,9 @@
 #include "engine/net/port_holder.h"
 #include "engine/session/demo/demo_cluster.h"
 #include "engine/session/demo/demo_identity.h"
+#include "engine/session/demo/demo_traffic.h"
 #include "engine/session/demo/fault_injector.h"
+#include "engine/session/demo/relay_policy.h"
 
 namespace swimscope::session {
 
@@ -22,6 +24,11 @@ public:
         /// Provides the timing, the keys, the label and the application.
         LiveSettings settings;
         std::function<LinkConditions(const DemoHost& from, const base::Endpoint& to)> findLink;
+        /// Returns true if no demo node has the address.
+        std::function<bool(const base::Endpoint& address)> isGuest;
+        /// These are shared by all hosts and must outlive them.
+        RelayPolicy& relays;
+        DemoTraffic& traffic;
         /// If true, the node sends one broadcast when the first program outside the demo joins.
         bool sendsFirstBroadcast = false;
     };
@@ -49,6 +56,8 @@ private:
     struct Process;
 
     base::Result<std::unique_ptr<app_protocols::AppNode>> makeNode() const;
+    void recordSent(const base::Endpoint& to, base::BytesView bytes);
+    void recordReceived(const base::Endpoint& from, base::BytesView bytes);
     void drainEvents();
     void handleNodeEvent(const swim::Event& event);
 

@@ -23,16 +23,14 @@ bool mayBeBroadcast(const swim::MessageReceived& received) {
 }  // namespace
 
 void DemoMessenger::handleMessage(base::Instant now,
-                                  const app_protocols::AppNode::RawMessage& message) {
+                                  const app_protocols::AppNode::RawMessage& message,
+                                  bool isFromGuest) {
     for (const app_protocols::AppEvent& event : message.decoded) {
         const auto* decoded = std::get_if<app_protocols::AppMessage>(&event);
         if (decoded && !mayBeBroadcast(message.received)) {
             echo(now, *decoded);
         } else if (decoded && !decoded->hasEnvelope) {
-            relay(now, message.received.bytes);
-        } else if (decoded || std::holds_alternative<app_protocols::UserEvent>(event)) {
-            // The protocol relays envelopes and user events, and discards their duplicates.
-            copyToGuests(now, message.received.bytes);
+            relay(now, message.received.bytes, isFromGuest);
         }
     }
 }
@@ -40,7 +38,9 @@ void DemoMessenger::handleMessage(base::Instant now,
 void DemoMessenger::broadcast(base::Instant now, std::string_view eventName,
                               base::BytesView payload) {
     const auto event = m_node.protocol().wrapEvent(eventName, payload, /*coalesce=*/false);
-    relay(now, event ? event->bytes : base::toBytes(payload));
+    const base::Bytes bytes = event ? event->bytes : base::toBytes(payload);
+    m_relays.addCopy(now, m_node.node().options().name, bytes, /*isFromGuest=*/false);
+    submit(now, swim::Broadcast{bytes});
 }
 
 std::vector<swim::Member> DemoMessenger::listGuests() const {
@@ -56,20 +56,13 @@ std::vector<swim::Member> DemoMessenger::listGuests() const {
     return guests;
 }
 
-void DemoMessenger::relay(base::Instant now, const base::Bytes& bytes) {
+void DemoMessenger::relay(base::Instant now, const base::Bytes& bytes, bool isFromGuest) {
     if (bytes.size() > m_node.node().payloadLimits().broadcast) {
         return;
     }
-    const bool isNew = m_relayed.insert(bytes);
-    if (isNew) {
+    const bool isNew = m_relays.addCopy(now, m_node.node().options().name, bytes, isFromGuest);
+    if (isNew && m_relays.isEnabled()) {
         submit(now, swim::Broadcast{bytes});
-        copyToGuests(now, bytes);
-    }
-}
-
-void DemoMessenger::copyToGuests(base::Instant now, const base::Bytes& bytes) {
-    for (const swim::Member& guest : listGuests()) {
-        submit(now, swim::SendToAddress{guest.identity->address(), bytes});
     }
 }
 
@@ -82,7 +75,9 @@ void DemoMessenger::echo(base::Instant now, const app_protocols::AppMessage& mes
     text.insert(text.end(), message.bytes.begin(), message.bytes.end());
     // The source port of a packet identifies this node. Over TCP, only an envelope does.
     if (!message.hasEnvelope && text.size() <= m_node.node().payloadLimits().bestEffort) {
-        copyToGuests(now, text);
+        for (const swim::Member& guest : listGuests()) {
+            submit(now, swim::SendToAddress{guest.identity->address(), text});
+        }
         return;
     }
     const auto wrapped =

@@ -9,6 +9,16 @@
 
 namespace swimscope::session {
 
+void DemoProtocol::handleEvent(base::Instant now, const swim::Event& event,
+                               app_protocols::AppOutput& out) {
+    PlainProtocol::handleEvent(now, event, out);
+    if (!m_relays.isEnabled()) {
+        std::erase_if(out.commands, [](const swim::Command& command) {
+            return std::holds_alternative<swim::Broadcast>(command);
+        });
+    }
+}
+
 base::Bytes DemoProtocol::localState(bool) {
     json::Value starts{json::Type::Object};
     for (const auto& [node, count] : m_starts) {

@@ -21,6 +21,7 @@ void FaultInjector::resume(base::Instant now) {
 }
 
 void FaultInjector::datagram(base::Instant now, const base::Endpoint& from, base::BytesView bytes) {
+    m_sources.onReceived(from, bytes);
     if (!m_isFrozen) {
         m_machine.datagram(now, from, bytes);
     }
@@ -114,6 +115,11 @@ void FaultInjector::takeActions(std::vector<io::Action>& out) {
         }
     }
     out.swap(m_actions);
+    for (const io::Action& action : out) {
+        if (const auto* packet = std::get_if<io::SendDatagram>(&action)) {
+            m_sources.onSent(packet->to, packet->bytes);
+        }
+    }
 }
 
 void FaultInjector::route(base::Instant now, io::Action action) {

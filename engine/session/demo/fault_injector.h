@@ -31,9 +31,14 @@ struct LinkConditions {
 /// kMaxFrozenStreams and kMaxFrozenStreamBytes. All other input is lost.
 class FaultInjector final : public io::StateMachine {
 public:
+    using PacketHandler = std::function<void(const base::Endpoint& peer, base::BytesView bytes)>;
     struct Sources {
         std::function<base::Instant()> now;
         std::function<LinkConditions(const base::Endpoint& peer)> linkTo;
+        /// These receive each UDP packet that leaves for the socket, after its delay, and each that
+        /// arrives from it.
+        PacketHandler onSent;
+        PacketHandler onReceived;
     };
 
     /// `machine` must outlive the injector.

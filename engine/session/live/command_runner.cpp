@@ -91,6 +91,7 @@ void CommandRunner::run(base::Instant now, swim::CommandId id, SessionCommand co
     std::optional<events::MessageSent> sent = describeSentMessage(id, command);
     const bool sendsMessage = sent.has_value();
     if (sendsMessage) {
+        m_outbox.tagger().beginSend(m_environment.clocksAt(now).wall, *sent);
         m_outbox.report(*std::move(sent));
     }
     const bool isGossip = sendsMessage && !std::holds_alternative<SendCommand>(command);
@@ -251,6 +252,7 @@ void CommandRunner::operator()(const SendCommand& send) {
             return;
         }
         m_outbox.recipients().recordBytes(m_id, message->payload);
+        m_outbox.tagger().recordBytes(message->payload);
         m_monitor.submit(m_id, *std::move(message));
         return;
     }
@@ -268,6 +270,7 @@ void CommandRunner::operator()(const SendCommand& send) {
         return;
     }
     m_outbox.recipients().recordBytes(m_id, *bytes);
+    m_outbox.tagger().recordBytes(*bytes);
     if (send.reliable) {
         sendToNode(swim::SendReliable{send.node, *std::move(bytes)});
     } else {
@@ -352,6 +355,7 @@ void CommandRunner::sendBroadcast(events::Delivery delivery,
     }
     m_outbox.recipients().trackGossip(
         m_now, describeGossipedMessage(node(), m_id, delivery, broadcast->bytes));
+    m_outbox.tagger().recordBytes(broadcast->bytes);
     if (m_modes.supervisor()->isUdpBlocked()) {
         sendBroadcastOverTcp(*std::move(broadcast), node().members());
         return;

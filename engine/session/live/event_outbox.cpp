@@ -52,7 +52,7 @@ void EventOutbox::reportUserMessage(const swim::MessageReceived& received,
 
 std::uint64_t EventOutbox::findCopyGroup(const swim::MessageReceived& received) {
     if (received.via != swim::MessageTransport::Packet) {
-        return 0;
+        return m_tagger.takeTcpGroup(received.from);
     }
     return m_copies.findOrAddGroup(m_now, m_environment.clocksAt(m_now).wall, received.bytes);
 }

@@ -11,6 +11,7 @@
 #include "engine/products/products.h"
 #include "engine/session/event_deduplicator.h"
 #include "engine/session/live/environment.h"
+#include "engine/session/live/packet_tagger.h"
 #include "engine/session/live/recipient_tracker.h"
 
 namespace swimscope::session {
@@ -61,6 +62,8 @@ public:
     /// The tracker receives every reported event, and flush() reports its updates.
     RecipientTracker& recipients() { return m_recipients; }
     const RecipientTracker& recipients() const { return m_recipients; }
+    capture::CopyDetector& copies() { return m_copies; }
+    PacketTagger& tagger() { return m_tagger; }
 
 private:
     events::EventRecord makeRecord(events::SessionEvent event) const;
@@ -77,6 +80,7 @@ private:
     std::optional<base::Instant> m_batchDeadline;
     capture::CopyDetector m_copies;
     RecipientTracker m_recipients{m_copies};
+    PacketTagger m_tagger{m_copies};
     const diagnosis::Product* m_product = &products::all().plain();
     events::ConnectionState m_connection;
     UserEventDeduplicator m_userEvents;

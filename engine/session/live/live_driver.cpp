@@ -19,10 +19,10 @@ namespace {
 class SocketTransport final : public Transport {
 public:
     SocketTransport(net::Loop& loop, std::unique_ptr<net::Sockets> sockets, std::string resolvConf,
-                    std::shared_ptr<capture::PacketQueue> packets,
+                    std::shared_ptr<capture::PacketQueue> packets, LiveEngine& engine,
                     std::function<void(base::Instant)> onDrained)
         : m_loop(loop),
-
+          m_engine(engine),
           m_sockets(std::move(sockets)),
           m_resolvConf(std::move(resolvConf)),
           m_packets(std::move(packets)),
@@ -43,7 +43,11 @@ public:
                 capture::Tap::Sources{
                     std::move(security), [this] { return m_loop.now(); },
                     []() -> base::WallTime { return std::chrono::system_clock::now(); },
-                    std::move(involvesPoller)});
+                    std::move(involvesPoller),
+                    [this](capture::Packet& packet) {
+                        return m_engine.inspectPacket(m_loop.now(), packet);
+                    },
+                    m_engine.inspectsAllDatagrams()});
         }
         m_driver.emplace(m_loop, std::move(m_sockets), *m_machine, m_onDrained, m_resolvConf);
     }
@@ -64,6 +68,7 @@ public:
 
 private:
     net::Loop& m_loop;
+    LiveEngine& m_engine;
     base::Endpoint m_endpoint;
     int m_udpSocket = -1;
     std::unique_ptr<net::Sockets> m_sockets;
@@ -185,13 +190,13 @@ base::Result<std::unique_ptr<Transport>> LiveDriver::openTransport(
         return base::Error{sockets.error()};
     }
     return std::unique_ptr<Transport>(std::make_unique<SocketTransport>(
-        m_loop, *std::move(sockets), m_resolvConf, m_packets,
+        m_loop, *std::move(sockets), m_resolvConf, m_packets, m_engine,
         [this](base::Instant) { run([this](base::Instant now) { m_engine.drain(now); }); }));
 }
 
 std::unique_ptr<Transport> LiveDriver::openClientTransport(io::StateMachine& machine) {
     auto transport = std::make_unique<SocketTransport>(
-        m_loop, net::Sockets::makeEmpty(), m_resolvConf, /*packets=*/nullptr,
+        m_loop, net::Sockets::makeEmpty(), m_resolvConf, /*packets=*/nullptr, m_engine,
         [this](base::Instant) { run([this](base::Instant now) { m_engine.drain(now); }); });
     transport->attach(machine, /*security=*/{}, /*involvesPoller=*/{});
     transport->start();

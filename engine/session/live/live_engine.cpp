@@ -15,7 +15,11 @@ LiveEngine::LiveEngine(base::Instant now, SessionConfig config, Environment& env
       m_modes(m_config, environment, m_monitor, m_outbox),
       m_commands(m_config.settings, environment, m_monitor, m_modes, m_sampler, m_outbox),
       m_keys(m_config, m_monitor, m_modes, m_outbox),
-      m_clocks(environment.clocksAt(now)) {}
+      m_clocks(environment.clocksAt(now)) {
+    if (m_config.context.demoTraffic && m_config.context.packets) {
+        m_demoCapture.emplace(m_config, m_monitor, m_modes, m_outbox);
+    }
+}
 
 base::Status LiveEngine::bind() {
     const base::Status status = m_modes.bind();
@@ -75,11 +79,20 @@ void LiveEngine::drain(base::Instant now) {
     } while (m_monitor.poller().hasQueuedCommands());
 }
 
+bool LiveEngine::inspectPacket(base::Instant now, capture::Packet& packet) {
+    if (m_demoCapture) {
+        return m_demoCapture->inspectOwnPacket(now, packet);
+    }
+    m_outbox.tagger().tag(now, packet);
+    return true;
+}
+
 base::Instant LiveEngine::deadline() const {
     return std::min({m_nextTick, m_modes.deadline().value_or(m_nextTick),
                      m_monitor.deadline().value_or(m_nextTick),
                      m_sampler.deadline().value_or(m_nextTick),
                      m_outbox.deadline().value_or(m_nextTick),
+                     m_demoCapture ? m_demoCapture->deadline() : m_nextTick,
                      m_outbox.recipients().deadline().value_or(m_nextTick)});
 }
 
@@ -95,6 +108,9 @@ void LiveEngine::expire(base::Instant now) {
         polls.checkRecipients(m_outbox.recipients().expire(now, polls.isRunning()));
         m_outbox.flush();
         drain(now);
+    }
+    if (m_demoCapture && isDue(m_demoCapture->deadline())) {
+        m_demoCapture->expire(now);
     }
     if (isDue(m_modes.deadline())) {
         m_modes.expire(now);

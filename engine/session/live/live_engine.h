@@ -1,7 +1,9 @@
 #pragma once
 
+#include <optional>
 #include <vector>
 
+#include "engine/session/demo/demo_capture.h"
 #include "engine/session/live/command_runner.h"
 #include "engine/session/live/key_reloader.h"
 #include "engine/session/session_state.h"
@@ -39,6 +41,9 @@ public:
     /// Returns when expire() must be called next, which can be in the past.
     base::Instant deadline() const;
     std::vector<events::EventRecord> takeEvents() { return m_outbox.take(); }
+    /// See capture::Tap::Sources::inspect. A transport may call this during any other input.
+    bool inspectPacket(base::Instant now, capture::Packet& packet);
+    bool inspectsAllDatagrams() const { return m_demoCapture.has_value(); }
 
     bool hasEnded() const { return m_modes.hasEnded(); }
     events::MemberListing memberListing() const { return m_modes.memberListing(); }
@@ -62,6 +67,7 @@ private:
     CommandRunner m_commands;
     KeyReloader m_keys;
     ClockJumpDetector m_clocks;
+    std::optional<DemoCapture> m_demoCapture;
     base::Instant m_nextTick{};
     /// Time of the last command or non-routine node event, and of the last periodic work.
     base::Instant m_lastActivity{};

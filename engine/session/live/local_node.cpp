@@ -215,6 +215,7 @@ base::Status LocalNode::sendQuery(base::Instant now, swim::CommandId id,
     }
     m_outbox.recipients().trackGossip(now,
                                       {id, events::Delivery::Query, broadcast->bytes, recipients});
+    m_outbox.tagger().recordBytes(broadcast->bytes);
     m_gossipedQueries.insert(id);
     submit(now, id, *std::move(broadcast));
     return {};

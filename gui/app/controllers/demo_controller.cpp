@@ -95,6 +95,8 @@ void DemoController::fillMenu() {
     m_menu->addSeparator();
     addRepairs();
     m_menu->addSeparator();
+    addRelaySwitch();
+    m_menu->addSeparator();
     addExamples();
 }
 
@@ -161,6 +163,24 @@ void DemoController::addRepairs() {
         });
     if (!canHeal) {
         setDisabledReason(*heal, tr("The cluster has no partition, packet loss or frozen node"));
+    }
+}
+
+void DemoController::addRelaySwitch() {
+    const bool isRelaying = cluster().isRelaying();
+    QAction* relay = addItem(
+        *m_menu, "demoRelay", tr("Nodes relay broadcasts"),
+        tr("memberlist does not relay a broadcast. A program must queue it again in NotifyMsg."),
+        [this, isRelaying] {
+            cluster().setRelaying(!isRelaying);
+            showResult({}, isRelaying ? tr("The nodes no longer relay. Send a broadcast to see "
+                                           "which nodes it misses.")
+                                      : tr("The nodes relay broadcasts again."));
+        });
+    relay->setCheckable(true);
+    relay->setChecked(isRelaying);
+    if (!cluster().canStopRelaying()) {
+        setDisabledReason(*relay, tr("Serf always relays user events and queries"));
     }
 }
 

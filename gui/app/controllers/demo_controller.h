@@ -43,6 +43,7 @@ private:
     void addFaults(QMenu& menu, const session::DemoNode* node);
     void addRestart(QMenu& menu, const session::DemoNode& node);
     void addRepairs();
+    void addRelaySwitch();
     void addExamples();
     QAction* addItem(QMenu& menu, const char* objectName, const QString& text,
                      const QString& toolTip, std::function<void()> run);

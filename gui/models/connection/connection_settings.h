@@ -11,6 +11,9 @@
 namespace swimscope::capture {
 class PacketQueue;
 }
+namespace swimscope::session {
+class DemoTraffic;
+}
 
 namespace swimscope::gui {
 
@@ -58,6 +61,7 @@ struct ConnectionSettings : session::LiveSettings {
 
     std::vector<std::string> askpassEnvironment;
     std::shared_ptr<capture::PacketQueue> packets;
+    std::shared_ptr<session::DemoTraffic> demoTraffic;
 
     bool hasSeeds() const { return !seeds.empty() || kube(); }
     /// Identifies what the session runs with the user's credentials: via(), or kubectl with its

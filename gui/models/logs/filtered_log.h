@@ -69,9 +69,10 @@ public:
         }
         return nullptr;
     }
-    /// Calls `visit` for every line, including those that the filter hides.
-    void forEachLine(const std::function<void(const Line&)>& visit) const {
-        for (const Entry& entry : m_lines) {
+    /// Calls `visit` for every line, including those that the filter hides. `visit` must not
+    /// change the size of a line.
+    void forEachLine(const std::function<void(Line&)>& visit) {
+        for (Entry& entry : m_lines) {
             visit(entry.line);
         }
     }
@@ -134,7 +135,7 @@ public:
             m_bytes -= shouldDrop(entry.line) ? entry.line.memoryUsage() : 0;
         }
         std::erase_if(m_lines, [&](const Entry& entry) { return shouldDrop(entry.line); });
-        setFilter(m_filter);
+        std::erase_if(m_matching, [this](std::uint64_t number) { return find(number) == nullptr; });
     }
 
     /// Sets the filter; an empty function shows all lines. The caller must wrap this call in a

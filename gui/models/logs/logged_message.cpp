@@ -82,6 +82,7 @@ std::optional<LoggedMessage> LoggedMessage::fromEvent(const events::EventRecord&
                        .coalesce = sent->coalesce,
                        .envelope = sent->envelope,
                        .tags = *sent->tags};
+        row.sentGroup = sent->group;
         row.setPayload(sent->payload, sent->omitted);
         row.content.nodes = toNodeNames(sent->nodes);
         row.remark = base::phrase("Sending");
@@ -131,6 +132,7 @@ std::optional<LoggedMessage> LoggedMessage::fromEvent(const events::EventRecord&
     } else if (const auto* reply = std::get_if<app_protocols::QueryResponse>(appEvent)) {
         row.content = {.nodes = {NodeName(reply->node)}, .delivery = Delivery::Query};
         row.isResponse = true;
+        row.sentGroup = reply->id;
         row.setPayload(reply->payload, reply->omitted);
         row.remark =
             base::phrase("Response after {0}",

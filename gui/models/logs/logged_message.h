@@ -73,6 +73,8 @@ public:
     bool isSample = false;
     /// See app_protocols::AppMessage::copyGroup.
     std::uint64_t copyGroup = 0;
+    /// The events::MessageSent::group of a sent message or of a response's query, otherwise 0.
+    swim::CommandId sentGroup = 0;
     /// Number of times that the message was received.
     std::size_t copies = 0;
     /// In the order of their first copies.

@@ -10,13 +10,20 @@
 #include "engine/events/payload_decoder.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
+#include "gui/models/logs/logged_message.h"
 
 namespace swimscope::gui {
 
 namespace {
 
 /// The filter fields that are no column.
-enum PacketField { TypeField = PacketLogModel::ColumnCount, MentionedNodeField, SeqNoField };
+enum PacketField {
+    TypeField = PacketLogModel::ColumnCount,
+    PeerField,
+    DirectionField,
+    MentionedNodeField,
+    SeqNoField
+};
 
 /// Limits of the decoding for a row, which is repeated on every repaint.
 constexpr std::size_t kMaxRowMessages = 8;
@@ -29,6 +36,9 @@ constexpr std::size_t kMaxSearchDecodedBytes = 4096;
 constexpr std::size_t kMaxCounterpartDistance = 10'000;
 
 QString directionName(const capture::Packet& packet) {
+    if (packet.isBetweenPeers()) {
+        return {};
+    }
     return packet.isOutgoing() ? QStringLiteral("out") : QStringLiteral("in");
 }
 
@@ -36,8 +46,41 @@ QString transportName(const capture::Packet& packet) {
     return packet.isTcp ? QStringLiteral("TCP") : QStringLiteral("UDP");
 }
 
-QString peerAddress(const capture::Packet& packet) {
-    return QString::fromStdString(packet.peer().toString());
+/// The sender or the recipient of a packet.
+struct PacketEnd {
+    bool isOwn() const { return address.ip.empty(); }
+    QString addressText() const {
+        return isOwn() ? QString() : QString::fromStdString(address.toString());
+    }
+    QString text() const {
+        if (isOwn()) {
+            return QStringLiteral("Swimscope");
+        }
+        return name ? name->escaped() : addressText();
+    }
+    bool matches(const FilterTerm& term) const {
+        return isOwn() ? term.matchesText(text()) : matchesPeer(term);
+    }
+    bool matchesPeer(const FilterTerm& term) const {
+        return !isOwn() && term.matchesAny({text(), addressText(),
+                                            QString::fromStdString(address.ip.toString())});
+    }
+
+    const base::Endpoint& address;
+    const std::optional<NodeName>& name;
+};
+
+/// `column` is From or To.
+PacketEnd packetEnd(const LoggedPacket& logged, int column) {
+    if (column == PacketLogModel::From) {
+        return {logged.packet.from, logged.fromName};
+    }
+    return {logged.packet.to, logged.toName};
+}
+
+bool matchesEitherPeer(const LoggedPacket& logged, const FilterTerm& term) {
+    return packetEnd(logged, PacketLogModel::From).matchesPeer(term) ||
+           packetEnd(logged, PacketLogModel::To).matchesPeer(term);
 }
 
 QStringList toStringList(const std::vector<std::string_view>& names) {
@@ -83,11 +126,9 @@ QString formatPacketCell(const LoggedPacket& logged, int column, std::string_vie
         case PacketLogModel::Time:
             return TextFormat::timeOfDay(packet.time,
                                          /*withMilliseconds=*/true);
-        case PacketLogModel::Direction:
-            return packet.isOutgoing() ? PacketLogModel::tr("Sent")
-                                       : PacketLogModel::tr("Received");
-        case PacketLogModel::Peer:
-            return logged.peerName ? logged.peerName->escaped() : peerAddress(packet);
+        case PacketLogModel::From:
+        case PacketLogModel::To:
+            return packetEnd(logged, column).text();
         case PacketLogModel::Transport:
             return transportName(packet);
         case PacketLogModel::Bytes:
@@ -102,10 +143,10 @@ QString makePacketTerm(const LoggedPacket& logged, int column) {
         return makeFilterTerm(QLatin1String(field), QStringLiteral(":"), value);
     };
     switch (column) {
-        case PacketLogModel::Direction:
-            return term("dir", directionName(logged.packet));
-        case PacketLogModel::Peer:
-            return term("peer", formatPacketCell(logged, column));
+        case PacketLogModel::From:
+            return term("from", formatPacketCell(logged, column));
+        case PacketLogModel::To:
+            return term("to", formatPacketCell(logged, column));
         case PacketLogModel::Transport:
             return term("transport", transportName(logged.packet).toLower());
         case PacketLogModel::Summary:
@@ -138,8 +179,8 @@ bool matchesPayloads(const capture::Packet& packet, const FilterTerm& term) {
 }
 
 bool matchesFreeText(const LoggedPacket& logged, const FilterTerm& term) {
-    return term.matchesAny({escapeOrEmpty(logged.peerName), peerAddress(logged.packet),
-                            translatePhrase(logged.summary.text)}) ||
+    return matchesEitherPeer(logged, term) ||
+           term.matchesText(translatePhrase(logged.summary.text)) ||
            matchesPayloads(logged.packet, term);
 }
 
@@ -149,11 +190,13 @@ bool matchesPacket(const LoggedPacket& logged, const FilterTerm& term) {
         return matchesFreeText(logged, term);
     }
     switch (*term.field) {
-        case PacketLogModel::Direction:
+        case PacketLogModel::From:
+        case PacketLogModel::To:
+            return packetEnd(logged, *term.field).matches(term);
+        case PeerField:
+            return matchesEitherPeer(logged, term);
+        case DirectionField:
             return term.matchesText(directionName(packet));
-        case PacketLogModel::Peer:
-            return term.matchesAny({escapeOrEmpty(logged.peerName), peerAddress(packet),
-                                    QString::fromStdString(packet.peer().ip.toString())});
         case PacketLogModel::Transport:
             return term.matchesText(transportName(packet));
         case PacketLogModel::Bytes:
@@ -171,9 +214,26 @@ bool matchesPacket(const LoggedPacket& logged, const FilterTerm& term) {
 
 }  // namespace
 
-std::size_t LoggedPacket::memoryUsage() const {
+const LoggedPacket& PacketLogModel::Row::summarized() const {
+    if (!hasSummary) {
+        logged.summary = capture::summarize(logged.packet);
+        hasSummary = true;
+    }
+    return logged;
+}
+
+std::size_t PacketLogModel::Row::memoryUsage() const {
     constexpr std::size_t kSummaryBytesPerPart = 256;
-    return sizeof(LoggedPacket) + packet.memoryUsage() + packet.parts.size() * kSummaryBytesPerPart;
+    return sizeof(Row) + logged.packet.memoryUsage() +
+           logged.packet.parts.size() * kSummaryBytesPerPart;
+}
+
+bool PacketLogModel::MessageScope::contains(const LoggedPacket& logged) const {
+    if (responder && logged.fromName != responder) {
+        return false;
+    }
+    return std::ranges::count(logged.packet.sentGroups, sentGroup) > 0 ||
+           std::ranges::count(logged.packet.copyGroups, copyGroup) > 0;
 }
 
 PacketLogModel::PacketLogModel(QObject* parent)
@@ -196,15 +256,17 @@ QVariant PacketLogModel::data(const QModelIndex& index, int role) const {
     if (!checkIndex(index, CheckIndexOption::IndexIsValid)) {
         return {};
     }
-    const LoggedPacket& logged = m_log.at(index.row());
+    const LoggedPacket& logged = packet(index.row());
     const std::string productId(m_status ? m_status->productId : "");
     switch (role) {
         case Qt::DisplayRole:
             return formatPacketCell(logged, index.column(), productId);
         case Qt::ToolTipRole:
-            return TextFormat::toolTip(index.column() == Peer
-                                           ? peerAddress(logged.packet)
-                                           : formatPacketCell(logged, index.column(), productId));
+            if (index.column() == From || index.column() == To) {
+                const PacketEnd end = packetEnd(logged, index.column());
+                return TextFormat::toolTip(end.isOwn() ? end.text() : end.addressText());
+            }
+            return TextFormat::toolTip(formatPacketCell(logged, index.column(), productId));
         case Qt::AccessibleDescriptionRole:
             return logged.packet.isMeasurement ? tr("measurement") : QString();
         case FilterRole:
@@ -218,8 +280,8 @@ QVariant PacketLogModel::headerData(int section, Qt::Orientation orientation, in
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole) {
         return {};
     }
-    return QStringList{tr("Time"),      tr("Direction"), tr("Peer"),
-                       tr("Transport"), tr("Bytes"),     tr("Summary")}
+    return QStringList{tr("Time"),      tr("From"),  tr("To"),
+                       tr("Transport"), tr("Bytes"), tr("Summary")}
         .value(section);
 }
 
@@ -233,13 +295,18 @@ const LoggedPacket* PacketLogModel::findCounterpart(int row) const {
         return nullptr;
     }
     const bool isPing = !logged.summary.isReply;
-    return m_log.findNearest(
-        row, /*isForward=*/isPing, kMaxCounterpartDistance, [&](const LoggedPacket& other) {
-            const bool isSameSocket = other.packet.isTcp == logged.packet.isTcp &&
-                                      other.packet.isMeasurement == logged.packet.isMeasurement;
-            return isSameSocket && other.summary.probe == logged.summary.probe &&
-                   other.summary.isReply == isPing;
-        });
+    const auto isCounterpart = [&](const Row& candidate) {
+        const LoggedPacket& other = candidate.summarized();
+        // The poller and the local node have the same empty address, but number their own pings.
+        const bool isSameProber = logged.packet.isBetweenPeers() ||
+                                  other.packet.isMeasurement == logged.packet.isMeasurement;
+        const bool isSameSocket = isSameProber && other.packet.isTcp == logged.packet.isTcp;
+        return isSameSocket && other.summary.probe == logged.summary.probe &&
+               other.summary.isReply == isPing;
+    };
+    const Row* found =
+        m_log.findNearest(row, /*isForward=*/isPing, kMaxCounterpartDistance, isCounterpart);
+    return found ? &found->logged : nullptr;
 }
 
 int PacketLogModel::findRow(std::uint64_t number) const {
@@ -269,22 +336,57 @@ void PacketLogModel::markEnded() {
 }
 
 void PacketLogModel::append(capture::PacketBatch batch, const diagnosis::ClusterStatusRef& status) {
+    setStatus(status);
     if (batch.packets.empty() && batch.dropped == 0) {
         return;
     }
-    m_status = status;
-    m_peerNames.setStatus(status);
     m_droppedCount += batch.dropped;
-    if (m_log.size() == 0 && !batch.packets.empty()) {
-        m_startsLate = batch.packets.front().number > 1;
-    }
-    std::vector<LoggedPacket> rows;
-    for (capture::Packet& packet : batch.packets) {
-        rows.push_back(makeRow(std::move(packet)));
-        announce(rows.back());
-    }
+    std::vector<Row> rows = makeRows(std::move(batch.packets));
+    makeRoomFor(rows);
     m_log.append(std::move(rows));
     Q_EMIT stateChanged();
+}
+
+void PacketLogModel::makeRoomFor(const std::vector<Row>& rows) {
+    std::size_t count = m_log.size() + rows.size();
+    std::size_t bytes = m_log.memoryUsage();
+    for (const Row& row : rows) {
+        bytes += row.memoryUsage();
+    }
+    if (count <= kMaxRows && bytes <= kMaxBytes) {
+        return;
+    }
+    // Selects the oldest candidates until a quarter is free, and returns the last one's number.
+    const auto selectOldest = [&](const auto& isCandidate) {
+        std::uint64_t last = 0;
+        m_log.forEachLine([&](const Row& row) {
+            const bool needsRoom = count > kMaxRows * 3 / 4 || bytes > kMaxBytes * 3 / 4;
+            if (needsRoom && isCandidate(row)) {
+                last = row.logged.packet.number;
+                --count;
+                bytes -= row.memoryUsage();
+            }
+        });
+        return last;
+    };
+    // The newest packets stay complete, however many others there are.
+    const std::uint64_t lastRoutine = selectOldest([this](const Row& row) {
+        return row.isRoutine && row.logged.packet.number + m_log.size() / 4 < m_lastAnnounced;
+    });
+    const auto isOldRoutine = [lastRoutine](const Row& row) {
+        return row.isRoutine && row.logged.packet.number <= lastRoutine;
+    };
+    const std::uint64_t lastOther = selectOldest(std::not_fn(isOldRoutine));
+    changeLog([&] {
+        m_log.dropIf([&](const Row& row) {
+            return isOldRoutine(row) || row.logged.packet.number <= lastOther;
+        });
+    });
+}
+
+std::uint64_t PacketLogModel::discardedCount() const {
+    return m_lastAnnounced -
+           std::min<std::uint64_t>(m_lastAnnounced, m_log.size() + m_droppedCount);
 }
 
 bool PacketLogModel::isPreviewWanted() const {
@@ -293,21 +395,51 @@ bool PacketLogModel::isPreviewWanted() const {
 
 void PacketLogModel::preview(std::vector<capture::Packet> packets,
                              const diagnosis::ClusterStatusRef& status) {
+    setStatus(status);
+    makeRows(std::move(packets));
+}
+
+void PacketLogModel::setStatus(const diagnosis::ClusterStatusRef& status) {
+    if (m_status == status) {
+        return;
+    }
+    m_status = status;
     m_peerNames.setStatus(status);
-    for (capture::Packet& packet : packets) {
-        announce(makeRow(std::move(packet)));
+    bool hasNewNames = false;
+    m_log.forEachLine([&](Row& row) { hasNewNames |= addNames(row.logged); });
+    if (hasNewNames) {
+        applyFilters();
     }
 }
 
-LoggedPacket PacketLogModel::makeRow(capture::Packet packet) {
-    std::optional<NodeName> name = m_peerNames.find(packet.peer());
-    capture::PacketSummary summary = capture::summarize(packet);
-    return {std::move(packet), std::move(summary), std::move(name)};
+bool PacketLogModel::addNames(LoggedPacket& logged) {
+    const auto addName = [this](const base::Endpoint& address, std::optional<NodeName>& name) {
+        if (name || address.ip.empty()) {
+            return false;
+        }
+        name = m_peerNames.findCurrentOrFormer(address);
+        return name.has_value();
+    };
+    const bool hasNewSender = addName(logged.packet.from, logged.fromName);
+    const bool hasNewRecipient = addName(logged.packet.to, logged.toName);
+    return hasNewSender || hasNewRecipient;
 }
 
-void PacketLogModel::announce(const LoggedPacket& logged) {
-    m_lastAnnounced = logged.packet.number;
-    Q_EMIT packetCaptured(logged);
+std::vector<PacketLogModel::Row> PacketLogModel::makeRows(std::vector<capture::Packet> packets) {
+    const bool isAnnounced = isPreviewWanted();
+    std::vector<Row> rows;
+    rows.reserve(packets.size());
+    for (capture::Packet& captured : packets) {
+        m_lastAnnounced = captured.number;
+        Row& row = rows.emplace_back();
+        row.isRoutine = capture::isRoutine(captured);
+        row.logged.packet = std::move(captured);
+        addNames(row.logged);
+        if (isAnnounced) {
+            Q_EMIT packetCaptured(row.summarized());
+        }
+    }
+    return rows;
 }
 
 void PacketLogModel::reset(Source source) {
@@ -318,7 +450,6 @@ void PacketLogModel::reset(Source source) {
     m_isLive = source != Source::None;
     m_droppedCount = 0;
     m_lastAnnounced = 0;
-    m_startsLate = false;
     m_message.reset();
     m_measurementChoice.reset();
     m_status = nullptr;
@@ -344,8 +475,8 @@ void PacketLogModel::setJoinMode(bool isJoinMode) {
 }
 
 void PacketLogModel::setMessage(const LoggedMessage& message) {
-    m_message.emplace(message, m_status ? m_status->productId : "");
-    m_log.forEachLine([this](const LoggedPacket& logged) { m_message->scan(logged.packet); });
+    m_message = MessageScope{message.at, message.sentGroup, message.copyGroup,
+                             message.isResponse ? firstNode(message.content.nodes) : std::nullopt};
     applyFilters();
 }
 
@@ -355,15 +486,17 @@ void PacketLogModel::clearMessage() {
 }
 
 std::optional<base::WallTime> PacketLogModel::messageTime() const {
-    return m_message ? std::optional(m_message->time()) : std::nullopt;
+    return m_message ? std::optional(m_message->time) : std::nullopt;
 }
 
 FilterFields PacketLogModel::filterFields() {
     return {{TypeField, QStringLiteral("type"), FilterField::Keyword,
              toStringList(capture::listMessageTypes())},
-            {Peer, QStringLiteral("peer")},
+            {From, QStringLiteral("from")},
+            {To, QStringLiteral("to")},
+            {PeerField, QStringLiteral("peer")},
             {MentionedNodeField, QStringLiteral("node")},
-            {Direction,
+            {DirectionField,
              QStringLiteral("dir"),
              FilterField::Keyword,
              {QStringLiteral("in"), QStringLiteral("out")}},
@@ -381,21 +514,25 @@ FilterError PacketLogModel::setFilter(const QString& text) {
     return m_filter.error();
 }
 
-bool PacketLogModel::isShown(const LoggedPacket& logged) const {
-    if (logged.packet.isMeasurement && !areMeasurementsShown()) {
+bool PacketLogModel::isShown(const Row& row) const {
+    if (row.logged.packet.isMeasurement && !areMeasurementsShown()) {
         return false;
     }
-    if (m_message && !m_message->matches(logged.packet, logged.peerName)) {
+    if (m_message && !m_message->contains(row.logged)) {
         return false;
     }
-    return m_filter.matches([&](const FilterTerm& term) { return matchesPacket(logged, term); });
+    return m_filter.matches(
+        [&](const FilterTerm& term) { return matchesPacket(row.summarized(), term); });
+}
+
+void PacketLogModel::changeLog(const std::function<void()>& change) {
+    changeRows(
+        change, [this](int row) { return m_log.lineNumberAt(row); },
+        [this](std::uint64_t number) { return m_log.findRow(number); });
 }
 
 void PacketLogModel::applyFilters() {
-    const auto predicate = [this](const LoggedPacket& logged) { return isShown(logged); };
-    changeRows([&] { m_log.setFilter(predicate); },
-               [this](int row) { return m_log.lineNumberAt(row); },
-               [this](std::uint64_t number) { return m_log.findRow(number); });
+    changeLog([this] { m_log.setFilter([this](const Row& row) { return isShown(row); }); });
     Q_EMIT stateChanged();
 }
 
@@ -403,14 +540,17 @@ ExportTable PacketLogModel::exportRows(const QList<int>& rows) const {
     std::vector<QVariantList> cells;
     for (const int row : rows) {
         const capture::Packet& captured = packet(row).packet;
-        cells.push_back({makeTimeCell(captured.time), directionName(captured),
-                         peerAddress(captured), transportName(captured).toLower(),
+        const PacketEnd from = packetEnd(packet(row), From);
+        const PacketEnd to = packetEnd(packet(row), To);
+        cells.push_back({makeTimeCell(captured.time), from.text(), from.addressText(), to.text(),
+                         to.addressText(), transportName(captured).toLower(),
                          static_cast<qint64>(captured.size()), captured.isMeasurement,
                          translatePhrase(packet(row).summary.text)});
     }
     return {
         QStringLiteral("packets"),
-        {"at", "direction", "peer", "transport", "bytes", "measurement", "text"},
+        {"at", "from", "fromAddress", "to", "toAddress", "transport", "bytes", "measurement",
+         "text"},
         rows.size(),
         [cells = std::move(cells)](qsizetype row) { return cells[static_cast<std::size_t>(row)]; }};
 }

@@ -10,27 +10,29 @@
 #include "gui/models/export/export_table.h"
 #include "gui/models/filter/filter.h"
 #include "gui/models/logs/filtered_log.h"
-#include "gui/models/logs/message_matcher.h"
 #include "gui/models/logs/peer_names.h"
 
 namespace swimscope::gui {
 
+struct LoggedMessage;
+
 struct LoggedPacket {
     capture::Packet packet;
     capture::PacketSummary summary;
-    /// The node at the peer's address. Unset unless there is exactly one.
-    std::optional<NodeName> peerName;
-
-    std::size_t memoryUsage() const;
+    /// The node at each address. Unset for the session's own end, and unless there is exactly one.
+    std::optional<NodeName> fromName;
+    std::optional<NodeName> toName;
 };
 
 /// Bounded table of the captured packets, oldest first. The model also stores whether the capture
 /// is running, which SessionBridge passes to the session. A replay does not affect the model.
+///
+/// A full table discards a quarter of its packets, and the old routine packets first.
 class PacketLogModel final : public KeyedModel<QAbstractTableModel> {
     Q_OBJECT
 
 public:
-    enum Column { Time, Direction, Peer, Transport, Bytes, Summary, ColumnCount };
+    enum Column { Time, From, To, Transport, Bytes, Summary, ColumnCount };
     enum Role {
         /// QString: filter term that matches packets similar to this cell.
         FilterRole = Qt::UserRole + 1,
@@ -54,7 +56,7 @@ public:
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
     /// Returns the packet of a valid row. The next change of the model invalidates the reference.
-    const LoggedPacket& packet(int row) const { return m_log.at(row); }
+    const LoggedPacket& packet(int row) const { return m_log.at(row).summarized(); }
     capture::Field describe(int row) const;
     /// Returns the ack of a ping, or the ping of an ack, even if the filter hides it. Returns null
     /// if it was not captured.
@@ -68,7 +70,8 @@ public:
     /// Returns true while a session runs that can capture.
     bool isLive() const { return m_isLive; }
     void markEnded();
-    /// `status` supplies the node names and the product, and may be null.
+    /// `status` supplies the node names and the product, and may be null. A name that is new also
+    /// applies to the earlier packets that have none.
     void append(capture::PacketBatch batch, const diagnosis::ClusterStatusRef& status);
     /// Emits packetCaptured() for copies of the packets of a background capture, and adds no rows.
     void preview(std::vector<capture::Packet> packets, const diagnosis::ClusterStatusRef& status);
@@ -82,8 +85,9 @@ public:
     int totalCount() const { return static_cast<int>(m_log.size()); }
     /// Returns the number of packets that arrived too fast to be captured.
     std::uint64_t droppedCount() const { return m_droppedCount; }
-    /// Returns true if newer packets have displaced older ones, here or in the background.
-    bool hasDiscardedPackets() const { return m_startsLate || m_log.hasDroppedLines(); }
+    /// Returns the number of packets that newer ones have displaced, here or in the background.
+    std::uint64_t discardedCount() const;
+    bool hasDiscardedPackets() const { return discardedCount() > 0; }
 
     /// Measurements are shown while a message is set, because they can carry it. Otherwise they are
     /// hidden in Join mode, unless setMeasurementsShown() was called.
@@ -96,7 +100,7 @@ public:
     /// Returns the time of the message that is set.
     std::optional<base::WallTime> messageTime() const;
 
-    /// Free text is searched in the peer, the summary, payloads, metadata and application state.
+    /// Free text is searched in both ends, the summary, payloads, metadata and application state.
     static FilterFields filterFields();
     /// An invalid expression shows all rows.
     FilterError setFilter(const QString& text);
@@ -110,21 +114,44 @@ Q_SIGNALS:
     void stateChanged();
 
 private:
-    LoggedPacket makeRow(capture::Packet packet);
-    void announce(const LoggedPacket& logged);
-    bool isShown(const LoggedPacket& logged) const;
+    /// Builds the summary on first use, because most packets of a large file are never displayed.
+    struct Row {
+        const LoggedPacket& summarized() const;
+        std::size_t memoryUsage() const;
+
+        mutable LoggedPacket logged;
+        mutable bool hasSummary = false;
+        bool isRoutine = false;
+    };
+    /// The message to which the rows are limited.
+    struct MessageScope {
+        bool contains(const LoggedPacket& logged) const;
+
+        base::WallTime time;
+        std::uint64_t sentGroup = 0;
+        std::uint64_t copyGroup = 0;
+        /// Set for a response, which has the group of its query.
+        std::optional<NodeName> responder;
+    };
+
+    void setStatus(const diagnosis::ClusterStatusRef& status);
+    /// Sets the names that are missing. Returns true if it has found one.
+    bool addNames(LoggedPacket& logged);
+    /// Also emits packetCaptured().
+    std::vector<Row> makeRows(std::vector<capture::Packet> packets);
+    void makeRoomFor(const std::vector<Row>& rows);
+    bool isShown(const Row& row) const;
+    void changeLog(const std::function<void()>& change);
     void applyFilters();
 
-    FilteredLog<LoggedPacket> m_log;
+    FilteredLog<Row> m_log;
     Capture m_capture = Capture::NotRequested;
     Source m_source = Source::None;
     bool m_isLive = false;
     std::uint64_t m_droppedCount = 0;
     std::uint64_t m_lastAnnounced = 0;
-    /// True if the first packet of the capture never reached the model.
-    bool m_startsLate = false;
     Filter m_filter;
-    std::optional<MessageMatcher> m_message;
+    std::optional<MessageScope> m_message;
     bool m_isJoinMode = false;
     std::optional<bool> m_measurementChoice;
     diagnosis::ClusterStatusRef m_status;

@@ -7,12 +7,13 @@ namespace swimscope::gui {
 void PeerNames::setStatus(const diagnosis::ClusterStatusRef& status) {
     if (m_status != status) {
         m_names.clear();
+        m_formerNames.clear();
         m_status = status;
     }
 }
 
 std::optional<NodeName> PeerNames::find(const base::Endpoint& address) {
-    if (m_status && m_names.empty()) {
+    if (m_status && m_names.empty() && m_formerNames.empty()) {
         buildIndex();
     }
     const auto name = m_names.find(address);
@@ -22,15 +23,24 @@ std::optional<NodeName> PeerNames::find(const base::Endpoint& address) {
     return NodeName(name->second);
 }
 
+std::optional<NodeName> PeerNames::findCurrentOrFormer(const base::Endpoint& address) {
+    std::optional<NodeName> current = find(address);
+    const auto former = m_formerNames.find(address);
+    if (former == m_formerNames.end() || m_names.contains(address)) {
+        return current;
+    }
+    return NodeName::fromOptionalField(former->second);
+}
+
 void PeerNames::buildIndex() {
     for (const diagnosis::MemberStatus& member : m_status->members) {
-        if (member.verdict() != diagnosis::Verdict::Left &&
-            !m_status->successors.contains(member.name())) {
-            const auto [entry, isNew] = m_names.emplace(member.address(), member.name());
-            if (!isNew) {
-                // Several nodes share the address, so it identifies none of them.
-                entry->second = {};
-            }
+        const bool isFormer = member.verdict() == diagnosis::Verdict::Left ||
+                              m_status->successors.contains(member.name());
+        auto& names = isFormer ? m_formerNames : m_names;
+        const auto [entry, isNew] = names.emplace(member.address(), member.name());
+        if (!isNew) {
+            // Several nodes share the address, so it identifies none of them.
+            entry->second = {};
         }
     }
 }

@@ -17,6 +17,8 @@ public:
     void setStatus(const diagnosis::ClusterStatusRef& status);
     /// Returns nullopt unless exactly one node has the address.
     std::optional<NodeName> find(const base::Endpoint& address);
+    /// Like find(), but falls back to a node that has left the address.
+    std::optional<NodeName> findCurrentOrFormer(const base::Endpoint& address);
 
 private:
     void buildIndex();
@@ -24,6 +26,7 @@ private:
     diagnosis::ClusterStatusRef m_status;
     /// Built by the first find() for a status. The names point into m_status.
     std::map<base::Endpoint, std::string_view> m_names;
+    std::map<base::Endpoint, std::string_view> m_formerNames;
 };
 
 }  // namespace swimscope::gui

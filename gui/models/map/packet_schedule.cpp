@@ -51,10 +51,11 @@ QString nameMapPacket(const LoggedPacket& logged) {
 }  // namespace
 
 std::optional<MapPacket> MapPacket::fromCapture(const LoggedPacket& logged) {
-    if (!logged.peerName) {
+    const auto& peer = logged.packet.isOutgoing() ? logged.toName : logged.fromName;
+    if (!peer || logged.packet.isBetweenPeers()) {
         return std::nullopt;
     }
-    MapPacket packet{.peer = *logged.peerName,
+    MapPacket packet{.peer = *peer,
                      .label = nameMapPacket(logged),
                      .kind = logged.summary.kind,
                      .isOutgoing = logged.packet.isOutgoing(),

@@ -53,7 +53,7 @@ protected:
         }
         const LoggedPacket& logged = m_model.packet(index.row());
         QRect textRect = content;
-        if (index.column() == PacketLogModel::Peer) {
+        if (index.column() == PacketLogModel::From || index.column() == PacketLogModel::To) {
             run.color = theme().text;
         } else if (index.column() == PacketLogModel::Summary) {
             run.color = packetColor(logged.summary.kind);
@@ -129,7 +129,7 @@ PacketsPage::~PacketsPage() {
 void PacketsPage::makeFilterBar() {
     m_filter = new FilterBar(this);
     m_filter->setObjectName(QStringLiteral("packetFilterBar"));
-    m_filter->setPlaceholder(tr("Filter, e.g. type:suspect dir:in"));
+    m_filter->setPlaceholder(tr("Filter, e.g. type:suspect from:db-1"));
     m_filter->setFields(&PacketLogModel::filterFields);
     m_measurements = makeWidget<QCheckBox>(m_filter, QStringLiteral("packetMeasurements"));
     m_measurements->setText(tr("Measurements"));
@@ -201,8 +201,14 @@ ExportTable PacketsPage::exportRows(RowScope which) const {
 TablePage::RowContext PacketsPage::rowContext() const {
     const QModelIndex cell = m_table->currentIndex();
     NodeNames members;
-    if (cell.isValid() && m_model.packet(cell.row()).peerName) {
-        members << *m_model.packet(cell.row()).peerName;
+    if (cell.isValid()) {
+        const LoggedPacket& logged = m_model.packet(cell.row());
+        const bool isRecipient = logged.packet.isBetweenPeers()
+                                     ? cell.column() == PacketLogModel::To
+                                     : logged.packet.isOutgoing();
+        if (const std::optional<NodeName>& node = isRecipient ? logged.toName : logged.fromName) {
+            members << *node;
+        }
     }
     return {members, cell.data(PacketLogModel::FilterRole).toString()};
 }
@@ -290,7 +296,9 @@ QString PacketsPage::describeScope() const {
                      .arg(TextFormat::timeOfDay(*time, /*withMilliseconds=*/true));
     }
     if (m_model.hasDiscardedPackets()) {
-        lines << tr("The oldest packets were discarded to limit the memory use.");
+        lines << tr("Older packets discarded to limit the memory use: %1. Routine traffic is "
+                    "discarded first.")
+                     .arg(TextFormat::number(static_cast<qint64>(m_model.discardedCount())));
     } else if (m_model.source() == PacketLogModel::Source::Remote) {
         lines << tr("A remote session captures packets only after this page is opened.");
     }

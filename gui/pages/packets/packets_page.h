@@ -15,7 +15,7 @@ class PacketInspector;
 class PacketLogModel;
 struct LoggedMessage;
 
-/// The Packets page: Swimscope's own gossip traffic, with the tree and the bytes of the selected
+/// The Packets page: the captured gossip traffic, with the tree and the bytes of the selected
 /// packet. Opening the page requests the full capture. The list follows the newest packet until the
 /// user selects a row or scrolls up.
 class PacketsPage final : public TablePage {

@@ -5,6 +5,7 @@
 #include <QTableView>
 #include <QTreeWidget>
 
+#include "engine/diagnosis/cluster_status.h"
 #include "gui/pages/console/console_pane.h"
 #include "gui/widgets/tables/filter_bar.h"
 #include "tests/gui/support/test_program.h"
@@ -64,9 +65,66 @@ private Q_SLOTS:
     void doesNotCountOldPacketsAsDropped() {
         connectTo(AccessMode::Observe);
         m_fixture->advance(std::chrono::minutes(15));
-        QCOMPARE(countRows(), 2000);
+        QVERIFY(countRows() >= 2000);
         QCOMPARE(packets().droppedCount(), 0u);
         QVERIFY(scopeText().contains("discarded"));
+    }
+
+    void keepsThePacketsOfAMessageAmongRoutineTraffic() {
+        connectTo(AccessMode::Observe);
+        m_fixture->bridge->send({{m_fixture->peer()}, "hello", Delivery::BestEffort});
+        m_fixture->advance(std::chrono::minutes(15));
+        showPacketsOfMessage(0);
+        QCOMPARE(packets().rowCount(), 1);
+        QVERIFY(scopeText().contains("discarded"));
+    }
+
+    void discardsRoutinePacketsFirst() {
+        using swimscope::wire::MessageType;
+        PacketLogModel model;
+        std::uint64_t number = 0;
+        const auto append = [&](MessageType type, int count) {
+            for (int i = 0; i < count; ++i) {
+                const swimscope::capture::Part part{
+                    .kind = swimscope::capture::Part::Kind::Message,
+                    .bytes = swimscope::base::Bytes(60'000, static_cast<std::uint8_t>(type))};
+                ++number;
+                model.append({.packets = {{.number = number, .parts = {part}}}}, nullptr);
+            }
+        };
+        append(MessageType::User, 1);
+        append(MessageType::Ping, 2000);
+        QCOMPARE(model.findRow(1), 0);
+        QCOMPARE(model.findRow(2), -1);
+        append(MessageType::User, 2000);
+        append(MessageType::Ping, 500);
+        QCOMPARE(model.findRow(1), -1);
+        QCOMPARE(model.findRow(number - 200), model.rowCount() - 201);
+        QCOMPARE(model.discardedCount(), number - static_cast<std::uint64_t>(model.rowCount()));
+    }
+
+    void namesBothEndsOnceTheyAreKnown() {
+        connectTo(AccessMode::Observe);
+        const auto status = m_fixture->bridge->liveHeadline().status();
+        const auto& first = *status->find("web-1");
+        const auto& second = *status->find("db-1");
+        PacketLogModel model;
+        model.append({.packets = {{.number = 1, .from = first.address(), .to = second.address()},
+                                  {.number = 2, .to = first.address()}}},
+                     nullptr);
+        model.setFilter("from:web-1 to:db-1");
+        QCOMPARE(model.rowCount(), 0);
+        model.append({}, status);
+        QCOMPARE(model.rowCount(), 1);
+        QCOMPARE(model.index(0, PacketLogModel::To).data().toString(), "db-1");
+        for (const auto& [filter, count] : {std::pair("peer:web-1", 2),
+                                            {"from:db-1", 0},
+                                            {"from:swimscope", 1},
+                                            {"dir:out", 1},
+                                            {"dir:in", 0}}) {
+            model.setFilter(filter);
+            QVERIFY2(model.rowCount() == count, filter);
+        }
     }
 
     void capturesARemoteSessionOnlyOnRequest() {

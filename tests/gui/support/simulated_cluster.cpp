@@ -168,6 +168,10 @@ public:
     std::vector<session::ExampleProgram> examplePrograms() const override {
         return session::makeExamplePrograms(m_settings, joinAddress());
     }
+    std::shared_ptr<session::DemoTraffic> traffic() const override { return nullptr; }
+    bool isRelaying() const override { return m_isRelaying; }
+    bool canStopRelaying() const override { return true; }
+    void setRelaying(bool isEnabled) override { m_isRelaying = isEnabled; }
     bool isPartitioned() const override { return m_isPartitioned; }
     base::Status degrade(const std::string& name, session::DemoNode::State state) override {
         return change(name, state);
@@ -228,6 +232,7 @@ private:
     const session::LiveSettings m_settings;
     std::vector<session::DemoNode> m_nodes;
     bool m_isPartitioned = false;
+    bool m_isRelaying = true;
 };
 
 SimulatedCluster::SimulatedCluster() : m_wallTime(std::make_shared<base::WallTime>(kStartDate)) {

@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/app_protocols/app_protocol.h"
+#include "engine/capture/packet_queue.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/session/demo/demo_identity.h"
 #include "engine/session/demo/demo_protocol.h"
@@ -24,7 +25,10 @@ protected:
         auto started = DemoCluster::start(settings);
         ASSERT_TRUE(started) << started.error().text();
         demo = *std::move(started);
-        session.emplace(demo->sessionSettings(std::move(settings)));
+        packets->setBackground(true);
+        packets->setEnabled(true);
+        session.emplace(demo->sessionSettings(std::move(settings)),
+                        SessionContext{.packets = packets, .demoTraffic = demo->traffic()});
         ASSERT_EQ(session->error, "");
         ASSERT_TRUE(session->awaitEvent<events::ConnectionState>(
             [](const auto& state) { return state.kind == events::ConnectionState::Kind::Joined; }));
@@ -51,6 +55,24 @@ protected:
         const auto* update = session->awaitEvent<events::RecipientsUpdated>(
             [](const auto& event) { return event.isFinal; });
         return update ? update->counts.confirmed : 0;
+    }
+    /// Returns the final spread of a sent message.
+    events::Spread awaitSpread(swim::CommandId id) {
+        const auto* update = session->awaitEvent<events::SpreadUpdated>([id](const auto& event) {
+            return event.spread->sentGroup == id && event.spread->isFinal;
+        });
+        EXPECT_TRUE(update);
+        return update ? *update->spread : events::Spread();
+    }
+    swim::CommandId submit(SessionCommand command) {
+        return (*session)->submit(std::move(command));
+    }
+    static Names listSenders(const events::Spread& spread) {
+        Names senders;
+        for (const events::Transmission& transmission : spread.transmissions) {
+            senders.insert(transmission.from);
+        }
+        return senders;
     }
 
     const events::StatusUpdated* awaitAllAlive() {
@@ -94,6 +116,7 @@ protected:
     }
     static base::Bytes payload(std::string_view text) { return base::toBytes(text); }
 
+    const std::shared_ptr<capture::PacketQueue> packets = std::make_shared<capture::PacketQueue>();
     std::unique_ptr<DemoCluster> demo;
     std::optional<SessionHarness> session;
 };
@@ -119,6 +142,12 @@ TEST_F(DemoClusterTest, UsesKeysLabelAndApplication) {
     session->submit(QueryCommand{{"uptime"}});
     EXPECT_TRUE(session->awaitEvent<app_protocols::QueryResponse>(
         [](const app_protocols::QueryResponse& response) { return response.node != "me"; }));
+    EXPECT_TRUE(session->awaitEvent<events::SpreadUpdated>([](const auto& event) {
+        const events::Spread& spread = *event.spread;
+        const bool isRelayed = listSenders(spread).count("me") < spread.transmissionCount;
+        return isRelayed && spread.sentGroup != 0 &&
+               std::holds_alternative<app_protocols::QueryReceived>(spread.message);
+    }));
 }
 
 TEST_F(DemoClusterTest, RejectsAnInvalidKey) {
@@ -180,7 +209,8 @@ TEST_F(DemoClusterTest, StartsWithABroadcastAndLatency) {
 TEST_F(DemoClusterTest, StateKeepsTheHighestCountOfEachDemoNode) {
     app_protocols::AppOptions options;
     options.nodeName = "db-1";
-    DemoProtocol protocol(options, /*startCount=*/2);
+    const RelayPolicy relays;
+    DemoProtocol protocol(options, /*startCount=*/2, relays);
     for (const std::string_view state : {R"({"starts":{"db-1":1,"web-1":3,"other":1}})",
                                          R"({"starts":{"api-1":"x"}})", "[1]", "{"}) {
         protocol.mergeRemoteState(base::asBytes(state), /*join=*/false);
@@ -211,13 +241,82 @@ TEST_F(DemoClusterTest, DirectMessageGetsOneEcho) {
     EXPECT_EQ(collectEchoes(SendCommand{"db-1", payload(large)}, large, receiver), receiver);
 }
 
-TEST_F(DemoClusterTest, OnlyResponsiveNodesConfirmABroadcast) {
+TEST_F(DemoClusterTest, EachTcpMessageHasItsOwnPacket) {
     ASSERT_NO_FATAL_FAILURE(startWithLanTiming());
-    EXPECT_EQ(countConfirmed(BroadcastCommand{payload("raw")}), 6U);
-    const BroadcastCommand wrapped{payload("wrapped"), "text/plain", /*envelope=*/true};
-    EXPECT_EQ(countConfirmed(wrapped), 6U);
-    ASSERT_TRUE(demo->degrade("web-2", DemoNode::State::Frozen));
-    EXPECT_EQ(countConfirmed(wrapped), 5U);
+    std::vector<std::uint64_t> sent;
+    std::vector<std::uint64_t> received;
+    for (int i = 0; i < 2; ++i) {
+        session->clearEvents();
+        sent.push_back(session->execute(SendCommand{"db-1", base::Bytes(5000, 'x')}).id);
+        const auto* echo = session->awaitEvent<app_protocols::AppMessage>(
+            [](const auto& message) { return message.via == swim::MessageTransport::Stream; });
+        ASSERT_TRUE(echo);
+        received.push_back(echo->copyGroup);
+    }
+    std::vector<std::uint64_t> sentTags;
+    std::vector<std::uint64_t> copyTags;
+    for (const capture::Packet& packet : packets->take().packets) {
+        if (packet.isTcp) {
+            std::ranges::copy(packet.sentGroups, std::back_inserter(sentTags));
+            std::ranges::copy(packet.copyGroups, std::back_inserter(copyTags));
+        }
+    }
+    EXPECT_EQ(sentTags, sent);
+    EXPECT_EQ(copyTags, received);
+    EXPECT_NE(received[0], received[1]);
+}
+
+TEST_F(DemoClusterTest, RelayedBroadcastReachesAllNodesAndEachPacketAppearsOnce) {
+    ASSERT_NO_FATAL_FAILURE(startWithLanTiming());
+    const std::vector<swim::CommandId> ids{
+        submit(BroadcastCommand{payload("raw")}),
+        submit(BroadcastCommand{payload("wrapped"), "text/plain", /*envelope=*/true})};
+    awaitSpread(ids.back());
+    const capture::PacketBatch batch = packets->take();
+    for (const swim::CommandId id : ids) {
+        const events::Spread spread = awaitSpread(id);
+        EXPECT_EQ(spread.origin, "me");
+        EXPECT_EQ(spread.reached.size(), 6U);
+        EXPECT_EQ(spread.missedCount, 0U);
+        for (const DemoNode& node : demo->nodes()) {
+            // The retransmit limit of a demo node.
+            EXPECT_EQ(listSenders(spread).count(node.name), 8U) << node.name;
+            const auto isCopy = [&](const capture::Packet& packet) {
+                return packet.from == node.address &&
+                       std::ranges::count(packet.sentGroups, id) == 1;
+            };
+            EXPECT_EQ(std::ranges::count_if(batch.packets, isCopy), 8) << node.name;
+        }
+    }
+    const std::uint64_t group = awaitSpread(ids.front()).copyGroup;
+    EXPECT_TRUE(session->awaitEvent<app_protocols::AppMessage>(
+        [group](const auto& message) { return message.copyGroup == group; }));
+}
+
+TEST_F(DemoClusterTest, BroadcastMissesNodesWithoutRelaysEvenWhileTheCaptureIsPaused) {
+    ASSERT_NO_FATAL_FAILURE(startWithLanTiming());
+    demo->setRelaying(false);
+    packets->setEnabled(false);
+    for (const swim::CommandId id :
+         {submit(BroadcastCommand{payload("raw")}),
+          submit(BroadcastCommand{payload("wrapped"), "text/plain", /*envelope=*/true})}) {
+        const events::Spread spread = awaitSpread(id);
+        EXPECT_EQ(listSenders(spread).count("me"), spread.transmissionCount);
+        EXPECT_GE(spread.missedCount, 2U);
+        EXPECT_EQ(spread.reached.size() + spread.missedCount, 6U);
+    }
+}
+
+TEST_F(DemoClusterTest, ObservedSpreadEndsAtAPartitionAndOmitsThePoller) {
+    ASSERT_NO_FATAL_FAILURE(startWithLanTiming());
+    ASSERT_TRUE(session->execute(SetModeCommand{AccessMode::Observe}).ok);
+    demo->partition();
+    const events::Spread spread =
+        awaitSpread(submit(SendCommand{"web-1", payload("x"), "text/plain", /*reliable=*/false}));
+    ASSERT_FALSE(spread.transmissions.empty());
+    for (const events::Transmission& transmission : spread.transmissions) {
+        EXPECT_TRUE(transmission.to == "web-1" || transmission.to == "api-1") << transmission.to;
+    }
 }
 
 TEST_F(DemoClusterTest, SerfNodesConfirmAUserEvent) {

@@ -30,10 +30,14 @@ protected:
     const base::Endpoint peer{base::IpAddress::v4(10, 0, 0, 2), 7946};
     base::Instant now{};
     LinkConditions link;
+    std::size_t reportedCount = 0;
     swim::Delegate delegate;
     swim::Node node{makeNodeOptions(), {}, delegate, /*seed=*/1};
-    FaultInjector faults{
-        node, {[this] { return now; }, [this](const base::Endpoint&) { return link; }}, /*seed=*/1};
+    FaultInjector faults{node,
+                         {[this] { return now; }, [this](const base::Endpoint&) { return link; },
+                          [this](const base::Endpoint&, base::BytesView) { ++reportedCount; },
+                          [](const base::Endpoint&, base::BytesView) {}},
+                         /*seed=*/1};
 };
 
 TEST_F(FaultInjectorTest, DelaysABoundedNumberOfPackets) {
@@ -46,6 +50,7 @@ TEST_F(FaultInjectorTest, DelaysABoundedNumberOfPackets) {
     now += link.delay;
     faults.expire(now);
     EXPECT_EQ(countActions<io::SendDatagram>(), kMaxDelayedPackets);
+    EXPECT_EQ(reportedCount, kMaxDelayedPackets);
 }
 
 TEST_F(FaultInjectorTest, CutLinkCarriesNothing) {
@@ -54,6 +59,7 @@ TEST_F(FaultInjectorTest, CutLinkCarriesNothing) {
     EXPECT_EQ(countActions<io::SendDatagram>(), 0U);
     node.submitCommand(now, 2, swim::Join{{peer.toString()}});
     EXPECT_EQ(countActions<io::OpenStream>(), 0U);
+    EXPECT_EQ(reportedCount, 0U);
 }
 
 TEST_F(FaultInjectorTest, FrozenNodeKeepsABoundedBacklog) {

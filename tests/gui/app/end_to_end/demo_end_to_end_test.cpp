@@ -112,13 +112,22 @@ private Q_SLOTS:
         QVERIFY(!findItem("demoHeal")->isEnabled());
     }
 
+    void switchesTheRelays() {
+        startDemo();
+        for (const bool isRelaying : {true, false, true}) {
+            QCOMPARE(bridge().demoCluster()->isRelaying(), isRelaying);
+            QCOMPARE(findItem("demoRelay")->isChecked(), isRelaying);
+            findItem("demoRelay")->trigger();
+        }
+    }
+
     void followsABroadcastOnThePacketsPage() {
         startDemo();
         PacketLogModel& packets = bridge().packets();
         QCOMPARE(packets.totalCount(), 0);
         m_fixture->window->showView(SideBar::Packets);
         auto& filter = m_fixture->find<FilterBar>("packetFilterBar");
-        filter.setText("type:user dir:out needle");
+        filter.setText("type:user !from:swimscope !to:swimscope needle");
         bridge().send({.payload = "needle", .delivery = swimscope::events::Delivery::Broadcast});
         QTRY_VERIFY_WITH_TIMEOUT(packets.rowCount() > 1, kTimeoutMs);
         m_fixture->find<QTableView>("packetTable").selectRow(0);

@@ -54,7 +54,7 @@ private Q_SLOTS:
     void distinguishesSerfIntentsFromMessages() {
         using namespace swimscope;
         LoggedPacket logged;
-        logged.peerName = NodeName("a");
+        logged.toName = NodeName("a");
         const auto labelAfterAdding = [&logged](base::Bytes bytes) {
             bytes.insert(bytes.begin(), static_cast<std::uint8_t>(wire::MessageType::User));
             logged.packet.parts.push_back(
