@@ -12540,6 +12540,41 @@ Samples: %4 (latest %5 ago)</source>
         </message>
     </context>
     <context>
+        <name>TransmissionTableModel</name>
+        <message>
+            <source>Time</source>
+            <translation>时间</translation>
+        </message>
+        <message>
+            <source>From</source>
+            <translation>发送方</translation>
+        </message>
+        <message>
+            <source>To</source>
+            <translation>接收方</translation>
+        </message>
+        <message>
+            <source>Copy</source>
+            <translation>副本</translation>
+        </message>
+        <message>
+            <source>None seen</source>
+            <translation>未见副本</translation>
+        </message>
+        <message>
+            <source>First</source>
+            <translation>首个</translation>
+        </message>
+        <message>
+            <source>Duplicate</source>
+            <translation>重复</translation>
+        </message>
+        <message>
+            <source>+%1 ms</source>
+            <translation>+%1 ms</translation>
+        </message>
+    </context>
+    <context>
         <name>SenderTableModel</name>
         <message>
             <source>Sender</source>
@@ -12556,6 +12591,30 @@ Samples: %4 (latest %5 ago)</source>
     </context>
     <context>
         <name>MessageInspector</name>
+        <message>
+            <source>No copy seen to %1 nodes; see the end of Transmissions.</source>
+            <translation>有 %1 个节点未见副本，详见“传输记录”末尾。</translation>
+        </message>
+        <message>
+            <source>No copy seen to %1.</source>
+            <translation>未见发往 %1 的副本。</translation>
+        </message>
+        <message>
+            <source>The table lists %1 of %2 transmissions.</source>
+            <translation>表中列出了 %2 次传输中的 %1 次。</translation>
+        </message>
+        <message>
+            <source>%1.</source>
+            <translation>%1。</translation>
+        </message>
+        <message>
+            <source>Transmissions</source>
+            <translation>传输记录</translation>
+        </message>
+        <message>
+            <source>First seen from %1</source>
+            <translation>最早见于 %1</translation>
+        </message>
         <message>
             <source>Close message details</source>
             <translation>关闭消息详情</translation>
@@ -15399,6 +15458,18 @@ Samples: %4 (latest %5 ago)</source>
     <context>
         <name>ClusterMap</name>
         <message>
+            <source>First copy to each node</source>
+            <translation>发往各节点的首个副本</translation>
+        </message>
+        <message>
+            <source>Dash: no copy seen</source>
+            <translation>短横线：未见副本</translation>
+        </message>
+        <message>
+            <source>Packets between the nodes</source>
+            <translation>节点之间的数据包</translation>
+        </message>
+        <message>
             <source>No groups</source>
             <translation>不分组</translation>
         </message>
@@ -15469,6 +15540,14 @@ Samples: %4 (latest %5 ago)</source>
     </context>
     <context>
         <name>MapText</name>
+        <message>
+            <source>no copy seen</source>
+            <translation>未见副本</translation>
+        </message>
+        <message>
+            <source>first copy from %1 at %2</source>
+            <translation>首个副本来自 %1（%2）</translation>
+        </message>
         <message>
             <source>%1 groups</source>
             <translation>%1 个组</translation>

@@ -85,6 +85,28 @@ public:
             m_bytes += line->memoryUsage();
         }
     }
+    /// Shows or hides a line whose update has changed the result of the filter.
+    void refilterLine(std::uint64_t number) {
+        const Line* line = find(number);
+        if (!m_filter || line == nullptr) {
+            return;
+        }
+        const auto position = std::lower_bound(m_matching.begin(), m_matching.end(), number);
+        const auto row = static_cast<int>(position - m_matching.begin());
+        const bool isShown = position != m_matching.end() && *position == number;
+        if (isShown == m_filter(*line)) {
+            return;
+        }
+        if (isShown) {
+            m_hooks.beginRemove(row, row);
+            m_matching.erase(position);
+            m_hooks.endRemove();
+        } else {
+            m_hooks.beginInsert(row, row);
+            m_matching.insert(position, number);
+            m_hooks.endInsert();
+        }
+    }
     /// Returns the row of a line, or -1 if it is filtered out or was dropped.
     int findRow(std::uint64_t number) const {
         if (!m_filter) {

@@ -5,6 +5,7 @@
 #include "engine/products/products.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/event_access.h"
+#include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/common/wall_clock.h"
 #include "gui/models/connection/message_draft.h"
@@ -27,6 +28,10 @@ base::Phrase describeReceipt(const LoggedMessage& message) {
     const auto append = [&text](const base::Phrase& part) {
         text = text.empty() ? part : base::phrase("{0}, {1}", text, part);
     };
+    if (message.spread) {
+        append(events::summarizeSpread(*message.spread));
+        return text;
+    }
     if (message.isSample) {
         append(base::phrase("Sample: a node may miss it"));
     }
@@ -62,7 +67,8 @@ bool LoggedMessage::isMessage(const events::EventRecord& record) {
     if (const auto* reply = std::get_if<app_protocols::QueryResponse>(appEvent)) {
         return !reply->isAck;
     }
-    return std::get_if<app_protocols::UserEvent>(appEvent) || eventAs<events::MessageSent>(record);
+    return std::get_if<app_protocols::UserEvent>(appEvent) ||
+           eventAs<events::MessageSent>(record) || eventAs<events::SpreadUpdated>(record);
 }
 
 std::optional<LoggedMessage> LoggedMessage::fromEvent(const events::EventRecord& record) {
@@ -76,6 +82,12 @@ std::optional<LoggedMessage> LoggedMessage::fromEvent(const events::EventRecord&
     row.at = wallTime(record);
     row.instant = record.instant;
     row.outgoing = sent != nullptr;
+    const auto* update = eventAs<events::SpreadUpdated>(record);
+    if (update != nullptr) {
+        appEvent = &update->spread->message;
+        row.instant -= timeBetween(update->spread->time, row.at);
+        row.at = update->spread->time;
+    }
     if (sent != nullptr) {
         row.content = {.delivery = sent->delivery,
                        .name = QString::fromStdString(sent->name),
@@ -92,7 +104,9 @@ std::optional<LoggedMessage> LoggedMessage::fromEvent(const events::EventRecord&
         row.content.envelope = message->hasEnvelope;
         row.isSample = message->isSample;
         row.copyGroup = message->copyGroup;
-        row.addCopy(message->from, *message->peer, record.instant);
+        if (update == nullptr) {
+            row.addCopy(message->from, *message->peer, record.instant);
+        }
         if (!message->sender.empty()) {
             row.content.nodes << NodeName(message->sender);
         }
@@ -138,6 +152,9 @@ std::optional<LoggedMessage> LoggedMessage::fromEvent(const events::EventRecord&
             base::phrase("Response after {0}",
                          base::formatDuration(reply->elapsed, base::DurationStyle::Milliseconds));
     }
+    if (update != nullptr) {
+        row.setSpread(update->spread);
+    }
     return row;
 }
 
@@ -178,6 +195,21 @@ void LoggedMessage::applyUpdate(const events::RecipientsUpdated& update) {
     }
 }
 
+void LoggedMessage::setSpread(std::shared_ptr<const events::Spread> latest) {
+    const bool isRelayed = std::ranges::any_of(
+        latest->transmissions,
+        [&](const events::Transmission& copy) { return copy.from != latest->origin; });
+    if (outgoing && isDirectDelivery(content.delivery) && !isRelayed) {
+        // The message was not meant for the other nodes, so it has not missed them.
+        return;
+    }
+    spread = std::move(latest);
+    copyGroup = spread->copyGroup;
+    if (!outgoing) {
+        content.nodes = {NodeName(spread->origin)};
+    }
+}
+
 void LoggedMessage::addResponse(const app_protocols::QueryResponse& response) {
     const std::size_t originalSize = response.payload.size() + response.omitted;
     if (originalSize > 0) {
@@ -207,17 +239,28 @@ bool LoggedMessage::hasFailed() const {
     return counts ? counts->failed > 0 : hasCommandFailed;
 }
 
+NodeNames LoggedMessage::listMissedNodes() const {
+    if (spread) {
+        return toNodeNames(spread->missed);
+    }
+    NodeNames nodes;
+    for (const events::RecipientResult& result : recipients) {
+        if (result.status() == events::RecipientStatus::Unknown) {
+            nodes << NodeName(result.node);
+        }
+    }
+    return nodes;
+}
+
 std::optional<OutgoingMessage> LoggedMessage::makeFollowUp() const {
     if (content.delivery != events::Delivery::Broadcast || !m_hasFinished || isTruncated()) {
         return std::nullopt;
     }
     OutgoingMessage message = content;
     message.delivery = events::Delivery::Reliable;
-    for (const events::RecipientResult& result : recipients) {
-        const bool isMissed = result.status() == events::RecipientStatus::Unknown &&
-                              !followedUp.contains(NodeName(result.node));
-        if (isMissed && message.nodes.size() < MessageDraft::kMaxRecipients) {
-            message.nodes << NodeName(result.node);
+    for (const NodeName& node : listMissedNodes()) {
+        if (!followedUp.contains(node) && message.nodes.size() < MessageDraft::kMaxRecipients) {
+            message.nodes << node;
         }
     }
     if (message.nodes.isEmpty()) {
@@ -294,6 +337,9 @@ base::Phrase LoggedMessage::describeResult() const {
     if (!outgoing) {
         return describeReceipt(*this);
     }
+    if (spread && !hasFailed()) {
+        return events::summarizeSpread(*spread);
+    }
     if (!counts) {
         return remark;
     }
@@ -305,7 +351,7 @@ base::Phrase LoggedMessage::describeResult() const {
 
 std::size_t LoggedMessage::memoryUsage() const {
     const qsizetype nodeEntries = recipients.size() + responses.size() + senders.size();
-    return sizeof(LoggedMessage) +
+    return sizeof(LoggedMessage) + (spread ? events::estimateSize(*spread) : 0) +
            static_cast<std::size_t>(content.payload.size() + 2 * content.name.size()) +
            static_cast<std::size_t>(nodeEntries) * kNodeEntryBytes;
 }

@@ -2,6 +2,7 @@
 
 #include <QCoreApplication>
 #include <QMap>
+#include <memory>
 #include <optional>
 #include <set>
 
@@ -41,11 +42,14 @@ public:
 
     void applyResult(const swim::CommandResult& result);
     void applyUpdate(const events::RecipientsUpdated& update);
+    void setSpread(std::shared_ptr<const events::Spread> latest);
     void addResponse(const app_protocols::QueryResponse& response);
     void addCopy(const base::Endpoint& from, const std::string& peer, base::Instant now);
     /// Records that the session ended before the command's result.
     void abandon();
 
+    /// Returns true if the session has neither sent nor received the message.
+    bool isBetweenPeers() const { return spread && !outgoing && copies == 0; }
     bool isTruncated() const { return content.payload.size() < size; }
     /// Returns true if the session refused the message or could not send it to a recipient.
     bool hasFailed() const;
@@ -80,7 +84,7 @@ public:
     /// In the order of their first copies.
     QList<CopySender> senders;
     /// The fields needed to send the message again. For a received message, `nodes` contains the
-    /// sender if its name is known.
+    /// sender if its name is known, or the origin of `spread`.
     OutgoingMessage content;
     /// Full length of the payload in bytes, of which `content` may have only a part or nothing.
     qsizetype size = 0;
@@ -97,12 +101,15 @@ public:
     /// Unset until the first events::RecipientsUpdated, which not every sent message has.
     std::optional<events::RecipientCounts> counts;
     QMap<NodeName, events::RecipientResult> recipients;
+    /// Null unless the packets of all nodes are visible.
+    std::shared_ptr<const events::Spread> spread;
     /// The nodes to which the payload of a broadcast was later sent over TCP.
     std::set<NodeName> followedUp;
     /// The start of each node's response to a query.
     QMap<NodeName, QString> responses;
 
 private:
+    NodeNames listMissedNodes() const;
     void setPayload(base::BytesView bytes, std::size_t omitted);
 
     /// True if the command has reported progress.

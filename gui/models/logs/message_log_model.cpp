@@ -28,20 +28,41 @@ const char* exportedDeliveryName(events::Delivery delivery) {
     return "query";
 }
 
+QString nameMessageDirection(const LoggedMessage& message) {
+    if (message.isBetweenPeers()) {
+        return {};
+    }
+    return message.outgoing ? QStringLiteral("out") : QStringLiteral("in");
+}
+
+/// Returns the name and the address of the sender, as far as they are known.
+QStringList nameMessageSender(const LoggedMessage& message) {
+    QStringList names;
+    if (message.spread) {
+        names << NodeName(message.spread->origin).escaped();
+    } else if (!message.outgoing) {
+        names = escapeAll(message.content.nodes);
+    }
+    if (!message.address.isEmpty()) {
+        names << message.address << message.address.section(u':', 0, -2);
+    }
+    return names;
+}
+
+QStringList nameMessageRecipients(const LoggedMessage& message) {
+    if (message.spread) {
+        return escapeAll(toNodeNames(message.spread->reached));
+    }
+    return message.outgoing ? escapeAll(message.content.nodes) : QStringList();
+}
+
 std::vector<ExportField<LoggedMessage>> messageExportFields() {
     using Message = LoggedMessage;
     return {
         {"at", [](const Message& m) { return makeTimeCell(m.at); }},
-        {"direction", [](const Message& m) { return m.outgoing ? "out" : "in"; }},
-        {"from",
-         [](const Message& m) {
-             return m.outgoing ? QVariant()
-                               : makeTextCell(escapeAll(m.content.nodes).value(0, m.address));
-         }},
-        {"to",
-         [](const Message& m) {
-             return m.outgoing ? makeTextCell(escapeAll(m.content.nodes).join(u' ')) : QVariant();
-         }},
+        {"direction", [](const Message& m) { return makeTextCell(nameMessageDirection(m)); }},
+        {"from", [](const Message& m) { return makeTextCell(nameMessageSender(m).value(0)); }},
+        {"to", [](const Message& m) { return makeTextCell(nameMessageRecipients(m).join(u' ')); }},
         {"via", [](const Message& m) { return exportedDeliveryName(m.content.delivery); }},
         {"kind",
          [](const Message& m) { return makeTextCell(m.kind.isEmpty() ? m.content.name : m.kind); }},
@@ -54,6 +75,11 @@ std::vector<ExportField<LoggedMessage>> messageExportFields() {
         {"omitted",
          [](const Message& m) {
              return m.isTruncated() ? QVariant(m.size - m.content.payload.size()) : QVariant();
+         }},
+        {"missed",
+         [](const Message& m) {
+             return m.spread ? makeTextCell(escapeAll(toNodeNames(m.spread->missed)).join(u' '))
+                             : QVariant();
          }},
     };
 }
@@ -111,6 +137,10 @@ void MessageLogModel::handleEvent(const events::EventRecord& record) {
         recordFollowUp(*sent);
         return;
     }
+    if (const auto* update = eventAs<events::SpreadUpdated>(record)) {
+        handleSpread(record, *update);
+        return;
+    }
     if (const auto* result = eventAs<swim::CommandResult>(record)) {
         handleResult(*result);
     } else if (const auto* update = eventAs<events::RecipientsUpdated>(record)) {
@@ -130,7 +160,12 @@ void MessageLogModel::handleEvent(const events::EventRecord& record) {
     if (const auto* copy = eventAs<events::CopyReceived>(record)) {
         countCopy(*copy, record.instant);
     } else if (message && m_copyLines.contains(message->copyGroup)) {
-        countCopy({message->copyGroup, message->from, *message->peer}, record.instant);
+        updateLine(m_copyLines.at(message->copyGroup), [&](LoggedMessage& logged) {
+            if (logged.isBetweenPeers()) {
+                logged.isSample = message->isSample;
+            }
+            logged.addCopy(message->from, *message->peer, record.instant);
+        });
     } else if (auto received = LoggedMessage::fromEvent(record)) {
         addReceived(*std::move(received));
     }
@@ -152,6 +187,51 @@ void MessageLogModel::handleSent(const events::EventRecord& record,
     m_added.back().isFromLocalNode = m_hasLocalNode;
     if (sent.delivery == events::Delivery::Broadcast) {
         m_lastBroadcast = m_added.back().content.payload;
+    }
+}
+
+void MessageLogModel::handleSpread(const events::EventRecord& record,
+                                   const events::SpreadUpdated& update) {
+    const events::Spread& spread = *update.spread;
+    if (const auto sent = m_sentLines.find(spread.sentGroup); sent != m_sentLines.end()) {
+        const auto copy = m_copyLines.find(spread.copyGroup);
+        if (copy != m_copyLines.end() && copy->second != sent->second) {
+            // A relayed copy came back before the spread identified it as the sent message.
+            removeReceived(spread.copyGroup);
+        }
+        setCopyLine(spread.copyGroup, sent->second);
+    }
+    const auto line = m_copyLines.find(spread.copyGroup);
+    if (line == m_copyLines.end()) {
+        addReceived(*LoggedMessage::fromEvent(record));
+        return;
+    }
+    updateLine(line->second, [&](LoggedMessage& logged) {
+        if (logged.isBetweenPeers()) {
+            // A capture can reveal the product, and so the format, after the first copy. The
+            // instant is the key of the row in ConsoleModel.
+            const base::Instant instant = logged.instant;
+            logged = *LoggedMessage::fromEvent(record);
+            logged.instant = instant;
+        } else {
+            logged.setSpread(update.spread);
+        }
+    });
+}
+
+void MessageLogModel::removeReceived(std::uint64_t copyGroup) {
+    flush();
+    changeLines([&] {
+        m_log.dropIf([copyGroup](const LoggedMessage& logged) {
+            return !logged.outgoing && logged.copyGroup == copyGroup;
+        });
+    });
+}
+
+void MessageLogModel::setCopyLine(std::uint64_t copyGroup, std::uint64_t number) {
+    m_copyLines[copyGroup] = number;
+    if (std::ssize(m_copyLines) > kMaxRows) {
+        m_copyLines.erase(m_copyLines.begin());
     }
 }
 
@@ -193,15 +273,18 @@ void MessageLogModel::updateSent(swim::CommandId group,
 }
 
 void MessageLogModel::addReceived(LoggedMessage message) {
+    if (const auto line = m_copyLines.find(message.copyGroup); line != m_copyLines.end()) {
+        // The spread of a Serf event or query has created the row.
+        updateLine(line->second,
+                   [&](LoggedMessage& logged) { logged.isSample = message.isSample; });
+        return;
+    }
     if (message.content.delivery == events::Delivery::BestEffort && !m_lastBroadcast.isEmpty() &&
         message.content.payload == m_lastBroadcast) {
         message.remark = base::phrase("Copy of the sent broadcast");
     }
     if (message.copyGroup != 0) {
-        m_copyLines[message.copyGroup] = m_log.nextLineNumber(m_added.size());
-    }
-    if (std::ssize(m_copyLines) > kMaxRows) {
-        m_copyLines.erase(m_copyLines.begin());
+        setCopyLine(message.copyGroup, m_log.nextLineNumber(m_added.size()));
     }
     m_added.push_back(std::move(message));
 }
@@ -230,6 +313,7 @@ void MessageLogModel::flush() {
         m_log.append(std::exchange(m_added, {}));
     }
     for (const std::uint64_t number : std::exchange(m_changed, {})) {
+        m_log.refilterLine(number);
         if (const int row = m_log.findRow(number); row >= 0) {
             Q_EMIT dataChanged(index(row, 0), index(row, ColumnCount - 1));
         }
@@ -283,9 +367,13 @@ void MessageLogModel::reapplyFilter() {
         return m_isVisible && m_range.contains(logged.at) &&
                m_filter.matches([&](const FilterTerm& term) { return matches(logged, term); });
     };
-    changeRows([&] { m_log.setFilter(accepts); },
-               [this](int row) { return m_log.lineNumberAt(row); },
-               [this](std::uint64_t number) { return m_log.findRow(number); });
+    changeLines([&] { m_log.setFilter(accepts); });
+}
+
+void MessageLogModel::changeLines(const std::function<void()>& change) {
+    changeRows(
+        change, [this](int row) { return m_log.lineNumberAt(row); },
+        [this](std::uint64_t number) { return m_log.findRow(number); });
 }
 
 ExportTable MessageLogModel::exportRows(const QList<int>& rows) const {
@@ -331,19 +419,23 @@ QString MessageLogModel::displayText(const LoggedMessage& logged, int column) co
 
 bool MessageLogModel::matches(const LoggedMessage& logged, const FilterTerm& term) const {
     if (term.field == DirectionField) {
-        return term.matchesText(logged.outgoing ? QStringLiteral("out") : QStringLiteral("in"));
+        return term.matchesText(nameMessageDirection(logged));
     }
     if (term.field == Kind || term.field == Detail || term.field == Call) {
         return term.matchesText(displayText(logged, *term.field));
     }
-    if (term.field) {
-        const bool isPeer = term.matchesAny(escapeAll(logged.content.nodes));
-        if (logged.outgoing) {
-            return isPeer && (term.field == Node || term.field == ToField);
+    if (term.field == ToField) {
+        return term.matchesAny(nameMessageRecipients(logged));
+    }
+    if (term.field == Node) {
+        // A broadcast would match nearly every node.
+        const bool isGossip = logged.spread && logged.spread->reached.size() > 1;
+        if (!isGossip && term.matchesAny(nameMessageRecipients(logged))) {
+            return true;
         }
-        const bool isSender =
-            isPeer || term.matchesAny({logged.address, logged.address.section(u':', 0, -2)});
-        return isSender && term.field != ToField;
+    }
+    if (term.field) {
+        return term.matchesAny(nameMessageSender(logged));
     }
     for (int column = 0; column < ColumnCount; ++column) {
         if (term.matchesText(displayText(logged, column))) {

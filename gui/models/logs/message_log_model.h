@@ -21,7 +21,7 @@ namespace swimscope::gui {
 
 /// Table of sent and received messages, oldest first, derived only from session events. A send to
 /// several nodes is one row, and so are the copies of a broadcast. The Note column shows the
-/// session's counts of the recipients of a sent message.
+/// session's counts of the recipients of a sent message, or the summary of an events::Spread.
 class MessageLogModel final : public KeyedModel<QAbstractTableModel>, public ConsoleColumns {
     Q_OBJECT
 
@@ -64,6 +64,9 @@ Q_SIGNALS:
 private:
     void handleEvent(const events::EventRecord& record);
     void handleSent(const events::EventRecord& record, const events::MessageSent& sent);
+    void handleSpread(const events::EventRecord& record, const events::SpreadUpdated& update);
+    void removeReceived(std::uint64_t copyGroup);
+    void setCopyLine(std::uint64_t copyGroup, std::uint64_t number);
     void recordFollowUp(const events::MessageSent& sent);
     void handleResult(const swim::CommandResult& result);
     /// Calls `update` for the message with this events::MessageSent::group, if the log has it.
@@ -73,6 +76,7 @@ private:
     void countCopy(const events::CopyReceived& copy, base::Instant now);
     /// Adds the new rows and announces the changed ones.
     void flush();
+    void changeLines(const std::function<void()>& change);
     void reapplyFilter();
     QString displayText(const LoggedMessage& logged, int column) const;
     bool matches(const LoggedMessage& logged, const FilterTerm& term) const;

@@ -152,13 +152,15 @@ private:
         }
     }
 
-    static void paintSymbol(QPainter& painter, const QRect& content, const QModelIndex& index) {
+    void paintSymbol(QPainter& painter, const QRect& content, const QModelIndex& index) const {
         const QVariant isOutgoing = index.data(MessageLogModel::OutgoingRole);
         const QFont font = fontForRole(FontRole::Body);
         if (!isOutgoing.isValid()) {
             const double top = content.center().y() - kRowGlyphSize / 2.0 + 1;
             paintGlyph(painter, QRectF(content.left(), top, kRowGlyphSize, kRowGlyphSize),
                        findEventGlyph(index));
+        } else if (m_model.message(index.row())->isBetweenPeers()) {
+            paintRuns(painter, content, {{QStringLiteral("⇄"), theme().series3, font}});
         } else if (isOutgoing.toBool()) {
             paintRuns(painter, content, {{QStringLiteral("→"), theme().series2, font}});
         } else {
@@ -221,7 +223,13 @@ ConsolePane::ConsolePane(EventLogModel& eventLog, MessageLogModel& messageLog, Q
     connect(m_model, &QAbstractItemModel::modelReset, this, &ConsolePane::refresh);
     connect(m_model, &QAbstractItemModel::rowsInserted, this, &ConsolePane::refresh);
     connect(m_model, &QAbstractItemModel::layoutChanged, this, &ConsolePane::refresh);
-    connect(m_model, &QAbstractItemModel::dataChanged, this, &ConsolePane::inspectCurrentRow);
+    connect(m_model, &QAbstractItemModel::dataChanged, this,
+            [this](const QModelIndex& first, const QModelIndex& last) {
+                const QItemSelection selection = m_table->selectionModel()->selection();
+                if (selection.size() == 1 && selection[0].intersects({first, last})) {
+                    inspectCurrentRow();
+                }
+            });
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &ConsolePane::inspectCurrentRow);
     connect(m_table, &QTableView::pressed, this, [this] {

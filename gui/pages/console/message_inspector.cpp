@@ -14,6 +14,7 @@
 #include "gui/models/common/text_format.h"
 #include "gui/models/logs/recipient_table_model.h"
 #include "gui/models/logs/sender_table_model.h"
+#include "gui/models/logs/transmission_table_model.h"
 #include "gui/pages/console/message_composer.h"
 #include "gui/pages/payload_view.h"
 #include "gui/widgets/style/theme.h"
@@ -33,7 +34,8 @@ public:
     using RowDelegate::RowDelegate;
     QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override {
         const QSize size = RowDelegate::sizeHint(option, index);
-        return index.column() == RecipientTableModel::Node ? limitNameWidth(size) : size;
+        const bool isLast = index.column() == index.model()->columnCount() - 1;
+        return isLast ? size : limitNameWidth(size);
     }
 
 protected:
@@ -62,6 +64,31 @@ bool isRepeatedOrRelayed(const LoggedMessage& message) {
     }
     const std::optional<NodeName>& peer = message.senders.first().node;
     return peer && peer != firstNode(message.content.nodes);
+}
+
+bool hasKnownRecipients(const LoggedMessage& message) {
+    return message.outgoing || message.spread;
+}
+
+QString describeSpreadGaps(const events::Spread& spread) {
+    constexpr std::size_t kMaxNamedNodes = 5;
+    QStringList lines;
+    if (spread.missedCount > kMaxNamedNodes) {
+        lines << MessageInspector::tr("No copy seen to %1 nodes; see the end of Transmissions.")
+                     .arg(spread.missedCount);
+    } else if (spread.missedCount > 0) {
+        lines << MessageInspector::tr("No copy seen to %1.")
+                     .arg(TextFormat::joinList(escapeAll(toNodeNames(spread.missed))));
+    }
+    if (spread.transmissions.size() < spread.transmissionCount) {
+        lines << MessageInspector::tr("The table lists %1 of %2 transmissions.")
+                     .arg(spread.transmissions.size())
+                     .arg(spread.transmissionCount);
+    }
+    if (!spread.caveat.empty()) {
+        lines << MessageInspector::tr("%1.").arg(translatePhrase(spread.caveat));
+    }
+    return lines.join(u' ');
 }
 
 }  // namespace
@@ -100,8 +127,12 @@ MessageInspector::MessageInspector(MessageComposer& composer, QWidget* parent)
     makeColumnLayout(m_payloadTab, {m_payload->toolBar(), {m_payload->editor(), 1}, m_details},
                      {.margins = {8, 4, 8, 4}, .spacing = 2});
     auto* body = makeWidget<QWidget>(this, QStringLiteral("inspectorBody"));
-    makeColumnLayout(
-        body, {{m_recipientTable, 1}, {m_senderTable, 1}, {m_payloadTab, 1}, m_evidence, m_result});
+    makeColumnLayout(body, {{m_recipientTable, 1},
+                            {m_senderTable, 1},
+                            {m_transmissionTable, 1},
+                            {m_payloadTab, 1},
+                            m_evidence,
+                            m_result});
 
     makeColumnLayout(this,
                      {header, {makeScrollArea(this, QStringLiteral("inspectorScroll"), body), 1}});
@@ -142,7 +173,7 @@ QWidget* MessageInspector::makeHeader() {
     m_tabs->addTab(tr("Recipients"));
     m_tabs->addTab(tr("Payload"));
     connect(m_tabs, &QTabBar::currentChanged, this, [this](int tab) {
-        if (m_message && m_message->outgoing) {
+        if (m_message && hasKnownRecipients(*m_message)) {
             m_sentTab = tab;
         } else {
             m_receivedTab = tab;
@@ -189,6 +220,13 @@ void MessageInspector::makeNodeTables() {
     m_senderTable = makeInspectorTable(this, QStringLiteral("senderTable"), m_senders);
     m_senderTable->setAccessibleName(tr("Nodes that sent copies"));
     new ColumnFitter(*m_senderTable, [](int column) { return column == SenderTableModel::Node; });
+
+    m_transmissions = new TransmissionTableModel(this);
+    m_transmissionTable =
+        makeInspectorTable(this, QStringLiteral("transmissionTable"), m_transmissions);
+    m_transmissionTable->setAccessibleName(tr("Transmissions"));
+    new ColumnFitter(*m_transmissionTable,
+                     [](int column) { return column == TransmissionTableModel::Copy; });
 }
 
 void MessageInspector::setMessage(const LoggedMessage* message, const QString& time) {
@@ -229,7 +267,9 @@ QString MessageInspector::describeOrigin() const {
     const LoggedMessage& message = *m_message;
     const bool isTcp = message.content.delivery == events::Delivery::Reliable;
     QString origin = message.deliveryText();
-    if (!message.address.isEmpty()) {
+    if (message.spread && !message.outgoing) {
+        origin = tr("First seen from %1").arg(message.nodeText());
+    } else if (!message.address.isEmpty()) {
         origin = (isTcp ? tr("TCP from %1") : tr("UDP from %1")).arg(message.address);
     }
     QStringList parts{m_time, origin,
@@ -246,6 +286,9 @@ QString MessageInspector::describeOrigin() const {
 
 QString MessageInspector::describeResult() const {
     const LoggedMessage& message = *m_message;
+    if (message.spread) {
+        return describeSpreadGaps(*message.spread);
+    }
     QStringList lines;
     const auto total = static_cast<qsizetype>(message.counts ? message.counts->total() : 0);
     if (message.recipients.isEmpty()) {
@@ -269,6 +312,7 @@ void MessageInspector::refresh() {
     }
     m_recipients->setMessage(*m_message);
     m_senders->setSenders(m_message->senders);
+    m_transmissions->setSpread(m_message->spread);
     refreshTabs();
     refreshEvidence();
     refreshButtons();
@@ -279,17 +323,28 @@ void MessageInspector::refresh() {
 }
 
 void MessageInspector::refreshTabs() {
-    const bool isSent = m_message->outgoing;
-    const bool hasNodes =
-        isSent ? !m_message->recipients.isEmpty() : isRepeatedOrRelayed(*m_message);
-    const int preferred = isSent ? m_sentTab : m_receivedTab;
+    const QTableView* table = nullptr;
+    QString title;
+    if (m_message->spread) {
+        table = m_transmissionTable;
+        title = tr("Transmissions");
+    } else if (!m_message->recipients.isEmpty()) {
+        table = m_recipientTable;
+        title = tr("Recipients");
+    } else if (isRepeatedOrRelayed(*m_message)) {
+        table = m_senderTable;
+        title = tr("Senders");
+    }
+    const bool hasNodes = table != nullptr;
+    const int preferred = hasKnownRecipients(*m_message) ? m_sentTab : m_receivedTab;
     const bool showsNodes = hasNodes && preferred == NodesTab;
     const QSignalBlocker blocker(m_tabs);
     m_tabs->setTabVisible(NodesTab, hasNodes);
-    m_tabs->setTabText(NodesTab, isSent ? tr("Recipients") : tr("Senders"));
+    m_tabs->setTabText(NodesTab, title);
     m_tabs->setCurrentIndex(showsNodes ? NodesTab : PayloadTab);
-    m_recipientTable->setVisible(showsNodes && isSent);
-    m_senderTable->setVisible(showsNodes && !isSent);
+    for (QTableView* view : {m_transmissionTable, m_recipientTable, m_senderTable}) {
+        view->setVisible(showsNodes && view == table);
+    }
     m_payloadTab->setVisible(!showsNodes);
 }
 

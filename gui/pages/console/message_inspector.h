@@ -16,6 +16,7 @@ class MessageComposer;
 class PayloadView;
 class RecipientTableModel;
 class SenderTableModel;
+class TransmissionTableModel;
 struct TextRun;
 
 /// Limits a cell with a node name, so that names such as UUIDs leave space for the other columns.
@@ -27,7 +28,7 @@ TextRun makeResultRun(const QString& text, bool hasFailed);
 /// `composer` cannot send such a message.
 QString labelFollowUp(const LoggedMessage& message, const MessageComposer& composer);
 
-/// Shows one message in two tabs: its recipients or senders, and its payload with the origin.
+/// Shows one message in two tabs: its transmissions, recipients or senders, and its payload.
 class MessageInspector final : public QFrame {
     Q_OBJECT
 
@@ -63,7 +64,7 @@ private:
 
     MessageComposer& m_composer;
     QTabBar* m_tabs;
-    /// The tabs that the user last selected for a sent and for a received message.
+    /// The tabs that the user last selected for a message with known recipients and for any other.
     int m_sentTab = NodesTab;
     int m_receivedTab = PayloadTab;
     QWidget* m_payloadTab;
@@ -81,6 +82,8 @@ private:
     QPushButton* m_resendToUnknown;
     SenderTableModel* m_senders;
     QTableView* m_senderTable;
+    TransmissionTableModel* m_transmissions;
+    QTableView* m_transmissionTable;
     std::optional<LoggedMessage> m_message;
     QString m_time;
 };

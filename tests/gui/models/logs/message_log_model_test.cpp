@@ -28,6 +28,28 @@ class MessageLogModelTest : public QObject {
     }
     QString result(int row) { return m_model->index(row, Log::Note).data().toString(); }
     bool hasFailed(int row) { return m_model->index(row, 0).data(Log::FailedRole).toBool(); }
+    /// Returns the spread of "hi" from the node a in a cluster of four.
+    static swimscope::events::SpreadUpdated makeSpread(std::size_t reached,
+                                                       swim::CommandId sentGroup = 0) {
+        swimscope::events::Spread spread{.copyGroup = 7,
+                                         .sentGroup = sentGroup,
+                                         .time = swimscope::gui::test::kStart,
+                                         .message = makeCopy(),
+                                         .origin = "a"};
+        for (const char* node : {"b", "c", "d"}) {
+            auto& names = spread.reached.size() < reached ? spread.reached : spread.missed;
+            names.emplace_back(node);
+        }
+        spread.missedCount = spread.missed.size();
+        return {std::make_shared<const swimscope::events::Spread>(spread)};
+    }
+    static swimscope::app_protocols::AppEvent makeCopy() {
+        swimscope::app_protocols::AppMessage message;
+        message.sender = "c";
+        message.bytes = {'h', 'i'};
+        message.copyGroup = 7;
+        return message;
+    }
 
 private Q_SLOTS:
     void initTestCase() { QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates)); }
@@ -84,6 +106,67 @@ private Q_SLOTS:
         applyEvents(events.add(CopyReceived{3, {host, 1}, "a"}));
         QCOMPARE(rows(*m_model, {Log::Kind, Log::Note}),
                  (QStringList{"User event 2 copies from 2 nodes", "Query 2 copies from 1 node"}));
+    }
+
+    void listsAMessageBetweenPeers() {
+        applyEvents(EventBuilder().after(500).add(makeSpread(1)));
+        applyEvents(EventBuilder().after(900).add(makeSpread(2)));
+        QCOMPARE(rows(*m_model, {Log::Node, Log::Detail, Log::Note}),
+                 QStringList{"a hi Sent to 2 of 3 nodes"});
+        QCOMPARE(m_model->message(0).callName(), QString());
+        QVERIFY(m_model->message(0).at == swimscope::gui::test::kStart);
+        const ExportTable table = m_model->exportRows({0});
+        QStringList cells;
+        for (const char* field : {"direction", "from", "to", "missed"}) {
+            cells << table.row(0)[table.fields.indexOf(QLatin1String(field))].toString();
+        }
+        QCOMPARE(cells, (QStringList{"", "a", "b c", "d"}));
+    }
+
+    void filtersAMessageAgainWhenItSpreads() {
+        const auto countBeforeAndAfter = [this](const char* filter) {
+            m_model->clear();
+            m_model->setFilter(filter);
+            applyEvents(EventBuilder().add(makeSpread(1)));
+            const int before = m_model->rowCount();
+            applyEvents(EventBuilder().add(makeSpread(2)));
+            return QList{before, m_model->rowCount()};
+        };
+        QCOMPARE(countBeforeAndAfter("from:a to:c"), (QList{0, 1}));
+        QCOMPARE(countBeforeAndAfter("node:a !to:c"), (QList{1, 0}));
+        QCOMPARE(countBeforeAndAfter("node:b"), (QList{1, 0}));
+        QCOMPARE(countBeforeAndAfter("dir:in | dir:out | from:b"), (QList{0, 0}));
+    }
+
+    void mergesASpreadWithItsCopiesInAnyOrder_data() {
+        QTest::addColumn<QString>("steps");
+        // A broadcast is sent (b), its spread is updated (s), a copy arrives (c), a batch ends (|).
+        for (const char* steps : {"sc", "cs", "s|c|s", "c|s|c", "bsc", "bcs", "b|c|s|c", "b|s|c"}) {
+            QTest::newRow(steps) << QString(steps);
+        }
+    }
+
+    void mergesASpreadWithItsCopiesInAnyOrder() {
+        QFETCH(QString, steps);
+        const bool isSent = steps.contains('b');
+        EventBuilder events;
+        for (const QChar step : steps + '|') {
+            if (step == 'b') {
+                events.sent(1, "", "hi", Delivery::Broadcast).commandResult(1, true, "Broadcast");
+            } else if (step == 's') {
+                events.add(makeSpread(2, isSent ? 1 : 0));
+            } else if (step == 'c') {
+                events.add(makeCopy());
+            } else {
+                applyEvents(events);
+            }
+        }
+        QCOMPARE(rows(*m_model, {Log::Note}), QStringList{"Sent to 2 of 3 nodes"});
+        if (isSent) {
+            QCOMPARE(m_model->message(0).makeFollowUp().value().nodes, NodeNames{"d"});
+        } else {
+            QCOMPARE(rows(*m_model, {Log::Node, Log::Call}), QStringList{"a NotifyMsg"});
+        }
     }
 
     void exportsRawValues() {

@@ -83,6 +83,33 @@ private Q_SLOTS:
         QVERIFY(table().columnWidth(MessageLogModel::Detail) >= 100);
     }
 
+    void followsTheSpreadOfTheSelectedMessage() {
+        using swimscope::events::Spread;
+        Spread spread{.copyGroup = 1,
+                      .time = kStart,
+                      .origin = "a",
+                      .transmissions = {{0ms, "a", "b", /*isTcp=*/false, /*isFirstCopy=*/true}},
+                      .missed = {"c"},
+                      .missedCount = 1,
+                      .caveat = swimscope::base::verbatim("One host")};
+        const auto update = [&] {
+            m_model->apply(
+                EventBuilder()
+                    .add(swimscope::events::SpreadUpdated{std::make_shared<const Spread>(spread)})
+                    .take());
+        };
+        update();
+        table().selectRow(0);
+        spread.transmissions.push_back({210ms, "b", "a"});
+        update();
+        const auto* copies = m_view->findChild<QTableView*>("transmissionTable");
+        QVERIFY(copies->isVisible());
+        QCOMPARE(rows(*copies->model(), {0, 1, 2, 3}),
+                 (QStringList{"+0 ms a b First", "+210 ms b a Duplicate", "– – c None seen"}));
+        QCOMPARE(m_view->findChild<QLabel*>("inspectorResult")->text(),
+                 "No copy seen to c. One host.");
+    }
+
     void listsAPeerThatDidNotCloseTheConnectionFirst() {
         using enum swimscope::events::DeliveryEvidence;
         m_model->apply(EventBuilder()
