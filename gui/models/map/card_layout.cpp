@@ -22,10 +22,15 @@ class MapCardGrid {
 public:
     MapCardGrid(const MapSnapshot& map, const MapMetrics& metrics)
         : m_area(QRectF({}, metrics.size)
-                     .adjusted(kMapCardGap, kHeadingHeight + 2 * kMapCardGap, -kMapCardGap,
-                               -kMapCardGap)),
-          m_sideCount(map.partition ? map.partition->groupCount : 0),
-          m_centerWidth(std::min(metrics.centerTextWidth + kHeadingHeight, m_area.width())) {}
+                     .adjusted(kMapCardGap, kMapCardGap, -kMapCardGap, -kMapCardGap)),
+          m_sideCount(map.partition ? map.partition->groupCount : 0) {
+        if (map.hasCenter || map.localNode) {
+            m_area.setTop(kHeadingHeight + 2 * kMapCardGap);
+            const double width = std::min(metrics.centerTextWidth + kHeadingHeight, m_area.width());
+            m_heading =
+                makeRectAround({m_area.center().x(), m_area.top() / 2}, {width, kHeadingHeight});
+        }
+    }
 
     double height() const { return m_area.height(); }
     int minColumns() const { return m_sideCount > 0 ? 2 : 1; }
@@ -40,8 +45,7 @@ public:
     /// `heights` has the height of each row.
     MapLayout placeCards(MapLayout::Form form, const QList<MapGroup>& groups, int columns,
                          const QList<double>& heights) const {
-        MapLayout layout{form, makeRectAround({m_area.center().x(), m_area.top() / 2},
-                                              {m_centerWidth, kHeadingHeight})};
+        MapLayout layout{form, m_heading};
         QRectF card(m_area.topLeft(), QSizeF(cardWidth(columns), 0));
         for (int i = 0; i < groups.size(); ++i) {
             card.setHeight(heights[i / columns]);
@@ -72,7 +76,7 @@ private:
 
     QRectF m_area;
     int m_sideCount;
-    double m_centerWidth;
+    QRectF m_heading;
 };
 
 /// One way to arrange the squares. `pitch` is the distance between their centers.

@@ -45,9 +45,21 @@ struct PlacedGroup {
     int unlistedCount = 0;
 };
 
+/// A quadratic Bézier curve from the edge of one node to the edge of another.
+struct MapRoute {
+    QPointF from;
+    QPointF control;
+    QPointF to;
+
+    /// `t` runs from 0 to 1.
+    QPointF pointAt(double t) const;
+    /// Returns a unit vector.
+    QPointF directionAt(double t) const;
+};
+
 struct MapLayout {
     enum class Form {
-        /// Labeled nodes on an ellipse around the center.
+        /// Labeled nodes on an ellipse.
         Ring,
         /// A card for each group, with a square for each node.
         Squares,
@@ -56,11 +68,12 @@ struct MapLayout {
     };
 
     Form form = Form::Ring;
+    /// The local node or the host. Empty if the map has no center.
     QRectF center{};
     /// The ellipse of the ring, and the width of the bands on it.
     QRectF orbit{};
     double bandWidth = 0;
-    /// Clockwise or in reading order. Without the local node.
+    /// Clockwise or in reading order. Without the center.
     QList<PlacedNode> nodes{};
     QList<PlacedGroup> groups{};
     /// The lines between the groups of a partition, and the place of their count.
@@ -70,6 +83,9 @@ struct MapLayout {
     const PlacedNode* find(std::optional<int> node) const;
     /// Returns the line from the edge of the center to the edge of a node.
     QLineF findSpoke(const PlacedNode& node) const;
+    /// Returns the route in a ring, where an end that is not on the ring denotes the center.
+    /// Returns nullopt if the ends are equal or the center is missing, and in the other forms.
+    std::optional<MapRoute> findRoute(std::optional<int> from, std::optional<int> to) const;
 };
 
 /// Returns the most detailed form that fits without overlaps. The ring and the squares depend only

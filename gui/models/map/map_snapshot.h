@@ -102,6 +102,8 @@ struct MapSnapshot {
     std::optional<MapPartition> partition;
     /// True while the connection is lost.
     bool isStale = false;
+    /// False if the packets of all nodes are visible. The local node then stands on the ring.
+    bool hasCenter = true;
 
     /// Linear in the number of nodes.
     std::optional<int> find(const NodeName& name) const;

@@ -1,7 +1,7 @@
 #include "gui/models/map/packet_schedule.h"
 
-#include <QSet>
 #include <algorithm>
+#include <utility>
 
 #include "engine/app_protocols/message_kind.h"
 #include "engine/app_protocols/serf/serf_message.h"
@@ -48,111 +48,97 @@ QString nameMapPacket(const LoggedPacket& logged) {
     }
 }
 
+std::size_t identifyGossip(const LoggedPacket& logged) {
+    const std::vector<base::BytesView> payloads = capture::listUserPayloads(logged.packet);
+    if (logged.summary.kind == capture::PacketKind::User && !payloads.empty()) {
+        return qHashBits(payloads.front().data(), payloads.front().size());
+    }
+    return static_cast<std::size_t>(logged.summary.kind);
+}
+
+bool isReplyTo(const MapPacket& reply, const MapPacket& request) {
+    const bool isReversed = reply.from == request.to && reply.to == request.from;
+    const bool isSameExchange = isReversed && reply.exchange == request.exchange;
+    return isSameExchange && reply.isReply && !request.isReply;
+}
+
 }  // namespace
 
 std::optional<MapPacket> MapPacket::fromCapture(const LoggedPacket& logged) {
-    const auto& peer = logged.packet.isOutgoing() ? logged.toName : logged.fromName;
-    if (!peer || logged.packet.isBetweenPeers()) {
+    const capture::Packet& captured = logged.packet;
+    const bool hasBothNames = logged.fromName && logged.toName;
+    const bool hasAnyName = logged.fromName || logged.toName;
+    if (captured.isBetweenPeers() ? !hasBothNames : !hasAnyName) {
         return std::nullopt;
     }
-    MapPacket packet{.peer = *peer,
-                     .label = nameMapPacket(logged),
-                     .kind = logged.summary.kind,
-                     .isOutgoing = logged.packet.isOutgoing(),
-                     .isMeasurement = logged.packet.isMeasurement};
+    MapPacket packet{.from = logged.fromName, .to = logged.toName, .kind = logged.summary.kind};
+    if (packet.kind > capture::PacketKind::PushPull) {
+        packet.gossip = identifyGossip(logged);
+    }
+    // A regular node probes indirectly only after a missed ack.
+    const bool isNotable = packet.gossip || packet.kind == capture::PacketKind::IndirectProbe;
+    if (isNotable && !captured.isMeasurement) {
+        packet.label = nameMapPacket(logged);
+    }
     if (const std::optional<capture::ProbeId>& probe = logged.summary.probe) {
         packet.exchange = probe->seqNo;
         packet.isReply = logged.summary.isReply;
-    } else if (logged.packet.isTcp) {
+    } else if (captured.isTcp && !captured.isBetweenPeers()) {
         // Swimscope has dialed, because the source port of a peer's connection identifies no node.
         packet.exchange = 0;
-        packet.isReply = !packet.isOutgoing;
+        packet.isReply = !captured.isOutgoing();
     }
     return packet;
-}
-
-bool MapPacket::isRoutine() const {
-    // A regular node probes indirectly only after a missed ack.
-    if (kind == capture::PacketKind::IndirectProbe) {
-        return isMeasurement;
-    }
-    return kind <= capture::PacketKind::PushPull;
 }
 
 double PacketFlight::progress(base::Instant now) const {
     return base::toSeconds(now - departure) / base::toSeconds(kDuration);
 }
 
-void PacketSchedule::add(const MapPacket& packet, base::Instant now) {
-    expire(now);
-    const bool isAwaited = takeRequest(packet);
-    if (!isAwaited && !packet.isRoutine()) {
-        clearRoutineLine(packet.peer);
-    }
+void PacketSchedule::add(MapPacket packet, base::Instant now) {
+    static constexpr std::chrono::seconds kMemory{2};
+    std::erase_if(m_flights,
+                  [now](const PacketFlight& flight) { return flight.arrival() + kMemory <= now; });
+
     base::Instant departure = now;
-    for (const PacketFlight& flight : m_flights) {
-        if (flight.packet.peer == packet.peer) {
-            departure = flight.arrival();
+    bool isAwaited = false;
+    for (PacketFlight& flight : m_flights) {
+        MapPacket& earlier = flight.packet;
+        if (isReplyTo(packet, earlier)) {
+            departure = std::max(departure, flight.arrival());
+            isAwaited = true;
+            // A duplicate of the reply must not bypass the limits.
+            earlier.exchange.reset();
+        }
+        if (!packet.gossip || packet.gossip != earlier.gossip || earlier.isDot()) {
+            continue;
+        }
+        if (earlier.to == packet.from) {
+            departure = std::max(departure, flight.arrival());
+        }
+        if (earlier.to == packet.to || earlier.from == packet.to) {
+            packet.label.clear();
         }
     }
-    const base::Duration wait = departure - now;
-    const bool isShown = isAwaited ? wait <= 2 * kMaxWait : hasRoomFor(packet, wait);
-    if (!isShown) {
-        return;
-    }
-    m_flights.push_back({packet, departure});
-    if (packet.exchange && !packet.isReply) {
-        m_requests.push_back(m_flights.back());
-    }
-}
 
-void PacketSchedule::expire(base::Instant now) {
-    static constexpr std::chrono::seconds kReplyTimeout{5};
-    std::erase_if(m_flights, [now](const PacketFlight& flight) { return flight.arrival() <= now; });
-    std::erase_if(m_requests, [now](const PacketFlight& request) {
-        return request.departure + kReplyTimeout <= now;
-    });
-}
-
-bool PacketSchedule::takeRequest(const MapPacket& reply) {
-    if (!reply.isReply) {
-        return false;
-    }
-    const auto isAnswered = [&reply](const PacketFlight& request) {
-        return request.packet.peer == reply.peer && request.packet.exchange == reply.exchange &&
-               request.packet.isOutgoing != reply.isOutgoing;
+    const auto countFlights = [&](bool areDots) {
+        return std::ranges::count_if(m_flights, [&](const PacketFlight& flight) {
+            return now < flight.arrival() && flight.packet.isDot() == areDots;
+        });
     };
-    return std::erase_if(m_requests, isAnswered) > 0;
-}
-
-void PacketSchedule::clearRoutineLine(const NodeName& peer) {
-    const auto isOnLine = [&peer](const PacketFlight& flight) {
-        return flight.packet.peer == peer;
-    };
-    const auto isRoutineOnLine = [&](const PacketFlight& flight) {
-        return isOnLine(flight) && flight.packet.isRoutine();
-    };
-    if (std::ranges::count_if(m_flights, isOnLine) ==
-        std::ranges::count_if(m_flights, isRoutineOnLine)) {
-        std::erase_if(m_flights, isRoutineOnLine);
-        std::erase_if(m_requests, isRoutineOnLine);
+    if (countFlights(/*areDots=*/false) >= kMaxLabels) {
+        packet.label.clear();
+    }
+    const bool isDotShown = packet.isReply ? isAwaited : countFlights(/*areDots=*/true) < kMaxDots;
+    if ((!packet.isDot() || isDotShown) && departure - now <= kMaxWait) {
+        m_flights.push_back({std::move(packet), departure});
     }
 }
 
-bool PacketSchedule::hasRoomFor(const MapPacket& packet, base::Duration wait) const {
-    QSet<NodeName> lines{packet.peer};
-    for (const PacketFlight& flight : m_flights) {
-        const MapPacket& other = flight.packet;
-        if (other.peer == packet.peer && other.kind == packet.kind &&
-            other.isOutgoing == packet.isOutgoing) {
-            return false;
-        }
-        lines << other.peer;
-    }
-    if (packet.isRoutine()) {
-        return !packet.isReply && wait == base::Duration() && lines.size() <= kMaxRoutineLines;
-    }
-    return wait <= kMaxWait && lines.size() <= kMaxLines;
+std::vector<PacketFlight> PacketSchedule::listFlights(base::Instant now) const {
+    std::vector<PacketFlight> flights = m_flights;
+    std::erase_if(flights, [now](const PacketFlight& flight) { return flight.arrival() <= now; });
+    return flights;
 }
 
 }  // namespace swimscope::gui

@@ -14,23 +14,25 @@ namespace swimscope::gui {
 
 struct LoggedPacket;
 
-/// A captured packet between the center of the map and one node.
+/// A captured packet as the map shows it.
 struct MapPacket {
-    /// Returns nullopt unless the packet's address identifies a single node.
+    /// Returns nullopt unless each address of the packet identifies a single node.
     static std::optional<MapPacket> fromCapture(const LoggedPacket& logged);
 
-    NodeName peer;
-    QString label;
+    /// Unset for the session's own end.
+    std::optional<NodeName> from{};
+    std::optional<NodeName> to{};
+    /// Empty for routine traffic and for measurements.
+    QString label{};
     capture::PacketKind kind = capture::PacketKind::Probe;
-    bool isOutgoing = true;
-    bool isReply = false;
+    /// Equal for the copies of a user message, and for membership messages of the same type.
+    std::optional<std::size_t> gossip{};
     /// The sequence number that a request shares with its reply. Zero for a TCP exchange without
-    /// one, and unset for gossip.
+    /// one.
     std::optional<std::uint32_t> exchange{};
-    bool isMeasurement = false;
+    bool isReply = false;
 
-    /// Returns true for the periodic traffic that carries no gossip.
-    bool isRoutine() const;
+    bool isDot() const { return label.isEmpty(); }
 };
 
 struct PacketFlight {
@@ -47,35 +49,24 @@ struct PacketFlight {
 /// Decides when captured packets travel on the map. A flight takes far longer than the real packet,
 /// so not every packet can be shown.
 ///
-/// 1. The line to a node carries one packet at a time, in the order of the capture. A reply
-///    therefore never leaves before its request arrives.
-/// 2. The reply to a shown request is shown, because its absence would look like a loss. Any other
-///    routine reply is skipped.
-/// 3. A routine packet never waits. It is skipped if its line is in use or kMaxRoutineLines are.
-/// 4. Any other packet takes over a line that has only routine packets. It is skipped if it repeats
-///    a packet on its line, or if kMaxLines are in use.
-/// 5. No packet waits longer than kMaxWait, and a reply no longer than twice that.
+/// 1. An effect follows its cause: a reply departs when its request has arrived, and relayed gossip
+///    when the first copy has. A packet that would wait longer than kMaxWait is skipped.
+/// 2. Only the first copy of gossip to a node keeps its label, and only kMaxLabels packets do.
+/// 3. A dot is skipped beyond kMaxDots. A reply is instead shown exactly if its request was,
+///    because its absence would look like a loss.
 class PacketSchedule {
 public:
-    static constexpr int kMaxRoutineLines = 3;
-    static constexpr int kMaxLines = 8;
-    static constexpr base::Duration kMaxWait = PacketFlight::kDuration;
+    static constexpr int kMaxDots = 8;
+    static constexpr int kMaxLabels = 12;
+    static constexpr base::Duration kMaxWait = 3 * PacketFlight::kDuration;
 
-    void add(const MapPacket& packet, base::Instant now);
-    /// Removes the flights that have arrived.
-    void expire(base::Instant now);
+    void add(MapPacket packet, base::Instant now);
     /// Returns the traveling and the waiting packets.
-    const std::vector<PacketFlight>& flights() const { return m_flights; }
+    std::vector<PacketFlight> listFlights(base::Instant now) const;
 
 private:
-    /// Removes the shown request that `reply` answers. Returns false if there is none.
-    bool takeRequest(const MapPacket& reply);
-    void clearRoutineLine(const NodeName& peer);
-    bool hasRoomFor(const MapPacket& packet, base::Duration wait) const;
-
+    /// Includes the flights that have arrived recently, which can still be a cause.
     std::vector<PacketFlight> m_flights;
-    /// The recently shown requests without a reply.
-    std::vector<PacketFlight> m_requests;
 };
 
 }  // namespace swimscope::gui

@@ -70,12 +70,17 @@ public:
         assignSections();
         m_layout.orbit = findOrbit();
         m_layout.bandWidth = 2 * (m_style.nodeRadius + kBandPadding);
-        m_layout.center = makeRectAround(
-            m_layout.orbit.center(),
-            {std::min(m_metrics.centerTextWidth, m_style.labelWidth) + kCenterPadding,
-             kCenterHeight});
-        for (int i = 0; i < m_sections.size(); ++i) {
+        if (m_map.hasCenter) {
+            m_layout.center = makeRectAround(
+                m_layout.orbit.center(),
+                {std::min(m_metrics.centerTextWidth, m_style.labelWidth) + kCenterPadding,
+                 kCenterHeight});
+        }
+        for (int i = 0; i < m_map.groups.size(); ++i) {
             placeGroup(m_map.groups[i], m_sections[i]);
+        }
+        if (hasLocalSection()) {
+            placeNode(*m_map.localNode, m_sections.last().start);
         }
         if (m_map.partition) {
             placeCuts();
@@ -129,11 +134,21 @@ private:
     }
 
     bool isClosedRing() const { return m_map.groups.size() == 1; }
+    /// Returns true if the local node follows the last group.
+    bool hasLocalSection() const { return m_map.localNode && !m_map.hasCenter; }
 
     void assignSections() {
         for (const MapGroup& group : m_map.groups) {
             m_sections << makeSection(group, m_length);
             m_length = m_sections.last().end + (isClosedRing() ? 1 : findGroupGap());
+        }
+        if (hasLocalSection()) {
+            // The gap of a partition is wide enough for a node.
+            const double gap = m_map.partition ? findGroupGap() / 2 : 0;
+            m_sections << RingSection{.start = m_length - gap, .nodes = {m_length - gap}};
+            if (!m_map.partition) {
+                m_length += isClosedRing() ? 1 : findGroupGap();
+            }
         }
         if (m_map.partition) {
             m_top = (m_sections[0].end + m_sections[1].start) / 2;
@@ -232,15 +247,19 @@ private:
         return limitRadii(radii);
     }
 
+    void placeNode(int node, double position) {
+        PlacedNode placed = shapeNode(position);
+        placed.node = node;
+        placed.body.translate(findPoint(position));
+        placed.label.translate(findPoint(position));
+        m_layout.nodes << placed;
+    }
+
     void placeGroup(const MapGroup& group, const RingSection& section) {
         constexpr int kStepsPerRing = 64;
         constexpr double kTitlePadding = 12;
         for (int i = 0; i < group.nodes.size(); ++i) {
-            PlacedNode node = shapeNode(section.nodes[i]);
-            node.node = group.nodes[i];
-            node.body.translate(findPoint(section.nodes[i]));
-            node.label.translate(findPoint(section.nodes[i]));
-            m_layout.nodes << node;
+            placeNode(group.nodes[i], section.nodes[i]);
         }
         PlacedGroup placed{group};
         double start = section.start;
@@ -354,6 +373,9 @@ std::optional<MapLayout> layOutRing(const MapSnapshot& map, const MapMetrics& me
         for (const int node : group.nodes) {
             widest = std::max(widest, metrics.measureName(map.nodes[node].label()));
         }
+    }
+    if (map.localNode && !map.hasCenter) {
+        widest = std::max(widest, metrics.centerTextWidth);
     }
     widest = std::max(std::min(widest, metrics.size.width() * kMaxLabelShare), kMinLabelWidth);
     for (const double shrink : {0.0, 0.4, 0.7, 0.85, 1.0}) {

@@ -71,6 +71,8 @@ public:
     /// Returns true for the demo cluster, whose session is not saved in the history folder or as a
     /// recent connection, and causes no alerts.
     bool isDemo() const { return m_isDemo; }
+    /// Returns true if the packets between other nodes are visible.
+    bool seesAllNodes() const { return m_isDemo; }
     /// Payload size limits for an outgoing message, without and with the envelope (Swimscope's
     /// optional message wrapper).
     MessageSizeLimits rawPayloadLimits() const;

@@ -11,6 +11,7 @@
 #include "gui/models/connectivity/connectivity_model.h"
 #include "gui/models/logs/logged_message.h"
 #include "gui/models/logs/packet_log_model.h"
+#include "gui/models/logs/transmission_table_model.h"
 #include "gui/models/nodes/node_table_model.h"
 #include "gui/models/nodes/node_text.h"
 #include "gui/models/status/findings_model.h"
@@ -27,6 +28,18 @@ namespace {
 
 constexpr std::chrono::milliseconds kMapCountdownInterval{200};
 constexpr std::chrono::milliseconds kMapRefreshDelay{1000};
+
+/// Returns an empty string if the message does not concern the node.
+QString describeFirstCopy(const events::Spread& spread, const NodeName& name) {
+    for (const events::Transmission& copy : spread.transmissions) {
+        if (copy.isFirstCopy && copy.to == name.wireBytes()) {
+            return MapText::tr("first copy from %1 at %2")
+                .arg(NodeName(copy.from).escaped(), formatElapsed(copy));
+        }
+    }
+    return std::ranges::count(spread.missed, name.wireBytes()) > 0 ? MapText::tr("no copy seen")
+                                                                   : QString();
+}
 
 }  // namespace
 
@@ -171,9 +184,10 @@ void ClusterMap::refresh() {
     const QString tagText =
         RowMenu::toItemText(*m_groupButton->menu(), TextFormat::escapeName(tag));
     m_groupButton->setText(tag.empty() ? tr("No groups") : tr("By %1").arg(tagText));
-    const MapSnapshot map =
+    MapSnapshot map =
         takeMapSnapshot(m_models.nodes, m_models.connectivity, m_models.findings.status(), tag,
                         m_models.status.clock().now());
+    map.hasCenter = !m_models.status.seesAllNodes();
     const bool hasTimer =
         std::ranges::any_of(map.nodes, [](const MapNode& node) { return node.timer.has_value(); });
     const bool hasChanged = map != scene().map;
@@ -221,10 +235,14 @@ QString ClusterMap::describeNode(const NodeName& name) const {
             lines << translatePhrase(finding.text);
         }
     }
-    if (scene().recipients.contains(name)) {
-        const base::Phrase result =
-            events::formatRecipientStatus(scene().recipients[name].status());
-        lines << tr("Selected message: %1").arg(translatePhrase(result));
+    QString result;
+    if (scene().spread) {
+        result = describeFirstCopy(*scene().spread, name);
+    } else if (scene().recipients.contains(name)) {
+        result = translatePhrase(events::formatRecipientStatus(scene().recipients[name].status()));
+    }
+    if (!result.isEmpty()) {
+        lines << tr("Selected message: %1").arg(result);
     }
     return lines.join(u'\n');
 }
@@ -246,7 +264,12 @@ void ClusterMap::updateSelection() {
 }
 
 void ClusterMap::markRecipients(const LoggedMessage* message) {
-    setRecipients(message ? message->recipients : MapRecipients());
+    if (message && message->spread) {
+        setMessage({}, message->spread);
+    } else {
+        setMessage(message ? message->recipients : MapRecipients(), nullptr);
+    }
+    updatePacketSource();
 }
 
 QString ClusterMap::explainMissingPackets() const {
@@ -268,18 +291,32 @@ QString ClusterMap::explainMissingPackets() const {
     return reasonIf(packets.capture() == Capture::Paused, tr("No packets: capture paused"));
 }
 
+QString ClusterMap::describeTraffic() const {
+    const MapLayout::Form form = scene().layout.form;
+    if (scene().spread && form != MapLayout::Form::Summary) {
+        return form == MapLayout::Form::Ring ? tr("First copy to each node")
+                                             : tr("Dash: no copy seen");
+    }
+    if (QString reason = explainMissingPackets(); !reason.isEmpty()) {
+        return reason;
+    }
+    if (m_models.status.seesAllNodes()) {
+        return tr("Packets between the nodes");
+    }
+    return m_models.status.isObserving() ? tr("Swimscope’s measurements only")
+                                         : tr("Packets of the local node only");
+}
+
 void ClusterMap::updatePacketSource() {
     if (!m_isShown) {
         return;
     }
-    if (const QString reason = explainMissingPackets(); !reason.isEmpty()) {
-        m_packetSource->setText(reason);
+    m_packetSource->setText(describeTraffic());
+    if (!explainMissingPackets().isEmpty()) {
         disconnect(m_packetConnection);
         clearPackets();
         return;
     }
-    m_packetSource->setText(m_models.status.isObserving() ? tr("Swimscope’s measurements only")
-                                                          : tr("Packets of the local node only"));
     if (!m_packetConnection) {
         m_packetConnection = connect(&m_models.packets, &PacketLogModel::packetCaptured, this,
                                      &ClusterMap::handlePacket);
@@ -287,9 +324,7 @@ void ClusterMap::updatePacketSource() {
 }
 
 void ClusterMap::handlePacket(const LoggedPacket& logged) {
-    const bool isWanted = m_models.status.isObserving() || !logged.packet.isMeasurement;
-    const std::optional<MapPacket> packet = MapPacket::fromCapture(logged);
-    if (isWanted && packet) {
+    if (const std::optional<MapPacket> packet = MapPacket::fromCapture(logged)) {
         addPacket(*packet);
     }
 }

@@ -27,7 +27,7 @@ public:
 
     /// Returns the controls for the pane's header. They must live as long as the map.
     QWidget* controls() const { return m_controls; }
-    /// Marks the recipients of `message`. Null removes the marks.
+    /// Marks the recipients or the spread of `message`. Null removes the marks.
     void markRecipients(const LoggedMessage* message);
     /// Reads the models now. Their changes are otherwise collected for a moment.
     void refresh();
@@ -52,6 +52,7 @@ private:
     void updateSelection();
     /// Returns an empty string if the map shows packets.
     QString explainMissingPackets() const;
+    QString describeTraffic() const;
     void updatePacketSource();
     void handlePacket(const LoggedPacket& logged);
 

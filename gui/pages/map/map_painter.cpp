@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "gui/models/common/text_format.h"
+#include "gui/models/logs/transmission_table_model.h"
 #include "gui/models/nodes/node_order.h"
 #include "gui/widgets/network_paint.h"
 #include "gui/widgets/style/packet_color.h"
@@ -54,10 +55,34 @@ QColor blendOver(const QColor& background, const QColor& color) {
                             std::lerp(background.blueF(), color.blueF(), color.alphaF()));
 }
 
+QPainterPath toPainterPath(const MapRoute& route) {
+    QPainterPath path(route.from);
+    path.quadTo(route.control, route.to);
+    return path;
+}
+
+/// Returns a place on `route` that overlaps nothing in `taken`.
+std::optional<QRectF> placeOnRoute(const MapRoute& route, const QSizeF& size,
+                                   const QList<QRectF>& taken) {
+    for (const double t : {0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2}) {
+        const QRectF rect = makeRectAround(route.pointAt(t), size);
+        if (std::ranges::none_of(taken,
+                                 [&](const QRectF& other) { return other.intersects(rect); })) {
+            return rect;
+        }
+    }
+    return std::nullopt;
+}
+
 class MapPainter {
 public:
     MapPainter(QPainter& painter, const MapScene& scene)
-        : m_painter(painter), m_scene(scene), m_map(scene.map), m_layout(scene.layout) {}
+        : m_painter(painter), m_scene(scene), m_map(scene.map), m_layout(scene.layout) {
+        if (scene.spread) {
+            const NodeNames missed = toNodeNames(scene.spread->missed);
+            m_missed = {missed.begin(), missed.end()};
+        }
+    }
 
     void paint() {
         m_painter.setOpacity(m_scene.groupOpacity);
@@ -69,19 +94,24 @@ public:
             }
         }
         paintPartition();
+        if (isRing() && m_scene.spread) {
+            paintSpread(*m_scene.spread);
+        }
         for (const PlacedNode& placed : m_layout.nodes) {
             const MapNode& node = m_map.nodes[placed.node];
             m_painter.setOpacity(node.isFilteredOut ? kDimmedOpacity : 1);
             if (isRing()) {
                 paintSpoke(placed, node);
-                paintDisc(placed.body, node);
+                paintDisc(placed, node);
                 m_painter.setOpacity(m_painter.opacity() * m_scene.groupOpacity);
                 paintLabel(placed, node);
             } else {
                 paintSquare(placed, node);
             }
         }
-        paintCenter();
+        if (!m_layout.center.isEmpty()) {
+            paintCenter();
+        }
     }
 
 private:
@@ -129,8 +159,10 @@ private:
         }
         for (const MapLink& link : m_map.brokenLinks) {
             using Arrows = BrokenLinkStyle::Arrows;
-            paintBrokenLink(m_painter, routeLink(link),
-                            {m_colors.error, link.isOneWay ? Arrows::Forward : Arrows::Both});
+            if (const std::optional<MapRoute> route = m_layout.findRoute(link.from, link.to)) {
+                paintBrokenLink(m_painter, toPainterPath(*route),
+                                {m_colors.error, link.isOneWay ? Arrows::Forward : Arrows::Both});
+            }
         }
     }
 
@@ -146,40 +178,47 @@ private:
         }
     }
 
-    QPainterPath routeLink(const MapLink& link) const {
-        const PlacedNode* from = m_layout.find(link.from);
-        const PlacedNode* to = m_layout.find(link.to);
-        if (from && to) {
-            return routeChord(from->body, to->body);
+    /// Paints an arrow for each first copy. The times are on the arrows if all of them fit there,
+    /// and otherwise in the labels of the nodes.
+    void paintSpread(const events::Spread& spread) {
+        const PacketStyle style{m_messageColor, m_colors.surface, mapPacketFont(),
+                                /*isOutlined=*/true};
+        QList<QRectF> taken{m_layout.cutCaption};
+        for (const PlacedNode& placed : m_layout.nodes) {
+            // The margin keeps the arrowheads visible.
+            taken << growMapRect(placed.body, 6);
         }
-        const QLineF spoke = m_layout.findSpoke(from ? *from : *to);
-        QPainterPath path(spoke.p1());
-        path.lineTo(spoke.p2());
-        return to ? path : path.toReversed();
-    }
-
-    /// Returns a curve that passes between the center and the bands.
-    QPainterPath routeChord(const QRectF& from, const QRectF& to) const {
-        constexpr double kMinDistance = 0.5;
-        constexpr double kInwardPull = 0.7;
-        const QRectF& orbit = m_layout.orbit;
-        const QTransform fromUnit(orbit.width() / 2, 0, 0, orbit.height() / 2, orbit.center().x(),
-                                  orbit.center().y());
-        const QLineF chord = fromUnit.inverted().map(QLineF(from.center(), to.center()));
-        const QPointF normal = QLineF::fromPolar(1, chord.angle() + 90).p2();
-        const double distance = QPointF::dotProduct(normal, chord.center());
-        const QPointF apex =
-            normal *
-            std::copysign(std::max(std::abs(distance) * kInwardPull, kMinDistance), distance);
-        const QPointF control = fromUnit.map(2 * apex - chord.center());
-        const auto findEdge = [&control](const QRectF& body) {
-            QLineF line(body.center(), control);
-            line.setLength(body.width() / 2 + 3);
-            return line.p2();
-        };
-        QPainterPath path(findEdge(from));
-        path.quadTo(control, findEdge(to));
-        return path;
+        for (const PlacedGroup& placed : m_layout.groups) {
+            taken << placed.title;
+        }
+        QList<std::pair<QRectF, QString>> pills;
+        for (const events::Transmission& copy : spread.transmissions) {
+            const std::optional<int> to = m_map.find(NodeName(copy.to));
+            if (!copy.isFirstCopy || !to) {
+                continue;
+            }
+            const QString time = formatElapsed(copy);
+            m_labelTimes[*to] = time;
+            const auto route = m_layout.findRoute(m_map.find(NodeName(copy.from)), to);
+            if (!route) {
+                continue;
+            }
+            m_painter.strokePath(toPainterPath(*route),
+                                 QPen(style.color, 1.5, Qt::SolidLine, Qt::FlatCap));
+            paintArrow(m_painter, {route->to - route->directionAt(0.95), route->to}, style.color,
+                       0.5);
+            if (const auto pill =
+                    placeOnRoute(*route, measurePacketPill(time, style.font), taken)) {
+                taken << *pill;
+                pills.emplaceBack(*pill, time);
+            }
+        }
+        if (pills.size() == m_labelTimes.size()) {
+            m_labelTimes.clear();
+            for (const auto& [pill, time] : pills) {
+                paintPacketPill(m_painter, pill, time, style);
+            }
+        }
     }
 
     void paintPartition() {
@@ -204,6 +243,9 @@ private:
 
     /// A node has a line only if its pings have a result.
     void paintSpoke(const PlacedNode& placed, const MapNode& node) {
+        if (!m_map.hasCenter) {
+            return;
+        }
         const QLineF spoke = m_layout.findSpoke(placed);
         if (node.losesPings) {
             paintBrokenLink(m_painter, spoke, {m_colors.error});
@@ -214,12 +256,19 @@ private:
         }
     }
 
-    void paintDisc(const QRectF& body, const MapNode& node) {
+    void paintDisc(const PlacedNode& placed, const MapNode& node) {
+        const QRectF& body = placed.body;
         const StateColors colors = findColors(node.state);
         const QPointF center = body.center();
         const double radius = body.width() / 2;
         const bool isGray = colors.fill == colors.tint;
-        const QColor outline = isGray ? colors.outline : colors.fill;
+        QColor outline = isGray ? colors.outline : colors.fill;
+        if (placed.node == m_map.localNode) {
+            constexpr double kHaloWidth = 6;
+            outline = m_colors.focus;
+            paintBox(growMapRect(body, kHaloWidth), radius + kHaloWidth,
+                     withOpacity(outline, kDimmedOpacity));
+        }
         paintNodeBody(m_painter, center, radius + 1, {m_colors.surface, m_colors.surface});
         paintNodeBody(m_painter, center, radius - 1,
                       {colors.tint, node.timer ? colors.tint : outline, node.hasEnded()});
@@ -242,6 +291,8 @@ private:
         if (m_scene.recipients.contains(node.name) && !node.hasEnded()) {
             paintReceiptGlyph(m_painter, makeRectAround(body.topRight(), kBadge),
                               m_scene.recipients[node.name].status());
+        } else if (m_missed.contains(node.name)) {
+            paintReceiptGlyph(m_painter, makeRectAround(body.topRight(), kBadge), Status::Unknown);
         }
     }
 
@@ -264,8 +315,19 @@ private:
     void paintLabel(const PlacedNode& placed, const MapNode& node) {
         paintText(findLine(placed.label, 0), node.label(), m_nameFont,
                   node.hasEnded() ? m_colors.text2 : m_colors.text, placed.alignment);
-        paintText(findLine(placed.label, 1), describeNode(node, placed.label.width()), m_detailFont,
-                  findColors(node.state).text, placed.alignment);
+        QString detail = describeNode(node, placed.label.width());
+        QColor color = findColors(node.state).text;
+        if (m_missed.contains(node.name)) {
+            detail = MapText::tr("no copy seen");
+            color = m_messageColor;
+        } else if (m_labelTimes.contains(placed.node)) {
+            detail = m_labelTimes[placed.node];
+            color = m_messageColor;
+        } else if (placed.node == m_map.localNode && node.stateText.isEmpty()) {
+            detail = m_scene.center.role;
+            color = m_colors.link;
+        }
+        paintText(findLine(placed.label, 1), detail, m_detailFont, color, placed.alignment);
     }
 
     void paintCenter() {
@@ -321,7 +383,8 @@ private:
                      withOpacity(m_map.isStale ? colors.outline : colors.fill, kAliveOpacity));
         }
         const Status receipt = m_scene.recipients.value(node.name).status();
-        if (receipt != Status::Unknown && !node.isUnhealthy() && !node.hasEnded()) {
+        const bool isMarked = receipt != Status::Unknown || m_missed.contains(node.name);
+        if (isMarked && !node.isUnhealthy() && !node.hasEnded()) {
             paintReceiptGlyph(m_painter, mark, receipt);
         }
         if (m_scene.selection.contains(node.name)) {
@@ -420,6 +483,10 @@ private:
     const Theme& m_colors = theme();
     const QFont m_nameFont = mapNameFont();
     const QFont m_detailFont = mapDetailFont();
+    const QColor m_messageColor = packetColor(capture::PacketKind::User);
+    /// For the selected spread: the nodes without a copy, and the times that are not on arrows.
+    QSet<NodeName> m_missed;
+    QHash<int, QString> m_labelTimes;
 };
 
 }  // namespace
@@ -460,22 +527,27 @@ void paintMap(QPainter& painter, const MapScene& scene) {
     painter.restore();
 }
 
-PacketSprite::PacketSprite(MapPacket packet, const QLineF& spoke, double progress)
+PacketSprite::PacketSprite(MapPacket packet, const MapRoute& route, double progress)
     : m_packet(std::move(packet)) {
     constexpr double kFadeShare = 0.12;
     constexpr double kTipLength = 8;
     constexpr double kTrailLength = 40;
-    const QLineF path = m_packet.isOutgoing ? spoke : QLineF(spoke.p2(), spoke.p1());
-    const QPointF direction = QLineF::fromPolar(1, path.angle()).p2();
+    m_opacity = std::min({progress / kFadeShare, (1 - progress) / kFadeShare, 1.0});
+    if (m_packet.isDot()) {
+        m_pill = QRectF(route.pointAt(progress), QSizeF(0, 0));
+        m_arrow = {m_pill.center(), m_pill.center()};
+        return;
+    }
+    const QPointF direction = route.directionAt(progress);
     const QSizeF size = measurePacketPill(m_packet.label, mapPacketFont());
     const double reach = measurePillRadius(size, direction);
-    // The pill stays between the two nodes, unless the line is too short for a visible movement.
-    const double inset = std::min(reach, path.length() / 4);
-    const double distance = std::lerp(inset, path.length() - inset, progress);
-    m_pill = makeRectAround(path.p1() + direction * distance, size);
-    m_arrow = {m_pill.center() - direction * std::min(distance, reach + kTrailLength),
+    const double length = std::max(QLineF(route.from, route.to).length(), 1.0);
+    // The pill stays between the two nodes, unless the route is too short for a visible movement.
+    const double inset = std::min(reach / length, 0.25);
+    const double t = std::lerp(inset, 1 - inset, progress);
+    m_pill = makeRectAround(route.pointAt(t), size);
+    m_arrow = {route.pointAt(std::max(t - (reach + kTrailLength) / length, 0.0)),
                m_pill.center() + direction * (reach + kTipLength)};
-    m_opacity = std::min({progress / kFadeShare, (1 - progress) / kFadeShare, 1.0});
 }
 
 void PacketSprite::avoidLabels(const std::vector<PacketSprite>& others) {
@@ -494,6 +566,12 @@ QRectF PacketSprite::bounds() const {
 
 void PacketSprite::paint(QPainter& painter) const {
     const QColor color = packetColor(m_packet.kind);
+    if (m_packet.isDot()) {
+        constexpr double kDotOpacity = 0.45;
+        painter.setOpacity(m_opacity * kDotOpacity);
+        paintPacketDot(painter, m_pill.center(), 3, color);
+        return;
+    }
     painter.setOpacity(m_opacity);
     QLinearGradient trail(m_arrow.p1(), m_pill.center());
     trail.setStops({{0, withOpacity(color, 0)}, {1, color}});
@@ -503,8 +581,7 @@ void PacketSprite::paint(QPainter& painter) const {
     if (m_pill.isEmpty()) {
         return;
     }
-    paintPacketPill(painter, m_pill, m_packet.label,
-                    {color, theme().surface, mapPacketFont(), m_packet.isMeasurement});
+    paintPacketPill(painter, m_pill, m_packet.label, {color, theme().surface, mapPacketFont()});
 }
 
 }  // namespace swimscope::gui

@@ -2,9 +2,11 @@
 
 #include <QMap>
 #include <QSet>
+#include <memory>
 #include <vector>
 
 #include "engine/events/recipients.h"
+#include "engine/events/spread.h"
 #include "gui/models/map/map_layout.h"
 #include "gui/models/map/packet_schedule.h"
 
@@ -28,8 +30,9 @@ struct MapScene {
     MapCenter center;
     MapLayout layout;
     QSet<NodeName> selection;
-    /// The recipients of the selected message.
+    /// The recipients of the selected message, or else its spread.
     MapRecipients recipients;
+    std::shared_ptr<const events::Spread> spread;
     /// Color indexes by group title. See assignGroupColors().
     QMap<QString, std::size_t> groupColors;
     /// Below 1 while the nodes move to new groups.
@@ -45,8 +48,8 @@ void paintMap(QPainter& painter, const MapScene& scene);
 /// A packet at one point of its flight.
 class PacketSprite {
 public:
-    /// `spoke` leads from the center to the peer. `progress` runs from 0 to 1.
-    PacketSprite(MapPacket packet, const QLineF& spoke, double progress);
+    /// `progress` runs from 0 to 1.
+    PacketSprite(MapPacket packet, const MapRoute& route, double progress);
     /// Reduces the packet to an arrow if its label would overlap the label of one of `others`.
     void avoidLabels(const std::vector<PacketSprite>& others);
     QRectF bounds() const;
@@ -54,7 +57,7 @@ public:
 
 private:
     MapPacket m_packet;
-    /// Has no size if the label is hidden.
+    /// Has no size for a dot and if the label is hidden.
     QRectF m_pill;
     /// From the end of the trail to the tip of the arrow.
     QLineF m_arrow;

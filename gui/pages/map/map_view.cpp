@@ -20,6 +20,8 @@ namespace swimscope::gui {
 namespace {
 
 constexpr std::chrono::milliseconds kMapFrameInterval{33};
+/// Dots are always moving, so their frames determine the CPU usage of an idle window.
+constexpr std::chrono::milliseconds kMapDotInterval{50};
 /// With reduced motion, packets only appear and disappear.
 constexpr std::chrono::milliseconds kMapStillInterval{300};
 constexpr int kMapTransitionMs = 450;
@@ -124,8 +126,9 @@ void MapView::setSelection(QSet<NodeName> selection, std::optional<NodeName> cur
     }
 }
 
-void MapView::setRecipients(MapRecipients recipients) {
-    if (m_scene.recipients != recipients) {
+void MapView::setMessage(MapRecipients recipients, std::shared_ptr<const events::Spread> spread) {
+    if (m_scene.recipients != recipients || m_scene.spread != spread) {
+        m_scene.spread = std::move(spread);
         m_scene.recipients = std::move(recipients);
         invalidate();
     }
@@ -172,7 +175,7 @@ MapScene MapView::interpolateScene() const {
             const QPointF target = placed.body.center();
             const QPointF origin = m_origins.value(m_scene.map.nodes[placed.node].name, target);
             // A straight path could lead through the center.
-            const QLineF from(shown.layout.center.center(), origin);
+            const QLineF from(shown.layout.orbit.center(), origin);
             const QLineF to(from.p1(), target);
             const double turn = std::remainder(from.angleTo(to), 360);
             const QLineF between = QLineF::fromPolar(
@@ -185,9 +188,28 @@ MapScene MapView::interpolateScene() const {
     return shown;
 }
 
+std::optional<MapRoute> MapView::findRoute(const MapPacket& packet) const {
+    const MapSnapshot& map = m_scene.map;
+    const auto findEnd = [&map](const std::optional<NodeName>& name) {
+        return name ? map.find(*name) : map.localNode;
+    };
+    const auto isShownPeer = [&map](std::optional<int> node) {
+        return node && node != map.localNode && !map.nodes[*node].isFilteredOut;
+    };
+    const std::optional<int> from = findEnd(packet.from);
+    const std::optional<int> to = findEnd(packet.to);
+    if (!isShownPeer(from) && !isShownPeer(to)) {
+        return std::nullopt;
+    }
+    return m_scene.layout.findRoute(from, to);
+}
+
+std::vector<PacketFlight> MapView::flights() const {
+    return m_schedule.listFlights(readAnimationClock());
+}
+
 void MapView::addPacket(const MapPacket& packet) {
-    const PlacedNode* peer = m_scene.layout.find(m_scene.map.find(packet.peer));
-    if (peer == nullptr || m_scene.map.nodes.at(peer->node).isFilteredOut) {
+    if (!findRoute(packet)) {
         return;
     }
     m_schedule.add(packet, readAnimationClock());
@@ -209,13 +231,17 @@ void MapView::advanceFrame() {
     };
     const base::Instant now = readAnimationClock();
     const bool areNodesMoving = m_transition.state() == QAbstractAnimation::Running;
-    m_schedule.expire(now);
+    const std::vector<PacketFlight> scheduled = m_schedule.listFlights(now);
     repaintSprites();
     m_sprites.clear();
-    for (const PacketFlight& flight : flights()) {
-        const PlacedNode* peer = m_scene.layout.find(m_scene.map.find(flight.packet.peer));
-        if (peer != nullptr && flight.departure <= now && !areNodesMoving) {
-            PacketSprite sprite(flight.packet, m_scene.layout.findSpoke(*peer),
+    std::chrono::milliseconds interval = kMapDotInterval;
+    for (const PacketFlight& flight : scheduled) {
+        if (!flight.packet.isDot()) {
+            interval = kMapFrameInterval;
+        }
+        const std::optional<MapRoute> route = findRoute(flight.packet);
+        if (route && flight.departure <= now && !areNodesMoving) {
+            PacketSprite sprite(flight.packet, *route,
                                 isMotionReduced() ? 0.5 : flight.progress(now));
             sprite.avoidLabels(m_sprites);
             // A newer packet is painted first, so that its arrow covers no older label.
@@ -223,10 +249,10 @@ void MapView::advanceFrame() {
         }
     }
     repaintSprites();
-    if (flights().empty()) {
+    if (scheduled.empty()) {
         m_frameTimer.stop();
     } else {
-        m_frameTimer.start(isMotionReduced() ? kMapStillInterval : kMapFrameInterval);
+        m_frameTimer.start(isMotionReduced() ? kMapStillInterval : interval);
     }
 }
 
@@ -275,7 +301,7 @@ QRect MapView::toViewport(const QRectF& rect) const {
 
 QList<PlacedNode> MapView::listTargets() const {
     QList<PlacedNode> targets = m_scene.layout.nodes;
-    if (m_scene.map.localNode) {
+    if (m_scene.map.localNode && !m_scene.layout.center.isEmpty()) {
         targets.prepend({*m_scene.map.localNode, m_scene.layout.center});
     }
     return targets;

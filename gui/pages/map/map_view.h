@@ -24,12 +24,12 @@ public:
     const MapScene& scene() const { return m_scene; }
     void setSnapshot(MapSnapshot map, MapCenter center);
     void setSelection(QSet<NodeName> selection, std::optional<NodeName> current);
-    void setRecipients(MapRecipients recipients);
+    void setMessage(MapRecipients recipients, std::shared_ptr<const events::Spread> spread);
 
-    /// Ignores a packet whose peer is not on the ring or is filtered out.
+    /// Ignores a packet with an end that is not shown, or whose peers are all filtered out.
     void addPacket(const MapPacket& packet);
     void clearPackets();
-    const std::vector<PacketFlight>& flights() const { return m_schedule.flights(); }
+    std::vector<PacketFlight> flights() const;
 
     /// Returns an empty rectangle if the node is not shown.
     QRect findNodeRect(const NodeName& name) const;
@@ -60,9 +60,10 @@ private:
     void renderScene();
     void startTransition();
     MapScene interpolateScene() const;
+    std::optional<MapRoute> findRoute(const MapPacket& packet) const;
     void advanceFrame();
     QRect toViewport(const QRectF& rect) const;
-    /// Returns the placed nodes, starting with the local node.
+    /// Returns the placed nodes, starting with the center.
     QList<PlacedNode> listTargets() const;
     std::optional<NodeName> findNodeAt(const QPoint& position) const;
 

@@ -229,9 +229,6 @@ private Q_SLOTS:
     void showsProtocolTrafficOnlyWhileVisible() {
         join();
         QVERIFY(awaitPacket());
-        for (const PacketFlight& flight : map().flights()) {
-            QVERIFY(!flight.packet.isMeasurement);
-        }
         m_fixture->window->showView(SideBar::State);
         m_fixture->advance();
         QVERIFY(map().flights().empty());

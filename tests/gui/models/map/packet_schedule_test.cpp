@@ -11,44 +11,66 @@ class PacketScheduleTest : public QObject {
 
     using Kind = swimscope::capture::PacketKind;
 
-    static MapPacket ping(int peer, std::uint32_t seqNo, Kind kind = Kind::Probe) {
-        return {.peer = NodeName(std::to_string(peer)),
-                .label = "ping",
-                .kind = kind,
-                .exchange = seqNo};
+    static NodeName node(int number) { return NodeName(std::to_string(number)); }
+    static MapPacket ping(int peer, std::uint32_t seqNo) {
+        return {.to = node(peer), .exchange = seqNo};
     }
     static MapPacket ack(int peer, std::uint32_t seqNo) {
-        MapPacket packet = ping(peer, seqNo);
-        packet.isOutgoing = false;
-        packet.isReply = true;
-        return packet;
+        return {.from = node(peer), .exchange = seqNo, .isReply = true};
+    }
+    static MapPacket gossip(int from, int to, std::size_t content = 1) {
+        return {node(from), node(to), "message", Kind::User, content};
+    }
+    /// Returns the label of each flight, and its departure in flight durations.
+    static QStringList describeFlights(const std::vector<MapPacket>& packets) {
+        PacketSchedule schedule;
+        for (const MapPacket& packet : packets) {
+            schedule.add(packet, {});
+        }
+        QStringList texts;
+        for (const PacketFlight& flight : schedule.listFlights({})) {
+            texts << flight.packet.label + '@' + QString::number(qRound(-flight.progress({})));
+        }
+        return texts;
     }
 
 private Q_SLOTS:
     void delaysAReplyUntilItsRequestArrives() {
-        PacketSchedule schedule;
-        schedule.add(ping(1, 7), {});
-        schedule.add(ack(1, 7), {});
-        QCOMPARE(schedule.flights().size(), 2u);
-        QVERIFY(schedule.flights()[1].departure == schedule.flights()[0].arrival());
+        QCOMPARE(
+            describeFlights({ping(1, 7), ack(2, 7), ack(1, 8), ack(1, 7), ack(1, 7)}).join(' '),
+            "@0 @1");
     }
 
-    void skipsRoutineExchangesAsAWhole() {
-        PacketSchedule schedule;
+    void showsGossipHopByHopAndDuplicatesAsDots() {
+        QCOMPARE(describeFlights({gossip(1, 2), gossip(2, 3), gossip(2, 1), gossip(1, 3),
+                                  gossip(3, 4), gossip(3, 4, /*content=*/2)})
+                     .join(' '),
+                 "message@0 message@1 @1 @0 message@2 message@0");
+    }
+
+    void skipsRoutineExchangesAsAWholeButNoGossip() {
+        std::vector<MapPacket> packets;
         for (int peer = 0; peer < 20; ++peer) {
-            schedule.add(ping(peer, 1), {});
-            schedule.add(ack(peer, 1), {});
+            packets.insert(packets.end(), {ping(peer, 1), ack(peer, 1)});
         }
-        QCOMPARE(std::ssize(schedule.flights()), 2 * PacketSchedule::kMaxRoutineLines);
+        packets.push_back(gossip(1, 2));
+        const QStringList flights = describeFlights(packets);
+        QCOMPARE(flights.count("@0"), PacketSchedule::kMaxDots / 2);
+        QCOMPARE(flights.count("@1"), PacketSchedule::kMaxDots / 2);
+        QCOMPARE(flights.last(), "message@0");
     }
 
-    void prefersGossipToRoutinePackets() {
-        PacketSchedule schedule;
-        schedule.add(ping(1, 1), {});
-        schedule.add(ping(1, 2, Kind::Suspect), {});
-        schedule.add(ack(1, 1), {});
-        QCOMPARE(schedule.flights().size(), 1u);
-        QCOMPARE(schedule.flights()[0].packet.kind, Kind::Suspect);
+    void labelsNeitherPingsNorMeasurements() {
+        LoggedPacket logged;
+        logged.toName = NodeName("a");
+        for (const Kind kind : {Kind::Probe, Kind::IndirectProbe, Kind::Suspect}) {
+            for (const bool isMeasurement : {false, true}) {
+                logged.summary.kind = kind;
+                logged.packet.isMeasurement = isMeasurement;
+                QCOMPARE(MapPacket::fromCapture(logged).value().isDot(),
+                         isMeasurement || kind == Kind::Probe);
+            }
+        }
     }
 
     void distinguishesSerfIntentsFromMessages() {
@@ -72,12 +94,14 @@ private Q_SLOTS:
         swimscope::base::Instant now;
         for (int i = 0; i < 10'000; ++i) {
             now += std::chrono::milliseconds(1);
-            schedule.add(ping(i % 23, i, static_cast<Kind>(i % 10)), now);
+            schedule.add(gossip(i % 23, (i + 1) % 23, i / 50), now);
+            schedule.add(ping(i % 23, i), now);
             schedule.add(ack(i % 23, i), now);
-            QVERIFY(std::ssize(schedule.flights()) <= 3 * PacketSchedule::kMaxLines);
+            QVERIFY(std::ssize(schedule.listFlights(now)) <=
+                    PacketSchedule::kMaxLabels + PacketSchedule::kMaxDots + 1);
         }
-        schedule.expire(now + 3 * PacketFlight::kDuration);
-        QVERIFY(schedule.flights().empty());
+        QVERIFY(
+            schedule.listFlights(now + PacketSchedule::kMaxWait + PacketFlight::kDuration).empty());
     }
 
     void skipsAnUnidentifiedPeer() { QVERIFY(!MapPacket::fromCapture({})); }

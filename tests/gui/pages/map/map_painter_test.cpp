@@ -139,6 +139,61 @@ private Q_SLOTS:
         }
     }
 
+    void drawsASpreadWithoutACenter_data() {
+        QTest::addColumn<int>("count");
+        QTest::addColumn<QString>("variant");
+        QTest::addColumn<QSize>("size");
+        for (const int count : {3, 7, 12, 40, 500}) {
+            for (const char* variant : {"zones", "partition", "flat"}) {
+                for (const QSize size : {kPane, kMaximized}) {
+                    QTest::addRow("spread-%d-%d-%s", size.width(), count, variant)
+                        << count << QString(variant) << size;
+                }
+            }
+        }
+    }
+
+    void drawsASpreadWithoutACenter() {
+        QFETCH(int, count);
+        QFETCH(QString, variant);
+        QFETCH(QSize, size);
+        MapScene scene = makeScene(count, variant, size);
+        scene.map.hasCenter = false;
+        scene.layout = layOutMap(scene.map, makeMapMetrics(size, scene.center));
+        const auto name = [&scene](int node) { return scene.map.nodes[node].name.wireBytes(); };
+        const auto render = [&] {
+            return swimscope::gui::test::renderImage(
+                size, theme().surface, [&scene](QPainter& painter) { paintMap(painter, scene); });
+        };
+        const QImage plain = render();
+        swimscope::events::Spread spread{.missed = {name(count - 1)}};
+        QStringList expected{"local node", "no copy seen"};
+        for (int i = 1; i < count - 1; ++i) {
+            spread.transmissions.push_back({std::chrono::milliseconds(40 * i), name(i / 3), name(i),
+                                            /*isTcp=*/false, /*isFirstCopy=*/true});
+            expected << QString("+%1 ms").arg(40 * i);
+        }
+        scene.spread = std::make_shared<const swimscope::events::Spread>(spread);
+        savePicture(scene, size);
+        checkLabels(scene, size);
+        QVERIFY(render() != plain);
+        if (scene.layout.form != Form::Ring) {
+            QVERIFY(count > 7);
+            return;
+        }
+        QVERIFY(scene.layout.center.isEmpty());
+        QWidget widget;
+        widget.resize(size);
+        swimscope::gui::test::TextCaptureDevice device(widget);
+        QPainter painter(&device);
+        paintMap(painter, scene);
+        for (const QString& text : expected) {
+            QVERIFY2(std::ranges::count(device.texts(), text,
+                                        &swimscope::gui::test::PaintedText::text) == 1,
+                     qPrintable(text));
+        }
+    }
+
     void hidesOnlyThePacketLabelsThatWouldOverlap() {
         QWidget widget;
         widget.resize(kPane);
@@ -146,8 +201,9 @@ private Q_SLOTS:
         QPainter painter(&device);
         std::vector<PacketSprite> sprites;
         for (const int y : {50, 55, 150}) {
-            PacketSprite sprite({.peer = NodeName("a"), .label = QString::number(y)},
-                                QLineF(0, y, 200, y), /*progress=*/0.5);
+            PacketSprite sprite({.label = QString::number(y)},
+                                {QPointF(0, y), QPointF(100, y), QPointF(200, y)},
+                                /*progress=*/0.5);
             sprite.avoidLabels(sprites);
             sprite.paint(painter);
             sprites.push_back(sprite);
