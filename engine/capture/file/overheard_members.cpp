@@ -6,6 +6,7 @@
 #include "engine/capture/file/limits.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/tag_changes.h"
+#include "engine/poller/probe/reverse_probe_name.h"
 #include "engine/products/products.h"
 #include "engine/wire/push_pull_reader.h"
 
@@ -124,6 +125,15 @@ void OverheardMembers::readProbeSource(const Packet& packet, const auto& probe) 
     NodeDirectory::connect(node, m_nodes.find(packet.to));
 }
 
+void OverheardMembers::readPingTarget(const Packet& packet, std::string_view name) {
+    // The sender can be wrong about the name, so the name only replaces an address.
+    const OverheardNode* const target = m_nodes.find(packet.to);
+    if (target != nullptr && target->name.empty() &&
+        !name.starts_with(poller::kReverseProbeToken)) {
+        m_nodes.add(name, packet.to);
+    }
+}
+
 void OverheardMembers::readFailure(const Packet& packet, NodeState state, const auto& message) {
     for (OverheardNode* node : m_nodes.addName(message.node, m_nodes.find(packet.from))) {
         if (isNewerState(*node, state, message.incarnation)) {
@@ -148,7 +158,7 @@ void OverheardMembers::readPacketMessage(const Packet& packet, const Part& part)
         case wire::MessageType::Ping:
             if (const auto ping = wire::decodePing(body, scratch)) {
                 readProbeSource(packet, *ping);
-                m_nodes.add(ping->node, packet.to);
+                readPingTarget(packet, ping->node);
             }
             break;
         case wire::MessageType::IndirectPing:

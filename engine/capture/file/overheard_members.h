@@ -44,6 +44,7 @@ public:
 private:
     void readPacketMessage(const Packet& packet, const Part& part);
     void readProbeSource(const Packet& packet, const auto& probe);
+    void readPingTarget(const Packet& packet, std::string_view name);
     void readAlive(const Packet& packet, const wire::Alive& alive);
     void readFailure(const Packet& packet, wire::NodeState state, const auto& message);
     void readPushPullNames(const Packet& packet, const OverheardNode* listener, bool isRequest);

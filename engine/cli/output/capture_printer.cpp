@@ -15,6 +15,7 @@
 #include "engine/cli/output/text_table.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/events/event_description.h"
+#include "engine/events/payload_decoder.h"
 #include "engine/products/products.h"
 
 namespace swimscope::cli {
@@ -48,6 +49,11 @@ SpreadContent readSpreadContent(const events::Spread& spread) {
 std::string previewSpreadContent(const SpreadContent& content) {
     const auto description =
         products::all().find(content.productId).describeMessage(content.payload);
+    if (description && description->summary.empty()) {
+        const std::string fields =
+            json::write(events::decodeMessage(content.payload, content.productId).value);
+        return content.kind + " " + base::truncateText(fields, kSpreadPreviewChars);
+    }
     if (description) {
         return content.kind + " " + description->summary.english();
     }

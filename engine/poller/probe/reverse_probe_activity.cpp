@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "engine/poller/limits.h"
+#include "engine/poller/probe/reverse_probe_name.h"
 
 namespace swimscope::poller {
 
@@ -14,7 +15,6 @@ namespace {
 constexpr base::Duration kNackTimeout = std::chrono::seconds(5);
 /// Retry interval while no pingable member is known.
 constexpr base::Duration kEmptyRetryInterval = std::chrono::seconds(1);
-constexpr const char* kReverseProbeToken = "swimscope-pulse-";
 /// A warning that inbound pings are blocked is emitted if no ping arrives for the first
 /// kMissesBeforeWarning requests that ask members to ping this host.
 constexpr std::size_t kMissesBeforeWarning = 3;

@@ -204,6 +204,15 @@ TEST_F(CaptureProgram, GossipAboutAFormerNodeDoesNotRenameItsAddress) {
     EXPECT_EQ(select("spread", {"origin"}), Texts{"successor"});
 }
 
+TEST_F(CaptureProgram, AnObservingSwimscopeAddsNoMembers) {
+    pingAround(2);
+    send(9, 1, wire::encoded(wire::Ping{1, "n2", {}, 0, {}}));
+    send(1, 9, wire::encoded(wire::Ping{1, "swimscope-pulse-7", {}, 0, {}}));
+    send(1, 2, user("a"));
+    replay();
+    EXPECT_EQ(spreads(), Texts{"a n1 [n2] []"});
+}
+
 TEST_F(CaptureProgram, ReadsTheTcpTransportOfDskit) {
     for (const base::Bytes& message : {ping(1, 2), user("a")}) {
         const std::string sender = address(1).toString();
