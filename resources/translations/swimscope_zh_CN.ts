@@ -5104,12 +5104,12 @@
             <translation>不支持链路类型 {0}</translation>
         </message>
         <message>
-            <source>the input ends in the middle of frame {0}</source>
-            <translation>输入在第 {0} 帧的中间结束</translation>
+            <source>the input ends in the middle of a frame</source>
+            <translation>输入在一帧的中间结束</translation>
         </message>
         <message>
-            <source>frame {0} is damaged or unsupported ({1})</source>
-            <translation>第 {0} 帧已损坏或不受支持（{1}）</translation>
+            <source>the data is damaged or unsupported ({0})</source>
+            <translation>数据已损坏或不受支持（{0}）</translation>
         </message>
         <message>
             <source>Cannot read {0}: the file is damaged</source>

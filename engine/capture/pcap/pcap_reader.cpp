@@ -50,6 +50,13 @@ CapturedFrame makeCapturedFrame(const pcap_pkthdr& header, const std::uint8_t* b
             .missingBytes = header.len - std::min(header.len, header.caplen)};
 }
 
+base::Phrase describeDamage(pcap_t* file) {
+    if (std::feof(pcap_file(file)) != 0) {
+        return base::phrase("the input ends in the middle of a frame");
+    }
+    return base::phrase("the data is damaged or unsupported ({0})", std::string(pcap_geterr(file)));
+}
+
 class PcapReader {
 public:
     PcapReader(const std::string& path, PayloadSink& sink)
@@ -117,14 +124,6 @@ private:
             }
         }
         return {};
-    }
-
-    base::Phrase describeDamage(pcap_t* file) const {
-        if (std::feof(pcap_file(file)) != 0) {
-            return base::phrase("the input ends in the middle of frame {0}", m_frameCount + 1);
-        }
-        return base::phrase("frame {0} is damaged or unsupported ({1})", m_frameCount + 1,
-                            std::string(pcap_geterr(file)));
     }
 
     void handleFrame(LinkType linkType, const CapturedFrame& frame) {

@@ -390,10 +390,10 @@ TEST(PcapFile, PassesEverythingBeforeTheDamage) {
     capture.addIp(kV4.tcpPacket(kAck, 0, "push"));
     const Collector cut = collect(capture.bytes() + "abc");
     EXPECT_THAT(cut.data, ElementsAre("push"));
-    EXPECT_EQ(cut.error, "the input ends in the middle of frame 4");
+    EXPECT_EQ(cut.error, "the input ends in the middle of a frame");
     const Collector damaged = collect(capture.bytes() + std::string(100, 'x'));
     EXPECT_THAT(damaged.data, ElementsAre("push"));
-    EXPECT_THAT(damaged.error, HasSubstr("frame 4 is damaged"));
+    EXPECT_THAT(damaged.error, HasSubstr("the data is damaged"));
 }
 
 TEST(PcapFile, ExplainsWhyAnInputIsUnreadable) {
