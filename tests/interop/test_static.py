@@ -67,6 +67,11 @@ class StaticTest(Case):
         rows = self.read_events("verdict", "replay", "/a.swimscope")
         self.assertEqual({row["node"] for row in rows}, {"a"})
 
+    def test_reads_a_capture(self):
+        shutil.copy(Path(__file__).parent.parent / "vectors/pcap/ipv6_any.pcap", self.root)
+        rows = self.read_events("spread", "replay", "/ipv6_any.pcap")
+        self.assertEqual([row["origin"] for row in rows], ["n2", "n1"])
+
     def test_joins_and_leaves(self):
         node = JsonProcess("static", self.command("--json", "--name", "static", "--join",
                                                   self.agent.address), self.network.address())
