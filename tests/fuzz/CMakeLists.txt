@@ -1,6 +1,7 @@
 # With SWIMSCOPE_FUZZ and Clang, the targets are libFuzzer programs. Otherwise they are linked with
 # a small main() that replays the seed inputs as ordinary tests.
-set(fuzz_targets packet stream node poller fetch_response file recording remote capture http_response)
+set(fuzz_targets packet stream node poller fetch_response file recording remote capture pcap
+  http_response)
 set(packet_needs swimscope_wire)
 set(stream_needs swimscope_wire)
 set(node_needs swimscope_swim)
@@ -10,6 +11,7 @@ set(file_needs swimscope_lab swimscope_session)
 set(recording_needs fuzz_front_ends)
 set(remote_needs fuzz_front_ends)
 set(capture_needs fuzz_front_ends)
+set(pcap_needs fuzz_front_ends)
 set(http_response_needs swimscope_session)
 set(replay_main ${CMAKE_CURRENT_SOURCE_DIR}/replay_main.cpp)
 

@@ -1,0 +1,32 @@
+#include "engine/capture/file/capture_reader.h"
+#include "engine/cli/output/capture_printer.h"
+#include "tests/fuzz/front_ends.h"
+#include "tests/fuzz/fuzz_security.h"
+#include "tests/support/capture_builder.h"
+
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+    using namespace swimscope;
+    // With a key and without a label, the reader decodes plaintext and every label.
+    const wire::Security& security = fuzz::securities()[2];
+    cli::CapturePrinter text({.showsAll = true});
+    cli::CapturePrinter json({.isJson = true});
+    bool isFinished = false;
+    std::uint64_t lastNumber = 0;
+    capture::CaptureReader reader(security, [&](capture::CaptureStep step) {
+        fuzz::require(!isFinished);
+        isFinished = step.summary.isFinished;
+        if (step.summary.notice) {
+            fuzz::touch(step.summary.notice->text.english());
+        }
+        for (const capture::Packet& packet : step.packets) {
+            fuzz::require(packet.number > lastNumber && packet.isBetweenPeers());
+            lastNumber = packet.number;
+        }
+        fuzz::touch(text.format(step) + json.format(step));
+        fuzz::displayPackets({std::move(step.packets)});
+        return true;
+    });
+    reader.read(test::TemporaryCapture(base::asText({data, size})).path());
+    fuzz::require(isFinished);
+    return 0;
+}
