@@ -110,8 +110,9 @@ OverheardNode* NodeDirectory::find(const base::Endpoint& address) const {
 }
 
 std::optional<base::Endpoint> NodeDirectory::findDialer(const base::IpAddress& host,
+                                                        const base::Endpoint& listener,
                                                         const OverheardNode* peer) const {
-    if (host.isLoopback()) {
+    if (host.isLoopback() || host == listener.ip) {
         // A node that is bound to 127.0.0.2 also dials from 127.0.0.1.
         return std::nullopt;
     }
@@ -121,7 +122,7 @@ std::optional<base::Endpoint> NodeDirectory::findDialer(const base::IpAddress& h
         if (!isSameCluster(entry->second, peer)) {
             continue;
         }
-        if (dialer || entry->second == peer) {
+        if (dialer) {
             return std::nullopt;
         }
         dialer = entry->first;

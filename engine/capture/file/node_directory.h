@@ -28,6 +28,9 @@ struct OverheardNode {
     base::Bytes versions{};
     /// Set if the capture has the node's first join request.
     std::optional<base::WallTime> joinedAt{};
+    base::WallTime lastPingAt{};
+    /// True if the node has sent a ping since it was last declared dead, as in a partition.
+    bool isDisputed = false;
     /// The latest suspect and dead messages: incarnation, state and author.
     std::set<std::tuple<std::uint32_t, wire::NodeState, std::string>> reports{};
     /// Another node of the same cluster, or null for the root of this union-find tree.
@@ -60,6 +63,7 @@ public:
     OverheardNode* find(const base::Endpoint& address) const;
     /// Returns the gossip address of the only node on `host` that is in the cluster of `peer`.
     std::optional<base::Endpoint> findDialer(const base::IpAddress& host,
+                                             const base::Endpoint& listener,
                                              const OverheardNode* peer) const;
     std::vector<const OverheardNode*> list() const;
     std::string displayName(const OverheardNode& node) const;

@@ -29,6 +29,31 @@ bool isNewerState(const OverheardNode& node, NodeState state, std::uint32_t inca
            std::pair(incarnation, state) > std::pair(node.incarnation, node.state);
 }
 
+/// Returns true if the alive `entry`, which `node` has sent itself, must be from a new process.
+bool showsRestart(const OverheardNode& node, const wire::PushNodeState& entry, bool isPushPull) {
+    if (entry.incarnation != node.incarnation) {
+        return entry.incarnation < node.incarnation;
+    }
+    if (node.meta && !diagnosis::isSameMetadata(*node.meta, entry.meta)) {
+        return true;
+    }
+    // A node in a partition also lists itself as alive.
+    return isDown(node) && !isPushPull;
+}
+
+/// Returns the node that a suspect or dead message is about, because the message has only a name:
+/// the one that has been silent longest, unless an earlier failure explains that silence.
+OverheardNode* selectSubject(const std::vector<OverheardNode*>& namesakes,
+                             std::uint32_t incarnation, base::WallTime time) {
+    // memberlist's GossipToTheDeadTime, after which a name can return at the same incarnation.
+    constexpr std::chrono::seconds kReapTime{30};
+    const auto subject = std::ranges::min_element(namesakes, {}, [&](const OverheardNode* node) {
+        const bool isEarlier = node->incarnation < incarnation || node->since + kReapTime < time;
+        return std::pair(isDown(*node) && isEarlier, node->lastPingAt);
+    });
+    return subject == namesakes.end() ? nullptr : *subject;
+}
+
 /// Returns false for a copy of a known message, and for one that is older than all known ones.
 bool addReport(OverheardNode& node, std::uint32_t incarnation, NodeState state,
                std::string_view author) {
@@ -67,6 +92,7 @@ diagnosis::MemberStatus makeMemberStatus(const std::string& name, const Overhear
     const base::Bytes meta = node.meta.value_or(base::Bytes());
     diagnosis::NodeEvaluation evaluation;
     evaluation.nodeVerdict.verdict = kVerdicts[static_cast<std::size_t>(node.state)];
+    evaluation.nodeVerdict.disputed = node.isDisputed;
     evaluation.since = toCaptureInstant(node.since);
     evaluation.isStartTimeEstimated = true;
     evaluation.incarnation = node.incarnation;
@@ -101,10 +127,12 @@ std::vector<events::SessionEvent> OverheardMembers::add(Packet& packet,
     const Part& message = packet.parts.back();
     const bool isPushPull =
         message.isValidMessage() && message.messageType() == wire::MessageType::PushPull;
+    // A seed address can be an alias such as 127.0.0.1, so the listener is not added as a node.
+    const OverheardNode* member = m_nodes.find(listener);
     if (isPushPull) {
-        readPushPullNames(packet, m_nodes.addAddress(listener), isRequest);
+        member = readPushPullNames(packet, member, isRequest);
     }
-    dialer = m_nodes.findDialer(dialer.ip, m_nodes.find(listener)).value_or(dialer);
+    dialer = m_nodes.findDialer(dialer.ip, listener, member).value_or(dialer);
     if (isPushPull) {
         readPushPullStates(packet);
     }
@@ -121,6 +149,14 @@ void OverheardMembers::discardStates() {
 void OverheardMembers::readProbeSource(const Packet& packet, const auto& probe) {
     const base::Endpoint advertised = readWireAddress(probe.sourceAddr, probe.sourcePort);
     OverheardNode* const node = m_nodes.add(probe.sourceNode, advertised);
+    if (node == nullptr) {
+        return;
+    }
+    node->lastPingAt = packet.time;
+    if (node->state == NodeState::Dead && !node->isDisputed) {
+        node->isDisputed = true;
+        m_reportedVersion.reset();
+    }
     m_nodes.setSource(node, packet.from);
     NodeDirectory::connect(node, m_nodes.find(packet.to));
 }
@@ -135,20 +171,24 @@ void OverheardMembers::readPingTarget(const Packet& packet, std::string_view nam
 }
 
 void OverheardMembers::readFailure(const Packet& packet, NodeState state, const auto& message) {
-    for (OverheardNode* node : m_nodes.addName(message.node, m_nodes.find(packet.from))) {
-        if (isNewerState(*node, state, message.incarnation)) {
-            setState(*node, state, message.incarnation, packet.time);
-        }
-        if (!addReport(*node, message.incarnation, state, message.from)) {
-            continue;
-        }
-        const auto kind =
-            state == NodeState::Suspect ? poller::GossipKind::Suspect : poller::GossipKind::Dead;
-        poller::GossipReceived gossip = makeGossip(packet, kind, *node, message.incarnation);
-        gossip.from = state == NodeState::Left ? gossip.node : std::string(message.from);
-        m_events.emplace_back(poller::PollerEvent(std::move(gossip)));
-        m_reportedVersion.reset();
+    OverheardNode* const node = selectSubject(
+        m_nodes.addName(message.node, m_nodes.find(packet.from)), message.incarnation, packet.time);
+    if (node == nullptr) {
+        return;
     }
+    if (isNewerState(*node, state, message.incarnation)) {
+        setState(*node, state, message.incarnation, packet.time);
+    }
+    if (!addReport(*node, message.incarnation, state, message.from)) {
+        return;
+    }
+    node->isDisputed = false;
+    const auto kind =
+        state == NodeState::Suspect ? poller::GossipKind::Suspect : poller::GossipKind::Dead;
+    poller::GossipReceived gossip = makeGossip(packet, kind, *node, message.incarnation);
+    gossip.from = state == NodeState::Left ? gossip.node : std::string(message.from);
+    m_events.emplace_back(poller::PollerEvent(std::move(gossip)));
+    m_reportedVersion.reset();
 }
 
 void OverheardMembers::readPacketMessage(const Packet& packet, const Part& part) {
@@ -192,31 +232,28 @@ void OverheardMembers::readAlive(const Packet& packet, const wire::Alive& alive)
     if (node == nullptr) {
         return;
     }
-    const OverheardNode* const sender = m_nodes.find(packet.from);
-    NodeDirectory::connect(node, sender);
-    const bool hasRestarted =
-        node == sender && isDown(*node) && alive.incarnation <= node->incarnation;
-    if (hasRestarted) {
-        node->state = NodeState::Unknown;
-        node->reports.clear();
-    }
+    NodeDirectory::connect(node, m_nodes.find(packet.from));
     applyEntry(packet, *node,
                {alive.node, alive.addr, alive.port, alive.meta, alive.incarnation,
                 static_cast<std::int64_t>(NodeState::Alive), alive.vsn});
 }
 
-void OverheardMembers::readPushPullNames(const Packet& packet, const OverheardNode* listener,
-                                         bool isRequest) {
+const OverheardNode* OverheardMembers::readPushPullNames(const Packet& packet,
+                                                         const OverheardNode* listener,
+                                                         bool isRequest) {
+    const OverheardNode* previous = listener;
     wire::PushPullReader reader(packet.parts.back().messageBody());
     while (const std::optional<wire::PushNodeState> entry = reader.next()) {
         OverheardNode* const node =
             m_nodes.add(entry->name, readWireAddress(entry->addr, entry->port));
-        NodeDirectory::connect(node, listener);
+        NodeDirectory::connect(node, previous);
+        previous = node;
         const bool isFirstJoin = isRequest && reader.header().join && reader.header().nodes == 1;
         if (node != nullptr && isFirstJoin && !node->meta) {
             node->joinedAt = packet.time;
         }
     }
+    return previous;
 }
 
 void OverheardMembers::readPushPullStates(const Packet& packet) {
@@ -239,6 +276,11 @@ void OverheardMembers::readPushPullStates(const Packet& packet) {
 void OverheardMembers::applyEntry(const Packet& packet, OverheardNode& node,
                                   const wire::PushNodeState& entry) {
     const NodeState state = wire::parseNodeState(entry.state);
+    const bool isOwnReport = state == NodeState::Alive && m_nodes.find(packet.from) == &node;
+    if (isOwnReport && showsRestart(node, entry, packet.isTcp)) {
+        node.state = NodeState::Unknown;
+        node.reports.clear();
+    }
     const bool isNewer =
         state != NodeState::Unknown && isNewerState(node, state, entry.incarnation);
     if (isNewer) {
@@ -264,6 +306,7 @@ void OverheardMembers::setState(OverheardNode& node, NodeState state, std::uint3
         node.since = time;
     }
     node.state = state;
+    node.isDisputed = false;
     node.incarnation = incarnation;
     m_reportedVersion.reset();
 }
@@ -313,9 +356,11 @@ std::vector<std::string> OverheardMembers::listLiveNodes(const base::Endpoint& p
     const OverheardNode* const member = m_nodes.find(peer);
     std::vector<std::string> names;
     for (const OverheardNode* node : m_nodes.list()) {
-        const bool wasAbsent = node->joinedAt > time || (isDown(*node) && node->since <= time);
-        // Every member is pinged by name, so a mere address belongs to a client or a proxy.
-        if (!wasAbsent && !node->name.empty() && NodeDirectory::isSameCluster(node, member)) {
+        const bool wasDown = isDown(*node) && !node->isDisputed && node->since <= time;
+        const bool wasAbsent = wasDown || node->joinedAt > time;
+        // A mere address belongs to a client, and a mere name can belong to one of the recipients.
+        const bool isIdentified = !node->name.empty() && !node->address.ip.empty();
+        if (!wasAbsent && isIdentified && NodeDirectory::isSameCluster(node, member)) {
             names.push_back(m_nodes.displayName(*node));
         }
     }

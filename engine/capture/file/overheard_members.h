@@ -20,8 +20,8 @@ inline base::Instant toCaptureInstant(base::WallTime time) {
 /// Derives the nodes and their states from captured gossip.
 ///
 /// The states have memberlist's precedence: the higher incarnation wins, and then dead over suspect
-/// over alive. No timer runs, so a suspicion lasts until a packet ends it. Nothing is reaped
-/// either, so a dead node's own alive message applies at any incarnation: the node has restarted.
+/// over alive. No timer runs, so a suspicion lasts until a packet ends it. A restart resets the
+/// incarnation, so a node's own report that it is alive applies at any incarnation.
 class OverheardMembers {
 public:
     /// Reads the messages of `packet`, and returns an event for each new piece of gossip. Replaces
@@ -47,7 +47,9 @@ private:
     void readPingTarget(const Packet& packet, std::string_view name);
     void readAlive(const Packet& packet, const wire::Alive& alive);
     void readFailure(const Packet& packet, wire::NodeState state, const auto& message);
-    void readPushPullNames(const Packet& packet, const OverheardNode* listener, bool isRequest);
+    /// Returns any node of the cluster.
+    const OverheardNode* readPushPullNames(const Packet& packet, const OverheardNode* listener,
+                                           bool isRequest);
     void readPushPullStates(const Packet& packet);
     void applyEntry(const Packet& packet, OverheardNode& node, const wire::PushNodeState& entry);
     void setState(OverheardNode& node, wire::NodeState state, std::uint32_t incarnation,

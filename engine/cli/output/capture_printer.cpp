@@ -139,7 +139,7 @@ std::string formatKnownAddress(const diagnosis::MemberStatus& node) {
 std::string overheardNodeJson(const diagnosis::MemberStatus& node, base::WallTime time) {
     JsonLine json = beginLine("overheardNode", time);
     json.add("node", node.name()).add("address", formatKnownAddress(node));
-    json.add("state", diagnosis::verdictName(node.verdict()));
+    json.add("state", diagnosis::memberStateName(node.nodeVerdict().state()));
     if (node.verdict() != diagnosis::Verdict::Unknown) {
         json.add("incarnation", node.incarnation());
     }
@@ -153,7 +153,7 @@ std::string overheardNodeJson(const diagnosis::MemberStatus& node, base::WallTim
 TableRow makeOverheardRow(const diagnosis::MemberStatus& node) {
     const bool isKnown = node.verdict() != diagnosis::Verdict::Unknown;
     return {printableName(node.name()), formatKnownAddress(node),
-            diagnosis::verdictName(node.verdict()),
+            diagnosis::memberStateName(node.nodeVerdict().state()),
             isKnown ? std::to_string(node.incarnation()) : "",
             events::formatMetadata(node.identity()->meta())};
 }

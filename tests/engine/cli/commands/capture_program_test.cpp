@@ -286,6 +286,47 @@ TEST_F(CaptureProgram, ACutRefutationLeavesNoNodeDead) {
     EXPECT_EQ(nodes().back(), "n3 unknown");
 }
 
+TEST_F(CaptureProgram, ARestartOfAllNodesResetsTheirIncarnations) {
+    send(1, 2, alive(1, 1, "old"));
+    send(2, 1, alive(2, 5, "old"));
+    send(1, 2, alive(1, 1, "new"));
+    send(2, 1, alive(2, 1, "old"));
+    send(1, 2, wire::encoded(wire::Dead{1, "n2", "n1"}));
+    replay();
+    EXPECT_EQ(select("overheardNode", {"state", "meta"}), (Texts{"alive new", "dead old"}));
+}
+
+TEST_F(CaptureProgram, ADeadNodeThatStillPingsIsDisputedAndCanMissMessages) {
+    pingAround(4);
+    send(1, 2, wire::encoded(wire::Dead{1, "n4", "n1"}));
+    send(4, 3, ping(4, 3));
+    send(1, 2, user("a"));
+    replay();
+    EXPECT_EQ(nodes().back(), "n4 disputed");
+    EXPECT_EQ(spreads(), Texts{"a n1 [n2] [n3,n4]"});
+    send(3, 4, wire::encoded(wire::Dead{1, "n4", "n3"}));
+    replay();
+    EXPECT_EQ(nodes().back(), "n4 dead");
+}
+
+TEST_F(CaptureProgram, AFailureAppliesToOneAddressOfAName) {
+    pingAround(2);
+    send(3, 1, wire::encoded(wire::Ping{1, "n1", address(3).ip.bytes(), port, "n2"}));
+    send(1, 2, wire::encoded(wire::Dead{1, "n2", "n1"}));
+    send(1, 3, wire::encoded(wire::Dead{1, "n2", "n1"}));
+    send(3, 1, wire::encoded(wire::Dead{2, "n2", "n2"}));
+    replay();
+    EXPECT_EQ(select("gossip", {"node"}), (Texts{"n2", "n2 (10.0.0.3:7946)"}));
+    EXPECT_EQ(nodes(), (Texts{"n1 unknown", "n2 dead", "n2 (10.0.0.3:7946) left"}));
+}
+
+TEST_F(CaptureProgram, TheAliasOfASeedIsNoNode) {
+    dial(2, 99, listOne(2, wire::NodeState::Alive, /*isJoin=*/true),
+         listOne(1, wire::NodeState::Alive));
+    replay();
+    EXPECT_EQ(nodes(), (Texts{"n1 alive", "n2 alive"}));
+}
+
 TEST_F(CaptureProgram, TextIsEscapedAndInTheOrderOfTime) {
     send(1, 2, user("first"));
     send(1, 2, wire::encoded(wire::Suspect{1, "\x1b[2J", "n1"}));
