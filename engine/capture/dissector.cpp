@@ -193,7 +193,7 @@ std::vector<Part> dissectDatagram(base::BytesView bytes, const wire::Security& s
 }
 
 std::vector<Part> dissectStream(base::BytesView bytes, StreamSide sender,
-                                const wire::Security& security) {
+                                const wire::Security& security, bool keepsWholeMessage) {
     using Decoder = wire::StreamDecoder;
     PartCollector collector(bytes);
     const bool isRequest = sender == StreamSide::Dialer;
@@ -222,7 +222,11 @@ std::vector<Part> dissectStream(base::BytesView bytes, StreamSide sender,
         collector.addFailure(findFailedLayer(decoder.fault()), inner,
                              decoder.faultReason().phrase());
     }
-    return collector.takeParts();
+    std::vector<Part> parts = collector.takeParts();
+    if (keepsWholeMessage && isDecoded && !parts.back().isWithheld) {
+        parts.back().bytes = base::toBytes(inner);
+    }
+    return parts;
 }
 
 }  // namespace swimscope::capture

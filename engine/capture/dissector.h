@@ -19,8 +19,9 @@ enum class StreamSide : std::uint8_t { Dialer, Acceptor };
 
 /// Plaintext is decoded unless `security` has keys and verifies incoming traffic.
 std::vector<Part> dissectDatagram(base::BytesView bytes, const wire::Security& security);
+/// With `keepsWholeMessage`, the bytes of a valid message are not limited to kMaxPartBytes.
 std::vector<Part> dissectStream(base::BytesView bytes, StreamSide sender,
-                                const wire::Security& security);
+                                const wire::Security& security, bool keepsWholeMessage = false);
 
 /// Returns true if one of the parts has an error.
 bool isRejected(const std::vector<Part>& parts);

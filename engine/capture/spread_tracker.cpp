@@ -39,8 +39,10 @@ std::optional<app_protocols::AppEvent> decodeContent(const Packet& packet, base:
     app_protocols::AppOutput out;
     app_protocols::handleUserMessage({packet.from, via, base::toBytes(bytes)}, none, out);
     auto& message = std::get<app_protocols::AppMessage>(out.events.front());
-    if (packet.isTcp) {
-        message.omitted += packet.parts.back().size - packet.parts.back().bytes.size();
+    if (message.bytes.size() > kMaxPartBytes) {
+        message.omitted = message.bytes.size() - kMaxPartBytes;
+        message.bytes.resize(kMaxPartBytes);
+        message.bytes.shrink_to_fit();
     }
     return std::move(message);
 }

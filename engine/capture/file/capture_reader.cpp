@@ -7,6 +7,7 @@
 #include "engine/capture/file/gossip_decoder.h"
 #include "engine/capture/file/limits.h"
 #include "engine/capture/file/overheard_members.h"
+#include "engine/capture/limits.h"
 #include "engine/capture/spread_tracker.h"
 #include "engine/products/products.h"
 
@@ -113,6 +114,11 @@ void CaptureReader::Impl::handlePayload(const TransportPayload& payload) {
             }
             addGossip(result.packet, payload.kind);
             break;
+    }
+    base::Bytes& message = result.packet.parts.back().bytes;
+    if (message.size() > kMaxPartBytes) {
+        message.resize(kMaxPartBytes);
+        message.shrink_to_fit();
     }
     result.packet.number = ++m_lastNumber;
     m_stepBytes += result.packet.memoryUsage();

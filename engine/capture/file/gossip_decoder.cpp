@@ -152,7 +152,7 @@ std::vector<Part> GossipDecoder::dissect(const TransportPayload& payload) const 
     }
     const bool isRequest = payload.kind == PayloadKind::TcpRequest;
     return dissectStream(payload.bytes, isRequest ? StreamSide::Dialer : StreamSide::Acceptor,
-                         m_security);
+                         m_security, /*keepsWholeMessage=*/true);
 }
 
 void GossipDecoder::addAddress(const base::Endpoint& address, const std::string& label) {

@@ -22,7 +22,7 @@ public:
     enum class Verdict : std::uint8_t { Foreign, OtherLabel, Undecryptable, Rejected, Gossip };
     struct Result {
         Verdict verdict = Verdict::Foreign;
-        /// Has no parts for Foreign and OtherLabel.
+        /// Has no parts for Foreign and OtherLabel. A TCP message has all its bytes.
         Packet packet{};
         std::string label{};
         /// True for a packet in the TCP transport of dskit. It appears as a UDP packet from the

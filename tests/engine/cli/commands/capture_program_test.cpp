@@ -327,6 +327,16 @@ TEST_F(CaptureProgram, TheAliasOfASeedIsNoNode) {
     EXPECT_EQ(nodes(), (Texts{"n1 alive", "n2 alive"}));
 }
 
+TEST_F(CaptureProgram, LargeMessagesAreComparedInFull) {
+    pingAround(4);
+    const std::string start(100'000, 'x');
+    dial(1, 2, wire::encodeUserStream(base::asBytes(start + "a")));
+    dial(1, 3, wire::encodeUserStream(base::asBytes(start + "b")));
+    dial(1, 4, wire::encodeUserStream(base::asBytes(start + "a")));
+    replay();
+    EXPECT_EQ(select("spread", {"reached", "omitted"}), (Texts{"[n2,n4] 34465", "[n3] 34465"}));
+}
+
 TEST_F(CaptureProgram, TextIsEscapedAndInTheOrderOfTime) {
     send(1, 2, user("first"));
     send(1, 2, wire::encoded(wire::Suspect{1, "\x1b[2J", "n1"}));
