@@ -7334,6 +7334,10 @@
             <translation>抓包中只有 {0} 的流量。其他主机之间的数据包不可见。</translation>
         </message>
         <message>
+            <source>Large packets are missing, because the capture has only their first IP fragments. Record without a port filter: {0}</source>
+            <translation>抓包中只有大数据包的第一个 IP 分片，因此缺少这些数据包。请不带端口过滤器重新抓包：{0}</translation>
+        </message>
+        <message>
             <source>all of {0}</source>
             <translation>{0} 的全部节点</translation>
         </message>

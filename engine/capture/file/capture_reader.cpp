@@ -79,6 +79,7 @@ private:
     // The facts for the notice.
     base::Status m_result;
     std::optional<std::uint32_t> m_cutAt;
+    bool m_lacksFragments = false;
     std::optional<base::Endpoint> m_undecryptedSender;
     std::optional<std::string> m_otherLabel;
     /// The hosts that are an end of all gossip between hosts. Unset until there is such gossip.
@@ -166,7 +167,7 @@ void CaptureReader::Impl::addGossip(Packet& packet, TransportPayload::Kind kind)
 void CaptureReader::Impl::addSpread(events::Spread spread) {
     if (const std::optional<std::string> host = findOnlyHost()) {
         spread.caveat = base::phrase("The capture has only the traffic of {0}", *host);
-    } else if (m_cutAt || m_undecryptedSender) {
+    } else if (m_cutAt || m_lacksFragments || m_undecryptedSender) {
         spread.caveat = base::phrase("Some packets of the capture could not be decoded");
     }
     m_stepBytes += events::estimateSize(spread);
@@ -185,6 +186,7 @@ void CaptureReader::Impl::addEvent(base::WallTime time, events::SessionEvent eve
 bool CaptureReader::Impl::handleProgress(const ReadProgress& progress) {
     m_summary.frameCount = progress.frameCount;
     m_summary.fraction = progress.fraction;
+    m_lacksFragments = progress.lacksFragments;
     while (std::optional<events::Spread> spread = m_spreads.takeChanged()) {
         addSpread(*std::move(spread));
     }
@@ -249,7 +251,7 @@ std::optional<CaptureNotice> CaptureReader::Impl::makeNotice() const {
         return Notice{Notice::Kind::KeyNeeded,
                       phrase("Cannot decrypt some packets, the first from {0}. Add the gossip key "
                              "of that node (CLI: --key-file).",
-                             m_undecryptedSender->ip.toString())};
+                             m_undecryptedSender->toString())};
     }
     if (m_undecryptedSender) {
         return Notice{
@@ -266,6 +268,12 @@ std::optional<CaptureNotice> CaptureReader::Impl::makeNotice() const {
                 : phrase("The gossip in the capture has the label \"{0}\". Set that label "
                          "or none.",
                          *m_otherLabel)};
+    }
+    if (m_lacksFragments) {
+        return Notice{Notice::Kind::Truncated,
+                      phrase("Large packets are missing, because the capture has only their first "
+                             "IP fragments. Record without a port filter: {0}",
+                             command)};
     }
     if (!hasGossip && m_summary.isFinished) {
         return Notice{Notice::Kind::NoGossip,

@@ -14,7 +14,7 @@ struct CaptureNotice {
     enum class Kind : std::uint8_t {
         /// The file cannot be opened, is damaged, or has an unsupported link type.
         Unreadable,
-        /// The snapshot length has cut packets.
+        /// The snapshot length or a port filter has cut packets.
         Truncated,
         /// No given key decrypts some or all of the gossip.
         KeyNeeded,

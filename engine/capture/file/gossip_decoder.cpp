@@ -46,21 +46,27 @@ std::optional<TransportPayload> unwrapDskitPacket(TransportPayload payload) {
     return payload;
 }
 
+/// Returns true for the type and the exact length of an encrypted stream (protocol.md 2.4).
+bool isEncryptedStream(base::BytesView bytes) {
+    constexpr std::size_t kHeaderBytes = 5;
+    if (!hasFirstByte(bytes, wire::MessageType::Encrypt) || bytes.size() <= kHeaderBytes) {
+        return false;
+    }
+    std::size_t length = 0;
+    for (const std::uint8_t byte : bytes.subspan(1, kHeaderBytes - 1)) {
+        length = length << 8 | byte;
+    }
+    return length == bytes.size() - kHeaderBytes;
+}
+
 /// Returns true if `bytes` has the form of protocol.md 3.3: a version and random bytes.
-bool looksEncrypted(base::BytesView bytes, bool isTcp) {
-    constexpr std::size_t kStreamHeaderBytes = 5;
+bool looksEncrypted(base::BytesView bytes) {
     constexpr std::size_t kMinBlockBytes = 30;
     // 30 random bytes have fewer distinct values in less than one case in 100,000. The headers of
     // DNS, DHCP and STUN repeat zeros.
     constexpr std::size_t kMinDistinctBytes = 22;
     constexpr std::ptrdiff_t kMaxZerosAtStart = 2;
     constexpr std::size_t kNonceBytes = std::tuple_size_v<wire::Nonce>;
-    if (isTcp) {
-        if (!hasFirstByte(bytes, wire::MessageType::Encrypt) || bytes.size() < kStreamHeaderBytes) {
-            return false;
-        }
-        bytes = bytes.subspan(kStreamHeaderBytes);
-    }
     if (bytes.size() < kMinBlockBytes || bytes.front() > 1) {
         return false;
     }
@@ -128,7 +134,7 @@ GossipDecoder::Result GossipDecoder::decodeMemberlist(const TransportPayload& pa
         if (!isTcp) {
             addAddress(payload.from, result.label);
         }
-    } else if (looksEncrypted(contents, isTcp)) {
+    } else if (isTcp ? isEncryptedStream(contents) : checkEncryptedPacket(contents, payload.to)) {
         result.verdict = Verdict::Undecryptable;
         parts.resize(1);
         parts.push_back({.kind = Part::Kind::Encryption,
@@ -144,6 +150,20 @@ GossipDecoder::Result GossipDecoder::decodeMemberlist(const TransportPayload& pa
         return {.verdict = Verdict::OtherLabel, .label = result.label};
     }
     return result;
+}
+
+bool GossipDecoder::checkEncryptedPacket(base::BytesView bytes, const base::Endpoint& to) {
+    // One random packet in 128 starts with a valid version.
+    constexpr std::size_t kMinRun = 4;
+    if (!looksEncrypted(bytes)) {
+        m_encryptedRuns.erase(to);
+        return false;
+    }
+    if (m_encryptedRuns.size() >= kMaxCaptureAddresses) {
+        m_encryptedRuns.clear();
+    }
+    const std::size_t run = ++m_encryptedRuns[to];
+    return run >= kMinRun || isGossipAddress(to);
 }
 
 std::vector<Part> GossipDecoder::dissect(const TransportPayload& payload) const {

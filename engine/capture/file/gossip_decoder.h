@@ -38,6 +38,8 @@ public:
 
 private:
     Result decodeMemberlist(const TransportPayload& payload);
+    /// Returns true if an undecodable UDP packet is most likely encrypted gossip.
+    bool checkEncryptedPacket(base::BytesView bytes, const base::Endpoint& to);
     std::vector<Part> dissect(const TransportPayload& payload) const;
     void addAddress(const base::Endpoint& address, const std::string& label);
 
@@ -46,6 +48,8 @@ private:
     std::string m_requiredLabel;
     /// The label of each gossip address. A TCP response has no label header.
     std::unordered_map<base::Endpoint, std::string, base::EndpointHash> m_labels;
+    /// Number of consecutive packets to each address that look encrypted.
+    std::unordered_map<base::Endpoint, std::size_t, base::EndpointHash> m_encryptedRuns;
 };
 
 }  // namespace swimscope::capture

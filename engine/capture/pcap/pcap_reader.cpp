@@ -130,6 +130,11 @@ private:
         m_connections.finishIdle(frame.time);
         std::optional<IpPacket> packet = parseIpPacket(linkType, frame);
         if (packet && packet->isFragment()) {
+            if (packet->fragmentOffset > 0) {
+                m_hasLaterFragments = true;
+            } else if (!m_firstFragmentFrame) {
+                m_firstFragmentFrame = m_frameCount;
+            }
             packet = m_fragments.add(*packet);
         }
         if (!packet) {
@@ -148,6 +153,10 @@ private:
     /// Returns false once the sink has requested a stop.
     bool reportProgress(bool isWaiting) {
         ReadProgress progress{.frameCount = m_frameCount, .isWaiting = isWaiting};
+        // Other frames can come between two fragments.
+        constexpr std::uint64_t kFragmentDistance = 8;
+        progress.lacksFragments = m_firstFragmentFrame && !m_hasLaterFragments &&
+                                  m_frameCount > *m_firstFragmentFrame + kFragmentDistance;
         if (const std::optional<std::uint64_t> size = m_input.size()) {
             // A file can grow while it is read.
             const std::uint64_t position = m_input.bytesRead();
@@ -165,6 +174,8 @@ private:
     DuplicateFilter m_duplicates;
     TcpReassembler m_connections;
     std::uint64_t m_frameCount = 0;
+    std::optional<std::uint64_t> m_firstFragmentFrame;
+    bool m_hasLaterFragments = false;
     bool m_isStopped = false;
 };
 
@@ -180,6 +191,9 @@ bool isCaptureFile(const std::string& path) {
     }
     if (!std::filesystem::is_regular_file(path, ignored)) {
         return false;
+    }
+    if (path.ends_with(".pcap") || path.ends_with(".pcapng")) {
+        return true;
     }
     std::string start(4, '\0');
     std::ifstream(path, std::ios::binary).read(start.data(), std::ssize(start));

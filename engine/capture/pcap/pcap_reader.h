@@ -34,6 +34,9 @@ struct ReadProgress {
     std::optional<double> fraction{};
     /// True if the reader waits for a pipe.
     bool isWaiting = false;
+    /// True if there are first IP fragments but no later ones, which is the effect of a port
+    /// filter.
+    bool lacksFragments = false;
 };
 
 class PayloadSink {
@@ -45,8 +48,8 @@ public:
     virtual bool handleProgress(const ReadProgress& progress) = 0;
 };
 
-/// Returns true for "-", a pipe, and a file that starts like a pcap or pcapng file. Reads nothing
-/// from a pipe. `path` is in the encoding of the file system.
+/// Returns true for "-", a pipe, and a file that is named or starts like a pcap or pcapng file.
+/// Reads nothing from a pipe. `path` is in the encoding of the file system.
 bool isCaptureFile(const std::string& path);
 
 /// Reads `path`, or standard input for "-", and calls `sink` on the calling thread. Of a TCP

@@ -175,7 +175,9 @@ std::string CapturePrinter::format(const capture::CaptureStep& step) {
     }
 
     std::string text;
-    const base::WallTime completeUntil = step.openSince.value_or(base::WallTime::max());
+    const bool isPipe = !step.summary.fraction;
+    const base::WallTime completeUntil =
+        step.openSince && !isPipe ? *step.openSince : base::WallTime::max();
     while (!m_waiting.empty() &&
            (m_waiting.begin()->first < completeUntil || m_waitingBytes > kMaxWaitingLineBytes)) {
         text += m_waiting.begin()->second;

@@ -9,7 +9,8 @@
 namespace swimscope::cli {
 
 /// Formats the steps of a capture in the order of time, and then its nodes and a summary. The line
-/// of a message is complete only after its last copy, so later lines wait for it.
+/// of a message is complete only after its last copy, so later lines wait for it, except for a
+/// pipe.
 class CapturePrinter {
 public:
     struct Options {

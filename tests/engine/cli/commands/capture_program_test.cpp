@@ -337,6 +337,28 @@ TEST_F(CaptureProgram, LargeMessagesAreComparedInFull) {
     EXPECT_EQ(select("spread", {"reached", "omitted"}), (Texts{"[n2,n4] 34465", "[n3] 34465"}));
 }
 
+TEST_F(CaptureProgram, NeitherRandomPacketsNorAnUnfinishedStreamNeedAKey) {
+    encrypt();
+    pingAround(3);
+    const std::string stream = encodeStream(listOne(1, wire::NodeState::Alive));
+    file.addTcp({{address(1).ip, 5000}, address(2)}, stream.substr(0, stream.size() - 1));
+    std::string noise = encodePacket({ping(1, 2)}) + "x";
+    for (int first = 0; first < 1000; ++first) {
+        noise[0] = static_cast<char>(first);
+        file.addUdp({address(8), address(9)}, noise);
+    }
+    EXPECT_EQ(replay({"--key", kKey}), 0);
+    EXPECT_EQ(errors, "");
+}
+
+TEST_F(CaptureProgram, ReportsTheFragmentsThatAPortFilterDrops) {
+    file.addIp(test::CaptureFlow{address(1), address(2)}.udpPacket("12345678",
+                                                                   {.hasMoreFragments = true}));
+    pingAround(20);
+    EXPECT_EQ(replay(), 0);
+    EXPECT_TRUE(hasError("without a port filter")) << errors;
+}
+
 TEST_F(CaptureProgram, TextIsEscapedAndInTheOrderOfTime) {
     send(1, 2, user("first"));
     send(1, 2, wire::encoded(wire::Suspect{1, "\x1b[2J", "n1"}));
