@@ -5,6 +5,7 @@
 #include "engine/app_protocols/app_protocol.h"
 #include "engine/app_protocols/member_role.h"
 #include "engine/diagnosis/cluster_status.h"
+#include "engine/session/demo/demo_identity.h"
 #include "engine/session/limits.h"
 #include "engine/swim/membership/member_table.h"
 
@@ -83,7 +84,7 @@ GossipedMessage describeGossipedMessage(const swim::Node& node, swim::CommandId 
     GossipedMessage gossip{id, delivery, bytes};
     forEachLivePeer(node, [&gossip](const swim::Identity& peer) {
         gossip.recipients.emplace_back(peer.name());
-        if (app_protocols::isSwimscope(peer.meta())) {
+        if (app_protocols::isSwimscope(peer.meta()) || hasDemoIdentity(peer.name(), peer.meta())) {
             gossip.swimscopeNodes.emplace(peer.name());
         }
     });

@@ -6,6 +6,8 @@
 #include <gtest/gtest.h>
 
 #include "engine/app_protocols/app_protocol.h"
+#include "engine/app_protocols/serf/serf_codec.h"
+#include "engine/capture/packet_description.h"
 #include "engine/capture/packet_queue.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/session/demo/demo_identity.h"
@@ -47,14 +49,6 @@ protected:
         return session->awaitEvent<diagnosis::FindingEvent>([](const auto& event) {
             return event.finding->state != diagnosis::FindingState::Active;
         });
-    }
-    /// Sends a message and returns the final number of confirmed recipients.
-    std::size_t countConfirmed(SessionCommand command) {
-        session->clearEvents();
-        session->submit(std::move(command));
-        const auto* update = session->awaitEvent<events::RecipientsUpdated>(
-            [](const auto& event) { return event.isFinal; });
-        return update ? update->counts.confirmed : 0;
     }
     /// Returns the final spread of a sent message.
     events::Spread awaitSpread(swim::CommandId id) {
@@ -319,9 +313,56 @@ TEST_F(DemoClusterTest, ObservedSpreadEndsAtAPartitionAndOmitsThePoller) {
     }
 }
 
-TEST_F(DemoClusterTest, SerfNodesConfirmAUserEvent) {
+TEST_F(DemoClusterTest, SpreadOfAGuestStartsAtTheGuest) {
+    ASSERT_NO_FATAL_FAILURE(startWithLanTiming());
+    LiveSettings settings = memberSettings("guest");
+    settings.timing.reset();
+    SessionHarness guest(demo->sessionSettings(settings));
+    ASSERT_TRUE(guest.awaitEvent<events::ConnectionState>(
+        [](const auto& state) { return state.listedBy == 7; }));
+    demo->setRelaying(false);
+    guest.submit(SendCommand{"db-1", payload("x"), "text/plain", /*reliable=*/false});
+    const auto* update = session->awaitEvent<events::SpreadUpdated>(
+        [](const auto& event) { return event.spread->origin == "guest" && event.spread->isFinal; });
+    ASSERT_TRUE(update);
+    EXPECT_EQ(update->spread->reached, std::vector<std::string>{"db-1"});
+    EXPECT_EQ(update->spread->transmissionCount, 1U);
+    EXPECT_EQ(update->spread->sentGroup, 0U);
+}
+
+TEST_F(DemoClusterTest, RepeatedTextHasItsOwnSpread) {
+    ASSERT_NO_FATAL_FAILURE(startWithLanTiming());
+    demo->setRelaying(false);
+    SendCommand send{"db-1", payload("x"), "text/plain", /*reliable=*/false};
+    const swim::CommandId first = submit(send);
+    send.node = "db-2";
+    const swim::CommandId second = submit(send);
+    EXPECT_EQ(awaitSpread(first).reached, std::vector<std::string>{"db-1"});
+    EXPECT_EQ(awaitSpread(second).reached, std::vector<std::string>{"db-2"});
+}
+
+TEST_F(DemoClusterTest, AckHasTheGroupOfItsQuery) {
     ASSERT_NO_FATAL_FAILURE(startWithLanTiming("serf"));
-    EXPECT_EQ(countConfirmed(UserEventCommand{"greeting", payload("hello")}), 6U);
+    const swim::CommandId id = submit(QueryCommand{{"uptime"}});
+    ASSERT_TRUE(session->awaitEvent<app_protocols::QueryResponse>(
+        [](const auto& response) { return response.node != "me"; }));
+    const auto isTaggedAck = [id](const capture::Packet& packet) {
+        return std::ranges::count(packet.sentGroups, id) == 1 &&
+               app_protocols::hasSerfType(capture::listUserPayloads(packet).front(),
+                                          app_protocols::SerfType::QueryResponse);
+    };
+    EXPECT_TRUE(std::ranges::any_of(packets->take().packets, isTaggedAck));
+}
+
+TEST_F(DemoClusterTest, SerfNodesRelayAUserEvent) {
+    ASSERT_NO_FATAL_FAILURE(startWithLanTiming("serf"));
+    const swim::CommandId id = submit(UserEventCommand{"greeting", payload("hello")});
+    EXPECT_EQ(awaitSpread(id).reached.size(), 6U);
+    // The state of a demo node has no events, so a poll must not suggest that it missed one.
+    const auto* update = session->awaitEvent<events::RecipientsUpdated>(
+        [](const auto& event) { return event.isFinal; });
+    ASSERT_TRUE(update);
+    EXPECT_EQ(update->counts.checked, 0U);
 }
 
 }  // namespace
