@@ -53,6 +53,7 @@ class SerfTest(Case):
         all_nodes = [first, self.agent("a2", [first.address]), self.agent("a3")]
         all_nodes.append(self.local("o1", [first.address]))
         all_nodes.append(self.local("o2", [all_nodes[2].address]))
+        wait_converged([all_nodes[2], all_nodes[4]], {"a3", "o2"})
         # So far a3 and o2 form a separate cluster. One join merges the two.
         all_nodes[4].execute(f"join --merge {all_nodes[0].address}")
         took = wait_converged(all_nodes, {"a1", "a2", "a3", "o1", "o2"})

@@ -106,11 +106,20 @@ class Chaos(Case):
         return sum(e["node"] in self.stable for p in self.processes
                    if isinstance(p, SwimscopeNode) for e in p.events("suspected"))
 
+    def print_errors(self):
+        """Prints why a local node has stopped joining, which its last output no longer shows."""
+        for process in self.processes:
+            if isinstance(process, SwimscopeNode):
+                for notice in process.events("notice"):
+                    if notice["severity"] == "error":
+                        print(f"{process.title}: {notice['text']}")
+
     def run_and_check(self):
         mix = ", ".join(f"{kind.count} {kind.name}" for kind in self.KINDS)
         self.record(f"seed {self.seed}; {mix} converged {self.build():.1f} s after the last start")
         self.run_faults()
         self.record(f"{self.kills} kills, {self.restarts} restarts in {self.seconds:.0f} s")
+        self.print_errors()
         took = wait_converged(self.up.values(), set(self.up), CONVERGENCE_TIMEOUT)
         self.record(f"{len(self.up)} running nodes converged {took:.1f} s after the last fault")
         self.assertEqual(self.false_positives(), [])
