@@ -64,8 +64,8 @@ void addSettingOptions(CLI::App& app, GivenSettings& given) {
         }
         if (setting.key != "seeds") {
             CLI::Option* option = addSettingOption(app, setting, given.values);
-            // A repeatable option must not consume a following address.
-            if (!canJoin) {
+            // A repeatable option must not consume a following address or capture.
+            if (!canJoin || setting.appliesTo(session::FileSource{})) {
                 option->allow_extra_args(false);
             }
         } else if (canJoin) {

@@ -29,7 +29,8 @@ constexpr std::chrono::seconds kLeaveTimeout{7};
 /// they are valid.
 QString validateSettings(const ConnectionSettings& settings) {
     if (settings.file()) {
-        return {};
+        const auto security = session::makeSecurity(settings.keys, settings.label);
+        return security ? QString() : translatePhrase(security.error().phrase());
     }
     const auto mapped = applyConsents(settings);
     if (!mapped) {
@@ -58,6 +59,9 @@ base::Result<std::unique_ptr<session::Session>> createSession(const ConnectionSe
 }
 
 PacketLogModel::Source findPacketSource(const ConnectionSettings& settings) {
+    if (settings.isCapture) {
+        return PacketLogModel::Source::CaptureFile;
+    }
     if (settings.file() || settings.attach()) {
         return PacketLogModel::Source::None;
     }
@@ -117,6 +121,7 @@ SessionBridge::SessionBridge(QObject* parent) : QObject(parent), m_factory(creat
     connect(&m_packets, &PacketLogModel::captureChanged, this, &SessionBridge::updateCapture);
     connect(&m_status, &SessionStatus::changed, this,
             [this] { m_packets.setJoinMode(m_status.connectionState().mode == AccessMode::Join); });
+    connect(&m_captureBridge, &CaptureBridge::stepRead, this, &SessionBridge::applyCaptureStep);
     connectHistory();
 }
 
@@ -158,6 +163,7 @@ SessionBridge::~SessionBridge() {
 }
 
 void SessionBridge::shutdown() {
+    m_captureBridge.close();
     m_timer.stop();
     m_feed.clear();
     // The window may already be gone.
@@ -191,17 +197,11 @@ QString SessionBridge::start(const ConnectionSettings& settings) {
 }
 
 QString SessionBridge::startSession(ConnectionSettings settings) {
-    settings.packets = makePacketQueue(findPacketSource(settings));
     if (settings.file()) {
-        resetModels(settings);
-        m_history.setSource(HistoryModel::Source::File);
-        m_historyBridge.open(
-            QFile::encodeName(
-                QFileInfo(QFile::decodeName(settings.file()->path.c_str())).absoluteFilePath())
-                .toStdString());
-        Q_EMIT started();
+        openFile(settings);
         return {};
     }
+    settings.packets = makePacketQueue(findPacketSource(settings));
     std::unique_ptr<session::DemoCluster> demo;
     if (settings.isDemo()) {
         auto cluster = m_demoFactory(settings);
@@ -229,7 +229,35 @@ QString SessionBridge::startSession(ConnectionSettings settings) {
     return {};
 }
 
+void SessionBridge::openFile(const ConnectionSettings& settings) {
+    resetModels(settings);
+    m_history.setSource(HistoryModel::Source::File);
+    if (settings.isCapture) {
+        m_captureBridge.open(settings);
+        if (!m_captureBridge.isPipe()) {
+            m_packets.markEnded();
+        }
+    } else {
+        const QFileInfo file(QFile::decodeName(settings.file()->path.c_str()));
+        m_historyBridge.open(QFile::encodeName(file.absoluteFilePath()).toStdString());
+    }
+    Q_EMIT started();
+}
+
+void SessionBridge::applyCaptureStep(capture::CaptureStep& step) {
+    m_status.clock().stopAt(step.summary.until);
+    m_models.applyCaptured(step.records);
+    m_packets.append({std::move(step.packets)}, m_models.findings.status());
+    if (step.summary.isFinished) {
+        m_packets.markEnded();
+        Q_EMIT timeChanged();
+    }
+    Q_EMIT updated();
+}
+
 void SessionBridge::resetModels(const ConnectionSettings& settings) {
+    m_captureBridge.close();
+    m_models.setPassive(settings.isCapture);
     m_models.reset();
     m_packetQueue = settings.packets;
     m_packets.reset(findPacketSource(settings));

@@ -13,6 +13,7 @@
 #include "engine/base/result.h"
 #include "engine/session/demo/demo_cluster.h"
 #include "engine/session/session.h"
+#include "gui/bridge/capture_bridge.h"
 #include "gui/bridge/event_feed.h"
 #include "gui/bridge/history_bridge.h"
 #include "gui/bridge/recording_bridge.h"
@@ -59,6 +60,7 @@ public:
     HistoryModel& history() { return m_history; }
     HistoryBridge& historyBridge() { return m_historyBridge; }
     RecordingBridge& recorder() { return m_recorder; }
+    CaptureBridge& captureBridge() { return m_captureBridge; }
     /// Returns the headline of the live session, also while the models show a replay.
     const ClusterHeadline& liveHeadline() const { return m_models.liveHeadline(); }
 
@@ -69,7 +71,7 @@ public:
     bool isRunning() const;
     /// Returns true if no session is running or shutting down.
     bool isIdle() const { return m_state == State::Idle || m_state == State::Draining; }
-    /// Validates `settings` and starts a session, or opens a recording without checking it. A
+    /// Validates `settings` and starts a session, or opens a file without checking it. A
     /// running session is stopped first, because it may use the same port. The new one then starts
     /// asynchronously, and a failure appears in the status. Returns an error message, or an empty
     /// string if the session has started or is pending.
@@ -126,7 +128,7 @@ Q_SIGNALS:
 private:
     /// Life cycle of a session, in order. The two leave states can be skipped.
     enum class State {
-        /// No session exists. A recording may be open.
+        /// No session exists. A recording or a capture may be open.
         Idle,
         Running,
         /// Still running, but a leave was submitted. The session would reject a second one.
@@ -142,6 +144,8 @@ private:
 
     void connectHistory();
     QString startSession(ConnectionSettings settings);
+    void openFile(const ConnectionSettings& settings);
+    void applyCaptureStep(capture::CaptureStep& step);
     /// Clears everything that belongs to the previous session or recording.
     void resetModels(const ConnectionSettings& settings);
     void fetchEvents();
@@ -166,6 +170,7 @@ private:
     HistoryModel m_history;
     HistoryBridge m_historyBridge{m_history};
     RecordingBridge m_recorder;
+    CaptureBridge m_captureBridge;
     /// Runs the tasks of the models in order. Declared after them, so it is destroyed first.
     QThreadPool m_tasks;
     QTimer m_timer;

@@ -43,6 +43,20 @@ void SessionModels::reset() {
     memberViews.clear();
 }
 
+void SessionModels::setPassive(bool isPassive) {
+    nodes.setPassive(isPassive);
+    eventLog.setPassive(isPassive);
+}
+
+void SessionModels::applyCaptured(const std::vector<events::EventRecord>& records) {
+    // The map reads the status from the findings when the nodes change.
+    findings.apply(records);
+    nodes.apply(records);
+    eventLog.apply(records);
+    messages.apply(records);
+    messages.markRead();
+}
+
 void SessionModels::clearNodesAndLogs() {
     nodes.clear();
     eventLog.clear();

@@ -21,6 +21,10 @@ public:
 
     /// Clears the models for a new session.
     void reset();
+    /// See SessionStatus::isPassive(). Call reset() afterward.
+    void setPassive(bool isPassive);
+    /// Applies the records of a capture::CaptureStep.
+    void applyCaptured(const std::vector<events::EventRecord>& records);
     void applyLive(const std::vector<events::EventRecord>& records);
     /// Starts a connectivity measurement of the live session.
     void beginMeasurement(swim::CommandId id);

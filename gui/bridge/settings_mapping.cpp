@@ -8,6 +8,7 @@
 
 #include "engine/recording/store/store_reader.h"
 #include "engine/session/settings.h"
+#include "gui/bridge/capture_bridge.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 
@@ -79,6 +80,9 @@ bool hasUnconfirmedServerRole(const ConnectionSettings& settings) {
 }
 
 QString checkRecordingFile(const QString& path) {
+    if (isCapturePath(path)) {
+        return {};
+    }
     const auto store = recording::StoreReader::open(
         QFile::encodeName(QFileInfo(path).absoluteFilePath()).toStdString());
     const auto info = store ? (*store)->readInfo() : base::Error{store.error()};

@@ -16,7 +16,7 @@ base::Result<session::LiveSettings> applyConsents(const ConnectionSettings& sett
 /// the user has not confirmed this role.
 bool hasUnconfirmedServerRole(const ConnectionSettings& settings);
 /// Returns a translated error if `path` is not a readable recording with data, or an empty string.
-/// Blocks on I/O.
+/// Accepts every capture, because its errors appear while it is read. Blocks on I/O.
 QString checkRecordingFile(const QString& path);
 
 }  // namespace swimscope::gui

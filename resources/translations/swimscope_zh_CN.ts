@@ -8858,16 +8858,16 @@
             <translation>图片已保存到 %1</translation>
         </message>
         <message>
-            <source>Recordings, lab runs and scripts (*.swimscope *.run *.demo)</source>
-            <translation>录制文件、实验室运行记录和脚本 (*.swimscope *.run *.demo)</translation>
-        </message>
-        <message>
             <source>TCP &amp;only</source>
             <translation>仅 TCP(&amp;O)</translation>
         </message>
         <message>
             <source>Available only in Observe mode</source>
             <translation>仅在观察模式下可用</translation>
+        </message>
+        <message>
+            <source>Recordings, captures and lab files (*.swimscope *.pcap *.pcapng *.cap *.run *.demo)</source>
+            <translation>录制、抓包和实验文件 (*.swimscope *.pcap *.pcapng *.cap *.run *.demo)</translation>
         </message>
     </context>
     <context>
@@ -9030,8 +9030,12 @@
             <translation>没有符合过滤条件和时间范围的行。</translation>
         </message>
         <message>
-            <source>No events or messages yet.</source>
-            <translation>暂无事件或消息。</translation>
+            <source>Older rows discarded: %1</source>
+            <translation>已丢弃的较早行：%1</translation>
+        </message>
+        <message>
+            <source>No events or messages.</source>
+            <translation>没有事件或消息。</translation>
         </message>
     </context>
     <context>
@@ -9041,16 +9045,16 @@
             <translation>节点详情</translation>
         </message>
         <message>
-            <source>Select a node to see its RTT, state history and metadata.</source>
-            <translation>选择节点以查看其 RTT、状态历史和元数据。</translation>
-        </message>
-        <message>
             <source>‹ Nodes</source>
             <translation>‹ 节点</translation>
         </message>
         <message>
             <source>Show the node table (Esc)</source>
             <translation>显示节点表（Esc）</translation>
+        </message>
+        <message>
+            <source>Select a node to see its details.</source>
+            <translation>选择一个节点以查看详情。</translation>
         </message>
     </context>
     <context>
@@ -9222,6 +9226,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Disputed or not alive (%1)</source>
             <translation>有争议或非存活（%1）</translation>
+        </message>
+        <message>
+            <source>No nodes were found in the capture.</source>
+            <translation>抓包中未发现节点。</translation>
         </message>
     </context>
     <context>
@@ -9698,10 +9706,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>输入任意节点的地址，从外部观察其集群，或加入该集群。</translation>
         </message>
         <message>
-            <source>Open a recording…</source>
-            <translation>打开录制文件…</translation>
-        </message>
-        <message>
             <source>Demo</source>
             <translation>演示</translation>
         </message>
@@ -9724,6 +9728,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Join</source>
             <translation>加入</translation>
+        </message>
+        <message>
+            <source>Open a recording or capture…</source>
+            <translation>打开录制或抓包文件…</translation>
         </message>
     </context>
     <context>
@@ -11088,6 +11096,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>Demo cluster</source>
             <translation>演示集群</translation>
         </message>
+        <message>
+            <source>Standard input</source>
+            <translation>标准输入</translation>
+        </message>
     </context>
     <context>
         <name>GracefulShutdown</name>
@@ -11885,6 +11897,14 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>The node failed, and force-leave or autopilot then marked it as left.</source>
             <translation>该节点发生故障，随后被 force-leave 或 autopilot 标记为已离开。</translation>
+        </message>
+        <message>
+            <source>No packet in the capture reports a state for this node.</source>
+            <translation>抓包中没有数据包报告此节点的状态。</translation>
+        </message>
+        <message>
+            <source>The newest state in the capture is &lt;b&gt;%1&lt;/b&gt;, first seen at %2.</source>
+            <translation>抓包中的最新状态为&lt;b&gt;%1&lt;/b&gt;，首次出现于 %2。</translation>
         </message>
     </context>
     <context>
@@ -14033,6 +14053,10 @@ Samples: %4 (latest %5 ago)</source>
             <source>%1 accepts only its own state updates.</source>
             <translation>%1 只接受自身的状态更新。</translation>
         </message>
+        <message>
+            <source>Not available for a capture</source>
+            <translation>不适用于抓包文件</translation>
+        </message>
     </context>
     <context>
         <name>DemoController</name>
@@ -15366,6 +15390,10 @@ Samples: %4 (latest %5 ago)</source>
             <source>Older packets discarded to limit the memory use: %1. Routine traffic is discarded first.</source>
             <translation>为限制内存占用，已清除 %1 个较早的数据包。常规流量最先被清除。</translation>
         </message>
+        <message>
+            <source>No gossip packets were decoded.</source>
+            <translation>未解码出 gossip 数据包。</translation>
+        </message>
     </context>
     <context>
         <name>FindingList</name>
@@ -15540,6 +15568,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Packets of the local node only</source>
             <translation>仅本地节点的数据包</translation>
+        </message>
+        <message>
+            <source>Select a message to see its path</source>
+            <translation>选择一条消息以查看其路径</translation>
         </message>
     </context>
     <context>
@@ -15860,6 +15892,85 @@ links down</source>
         <message>
             <source>Invalid port: expected a number from 1 to 65535</source>
             <translation>端口无效：应为 1 到 65535 之间的数字</translation>
+        </message>
+    </context>
+    <context>
+        <name>CaptureController</name>
+        <message>
+            <source>Gossip key (base64)</source>
+            <translation>Gossip 密钥（base64）</translation>
+        </message>
+        <message>
+            <source>Apply</source>
+            <translation>应用</translation>
+        </message>
+        <message>
+            <source>Open key file…</source>
+            <translation>打开密钥文件…</translation>
+        </message>
+        <message>
+            <source>Copy command</source>
+            <translation>复制命令</translation>
+        </message>
+        <message>
+            <source>Stop reading</source>
+            <translation>停止读取</translation>
+        </message>
+        <message>
+            <source>Command copied</source>
+            <translation>已复制命令</translation>
+        </message>
+        <message>
+            <source>Reading the pipe. Gossip packets: %1</source>
+            <translation>正在读取管道。Gossip 数据包：%1</translation>
+        </message>
+        <message>
+            <source>%1% read. Gossip packets: %2</source>
+            <translation>已读取 %1%。Gossip 数据包：%2</translation>
+        </message>
+        <message>
+            <source>Stopped. Gossip packets: %1</source>
+            <translation>已停止。Gossip 数据包：%1</translation>
+        </message>
+        <message>
+            <source>Stopped at %1%. Gossip packets: %2</source>
+            <translation>已在 %1% 处停止。Gossip 数据包：%2</translation>
+        </message>
+        <message>
+            <source>Gossip packets: %1</source>
+            <translation>Gossip 数据包：%1</translation>
+        </message>
+        <message>
+            <source>A pipe cannot be read again. Restart Swimscope with the key or label.</source>
+            <translation>管道无法重新读取。请指定密钥或标签（label）后重启 Swimscope。</translation>
+        </message>
+        <message>
+            <source>Partial capture</source>
+            <translation>部分抓包</translation>
+        </message>
+        <message>
+            <source>Capture</source>
+            <translation>抓包</translation>
+        </message>
+        <message>
+            <source>No gossip has been read.</source>
+            <translation>未读取到 gossip。</translation>
+        </message>
+        <message>
+            <source>Label (empty for any)</source>
+            <translation>标签（留空表示任意）</translation>
+        </message>
+        <message>
+            <source>Open key file</source>
+            <translation>打开密钥文件</translation>
+        </message>
+        <message>
+            <source>All files (*)</source>
+            <translation>所有文件 (*)</translation>
+        </message>
+        <message>
+            <source>Gossip from %1 to %2</source>
+            <translation>%1 至 %2 的 gossip</translation>
         </message>
     </context>
 </TS>

@@ -207,6 +207,10 @@ void NodeActions::addToRowMenu(QMenu& menu) {
     const int page = m_widgets.pages->currentIndex();
     const bool isNodeTable = m_widgets.pages->currentTablePage() == &m_widgets.pages->nodes();
     menu.addAction(isNodeTable ? m_showDetails : m_showInNodes);
+    if (m_bridge.status().isPassive()) {
+        menu.addAction(m_copyAddress);
+        return;
+    }
     if (page != SideBar::MemberViews) {
         menu.addAction(m_showInMemberViews);
     }
@@ -224,7 +228,7 @@ void NodeActions::addAcknowledgeActions(QMenu& menu, const NodeNames& names) {
                 node != nullptr && node->status.verdict() == diagnosis::Verdict::Dead;
             return !isDead || node->status.isAcknowledged() == acknowledge;
         });
-        if (nodes.isEmpty()) {
+        if (nodes.isEmpty() || m_bridge.status().isPassive()) {
             continue;
         }
         const bool isOnlyInHistory = std::ranges::all_of(nodes, [this](const NodeName& name) {

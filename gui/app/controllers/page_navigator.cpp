@@ -27,6 +27,13 @@
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
+namespace {
+
+bool hasPageData(const SessionStatus& status, int page) {
+    return !status.isPassive() || page == SideBar::Cluster || page == SideBar::Packets;
+}
+
+}  // namespace
 
 PageNavigator::PageNavigator(SessionBridge& bridge, const WindowWidgets& parts, WindowMenus& menus,
                              WindowLayout& layout, QObject* parent)
@@ -45,7 +52,12 @@ void PageNavigator::addActions(WindowMenus& menus) {
             Section::Pages,
             {"actionView" + QByteArray::number(page), text, "Ctrl+" + QByteArray::number(page + 1),
              iconName},
-            [this, page] { showPage(page); }, noPages);
+            [this, page] { showPage(page); },
+            [this, page, noPages] {
+                const SessionStatus& status = m_bridge.status();
+                return firstReason(
+                    {noPages(), reasonIf(!hasPageData(status, page), status.commandBlockReason())});
+            });
     };
     addPage(SideBar::Cluster, tr("Cluste&r"), "cluster");
     addPage(SideBar::Timeline, tr("&Timeline"), "timeline");
@@ -132,6 +144,12 @@ void PageNavigator::connectTimeline() {
 }
 
 void PageNavigator::connectSession() {
+    connect(&m_bridge, &SessionBridge::started, this, [this] {
+        for (int page = 0; page < SideBar::ViewCount; ++page) {
+            m_widgets.sideBar->setViewVisible(page, hasPageData(m_bridge.status(), page));
+        }
+        m_widgets.pages->cluster().setPassive(m_bridge.status().isPassive());
+    });
     NodeTableModel& nodes = m_bridge.nodes();
     // The selected node's row returns after a filter, a reconnection or a jump in the history has
     // removed it.
@@ -146,6 +164,9 @@ void PageNavigator::connectSession() {
 }
 
 void PageNavigator::showPage(int page) {
+    if (!hasPageData(m_bridge.status(), page)) {
+        page = SideBar::Cluster;
+    }
     m_widgets.pages->setCurrentIndex(page);
     m_widgets.sideBar->setView(page);
     m_widgets.pages->currentPage().focusMainView();

@@ -43,10 +43,10 @@ QStringList recordingFileFilters() {
             RecordingController::tr("All files (*)")};
 }
 
-/// Returns the path of the single recording in `data`, or an empty string.
-QString droppedRecording(const QMimeData& data) {
+/// Returns the path of the single recording or capture in `data`, or an empty string.
+QString findDroppedFile(const QMimeData& data) {
     const QString path = data.urls().size() == 1 ? data.urls().first().toLocalFile() : QString();
-    return path.endsWith(kRecordingSuffix) ? path : QString();
+    return path.endsWith(kRecordingSuffix) || isCapturePath(path) ? path : QString();
 }
 
 }  // namespace
@@ -116,7 +116,7 @@ bool RecordingController::eventFilter(QObject*, QEvent* event) {
         return false;
     }
     auto& drop = static_cast<QDropEvent&>(*event);
-    const QString path = droppedRecording(*drop.mimeData());
+    const QString path = findDroppedFile(*drop.mimeData());
     if (path.isEmpty()) {
         return false;
     }
@@ -125,23 +125,23 @@ bool RecordingController::eventFilter(QObject*, QEvent* event) {
     drop.accept();
     if (event->type() == QEvent::Drop) {
         // A dialog must not block the source of the drag.
-        QTimer::singleShot(0, this, [this, path] { openRecording(path); });
+        QTimer::singleShot(0, this, [this, path] { openFile(path); });
     }
     return true;
 }
 
-void RecordingController::openRecording(const QString& path) {
+void RecordingController::openFile(const QString& path, const ConnectionSettings& settings) {
     TaskDialog::start(
         m_window, tr("Opening %1…").arg(path), tr("Cannot open recording"),
         [path](const auto&) { return checkRecordingFile(path); },
-        [this, path] { showRecording(path); });
+        [this, path, settings] { showFile(path, settings); });
 }
 
-void RecordingController::showRecording(const QString& path) {
+void RecordingController::showFile(const QString& path, ConnectionSettings settings) {
     if (!confirmEndMonitoring(m_bridge, &m_window)) {
         return;
     }
-    ConnectionSettings settings;
+    settings.isCapture = isCapturePath(path);
     settings.source = session::FileSource{QFile::encodeName(path).toStdString()};
     m_bridge.start(settings);
 }
@@ -177,9 +177,8 @@ void RecordingController::fillHistoriesMenu(QMenu& menu, const Histories& histor
                 .arg(name.isEmpty() ? tr("Cluster") : name,
                      TextFormat::dayAndTime(history.info.extent->until),
                      TextFormat::byteSize(static_cast<qint64>(history.info.sizeBytes)));
-        menu.addAction(text, this, [this, path = QFile::decodeName(history.path.c_str())] {
-            openRecording(path);
-        });
+        menu.addAction(text, this,
+                       [this, path = QFile::decodeName(history.path.c_str())] { openFile(path); });
     }
     if (menu.isEmpty()) {
         setDisabledReason(*menu.addAction(tr("No saved history")),

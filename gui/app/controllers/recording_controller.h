@@ -7,6 +7,7 @@
 
 #include "engine/recording/store/history_folder.h"
 #include "engine/recording/store/store_reader.h"
+#include "gui/models/connection/connection_settings.h"
 
 class QLabel;
 class QMainWindow;
@@ -34,16 +35,17 @@ public:
                         const HistoryController& history, const ClusterTitle& title,
                         bool persistent, QMainWindow& window);
 
-    /// Checks a recording in the background, and opens it or shows the error.
-    void openRecording(const QString& path);
-    /// Opens the recording that is dropped on the window.
+    /// Checks a recording or a capture in the background, and opens it or shows the error. A
+    /// capture uses the keys and the label of `settings`.
+    void openFile(const QString& path, const ConnectionSettings& settings = {});
+    /// Opens the file that is dropped on the window.
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     using Histories = std::vector<recording::StoredHistory>;
 
     /// Ending a running session requires confirmation.
-    void showRecording(const QString& path);
+    void showFile(const QString& path, ConnectionSettings settings);
     void showLoadProgress(int percent);
     void fillHistoriesMenu(QMenu& menu, const Histories& histories);
     void exportRecording();

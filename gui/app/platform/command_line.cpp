@@ -132,6 +132,16 @@ base::Status applyOptions(const options::GivenSettings& given, ConnectionSetting
     return {};
 }
 
+void checkFileOptions(const ConnectionSettings& settings) {
+    const std::string& path = settings.file()->path;
+    if (path != "-") {
+        rejectMissingFile(path, ". To connect to a cluster, use --observe HOST[:PORT]");
+    }
+    if (const auto security = session::makeSecurity(settings.keys, settings.label); !security) {
+        reject(security.error());
+    }
+}
+
 /// Returns nullopt if the options select no connection.
 std::optional<ConnectionSettings> readCluster(const CLI::App& app,
                                               const options::GivenSettings& given) {
@@ -144,8 +154,7 @@ std::optional<ConnectionSettings> readCluster(const CLI::App& app,
     }
     options::rejectIfFailed(applyOptions(given, settings));
     if (settings.file()) {
-        rejectMissingFile(settings.file()->path,
-                          ". To connect to a cluster, use --observe HOST[:PORT]");
+        checkFileOptions(settings);
         return settings;
     }
     // --bind without --join starts a new cluster that other nodes can join.

@@ -1,5 +1,6 @@
 #include "gui/app/window/cluster_title.h"
 
+#include <QFileInfo>
 #include <QPushButton>
 #include <optional>
 #include <utility>
@@ -58,6 +59,11 @@ ClusterTitle::ClusterTitle(SessionBridge& bridge, const WindowWidgets& parts,
 }
 
 QString ClusterTitle::name() const {
+    if (const auto* file = m_bridge.captureBridge().settings().file();
+        file && m_bridge.status().isPassive()) {
+        const QString fileName = QFileInfo(QFile::decodeName(file->path.c_str())).fileName();
+        return file->path == "-" ? tr("Standard input") : fileName;
+    }
     if (m_bridge.history().source() == HistoryModel::Source::File) {
         const QString recorded = TextFormat::escapeName(m_bridge.history().info().clusterName);
         return recorded.isEmpty() ? tr("Recording") : recorded.left(kMaxRecordedNameLength);

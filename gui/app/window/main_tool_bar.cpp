@@ -57,6 +57,11 @@ MainToolBar::MainToolBar(NodeTableModel& nodes, const SessionStatus& status,
     disconnectButton =
         makeToolButton(row, QStringLiteral("actionDisconnectButton"), Qt::ToolButtonTextOnly);
     demoButton = makeToolButton(row, QStringLiteral("demoButton"), Qt::ToolButtonTextOnly);
+    stopCaptureButton =
+        makeToolButton(row, QStringLiteral("stopCaptureButton"), Qt::ToolButtonTextOnly);
+    captureProgress =
+        makeLabel(row, QStringLiteral("captureProgress"), FontRole::Body, "secondary");
+    captureProgress->setMinimumWidth(1);
     auto* counts = new StateCounts(nodes, row);
     makeRowLayout(row,
                   {m_cluster,
@@ -65,6 +70,8 @@ MainToolBar::MainToolBar(NodeTableModel& nodes, const SessionStatus& status,
                    modeSwitch,
                    disconnectButton,
                    demoButton,
+                   stopCaptureButton,
+                   captureProgress,
                    Stretch{},
                    counts},
                   {.margins = {12, 0, 12, 0}, .spacing = 8});

@@ -29,6 +29,8 @@ public:
     /// The owner of each action binds its button with bindButton().
     QToolButton* disconnectButton;
     QToolButton* demoButton;
+    QLabel* captureProgress;
+    QToolButton* stopCaptureButton;
 
 private:
     QPushButton* m_cluster;

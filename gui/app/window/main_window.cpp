@@ -84,6 +84,7 @@ MainWindow::MainWindow(SessionBridge& bridge, Translator& translator, ProfileSto
     new WatchController(bridge, m_widgets.pages->nodes(), this);
     new DemoController(bridge, m_connections, m_menus, m_widgets, m_navigator, this);
     new PollingController(bridge, m_menus, m_widgets, this);
+    new CaptureController(bridge, m_widgets, *this);
     addPageActions();
     connectAlerts(persistence == Persistence::Enabled);
     addHelpActions();
@@ -277,7 +278,7 @@ void MainWindow::addHelpActions() {
 
 QString MainWindow::startSession(const ConnectionSettings& settings) {
     if (settings.file()) {
-        m_recordings->openRecording(QFile::decodeName(settings.file()->path.c_str()));
+        m_recordings->openFile(QFile::decodeName(settings.file()->path.c_str()), settings);
         return {};
     }
     ClusterProfile cluster;
@@ -293,11 +294,12 @@ void MainWindow::startProfile(const ClusterProfile& profile) {
 void MainWindow::openFile() {
     const QString path = chooseFileToOpen(
         *this, tr("Open"),
-        {tr("Recordings, lab runs and scripts (*.swimscope *.run *.demo)"), tr("All files (*)")});
+        {tr("Recordings, captures and lab files (*.swimscope *.pcap *.pcapng *.cap *.run *.demo)"),
+         tr("All files (*)")});
     if (isLabFile(path.toStdString())) {
         m_lab.openFile(path);
     } else if (!path.isEmpty()) {
-        m_recordings->openRecording(path);
+        m_recordings->openFile(path);
     }
 }
 
@@ -334,6 +336,7 @@ void MainWindow::goToStartPage() {
         }
         m_shutdown.begin();
     }
+    m_bridge.captureBridge().cancel();
     m_layout.setSessionVisible(false);
 }
 
@@ -400,4 +403,5 @@ void MainWindow::refresh() {
 
 }  // namespace swimscope::gui
 
+#include "gui/app/controllers/capture_controller.h"
 #include "moc_main_window.cpp"

@@ -65,7 +65,7 @@ private:
     void addPageActions();
     void connectAlerts(bool persistent);
     void addHelpActions();
-    /// Asks for a recording, a history or a lab file, and opens it.
+    /// Asks for a recording, a history, a capture or a lab file, and opens it.
     void openFile();
     /// Asks for a file and saves an image of the current page to it.
     void exportImage();

@@ -57,6 +57,9 @@ struct ConnectionSettings : session::LiveSettings {
     QString profileId;
     QString clusterName;
 
+    /// True if file() is a packet capture and not a recording.
+    bool isCapture = false;
+
     // Resources of the running session. See session::SessionContext.
 
     std::vector<std::string> askpassEnvironment;

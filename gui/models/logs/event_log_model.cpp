@@ -216,7 +216,7 @@ void EventLogModel::apply(const std::vector<events::EventRecord>& reports) {
         }
         auto line = makeEventLine(report, m_localName);
         const bool isRepetition = m_repetitions.add(report);
-        if (isRepetition && line) {
+        if (isRepetition && line && !m_isPassive) {
             line->isRoutine = true;
         }
         m_clock = WallClock::fromEvent(report);

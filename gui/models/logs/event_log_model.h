@@ -71,6 +71,9 @@ public:
     void setGroupVisible(Group group, bool visible);
     /// See EventLine::isRoutine. Such lines are hidden by default.
     void setRoutineVisible(bool visible);
+    /// See SessionStatus::isPassive(). No later line is then routine, because the gossip of each
+    /// suspecting node is the only evidence of its suspicion.
+    void setPassive(bool isPassive) { m_isPassive = isPassive; }
     const FilteredLog<EventLine>& lines() const;
     int totalCount() const;
     /// Returns true if old lines were dropped to stay within the size limits.
@@ -132,6 +135,7 @@ private:
     /// Numbers of the lines since the last status whose peer has no name.
     std::vector<std::uint64_t> m_unnamedLines;
     bool m_isRoutineVisible = false;
+    bool m_isPassive = false;
     /// Time at which the local node last reported each node and state. No state stands for an
     /// update of the metadata.
     std::map<std::pair<NodeNames, std::optional<swim::State>>, base::WallTime> m_localStateTimes;

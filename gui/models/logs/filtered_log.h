@@ -34,8 +34,9 @@ public:
     /// Returns the number of stored lines, including those hidden by the filter.
     std::size_t size() const { return m_lines.size(); }
     std::size_t memoryUsage() const { return m_bytes; }
-    /// Returns true if old lines were dropped to stay within the limits.
-    bool hasDroppedLines() const { return m_hasDroppedLines; }
+    /// Returns the number of old lines that were dropped to stay within the limits.
+    std::uint64_t droppedCount() const { return m_droppedCount; }
+    bool hasDroppedLines() const { return m_droppedCount > 0; }
     /// Returns the number that the line at `index` of the next appended batch will get.
     std::uint64_t nextLineNumber(std::size_t index = 0) const {
         return m_nextNumber + index * kStep;
@@ -178,7 +179,7 @@ public:
         m_lines.clear();
         m_matching.clear();
         m_bytes = 0;
-        m_hasDroppedLines = false;
+        m_droppedCount = 0;
     }
 
 private:
@@ -282,17 +283,13 @@ private:
             ++retained;
         }
         const std::size_t skipped = lines.size() - retained;
-        if (skipped > 0) {
-            m_hasDroppedLines = true;
-        }
+        m_droppedCount += skipped;
         m_nextNumber = nextLineNumber(skipped);
         lines.erase(lines.begin(), lines.begin() + static_cast<std::ptrdiff_t>(skipped));
     }
 
     void dropOldest(std::size_t count) {
-        if (count > 0) {
-            m_hasDroppedLines = true;
-        }
+        m_droppedCount += count;
         const auto retained =
             std::lower_bound(m_matching.begin(), m_matching.end(),
                              count < m_lines.size() ? m_lines[count].number : m_nextNumber);
@@ -321,7 +318,7 @@ private:
     /// Starts at kStep, so that late lines can be inserted before the first line.
     std::uint64_t m_nextNumber = kStep;
     std::size_t m_bytes = 0;
-    bool m_hasDroppedLines = false;
+    std::uint64_t m_droppedCount = 0;
 };
 
 }  // namespace swimscope::gui

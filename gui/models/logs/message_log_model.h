@@ -52,8 +52,6 @@ public:
     /// Hides the messages outside the range of `history`.
     void setHistory(const HistoryModel& history);
     const FilteredLog<LoggedMessage>& lines() const { return m_log; }
-    /// Returns true if old messages, sent or received, were dropped to stay within the size limits.
-    bool hasDroppedLines() const { return m_log.hasDroppedLines(); }
     int unreadCount() const;
     void markRead();
     ExportTable exportRows(const QList<int>& rows) const;

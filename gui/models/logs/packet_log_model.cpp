@@ -445,7 +445,7 @@ std::vector<PacketLogModel::Row> PacketLogModel::makeRows(std::vector<capture::P
 void PacketLogModel::reset(Source source) {
     beginResetModel();
     m_log.clear();
-    m_capture = Capture::NotRequested;
+    m_capture = source == Source::CaptureFile ? Capture::Running : Capture::NotRequested;
     m_source = source;
     m_isLive = source != Source::None;
     m_droppedCount = 0;

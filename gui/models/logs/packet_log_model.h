@@ -44,8 +44,8 @@ public:
         Running,
         Paused,
     };
-    /// The engine that captures. A recording and a service have none.
-    enum class Source { None, Direct, Remote };
+    /// The origin of the packets. A recording and a service have none.
+    enum class Source { None, Direct, Remote, CaptureFile };
     static constexpr std::size_t kMaxRows = 50'000;
     static constexpr std::size_t kMaxBytes = 64u << 20;
 

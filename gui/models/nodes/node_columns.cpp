@@ -176,6 +176,7 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
      .field = "name"},
     {.column = Model::Pod,
      .title = [] { return NodeColumns::tr("Pod"); },
+     .isMeasured = true,
      .hasData =
          [](const Node& node) { return !node.pod.isEmpty() && node.pod != node.name().escaped(); },
      .exportName = "pod",
@@ -216,6 +217,7 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
     {.column = Model::Rtt,
      .title = [] { return NodeColumns::tr("RTT"); },
      .headerToolTip = [] { return NodeColumns::tr("Round-trip time of Swimscope's pings"); },
+     .isMeasured = true,
      .isNumber = true,
      .isTimeDependent = true,
      .text = &rttText,
@@ -232,6 +234,7 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
          [] {
              return NodeColumns::tr("Percentage of Swimscope's pings that were not acknowledged");
          },
+     .isMeasured = true,
      .isNumber = true,
      .isTimeDependent = true,
      .visibility = NodeColumn::Hidden,
@@ -246,6 +249,7 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
              return NodeColumns::tr(
                  "How many of the responding nodes report the state shown in the State column");
          },
+     .isMeasured = true,
      .isNumber = true,
      .changeFlag = NodeStore::Agreement,
      .text = &agreementText,
@@ -298,6 +302,7 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
              return NodeColumns::tr(
                  "Time since the node last responded to a ping, poll or reverse probe");
          },
+     .isMeasured = true,
      .isNumber = true,
      .isTimeDependent = true,
      .visibility = NodeColumn::Hidden,
@@ -319,6 +324,7 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
                  "Number of times the node has recovered from the suspect or dead state in this "
                  "session");
          },
+     .isMeasured = true,
      .isNumber = true,
      .visibility = NodeColumn::Hidden,
      .text = [](const Node& node, base::WallTime) { return TextFormat::number(flapCount(node)); },
@@ -369,6 +375,7 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
              return NodeColumns::tr(
                  "Raft role according to the HTTP API. Peers include non-voters.");
          },
+     .isMeasured = true,
      .hasData = [](const Node& node) { return node.raftRole != diagnosis::RaftRole::None; },
      .text =
          [](const Node& node, base::WallTime) {

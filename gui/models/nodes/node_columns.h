@@ -22,6 +22,8 @@ struct NodeColumn {
     QString (*headerToolTip)() = nullptr;
     /// True for a list, which is shortened first if the table is too narrow.
     bool isFreeText = false;
+    /// True if the values come from polls, probes or the diagnosis, which a capture lacks.
+    bool isMeasured = false;
     /// Numeric columns are right-aligned; others are left-aligned.
     bool isNumber = false;
     /// The NodeStore::Field flag for this column, or 0 for none. A cell is highlighted when that

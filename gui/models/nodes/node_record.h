@@ -101,6 +101,8 @@ struct NodeRecord {
     diagnosis::RaftRole raftRole = diagnosis::RaftRole::None;
     /// True if the record comes from a session in Observe mode.
     bool isPolled = false;
+    /// True if the record comes from a capture; see SessionStatus::isPassive().
+    bool isPassive = false;
     /// Time since which no member list contains the node.
     std::optional<base::WallTime> reapedAt;
     /// True if the node is no longer known. Its row is removed when the model applies the change.

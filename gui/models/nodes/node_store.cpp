@@ -198,7 +198,9 @@ std::vector<std::optional<int>> NodeStore::remove(const std::vector<bool>& marke
 }
 
 void NodeStore::clear() {
-    *this = NodeStore();
+    NodeStore empty;
+    empty.m_isPassive = m_isPassive;
+    *this = std::move(empty);
 }
 
 void NodeStore::applyNodeEvent(const events::EventRecord& report) {
@@ -497,7 +499,8 @@ void NodeStore::updateSuspecters(NodeRecord& record) {
     const diagnosis::ViewMatrix& matrix = m_status->matrix;
     const auto member = matrix.findMember(status.name());
     for (const std::string& suspecter : status.suspectedBy()) {
-        record.addSuspecter(makePolledSuspecter(matrix, member, suspecter));
+        record.addSuspecter(m_isPassive ? Suspecter{NodeName(suspecter), Suspecter::Source::Gossip}
+                                        : makePolledSuspecter(matrix, member, suspecter));
     }
     if (member && !status.suspectedBy().empty()) {
         const diagnosis::Tally tally = matrix.tally(*member);
@@ -549,6 +552,7 @@ void NodeStore::setVerdict(NodeRecord& record, const diagnosis::NodeVerdict& ver
 int NodeStore::addRecord(const diagnosis::MemberStatus& status) {
     const int index = size();
     NodeRecord& record = m_records.emplace_back(status);
+    record.isPassive = m_isPassive;
     m_touchedFlags.push_back(false);
     m_index.insert(record.name(), index);
     m_changes.statesChanged = true;

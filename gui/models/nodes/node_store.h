@@ -73,6 +73,9 @@ public:
     /// removed record.
     std::vector<std::optional<int>> remove(const std::vector<bool>& marked);
     void clear();
+    /// See SessionStatus::isPassive(). Applies to later records, also after clear().
+    void setPassive(bool isPassive) { m_isPassive = isPassive; }
+    bool isPassive() const { return m_isPassive; }
 
 private:
     void applyNodeEvent(const events::EventRecord& report);
@@ -119,6 +122,7 @@ private:
     Changes m_changes;
     std::optional<NodeName> m_localName;
     bool m_isRefused = false;
+    bool m_isPassive = false;
     /// True after the local node has left gracefully.
     bool m_hasLeft = false;
     /// Latest cluster status. To detect changes, its member objects are compared by pointer with

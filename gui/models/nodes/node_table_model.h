@@ -74,6 +74,9 @@ public:
     /// Applies a batch of events and emits one change signal per contiguous range of affected rows.
     void apply(const std::vector<events::EventRecord>& reports);
     void clear();
+    /// See SessionStatus::isPassive(). Call clear() afterward.
+    void setPassive(bool isPassive) { m_store.setPassive(isPassive); }
+    bool isPassive() const { return m_store.isPassive(); }
     /// Sets the filter expression; see NodeFilter. An invalid expression shows all rows.
     FilterError setFilter(const QString& text);
     /// Returns a bounded sample of node names, tags and tag values for filter completion.

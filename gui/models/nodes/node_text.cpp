@@ -86,7 +86,7 @@ std::optional<base::Duration> displayedRtt(const NodeRecord& record) {
 }
 
 std::optional<double> displayedLoss(const NodeRecord& record) {
-    if (record.isLocal || hasLeftOrBeenReaped(record)) {
+    if (record.isLocal || record.isPassive || hasLeftOrBeenReaped(record)) {
         return std::nullopt;
     }
     return record.state() == MemberState::Dead ? std::optional<double>(100) : record.lossPercent();

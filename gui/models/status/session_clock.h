@@ -27,6 +27,7 @@ public:
     void setTimeSource(std::function<base::WallTime()> source);
     void start();
     void stop();
+    void stopAt(base::WallTime time) { m_endTime = time; }
     /// Sets the replayed instant. Nullopt returns to the live session.
     void setReplayTime(std::optional<base::WallTime> time);
 

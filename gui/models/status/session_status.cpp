@@ -85,6 +85,9 @@ bool SessionStatus::isJoinRefused() const {
 }
 
 QString SessionStatus::commandBlockReason() const {
+    if (m_isPassive) {
+        return tr("Not available for a capture");
+    }
     return m_clock.isReplaying() ? m_clock.replayReason() : m_remote.commandBlockReason();
 }
 
@@ -121,6 +124,11 @@ void SessionStatus::setStarting(const ConnectionSettings& settings) {
     m_clock.start();
     m_phase = isFile ? Phase::Offline : Phase::Starting;
     m_hasReachedCluster = isFile;
+    m_isPassive = settings.isCapture;
+    if (m_isPassive) {
+        // The time advances only with the packets.
+        m_clock.stopAt({});
+    }
     m_name = NodeName::fromOptionalField(settings.name);
     m_address.clear();
     m_cluster = {};

@@ -68,11 +68,14 @@ public:
     const std::optional<NodeName>& nodeName() const { return m_name; }
     QString address() const { return m_address; }
     const ClusterProperties& cluster() const { return m_cluster; }
+    /// Returns true if the only data is the traffic in a capture. Nothing is polled, measured,
+    /// diagnosed, recorded or sent, so the window omits everything that depends on that.
+    bool isPassive() const { return m_isPassive; }
     /// Returns true for the demo cluster, whose session is not saved in the history folder or as a
     /// recent connection, and causes no alerts.
     bool isDemo() const { return m_isDemo; }
     /// Returns true if the packets between other nodes are visible.
-    bool seesAllNodes() const { return m_isDemo; }
+    bool seesAllNodes() const { return m_isDemo || m_isPassive; }
     /// Payload size limits for an outgoing message, without and with the envelope (Swimscope's
     /// optional message wrapper).
     MessageSizeLimits rawPayloadLimits() const;
@@ -118,6 +121,7 @@ private:
     ClusterProperties m_cluster;
     bool m_isDemo = false;
     bool m_hasReachedCluster = false;
+    bool m_isPassive = false;
     RemoteStatus m_remote;
     SessionClock m_clock;
     events::PayloadLimitsByKind m_payloadLimits;

@@ -230,6 +230,12 @@ void ClusterPage::setCompact(bool isCompact) {
     updateTabbed();
 }
 
+void ClusterPage::setPassive(bool isPassive) {
+    m_statisticsSlot->setVisible(!isPassive);
+    m_messages->setPassive(isPassive);
+    m_panes.at(ClusterPane::Console).mainView = m_messages->traits().mainView;
+}
+
 void ClusterPage::openConsole() {
     m_layout.expand(ClusterPane::Console);
     applyLayout();

@@ -53,6 +53,8 @@ public:
     void setCompact(bool isCompact);
     /// Expands the Console without moving the focus or changing the tab.
     void openConsole();
+    /// Hides the statistics and the composer; see SessionStatus::isPassive().
+    void setPassive(bool isPassive);
     QVariantMap saveLayout() const;
     void restoreLayout(const QVariantMap& state);
 

@@ -227,7 +227,8 @@ QWidget* WelcomePage::makeConnectCard() {
 QWidget* WelcomePage::makeDemoCard() {
     QPushButton* start = makeEntryButton(this, "welcomeDemo", "primary", tr("Start demo cluster"));
     connect(start, &QPushButton::clicked, this, &WelcomePage::demoRequested);
-    QPushButton* open = makeEntryButton(this, "welcomeOpen", "link", tr("Open a recording…"));
+    QPushButton* open =
+        makeEntryButton(this, "welcomeOpen", "link", tr("Open a recording or capture…"));
     connect(open, &QPushButton::clicked, this, &WelcomePage::openFileRequested);
     return makeCard(
         {.name = QStringLiteral("demo"),

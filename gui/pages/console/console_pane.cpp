@@ -322,11 +322,20 @@ void ConsolePane::addToggles() {
         m_events.setGroupVisible(EventLogModel::Messages, on);
         m_messages.setVisible(on);
     });
-    add("showFindings", tr("Findings"), /*isChecked=*/true,
-        [this](bool on) { m_events.setGroupVisible(EventLogModel::Findings, on); });
+    QToolButton* findings =
+        add("showFindings", tr("Findings"), /*isChecked=*/true,
+            [this](bool on) { m_events.setGroupVisible(EventLogModel::Findings, on); });
     QToolButton* routine = add("showRoutine", tr("Routine"), /*isChecked=*/false,
                                [this](bool on) { m_events.setRoutineVisible(on); });
     routine->setToolTip(tr("Show pings, periodic push/pulls, health scores and repetitions"));
+    m_sessionToggles = {findings, routine};
+}
+
+void ConsolePane::setPassive(bool isPassive) {
+    m_composer->setVisible(!isPassive);
+    QWidget* view = isPassive ? static_cast<QWidget*>(m_table) : m_composer;
+    setTraits({.mainView = view, .filterBar = m_filter});
+    refresh();
 }
 
 void ConsolePane::followNewRows() {
@@ -383,7 +392,9 @@ void ConsolePane::activateCurrentRow() {
     if (m_model->message(cell.row()) != nullptr) {
         m_sentRow = QModelIndex();
         inspectCurrentRow();
-        m_inspector->reply();
+        if (!m_composer->isHidden()) {
+            m_inspector->reply();
+        }
         return;
     }
     const auto time = cell.data(EventLogModel::ReportedAtRole).value<base::WallTime>();
@@ -422,14 +433,18 @@ void ConsolePane::refresh() {
     if (m_events.recordedUntil()) {
         notes << tr("Earlier messages need a replay.");
     }
-    if (m_events.hasDroppedLines() || m_messages.hasDroppedLines()) {
+    const auto dropped = m_events.lines().droppedCount() + m_messages.lines().droppedCount();
+    if (dropped > 0) {
+        notes
+            << tr("Older rows discarded: %1").arg(TextFormat::number(static_cast<qint64>(dropped)));
+    } else if (m_events.hasDroppedLines()) {
         notes << tr("Older rows were discarded.");
     }
     setTextOrHide(*m_note, notes.join(u' '));
     m_note->setToolTip(m_note->text());
     const bool hasRows = m_events.totalCount() > 0 || m_messages.lines().size() > 0;
     m_empty->setText(hasRows ? tr("No rows match the filter and the time range.")
-                             : tr("No events or messages yet."));
+                             : tr("No events or messages."));
     m_empty->setVisible(m_model->rowCount() == 0);
 }
 
@@ -453,10 +468,12 @@ void ConsolePane::fitToWidth() {
     m_splitter->setOrientation(isStacked ? Qt::Vertical : Qt::Horizontal);
     const bool isCrowded = isNarrow && !isStacked && !m_inspector->isHidden();
     for (QWidget* toggle : std::as_const(m_toggles)) {
-        toggle->setVisible(!isCrowded);
+        const bool isUnused = m_composer->isHidden() && m_sessionToggles.contains(toggle);
+        toggle->setVisible(!isCrowded && !isUnused);
     }
 }
 
 }  // namespace swimscope::gui
 
+#include "gui/models/logs/event_line.h"
 #include "moc_console_pane.cpp"

@@ -28,6 +28,8 @@ public:
     MessageComposer& composer() { return *m_composer; }
     MessageInspector& inspector() { return *m_inspector; }
     QTableView& table() { return *m_table; }
+    /// Hides the composer and the toggles without rows; see SessionStatus::isPassive().
+    void setPassive(bool isPassive);
     ExportTable exportRows(RowScope which) const override;
     RowContext rowContext() const override;
 
@@ -63,6 +65,8 @@ private:
     MessageInspector* m_inspector;
     QSplitter* m_splitter;
     QList<QWidget*> m_toggles;
+    /// The toggles of the rows that a capture does not have.
+    QList<QWidget*> m_sessionToggles;
     FilterBar* m_filter;
     /// Explains why older rows are missing.
     QLabel* m_note;

@@ -365,12 +365,14 @@ void MessageInspector::refreshButtons() {
     m_resendToUnknown->setText(labelFollowUp(*m_message, m_composer));
     m_resendToUnknown->setVisible(!m_resendToUnknown->text().isEmpty() &&
                                   m_tabs->currentIndex() == NodesTab);
+    const bool hasComposer = !m_composer.isHidden();
+    m_send->setVisible(hasComposer);
     m_send->setText(m_message->outgoing ? tr("Resend") : tr("Reply"));
     const OutgoingMessage& content = m_message->content;
     const QString incomplete =
         m_message->isTruncated() ? tr("The complete payload is not available") : QString();
     // The composer has no field for the tag filter of a query from the CLI.
-    m_edit->setVisible(content.tags.empty() && m_resendToUnknown->isHidden());
+    m_edit->setVisible(hasComposer && content.tags.empty() && m_resendToUnknown->isHidden());
     setDisabledReason(*m_edit, incomplete);
     if (!m_message->outgoing) {
         setDisabledReason(*m_send, replyError());

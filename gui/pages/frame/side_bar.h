@@ -47,6 +47,7 @@ public:
     explicit SideBar(QWidget* parent = nullptr);
     void setView(int view);
     int view() const;
+    void setViewVisible(int view, bool isVisible) { m_items.at(view)->setVisible(isVisible); }
     void setBadge(int view, int count, std::optional<Glyph> mark = {});
     void setCompact(bool compact);
     bool isCompact() const { return m_compact; }

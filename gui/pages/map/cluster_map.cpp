@@ -279,7 +279,8 @@ QString ClusterMap::explainMissingPackets() const {
         return tr("No packets in a replay");
     }
     if (!packets.isLive()) {
-        return tr("No packet capture");
+        return m_models.status.isPassive() ? tr("Select a message to see its path")
+                                           : tr("No packet capture");
     }
     if (scene().layout.form != MapLayout::Form::Ring) {
         return tr("No packets at this size");

@@ -44,7 +44,7 @@ NodeDetailsView::NodeDetailsView(const NodeTableModel& model, QWidget* parent)
     m_pingResult->hide();
     m_empty = makeParagraph(this, QStringLiteral("nodeDetailsEmpty"), FontRole::Body, "secondary");
     m_empty->setContentsMargins(12, 12, 12, 12);
-    m_empty->setText(tr("Select a node to see its RTT, state history and metadata."));
+    m_empty->setText(tr("Select a node to see its details."));
     makeColumnLayout(this, {makeHeader(), m_pingResult, m_empty, {m_scroll, 1}});
     connect(&model, &NodeTableModel::nodeChanged, this, [this](const NodeName& name) {
         if (name == m_node) {
@@ -138,7 +138,7 @@ void NodeDetailsView::tick(base::WallTime now) {
     m_name->setToolTip(TextFormat::toolTip(m_name->text()));
     m_glyph->setVisible(record != nullptr);
     for (QToolButton* button : {m_ping, m_message}) {
-        button->setVisible(record != nullptr && !record->isLocal);
+        button->setVisible(record != nullptr && !record->isLocal && !record->isPassive);
     }
     if (record != nullptr) {
         m_body->showNode(m_model, *record,

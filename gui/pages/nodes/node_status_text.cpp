@@ -93,6 +93,16 @@ QString describeLeftNode(const NodeRecord& record, base::WallTime now) {
            NodeStatusText::tr("The node left gracefully.");
 }
 
+/// Gives times instead of ages, because a capture can be days old.
+QString describeCapturedState(const NodeRecord& record) {
+    if (record.state() == MemberState::Unknown) {
+        return bold(NodeStatusText::tr("State unknown.")) +
+               NodeStatusText::tr("No packet in the capture reports a state for this node.");
+    }
+    return NodeStatusText::tr("The newest state in the capture is <b>%1</b>, first seen at %2.")
+        .arg(TextFormat::stateLabel(record.state()), TextFormat::timeOfDay(record.since));
+}
+
 QString describeState(const NodeRecord& record, base::WallTime now) {
     switch (record.state()) {
         case MemberState::Suspect:
@@ -121,6 +131,9 @@ QString describeState(const NodeRecord& record, base::WallTime now) {
 }  // namespace
 
 QString nodeStatusText(const NodeRecord& record, base::WallTime now) {
+    if (record.isPassive) {
+        return describeCapturedState(record);
+    }
     QString text = describeState(record, now);
     if (record.successor) {
         text =

@@ -81,13 +81,17 @@ void NodeTableView::setNodeModel(NodeTableModel* model) {
     connect(model, &NodeTableModel::highlightsAdded, this, updateTagOrder);
 }
 
+bool NodeTableView::isColumnOffered(int column) const {
+    return !m_model->isPassive() || !nodeColumn(column).isMeasured;
+}
+
 void NodeTableView::resetColumns() {
     for (const NodeColumn& spec : nodeColumns()) {
         const bool lacksData = spec.hasData != nullptr && !m_model->hasColumnData(spec.column);
         const bool isReplaced = spec.visibility == NodeColumn::HiddenForProducts &&
                                 m_model->hasColumnData(NodeTableModel::Type);
-        setColumnHidden(spec.column,
-                        spec.visibility == NodeColumn::Hidden || isReplaced || lacksData);
+        const bool isUnwanted = spec.visibility == NodeColumn::Hidden || isReplaced;
+        setColumnHidden(spec.column, isUnwanted || lacksData || !isColumnOffered(spec.column));
     }
     // The Tags column takes the unused width, so it comes last.
     QHeaderView& header = *horizontalHeader();
@@ -97,10 +101,11 @@ void NodeTableView::resetColumns() {
 QString NodeTableView::ColumnLayoutId::key() const {
     // The key includes the column count, so that a state saved for different columns is ignored.
     // Release 0.4.0 stored a layout per mode. The prefix keeps that of its default mode.
-    return QStringLiteral("observe-%1%2%3")
+    return QStringLiteral("observe-%1%2%3%4")
         .arg(NodeTableModel::ColumnCount)
         .arg(product ? QStringLiteral("-product") : QString(),
-             pods ? QStringLiteral("-pods") : QString());
+             pods ? QStringLiteral("-pods") : QString(),
+             passive ? QStringLiteral("-capture") : QString());
 }
 
 QString NodeTableView::ColumnLayoutId::pinnedKey() const {
@@ -108,12 +113,11 @@ QString NodeTableView::ColumnLayoutId::pinnedKey() const {
 }
 
 void NodeTableView::updateAppSpecificColumns() {
-    const bool product = m_model->hasColumnData(NodeTableModel::Type);
-    const bool pods = m_model->hasColumnData(NodeTableModel::Pod);
-    if (product != m_columnLayoutId.product || pods != m_columnLayoutId.pods) {
+    const ColumnLayoutId id{m_model->hasColumnData(NodeTableModel::Type),
+                            m_model->hasColumnData(NodeTableModel::Pod), m_model->isPassive()};
+    if (id != m_columnLayoutId) {
         m_columnStates = columnStates();
-        m_columnLayoutId.product = product;
-        m_columnLayoutId.pods = pods;
+        m_columnLayoutId = id;
         restoreColumns();
     }
 }
@@ -235,6 +239,7 @@ void NodeTableView::showColumnMenu(const QPoint& globalPos) {
         QAction* action = menu.addAction(model()->headerData(column, Qt::Horizontal).toString());
         action->setCheckable(true);
         action->setChecked(!isColumnHidden(column));
+        action->setVisible(isColumnOffered(column));
         // Do not allow hiding the last visible column. The header would disappear, and this menu
         // could not be opened again.
         setDisabledReason(*action, visible > 1 || isColumnHidden(column)

@@ -52,6 +52,7 @@ private:
     void setTagColumnShown(const QString& key, bool shown);
     void setOrderFrozen(bool frozen);
     void resetColumns();
+    bool isColumnOffered(int column) const;
     /// Switches to or from the extra columns of Consul and Nomad clusters, whose layout is stored
     /// separately.
     void updateAppSpecificColumns();
@@ -65,7 +66,10 @@ private:
         bool product = false;
         /// True if the name of some node differs from that of its pod.
         bool pods = false;
+        /// See NodeTableModel::isPassive().
+        bool passive = false;
 
+        bool operator==(const ColumnLayoutId&) const = default;
         QString key() const;
         /// Returns the settings key of the columns that the user has resized.
         QString pinnedKey() const;

@@ -173,7 +173,10 @@ void NodesPane::refresh() {
                             ? tr("Disputed or not alive (%1)").arg(notAlive)
                             : tr("Not alive (%1)").arg(notAlive));
     m_suspects->setText(tr("Suspect (%1)").arg(suspects));
-    m_emptyText->setText(total == 0 ? tr("No nodes yet. Waiting for a response from the cluster.")
+    const QString noNodes = m_model.isPassive()
+                                ? tr("No nodes were found in the capture.")
+                                : tr("No nodes yet. Waiting for a response from the cluster.");
+    m_emptyText->setText(total == 0 ? noNodes
                                     : tr("0 of %n node(s) match the filter.", nullptr, total));
     m_clearFilter->setVisible(total > 0);
     m_empty->setVisible(visibleCount == 0);

@@ -280,6 +280,9 @@ QString PacketsPage::describeEmptyList() const {
     if (m_model.totalCount() > 0) {
         return tr("All packets are measurements, which are hidden.");
     }
+    if (m_model.source() == PacketLogModel::Source::CaptureFile) {
+        return tr("No gossip packets were decoded.");
+    }
     if (!m_model.isLive()) {
         return tr(
             "Packets are captured only while Swimscope observes or joins a cluster. A recording "
@@ -316,7 +319,9 @@ void PacketsPage::refresh() {
     }
     const bool hasMessage = m_model.messageTime().has_value();
     m_measurements->setChecked(m_model.areMeasurementsShown());
-    m_measurements->setVisible(!hasMessage);
+    const bool isFile = m_model.source() == PacketLogModel::Source::CaptureFile;
+    m_pause->setVisible(!isFile);
+    m_measurements->setVisible(!hasMessage && !isFile);
     m_showAll->setVisible(hasMessage);
     m_scope->setText(describeScope());
     m_scopeBar->setVisible(!m_scope->text().isEmpty());
