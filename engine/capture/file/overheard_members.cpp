@@ -382,7 +382,10 @@ diagnosis::ClusterStatusRef OverheardMembers::takeStatus(base::WallTime now) {
     m_reportedVersion = m_nodes.version();
     std::map<std::string, const OverheardNode*> sorted;
     for (const OverheardNode* node : m_nodes.list()) {
-        sorted.emplace(m_nodes.displayName(*node), node);
+        // Without a state, a mere name would only count one of the addresses twice.
+        if (m_hasStates || !node->address.ip.empty()) {
+            sorted.emplace(m_nodes.displayName(*node), node);
+        }
     }
     auto status = std::make_shared<diagnosis::ClusterStatus>();
     status->at = toCaptureInstant(now);

@@ -14,8 +14,7 @@ namespace swimscope::session {
 ///
 ///  - An outgoing message belongs to the latest command that has sent its bytes.
 ///  - The first UDP packet of a command starts a new copy group, so a text that is sent twice is
-///  two
-///    messages. All copies in that group belong to the command.
+///    two messages. All copies in that group belong to the command.
 ///  - A reply to a Serf query has the groups of the query.
 ///  - A received TCP message has a copy group of its own.
 ///

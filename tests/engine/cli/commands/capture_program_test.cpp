@@ -283,7 +283,7 @@ TEST_F(CaptureProgram, ACutRefutationLeavesNoNodeDead) {
     send(3, 2, alive(3, 2, "role=web"));
     replay();
     EXPECT_EQ(select("gossip", {"kind"}), Texts{"dead"});
-    EXPECT_EQ(nodes().back(), "n3 unknown");
+    EXPECT_EQ(nodes(), (Texts{"10.0.0.1:7946 unknown", "10.0.0.2:7946 unknown"}));
 }
 
 TEST_F(CaptureProgram, ARestartOfAllNodesResetsTheirIncarnations) {
