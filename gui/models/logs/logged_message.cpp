@@ -85,7 +85,9 @@ std::optional<LoggedMessage> LoggedMessage::fromEvent(const events::EventRecord&
     const auto* update = eventAs<events::SpreadUpdated>(record);
     if (update != nullptr) {
         appEvent = &update->spread->message;
-        row.instant -= timeBetween(update->spread->time, row.at);
+        // A recording can contain any time.
+        row.instant -= std::clamp<base::Duration>(timeBetween(update->spread->time, row.at), {},
+                                                  std::chrono::days(1));
         row.at = update->spread->time;
     }
     if (sent != nullptr) {

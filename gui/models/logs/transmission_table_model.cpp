@@ -54,7 +54,8 @@ QStringList TransmissionTableModel::formatRow(std::size_t row) const {
 }
 
 QString formatElapsed(const events::Transmission& transmission) {
-    const auto elapsed = std::chrono::round<std::chrono::milliseconds>(transmission.elapsed);
+    const auto elapsed =
+        std::chrono::duration_cast<std::chrono::milliseconds>(transmission.elapsed);
     return TransmissionTableModel::tr("+%1 ms").arg(elapsed.count());
 }
 
