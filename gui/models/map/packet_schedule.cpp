@@ -110,7 +110,7 @@ void PacketSchedule::add(MapPacket packet, base::Instant now) {
             // A duplicate of the reply must not bypass the limits.
             earlier.exchange.reset();
         }
-        if (!packet.gossip || packet.gossip != earlier.gossip || earlier.isDot()) {
+        if (!earlier.isNewGossip() || packet.gossip != earlier.gossip) {
             continue;
         }
         if (earlier.to == packet.from) {
@@ -121,18 +121,22 @@ void PacketSchedule::add(MapPacket packet, base::Instant now) {
         }
     }
 
-    const auto countFlights = [&](bool areDots) {
-        return std::ranges::count_if(m_flights, [&](const PacketFlight& flight) {
-            return now < flight.arrival() && flight.packet.isDot() == areDots;
-        });
-    };
-    if (countFlights(/*areDots=*/false) >= kMaxLabels) {
-        packet.label.clear();
-    }
-    const bool isDotShown = packet.isReply ? isAwaited : countFlights(/*areDots=*/true) < kMaxDots;
-    if ((!packet.isDot() || isDotShown) && departure - now <= kMaxWait) {
+    const bool needsRequest = packet.isReply && !packet.isNewGossip();
+    const bool isShown = isAwaited || (!needsRequest && hasRoomFor(packet, now));
+    if (isShown && departure - now <= kMaxWait) {
         m_flights.push_back({std::move(packet), departure});
     }
+}
+
+bool PacketSchedule::hasRoomFor(const MapPacket& packet, base::Instant now) const {
+    const auto count = std::ranges::count_if(m_flights, [&](const PacketFlight& flight) {
+        return now < flight.arrival() && flight.packet.isDot() == packet.isDot() &&
+               flight.packet.isNewGossip() == packet.isNewGossip();
+    });
+    if (packet.isDot()) {
+        return count < kMaxDots;
+    }
+    return count < (packet.gossip ? kMaxGossip : kMaxIndirectProbes);
 }
 
 std::vector<PacketFlight> PacketSchedule::listFlights(base::Instant now) const {

@@ -33,6 +33,7 @@ struct MapPacket {
     bool isReply = false;
 
     bool isDot() const { return label.isEmpty(); }
+    bool isNewGossip() const { return gossip && !isDot(); }
 };
 
 struct PacketFlight {
@@ -51,13 +52,16 @@ struct PacketFlight {
 ///
 /// 1. An effect follows its cause: a reply departs when its request has arrived, and relayed gossip
 ///    when the first copy has. A packet that would wait longer than kMaxWait is skipped.
-/// 2. Only the first copy of gossip to a node keeps its label, and only kMaxLabels packets do.
-/// 3. A dot is skipped beyond kMaxDots. A reply is instead shown exactly if its request was,
-///    because its absence would look like a loss.
+/// 2. Only the first copy of gossip to a node keeps its label.
+/// 3. Dots, indirect probes and gossip have separate limits, so that none displaces another.
+/// 4. A reply without new gossip is shown exactly if its request was, because its absence would
+///    look like a loss.
 class PacketSchedule {
 public:
     static constexpr int kMaxDots = 8;
-    static constexpr int kMaxLabels = 12;
+    /// The ping-reqs of one probe with the default IndirectChecks.
+    static constexpr int kMaxIndirectProbes = 3;
+    static constexpr int kMaxGossip = 12;
     static constexpr base::Duration kMaxWait = 3 * PacketFlight::kDuration;
 
     void add(MapPacket packet, base::Instant now);
@@ -65,6 +69,8 @@ public:
     std::vector<PacketFlight> listFlights(base::Instant now) const;
 
 private:
+    bool hasRoomFor(const MapPacket& packet, base::Instant now) const;
+
     /// Includes the flights that have arrived recently, which can still be a cause.
     std::vector<PacketFlight> m_flights;
 };

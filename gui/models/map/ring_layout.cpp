@@ -102,10 +102,11 @@ private:
     double labelGap() const { return m_style.nodeRadius + kBandPadding + 3; }
     QSizeF findRoom() const { return m_bounds.size() / 2 - QSizeF(kOuterMargin, kOuterMargin); }
 
-    static QSizeF limitRadii(const QSizeF& radii) {
-        constexpr double kMaxFlatness = 2.1;
+    QSizeF limitRadii(const QSizeF& radii) const {
+        // Without spokes, a flat ring still has room for packets.
+        const double maxFlatness = m_map.hasCenter ? 2.1 : 2.8;
         constexpr double kMaxSteepness = 1.2;
-        return radii.boundedTo({radii.height() * kMaxFlatness, radii.width() * kMaxSteepness})
+        return radii.boundedTo({radii.height() * maxFlatness, radii.width() * kMaxSteepness})
             .expandedTo({1, 1});
     }
 
@@ -143,18 +144,24 @@ private:
             m_length = m_sections.last().end + (isClosedRing() ? 1 : findGroupGap());
         }
         if (hasLocalSection()) {
-            // The gap of a partition is wide enough for a node.
-            const double gap = m_map.partition ? findGroupGap() / 2 : 0;
-            m_sections << RingSection{.start = m_length - gap, .nodes = {m_length - gap}};
-            if (!m_map.partition) {
-                m_length += isClosedRing() ? 1 : findGroupGap();
-            }
+            addLocalSection();
         }
         if (m_map.partition) {
             m_top = (m_sections[0].end + m_sections[1].start) / 2;
         } else {
             m_top = findFreeTop();
         }
+    }
+
+    void addLocalSection() {
+        double position = m_length;
+        if (m_map.partition) {
+            // The gap of a partition is wide enough for a node.
+            position -= findGroupGap() / 2;
+        } else {
+            m_length += isClosedRing() ? 1 : findGroupGap();
+        }
+        m_sections << RingSection{.start = position, .end = position, .nodes = {position}};
     }
 
     /// Keeps the nodes away from the top and the bottom, where the packets have the least room. The

@@ -61,26 +61,12 @@ QPainterPath toPainterPath(const MapRoute& route) {
     return path;
 }
 
-/// Returns a place on `route` that overlaps nothing in `taken`.
-std::optional<QRectF> placeOnRoute(const MapRoute& route, const QSizeF& size,
-                                   const QList<QRectF>& taken) {
-    for (const double t : {0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2}) {
-        const QRectF rect = makeRectAround(route.pointAt(t), size);
-        if (std::ranges::none_of(taken,
-                                 [&](const QRectF& other) { return other.intersects(rect); })) {
-            return rect;
-        }
-    }
-    return std::nullopt;
-}
-
 class MapPainter {
 public:
     MapPainter(QPainter& painter, const MapScene& scene)
         : m_painter(painter), m_scene(scene), m_map(scene.map), m_layout(scene.layout) {
         if (scene.spread) {
-            const NodeNames missed = toNodeNames(scene.spread->missed);
-            m_missed = {missed.begin(), missed.end()};
+            readSpread(*scene.spread);
         }
     }
 
@@ -94,9 +80,7 @@ public:
             }
         }
         paintPartition();
-        if (isRing() && m_scene.spread) {
-            paintSpread(*m_scene.spread);
-        }
+        paintFirstCopies();
         for (const PlacedNode& placed : m_layout.nodes) {
             const MapNode& node = m_map.nodes[placed.node];
             m_painter.setOpacity(node.isFilteredOut ? kDimmedOpacity : 1);
@@ -178,45 +162,27 @@ private:
         }
     }
 
-    /// Paints an arrow for each first copy. The times are on the arrows if all of them fit there,
-    /// and otherwise in the labels of the nodes.
-    void paintSpread(const events::Spread& spread) {
-        const PacketStyle style{m_messageColor, m_colors.surface, mapPacketFont(),
-                                /*isOutlined=*/true};
-        QList<QRectF> taken{m_layout.cutCaption};
-        for (const PlacedNode& placed : m_layout.nodes) {
-            // The margin keeps the arrowheads visible.
-            taken << growMapRect(placed.body, 6);
+    void readSpread(const events::Spread& spread) {
+        for (const std::string& node : spread.missed) {
+            m_missed << NodeName(node);
         }
-        for (const PlacedGroup& placed : m_layout.groups) {
-            taken << placed.title;
-        }
-        QList<std::pair<QRectF, QString>> pills;
         for (const events::Transmission& copy : spread.transmissions) {
-            const std::optional<int> to = m_map.find(NodeName(copy.to));
-            if (!copy.isFirstCopy || !to) {
-                continue;
-            }
-            const QString time = formatElapsed(copy);
-            m_labelTimes[*to] = time;
-            const auto route = m_layout.findRoute(m_map.find(NodeName(copy.from)), to);
-            if (!route) {
-                continue;
-            }
-            m_painter.strokePath(toPainterPath(*route),
-                                 QPen(style.color, 1.5, Qt::SolidLine, Qt::FlatCap));
-            paintArrow(m_painter, {route->to - route->directionAt(0.95), route->to}, style.color,
-                       0.5);
-            if (const auto pill =
-                    placeOnRoute(*route, measurePacketPill(time, style.font), taken)) {
-                taken << *pill;
-                pills.emplaceBack(*pill, time);
+            if (copy.isFirstCopy && isRing()) {
+                m_firstCopies.insert(NodeName(copy.to), copy);
             }
         }
-        if (pills.size() == m_labelTimes.size()) {
-            m_labelTimes.clear();
-            for (const auto& [pill, time] : pills) {
-                paintPacketPill(m_painter, pill, time, style);
+    }
+
+    /// The times are in the labels of the nodes. On the arrows, they would hide the crossings.
+    void paintFirstCopies() {
+        const QPen pen(m_messageColor, 1.5, Qt::SolidLine, Qt::FlatCap);
+        for (const events::Transmission& copy : std::as_const(m_firstCopies)) {
+            const std::optional<MapRoute> route =
+                m_layout.findRoute(m_map.find(NodeName(copy.from)), m_map.find(NodeName(copy.to)));
+            if (route) {
+                m_painter.strokePath(toPainterPath(*route), pen);
+                paintArrow(m_painter, {route->to - route->directionAt(0.95), route->to},
+                           m_messageColor, 1);
             }
         }
     }
@@ -317,11 +283,11 @@ private:
                   node.hasEnded() ? m_colors.text2 : m_colors.text, placed.alignment);
         QString detail = describeNode(node, placed.label.width());
         QColor color = findColors(node.state).text;
-        if (m_missed.contains(node.name)) {
+        if (m_missed.contains(node.name) && !node.timer) {
             detail = MapText::tr("no copy seen");
             color = m_messageColor;
-        } else if (m_labelTimes.contains(placed.node)) {
-            detail = m_labelTimes[placed.node];
+        } else if (m_firstCopies.contains(node.name) && !node.timer) {
+            detail = formatElapsed(m_firstCopies[node.name]);
             color = m_messageColor;
         } else if (placed.node == m_map.localNode && node.stateText.isEmpty()) {
             detail = m_scene.center.role;
@@ -484,9 +450,9 @@ private:
     const QFont m_nameFont = mapNameFont();
     const QFont m_detailFont = mapDetailFont();
     const QColor m_messageColor = packetColor(capture::PacketKind::User);
-    /// For the selected spread: the nodes without a copy, and the times that are not on arrows.
+    /// For the selected spread: the nodes without a copy, and the first copy to each other node.
     QSet<NodeName> m_missed;
-    QHash<int, QString> m_labelTimes;
+    QMap<NodeName, events::Transmission> m_firstCopies;
 };
 
 }  // namespace

@@ -8,6 +8,9 @@
 #include <QToolButton>
 #include <QTreeWidget>
 
+#include "gui/pages/console/console_pane.h"
+#include "gui/pages/console/message_composer.h"
+#include "gui/pages/map/cluster_map.h"
 #include "gui/widgets/tables/filter_bar.h"
 #include "tests/gui/support/context_menu.h"
 #include "tests/gui/support/event_builder.h"
@@ -78,6 +81,23 @@ private Q_SLOTS:
         button("reconnectButton").click();
         QTRY_VERIFY_WITH_TIMEOUT(button("demoButton").isVisible(), kTimeoutMs);
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kNodeCount, kTimeoutMs);
+    }
+
+    void drawsGossipBetweenAllNodes() {
+        m_fixture->window->resize(1280, 720);
+        startDemo();
+        const auto& map = m_fixture->find<ClusterMap>("mapView");
+        const auto isBetweenPeers = [](const PacketFlight& flight) {
+            return flight.packet.from && flight.packet.to;
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(std::ranges::any_of(map.flights(), isBetweenPeers), kTimeoutMs);
+        QCOMPARE(map.scene().layout.nodes.size(), kNodeCount);
+
+        QTRY_VERIFY_WITH_TIMEOUT(bridge().status().isMember(), kTimeoutMs);
+        m_fixture->window->findChild<ConsolePane*>()->composer().send(
+            {.payload = "hello", .delivery = swimscope::events::Delivery::Broadcast});
+        QTRY_VERIFY_WITH_TIMEOUT(map.scene().spread != nullptr, kTimeoutMs);
+        QVERIFY(NodeName(map.scene().spread->origin) == bridge().status().nodeName());
     }
 
     void killsAndRestartsTheSelectedNode() {

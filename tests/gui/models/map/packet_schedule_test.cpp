@@ -52,11 +52,13 @@ private Q_SLOTS:
         std::vector<MapPacket> packets;
         for (int peer = 0; peer < 20; ++peer) {
             packets.insert(packets.end(), {ping(peer, 1), ack(peer, 1)});
+            packets.push_back({node(peer), node(peer + 1), "ping-req", Kind::IndirectProbe});
         }
         packets.push_back(gossip(1, 2));
         const QStringList flights = describeFlights(packets);
         QCOMPARE(flights.count("@0"), PacketSchedule::kMaxDots / 2);
         QCOMPARE(flights.count("@1"), PacketSchedule::kMaxDots / 2);
+        QCOMPARE(flights.count("ping-req@0"), PacketSchedule::kMaxIndirectProbes);
         QCOMPARE(flights.last(), "message@0");
     }
 
@@ -98,7 +100,7 @@ private Q_SLOTS:
             schedule.add(ping(i % 23, i), now);
             schedule.add(ack(i % 23, i), now);
             QVERIFY(std::ssize(schedule.listFlights(now)) <=
-                    PacketSchedule::kMaxLabels + PacketSchedule::kMaxDots + 1);
+                    PacketSchedule::kMaxGossip + PacketSchedule::kMaxDots + 1);
         }
         QVERIFY(
             schedule.listFlights(now + PacketSchedule::kMaxWait + PacketFlight::kDuration).empty());

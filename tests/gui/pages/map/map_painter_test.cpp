@@ -194,6 +194,18 @@ private Q_SLOTS:
         }
     }
 
+    void fitsTheRingOfTheDemoInASmallPane() {
+        for (const char* variant : {"zones", "partition", "flat"}) {
+            for (const QSize size : {QSize(384, 285), QSize(420, 240), QSize(520, 215)}) {
+                MapScene scene = makeScene(7, variant, size);
+                scene.map.hasCenter = false;
+                QVERIFY2(
+                    layOutMap(scene.map, makeMapMetrics(size, scene.center)).form == Form::Ring,
+                    variant + QByteArray::number(size.width()));
+            }
+        }
+    }
+
     void hidesOnlyThePacketLabelsThatWouldOverlap() {
         QWidget widget;
         widget.resize(kPane);
