@@ -29,8 +29,13 @@ bool isNewerState(const OverheardNode& node, NodeState state, std::uint32_t inca
            std::pair(incarnation, state) > std::pair(node.incarnation, node.state);
 }
 
-/// Returns true if the alive `entry`, which `node` has sent itself, must be from a new process.
-bool showsRestart(const OverheardNode& node, const wire::PushNodeState& entry, bool isPushPull) {
+/// Returns true after memberlist's GossipToTheDeadTime, when peers accept any incarnation again.
+bool isReaped(const OverheardNode& node, base::WallTime time) {
+    return isDown(node) && node.since + std::chrono::seconds(30) < time;
+}
+
+/// Returns true if `entry`, which is from the node's own member list, must be from a new process.
+bool showsRestart(const OverheardNode& node, const wire::PushNodeState& entry, bool isAlone) {
     if (entry.incarnation != node.incarnation) {
         return entry.incarnation < node.incarnation;
     }
@@ -38,17 +43,20 @@ bool showsRestart(const OverheardNode& node, const wire::PushNodeState& entry, b
         return true;
     }
     // A node in a partition also lists itself as alive.
-    return isDown(node) && !isPushPull;
+    return node.state != NodeState::Alive && isAlone;
+}
+
+void resetForRestart(OverheardNode& node) {
+    node.state = NodeState::Unknown;
+    node.reports.clear();
 }
 
 /// Returns the node that a suspect or dead message is about, because the message has only a name:
 /// the one that has been silent longest, unless an earlier failure explains that silence.
 OverheardNode* selectSubject(const std::vector<OverheardNode*>& namesakes,
                              std::uint32_t incarnation, base::WallTime time) {
-    // memberlist's GossipToTheDeadTime, after which a name can return at the same incarnation.
-    constexpr std::chrono::seconds kReapTime{30};
     const auto subject = std::ranges::min_element(namesakes, {}, [&](const OverheardNode* node) {
-        const bool isEarlier = node->incarnation < incarnation || node->since + kReapTime < time;
+        const bool isEarlier = node->incarnation < incarnation || isReaped(*node, time);
         return std::pair(isDown(*node) && isEarlier, node->lastPingAt);
     });
     return subject == namesakes.end() ? nullptr : *subject;
@@ -233,6 +241,9 @@ void OverheardMembers::readAlive(const Packet& packet, const wire::Alive& alive)
         return;
     }
     NodeDirectory::connect(node, m_nodes.find(packet.from));
+    if (isReaped(*node, packet.time)) {
+        resetForRestart(*node);
+    }
     applyEntry(packet, *node,
                {alive.node, alive.addr, alive.port, alive.meta, alive.incarnation,
                 static_cast<std::int64_t>(NodeState::Alive), alive.vsn});
@@ -259,10 +270,17 @@ const OverheardNode* OverheardMembers::readPushPullNames(const Packet& packet,
 void OverheardMembers::readPushPullStates(const Packet& packet) {
     wire::PushPullReader reader(packet.parts.back().messageBody());
     while (const std::optional<wire::PushNodeState> entry = reader.next()) {
-        if (OverheardNode* node =
-                m_nodes.add(entry->name, readWireAddress(entry->addr, entry->port))) {
-            applyEntry(packet, *node, *entry);
+        OverheardNode* const node =
+            m_nodes.add(entry->name, readWireAddress(entry->addr, entry->port));
+        if (node == nullptr) {
+            continue;
         }
+        const bool isAlone = reader.header().nodes == 1;
+        const bool isOwnEntry = isAlone || node == m_nodes.find(packet.from);
+        if (isOwnEntry && showsRestart(*node, *entry, isAlone)) {
+            resetForRestart(*node);
+        }
+        applyEntry(packet, *node, *entry);
     }
     if (m_productId.empty() && reader.isUserStateComplete()) {
         poller::MemberView view;
@@ -276,11 +294,6 @@ void OverheardMembers::readPushPullStates(const Packet& packet) {
 void OverheardMembers::applyEntry(const Packet& packet, OverheardNode& node,
                                   const wire::PushNodeState& entry) {
     const NodeState state = wire::parseNodeState(entry.state);
-    const bool isOwnReport = state == NodeState::Alive && m_nodes.find(packet.from) == &node;
-    if (isOwnReport && showsRestart(node, entry, packet.isTcp)) {
-        node.state = NodeState::Unknown;
-        node.reports.clear();
-    }
     const bool isNewer =
         state != NodeState::Unknown && isNewerState(node, state, entry.incarnation);
     if (isNewer) {

@@ -20,8 +20,11 @@ inline base::Instant toCaptureInstant(base::WallTime time) {
 /// Derives the nodes and their states from captured gossip.
 ///
 /// The states have memberlist's precedence: the higher incarnation wins, and then dead over suspect
-/// over alive. No timer runs, so a suspicion lasts until a packet ends it. A restart resets the
-/// incarnation, so a node's own report that it is alive applies at any incarnation.
+/// over alive. No timer runs, so a suspicion lasts until a packet ends it.
+///
+/// A restart resets the incarnation, so two reports apply at any incarnation: an alive message
+/// about a node that its peers have reaped, and the sender's own entry in a push/pull. The sender's
+/// own alive message can be stale, because a refutation does not replace it in the broadcast queue.
 class OverheardMembers {
 public:
     /// Reads the messages of `packet`, and returns an event for each new piece of gossip. Replaces

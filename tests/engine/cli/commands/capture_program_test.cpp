@@ -165,15 +165,16 @@ TEST_F(CaptureProgram, ReportsEachSuspicionOnceAndIgnoresStaleGossip) {
               (Texts{"unknown -", "suspect -", "alive new"}));
 }
 
-TEST_F(CaptureProgram, OnlyTheNodeItselfCanRestartAtALowerIncarnation) {
+TEST_F(CaptureProgram, ALowerIncarnationAppliesOnlyAfterTheReap) {
     pingAround(3);
-    send(3, 1, wire::encoded(wire::Dead{7, "n3", "n3"}));
-    send(2, 1, alive(3, 7));
-    replay();
-    EXPECT_EQ(nodes().back(), "n3 left");
+    send(3, 1, alive(3, 7));
     send(3, 1, alive(3, 1));
+    send(3, 1, wire::encoded(wire::Dead{7, "n3", "n3"}));
+    send(3, 2, alive(3, 7));
+    file.time += 31s;
+    send(2, 1, alive(3, 1));
     replay();
-    EXPECT_EQ(nodes().back(), "n3 alive");
+    EXPECT_EQ(select("gossip", {"kind", "incarnation"}), (Texts{"alive 7", "dead 7", "alive 1"}));
 }
 
 TEST_F(CaptureProgram, ADuplicateNameIsASecondNode) {
@@ -289,11 +290,11 @@ TEST_F(CaptureProgram, ACutRefutationLeavesNoNodeDead) {
 TEST_F(CaptureProgram, ARestartOfAllNodesResetsTheirIncarnations) {
     send(1, 2, alive(1, 1, "old"));
     send(2, 1, alive(2, 5, "old"));
-    send(1, 2, alive(1, 1, "new"));
-    send(2, 1, alive(2, 1, "old"));
+    dial(2, 1, listOne(2, wire::NodeState::Alive, /*isJoin=*/true),
+         listOne(1, wire::NodeState::Alive));
     send(1, 2, wire::encoded(wire::Dead{1, "n2", "n1"}));
     replay();
-    EXPECT_EQ(select("overheardNode", {"state", "meta"}), (Texts{"alive new", "dead old"}));
+    EXPECT_EQ(select("overheardNode", {"state", "meta"}), (Texts{"alive ", "dead "}));
 }
 
 TEST_F(CaptureProgram, ADeadNodeThatStillPingsIsDisputedAndCanMissMessages) {
