@@ -6,6 +6,7 @@
 #include "engine/app_protocols/incoming.h"
 #include "engine/app_protocols/message_kind.h"
 #include "engine/app_protocols/serf/serf_codec.h"
+#include "engine/base/natural_order.h"
 #include "engine/capture/limits.h"
 #include "engine/capture/packet_description.h"
 #include "engine/diagnosis/product/product.h"
@@ -149,6 +150,10 @@ events::Spread SpreadTracker::makeSpread(std::uint64_t group, const Message& mes
         spread.transmissions.push_back({copy.time - first.time, m_cluster.findName(copy.from),
                                         recipient, copy.isTcp, isFirstCopy});
     }
+    if (first.isTcp && message.recipients.size() == 1) {
+        // The message was not meant for the other nodes.
+        return spread;
+    }
     for (std::string& node : m_cluster.listNodes(first.to, first.time)) {
         if (covered.contains(node)) {
             continue;
@@ -158,6 +163,9 @@ events::Spread SpreadTracker::makeSpread(std::uint64_t group, const Message& mes
             spread.missed.push_back(std::move(node));
         }
     }
+    std::ranges::sort(spread.missed, [](const std::string& a, const std::string& b) {
+        return base::compareNatural(a, b) < 0;
+    });
     return spread;
 }
 

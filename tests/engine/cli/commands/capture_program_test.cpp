@@ -122,7 +122,7 @@ TEST_F(CaptureProgram, DecryptsBothDirectionsWithTheLabelOfThePackets) {
     dial(1, 2, listOne(1, wire::NodeState::Alive), listOne(3, wire::NodeState::Suspect));
     dial(3, 1, wire::encodeUserStream(base::asBytes("reliable")));
     ASSERT_EQ(replay({"--key", kKey}), 0);
-    EXPECT_EQ(spreads(), Texts{"reliable n3 [n1] [n2]"});
+    EXPECT_EQ(spreads(), Texts{"reliable n3 [n1] []"});
     EXPECT_EQ(nodes(), (Texts{"n1 alive", "n2 unknown", "n3 suspect"}));
     EXPECT_EQ(select("change", {"text"}), Texts{"n3 is suspect in the member list of n2"});
 
