@@ -9026,8 +9026,8 @@
             <translation>较早的行已丢弃。</translation>
         </message>
         <message>
-            <source>No rows match the filter and the time range.</source>
-            <translation>没有符合过滤条件和时间范围的行。</translation>
+            <source>No rows match the current filters.</source>
+            <translation>没有符合当前过滤条件的行。</translation>
         </message>
         <message>
             <source>Older rows discarded: %1</source>
@@ -15279,6 +15279,10 @@ Samples: %4 (latest %5 ago)</source>
     <context>
         <name>PacketsPage</name>
         <message>
+            <source>The packets of this message were discarded to make room for newer ones.</source>
+            <translation>此消息的数据包已被丢弃，以便为较新的数据包腾出空间。</translation>
+        </message>
+        <message>
             <source>Large TCP messages are captured only after this page is opened.</source>
             <translation>大型 TCP 消息仅在打开此页面后才会捕获。</translation>
         </message>
@@ -15570,8 +15574,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>仅本地节点的数据包</translation>
         </message>
         <message>
-            <source>Select a message to see its path</source>
-            <translation>选择一条消息以查看其路径</translation>
+            <source>Select a message to follow it</source>
+            <translation>选择一条消息以跟踪它</translation>
         </message>
     </context>
     <context>

@@ -307,6 +307,11 @@ void ConnectionController::openDialog() {
     openDialog(makeDefaultProfile());
 }
 
+bool ConnectionController::isShowingFile() const {
+    return m_bridge.status().isPassive() ||
+           m_bridge.history().source() == HistoryModel::Source::File;
+}
+
 void ConnectionController::editCurrentConnection() {
     ClusterProfile cluster = m_cluster.settings.isDemo() ? makeDefaultProfile() : m_cluster;
     // Prefer the stored profile, which may have been edited since the session began.

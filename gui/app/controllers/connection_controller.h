@@ -36,6 +36,8 @@ public:
     QString clusterName() const;
     /// Returns the details of the current cluster that confirmation dialogs show.
     ConfirmationContext confirmationContext() const;
+    /// Returns true while a recording or a capture has replaced the latest session.
+    bool isShowingFile() const;
     const RecentClusters& recents() const { return m_recents; }
     const JoinPrompt& joinPrompt() const { return m_joinPrompt; }
 

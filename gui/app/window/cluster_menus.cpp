@@ -63,6 +63,9 @@ void setupProfilesMenu(QMenu& menu, ConnectionController& controller) {
                                          &ConnectionController::manageProfiles);
         setDisabledReason(*manage,
                           saved.isEmpty() ? ClusterMenus::tr("No saved profiles") : QString());
+        if (controller.isShowingFile()) {
+            return;
+        }
         menu.addAction(ClusterMenus::tr("&Edit this connection…"), &controller,
                        &ConnectionController::editCurrentConnection)
             ->setObjectName(QStringLiteral("actionEditConnection"));

@@ -460,8 +460,9 @@ ExportTable EventLogModel::exportRows(const QList<int>& rows) const {
 }
 
 bool EventLogModel::matches(const EventLine& line) const {
-    const bool isInShownGroup =
-        line.severity >= Severity::Warning || !m_hiddenGroups.contains(line.group);
+    // A live session must not hide a warning, but a capture has one for every suspicion.
+    const bool isUrgent = !m_isPassive && line.severity >= Severity::Warning;
+    const bool isInShownGroup = isUrgent || !m_hiddenGroups.contains(line.group);
     const bool isSelected = line.isRoutine ? m_isRoutineVisible : isInShownGroup;
     if (!isSelected || !m_range.contains(line.at)) {
         return false;

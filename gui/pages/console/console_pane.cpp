@@ -443,7 +443,7 @@ void ConsolePane::refresh() {
     setTextOrHide(*m_note, notes.join(u' '));
     m_note->setToolTip(m_note->text());
     const bool hasRows = m_events.totalCount() > 0 || m_messages.lines().size() > 0;
-    m_empty->setText(hasRows ? tr("No rows match the filter and the time range.")
+    m_empty->setText(hasRows ? tr("No rows match the current filters.")
                              : tr("No events or messages."));
     m_empty->setVisible(m_model->rowCount() == 0);
 }

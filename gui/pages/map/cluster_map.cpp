@@ -279,7 +279,7 @@ QString ClusterMap::explainMissingPackets() const {
         return tr("No packets in a replay");
     }
     if (!packets.isLive()) {
-        return m_models.status.isPassive() ? tr("Select a message to see its path")
+        return m_models.status.isPassive() ? tr("Select a message to follow it")
                                            : tr("No packet capture");
     }
     if (scene().layout.form != MapLayout::Form::Ring) {

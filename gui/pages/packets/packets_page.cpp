@@ -272,6 +272,9 @@ QString PacketsPage::describeEmptyList() const {
                    ? tr("No packets match the filter.")
                    : tr("No packets match the filter. Measurements are hidden.");
     }
+    if (m_model.messageTime() && m_model.source() == PacketLogModel::Source::CaptureFile) {
+        return tr("The packets of this message were discarded to make room for newer ones.");
+    }
     if (m_model.messageTime() && m_model.source() != PacketLogModel::Source::None) {
         return tr(
             "No captured packet carries this message. The message may be older than the capture, "

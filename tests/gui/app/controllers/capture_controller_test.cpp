@@ -118,6 +118,8 @@ private Q_SLOTS:
             m_fixture->bridge->events().setFilter(filter);
             QCOMPARE(m_fixture->bridge->events().rowCount(), 1);
         }
+        m_fixture->bridge->events().setGroupVisible(EventLogModel::Members, false);
+        QCOMPARE(m_fixture->bridge->events().rowCount(), 0);
     }
 
     void hidesWhatOnlyASessionOffers() {
