@@ -9357,6 +9357,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
     <context>
         <name>StatusLine</name>
         <message>
+            <source>No live peers</source>
+            <translation>没有存活的对端</translation>
+        </message>
+        <message>
             <source>Not connected</source>
             <translation>未连接</translation>
         </message>

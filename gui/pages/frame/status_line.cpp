@@ -162,6 +162,9 @@ QString StatusLine::observeHealthText() const {
 
 QString StatusLine::memberHealthText() const {
     const events::ConnectionState& state = m_status.connectionState();
+    if (state.kind == events::ConnectionState::Kind::Alone) {
+        return tr("No live peers");
+    }
     if (const std::uint32_t score = m_status.metrics().healthScore(); score > 0) {
         return tr("Probes slowed (health score %1)").arg(score);
     }

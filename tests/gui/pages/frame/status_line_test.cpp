@@ -68,6 +68,9 @@ private Q_SLOTS:
         m_status.apply(builder.started("scope").take());
         connectionTextFor(events::ConnectionState::Kind::Joined);
         QCOMPARE(label("statusHealth").text(), QStringLiteral("Local health OK"));
+        connectionTextFor(events::ConnectionState::Kind::Alone);
+        QCOMPARE(label("statusHealth").text(), QStringLiteral("No live peers"));
+        connectionTextFor(events::ConnectionState::Kind::Joined);
         QVERIFY(!label("statusFlow").isHidden());
         QVERIFY(label("statusCluster").text().contains("Plain memberlist"));
         QVERIFY(label("statusCluster").text().contains("not encrypted"));
