@@ -8,9 +8,7 @@ swim::Member toMember(const poller::ViewRow& row) {
 }
 
 swim::Member toMember(const MemberStatus& status) {
-    const bool isUnknown = status.verdict() == Verdict::Unknown;
-    return {status.identity(), status.incarnation(),
-            isUnknown ? swim::State::Suspect : toNodeState(status.verdict()),
+    return {status.identity(), status.incarnation(), toNodeState(status.verdict()),
             status.verdictSince()};
 }
 

@@ -8,7 +8,7 @@ namespace swimscope::diagnosis {
 
 /// Converts a member list row to a swim::Member. An unknown state becomes dead.
 swim::Member toMember(const poller::ViewRow& row);
-/// Converts a member's status to a swim::Member. An unknown verdict becomes suspect.
+/// Converts a member's status to a swim::Member. Its state can be Unknown.
 swim::Member toMember(const MemberStatus& status);
 
 }  // namespace swimscope::diagnosis

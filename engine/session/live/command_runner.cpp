@@ -24,7 +24,7 @@ namespace swimscope::session {
 namespace {
 
 base::Phrase summarizeMembers(const std::vector<swim::Member>& members) {
-    std::array<std::size_t, 4> counts{};
+    std::array<std::size_t, static_cast<std::size_t>(swim::State::Unknown) + 1> counts{};
     for (const swim::Member& member : members) {
         ++counts[static_cast<std::size_t>(member.state)];
     }

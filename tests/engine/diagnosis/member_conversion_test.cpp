@@ -34,5 +34,10 @@ TEST(MemberConversion, UnknownStateBecomesDead) {
     EXPECT_EQ(toMember(makeRow({}, swim::State::Unknown)).state, swim::State::Dead);
 }
 
+TEST(MemberConversion, AnUnknownVerdictIsNoSuspicion) {
+    const MemberStatus member(makeRow({}, swim::State::Alive).identity, NodeEvaluation());
+    EXPECT_EQ(toMember(member).state, swim::State::Unknown);
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis
