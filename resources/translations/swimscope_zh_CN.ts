@@ -15688,6 +15688,18 @@ links down</source>
     <context>
         <name>NewLabDialog</name>
         <message>
+            <source>SuspicionMult</source>
+            <translation>SuspicionMult（怀疑倍数）</translation>
+        </message>
+        <message>
+            <source>IndirectChecks (helpers)</source>
+            <translation>IndirectChecks（协助节点数）</translation>
+        </message>
+        <message>
+            <source>ProbeInterval (ms)</source>
+            <translation>ProbeInterval（毫秒）</translation>
+        </message>
+        <message>
             <source>New free lab</source>
             <translation>新建自由实验</translation>
         </message>

@@ -19,6 +19,13 @@ namespace {
 
 constexpr int kFreeLabNodes = 5;
 constexpr int kMaxLabSeed = 999'999;
+constexpr int kMaxLabProbeIntervalMs = 30'000;
+constexpr int kProbeIntervalStepMs = 100;
+/// Time for the four hops of an indirect probe, between the probe timeout and the end of the
+/// period.
+constexpr std::chrono::milliseconds kIndirectProbeTime{300};
+constexpr int kMaxLabIndirectChecks = 10;
+constexpr int kMaxLabSuspicionMult = 30;
 constexpr int kMaxLabGossipNodes = 10;
 constexpr int kMaxLabRetransmitMult = 10;
 constexpr int kGossipIntervalStepMs = 50;
@@ -52,6 +59,13 @@ NewLabDialog::NewLabDialog(QWidget* parent) : QDialog(parent), m_form(new QFormL
     m_timing->addItem(QStringLiteral("lan"), static_cast<int>(swim::Timing::Lan));
     m_timing->addItem(QStringLiteral("wan"), static_cast<int>(swim::Timing::Wan));
     m_timing->addItem(QStringLiteral("local"), static_cast<int>(swim::Timing::Local));
+    m_probeInterval = addNumber("newLabProbeInterval", tr("ProbeInterval (ms)"),
+                                kProbeIntervalStepMs, kMaxLabProbeIntervalMs);
+    m_probeInterval->setSingleStep(kProbeIntervalStepMs);
+    m_indirectChecks =
+        addNumber("newLabIndirectChecks", tr("IndirectChecks (helpers)"), 0, kMaxLabIndirectChecks);
+    m_suspicionMult =
+        addNumber("newLabSuspicionMult", tr("SuspicionMult"), 1, kMaxLabSuspicionMult);
     m_gossipNodes =
         addNumber("newLabGossipNodes", tr("GossipNodes (fan-out)"), 1, kMaxLabGossipNodes);
     m_gossipInterval = addNumber("newLabGossipInterval", tr("GossipInterval (ms)"),
@@ -99,10 +113,17 @@ swim::Options NewLabDialog::presetAt(int row) const {
 }
 
 void NewLabDialog::loadPreset() {
-    loadGossipOptions(presetAt(m_timing->currentIndex()));
+    loadOptions(presetAt(m_timing->currentIndex()));
 }
 
-void NewLabDialog::loadGossipOptions(const swim::Options& options) {
+void NewLabDialog::loadOptions(const swim::Options& options) {
+    const base::Duration shortest =
+        presetAt(m_timing->currentIndex()).probeTimeout + kIndirectProbeTime;
+    m_probeInterval->setMinimum(static_cast<int>(shortest / std::chrono::milliseconds(1)));
+    m_probeInterval->setValue(
+        static_cast<int>(options.probeInterval / std::chrono::milliseconds(1)));
+    m_indirectChecks->setValue(static_cast<int>(options.indirectChecks));
+    m_suspicionMult->setValue(static_cast<int>(options.suspicionMult));
     m_gossipNodes->setValue(static_cast<int>(options.gossipNodes));
     m_gossipInterval->setValue(
         static_cast<int>(options.gossipInterval / std::chrono::milliseconds(1)));
@@ -119,7 +140,7 @@ void NewLabDialog::loadCluster(const sim::ClusterOptions& cluster) {
             m_timing->setCurrentIndex(row);
         }
     }
-    loadGossipOptions(cluster.node);
+    loadOptions(cluster.node);
 }
 
 void NewLabDialog::enableOptions() {
@@ -142,7 +163,10 @@ std::string NewLabDialog::defaultScript() {
 std::string NewLabDialog::script() const {
     return makeFreeLabScript(m_nodes->value(), readProtocolList(*m_protocol),
                              m_timing->currentText().toStdString()) +
-           "seed " + std::to_string(m_seed->value()) + "\noption gossipNodes " +
+           "seed " + std::to_string(m_seed->value()) + "\noption probeInterval " +
+           std::to_string(m_probeInterval->value()) + "ms\noption indirectChecks " +
+           std::to_string(m_indirectChecks->value()) + "\noption suspicionMult " +
+           std::to_string(m_suspicionMult->value()) + "\noption gossipNodes " +
            std::to_string(m_gossipNodes->value()) + "\noption gossipInterval " +
            std::to_string(m_gossipInterval->value()) + "ms\noption retransmitMult " +
            std::to_string(m_retransmitMult->value()) + "\n";

@@ -29,7 +29,7 @@ private:
     QComboBox* addList(const char* name, const QString& label);
     swim::Options presetAt(int row) const;
     void loadPreset();
-    void loadGossipOptions(const swim::Options& options);
+    void loadOptions(const swim::Options& options);
     void enableOptions();
 
     QFormLayout* m_form;
@@ -37,6 +37,9 @@ private:
     QSpinBox* m_seed;
     QComboBox* m_protocol;
     QComboBox* m_timing;
+    QSpinBox* m_probeInterval;
+    QSpinBox* m_indirectChecks;
+    QSpinBox* m_suspicionMult;
     QSpinBox* m_gossipNodes;
     QSpinBox* m_gossipInterval;
     QSpinBox* m_retransmitMult;

@@ -321,6 +321,12 @@ private Q_SLOTS:
             fanOut.setValue(1);
             interval.setValue(750);
             m_lab->find<QSpinBox>("newLabRetransmitMult").setValue(2);
+            m_lab->find<QSpinBox>("newLabIndirectChecks").setValue(0);
+            m_lab->find<QSpinBox>("newLabSuspicionMult").setValue(7);
+            auto& period = m_lab->find<QSpinBox>("newLabProbeInterval");
+            QCOMPARE(period.value(), 5000);
+            // The period cannot be shorter than the probe timeout of 3 s.
+            period.setValue(1000);
         });
         // The dialog opens with the values of the lab.
         startNewLab([] {});
@@ -328,7 +334,9 @@ private Q_SLOTS:
         QCOMPARE(options.gossipNodes, 1u);
         QVERIFY(options.gossipInterval == 750ms);
         QCOMPARE(options.retransmitMult, 2u);
-        QVERIFY(options.probeInterval == 5s);
+        QVERIFY(options.probeInterval == 3300ms);
+        QCOMPARE(options.indirectChecks, 0u);
+        QCOMPARE(options.suspicionMult, 7u);
         QCOMPARE(m_lab->labels().filter("Gossip"),
                  QStringList({"GossipNodes: 1", "GossipInterval: 750 ms"}));
         m_lab->choose("labProtocol", 0);
