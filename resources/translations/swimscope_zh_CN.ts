@@ -7338,6 +7338,50 @@
             <translation>抓包中只有大数据包的第一个 IP 分片，因此缺少这些数据包。请不带端口过滤器重新抓包：{0}</translation>
         </message>
         <message>
+            <source>Spread time by cluster size</source>
+            <translation>传播时间与集群规模</translation>
+        </message>
+        <message>
+            <source>The time until 90% of the other nodes have a change of one node&apos;s metadata.</source>
+            <translation>一个节点的元数据变更到达 90% 的其他节点所需的时间。</translation>
+        </message>
+        <message>
+            <source>Spread time (s)</source>
+            <translation>传播时间（秒）</translation>
+        </message>
+        <message>
+            <source>False positives by packet loss</source>
+            <translation>误报与丢包率</translation>
+        </message>
+        <message>
+            <source>How often a running node is declared dead in {0} protocol periods.</source>
+            <translation>在 {0} 个协议周期内，运行中的节点被判定失效的次数。</translation>
+        </message>
+        <message>
+            <source>Packet loss (%)</source>
+            <translation>丢包率（%）</translation>
+        </message>
+        <message>
+            <source>False positives</source>
+            <translation>误报次数</translation>
+        </message>
+        <message>
+            <source>Detection time by SuspicionMult</source>
+            <translation>检测时间与 SuspicionMult</translation>
+        </message>
+        <message>
+            <source>The time from a crash until the first node declares the crashed node dead.</source>
+            <translation>从崩溃到首个节点判定其失效所需的时间。</translation>
+        </message>
+        <message>
+            <source>Detection time (s)</source>
+            <translation>检测时间（秒）</translation>
+        </message>
+        <message>
+            <source>invalid experiment: expected spread-time, false-positives or detection-time</source>
+            <translation>无效的实验：应为 spread-time、false-positives 或 detection-time</translation>
+        </message>
+        <message>
             <source>all of {0}</source>
             <translation>{0} 的全部节点</translation>
         </message>
@@ -14373,6 +14417,10 @@ Samples: %4 (latest %5 ago)</source>
     <context>
         <name>ExerciseBar</name>
         <message>
+            <source>Run experiment</source>
+            <translation>运行实验</translation>
+        </message>
+        <message>
             <source>Show hint</source>
             <translation>显示提示</translation>
         </message>
@@ -14438,6 +14486,10 @@ Samples: %4 (latest %5 ago)</source>
     </context>
     <context>
         <name>FreeLabBar</name>
+        <message>
+            <source>Experiments</source>
+            <translation>实验</translation>
+        </message>
         <message>
             <source>Actions</source>
             <translation>操作</translation>
@@ -15991,6 +16043,53 @@ links down</source>
         <message>
             <source>Gossip from %1 to %2</source>
             <translation>%1 至 %2 的 gossip</translation>
+        </message>
+    </context>
+    <context>
+        <name>swimscope::gui::ExperimentDialog</name>
+        <message>
+            <source>Cannot save file</source>
+            <translation>无法保存文件</translation>
+        </message>
+        <message>
+            <source>CSV files (*.csv)</source>
+            <translation>CSV 文件 (*.csv)</translation>
+        </message>
+        <message>
+            <source>Mean and range of %1 seeds. A point is missing where a run had no result.</source>
+            <translation>%1 个随机种子的平均值和范围。若某次运行没有结果，则不绘制该点。</translation>
+        </message>
+        <message>
+            <source>Mean and range of %1 seeds.</source>
+            <translation>%1 个随机种子的平均值和范围。</translation>
+        </message>
+        <message>
+            <source>Running: %1%</source>
+            <translation>正在运行：%1%</translation>
+        </message>
+        <message>
+            <source>Nodes: %1</source>
+            <translation>节点数：%1</translation>
+        </message>
+        <message>
+            <source>Close</source>
+            <translation>关闭</translation>
+        </message>
+        <message>
+            <source>Cancel</source>
+            <translation>取消</translation>
+        </message>
+        <message>
+            <source>The experiment is still running</source>
+            <translation>实验仍在运行</translation>
+        </message>
+        <message>
+            <source>Export CSV</source>
+            <translation>导出 CSV</translation>
+        </message>
+        <message>
+            <source>Export CSV…</source>
+            <translation>导出 CSV…</translation>
         </message>
     </context>
 </TS>

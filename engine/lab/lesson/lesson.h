@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "engine/base/time.h"
+#include "engine/lab/experiment/experiment_kind.h"
 #include "engine/lab/scene/scene.h"
 #include "engine/sim/script/script.h"
 
@@ -114,6 +115,8 @@ struct Lesson {
     Translations part;
     std::vector<Step> steps;
     std::optional<Exercise> exercise;
+    /// Offered at the end of the lesson.
+    std::optional<ExperimentKind> experiment{};
 };
 
 }  // namespace swimscope::lab

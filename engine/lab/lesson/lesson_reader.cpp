@@ -103,6 +103,8 @@ public:
             readChoice(keyword == "correct", reader);
         } else if (keyword == "explanation") {
             readExplanation(reader);
+        } else if (keyword == "experiment") {
+            readExperiment(reader);
         } else if (keyword == "task") {
             readTask(reader);
         } else if (!readExerciseStatement(keyword, reader)) {
@@ -180,6 +182,14 @@ private:
             return;
         }
         readText(*m_explanation, reader);
+    }
+
+    void readExperiment(TokenReader& reader) {
+        m_lesson.experiment = tryReadEnum<ExperimentKind>(reader, kExperimentKeywords);
+        if (!m_lesson.experiment) {
+            reader.fail(base::phrase(
+                "invalid experiment: expected spread-time, false-positives or detection-time"));
+        }
     }
 
     void readTask(TokenReader& reader) {

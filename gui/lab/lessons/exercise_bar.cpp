@@ -3,10 +3,13 @@
 #include <QLabel>
 #include <QPushButton>
 
+#include "engine/lab/lesson/lesson_reader.h"
 #include "gui/lab/lessons/lesson_text.h"
 #include "gui/lab/lessons/step_bar.h"
 #include "gui/lab/picture/caption_label.h"
 #include "gui/lab/simulation/action_text.h"
+#include "gui/lab/simulation/experiment_dialog.h"
+#include "gui/lab/simulation/new_lab_dialog.h"
 #include "gui/lab/simulation/playback.h"
 #include "gui/widgets/widget_kit.h"
 
@@ -29,6 +32,7 @@ ExerciseBar::ExerciseBar(Playback& playback, QWidget* parent)
     m_hint->setCheckable(true);
     m_solve = addButton("exerciseSolve", tr("Play solution"), "flat");
     m_retry = addButton("exerciseRetry", tr("Try again"));
+    m_experiment = addButton("exerciseExperiment", tr("Run experiment"));
     QPushButton* back = addButton("exerciseBack", tr("Back"));
     QPushButton* explore = addButton("exerciseExplore", tr("Open in free lab"));
     m_next = addButton("lessonNext", tr("Next lesson"), "primary");
@@ -37,7 +41,8 @@ ExerciseBar::ExerciseBar(Playback& playback, QWidget* parent)
     makeColumnLayout(
         this,
         {m_task, makeRowLayout(nullptr, {Stretch{}, m_offerRow, Stretch{}}), m_feedback, Stretch{},
-         makeRowLayout(nullptr, {m_retry, m_hint, m_solve, Stretch{}, back, explore, m_next},
+         makeRowLayout(nullptr,
+                       {m_retry, m_hint, m_solve, Stretch{}, back, m_experiment, explore, m_next},
                        {.spacing = 8})},
         {.margins = {16, 8, 16, 8}, .spacing = 4});
 
@@ -47,6 +52,7 @@ ExerciseBar::ExerciseBar(Playback& playback, QWidget* parent)
         play(m_lesson->exercise->solution);
     });
     connect(m_retry, &QPushButton::clicked, this, &ExerciseBar::start);
+    connect(m_experiment, &QPushButton::clicked, this, &ExerciseBar::runExperiment);
     connect(back, &QPushButton::clicked, this, &ExerciseBar::backRequested);
     connect(explore, &QPushButton::clicked, this, &ExerciseBar::freeLabRequested);
     connect(m_next, &QPushButton::clicked, this, &ExerciseBar::nextLessonRequested);
@@ -61,6 +67,9 @@ void ExerciseBar::setLesson(std::shared_ptr<const lab::Lesson> lesson, bool hasN
     m_hint->setVisible(exercise && !exercise->hint.empty());
     m_solve->setVisible(exercise && !exercise->solution.empty());
     m_retry->setVisible(exercise.has_value());
+    m_experiment->setVisible(!exercise && m_lesson->experiment);
+    // Enter continues to the next lesson, but must not skip an exercise.
+    setFocusProxy(exercise ? nullptr : m_next);
     m_feedback->hide();
     qDeleteAll(std::exchange(m_offers, {}));
     if (!exercise) {
@@ -101,6 +110,13 @@ void ExerciseBar::play(std::vector<lab::Action> actions) {
     m_playback.setPlaying(true);
 }
 
+void ExerciseBar::runExperiment() {
+    m_playback.setPlaying(false);
+    // A lesson's own options are tuned for its story.
+    const auto freeLab = lab::readLesson(NewLabDialog::defaultScript());
+    ExperimentDialog(*m_lesson->experiment, freeLab->script.cluster, this).exec();
+}
+
 void ExerciseBar::refresh() {
     if (!isVisible() || !m_lesson || !m_lesson->exercise) {
         return;
@@ -124,6 +140,9 @@ void ExerciseBar::refresh() {
         button->setVisible(!result);
     }
     m_hint->setVisible(!result && !m_lesson->exercise->hint.empty());
+    const bool isSolved = result && result->isSolved;
+    m_solve->setVisible(!isSolved && !m_lesson->exercise->solution.empty());
+    m_experiment->setVisible(isSolved && m_lesson->experiment);
     setDisabledReason(*m_retry, reasonIf(m_playback.run().actions().empty(),
                                          tr("No action has been applied yet")));
     const bool isNewResult = result && !m_hasResult;

@@ -36,6 +36,7 @@ Q_SIGNALS:
 
 private:
     void play(std::vector<lab::Action> actions);
+    void runExperiment();
     void refresh();
 
     Playback& m_playback;
@@ -49,6 +50,7 @@ private:
     QPushButton* m_retry;
     QPushButton* m_hint;
     QPushButton* m_solve;
+    QPushButton* m_experiment;
     QPushButton* m_next;
 };
 

@@ -2,6 +2,7 @@
 
 #include <QBoxLayout>
 #include <QLabel>
+#include <QMenu>
 #include <QPushButton>
 #include <QShortcut>
 #include <algorithm>
@@ -11,6 +12,7 @@
 #include "gui/lab/picture/scene_labels.h"
 #include "gui/lab/simulation/action_menu.h"
 #include "gui/lab/simulation/action_text.h"
+#include "gui/lab/simulation/experiment_dialog.h"
 #include "gui/lab/simulation/playback.h"
 #include "gui/lab/simulation/protocol_comparison.h"
 #include "gui/models/common/engine_text.h"
@@ -93,7 +95,8 @@ FreeLabBar::FreeLabBar(Playback& playback, QWidget* parent) : QFrame(parent), m_
     QPushButton* heal = addButton("labHeal", ActionText::describe(sim::Heal{}, {}));
     heal->setToolTip(tr("Repair all links, and resume all slow and suspended nodes"));
     m_undo = addButton("labUndo", tr("Undo"));
-    QPushButton* compare = addButton("labCompare", tr("Compare protocols…"));
+    QPushButton* experiments = addButton("labExperiments", tr("Experiments"));
+    experiments->setMenu(makeExperimentMenu());
     m_slider = new TimeSlider(
         [](int value) { return SceneLabels::formatSeconds(SliderTime(value), 2); }, this);
     m_slider->setObjectName(QStringLiteral("labTime"));
@@ -102,7 +105,7 @@ FreeLabBar::FreeLabBar(Playback& playback, QWidget* parent) : QFrame(parent), m_
         return SceneLabels::formatSeconds(SliderTime(value), value % 1000 == 0 ? 0 : 1);
     });
     m_buttonRow = makeRowLayout(
-        nullptr, {m_actions, add, heal, m_undo, {m_captionTime, 1}, compare}, {.spacing = 8});
+        nullptr, {m_actions, add, heal, m_undo, {m_captionTime, 1}, experiments}, {.spacing = 8});
     makeColumnLayout(this, {m_caption, m_buttonRow, m_slider},
                      {.margins = {16, 8, 16, 4}, .spacing = 4});
 
@@ -111,12 +114,24 @@ FreeLabBar::FreeLabBar(Playback& playback, QWidget* parent) : QFrame(parent), m_
     connect(m_undo, &QPushButton::clicked, &playback, &Playback::undo);
     connect(new QShortcut(QKeySequence::Undo, m_undo), &QShortcut::activated, m_undo,
             &QPushButton::click);
-    connect(compare, &QPushButton::clicked, this, [this] {
+    connectSlider();
+    connect(&playback, &Playback::changed, this, &FreeLabBar::refresh);
+}
+
+QMenu* FreeLabBar::makeExperimentMenu() {
+    auto* menu = makeWidget<QMenu>(this, QStringLiteral("labExperimentMenu"));
+    for (const lab::ExperimentKind kind : lab::kExperimentKinds) {
+        menu->addAction(translatePhrase(lab::describeExperiment(kind).title), this, [this, kind] {
+            m_playback.setPlaying(false);
+            ExperimentDialog(kind, m_playback.run().cluster().options(), this).exec();
+        });
+    }
+    menu->addSeparator();
+    menu->addAction(tr("Compare protocols…"), this, [this] {
         m_playback.setPlaying(false);
         ProtocolComparisonDialog(m_playback, this).exec();
     });
-    connectSlider();
-    connect(&playback, &Playback::changed, this, &FreeLabBar::refresh);
+    return menu;
 }
 
 void FreeLabBar::connectSlider() {

@@ -4,6 +4,7 @@
 
 class QBoxLayout;
 class QLabel;
+class QMenu;
 class QPushButton;
 
 namespace swimscope::gui {
@@ -30,6 +31,7 @@ protected:
     void showEvent(QShowEvent*) override { refresh(); }
 
 private:
+    QMenu* makeExperimentMenu();
     void connectSlider();
     void refresh();
     void showCaption();

@@ -134,6 +134,21 @@ class FreeLabTest : public QObject {
         m_lab->find<QAction>("actionNewLab").trigger();
     }
 
+    /// Waits for the experiment that `start` opens, and returns its parameters and its means.
+    QString readExperiment(const std::function<void()>& start) {
+        QString text;
+        QTimer::singleShot(0, this, [&] {
+            const auto& button = m_lab->find<QPushButton>("experimentExport");
+            if (QTest::qWaitFor([&] { return button.isEnabled(); }, 60'000)) {
+                text = m_lab->text("experimentParameters") + " " +
+                       m_lab->find<QWidget>("experimentPlot").accessibleDescription();
+            }
+            m_lab->click("experimentClose");
+        });
+        start();
+        return text;
+    }
+
 private Q_SLOTS:
     void init() {
         m_lab = std::make_unique<test::LabFixture>();
@@ -342,6 +357,22 @@ private Q_SLOTS:
         m_lab->choose("labProtocol", 0);
         QVERIFY(m_lab->labels().filter("Gossip").isEmpty());
         QVERIFY(m_lab->labels().contains("RetransmitMult: 2"));
+    }
+
+    void anExperimentUsesTheParametersOfTheLab() {
+        startNewLab([this] { m_lab->find<QSpinBox>("newLabProbeInterval").setValue(10'000); });
+        const QString text = readExperiment(
+            [this] { m_lab->find<QMenu>("labExperimentMenu").actions().at(2)->trigger(); });
+        QVERIFY2(text.contains("ProbeInterval: 10000 ms"), qPrintable(text));
+        QVERIFY2(text.section("8: ", -1).toDouble() > 80, qPrintable(text));
+    }
+
+    void aLessonLeadsToItsExperimentAndEnterToTheNextLesson() {
+        QCOMPARE(m_lab->window.openLesson(6), QString());
+        m_lab->workspace().showExercise();
+        QCOMPARE(m_lab->window.focusWidget()->objectName(), "lessonNext");
+        QVERIFY(m_lab->find<QPushButton>("exerciseExperiment").isVisible());
+        QVERIFY(readExperiment([this] { m_lab->click("exerciseExperiment"); }).contains("128: "));
     }
 
     void actionsAppearInThePicture_data() {

@@ -1,0 +1,198 @@
+#include "engine/lab/experiment/experiment.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "engine/base/check.h"
+#include "engine/base/format.h"
+#include "engine/sim/cluster/cluster.h"
+
+namespace swimscope::lab {
+
+namespace {
+
+/// In protocol periods. The warm-up covers the random delay before a node's first probe.
+constexpr int kTrialWarmUp = 3;
+constexpr int kTrialLength = 100;
+
+sim::ClusterOptions varyCluster(sim::ClusterOptions cluster, ExperimentKind kind,
+                                std::uint32_t value) {
+    switch (kind) {
+        case ExperimentKind::SpreadTime:
+            cluster.nodes = value;
+            break;
+        case ExperimentKind::FalsePositives:
+            cluster.link.loss = value / 100.0;
+            break;
+        case ExperimentKind::DetectionTime:
+            cluster.node.suspicionMult = value;
+            break;
+    }
+    return cluster;
+}
+
+}  // namespace
+
+ExperimentInfo describeExperiment(ExperimentKind kind) {
+    using base::phrase;
+    switch (kind) {
+        case ExperimentKind::SpreadTime:
+            return {
+                phrase("Spread time by cluster size"),
+                phrase(
+                    "The time until 90% of the other nodes have a change of one node's metadata."),
+                phrase("Nodes"),
+                phrase("Spread time (s)"),
+                "nodes,seed,spread_time_s",
+                {4, 8, 16, 32, 64, 128}};
+        case ExperimentKind::FalsePositives:
+            return {phrase("False positives by packet loss"),
+                    phrase("How often a running node is declared dead in {0} protocol periods.",
+                           kTrialLength),
+                    phrase("Packet loss (%)"),
+                    phrase("False positives"),
+                    "loss_percent,seed,false_positives",
+                    // Above 30%, a small cluster falls apart, and dead nodes are no longer probed.
+                    {0, 5, 10, 15, 20, 25, 30}};
+        case ExperimentKind::DetectionTime:
+            break;
+    }
+    return {phrase("Detection time by SuspicionMult"),
+            phrase("The time from a crash until the first node declares the crashed node dead."),
+            base::verbatim("SuspicionMult"),
+            phrase("Detection time (s)"),
+            "suspicion_mult,seed,detection_time_s",
+            {1, 2, 3, 4, 6, 8}};
+}
+
+std::optional<ExperimentPoint::Summary> ExperimentPoint::summarize() const {
+    if (results.size() < Experiment::kSeeds ||
+        std::ranges::count(results, std::optional<double>()) > 0) {
+        return std::nullopt;
+    }
+    double sum = 0;
+    for (const std::optional<double>& result : results) {
+        sum += *result;
+    }
+    return Summary{*std::ranges::min(results), sum / Experiment::kSeeds,
+                   *std::ranges::max(results)};
+}
+
+/// One run with one value and one seed. Host 1 changes its metadata or crashes.
+class Experiment::Trial final : private sim::RunListener {
+public:
+    Trial(ExperimentKind kind, const sim::ClusterOptions& options)
+        : m_kind(kind),
+          m_start(options.node.probeInterval * kTrialWarmUp),
+          m_end(m_start + options.node.probeInterval * kTrialLength),
+          m_simulation(options) {
+        m_simulation.runUntil(m_start);
+        m_simulation.addListener(this);
+        if (kind == ExperimentKind::SpreadTime) {
+            base::check(bool(m_simulation.apply(sim::SetMeta{kSubject, base::toBytes("new")})));
+        } else if (kind == ExperimentKind::DetectionTime) {
+            base::check(bool(m_simulation.apply(sim::Kill{kSubject})));
+        }
+    }
+
+    /// Returns true once result() is final.
+    bool advance(std::uint64_t budget) {
+        for (; budget > 0; --budget) {
+            if (hasAwaitedEvent() || m_simulation.nextEventTime().value_or(m_end) >= m_end) {
+                return true;
+            }
+            m_simulation.step();
+        }
+        return false;
+    }
+
+    std::optional<double> result() const {
+        if (m_kind == ExperimentKind::FalsePositives) {
+            return static_cast<double>(m_deaths.size());
+        }
+        if (!hasAwaitedEvent()) {
+            return std::nullopt;
+        }
+        return base::toSeconds(m_simulation.now() - m_start);
+    }
+
+private:
+    static constexpr sim::HostId kSubject = 1;
+
+    bool hasAwaitedEvent() const {
+        if (m_kind == ExperimentKind::SpreadTime) {
+            return 10 * m_updated.size() >= 9 * (m_simulation.size() - 1);
+        }
+        return !m_simulation.statistics().detections().empty();
+    }
+
+    void onEvent(const events::EventRecord& record) override {
+        const auto* event = std::get_if<swim::Event>(&record.event);
+        if (const auto* died = std::get_if<swim::NodeDied>(event)) {
+            m_deaths.emplace(died->member.name(), died->member.incarnation);
+        } else if (std::get_if<swim::NodeUpdated>(event) && record.observer != kSubject) {
+            m_updated.insert(record.observer);
+        }
+    }
+
+    const ExperimentKind m_kind;
+    const base::Instant m_start;
+    const base::Instant m_end;
+    std::set<sim::HostId> m_updated;
+    /// By name and incarnation, so that a death counts once although every node reports it.
+    std::set<std::pair<std::string, std::uint32_t>> m_deaths;
+    sim::Cluster m_simulation;
+};
+
+Experiment::Experiment(ExperimentKind kind, const sim::ClusterOptions& cluster) : m_kind(kind) {
+    m_cluster.nodes = std::clamp<std::size_t>(cluster.nodes, 2, kMaxFixedNodes);
+    m_cluster.seed = cluster.seed;
+    m_cluster.protocol = cluster.protocol;
+    m_cluster.node = cluster.node;
+    m_cluster.link = cluster.link;
+    m_cluster.converged = true;
+    for (const std::uint32_t value : describeExperiment(kind).values) {
+        m_points.push_back({value});
+    }
+}
+
+Experiment::~Experiment() = default;
+
+bool Experiment::advance(std::uint64_t budget) {
+    if (m_finishedCount == m_points.size() * kSeeds) {
+        return true;
+    }
+    ExperimentPoint& point = m_points[m_finishedCount / kSeeds];
+    if (!m_trial) {
+        sim::ClusterOptions options = varyCluster(m_cluster, m_kind, point.value);
+        options.seed += point.results.size();
+        m_trial = std::make_unique<Trial>(m_kind, options);
+    }
+    if (m_trial->advance(budget)) {
+        point.results.push_back(m_trial->result());
+        m_trial.reset();
+        ++m_finishedCount;
+    }
+    return false;
+}
+
+double Experiment::progress() const {
+    return static_cast<double>(m_finishedCount) / static_cast<double>(m_points.size() * kSeeds);
+}
+
+std::string Experiment::formatCsv() const {
+    const int decimals = m_kind == ExperimentKind::FalsePositives ? 0 : 3;
+    std::string text = describeExperiment(m_kind).csvHeader + "\n";
+    for (const ExperimentPoint& point : m_points) {
+        std::uint64_t seed = m_cluster.seed;
+        for (const std::optional<double>& result : point.results) {
+            text += std::to_string(point.value) + "," + std::to_string(seed) + "," +
+                    (result ? base::formatFixed(*result, decimals) : "") + "\n";
+            ++seed;
+        }
+    }
+    return text;
+}
+
+}  // namespace swimscope::lab

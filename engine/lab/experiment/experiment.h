@@ -1,0 +1,77 @@
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "engine/base/phrase.h"
+#include "engine/lab/experiment/experiment_kind.h"
+#include "engine/sim/cluster/cluster_options.h"
+
+namespace swimscope::lab {
+
+struct ExperimentInfo {
+    base::Phrase title;
+    /// One sentence about what is measured.
+    base::Phrase method;
+    /// The axes, with their units.
+    base::Phrase parameterLabel;
+    base::Phrase resultLabel;
+    std::string csvHeader;
+    /// The values of the parameter, ascending.
+    std::vector<std::uint32_t> values;
+};
+ExperimentInfo describeExperiment(ExperimentKind kind);
+
+/// The results for one value of the parameter.
+struct ExperimentPoint {
+    struct Summary {
+        double minimum = 0;
+        double mean = 0;
+        double maximum = 0;
+    };
+
+    std::uint32_t value = 0;
+    /// One per finished seed. Unset if the awaited event did not occur within the time limit.
+    std::vector<std::optional<double>> results{};
+
+    /// Returns nullopt unless every seed has a result, because the others would bias the mean.
+    std::optional<Summary> summarize() const;
+};
+
+/// Varies one parameter of a simulated cluster, and measures one result with several seeds.
+/// The results do not depend on how the experiment is advanced. Single-threaded; reads no clock.
+class Experiment {
+public:
+    static constexpr std::size_t kSeeds = 10;
+    /// Limits the duration of the experiments that do not vary the size.
+    static constexpr std::size_t kMaxFixedNodes = 16;
+
+    /// Takes the size, first seed, protocol, node options and link from `cluster`.
+    Experiment(ExperimentKind kind, const sim::ClusterOptions& cluster);
+    ~Experiment();
+
+    /// Processes at most `budget` events of one run. Returns true once all runs have ended.
+    bool advance(std::uint64_t budget);
+    /// Returns the share of the finished runs, from 0 to 1.
+    double progress() const;
+
+    ExperimentKind kind() const { return m_kind; }
+    const sim::ClusterOptions& cluster() const { return m_cluster; }
+    const std::vector<ExperimentPoint>& points() const { return m_points; }
+    /// Returns a header and one row per finished run. A missing result is an empty field.
+    std::string formatCsv() const;
+
+private:
+    class Trial;
+
+    const ExperimentKind m_kind;
+    sim::ClusterOptions m_cluster;
+    std::vector<ExperimentPoint> m_points;
+    std::size_t m_finishedCount = 0;
+    std::unique_ptr<Trial> m_trial;
+};
+
+}  // namespace swimscope::lab

@@ -1,0 +1,114 @@
+#include "gui/lab/simulation/experiment_dialog.h"
+
+#include <QBoxLayout>
+#include <QLabel>
+#include <QPushButton>
+
+#include "gui/lab/picture/scene_labels.h"
+#include "gui/lab/simulation/experiment_plot.h"
+#include "gui/models/common/engine_text.h"
+#include "gui/widgets/confirm_dialog.h"
+#include "gui/widgets/file_dialogs.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+
+ExperimentDialog::ExperimentDialog(lab::ExperimentKind kind, const sim::ClusterOptions& cluster,
+                                   QWidget* parent)
+    : QDialog(parent), m_experiment(kind, cluster) {
+    const lab::ExperimentInfo info = lab::describeExperiment(kind);
+    setObjectName(QStringLiteral("experimentDialog"));
+    setWindowTitle(translatePhrase(info.title));
+    QLabel* method = makeParagraph(this, QStringLiteral("experimentMethod"));
+    method->setText(translatePhrase(info.method));
+    QLabel* parameters =
+        makeParagraph(this, QStringLiteral("experimentParameters"), FontRole::Small, "secondary");
+    parameters->setText(describeParameters());
+    m_plot = new ExperimentPlot(m_experiment, this);
+    m_status =
+        makeParagraph(this, QStringLiteral("experimentStatus"), FontRole::Small, "secondary");
+    m_export = makeButton(this, QStringLiteral("experimentExport"));
+    m_export->setText(tr("Export CSV…"));
+    setDisabledReason(*m_export, tr("The experiment is still running"));
+    m_close = makeButton(this, QStringLiteral("experimentClose"));
+    m_close->setText(tr("Cancel"));
+    m_close->setDefault(true);
+    makeColumnLayout(this,
+                     {method,
+                      parameters,
+                      {m_plot, 1},
+                      makeRowLayout(nullptr, {{m_status, 1}, m_export, m_close}, {.spacing = 8})},
+                     {.margins = {16, 16, 16, 16}, .spacing = 10});
+
+    connect(m_export, &QPushButton::clicked, this, &ExperimentDialog::exportCsv);
+    connect(m_close, &QPushButton::clicked, this, &QDialog::reject);
+    connect(this, &QDialog::finished, &m_timer, &QTimer::stop);
+    connect(&m_timer, &QTimer::timeout, this, &ExperimentDialog::advance);
+    m_timer.start(0);
+}
+
+QString ExperimentDialog::describeParameters() const {
+    const sim::ClusterOptions& cluster = m_experiment.cluster();
+    const swim::Options node = sim::restrictToProtocol(cluster.node, cluster.protocol);
+    constexpr std::chrono::milliseconds kUnit(1);
+    QStringList parts{SceneLabels::nameProtocol(cluster.protocol)};
+    if (m_experiment.kind() != lab::ExperimentKind::SpreadTime) {
+        parts << tr("Nodes: %1").arg(cluster.nodes);
+    }
+    parts << QStringLiteral("ProbeInterval: %1 ms").arg(node.probeInterval / kUnit)
+          << QStringLiteral("IndirectChecks: %1").arg(node.indirectChecks);
+    if (m_experiment.kind() != lab::ExperimentKind::DetectionTime) {
+        parts << QStringLiteral("SuspicionMult: %1").arg(node.suspicionMult);
+    }
+    if (node.gossipInterval > base::Duration()) {
+        parts << QStringLiteral("GossipNodes: %1").arg(node.gossipNodes)
+              << QStringLiteral("GossipInterval: %1 ms").arg(node.gossipInterval / kUnit);
+    }
+    parts << QStringLiteral("RetransmitMult: %1").arg(node.retransmitMult);
+    return parts.join(QStringLiteral(" · "));
+}
+
+void ExperimentDialog::advance() {
+    constexpr std::uint64_t kEventsPerSlice = 5'000;
+    if (m_experiment.advance(kEventsPerSlice)) {
+        m_timer.stop();
+        showResults();
+    } else {
+        m_status->setText(tr("Running: %1%").arg(qRound(100 * m_experiment.progress())));
+    }
+    m_plot->update();
+}
+
+void ExperimentDialog::showResults() {
+    QStringList means;
+    for (const lab::ExperimentPoint& point : m_experiment.points()) {
+        if (const auto summary = point.summarize()) {
+            means << QStringLiteral("%1: %2").arg(point.value).arg(summary->mean, 0, 'f', 1);
+        }
+    }
+    m_plot->setAccessibleDescription(means.join(QStringLiteral(", ")));
+    const QString status =
+        means.size() == std::ssize(m_experiment.points())
+            ? tr("Mean and range of %1 seeds.")
+            : tr("Mean and range of %1 seeds. A point is missing where a run had no result.");
+    m_status->setText(status.arg(lab::Experiment::kSeeds));
+    setDisabledReason(*m_export, {});
+    m_close->setText(tr("Close"));
+}
+
+void ExperimentDialog::exportCsv() {
+    const QString path = chooseFileToSave(*this, tr("Export CSV"),
+                                          datedFileName({windowTitle()}) + QStringLiteral(".csv"),
+                                          {tr("CSV files (*.csv)")});
+    if (path.isEmpty()) {
+        return;
+    }
+    const QString error = writeFile(path, QByteArray::fromStdString(m_experiment.formatCsv()));
+    if (!error.isEmpty()) {
+        ConfirmDialog::showError(*this, tr("Cannot save file"), error);
+    }
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_experiment_dialog.cpp"
