@@ -16046,7 +16046,7 @@ links down</source>
         </message>
     </context>
     <context>
-        <name>swimscope::gui::ExperimentDialog</name>
+        <name>ExperimentDialog</name>
         <message>
             <source>Cannot save file</source>
             <translation>无法保存文件</translation>

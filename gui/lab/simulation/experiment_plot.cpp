@@ -41,8 +41,8 @@ void ExperimentPlot::paintEvent(QPaintEvent*) {
     const lab::ExperimentInfo info = lab::describeExperiment(m_experiment.kind());
     const double line = fontMetrics().height();
     const QRectF area = QRectF(rect()).adjusted(2.5 * line, 2.5 * line, -1, -2.8 * line);
-    const base::Axis across{0, static_cast<double>(info.values.back()), area.left() + line,
-                            area.right() - 2 * line};
+    const base::Axis across{0, static_cast<double>(info.values.back()), area.left() + 2 * line,
+                            area.right() - line};
     base::Axis up{0, findLargestResult(m_experiment), area.bottom(), area.top()};
     const double step = up.tickStep(2 * line);
     up.to = std::ceil(up.to / step) * step;
@@ -80,7 +80,7 @@ void ExperimentPlot::paintEvent(QPaintEvent*) {
         painter.setPen(QPen(theme().accent, 2));
         painter.drawLine(previous.value_or(mean), mean);
         painter.drawEllipse(mean, 3, 3);
-        drawPlotText(painter, top - QPointF(0, 5), Qt::AlignHCenter | Qt::AlignBottom,
+        drawPlotText(painter, mean - QPointF(5, 3), Qt::AlignRight | Qt::AlignBottom,
                      locale().toString(summary->mean, 'f', up.to <= 1 ? 2 : 1), theme().link);
         previous = mean;
     }
