@@ -1,5 +1,6 @@
 #include "gui/pages/findings/finding_card.h"
 
+#include <QAbstractItemView>
 #include <QComboBox>
 #include <QLabel>
 #include <QPushButton>
@@ -62,6 +63,8 @@ QWidget* FindingCard::makeHeader() {
     m_findings = makeWidget<QComboBox>(header, QStringLiteral("incidentFindings"));
     m_findings->setAccessibleName(tr("Findings of this incident"));
     m_findings->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    // The findings of an incident often differ only in the middle, at the end of a node name.
+    m_findings->view()->setTextElideMode(Qt::ElideRight);
     connect(m_findings, &QComboBox::activated, this, [this] {
         m_selectedId = findingId().toStdString();
         Q_EMIT displayChanged();
