@@ -73,7 +73,7 @@ LabWorkspace::LabWorkspace(const LessonLibrary& library, QWidget* parent)
     setTabOrderFromLayout(*this);
 
     connectBars();
-    connect(m_view, &SceneView::selectionRequested, this, [this](SceneSelection selection) {
+    connect(m_view, &SceneView::selectionRequested, this, [this](lab::SceneSelection selection) {
         // An exercise has no side panel that could show a packet.
         if (m_mode == Mode::FreeLab || (selection.packet == 0 && selection.node != lab::kNoHost)) {
             m_playback.select(selection);

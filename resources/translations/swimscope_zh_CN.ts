@@ -4236,6 +4236,222 @@
             <translation>该节点对大小 UDP ping 均有应答，但在 TCP 连接上不发送任何数据</translation>
         </message>
         <message>
+            <source>incarnation {0}</source>
+            <translation>Incarnation {0}</translation>
+        </message>
+        <message>
+            <source>timer: {0}</source>
+            <translation>计时器：{0}</translation>
+        </message>
+        <message>
+            <source>sent {0} of {1} times</source>
+            <translation>已发送 {0} 次，共 {1} 次</translation>
+        </message>
+        <message>
+            <source>{0} (version {1})</source>
+            <translation>{0}（版本 {1}）</translation>
+        </message>
+        <message>
+            <source>transmissions left: {0}</source>
+            <translation>剩余发送次数：{0}</translation>
+        </message>
+        <message>
+            <source>queue empty</source>
+            <translation>队列已空</translation>
+        </message>
+        <message>
+            <source>no data</source>
+            <translation>无数据</translation>
+        </message>
+        <message>
+            <source>{0}: not listed</source>
+            <translation>{0}：未列出</translation>
+        </message>
+        <message>
+            <source>health score {0}</source>
+            <translation>本地健康系数 {0}</translation>
+        </message>
+        <message>
+            <source>key {0} (primary)</source>
+            <translation>密钥 {0}（主密钥）</translation>
+        </message>
+        <message>
+            <source>key {0}</source>
+            <translation>密钥 {0}</translation>
+        </message>
+        <message>
+            <source>received: {0}</source>
+            <translation>已收到：{0}</translation>
+        </message>
+        <message>
+            <source>packet loss {0}</source>
+            <translation>丢包率 {0}</translation>
+        </message>
+        <message>
+            <source>latency {0}</source>
+            <translation>延迟 {0}</translation>
+        </message>
+        <message>
+            <source>ping</source>
+            <translation>ping</translation>
+        </message>
+        <message>
+            <source>ping-req for {0}</source>
+            <translation>ping-req（目标 {0}）</translation>
+        </message>
+        <message>
+            <source>ack</source>
+            <translation>应答 ack</translation>
+        </message>
+        <message>
+            <source>ack from {0}</source>
+            <translation>来自 {0} 的应答</translation>
+        </message>
+        <message>
+            <source>nack</source>
+            <translation>否定应答 nack</translation>
+        </message>
+        <message>
+            <source>message (UDP)</source>
+            <translation>消息（UDP）</translation>
+        </message>
+        <message>
+            <source>connect</source>
+            <translation>连接</translation>
+        </message>
+        <message>
+            <source>{0} (TCP)</source>
+            <translation>{0}（TCP）</translation>
+        </message>
+        <message>
+            <source>retransmitted</source>
+            <translation>重传</translation>
+        </message>
+        <message>
+            <source>member list</source>
+            <translation>成员表</translation>
+        </message>
+        <message>
+            <source>unknown to {0}</source>
+            <translation>{0} 没有此密钥</translation>
+        </message>
+        <message>
+            <source>crashed</source>
+            <translation>已崩溃</translation>
+        </message>
+        <message>
+            <source>stopped</source>
+            <translation>已停止</translation>
+        </message>
+        <message>
+            <source>suspended</source>
+            <translation>已挂起</translation>
+        </message>
+        <message>
+            <source>slow</source>
+            <translation>缓慢</translation>
+        </message>
+        <message>
+            <source>named {0}</source>
+            <translation>名称为 {0}</translation>
+        </message>
+        <message>
+            <source>{0} probes {1}: waiting for the ack</source>
+            <translation>{0} 探测 {1}：等待应答</translation>
+        </message>
+        <message>
+            <source>{0} probes {1}: ack received after the timeout</source>
+            <translation>{0} 探测 {1}：超时后收到应答</translation>
+        </message>
+        <message>
+            <source>{0} probes {1}: ack received</source>
+            <translation>{0} 探测 {1}：已收到应答</translation>
+        </message>
+        <message>
+            <source>{0} probes {1}: no ack in time</source>
+            <translation>{0} 探测 {1}：未及时收到应答</translation>
+        </message>
+        <message>
+            <source>{0} probes {1}: timeout, ping-req sent</source>
+            <translation>{0} 探测 {1}：超时，已发送 ping-req</translation>
+        </message>
+        <message>
+            <source>{0} probes {1}: timeout</source>
+            <translation>{0} 探测 {1}：超时</translation>
+        </message>
+        <message>
+            <source>Time: {0}</source>
+            <translation>时间：{0}</translation>
+        </message>
+        <message>
+            <source>Heartbeats per second: {0}</source>
+            <translation>每秒心跳数：{0}</translation>
+        </message>
+        <message>
+            <source>Probes per second: {0}</source>
+            <translation>每秒探测数：{0}</translation>
+        </message>
+        <message>
+            <source>Arrows: failed probes</source>
+            <translation>箭头：失败的探测</translation>
+        </message>
+        <message>
+            <source>Arrows: deliveries</source>
+            <translation>箭头：更新的传递</translation>
+        </message>
+        <message>
+            <source>Packet loss: {0}</source>
+            <translation>丢包率：{0}</translation>
+        </message>
+        <message>
+            <source>From {0} to {1}</source>
+            <translation>从 {0} 到 {1}</translation>
+        </message>
+        <message>
+            <source>nothing received</source>
+            <translation>未收到消息</translation>
+        </message>
+        <message>
+            <source>{0}: lost</source>
+            <translation>{0}：已丢失</translation>
+        </message>
+        <message>
+            <source>confirmations: {0}</source>
+            <translation>确认数：{0}</translation>
+        </message>
+        <message>
+            <source>unread packets: {0}</source>
+            <translation>未读数据包：{0}</translation>
+        </message>
+        <message>
+            <source>Broadcast “{0}”</source>
+            <translation>广播“{0}”</translation>
+        </message>
+        <message>
+            <source>on {0} of {1} nodes</source>
+            <translation>已到达 {0}/{1} 个节点</translation>
+        </message>
+        <message>
+            <source>Member lists</source>
+            <translation>各节点的成员表</translation>
+        </message>
+        <message>
+            <source>{0}: {1} in {2} of {3}</source>
+            <translation>{0}：{1}（{2}/{3} 份）</translation>
+        </message>
+        <message>
+            <source>Member lists of peers</source>
+            <translation>其他节点的成员表</translation>
+        </message>
+        <message>
+            <source>period: {0}</source>
+            <translation>周期：{0}</translation>
+        </message>
+        <message>
+            <source>timeout: {0}</source>
+            <translation>超时：{0}</translation>
+        </message>
+        <message>
             <source>Ping series and padded pings to the node</source>
             <translation>向该节点发送连续 ping 和带填充的 ping</translation>
         </message>
@@ -14836,257 +15052,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>memberlist with Lifeguard</source>
             <translation>memberlist + Lifeguard</translation>
-        </message>
-        <message>
-            <source>%1: %2</source>
-            <translation>%1：%2</translation>
-        </message>
-        <message>
-            <source>incarnation %1</source>
-            <translation>Incarnation %1</translation>
-        </message>
-        <message>
-            <source>timer: %1</source>
-            <translation>计时器：%1</translation>
-        </message>
-        <message>
-            <source>sent %1 of %2 times</source>
-            <translation>已发送 %1 次，共 %2 次</translation>
-        </message>
-        <message>
-            <source>%1 (version %2)</source>
-            <translation>%1（版本 %2）</translation>
-        </message>
-        <message>
-            <source>transmissions left: %1</source>
-            <translation>剩余发送次数：%1</translation>
-        </message>
-        <message>
-            <source>queue empty</source>
-            <translation>队列已空</translation>
-        </message>
-        <message>
-            <source>no data</source>
-            <translation>无数据</translation>
-        </message>
-        <message>
-            <source>%1: not listed</source>
-            <translation>%1：未列出</translation>
-        </message>
-        <message>
-            <source>health score %1</source>
-            <translation>本地健康系数 %1</translation>
-        </message>
-        <message>
-            <source>key %1 (primary)</source>
-            <translation>密钥 %1（主密钥）</translation>
-        </message>
-        <message>
-            <source>key %1</source>
-            <translation>密钥 %1</translation>
-        </message>
-        <message>
-            <source>received: %1</source>
-            <translation>已收到：%1</translation>
-        </message>
-        <message>
-            <source>packet loss %1</source>
-            <translation>丢包率 %1</translation>
-        </message>
-        <message>
-            <source>latency %1</source>
-            <translation>延迟 %1</translation>
-        </message>
-        <message>
-            <source>ping</source>
-            <translation>ping</translation>
-        </message>
-        <message>
-            <source>ping-req for %1</source>
-            <translation>ping-req（目标 %1）</translation>
-        </message>
-        <message>
-            <source>ack</source>
-            <translation>应答 ack</translation>
-        </message>
-        <message>
-            <source>ack from %1</source>
-            <translation>来自 %1 的应答</translation>
-        </message>
-        <message>
-            <source>nack</source>
-            <translation>否定应答 nack</translation>
-        </message>
-        <message>
-            <source>gossip</source>
-            <translation>Gossip</translation>
-        </message>
-        <message>
-            <source>message</source>
-            <translation>消息</translation>
-        </message>
-        <message>
-            <source>message (UDP)</source>
-            <translation>消息（UDP）</translation>
-        </message>
-        <message>
-            <source>connect</source>
-            <translation>连接</translation>
-        </message>
-        <message>
-            <source>push/pull</source>
-            <translation>推拉同步</translation>
-        </message>
-        <message>
-            <source>%1 (TCP)</source>
-            <translation>%1（TCP）</translation>
-        </message>
-        <message>
-            <source>retransmitted</source>
-            <translation>重传</translation>
-        </message>
-        <message>
-            <source>member list</source>
-            <translation>成员表</translation>
-        </message>
-        <message>
-            <source>unknown to %1</source>
-            <translation>%1 没有此密钥</translation>
-        </message>
-        <message>
-            <source>crashed</source>
-            <translation>已崩溃</translation>
-        </message>
-        <message>
-            <source>stopped</source>
-            <translation>已停止</translation>
-        </message>
-        <message>
-            <source>suspended</source>
-            <translation>已挂起</translation>
-        </message>
-        <message>
-            <source>slow</source>
-            <translation>缓慢</translation>
-        </message>
-        <message>
-            <source>named %1</source>
-            <translation>名称为 %1</translation>
-        </message>
-        <message>
-            <source>%1 probes %2: waiting for the ack</source>
-            <translation>%1 探测 %2：等待应答</translation>
-        </message>
-        <message>
-            <source>%1 probes %2: ack received after the timeout</source>
-            <translation>%1 探测 %2：超时后收到应答</translation>
-        </message>
-        <message>
-            <source>%1 probes %2: ack received</source>
-            <translation>%1 探测 %2：已收到应答</translation>
-        </message>
-        <message>
-            <source>%1 probes %2: no ack in time</source>
-            <translation>%1 探测 %2：未及时收到应答</translation>
-        </message>
-        <message>
-            <source>%1 probes %2: timeout, ping-req sent</source>
-            <translation>%1 探测 %2：超时，已发送 ping-req</translation>
-        </message>
-        <message>
-            <source>%1 probes %2: timeout</source>
-            <translation>%1 探测 %2：超时</translation>
-        </message>
-        <message>
-            <source>not listed</source>
-            <translation>未列出</translation>
-        </message>
-        <message>
-            <source>Time: %1</source>
-            <translation>时间：%1</translation>
-        </message>
-        <message>
-            <source>Heartbeats per second: %1</source>
-            <translation>每秒心跳数：%1</translation>
-        </message>
-        <message>
-            <source>Probes per second: %1</source>
-            <translation>每秒探测数：%1</translation>
-        </message>
-        <message>
-            <source>Arrows: failed probes</source>
-            <translation>箭头：失败的探测</translation>
-        </message>
-        <message>
-            <source>Arrows: deliveries</source>
-            <translation>箭头：更新的传递</translation>
-        </message>
-        <message>
-            <source>Packet loss: %1</source>
-            <translation>丢包率：%1</translation>
-        </message>
-        <message>
-            <source>From %1 to %2</source>
-            <translation>从 %1 到 %2</translation>
-        </message>
-        <message>
-            <source>nothing received</source>
-            <translation>未收到消息</translation>
-        </message>
-        <message>
-            <source>%1: lost</source>
-            <translation>%1：已丢失</translation>
-        </message>
-        <message>
-            <source>confirmations: %1</source>
-            <translation>确认数：%1</translation>
-        </message>
-        <message>
-            <source>unread packets: %1</source>
-            <translation>未读数据包：%1</translation>
-        </message>
-        <message>
-            <source>Broadcast “%1”</source>
-            <translation>广播“%1”</translation>
-        </message>
-        <message>
-            <source>on %1 of %2 nodes</source>
-            <translation>已到达 %1/%2 个节点</translation>
-        </message>
-        <message>
-            <source>Member lists</source>
-            <translation>各节点的成员表</translation>
-        </message>
-        <message>
-            <source>%1: %2 in %3 of %4</source>
-            <translation>%1：%2（%3/%4 份）</translation>
-        </message>
-        <message>
-            <source>UDP blocked</source>
-            <translation>UDP 被阻断</translation>
-        </message>
-        <message>
-            <source>Member lists of peers</source>
-            <translation>其他节点的成员表</translation>
-        </message>
-        <message>
-            <source>%1 ms</source>
-            <translation>%1 毫秒</translation>
-        </message>
-    </context>
-    <context>
-        <name>ScenePainter</name>
-        <message>
-            <source>period: %1</source>
-            <translation>周期：%1</translation>
-        </message>
-        <message>
-            <source>timeout: %1</source>
-            <translation>超时：%1</translation>
-        </message>
-        <message>
-            <source>ping</source>
-            <translation>ping</translation>
         </message>
     </context>
     <context>

@@ -53,9 +53,11 @@ QString makeLink(const char* relation, const QString& anchor, const QString& tex
 
 QString formatCoursePicture(const lab::Step& step) {
     return QStringLiteral(R"(<div class="picture" role="img" aria-label="%1">%2%3</div>)")
-        .arg(SceneLabels(step.scene, step.display).summarizePicture().toHtmlEscaped(),
-             renderSceneAsSvg(step.scene, step.display, Canvas::Wide),
-             renderSceneAsSvg(step.scene, step.display, Canvas::Tall));
+        .arg(QString::fromStdString(
+                 lab::PictureLabels(step.scene, step.display, translateToUtf8).summarizePicture())
+                 .toHtmlEscaped(),
+             renderSceneAsSvg(step.scene, step.display, lab::Canvas::Wide),
+             renderSceneAsSvg(step.scene, step.display, lab::Canvas::Tall));
 }
 
 /// Returns the picture of the first lesson that has the most labeled packets.

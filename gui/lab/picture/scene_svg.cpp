@@ -8,7 +8,7 @@
 #include <cstdint>
 #include <map>
 
-#include "gui/lab/picture/scene_painter.h"
+#include "gui/lab/picture/shape_painter.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/theme_override.h"
 
@@ -53,25 +53,26 @@ private:
 };
 
 /// Returns the labels of a packet, or all other labels if `packet` is 0.
-QString formatSvgLabels(const PaintedScene& painted, std::uint64_t packet) {
+QString formatSvgLabels(const lab::Picture& painted, std::uint64_t packet) {
     QString svg;
-    for (const PaintedLabel& label : painted.labels) {
-        if (label.packet != packet) {
+    for (const lab::Shape& shape : painted.shapes) {
+        const auto* label = std::get_if<lab::shape::Text>(&shape.figure);
+        if (!label || shape.packet != packet) {
             continue;
         }
         svg += QStringLiteral(R"(<text x="%1" y="%2" fill="%3" font-size="%4" font-weight="%5">)")
-                   .arg(qRound(label.rect.center().x()))
-                   .arg(qRound(label.rect.center().y()))
-                   .arg(label.color.name())
-                   .arg(label.pixelSize)
-                   .arg(label.weight);
-        svg += label.text.toHtmlEscaped() + QLatin1String("</text>");
+                   .arg(qRound(label->rect.center().x))
+                   .arg(qRound(label->rect.center().y))
+                   .arg(toQt(label->color).name())
+                   .arg(label->font.pixelSize)
+                   .arg(static_cast<int>(label->font.weight));
+        svg += QString::fromStdString(label->text).toHtmlEscaped() + QLatin1String("</text>");
     }
     return svg;
 }
 
-QString formatSvgPacket(const PaintedScene& painted, std::uint64_t id, const QString& shapes) {
-    const QLineF traveled = painted.packets.at(id).traveled;
+QString formatSvgPacket(const lab::Picture& painted, std::uint64_t id, const QString& shapes) {
+    const QLineF traveled = toQt(painted.packets.at(id).traveled);
     return QStringLiteral(R"(<g class="packet" style="--start:%1px,%2px">%3</g>)")
         .arg(qRound(-traveled.dx()))
         .arg(qRound(-traveled.dy()))
@@ -80,31 +81,33 @@ QString formatSvgPacket(const PaintedScene& painted, std::uint64_t id, const QSt
 
 }  // namespace
 
-QString renderSceneAsSvg(const lab::Scene& scene, const lab::Display& display, Canvas canvas) {
+QString renderSceneAsSvg(const lab::Scene& scene, const lab::Display& display, lab::Canvas canvas) {
     const ThemeOverride light(Theme::light());
-    const SceneLayout layout(canvas, scene.nodes.size());
+    const lab::SceneLayout layout(canvas, scene.nodes.size());
     SvgLayer background;
     std::map<std::uint64_t, SvgLayer> packets;
-    const auto findPainter = [&packets](std::uint64_t id) -> QPainter& {
-        return packets[id].painter();
-    };
-    const PaintedScene painted =
-        paintScene(background.painter(), layout, scene, display,
-                   {.now = scene.at, .drawsText = false, .findPacketPainter = findPainter});
+    const lab::Picture painted =
+        lab::buildPicture(layout, scene, display, makePictureOptions(scene.at));
+    for (const lab::Shape& shape : painted.shapes) {
+        if (!std::holds_alternative<lab::shape::Text>(shape.figure)) {
+            SvgLayer& layer = shape.packet == 0 ? background : packets[shape.packet];
+            paintShape(layer.painter(), shape);
+        }
+    }
 
     // As in the window, plain dots pass under the cards, and labeled packets pass over them.
     QString below;
     QString above;
     for (auto& [id, layer] : packets) {
-        const bool hasLabel = std::ranges::count(painted.labels, id, &PaintedLabel::packet) > 0;
+        const bool hasLabel = !formatSvgLabels(painted, id).isEmpty();
         QString& groups = hasLabel ? above : below;
         groups += formatSvgPacket(painted, id, layer.finish());
     }
 
     QString svg = QStringLiteral(R"(<svg class="%1" viewBox="0 0 %2 %3" aria-hidden="true">)")
-                      .arg(QLatin1String(canvas == Canvas::Wide ? "wide" : "tall"))
-                      .arg(layout.size().width())
-                      .arg(layout.size().height());
+                      .arg(QLatin1String(canvas == lab::Canvas::Wide ? "wide" : "tall"))
+                      .arg(layout.size().width)
+                      .arg(layout.size().height);
     svg += below + background.finish() + formatSvgLabels(painted, /*packet=*/0) + above;
     return svg + QLatin1String("</svg>");
 }

@@ -2,8 +2,8 @@
 
 #include <QString>
 
+#include "engine/lab/picture/scene_layout.h"
 #include "engine/lab/scene/scene.h"
-#include "gui/lab/picture/scene_layout.h"
 
 namespace swimscope::gui {
 
@@ -12,6 +12,6 @@ namespace swimscope::gui {
 ///
 /// Each packet is one group of the class "packet", drawn at its final position. Its CSS property
 /// --start is the translation back to the sender.
-QString renderSceneAsSvg(const lab::Scene& scene, const lab::Display& display, Canvas canvas);
+QString renderSceneAsSvg(const lab::Scene& scene, const lab::Display& display, lab::Canvas canvas);
 
 }  // namespace swimscope::gui

@@ -38,12 +38,17 @@ const lab::Packet* findFocusPacket(const lab::Scene& scene) {
     return scene.focus.empty() ? nullptr : scene.findPacket(scene.focus.front());
 }
 
+lab::Size toLabSize(const QSizeF& size) {
+    return {size.width(), size.height()};
+}
+
 /// Prefers the wide canvas, which has more room for packets, as long as its text is legible.
-Canvas chooseCanvas(const QSizeF& available) {
+lab::Canvas chooseCanvas(lab::Size available) {
     constexpr double kMinLegibleScale = 0.65;
-    const double wideScale = findCanvasScale(Canvas::Wide, available);
-    const bool isCompactLarger = findCanvasScale(Canvas::Compact, available) > wideScale;
-    return wideScale < kMinLegibleScale && isCompactLarger ? Canvas::Compact : Canvas::Wide;
+    const double wideScale = lab::findCanvasScale(lab::Canvas::Wide, available);
+    const bool isCompactLarger = lab::findCanvasScale(lab::Canvas::Compact, available) > wideScale;
+    return wideScale < kMinLegibleScale && isCompactLarger ? lab::Canvas::Compact
+                                                           : lab::Canvas::Wide;
 }
 
 }  // namespace
@@ -59,7 +64,8 @@ void SceneView::showStep(const lab::Step& step, const lab::Step* previous) {
     constexpr int kHalfFlightMs = 600;
     showScene(step.scene, step.display, {});
     setFocusPolicy(Qt::NoFocus);
-    setAccessibleDescription(SceneLabels(step.scene, step.display).summarizePicture());
+    setAccessibleDescription(QString::fromStdString(
+        lab::PictureLabels(step.scene, step.display, translateToUtf8).summarizePicture()));
     if (!previous || step.replay || isMotionReduced()) {
         return;
     }
@@ -77,10 +83,10 @@ void SceneView::showStep(const lab::Step& step, const lab::Step* previous) {
     m_animation.start();
 }
 
-void SceneView::showScene(lab::Scene scene, lab::Display display, SceneSelection selection) {
+void SceneView::showScene(lab::Scene scene, lab::Display display, lab::SceneSelection selection) {
     m_animation.stop();
     if (scene.nodes.size() != m_frame.scene.nodes.size()) {
-        m_layout = SceneLayout(m_layout.canvas(), scene.nodes.size());
+        m_layout = lab::SceneLayout(m_layout.canvas(), scene.nodes.size());
     }
     m_frame = {std::move(scene), std::move(display)};
     if (!isInteractive()) {
@@ -98,15 +104,15 @@ void SceneView::showScene(lab::Scene scene, lab::Display display, SceneSelection
 }
 
 QTransform SceneView::canvasTransform() const {
-    const QSizeF canvas = m_layout.size();
-    const double scale = findCanvasScale(m_layout.canvas(), size());
+    const QSizeF canvas = toQt(m_layout.size());
+    const double scale = lab::findCanvasScale(m_layout.canvas(), toLabSize(size()));
     return QTransform::fromTranslate(width() / 2.0, height() / 2.0)
         .scale(scale, scale)
         .translate(-canvas.width() / 2, -canvas.height() / 2);
 }
 
 void SceneView::resizeEvent(QResizeEvent*) {
-    m_layout = SceneLayout(chooseCanvas(size()), scene().nodes.size());
+    m_layout = lab::SceneLayout(chooseCanvas(toLabSize(size())), scene().nodes.size());
 }
 
 void SceneView::paintEvent(QPaintEvent*) {
@@ -126,8 +132,11 @@ void SceneView::paintEvent(QPaintEvent*) {
         painter.drawRect(rect().adjusted(1, 1, -1, -1));
     }
     painter.setTransform(canvasTransform(), /*combine=*/true);
-    m_painted =
-        paintScene(painter, m_layout, frame.scene, frame.display, {m_paintedTime, m_selection});
+    m_painted = lab::buildPicture(m_layout, frame.scene, frame.display,
+                                  makePictureOptions(m_paintedTime, m_selection));
+    for (const lab::Shape& shape : m_painted.shapes) {
+        paintShape(painter, shape);
+    }
 }
 
 int SceneView::itemCount() const {
@@ -135,7 +144,7 @@ int SceneView::itemCount() const {
 }
 
 /// The packets are in the order of their IDs, because the order of the focus follows the selection.
-SceneSelection SceneView::selectionOf(int index) const {
+lab::SceneSelection SceneView::selectionOf(int index) const {
     const auto nodeCount = static_cast<int>(scene().nodes.size());
     if (index < nodeCount) {
         return {static_cast<lab::HostId>(index + 1)};
@@ -145,22 +154,22 @@ SceneSelection SceneView::selectionOf(int index) const {
     return {m_selection.node, packets[static_cast<std::size_t>(index - nodeCount)]};
 }
 
-SceneSelection SceneView::selectionAt(const QPoint& position) const {
+lab::SceneSelection SceneView::selectionAt(const QPoint& position) const {
     const QPointF point = canvasTransform().inverted().map(QPointF(position));
     for (lab::HostId host = 1; host <= scene().nodes.size(); ++host) {
-        if (QLineF(point, m_layout.position(host)).length() <= m_layout.radius() + 2) {
+        if (QLineF(point, toQt(m_layout.position(host))).length() <= m_layout.radius() + 2) {
             return {host};
         }
     }
     for (const auto& [id, packet] : m_painted.packets) {
-        if (packet.rect.contains(point) && scene().findPacket(id)) {
+        if (toQt(packet.rect).contains(point) && scene().findPacket(id)) {
             return {m_selection.node, id};
         }
     }
     // In a large cluster, the glyph beside a node is about as large as the node.
     for (lab::HostId host = 1; host <= scene().nodes.size(); ++host) {
-        const QRectF center(m_layout.position(host), QSizeF(1, 1));
-        if (m_layout.placeGlyph(host).united(center).contains(point)) {
+        const QRectF center(toQt(m_layout.position(host)), QSizeF(1, 1));
+        if (toQt(m_layout.placeGlyph(host)).united(center).contains(point)) {
             return {host};
         }
     }
@@ -186,21 +195,22 @@ int SceneView::itemAt(const QPoint& position) const {
 }
 
 QString SceneView::itemText(int index) const {
-    const SceneLabels labels(m_frame.scene, m_frame.display);
-    const SceneSelection item = selectionOf(index);
-    return item.packet == 0 ? labels.summarizeNode(item.node)
-                            : labels.summarizePacket(*scene().findPacket(item.packet));
+    const lab::PictureLabels labels(m_frame.scene, m_frame.display, translateToUtf8);
+    const lab::SceneSelection item = selectionOf(index);
+    return QString::fromStdString(item.packet == 0
+                                      ? labels.summarizeNode(item.node)
+                                      : labels.summarizePacket(*scene().findPacket(item.packet)));
 }
 
 QRect SceneView::itemRect(int index) const {
-    const SceneSelection item = selectionOf(index);
+    const lab::SceneSelection item = selectionOf(index);
     QRectF rect;
     if (item.packet == 0) {
         rect.setSize(2 * m_layout.radius() * QSizeF(1, 1));
-        rect.moveCenter(m_layout.position(item.node));
+        rect.moveCenter(toQt(m_layout.position(item.node)));
     } else if (const auto painted = m_painted.packets.find(item.packet);
                painted != m_painted.packets.end()) {
-        rect = painted->second.rect;
+        rect = toQt(painted->second.rect);
     }
     return canvasTransform().mapRect(rect).toRect();
 }

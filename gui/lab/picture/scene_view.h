@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "engine/lab/lesson/lesson.h"
-#include "gui/lab/picture/scene_painter.h"
+#include "gui/lab/picture/shape_painter.h"
 
 namespace swimscope::gui {
 
@@ -22,12 +22,12 @@ public:
     /// is skipped, and the new packet then travels halfway.
     void showStep(const lab::Step& step, const lab::Step* previous = nullptr);
     /// Shows the current scene of a simulation.
-    void showScene(lab::Scene scene, lab::Display display, SceneSelection selection);
+    void showScene(lab::Scene scene, lab::Display display, lab::SceneSelection selection);
 
     const lab::Scene& scene() const { return m_frame.scene; }
-    const SceneSelection& selection() const { return m_selection; }
+    const lab::SceneSelection& selection() const { return m_selection; }
     /// Return the labels and the virtual time of the last paint.
-    const QList<PaintedLabel>& paintedLabels() const { return m_painted.labels; }
+    std::vector<lab::shape::Text> paintedLabels() const { return m_painted.texts(); }
     base::Instant paintedTime() const { return m_paintedTime; }
 
     /// The items are the nodes, followed by the packets in the focus.
@@ -41,7 +41,7 @@ public:
     QSize minimumSizeHint() const override { return {320, 150}; }
 
 Q_SIGNALS:
-    void selectionRequested(swimscope::gui::SceneSelection selection);
+    void selectionRequested(swimscope::lab::SceneSelection selection);
     /// Emitted for the context menu and for Enter. `position` is on the screen.
     void menuRequested(const QPoint& position);
     /// Emitted for Space.
@@ -63,18 +63,18 @@ private:
 
     bool isInteractive() const { return focusPolicy() != Qt::NoFocus; }
     QTransform canvasTransform() const;
-    SceneSelection selectionOf(int index) const;
-    SceneSelection selectionAt(const QPoint& position) const;
+    lab::SceneSelection selectionOf(int index) const;
+    lab::SceneSelection selectionAt(const QPoint& position) const;
     void selectItem(int index);
     QPoint menuPosition() const;
 
     Frame m_frame;
     Frame m_previous;
-    SceneLayout m_layout{Canvas::Wide, 0};
-    SceneSelection m_selection;
+    lab::SceneLayout m_layout{lab::Canvas::Wide, 0};
+    lab::SceneSelection m_selection;
     /// Runs from -1 to 0 for the packet of the previous step, and from 0 to 1 for the current one.
     QVariantAnimation m_animation{this};
-    PaintedScene m_painted;
+    lab::Picture m_painted;
     base::Instant m_paintedTime{};
 };
 

@@ -33,7 +33,7 @@ void ActionMenu::rebuild() {
     qDeleteAll(findChildren<QMenu*>(Qt::FindDirectChildrenOnly));
     clear();
     const lab::Scene& scene = m_playback.scene();
-    const SceneSelection selection = m_playback.selection();
+    const lab::SceneSelection selection = m_playback.selection();
     if (const lab::Packet* packet = scene.findPacket(selection.packet);
         packet && packet->serial != 0) {
         addFault(*this, sim::DropPacket{packet->serial});

@@ -208,8 +208,9 @@ void FreeLabBar::refresh() {
     }
     showCaption();
     const lab::Run& run = m_playback.run();
-    const SceneSelection selection = m_playback.selection();
-    const QString node = SceneLabels(m_playback.scene(), {}).nameOf(selection.node);
+    const lab::SceneSelection selection = m_playback.selection();
+    const QString node = QString::fromStdString(
+        lab::PictureLabels(m_playback.scene(), {}, translateToUtf8).nameOf(selection.node));
     m_actions->setText(node.isEmpty() || selection.packet != 0 ? tr("Actions")
                                                                : tr("Actions on %1").arg(node));
     setDisabledReason(*m_undo, reasonIf(run.appliedActions().empty(), tr("No action to undo")));

@@ -4,10 +4,10 @@
 #include <algorithm>
 
 #include "engine/lab/limits.h"
+#include "engine/lab/picture/scene_layout.h"
 #include "engine/lab/run/comparison.h"
 #include "engine/lab/run/pacing.h"
 #include "engine/lab/scene/packet_decoder.h"
-#include "gui/lab/picture/scene_layout.h"
 #include "gui/models/common/engine_text.h"
 
 namespace swimscope::gui {
@@ -67,7 +67,7 @@ void Playback::seek(base::Instant time) {
     publish();
 }
 
-void Playback::select(const SceneSelection& selection) {
+void Playback::select(const lab::SceneSelection& selection) {
     m_selection = selection;
     if (selection.packet != 0) {
         m_isPlaying = false;
@@ -77,7 +77,7 @@ void Playback::select(const SceneSelection& selection) {
     publish();
 }
 
-SceneSelection Playback::selection() const {
+lab::SceneSelection Playback::selection() const {
     const lab::Moment* moment = findFollowedMoment();
     const lab::HostId host = moment ? moment->subject : m_selection.node;
     return {isInScene(m_scene, host) ? host : lab::kNoHost, m_selection.packet};
@@ -257,7 +257,7 @@ void Playback::chooseFocus() {
     }
     addPackets(
         [this](const lab::Packet& packet) { return lab::concernsNode(packet, m_selection.node); });
-    if (!m_isPlaying && m_scene.nodes.size() <= SceneLayout::kMaxNodesWithValues) {
+    if (!m_isPlaying && m_scene.nodes.size() <= lab::SceneLayout::kMaxNodesWithValues) {
         addPackets([](const lab::Packet&) { return true; });
     }
 }

@@ -7,8 +7,8 @@
 #include <optional>
 #include <vector>
 
+#include "engine/lab/picture/picture.h"
 #include "engine/lab/run/run.h"
-#include "gui/lab/picture/scene_painter.h"
 
 namespace swimscope::gui {
 
@@ -38,9 +38,9 @@ public:
 
     /// Returns the selection, whose node is in scene() or is kNoHost. While the narration is
     /// followed, its subject is selected.
-    SceneSelection selection() const;
+    lab::SceneSelection selection() const;
     /// Selecting a packet pauses the run. Any other selection stops following the narration.
-    void select(const SceneSelection& selection);
+    void select(const lab::SceneSelection& selection);
     /// Returns the node whose member list, decisions and probe are shown. While the narration is
     /// followed, this is the node at which the latest moment occurred. The node is in scene(), or
     /// is kNoHost if no node is selected.
@@ -92,7 +92,7 @@ private:
     std::unique_ptr<lab::Run> m_run;
     lab::Scene m_scene;
     /// During a seek, the node may not exist yet. selection() accounts for that.
-    SceneSelection m_selection;
+    lab::SceneSelection m_selection;
     bool m_isNarrated = false;
     bool m_isFollowing = false;
     std::vector<lab::Moment> m_moments;

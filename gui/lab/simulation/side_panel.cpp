@@ -144,10 +144,11 @@ void SidePanel::showNode(lab::HostId host) {
 
 void SidePanel::showPacket(const lab::Packet& packet) {
     const lab::Display display;
-    const SceneLabels labels(m_playback.scene(), display);
+    const lab::PictureLabels labels(m_playback.scene(), display, translateToUtf8);
     m_title->setText(tr("%1, from %2 to %3")
-                         .arg(labels.describeKind(packet), labels.nameOf(packet.from),
-                              labels.nameOf(packet.to)));
+                         .arg(QString::fromStdString(labels.describeKind(packet)),
+                              QString::fromStdString(labels.nameOf(packet.from)),
+                              QString::fromStdString(labels.nameOf(packet.to))));
     m_entries->setAccessibleName(tr("Updates in the packet"));
     QStringList lines{
         tr("Sent: %1").arg(SceneLabels::formatSeconds(packet.sent.time_since_epoch(), 3)),
@@ -170,7 +171,7 @@ void SidePanel::showPacket(const lab::Packet& packet) {
 
 void SidePanel::showEntries(const std::vector<lab::Entry>& entries) {
     const lab::Display display;
-    const SceneLabels labels(m_playback.scene(), display);
+    const lab::PictureLabels labels(m_playback.scene(), display, translateToUtf8);
     m_entries->setVisible(!entries.empty());
     while (m_entries->topLevelItemCount() > std::ssize(entries)) {
         delete m_entries->topLevelItem(m_entries->topLevelItemCount() - 1);
@@ -181,10 +182,10 @@ void SidePanel::showEntries(const std::vector<lab::Entry>& entries) {
         if (!item) {
             item = new QTreeWidgetItem(m_entries);
         }
-        item->setText(0, labels.nameOf(entry.subject));
+        item->setText(0, QString::fromStdString(labels.nameOf(entry.subject)));
         item->setText(1, TextFormat::stateLabel(entry.state));
         item->setText(2, QString::number(entry.incarnation));
-        item->setText(3, labels.formatTimer(entry));
+        item->setText(3, QString::fromStdString(labels.formatTimer(entry)));
     }
 }
 
@@ -230,9 +231,10 @@ void SidePanel::showSpread(const lab::Spread& spread) {
     QString update = QString::fromStdString(spread.text);
     if (spread.entry) {
         const lab::Display display;
-        update =
-            tr("%1: %2").arg(SceneLabels(m_playback.scene(), display).nameOf(spread.entry->subject),
-                             TextFormat::stateLabel(spread.entry->state));
+        update = tr("%1: %2").arg(
+            QString::fromStdString(lab::PictureLabels(m_playback.scene(), display, translateToUtf8)
+                                       .nameOf(spread.entry->subject)),
+            TextFormat::stateLabel(spread.entry->state));
     }
     m_spreadText->setText(tr("“%1” reached %2 of %3 nodes in %4")
                               .arg(update, QString::number(delays.size()),

@@ -446,14 +446,17 @@ private Q_SLOTS:
         for (int step = 0; step < 100; ++step) {
             m_lab->click("labStep");
             m_lab->view().grab();
-            for (const PaintedLabel& label : m_lab->view().paintedLabels()) {
-                const bool isName = QRegularExpression("^n\\d+$").match(label.text).hasMatch();
-                const auto overlaps = [&label](const PaintedLabel& other) {
+            const auto labels = m_lab->view().paintedLabels();
+            for (const lab::shape::Text& label : labels) {
+                const bool isName = QRegularExpression("^n\\d+$")
+                                        .match(QString::fromStdString(label.text))
+                                        .hasMatch();
+                const auto overlaps = [&label](const lab::shape::Text& other) {
                     return &other != &label && other.rect.intersects(label.rect);
                 };
-                QVERIFY2(!isName || std::ranges::none_of(m_lab->view().paintedLabels(), overlaps),
+                QVERIFY2(!isName || std::ranges::none_of(labels, overlaps),
                          qPrintable(QStringLiteral("%1 of %2 nodes, step %3")
-                                        .arg(label.text)
+                                        .arg(QString::fromStdString(label.text))
                                         .arg(nodes)
                                         .arg(step)));
             }

@@ -80,8 +80,8 @@ public:
     QStringList labels() const {
         view().grab();
         QStringList texts;
-        for (const PaintedLabel& label : view().paintedLabels()) {
-            texts << label.text;
+        for (const lab::shape::Text& label : view().paintedLabels()) {
+            texts << QString::fromStdString(label.text);
         }
         return texts;
     }

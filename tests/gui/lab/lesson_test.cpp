@@ -50,7 +50,8 @@ class LessonTest : public QObject {
         const lab::Scene scene = run.recorder().captureScene();
         QStringList labels;
         for (lab::HostId host = 1; host <= scene.nodes.size(); ++host) {
-            labels << SceneLabels(scene, display).summarizeNode(host);
+            labels << QString::fromStdString(
+                lab::PictureLabels(scene, display, translateToUtf8).summarizeNode(host));
         }
         return labels;
     }
@@ -202,7 +203,10 @@ private Q_SLOTS:
     void onlyLifeguardShowsConfirmations() {
         QCOMPARE(m_lab->window.openLesson(0), QString());
         for (const lab::Step& step : lesson().steps) {
-            QVERIFY(!SceneLabels(step.scene, step.display).summarizePicture().contains("confirm"));
+            QVERIFY(!QString::fromStdString(
+                         lab::PictureLabels(step.scene, step.display, translateToUtf8)
+                             .summarizePicture())
+                         .contains("confirm"));
         }
     }
 

@@ -19,17 +19,22 @@ class PictureTest : public QObject {
 
     /// A scene that is painted with n1 as its subject.
     struct Picture {
-        explicit Picture(const lab::Scene& scene) : layout(Canvas::Wide, scene.nodes.size()) {
+        explicit Picture(const lab::Scene& scene) : layout(lab::Canvas::Wide, scene.nodes.size()) {
             image.fill(theme().surface);
             QPainter painter(&image);
-            painted = paintScene(painter, layout, scene, {{lab::Display::Item::Messages}, {1}},
-                                 {.now = scene.at, .drawsText = false});
+            painted = lab::buildPicture(layout, scene, {{lab::Display::Item::Messages}, {1}},
+                                        makePictureOptions(scene.at));
+            for (const lab::Shape& shape : painted.shapes) {
+                if (!std::holds_alternative<lab::shape::Text>(shape.figure)) {
+                    paintShape(painter, shape);
+                }
+            }
         }
-        QColor colorAt(const QPointF& point) const { return image.pixelColor(point.toPoint()); }
+        QColor colorAt(lab::Point point) const { return image.pixelColor(toQt(point).toPoint()); }
 
-        SceneLayout layout;
-        QImage image{layout.size().toSize(), QImage::Format_RGB32};
-        PaintedScene painted;
+        lab::SceneLayout layout;
+        QImage image{toQt(layout.size()).toSize(), QImage::Format_RGB32};
+        lab::Picture painted;
     };
 
 private Q_SLOTS:
@@ -65,7 +70,8 @@ private Q_SLOTS:
             QVERIFY(fixture.runFor(10s));
             const Picture picture(fixture.view().scene());
             for (lab::HostId host = 1; host <= nodes; ++host) {
-                const QPointF aboveCheck = picture.layout.placeGlyph(host).center() - QPointF(0, 6);
+                const lab::Point aboveCheck =
+                    picture.layout.placeGlyph(host).center() - lab::Point{0, 6};
                 QCOMPARE(picture.colorAt(aboveCheck) == packetColor(capture::PacketKind::User),
                          host != 2);
             }
@@ -82,7 +88,8 @@ private Q_SLOTS:
         packet.to = 2;
         const auto findColor = [&scene] {
             const Picture picture(scene);
-            return picture.colorAt(picture.painted.packets.at(1).rect.topLeft() + QPointF(12, 12));
+            const lab::Rect label = picture.painted.packets.at(1).rect;
+            return picture.colorAt({label.left + 12, label.top + 12});
         };
         packet.kind = lab::Packet::Kind::PingReq;
         QCOMPARE(findColor(), packetColor(capture::PacketKind::IndirectProbe));
@@ -111,7 +118,7 @@ private Q_SLOTS:
     void courseIsLightInADarkWindow() {
         const test::LabFixture fixture;
         const ThemeOverride dark(Theme::dark());
-        const QString svg = renderSceneAsSvg(fixture.view().scene(), {{}, {1}}, Canvas::Wide);
+        const QString svg = renderSceneAsSvg(fixture.view().scene(), {{}, {1}}, lab::Canvas::Wide);
         QVERIFY(svg.contains(Theme::light().aliveOutline.name()));
         QVERIFY(!svg.contains(Theme::dark().aliveOutline.name()));
         QVERIFY(theme().isDark);

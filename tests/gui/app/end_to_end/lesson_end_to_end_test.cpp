@@ -62,21 +62,21 @@ class LessonEndToEndTest : public QObject {
         animation.stop();
     }
 
-    void checkPicture(const lab::Step& step, Canvas canvas) {
-        const SceneLayout layout(canvas, step.scene.nodes.size());
-        QImage image(1, 1, QImage::Format_RGB32);
-        QPainter painter(&image);
-        const PaintedScene painted =
-            paintScene(painter, layout, step.scene, step.display, {step.scene.at});
-        const QString shape = canvas == Canvas::Wide ? "" : " (tall)";
+    void checkPicture(const lab::Step& step, lab::Canvas canvas) {
+        const lab::SceneLayout layout(canvas, step.scene.nodes.size());
+        const auto labels =
+            lab::buildPicture(layout, step.scene, step.display, makePictureOptions(step.scene.at))
+                .texts();
+        const QString shape = canvas == lab::Canvas::Wide ? "" : " (tall)";
         QStringList texts;
-        for (const PaintedLabel& label : painted.labels) {
-            texts << label.text;
-            expect(QRectF({}, layout.size()).contains(label.rect),
-                   label.text + " is clipped" + shape);
-            for (const PaintedLabel& other : painted.labels) {
+        for (const lab::shape::Text& label : labels) {
+            texts << QString::fromStdString(label.text);
+            expect(QRectF({}, toQt(layout.size())).contains(toQt(label.rect)),
+                   QString::fromStdString(label.text) + " is clipped" + shape);
+            for (const lab::shape::Text& other : labels) {
                 expect(&other <= &label || !other.rect.intersects(label.rect),
-                       other.text + " covers " + label.text + shape);
+                       QString::fromStdString(other.text) + " covers " +
+                           QString::fromStdString(label.text) + shape);
             }
         }
         for (const auto& name :
@@ -94,8 +94,8 @@ class LessonEndToEndTest : public QObject {
             QCOMPARE(m_lab->text("lessonCaption"), LessonText::localize(step.text));
             if (checksPictures) {
                 playAnimation(step);
-                checkPicture(step, Canvas::Wide);
-                checkPicture(step, Canvas::Tall);
+                checkPicture(step, lab::Canvas::Wide);
+                checkPicture(step, lab::Canvas::Tall);
             }
             checkPanel("stepBar");
             if (!step.choices.empty()) {

@@ -1,18 +1,17 @@
 #pragma once
 
-#include <QLineF>
-#include <QPolygonF>
-#include <QRectF>
+#include <vector>
 
+#include "engine/lab/picture/geometry.h"
 #include "engine/lab/scene/scene.h"
 
-namespace swimscope::gui {
+namespace swimscope::lab {
 
 /// The shape of a picture. Compact is for a small window, and Tall is for a phone.
 enum class Canvas { Wide, Compact, Tall };
 
 /// Returns the factor by which a canvas is scaled to fit into `available`.
-double findCanvasScale(Canvas canvas, const QSizeF& available);
+double findCanvasScale(Canvas canvas, Size available);
 
 /// The positions of the nodes, which depend only on their number. Coordinates are those of the
 /// canvas, before it is scaled to the available space.
@@ -25,35 +24,36 @@ public:
     SceneLayout(Canvas canvas, std::size_t nodeCount);
 
     Canvas canvas() const { return m_canvas; }
-    QSizeF size() const { return m_size; }
+    Size size() const { return m_size; }
     /// Returns the part of the canvas without the strip at the bottom for the protocol period.
-    QRectF clusterArea() const;
+    Rect clusterArea() const;
     double radius() const { return m_radius; }
-    QPointF position(lab::HostId host) const { return m_positions.value(host - 1); }
-    QPointF center() const { return m_center; }
+    /// Returns the origin for an unknown host.
+    Point position(HostId host) const;
+    Point center() const { return m_center; }
     /// Returns the line between the edges of two nodes.
-    QLineF findPath(lab::HostId from, lab::HostId to) const;
+    Segment findPath(HostId from, HostId to) const;
 
     /// Returns the height that the values of one node may use.
     double maxValuesHeight() const;
     /// Return the places of a node's values and of its status, on sides that have no arrows.
-    QRectF placeValues(lab::HostId host, const QSizeF& size) const;
-    QRectF placeStatus(lab::HostId host, const QSizeF& size) const;
+    Rect placeValues(HostId host, Size size) const;
+    Rect placeStatus(HostId host, Size size) const;
     /// Returns the place of a node's glyph: on the node's edge if it has values, or else outside
     /// the ring.
-    QRectF placeGlyph(lab::HostId host) const;
+    Rect placeGlyph(HostId host) const;
 
 private:
-    QRectF placeBeside(lab::HostId host, const QSizeF& size, double gap) const;
-    QRectF placeAboveOrBelow(lab::HostId host, const QSizeF& size, double gap) const;
-    QRectF moveIntoArea(QRectF rect) const;
+    Rect placeBeside(HostId host, Size size, double gap) const;
+    Rect placeAboveOrBelow(HostId host, Size size, double gap) const;
+    Rect moveIntoArea(Rect rect) const;
 
     Canvas m_canvas;
-    QSizeF m_size;
-    QPolygonF m_positions;
-    QPointF m_center;
+    Size m_size;
+    std::vector<Point> m_positions;
+    Point m_center;
     double m_radius = 0;
     double m_glyphSize = 22;
 };
 
-}  // namespace swimscope::gui
+}  // namespace swimscope::lab

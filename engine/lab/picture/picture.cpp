@@ -1,0 +1,613 @@
+#include "engine/lab/picture/picture.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include "engine/base/format.h"
+
+namespace swimscope::lab {
+
+namespace {
+
+struct CardLineColors {
+    Color background = Color::Sunken;
+    Color text = Color::Text;
+};
+
+CardLineColors findCardLineColors(const PictureLabels::Line& line) {
+    if (line.isUserData) {
+        return {Color::UserDataTint, Color::UserData};
+    }
+    if (line.state == swim::State::Alive) {
+        return {Color::AliveTint, Color::Alive};
+    }
+    if (line.state == swim::State::Suspect) {
+        return {Color::SuspectTint, Color::Suspect};
+    }
+    if (line.state == swim::State::Dead) {
+        return {Color::DeadTint, Color::Dead};
+    }
+    return {};
+}
+
+Color findStatusColor(ProcessState process, bool hasStatus) {
+    switch (process) {
+        case ProcessState::Running:
+        case ProcessState::Slow:
+            return hasStatus ? Color::Error : Color::Text;
+        case ProcessState::Killed:
+            return Color::Dead;
+        case ProcessState::Suspended:
+            return Color::Suspended;
+        case ProcessState::NotStarted:
+        case ProcessState::Left:
+            break;
+    }
+    return Color::Left;
+}
+
+class PictureBuilder {
+public:
+    PictureBuilder(const SceneLayout& layout, const Scene& scene, const Display& display,
+                   const PictureOptions& options)
+        : m_layout(layout),
+          m_scene(scene),
+          m_display(display),
+          m_options(options),
+          m_labels(scene, display, options.translate) {}
+
+    Picture build() {
+        addCuts();
+        addPartition();
+        addRelations();
+        addSources();
+        for (const Packet& packet : m_scene.packets) {
+            addFlight(packet);
+        }
+        addClusterText();
+        addSettings();
+        addPeriod();
+        for (HostId host = 1; host <= m_scene.nodes.size(); ++host) {
+            addNode(host);
+            addNodeGlyph(host);
+        }
+        for (HostId host = 1; host <= m_scene.nodes.size(); ++host) {
+            if (host != m_display.inspected) {
+                addStatus(host);
+            }
+        }
+        if (!m_labels.nameOf(m_display.inspected).empty()) {
+            addStatus(m_display.inspected);
+        }
+        addEndpointNames();
+        addLinks();
+        for (const std::uint64_t id : m_scene.focus) {
+            addPacketLabel(*m_scene.findPacket(id));
+        }
+        return std::move(m_picture);
+    }
+
+private:
+    using Lines = PictureLabels::Lines;
+    using Item = Display::Item;
+    static constexpr int kTextSize = 17;
+    static constexpr double kLineHeight = 26;
+    static constexpr double kCardRadius = 6;
+    static constexpr double kCardPadding = 20;
+    /// The width of the column for the marks, as a share of the line height.
+    static constexpr double kMarkColumn = 0.8;
+
+    double measure(const std::string& text) const { return m_options.measureText(text, m_font); }
+
+    void add(shape::Figure figure, std::uint64_t packet = 0) {
+        m_picture.shapes.push_back({std::move(figure), packet});
+    }
+
+    void addText(const Rect& rect, const std::string& text, Color color, std::uint64_t packet = 0) {
+        add(shape::Text{rect, text, color, m_font}, packet);
+    }
+
+    bool isFree(const Rect& rect) const {
+        return std::ranges::none_of(m_picture.shapes, [&rect](const Shape& item) {
+            const auto* text = std::get_if<shape::Text>(&item.figure);
+            return text && text->rect.intersects(rect);
+        });
+    }
+
+    bool coversNode(const Rect& rect) const {
+        for (HostId host = 1; host <= m_scene.nodes.size(); ++host) {
+            const Point node = m_layout.position(host);
+            const Point nearest{std::clamp(node.x, rect.left, rect.right()),
+                                std::clamp(node.y, rect.top, rect.bottom())};
+            if ((nearest - node).length() < m_layout.radius()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    void addCuts() {
+        const auto& cuts = m_scene.network.cuts();
+        std::vector<Segment> paths;
+        for (const auto& [from, to] : cuts) {
+            if (from < to || !cuts.contains({to, from})) {
+                paths.push_back(m_layout.findPath(from, to));
+            }
+        }
+        for (const Segment& path : paths) {
+            const auto hasSameCenter = [&path](const Segment& other) {
+                return (other.center() - path.center()).length() < 20;
+            };
+            // Two diagonals would share one cross.
+            const bool isShared = std::ranges::count_if(paths, hasSameCenter) > 1;
+            add(shape::BrokenLink{path, isShared ? 0.3 : 0.5});
+        }
+    }
+
+    /// Adds a line from the center outward between neighbors that are in different groups.
+    void addPartition() {
+        std::vector<std::uint32_t> groups = m_scene.network.groups();
+        groups.resize(m_scene.nodes.size());
+        for (HostId host = 1; host <= groups.size(); ++host) {
+            const auto next = static_cast<HostId>(host % groups.size() + 1);
+            if (groups[host - 1] == groups[next - 1]) {
+                continue;
+            }
+            const Segment path = m_layout.findPath(host, next);
+            const Point center = m_layout.center();
+            const Point outward =
+                groups.size() == 2 ? path.offset().normal().withLength(60) : path.center() - center;
+            const Point end =
+                center + outward.withLength(outward.length() + m_layout.radius() + 16);
+            add(shape::Line{{center, end}, Color::Error, 3, shape::Line::Dashed});
+        }
+    }
+
+    void addLinks() {
+        m_font = {kTextSize, Font::Medium};
+        for (const auto& [hosts, link] : m_scene.network.pairLinks()) {
+            const std::string text = m_labels.summarizeLink(link);
+            if (hosts.first > hosts.second || text.empty()) {
+                continue;
+            }
+            // The label is beside the line, because packets travel along it.
+            const Segment path = m_layout.findPath(hosts.first, hosts.second);
+            const Segment outward{m_layout.center(), path.center()};
+            const Point shift{0, std::copysign(2 * kLineHeight, outward.offset().y)};
+            addText(Rect::around(outward.pointAt(1.1) + shift, {measure(text), kLineHeight}), text,
+                    Color::Error);
+        }
+    }
+
+    void addRelations() {
+        for (const auto& [hosts, link] : m_scene.network.pairLinks()) {
+            if (hosts.first < hosts.second && !m_labels.describeLink(link).empty()) {
+                add(shape::Line{m_layout.findPath(hosts.first, hosts.second), Color::Error, 2,
+                                shape::Line::Dotted});
+            }
+        }
+        for (HostId from = 1; from <= m_scene.nodes.size(); ++from) {
+            const Node& node = m_scene.node(from);
+            for (HostId to = 1; m_display.has(Item::Heartbeats) && to <= m_scene.nodes.size();
+                 ++to) {
+                if (from != to) {
+                    add(shape::Arrow{m_layout.findPath(from, to), Color::Probe, 1.5});
+                }
+            }
+            if (m_display.has(Item::Probes) && node.probe) {
+                add(shape::Arrow{m_layout.findPath(from, node.probe->target), Color::Probe, 1.5});
+            }
+            if (m_display.has(Item::Suspicions)) {
+                for (const HostId to : node.failedProbes) {
+                    add(shape::Arrow{m_layout.findPath(from, to), Color::FailedProbe, 3});
+                }
+            }
+        }
+    }
+
+    /// Adds which node has delivered the subject's update to which. The deliveries of the last
+    /// protocol period stand out.
+    void addSources() {
+        if (!m_display.has(Item::Sources) || m_display.subjects.empty()) {
+            return;
+        }
+        const std::optional<Spread>& spread = m_scene.node(*m_display.subjects.begin()).spread;
+        if (!spread) {
+            return;
+        }
+        for (const auto& [host, receipt] : spread->receipts) {
+            const bool isRecent = receipt.at > m_scene.at - m_scene.period;
+            if (receipt.from != kNoHost) {
+                add(shape::Arrow{m_layout.findPath(receipt.from, host),
+                                 isRecent ? Color::Alive : Color::StrongBorder,
+                                 isRecent ? 2.0 : 1.0});
+            }
+        }
+    }
+
+    bool isInFlight(const Packet& packet) const {
+        return m_options.now >= packet.sent && m_options.now <= packet.arrival;
+    }
+    bool isLost(const Packet& packet) const {
+        return packet.lostAt && m_options.now >= *packet.lostAt;
+    }
+
+    /// Returns a number from 0 at the sender to 1 at the receiver.
+    double measureProgress(const Packet& packet) const {
+        if (packet.arrival == packet.sent) {
+            return 0.5;
+        }
+        const base::Instant now = std::min(m_options.now, packet.lostAt.value_or(packet.arrival));
+        return base::toSeconds(now - packet.sent) / base::toSeconds(packet.arrival - packet.sent);
+    }
+
+    /// Adds a dot, and an arrow if the packet is in the focus.
+    void addFlight(const Packet& packet) {
+        if (!isInFlight(packet) || packet.from == packet.to) {
+            return;
+        }
+        Segment path = m_layout.findPath(packet.from, packet.to);
+        const Point position = path.pointAt(measureProgress(packet));
+        m_picture.packets[packet.id] = {Rect::around(position, {20, 20}), {path.from, position}};
+        const bool isInFocus = std::ranges::count(m_scene.focus, packet.id) > 0;
+        if (isInFocus) {
+            if (isLost(packet)) {
+                const double length = std::max((position - path.from).length() - 12, 1.0);
+                path.to = path.from + path.offset().withLength(length);
+            }
+            add(shape::Arrow{path, m_labels.classifyPacket(packet), 3});
+        }
+        if (isLost(packet)) {
+            add(shape::Cross{position, isInFocus ? 9.0 : 4.0});
+            return;
+        }
+        constexpr double kBackgroundOpacity = 0.5;
+        add(shape::PacketDot{position, isInFocus ? 7.0 : 4.0, m_labels.classifyPacket(packet),
+                             isInFocus ? 1 : kBackgroundOpacity},
+            packet.id);
+    }
+
+    void addPacketLabel(const Packet& packet) {
+        if (!m_picture.packets.contains(packet.id)) {
+            return;
+        }
+        Packet visible = packet;
+        if (!isLost(packet)) {
+            visible.lostAt.reset();
+        }
+        const bool isMain = packet.id == m_scene.focus.front();
+        const Lines lines = m_labels.describePacket(visible);
+        const Segment path = m_layout.findPath(packet.from, packet.to);
+        // The label covers a shorter distance than the packet, so that it stays clear of the nodes.
+        const double progress = 0.5 + (measureProgress(packet) - 0.5) / 2;
+        const Size size = measureCard(lines, kTextSize);
+        std::vector<Point> centers;
+        if (isLost(packet)) {
+            const Point cross = m_picture.packets[packet.id].traveled.to;
+            // The label is beyond the cross, where it does not cover the arrow.
+            const Point offset{0, std::copysign(16 + size.height / 2, -path.offset().y)};
+            centers.push_back(cross - offset);
+            centers.push_back(cross + offset);
+        } else {
+            centers.push_back(path.pointAt(progress));
+            centers.push_back(path.pointAt(progress + 0.2));
+            centers.push_back(path.pointAt(progress - 0.2));
+        }
+        // On a short path, the label moves toward the center to leave the arrowhead visible.
+        const Point middle = path.pointAt(progress);
+        const Point inward = m_layout.center() - middle;
+        if (inward.length() > 1e-9) {
+            // A distant label can be mistaken for that of another arrow, so only the main packet
+            // gets one.
+            const std::vector<double> gaps =
+                isMain ? std::vector<double>{16, 48, 80} : std::vector<double>{16};
+            for (const double gap : gaps) {
+                centers.push_back(middle + inward.withLength(size.width / 2 + gap));
+            }
+        }
+        Rect box;
+        const auto fits = [&](Point center) {
+            box = Rect::around(center, size);
+            const bool coversPathEnd = box.grown(10).contains(path.to);
+            const bool coversNothing = isFree(box) && !coversNode(box) && !coversPathEnd;
+            return coversNothing && m_layout.clusterArea().contains(box);
+        };
+        if (std::ranges::none_of(centers, fits)) {
+            if (!isMain) {
+                return;
+            }
+            // The main packet must have a label, so it may cover other text, but no node.
+            const auto leavesNodes = [&](Point center) {
+                box = Rect::around(center, size);
+                return !coversNode(box);
+            };
+            if (std::ranges::none_of(centers, leavesNodes)) {
+                box = Rect::around(m_layout.center(), size);
+            }
+        }
+        addPacketBox(box, lines, packet);
+    }
+
+    /// Adds a pill, or a card if the label has several lines.
+    void addPacketBox(const Rect& box, const Lines& lines, const Packet& packet) {
+        m_picture.packets[packet.id].rect = box;
+        double radius = kCardRadius;
+        if (lines.size() == 1) {
+            radius = box.height / 2;
+            add(shape::PacketPill{box, m_labels.classifyPacket(packet), isLost(packet)}, packet.id);
+            addText(box, lines.front().text, findHeaderColors(packet).text, packet.id);
+        } else {
+            addCard(box, lines, &packet);
+        }
+        if (packet.id == m_options.selection.packet) {
+            constexpr double kGap = 4;
+            add(shape::Box{box.grown(kGap), Color::None, radius + kGap, Color::Focus, 3});
+        }
+    }
+
+    /// A lost packet is hollow, because red is the color of a dead message.
+    CardLineColors findHeaderColors(const Packet& packet) const {
+        if (isLost(packet)) {
+            return {Color::Surface, m_labels.classifyPacket(packet)};
+        }
+        return {m_labels.classifyPacket(packet), Color::Surface};
+    }
+
+    static double measureMark(const PictureLabels::Line& line, double height) {
+        return line.mark == PictureLabels::Mark::None ? 0 : kMarkColumn * height;
+    }
+
+    /// Adds the mark of a line at the left of `row`.
+    void addMark(const Rect& row, const PictureLabels::Line& line, std::uint64_t packet = 0) {
+        constexpr double kMarkSize = 0.62;
+        const double side = kMarkSize * row.height;
+        const Rect rect = Rect::around({row.left + side, row.center().y}, {side, side});
+        if (line.mark == PictureLabels::Mark::State && line.state) {
+            add(shape::StateGlyph{rect, *line.state}, packet);
+        } else if (line.mark == PictureLabels::Mark::Timer) {
+            add(shape::TimerRing{rect.center(), side / 2 - 1, line.remaining}, packet);
+        } else if (line.mark == PictureLabels::Mark::Receipt) {
+            add(shape::CheckMark{rect}, packet);
+        }
+    }
+
+    /// Also sets the font for addCard().
+    Size measureCard(const Lines& lines, int pixels) {
+        m_font = {pixels, Font::Medium};
+        const double height = kLineHeight * pixels / kTextSize;
+        double width = 0;
+        for (const PictureLabels::Line& line : lines) {
+            width = std::max(width, measureMark(line, height) + measure(line.text));
+        }
+        return {width + kCardPadding, height * static_cast<double>(lines.size())};
+    }
+
+    /// Adds the card of a node, or of a packet, whose first line is a header.
+    void addCard(const Rect& box, const Lines& lines, const Packet* packet = nullptr) {
+        const std::uint64_t id = packet ? packet->id : 0;
+        const double height = box.height / static_cast<double>(lines.size());
+        Rect row{box.left, box.top, box.width, height};
+        for (std::size_t i = 0; i < lines.size(); ++i, row.top += height) {
+            const CardLineColors colors =
+                packet && i == 0 ? findHeaderColors(*packet) : findCardLineColors(lines[i]);
+            add(shape::Box{{row.left, row.top, row.width, box.bottom() - row.top},
+                           colors.background,
+                           kCardRadius},
+                id);
+            if (i > 0) {
+                // Only the first row has round corners at its top.
+                add(shape::Box{{row.left, row.top, row.width, kCardRadius}, colors.background}, id);
+            }
+            addMark(row, lines[i], id);
+            // The text leaves the center only as far as its mark requires.
+            const double slack = row.width - kCardPadding - measure(lines[i].text);
+            const double indent = std::max(2 * measureMark(lines[i], height) - slack, 0.0);
+            addText({row.left + indent, row.top + 1, row.width - indent, height - 2}, lines[i].text,
+                    colors.text, id);
+        }
+        const Color outline = packet ? m_labels.classifyPacket(*packet) : Color::StrongBorder;
+        add(shape::Box{box, Color::None, kCardRadius, outline, 1.5}, id);
+    }
+
+    /// Adds the receipt of a broadcast, or the entry of a node that has no card.
+    void addNodeGlyph(HostId host) {
+        Rect rect = m_layout.placeGlyph(host);
+        if (const Spread* broadcast = m_labels.findBroadcast()) {
+            if (broadcast->receipts.contains(host)) {
+                add(shape::CheckMark{rect});
+            }
+            return;
+        }
+        const Entry* entry = m_labels.findEntry(m_scene.node(host));
+        if (!entry || !m_labels.isCrowded()) {
+            return;
+        }
+        const std::optional<double> remaining = m_labels.measureTimer(*entry);
+        if (remaining && m_scene.nodes.size() <= SceneLayout::kMaxNodesWithNames) {
+            add(shape::TimerRing{rect.center(), rect.width / 2 + 1, *remaining});
+            rect = rect.grown(-4).translated({0, -1});
+        }
+        add(shape::StateGlyph{rect, entry->state});
+    }
+
+    void addNode(HostId host) {
+        const Node& node = m_scene.node(host);
+        if (node.process == ProcessState::NotStarted) {
+            return;
+        }
+        const Point center = m_layout.position(host);
+        const double radius = m_layout.radius();
+        const bool isCrowded = m_labels.isCrowded();
+        add(shape::NodeBody{center, radius, node.process,
+                            m_options.selection == SceneSelection{host}});
+        if (m_scene.nodes.size() <= SceneLayout::kMaxNodesWithNames) {
+            const std::string& name = node.name;
+            const Rect rect = Rect::around(center, {1.6 * radius, radius});
+            const int pixels = std::min(static_cast<int>(std::lround(0.75 * radius)), 20);
+            m_font = {pixels, Font::DemiBold};
+            m_font = {
+                std::clamp(static_cast<int>(pixels * 1.85 * radius / std::max(measure(name), 1.0)),
+                           7, pixels),
+                Font::DemiBold};
+            addText(rect, name, Color::Text);
+        }
+        if (const Lines lines = isCrowded ? Lines() : m_labels.describeNode(host); !lines.empty()) {
+            const double room =
+                m_layout.maxValuesHeight() / (kLineHeight * static_cast<double>(lines.size()));
+            const Size size =
+                measureCard(lines, std::clamp(static_cast<int>(kTextSize * room), 6, kTextSize));
+            addCard(m_layout.placeValues(host, size), lines);
+        }
+    }
+
+    void addStatus(HostId host) {
+        std::string text = m_labels.describeStatus(host);
+        const bool isNamed = m_scene.nodes.size() <= SceneLayout::kMaxNodesWithNames;
+        const Color color = findStatusColor(m_scene.node(host).process, !text.empty());
+        const bool isInspected = host == m_options.selection.node || host == m_display.prober ||
+                                 host == m_display.inspected;
+        if (!isNamed && (!text.empty() || isInspected)) {
+            text = m_labels.nameOf(host) + (text.empty() ? "" : " ") + text;
+        }
+        if (!text.empty()) {
+            addBesideNode(host, text, color);
+        }
+    }
+
+    /// Names the ends of the arrows if the nodes are too small to contain their names.
+    void addEndpointNames() {
+        if (m_scene.nodes.size() <= SceneLayout::kMaxNodesWithNames) {
+            return;
+        }
+        for (const std::uint64_t id : m_scene.focus) {
+            const Packet& packet = *m_scene.findPacket(id);
+            for (const HostId host : {packet.from, packet.to}) {
+                if (host != m_display.inspected) {
+                    addBesideNode(host, m_labels.nameOf(host), Color::Text);
+                }
+            }
+        }
+    }
+
+    /// In a crowded picture, adds nothing if the place already has a label.
+    void addBesideNode(HostId host, const std::string& text, Color color) {
+        m_font = {m_labels.isCrowded() ? 14 : kTextSize, Font::Medium};
+        Rect rect = m_layout.placeStatus(host, {measure(text), 20});
+        if (m_labels.isCrowded()) {
+            // The neighbors are close, so only the inside of the ring has room.
+            const Point node = m_layout.position(host);
+            const Point inward = (m_layout.center() - node).withLength(1);
+            const double gap = m_layout.radius() + 8;
+            rect = Rect::around(
+                node + Point{inward.x * (gap + rect.width / 2), inward.y * (gap + rect.height / 2)},
+                {rect.width, rect.height});
+            // The caption refers to the inspected node, so its name moves past a neighbor's label.
+            constexpr int kMaxShifts = 4;
+            for (int i = 0; i < kMaxShifts && host == m_display.inspected && !isFree(rect); ++i) {
+                rect = rect.translated(inward * rect.height);
+            }
+        }
+        if (!m_labels.isCrowded() || isFree(rect)) {
+            // Keeps the text legible where an arrow crosses it.
+            add(shape::Box{.rect = rect, .fill = Color::Surface, .fillOpacity = 0.8});
+            addText(rect, text, color);
+        }
+    }
+
+    void addClusterText() {
+        m_font = {kTextSize, Font::Normal};
+        double top = 4;
+        for (const PictureLabels::Line& line : m_labels.describeCluster()) {
+            Rect rect{10, top, measure(line.text), kLineHeight - 2};
+            if (line.mark != PictureLabels::Mark::None) {
+                addMark(rect.translated({-7, 0}), line);
+                rect.left += 24;
+            }
+            addText(rect, line.text, Color::SecondaryText);
+            top += rect.height;
+        }
+    }
+
+    void addSettings() {
+        constexpr double kRowHeight = 19;
+        m_font = {14, Font::Normal};
+        const std::vector<std::string> lines = m_labels.describeSettings();
+        double top = m_layout.size().height - kRowHeight * static_cast<double>(lines.size()) - 2;
+        for (const std::string& line : lines) {
+            addText({10, top, measure(line), kRowHeight}, line, Color::SecondaryText);
+            top += kRowHeight;
+        }
+    }
+
+    /// Adds a bar from the ping to the end of the protocol period, filled up to the current time.
+    void addPeriod() {
+        const std::string text = m_labels.describeProbe(m_options.now);
+        if (text.empty()) {
+            return;
+        }
+        const Probe& probe = *m_scene.node(m_display.prober).probe;
+        // A shorter bar leaves room for the settings beside it.
+        const double width = m_layout.canvas() == Canvas::Compact ? 360 : 440;
+        const Rect bar{(m_layout.size().width - width) / 2, m_layout.clusterArea().bottom() + 28,
+                       width, 10};
+        const auto findX = [&](base::Instant time) {
+            const double share =
+                base::toSeconds(time - probe.start) / base::toSeconds(probe.end - probe.start);
+            return bar.left + bar.width * std::clamp(share, 0.0, 1.0);
+        };
+        const bool isAcked = probe.ackedAt && m_options.now >= *probe.ackedAt;
+        Color color = m_options.now < probe.timeout ? Color::Accent : Color::Error;
+        if (isAcked) {
+            color = Color::Alive;
+        }
+        m_font = {kTextSize, Font::Medium};
+        addText({bar.left, bar.top - 28, bar.width, 24}, text, color);
+        add(shape::Box{bar, Color::Border});
+        add(shape::Box{{bar.left, bar.top, findX(m_options.now) - bar.left, bar.height}, color});
+
+        m_font = {14, Font::Normal};
+        const auto addTick = [&](base::Instant time, const base::Phrase& name, double anchor) {
+            const std::string label = m_options.translate(name);
+            const double x = findX(time);
+            add(shape::Line{{{x, bar.top - 2}, {x, bar.bottom() + 4}}, Color::SecondaryText, 2});
+            const Rect rect{x - anchor * measure(label), bar.bottom() + 5, measure(label), 18};
+            if (isFree(rect)) {
+                addText(rect, label, Color::SecondaryText);
+            }
+        };
+        const auto formatOffset = [&probe](base::Instant time) {
+            return base::formatDuration(time - probe.start, base::DurationStyle::Seconds);
+        };
+        addTick(probe.end, base::phrase("period: {0}", formatOffset(probe.end)), 0.7);
+        addTick(probe.timeout, base::phrase("timeout: {0}", formatOffset(probe.timeout)), 0.5);
+        addTick(probe.start, base::phrase("ping"), 0.5);
+    }
+
+    const SceneLayout& m_layout;
+    const Scene& m_scene;
+    const Display& m_display;
+    const PictureOptions& m_options;
+    const PictureLabels m_labels;
+    Font m_font;
+    Picture m_picture;
+};
+
+}  // namespace
+
+std::vector<shape::Text> Picture::texts() const {
+    std::vector<shape::Text> found;
+    for (const Shape& item : shapes) {
+        if (const auto* text = std::get_if<shape::Text>(&item.figure)) {
+            found.push_back(*text);
+        }
+    }
+    return found;
+}
+
+Picture buildPicture(const SceneLayout& layout, const Scene& scene, const Display& display,
+                     const PictureOptions& options) {
+    return PictureBuilder(layout, scene, display, options).build();
+}
+
+}  // namespace swimscope::lab
