@@ -4431,17 +4431,15 @@
             <source>on {0} of {1} nodes</source>
             <translation>已到达 {0}/{1} 个节点</translation>
         </message>
-        <message>
-            <source>Member lists</source>
-            <translation>各节点的成员表</translation>
+        <message numerus="yes">
+            <source>{0} in {1} of {2} lists</source>
+            <translation>
+                <numerusform>{2} 份成员表中 {1} 份为{0}</numerusform>
+            </translation>
         </message>
         <message>
-            <source>{0}: {1} in {2} of {3}</source>
-            <translation>{0}：{1}（{2}/{3} 份）</translation>
-        </message>
-        <message>
-            <source>Member lists of peers</source>
-            <translation>其他节点的成员表</translation>
+            <source>Update “{0}: {1}”</source>
+            <translation>更新“{0}：{1}”</translation>
         </message>
         <message>
             <source>period: {0}</source>

@@ -82,6 +82,7 @@ public:
         }
         addEndpointNames();
         addLinks();
+        addSubjectCard();
         for (const std::uint64_t id : m_scene.focus) {
             addPacketLabel(*m_scene.findPacket(id));
         }
@@ -410,25 +411,50 @@ private:
         add(shape::Box{box, Color::None, kCardRadius, outline, 1.5}, id);
     }
 
-    /// Adds the receipt of a broadcast, or the entry of a node that has no card.
+    /// Only the subject gets a state glyph. At another node, it would seem to be that node's state.
     void addNodeGlyph(HostId host) {
-        Rect rect = m_layout.placeGlyph(host);
-        if (const Spread* broadcast = m_labels.findBroadcast()) {
-            if (broadcast->receipts.contains(host)) {
-                add(shape::CheckMark{rect});
+        const Rect rect = m_layout.placeGlyph(host);
+        const Spread* spread = m_labels.findMarkedSpread();
+        if (host == m_labels.findSubject() && m_subjectLine && m_subjectLine->state) {
+            add(shape::StateGlyph{rect, *m_subjectLine->state});
+        } else if (spread && spread->receipts.contains(host)) {
+            add(shape::CheckMark{rect});
+        }
+    }
+
+    /// Returns the free place inside the ring that is closest to the subject.
+    Rect placeSubjectCard(Size size) const {
+        constexpr int kPlaces = 40;
+        // Leaves room for the heads of the arrows that end at the nodes.
+        constexpr double kClearance = 24;
+        const Segment inward{m_layout.position(m_labels.findSubject()), m_layout.center()};
+        for (int i = 0; i < kPlaces; ++i) {
+            const Rect box = Rect::around(inward.pointAt(static_cast<double>(i) / kPlaces), size);
+            if (isFree(box.grown(2)) && !coversNode(box.grown(kClearance))) {
+                return box;
             }
+        }
+        return Rect::around(inward.to, size);
+    }
+
+    void addSubjectCard() {
+        if (!m_subjectLine) {
             return;
         }
-        const Entry* entry = m_labels.findEntry(m_scene.node(host));
-        if (!entry || !m_labels.isCrowded()) {
-            return;
-        }
-        const std::optional<double> remaining = m_labels.measureTimer(*entry);
-        if (remaining && m_scene.nodes.size() <= SceneLayout::kMaxNodesWithNames) {
-            add(shape::TimerRing{rect.center(), rect.width / 2 + 1, *remaining});
-            rect = rect.grown(-4).translated({0, -1});
-        }
-        add(shape::StateGlyph{rect, entry->state});
+        const Lines lines{*m_subjectLine};
+        const Rect box = placeSubjectCard(measureCard(lines, 15));
+        // The leader line passes under everything else.
+        const Segment leader{m_layout.position(m_labels.findSubject()), box.center()};
+        m_picture.shapes.insert(m_picture.shapes.begin(),
+                                Shape{shape::Line{leader, Color::StrongBorder, 1.5}});
+        addCard(box, lines);
+    }
+
+    /// The ring is at the node whose member list is inspected, unless a packet is selected.
+    bool hasRing(HostId host) const {
+        const HostId marked =
+            m_display.inspected == kNoHost ? m_options.selection.node : m_display.inspected;
+        return host == marked && m_options.selection.packet == 0;
     }
 
     void addNode(HostId host) {
@@ -439,8 +465,7 @@ private:
         const Point center = m_layout.position(host);
         const double radius = m_layout.radius();
         const bool isCrowded = m_labels.isCrowded();
-        add(shape::NodeBody{center, radius, node.process,
-                            m_options.selection == SceneSelection{host}});
+        add(shape::NodeBody{center, radius, node.process, hasRing(host)});
         if (m_scene.nodes.size() <= SceneLayout::kMaxNodesWithNames) {
             const std::string& name = node.name;
             const Rect rect = Rect::around(center, {1.6 * radius, radius});
@@ -589,6 +614,7 @@ private:
     const Display& m_display;
     const PictureOptions& m_options;
     const PictureLabels m_labels;
+    const std::optional<PictureLabels::Line> m_subjectLine = m_labels.describeSubject();
     Font m_font;
     Picture m_picture;
 };

@@ -1,7 +1,6 @@
 #include "engine/lab/picture/picture_labels.h"
 
 #include <algorithm>
-#include <map>
 #include <utility>
 
 #include "engine/base/format.h"
@@ -391,60 +390,71 @@ bool PictureLabels::isCrowded() const {
     return m_scene.nodes.size() > SceneLayout::kMaxNodesWithValues;
 }
 
-const Entry* PictureLabels::findEntry(const Node& node) const {
-    if (m_display.subjects.empty()) {
-        return nullptr;
-    }
-    const auto entry = node.entries.find(*m_display.subjects.begin());
-    return entry == node.entries.end() ? nullptr : &entry->second;
+HostId PictureLabels::findSubject() const {
+    const HostId subject = m_display.subjects.empty() ? kNoHost : *m_display.subjects.begin();
+    return subject <= m_scene.nodes.size() ? subject : kNoHost;
 }
 
-const Spread* PictureLabels::findBroadcast() const {
+const Spread* PictureLabels::findMarkedSpread() const {
+    const HostId subject = findSubject();
+    if (subject == kNoHost || !m_scene.node(subject).spread) {
+        return nullptr;
+    }
+    const Spread& spread = *m_scene.node(subject).spread;
     const bool showsUserData =
         m_display.has(DisplayItem::Messages) || m_display.has(DisplayItem::Data);
-    if (!showsUserData || m_display.subjects.empty()) {
-        return nullptr;
+    const bool isMarked = spread.entry ? isCrowded() : showsUserData;
+    return isMarked ? &spread : nullptr;
+}
+
+std::optional<PictureLabels::Line> PictureLabels::describeSubject() const {
+    const HostId subject = findSubject();
+    const Spread* spread = findMarkedSpread();
+    const bool followsBroadcast = spread && !spread->entry;
+    if (!isCrowded() || subject == kNoHost || followsBroadcast) {
+        return std::nullopt;
     }
-    const HostId subject = *m_display.subjects.begin();
-    if (subject > m_scene.nodes.size()) {
-        return nullptr;
+    // The label counts the same nodes as the caption and the chart of the spread.
+    const bool includesSubject = !spread || spread->includesSubject();
+    std::vector<Entry> entries;
+    std::size_t total = 0;
+    for (HostId host = 1; host <= m_scene.nodes.size(); ++host) {
+        const Node& node = m_scene.node(host);
+        if (!node.hasProcess() || (host == subject && !includesSubject)) {
+            continue;
+        }
+        ++total;
+        if (const auto entry = node.entries.find(subject); entry != node.entries.end()) {
+            entries.push_back(entry->second);
+        }
     }
-    const std::optional<Spread>& spread = m_scene.node(subject).spread;
-    return spread && !spread->entry ? &*spread : nullptr;
+    if (entries.empty()) {
+        return Line{m_translate(phrase("not listed"))};
+    }
+    const swim::State worst = std::ranges::max_element(entries, {}, &Entry::state)->state;
+    std::erase_if(entries, [worst](const Entry& entry) { return entry.state != worst; });
+    const std::optional<double> remaining =
+        measureTimer(*std::ranges::min_element(entries, {}, &Entry::deadline));
+    const base::Phrase text =
+        base::plural(total, "{0} in {1} of {2} list", "{0} in {1} of {2} lists", labelState(worst),
+                     entries.size(), total);
+    return Line{m_translate(text), worst, remaining ? Mark::Timer : Mark::None,
+                remaining.value_or(0)};
 }
 
 void PictureLabels::addLegend(Lines& lines) const {
-    if (const Spread* broadcast = findBroadcast()) {
-        lines.push_back({m_translate(phrase("Broadcast “{0}”", broadcast->text))});
-        lines.push_back(
-            {.text = m_translate(
-                 phrase("on {0} of {1} nodes", broadcast->receipts.size(), broadcast->nodeCount)),
-             .mark = Mark::Receipt});
+    const Spread* spread = findMarkedSpread();
+    if (!spread) {
         return;
     }
-    // The legend counts the same nodes as the caption and the chart of the spread.
-    const HostId subject = *m_display.subjects.begin();
-    const bool hasSpread = subject <= m_scene.nodes.size() && m_scene.node(subject).spread;
-    const bool includesSubject = !hasSpread || m_scene.node(subject).spread->includesSubject();
-    std::map<std::optional<swim::State>, int> counts;
-    int total = 0;
-    for (HostId host = 1; host <= m_scene.nodes.size(); ++host) {
-        const Node& node = m_scene.node(host);
-        if (node.hasProcess() && (host != subject || includesSubject)) {
-            const Entry* entry = findEntry(node);
-            const auto state = entry ? std::optional(entry->state) : std::nullopt;
-            ++counts[state];
-            ++total;
-        }
-    }
-    lines.push_back({includesSubject ? m_translate(phrase("Member lists"))
-                                     : m_translate(phrase("Member lists of peers"))});
-    for (const auto& [state, count] : counts) {
-        const base::Phrase label = state ? labelState(*state) : phrase("not listed");
-        lines.push_back(
-            {m_translate(phrase("{0}: {1} in {2} of {3}", nameOf(subject), label, count, total)),
-             state, Mark::State});
-    }
+    const base::Phrase title = spread->entry
+                                   ? phrase("Update “{0}: {1}”", nameOf(spread->entry->subject),
+                                            labelState(spread->entry->state))
+                                   : phrase("Broadcast “{0}”", spread->text);
+    const base::Phrase count =
+        phrase("on {0} of {1} nodes", spread->receipts.size(), spread->nodeCount);
+    lines.push_back({m_translate(title)});
+    lines.push_back({.text = m_translate(count), .mark = Mark::Receipt});
 }
 
 PictureLabels::Lines PictureLabels::describeCluster() const {
@@ -454,7 +464,7 @@ PictureLabels::Lines PictureLabels::describeCluster() const {
         lines.push_back(
             {m_translate(phrase("Time: {0}", labelSeconds(m_scene.at.time_since_epoch())))});
     }
-    if (isCrowded() && !m_display.subjects.empty()) {
+    if (isCrowded()) {
         addLegend(lines);
     }
     if (m_display.has(DisplayItem::Heartbeats)) {
@@ -511,6 +521,9 @@ std::string PictureLabels::summarizePicture() const {
     }
     for (HostId host = 1; host <= m_scene.nodes.size() && !isCrowded(); ++host) {
         parts.push_back(summarizeNode(host));
+    }
+    if (const std::optional<Line> line = describeSubject()) {
+        parts.push_back(joinLabelLines(nameOf(findSubject()), {*line}));
     }
     for (const std::uint64_t id : m_scene.focus) {
         parts.push_back(summarizePacket(*m_scene.findPacket(id)));

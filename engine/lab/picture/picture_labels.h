@@ -63,17 +63,20 @@ public:
     std::string summarizePacket(const Packet& packet) const;
     std::string summarizePicture() const;
 
-    /// Returns true if the nodes are too many for values beside them. Each node then has one glyph
-    /// for its receipt of findBroadcast(), or else for findEntry().
+    /// Returns true if the nodes are too many for values beside them.
     bool isCrowded() const;
-    /// Returns a node's entry for the first subject, or null.
-    const Entry* findEntry(const Node& node) const;
-    /// Returns the broadcast of the first subject, or null if an update about the subject is newer.
-    const Spread* findBroadcast() const;
-    /// Returns the remaining share of the entry's suspicion timer, if the timer is displayed.
-    std::optional<double> measureTimer(const Entry& entry) const;
+    /// Returns the first displayed subject, or kNoHost.
+    HostId findSubject() const;
+    /// Returns the spread whose receivers get a check mark, or null. It is the subject's broadcast
+    /// or, in a crowded picture, the latest update about the subject.
+    const Spread* findMarkedSpread() const;
+    /// Returns the subject's worst state in any member list, such as "dead in 12 of 15 lists", with
+    /// the timer that expires first. Empty unless the picture is crowded and follows no broadcast.
+    std::optional<Line> describeSubject() const;
 
 private:
+    /// Returns the remaining share of the entry's suspicion timer, if the timer is displayed.
+    std::optional<double> measureTimer(const Entry& entry) const;
     bool isDisplayed(const DataRecord& record) const;
     std::string nameKind(const Packet& packet) const;
     void addEntry(const Entry& entry, Lines& lines) const;

@@ -264,7 +264,7 @@ private Q_SLOTS:
         QVERIFY(m_lab->act("Partition n1 from the rest"));
         for (const QString count : {"50 of 99", "99 of 99"}) {
             QVERIFY(stepTo(count));
-            QVERIFY(m_lab->labels().contains("n1: suspect in " + count));
+            QVERIFY(m_lab->labels().contains("suspect in " + count + " lists"));
             QCOMPARE(m_lab->labels().count(m_lab->text("labPanelTitle").section(' ', -1)), 1);
         }
     }
@@ -588,7 +588,7 @@ private Q_SLOTS:
         QVERIFY(m_lab->runFor(2s));
         const QStringList labels = m_lab->labels();
         QCOMPARE(labels.count("n1: alive"), nodes <= 6 ? nodes : 0);
-        QCOMPARE(labels.contains(QStringLiteral("n1: alive in %1 of %1").arg(nodes)), nodes > 6);
+        QCOMPARE(labels.contains(QStringLiteral("alive in %1 of %1 lists").arg(nodes)), nodes > 6);
         QCOMPARE(labels.contains(QStringLiteral("n%1").arg(nodes)), nodes <= 40);
         for (int index = 0; index < nodes; ++index) {
             QTest::mouseClick(&m_lab->view(), Qt::LeftButton, {},

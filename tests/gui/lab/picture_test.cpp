@@ -38,7 +38,7 @@ class PictureTest : public QObject {
     };
 
 private Q_SLOTS:
-    void bodyShowsTheProcessAndGlyphTheEntry() {
+    void onlyTheCrashedNodeIsRed() {
         test::LabFixture fixture;
         for (const lab::HostId nodes : {5u, 16u, 100u}) {
             QCOMPARE(fixture.window.openFreeLab({nodes, {}}), QString());
@@ -52,11 +52,22 @@ private Q_SLOTS:
                 QCOMPARE(picture.colorAt(picture.layout.position(host)), theme().aliveTint);
                 const QColor glyph = picture.colorAt(picture.layout.placeGlyph(host).center());
                 const bool isRed = glyph.red() > 2 * glyph.green();
-                QCOMPARE(isRed, nodes > 6);
+                QVERIFY(!isRed);
             }
             QCOMPARE(
-                fixture.labels().contains(QStringLiteral("n1: dead in %1 of %1").arg(nodes - 1)),
+                fixture.labels().contains(QStringLiteral("dead in %1 of %1 lists").arg(nodes - 1)),
                 nodes > 6);
+        }
+    }
+
+    void captionFollowsAHeal() {
+        test::LabFixture fixture;
+        for (const base::Duration wait : {0s, 2s, 40s}) {
+            QCOMPARE(fixture.window.openFreeLab({16, {}}), QString());
+            QVERIFY(fixture.act("Kill n1"));
+            QVERIFY(fixture.runFor(wait));
+            fixture.click("labHeal");
+            QVERIFY(fixture.text("labCaption").startsWith("All links work"));
         }
     }
 
