@@ -13,6 +13,7 @@
 
 #include "gui/models/common/text_format.h"
 #include "gui/models/logs/console_model.h"
+#include "gui/models/logs/event_line.h"
 #include "gui/pages/console/message_composer.h"
 #include "gui/pages/console/message_inspector.h"
 #include "gui/widgets/style/state_glyph.h"
