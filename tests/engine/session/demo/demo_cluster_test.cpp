@@ -304,9 +304,13 @@ TEST_F(DemoClusterTest, BroadcastMissesNodesWithoutRelaysEvenWhileTheCaptureIsPa
 TEST_F(DemoClusterTest, ObservedSpreadEndsAtAPartitionAndOmitsThePoller) {
     ASSERT_NO_FATAL_FAILURE(startWithLanTiming());
     ASSERT_TRUE(session->execute(SetModeCommand{AccessMode::Observe}).ok);
+    ASSERT_TRUE(session->awaitEvent<events::ConnectionState>(
+        [](const auto& state) { return state.kind == events::ConnectionState::Kind::Observing; }));
     demo->partition();
-    const events::Spread spread =
-        awaitSpread(submit(SendCommand{"web-1", payload("x"), "text/plain", /*reliable=*/false}));
+    const swim::CommandResult sent =
+        session->execute(SendCommand{"web-1", payload("x"), "text/plain", /*reliable=*/false});
+    ASSERT_TRUE(sent.ok) << sent.text.text();
+    const events::Spread spread = awaitSpread(sent.id);
     ASSERT_FALSE(spread.transmissions.empty());
     for (const events::Transmission& transmission : spread.transmissions) {
         EXPECT_TRUE(transmission.to == "web-1" || transmission.to == "api-1") << transmission.to;
