@@ -31,7 +31,7 @@ public:
     /// Returns the reason why opening or reading has failed.
     std::error_code error() const { return m_error; }
     bool isTerminal() const;
-    /// Includes the bytes in the buffer of the stream.
+    /// Returns the number of bytes read from the file, including those that the stream buffers.
     std::uint64_t bytesRead() const { return m_bytesRead; }
     /// Returns the size in bytes that a regular file had when it was opened.
     std::optional<std::uint64_t> size() const { return m_size; }

@@ -59,7 +59,7 @@ struct PacketFlight {
 class PacketSchedule {
 public:
     static constexpr int kMaxDots = 8;
-    /// The ping-reqs of one probe with the default IndirectChecks.
+    /// Limit for ping-reqs on the map. One probe sends this many with the default IndirectChecks.
     static constexpr int kMaxIndirectProbes = 3;
     static constexpr int kMaxGossip = 12;
     static constexpr base::Duration kMaxWait = 3 * PacketFlight::kDuration;

@@ -135,7 +135,7 @@ private:
     }
 
     bool isClosedRing() const { return m_map.groups.size() == 1; }
-    /// Returns true if the local node follows the last group.
+    /// Returns true if the local node stands on the ring, in a section after the last group.
     bool hasLocalSection() const { return m_map.localNode && !m_map.hasCenter; }
 
     void assignSections() {
