@@ -8733,6 +8733,226 @@
             <source>Packets between programs outside the demo are not visible</source>
             <translation>演示集群之外的程序之间的数据包不可见</translation>
         </message>
+        <message>
+            <source>Nodes: {0}</source>
+            <translation>节点数：{0}</translation>
+        </message>
+        <message>
+            <source>Running: {0}%</source>
+            <translation>正在运行：{0}%</translation>
+        </message>
+        <message>
+            <source>Mean and range of {0} seeds. A point is missing where a run had no result.</source>
+            <translation>{0} 个随机种子的平均值和范围。若某次运行没有结果，则不绘制该点。</translation>
+        </message>
+        <message>
+            <source>Mean and range of {0} seeds.</source>
+            <translation>{0} 个随机种子的平均值和范围。</translation>
+        </message>
+        <message>
+            <source>Kill {0}</source>
+            <translation>终止 {0}</translation>
+        </message>
+        <message>
+            <source>Make {0} leave</source>
+            <translation>让 {0} 离开</translation>
+        </message>
+        <message>
+            <source>Restart {0} with the name {1}</source>
+            <translation>以名称 {1} 重启 {0}</translation>
+        </message>
+        <message>
+            <source>Restart {0} at a new address</source>
+            <translation>在新地址上重启 {0}</translation>
+        </message>
+        <message>
+            <source>Restart {0}</source>
+            <translation>重启 {0}</translation>
+        </message>
+        <message>
+            <source>Suspend {0}</source>
+            <translation>挂起 {0}</translation>
+        </message>
+        <message>
+            <source>Resume {0}</source>
+            <translation>恢复 {0}</translation>
+        </message>
+        <message>
+            <source>Restore the speed of {0}</source>
+            <translation>恢复 {0} 的速度</translation>
+        </message>
+        <message>
+            <source>Slow {0} down by {1}</source>
+            <translation>让 {0} 变慢 {1}</translation>
+        </message>
+        <message>
+            <source>Add a node</source>
+            <translation>添加节点</translation>
+        </message>
+        <message>
+            <source>Join {0} through {1}</source>
+            <translation>让 {0} 通过 {1} 加入</translation>
+        </message>
+        <message>
+            <source>Cut link {0}–{1}</source>
+            <translation>切断链路 {0}–{1}</translation>
+        </message>
+        <message>
+            <source>Restore link {0}–{1}</source>
+            <translation>恢复链路 {0}–{1}</translation>
+        </message>
+        <message>
+            <source>Partition {0} from the rest</source>
+            <translation>用分区隔离 {0}</translation>
+        </message>
+        <message>
+            <source>Heal</source>
+            <translation>恢复连通</translation>
+        </message>
+        <message>
+            <source>Set packet loss to {0}</source>
+            <translation>将丢包率设为 {0}</translation>
+        </message>
+        <message>
+            <source>Set packet loss of {0} to {1}</source>
+            <translation>将 {0} 的丢包率设为 {1}</translation>
+        </message>
+        <message>
+            <source>Set latency to {0}</source>
+            <translation>将延迟设为 {0}</translation>
+        </message>
+        <message>
+            <source>Set latency of {0} to {1}</source>
+            <translation>将 {0} 的延迟设为 {1}</translation>
+        </message>
+        <message>
+            <source>Drop the packet</source>
+            <translation>丢弃数据包</translation>
+        </message>
+        <message>
+            <source>Broadcast “{0}” from {1}</source>
+            <translation>从 {1} 广播“{0}”</translation>
+        </message>
+        <message>
+            <source>Send “{0}” from {1} to {2} over TCP</source>
+            <translation>{1} 通过 TCP 向 {2} 发送“{0}”</translation>
+        </message>
+        <message>
+            <source>Send “{0}” from {1} to {2} over UDP</source>
+            <translation>{1} 通过 UDP 向 {2} 发送“{0}”</translation>
+        </message>
+        <message>
+            <source>Set metadata of {0} to “{1}”</source>
+            <translation>将 {0} 的元数据设为“{1}”</translation>
+        </message>
+        <message>
+            <source>SWIM paper</source>
+            <translation>SWIM 论文</translation>
+        </message>
+        <message>
+            <source>memberlist</source>
+            <translation>memberlist</translation>
+        </message>
+        <message>
+            <source>memberlist with Lifeguard</source>
+            <translation>memberlist + Lifeguard</translation>
+        </message>
+        <message>
+            <source>This protocol only piggybacks updates, and sends no gossip packets</source>
+            <translation>此协议只捎带更新，不发送 Gossip 数据包</translation>
+        </message>
+        <message>
+            <source>Random seed</source>
+            <translation>随机种子</translation>
+        </message>
+        <message>
+            <source>ProbeInterval (ms)</source>
+            <translation>ProbeInterval（毫秒）</translation>
+        </message>
+        <message>
+            <source>IndirectChecks (helpers)</source>
+            <translation>IndirectChecks（协助节点数）</translation>
+        </message>
+        <message>
+            <source>SuspicionMult</source>
+            <translation>SuspicionMult（怀疑倍数）</translation>
+        </message>
+        <message>
+            <source>GossipNodes (fan-out)</source>
+            <translation>GossipNodes（扇出）</translation>
+        </message>
+        <message>
+            <source>GossipInterval (ms)</source>
+            <translation>GossipInterval（毫秒）</translation>
+        </message>
+        <message>
+            <source>RetransmitMult</source>
+            <translation>RetransmitMult（重传倍数）</translation>
+        </message>
+        <message>
+            <source>Invalid value for {0}: expected {1} to {2}</source>
+            <translation>{0} 的值无效：应为 {1} 到 {2}</translation>
+        </message>
+        <message>
+            <source>Unknown parameter: {0}</source>
+            <translation>未知参数：{0}</translation>
+        </message>
+        <message>
+            <source>Cannot apply the action: the lab has not reached the selected time yet</source>
+            <translation>无法执行操作：实验室尚未到达所选时间</translation>
+        </message>
+        <message>
+            <source>Cannot apply the action: {0}</source>
+            <translation>无法执行操作：{0}</translation>
+        </message>
+        <message>
+            <source>Select a node and choose an action, such as Kill. Then use Step to follow the consequences.</source>
+            <translation>选中一个节点并选择一项操作，例如“终止”。然后用“单步”观察后续变化。</translation>
+        </message>
+        <message>
+            <source>Earlier, at {0}: {1}</source>
+            <translation>此前（{0}）：{1}</translation>
+        </message>
+        <message>
+            <source>{0} after the action</source>
+            <translation>操作后 {0}</translation>
+        </message>
+        <message>
+            <source>Correct: {0}</source>
+            <translation>回答正确：{0}</translation>
+        </message>
+        <message>
+            <source>Incorrect. Answer: {0}</source>
+            <translation>回答错误。答案：{0}</translation>
+        </message>
+        <message>
+            <source>Answer: {0}</source>
+            <translation>答案：{0}</translation>
+        </message>
+        <message>
+            <source>The lesson is complete. You can experiment with its cluster in the free lab.</source>
+            <translation>本课已结束。你可以在自由实验中继续操作这个集群。</translation>
+        </message>
+        <message>
+            <source>Exercise: {0}</source>
+            <translation>练习：{0}</translation>
+        </message>
+        <message>
+            <source>Solved</source>
+            <translation>已完成</translation>
+        </message>
+        <message>
+            <source>Not solved</source>
+            <translation>未完成</translation>
+        </message>
+        <message>
+            <source>Hint: {0}</source>
+            <translation>提示：{0}</translation>
+        </message>
+        <message>
+            <source>No result yet. Watch how the cluster reacts.</source>
+            <translation>尚无结果。请观察集群的反应。</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>

@@ -6,6 +6,7 @@
 
 #include "engine/base/check.h"
 #include "engine/base/format.h"
+#include "engine/lab/play/action_text.h"
 #include "engine/sim/cluster/cluster.h"
 
 namespace swimscope::lab {
@@ -193,6 +194,39 @@ std::string Experiment::formatCsv() const {
         }
     }
     return text;
+}
+
+std::string Experiment::describeParameters(const TranslateFunction& translate) const {
+    const swim::Options node = sim::restrictToProtocol(m_cluster.node, m_cluster.protocol);
+    constexpr std::chrono::milliseconds kUnit(1);
+    std::string text = translate(nameProtocol(m_cluster.protocol));
+    if (m_kind != ExperimentKind::SpreadTime) {
+        text += " · " + translate(base::phrase("Nodes: {0}", m_cluster.nodes));
+    }
+    text += " · ProbeInterval: " + std::to_string(node.probeInterval / kUnit) + " ms";
+    text += " · IndirectChecks: " + std::to_string(node.indirectChecks);
+    if (m_kind != ExperimentKind::DetectionTime) {
+        text += " · SuspicionMult: " + std::to_string(node.suspicionMult);
+    }
+    if (node.gossipInterval > base::Duration()) {
+        text += " · GossipNodes: " + std::to_string(node.gossipNodes);
+        text += " · GossipInterval: " + std::to_string(node.gossipInterval / kUnit) + " ms";
+    }
+    return text + " · RetransmitMult: " + std::to_string(node.retransmitMult);
+}
+
+base::Phrase Experiment::describeStatus() const {
+    if (progress() < 1) {
+        return base::phrase("Running: {0}%", base::formatFixed(100 * progress(), 0));
+    }
+    for (const ExperimentPoint& point : m_points) {
+        if (!point.summarize()) {
+            return base::phrase(
+                "Mean and range of {0} seeds. A point is missing where a run had no result.",
+                kSeeds);
+        }
+    }
+    return base::phrase("Mean and range of {0} seeds.", kSeeds);
 }
 
 }  // namespace swimscope::lab

@@ -8,6 +8,7 @@
 
 #include "engine/base/phrase.h"
 #include "engine/lab/experiment/experiment_kind.h"
+#include "engine/lab/lesson/locale.h"
 #include "engine/sim/cluster/cluster_options.h"
 
 namespace swimscope::lab {
@@ -63,6 +64,10 @@ public:
     const std::vector<ExperimentPoint>& points() const { return m_points; }
     /// Returns a header and one row per finished run. A missing result is an empty field.
     std::string formatCsv() const;
+    /// Returns one line with the protocol and the parameters that are not varied.
+    std::string describeParameters(const TranslateFunction& translate) const;
+    /// Returns the progress, or the legend of the plot once all runs have ended.
+    base::Phrase describeStatus() const;
 
 private:
     class Trial;

@@ -1,7 +1,6 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <string>
 #include <variant>
@@ -9,15 +8,13 @@
 
 #include "engine/base/time.h"
 #include "engine/lab/experiment/experiment_kind.h"
+#include "engine/lab/lesson/locale.h"
 #include "engine/lab/scene/scene.h"
 #include "engine/sim/script/script.h"
 
 /// A lesson is a simulator script with steps and an exercise. Each step names a moment of the run,
 /// and stageLesson() records the scene at that moment. The syntax is in simulator.md.
 namespace swimscope::lab {
-
-/// A text keyed by language: "" is English and "zh_CN" is Simplified Chinese.
-using Translations = std::map<std::string, std::string>;
 
 /// Waits until a time. A relative time counts from the previous step.
 struct TimeMoment {
@@ -118,5 +115,8 @@ struct Lesson {
     /// Offered at the end of the lesson.
     std::optional<ExperimentKind> experiment{};
 };
+
+/// Returns the minutes that a first reading takes, or 0 for a lesson without steps.
+int estimateMinutes(const Lesson& lesson);
 
 }  // namespace swimscope::lab

@@ -1,18 +1,15 @@
 #pragma once
 
-#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "engine/base/phrase.h"
+#include "engine/lab/lesson/locale.h"
 #include "engine/lab/picture/shape.h"
 #include "engine/lab/scene/scene.h"
 
 namespace swimscope::lab {
-
-/// Returns a phrase as UTF-8 text in the language of the user.
-using TranslateFunction = std::function<std::string(const base::Phrase&)>;
 
 /// The words of a picture. The scene and the display must outlive this object.
 class PictureLabels {

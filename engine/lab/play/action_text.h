@@ -1,0 +1,19 @@
+#pragma once
+
+#include <string>
+
+#include "engine/lab/lesson/locale.h"
+#include "engine/lab/scene/scene.h"
+#include "engine/sim/cluster/fault.h"
+
+namespace swimscope::lab {
+
+/// Returns the command for a button or a menu, such as "Kill n3". A fault that only scripts offer
+/// is in script syntax.
+std::string nameAction(const sim::Fault& fault, const Scene& scene,
+                       const TranslateFunction& translate);
+
+/// Returns "SWIM paper", "memberlist" or "memberlist with Lifeguard".
+base::Phrase nameProtocol(sim::Protocol protocol);
+
+}  // namespace swimscope::lab
