@@ -80,6 +80,15 @@ double findCanvasScale(Canvas canvas, Size available) {
     return std::min(available.width / size.width, available.height / size.height);
 }
 
+Canvas chooseCanvas(Size available) {
+    constexpr double kMinLegibleScale = 0.65;
+    const auto scale = [available](Canvas canvas) { return findCanvasScale(canvas, available); };
+    if (scale(Canvas::Wide) >= kMinLegibleScale) {
+        return Canvas::Wide;
+    }
+    return std::ranges::max({Canvas::Wide, Canvas::Compact, Canvas::Tall}, {}, scale);
+}
+
 SceneLayout::SceneLayout(Canvas canvas, std::size_t nodeCount) : m_canvas(canvas) {
     const CanvasGeometry geometry = findCanvasGeometry(canvas);
     m_size = geometry.size;

@@ -12,6 +12,9 @@ enum class Canvas { Wide, Compact, Tall };
 
 /// Returns the factor by which a canvas is scaled to fit into `available`.
 double findCanvasScale(Canvas canvas, Size available);
+/// Returns the wide canvas, which has the most room for packets, as long as its text is legible.
+/// Otherwise returns the canvas with the largest text.
+Canvas chooseCanvas(Size available);
 
 /// The positions of the nodes, which depend only on their number. Coordinates are those of the
 /// canvas, before it is scaled to the available space.

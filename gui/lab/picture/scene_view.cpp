@@ -42,15 +42,6 @@ lab::Size toLabSize(const QSizeF& size) {
     return {size.width(), size.height()};
 }
 
-/// Prefers the wide canvas, which has more room for packets, as long as its text is legible.
-lab::Canvas chooseCanvas(lab::Size available) {
-    constexpr double kMinLegibleScale = 0.65;
-    const double wideScale = lab::findCanvasScale(lab::Canvas::Wide, available);
-    const bool isCompactLarger = lab::findCanvasScale(lab::Canvas::Compact, available) > wideScale;
-    return wideScale < kMinLegibleScale && isCompactLarger ? lab::Canvas::Compact
-                                                           : lab::Canvas::Wide;
-}
-
 }  // namespace
 
 SceneView::SceneView(QWidget* parent) : QWidget(parent) {
@@ -112,7 +103,7 @@ QTransform SceneView::canvasTransform() const {
 }
 
 void SceneView::resizeEvent(QResizeEvent*) {
-    m_layout = lab::SceneLayout(chooseCanvas(toLabSize(size())), scene().nodes.size());
+    m_layout = lab::SceneLayout(lab::chooseCanvas(toLabSize(size())), scene().nodes.size());
 }
 
 void SceneView::paintEvent(QPaintEvent*) {
