@@ -22,7 +22,7 @@ endif()
 # tests/lint/rules.py lists what each layer may include.
 set(layers platform base wire io swim net library)
 if(SWIMSCOPE_PROGRAMS)
-  list(APPEND layers json poller app_protocols diagnosis products events capture recording sim lab logging session
+  list(APPEND layers json poller app_protocols diagnosis products events capture recording sim lab course logging session
     service options cli)
 endif()
 foreach(layer ${layers})

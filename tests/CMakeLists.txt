@@ -49,7 +49,7 @@ endfunction()
 
 # One test program per engine layer, from every *_test.cpp below tests/engine/<layer>.
 foreach(layer platform base json wire io swim poller app_protocols diagnosis products events capture net library
-        sim lab logging recording session service cli)
+        sim lab course logging recording session service cli)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/engine/${layer}/*_test.cpp)
   if(sources AND TARGET swimscope_${layer})
     add_executable(${layer}_test ${sources})

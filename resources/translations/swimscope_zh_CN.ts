@@ -7596,6 +7596,154 @@
             <translation>无效的实验：应为 spread-time、false-positives 或 detection-time</translation>
         </message>
         <message>
+            <source>SWIM and memberlist, step by step</source>
+            <translation>一步步学习 SWIM 与 memberlist</translation>
+        </message>
+        <message>
+            <source>How does a cluster detect a crash without a coordinator? Follow each packet of the real protocol, and then cause faults yourself.</source>
+            <translation>没有协调者，集群如何发现崩溃？跟随真实协议的每个数据包，再亲手制造故障。</translation>
+        </message>
+        <message>
+            <source>Start the first lesson</source>
+            <translation>开始第一课</translation>
+        </message>
+        <message>
+            <source>Resume the course</source>
+            <translation>继续学习</translation>
+        </message>
+        <message>
+            <source>Contents</source>
+            <translation>目录</translation>
+        </message>
+        <message>
+            <source>Done</source>
+            <translation>已完成</translation>
+        </message>
+        <message>
+            <source>Free lab</source>
+            <translation>自由实验</translation>
+        </message>
+        <message>
+            <source>Experiments</source>
+            <translation>实验</translation>
+        </message>
+        <message>
+            <source>Back</source>
+            <translation>上一步</translation>
+        </message>
+        <message>
+            <source>Continue</source>
+            <translation>继续</translation>
+        </message>
+        <message>
+            <source>Next lesson</source>
+            <translation>下一课</translation>
+        </message>
+        <message>
+            <source>Try again</source>
+            <translation>重试</translation>
+        </message>
+        <message>
+            <source>Show hint</source>
+            <translation>显示提示</translation>
+        </message>
+        <message>
+            <source>Play solution</source>
+            <translation>播放解答</translation>
+        </message>
+        <message>
+            <source>Open in free lab</source>
+            <translation>在自由实验中打开</translation>
+        </message>
+        <message>
+            <source>Run experiment</source>
+            <translation>运行实验</translation>
+        </message>
+        <message>
+            <source>Play</source>
+            <translation>播放</translation>
+        </message>
+        <message>
+            <source>Pause</source>
+            <translation>暂停</translation>
+        </message>
+        <message>
+            <source>Step</source>
+            <translation>单步</translation>
+        </message>
+        <message>
+            <source>Speed</source>
+            <translation>速度</translation>
+        </message>
+        <message>
+            <source>Parameters</source>
+            <translation>参数</translation>
+        </message>
+        <message>
+            <source>Set parameters</source>
+            <translation>设置参数</translation>
+        </message>
+        <message>
+            <source>Protocol</source>
+            <translation>协议</translation>
+        </message>
+        <message>
+            <source>Restore defaults</source>
+            <translation>恢复默认值</translation>
+        </message>
+        <message>
+            <source>Apply and restart</source>
+            <translation>应用并重启</translation>
+        </message>
+        <message>
+            <source>Cancel</source>
+            <translation>取消</translation>
+        </message>
+        <message>
+            <source>Canceled. The results are incomplete.</source>
+            <translation>已取消。结果不完整。</translation>
+        </message>
+        <message>
+            <source>Export CSV</source>
+            <translation>导出 CSV</translation>
+        </message>
+        <message>
+            <source>Mean</source>
+            <translation>平均值</translation>
+        </message>
+        <message>
+            <source>Range</source>
+            <translation>范围</translation>
+        </message>
+        <message>
+            <source>The simulator has stopped. Reload the page to continue.</source>
+            <translation>模拟器已停止。请重新加载页面以继续。</translation>
+        </message>
+        <message>
+            <source>Custom</source>
+            <translation>自定义</translation>
+        </message>
+        <message>
+            <source>Slow motion</source>
+            <translation>慢动作</translation>
+        </message>
+        <message>
+            <source>{0}× speed</source>
+            <translation>{0}× 速度</translation>
+        </message>
+        <message>
+            <source>Step {0} of {1}</source>
+            <translation>第 {0} 步，共 {1} 步</translation>
+        </message>
+        <message>
+            <source>Cannot open lesson: {0}</source>
+            <translation>无法打开课程：{0}</translation>
+        </message>
+        <message>
+            <source>Invalid request: {0}</source>
+            <translation>无效的请求：{0}</translation>
+        </message>
+        <message>
             <source>all of {0}</source>
             <translation>{0} 的全部节点</translation>
         </message>

@@ -33,6 +33,7 @@ LAYERS = {layer: allowed | {"products"} if "diagnosis" in allowed else allowed
           for layer, allowed in LAYERS.items()}
 LAYERS["lab"] = LAYERS["sim"] | {"sim"}
 LAYERS["options"] = LAYERS["session"] | {"session"}
+LAYERS["course"] = LAYERS["lab"] | {"lab"}
 LAYERS["service"] = LAYERS["session"] | {"session"}
 LAYERS["cli"] = LAYERS["options"] | {"options", "service", "sim", "lab"}
 LAYERS["library"] = {"base", "wire", "io", "swim", "net"}

@@ -20,13 +20,9 @@ add_test(NAME packaging.translations
     $<TARGET_FILE:Qt6::lupdate> ${PROJECT_SOURCE_DIR} --check)
 set_tests_properties(packaging.translations PROPERTIES LABELS gui TIMEOUT 300)
 
-# Debian installs Selenium for its own interpreter, which need not be the first one on PATH.
-find_program(SWIMSCOPE_SYSTEM_PYTHON python3 HINTS /usr/bin)
-add_test(NAME packaging.course COMMAND ${SWIMSCOPE_SYSTEM_PYTHON} -B
-  ${CMAKE_CURRENT_SOURCE_DIR}/course_test.py $<TARGET_FILE:swimscope>
-  ${PROJECT_SOURCE_DIR}/resources/demos)
-set_tests_properties(packaging.course PROPERTIES LABELS "gui;realtime;full" TIMEOUT 600
-  SKIP_REGULAR_EXPRESSION ": not run: ")
+# The reference for course_test.py, which runs in the stage "course".
+add_executable(course_driver course_driver.cpp)
+target_link_libraries(course_driver PRIVATE swimscope_course)
 
 add_test(NAME packaging.wayland COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/wayland_tour $<TARGET_FILE:swimscope>)
 set_tests_properties(packaging.wayland PROPERTIES LABELS "gui;realtime;full" TIMEOUT 300

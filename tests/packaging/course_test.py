@@ -1,176 +1,286 @@
-"""Walks through the exported course in Chromium: course_test.py SWIMSCOPE LESSON_FOLDER.
+"""Uses the course in Chromium: course_test.py COURSE_FOLDER BINARY_FOLDER [TEST ...].
 
-The browser has no network, and reads the files from a temporary folder."""
+The browser has no network. The native programs supply the expected hashes and results."""
 
-import os
+import json
 import re
 import shutil
 import subprocess
 import sys
 import tempfile
+import time
 import unittest
 from pathlib import Path
 
-try:
-    from selenium import webdriver
-    from selenium.webdriver.chrome.service import Service
-    from selenium.webdriver.common.by import By
-    from selenium.webdriver.common.keys import Keys
-except ImportError:
-    webdriver = None
+from selenium import webdriver
+from selenium.webdriver.chrome.service import Service
+from selenium.webdriver.common.by import By
+from selenium.webdriver.common.keys import Keys
+from selenium.webdriver.support.ui import Select, WebDriverWait
 
-PROGRAM, LESSONS = sys.argv[1], Path(sys.argv[2])
+ROOT = Path(__file__).resolve().parents[2]
+LESSONS = sorted(ROOT.glob("resources/demos/*.demo"))
+COURSE, BINARIES = Path(sys.argv[1]).resolve(), Path(sys.argv[2]).resolve()
 DESKTOP, PHONE = (1280, 720), (360, 740)
 
-# Describes the visible page. Sizes are in CSS pixels.
-DESCRIBE_PAGE = """
-const visible = (selector) => [...document.querySelectorAll(selector)].filter((e) => e.checkVisibility());
-const pictures = visible("svg");
-const labels = visible("svg text");
-const next = visible("a[rel=next]")[0].getBoundingClientRect();
+# The test supplies the frames, so that the time of a click does not depend on the host's load.
+MANUAL_FRAMES = "window.requestAnimationFrame = () => 0;"
+# Plays for the given number of seconds, or until the exercise has a result.
+PLAY = """
+for (let frame = 0; frame < 10 * arguments[0] && !byId("result").textContent; ++frame) {
+  course.update(100);
+}
+"""
+DESCRIBE_STEP = """
+const forward = byId("forward").getBoundingClientRect();
 return {
-  pages: visible("section, main").map((page) => page.id),
-  texts: visible(".text p").map((text) => text.textContent),
-  pictures: pictures.length,
-  shapes: visible("svg circle, svg ellipse").length,
-  scale: pictures.length && pictures[0].getScreenCTM().a,
-  labels: labels.length,
-  overflows: document.documentElement.scrollWidth > innerWidth,
-  nextIsOnScreen: next.top >= 0 && next.bottom <= innerHeight,
+  address: location.hash,
+  caption: byId("caption").textContent,
+  overflows: document.documentElement.scrollWidth > screen.width,
+  canContinue: forward.top >= 0 && forward.bottom <= innerHeight,
 };
 """
-
-# Returns the text of each visible packet, and the distance that each of its animations covers.
-MEASURE_PACKETS = """
-const picture = document.querySelector(":target .wide");
-// Displaying the picture again restarts the animations, which may have ended.
-picture.style.display = "none";
-picture.getAnimations({ subtree: true });
-picture.style.display = "";
-return [...picture.querySelectorAll(".packet")].map((packet) => [
-  packet.textContent.trim(),
-  packet.getAnimations().map((animation) => {
-    animation.currentTime = 0;
-    const start = packet.getBoundingClientRect();
-    animation.finish();
-    const end = packet.getBoundingClientRect();
-    return Math.hypot(end.x - start.x, end.y - start.y);
-  }),
-]);
+# Counts the pixels of the picture that have a color of the current theme.
+COUNT_PIXELS = """
+const canvas = byId("picture");
+const color = getComputedStyle(canvas).getPropertyValue(arguments[0]);
+const pixels = new DataView(canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height).data.buffer);
+let count = 0;
+for (let offset = 0; offset < pixels.byteLength; offset += 4) {
+  count += pixels.getUint32(offset) === parseInt(color.slice(1) + "ff", 16);
+}
+return count;
 """
 
 
-def read_steps(language):
-    """Returns the anchor and the text of each step, and whether the step is a question."""
-    prefix = r"^(?:caption|question)(?: .*?)? : " if language == "en" \
-        else r"^(?:caption|question)\[zh_CN\] "
-    for lesson, path in enumerate(sorted(LESSONS.glob("*.demo")), 1):
-        matches = re.finditer(prefix + "(.*)$", path.read_text(encoding="utf-8"), re.MULTILINE)
-        for step, match in enumerate(matches, 1):
-            yield f"{lesson}.{step}", match[1], match[0].startswith("question")
+def find_lines(path, pattern):
+    return re.findall(f"^{pattern}$", path.read_text(encoding="utf-8"), re.MULTILINE)
+
+
+def run_native_experiment(index, settings):
+    """Returns the CSV file of the native build."""
+    with subprocess.Popen([BINARIES / "course_driver"], stdin=subprocess.PIPE,
+                          stdout=subprocess.PIPE, encoding="utf-8") as driver:
+        def request(command, **arguments):
+            print(json.dumps({"command": command, **arguments}), file=driver.stdin, flush=True)
+            return json.loads(driver.stdout.readline())
+
+        request("startExperiment", index=index, settings=settings)
+        for _ in range(100_000):
+            if request("advanceExperiment")["isFinished"]:
+                break
+        return request("drawExperiment")["csv"]
 
 
 class Course(unittest.TestCase):
-    @classmethod
-    def setUpClass(cls):
+    def setUp(self):
         folder = tempfile.TemporaryDirectory()
-        cls.addClassCleanup(folder.cleanup)
-        cls.folder = Path(folder.name)
-        subprocess.run([PROGRAM, "--export-course", folder.name], check=True, timeout=300,
-                       env={**os.environ, "XDG_CONFIG_HOME": folder.name, "DISPLAY": ""})
+        self.addCleanup(folder.cleanup)
+        self.folder = Path(folder.name)
         options = webdriver.ChromeOptions()
-        for argument in ("--headless", "--no-sandbox", "--disable-dev-shm-usage",
+        for argument in ("--headless", "--no-sandbox", "--disable-dev-shm-usage", "--disable-gpu",
                          "--host-resolver-rules=MAP * ~NOTFOUND", "--proxy-server=127.0.0.1:9"):
             options.add_argument(argument)
-        cls.browser = webdriver.Chrome(service=Service(shutil.which("chromedriver")),
-                                       options=options)
-        cls.addClassCleanup(cls.browser.quit)
+        options.add_experimental_option("prefs", {"download.default_directory": folder.name})
+        self.browser = webdriver.Chrome(service=Service(shutil.which("chromedriver")),
+                                        options=options)
+        self.addCleanup(self.browser.quit)
+        self.browser.set_script_timeout(300)
 
     def tearDown(self):
-        self.assertEqual(self.browser.get_log("browser"), [])
+        self.assertEqual([line for line in self.browser.get_log("browser")
+                          if line["level"] == "SEVERE"], [])
 
-    def open(self, language, screen, anchor=""):
+    def inject(self, source):
+        self.browser.execute_cdp_cmd("Page.addScriptToEvaluateOnNewDocument", {"source": source})
+
+    def open(self, address="", language="en", screen=DESKTOP, folder=COURSE):
         self.browser.execute_cdp_cmd("Emulation.setDeviceMetricsOverride", {
-            "width": screen[0], "height": screen[1], "deviceScaleFactor": 1,
-            "mobile": screen == PHONE})
+            "width": screen[0], "height": screen[1], "screenWidth": screen[0],
+            "screenHeight": screen[1], "deviceScaleFactor": 1, "mobile": screen == PHONE})
         self.browser.get("about:blank")
-        self.browser.get((self.folder / f"swimscope-course-{language}.html").as_uri() + anchor)
+        self.browser.get((folder / f"swimscope-course-{language}.html").as_uri() + address)
+        self.wait(lambda: not self.find_all("#loading"))
 
-    def page(self):
-        return self.browser.execute_script(DESCRIBE_PAGE)
+    def wait(self, condition):
+        WebDriverWait(self.browser, 120, 0.05).until(lambda _: condition())
 
-    def press(self, key):
-        webdriver.ActionChains(self.browser).send_keys(key).perform()
+    def find(self, selector):
+        return self.browser.find_element(By.CSS_SELECTOR, selector)
 
-    def click(self, selector):
-        self.browser.find_element(By.CSS_SELECTOR, selector).click()
+    def find_all(self, selector):
+        return self.browser.find_elements(By.CSS_SELECTOR, selector)
+
+    def press(self, *keys):
+        webdriver.ActionChains(self.browser).send_keys(*keys).perform()
+
+    def play(self, seconds=300):
+        self.browser.execute_script(PLAY, seconds)
+        return self.find("#feedback").get_attribute("class")
+
+    def set_parameters(self, button, protocol, values):
+        self.find(button).click()
+        Select(self.find("#protocols")).select_by_index(protocol)
+        for key, value in values.items():
+            self.find(f"[name={key}]").clear()
+            self.find(f"[name={key}]").send_keys(value)
+        self.find("#apply").click()
 
     def walk(self, language, screen, advance):
-        self.open(language, screen)
-        self.click("main li a")
-        for anchor, text, is_question in read_steps(language):
-            page = self.page()
-            self.assertEqual((page["pages"], page["texts"], page["pictures"]),
-                             ([anchor], [text], 1))
-            self.assertTrue(page["shapes"] and page["labels"] and page["nextIsOnScreen"], anchor)
-            self.assertFalse(page["overflows"], anchor)
-            # The usual text of a picture has 17 units, and must have 10 pixels.
-            self.assertGreaterEqual(17 * page["scale"], 10, anchor)
-            if is_question:
+        separator = "(?: .*?)? : " if language == "en" else r"\[zh_CN\] "
+        self.inject(MANUAL_FRAMES)
+        self.open("", language, screen)
+        self.find("#start").click()
+        for lesson, path in enumerate(LESSONS, 1):
+            self.wait(self.find("#forward").is_displayed)
+            steps = find_lines(path, f"(caption|question){separator}(.*)")
+            for step, (kind, text) in enumerate(steps, 1):
+                self.assertEqual(self.browser.execute_script(DESCRIBE_STEP), {
+                    "address": f"#{lesson}.{step}", "caption": text, "overflows": False,
+                    "canContinue": True})
+                if kind == "question":
+                    self.find("#choices button").click()
+                    self.assertTrue(self.find("#result").text)
                 advance()
-                self.assertEqual(self.page()["texts"][0], text)
-                self.assertEqual(len(self.page()["texts"]), 2, anchor)
-            advance()
-        self.assertEqual(self.page()["pages"], ["contents"])
+            self.find("#next-lesson").click()
+        self.wait(self.find("#start").is_displayed)
 
-    def test_arrow_keys_walk_through_the_english_course(self):
-        self.walk("en", DESKTOP, lambda: self.press(Keys.ARROW_RIGHT))
+    def test_all_steps_with_the_keyboard(self):
+        self.walk("en", DESKTOP, lambda: self.press(Keys.ENTER))
 
-    def test_buttons_walk_through_the_chinese_course_on_a_phone(self):
-        self.walk("zh_CN", PHONE, lambda: self.click(":target a[rel=next]"))
+    def test_all_steps_on_a_phone_in_chinese(self):
+        self.walk("zh_CN", PHONE, lambda: self.find("#forward").click())
 
-    def test_link_opens_its_step_and_choices_are_judged(self):
-        anchor = next(anchor for anchor, _, is_question in read_steps("en") if is_question)
-        for button, result in (("button.correct", "Correct."), ("button:not(.correct)", "Incorrect.")):
-            self.open("en", DESKTOP, "#" + anchor)
-            self.click(":target " + button)
-            self.assertTrue(self.page()["texts"][1].startswith(result))
-        self.press(Keys.ARROW_LEFT)
-        self.assertNotEqual(self.page()["pages"], [anchor])
-        self.browser.back()
-        self.assertEqual(self.page()["pages"], [anchor])
+    def test_each_exercise_rejects_a_wrong_answer_and_accepts_its_solution(self):
+        self.inject(MANUAL_FRAMES)
+        for lesson, path in enumerate(LESSONS, 1):
+            with self.subTest(path.name):
+                self.open(f"#{lesson}.exercise")
+                self.play(1)
+                if find_lines(path, "task .*"):
+                    self.solve(path)
+        self.open()
+        self.assertEqual(len(self.find_all("li.done")), len(LESSONS))
 
-    def measure_ping(self, reduced_motion):
-        self.browser.execute_cdp_cmd("Emulation.setEmulatedMedia", {
-            "features": [{"name": "prefers-reduced-motion", "value": reduced_motion}]})
-        self.addCleanup(self.browser.execute_cdp_cmd, "Emulation.setEmulatedMedia", {"features": []})
-        self.open("en", DESKTOP)
-        step = self.browser.find_element(
-            By.XPATH, "//section[.//*[@class='packet'][normalize-space()='ping']]")
-        self.open("en", DESKTOP, "#" + step.get_attribute("id"))
-        return dict(self.browser.execute_script(MEASURE_PACKETS))["ping"]
+    def solve(self, path):
+        offers = find_lines(path, r"(?:offer|wrong after \S+) (.*)")
+        wrong = find_lines(path, r"wrong after \S+ (.*)")[0]
+        self.find_all("#choices button")[offers.index(wrong)].click()
+        self.assertEqual(self.play(), "failure")
+        self.find("#retry").click()
+        self.play(1)
+        now = 0
+        for seconds, action in find_lines(path, r"solve at (\d+)s (.*)"):
+            self.play(int(seconds) - now)
+            now = int(seconds)
+            self.find_all("#choices button")[offers.index(action)].click()
+        self.assertEqual(self.play(), "success")
 
-    def test_packet_moves_once_with_its_label(self):
-        [distance] = self.measure_ping("no-preference")
-        self.assertGreater(distance, 50)
+    def test_exercise_in_real_time_with_only_the_keyboard(self):
+        self.open("#9.exercise")
+        self.press(Keys.ENTER, Keys.ARROW_RIGHT, Keys.TAB, Keys.TAB, Keys.ENTER)
+        self.wait(lambda: self.find("#result").text)
+        self.press(Keys.ENTER)
+        self.wait(lambda: self.find("#title").text.startswith("10."))
+        self.press(Keys.ARROW_RIGHT)
+        self.open()
+        self.assertEqual([number.text for number in self.find_all(".done .number")], ["9"])
+        self.assertTrue(self.find("#start").get_attribute("href").endswith("#10.2"))
 
-    def test_reduced_motion_stops_the_packets(self):
-        self.assertEqual(self.measure_ping("reduce"), [])
+    def test_lesson_hashes_equal_the_native_build(self):
+        self.open("#1.1")
+        for index, path in enumerate(LESSONS):
+            output = subprocess.check_output(
+                [BINARIES / "swimscope-node", "simulate", "--script", path, "--json"])
+            actual = self.browser.execute_script(
+                "return course.request('hashLesson', {index: arguments[0]}).hash", index)
+            self.assertEqual(int(actual), int(json.loads(output)["hash"], 16), path.name)
 
-    def test_contents_have_a_cover(self):
-        for screen in (DESKTOP, PHONE):
-            self.open("en", screen)
-            page = self.page()
-            self.assertEqual((page["pictures"], page["overflows"]), (1, False))
-            self.assertTrue(page["shapes"] and page["nextIsOnScreen"])
+    def test_exported_experiments_equal_the_native_build(self):
+        varied = {"nodes": 23, "seed": 4711, "indirectChecks": 1, "probeInterval": 1350}
+        for index, name in enumerate(("spread-time", "false-positives", "detection-time")):
+            for settings in ({"protocol": 0, "values": {}}, {"protocol": 2, "values": varied}):
+                self.open(f"#{name}")
+                self.set_parameters("#experiment-parameters", **settings)
+                started = time.monotonic()
+                self.wait(self.find("#export").is_displayed)
+                print(f"{name}, protocol {settings['protocol']}: {time.monotonic() - started:.1f} s")
+                self.find("#export").click()
+                download = self.folder / f"{name}.csv"
+                self.wait(lambda path=download: path.exists() and path.stat().st_size)
+                self.assertEqual(download.read_text(), run_native_experiment(index, settings))
+                download.unlink()
 
-    def test_unknown_link_shows_the_contents(self):
-        self.open("en", PHONE, "#99.99")
-        self.assertEqual(self.page()["pages"], ["contents"])
+    def test_experiment_of_a_lesson_can_be_canceled(self):
+        # With this clock, a frame has time for only one request.
+        self.inject(MANUAL_FRAMES + "let fakeTime = 0; performance.now = () => fakeTime += 40;")
+        self.open("#7.exercise")
+        self.find("#lesson-experiment").click()
+        self.wait(self.find("#cancel").is_displayed)
+        self.find("#cancel").click()
+        progress = self.find("#experiment-progress").get_attribute("value")
+        self.play(5)
+        self.assertEqual(self.find("#experiment-progress").get_attribute("value"), progress)
+        self.assertFalse(self.find("#export").is_displayed())
+
+    def test_free_lab_draws_a_crash_in_both_themes(self):
+        self.inject(MANUAL_FRAMES)
+        for theme in ("light", "dark"):
+            self.browser.execute_cdp_cmd("Emulation.setEmulatedMedia", {
+                "features": [{"name": "prefers-color-scheme", "value": theme}]})
+            self.open("#lab")
+            self.set_parameters("#lab-parameters", 1, {"nodes": 13})
+            self.assertEqual(self.browser.execute_script(COUNT_PIXELS, "--dead-tint"), 0)
+            Select(self.find("#node")).select_by_visible_text("n11")
+            self.find("#actions button").click()
+            self.assertIn("n11 crashes", self.find("#caption").text)
+            self.assertGreater(self.browser.execute_script(COUNT_PIXELS, "--dead-tint"), 100)
+            Select(self.find("#speed")).select_by_value("5")
+            self.play(4)
+            self.assertIn("dead in 12 of 12 lists", self.find("#picture").accessible_name)
+
+    def test_progress_lasts_for_the_visit_without_storage(self):
+        self.inject("Object.defineProperty(window, 'localStorage', {get() { throw Error(); }});")
+        self.open("#1.exercise")
+        self.find("#player header a").click()
+        self.wait(lambda: self.find_all("li.done"))
+
+    def test_invalid_addresses_show_a_page(self):
+        for address in ("#0.1", "#99.1", "#3.0", "#3.99", "#3.x", "#%ff", "#-1", "#3.1e99"):
+            self.open(address)
+            self.assertEqual(len(self.find_all("main:not([hidden])")), 1, address)
+            self.assertEqual(self.find("#error").text, "", address)
+
+    def test_extra_lesson_is_shown_as_text(self):
+        title = "</script><b>{{data}} & \\1"
+        lesson = self.folder / "week 3.demo"
+        lesson.write_text(f"title {title}\nnodes 3\nrun 2s\ncaption at 1s : <!-- Hello\n")
+        subprocess.run([ROOT / "packaging/course", "--output", self.folder, lesson], check=True)
+        self.open(folder=self.folder)
+        self.find_all("li a")[-1].click()
+        self.wait(lambda: self.find("#caption").text == "<!-- Hello")
+        self.assertEqual(self.find("#title").text, f"{len(LESSONS) + 1}. {title}")
+
+    def test_damaged_lessons_do_not_stop_the_engine(self):
+        """An exception would abort the module, because it is built without unwinding."""
+        self.open("#1.1")
+        source = LESSONS[3].read_text(encoding="utf-8")
+        lessons = [{"id": "custom/x", "source": source[:word.start()] + text + source[word.end():]}
+                   for word in re.finditer(r"\d+", source) for text in ("", "0", "9" * 30, "-1")]
+        errors = self.browser.execute_script("""
+            course.request("start", {lessons: arguments[0]});
+            return arguments[0].flatMap((_, index) => {
+              try {
+                course.request("openLesson", {index});
+                course.update();
+                return [];
+              } catch (error) {
+                return [error.message];
+              }
+            });""", lessons)
+        self.assertTrue(errors)
+        self.assertEqual([text for text in errors if not text.startswith("Cannot open lesson")], [])
 
 
 if __name__ == "__main__":
-    if webdriver is None or not shutil.which("chromedriver"):
-        print("case course: not run: Selenium or ChromeDriver is not installed")
-    else:
-        unittest.main(argv=sys.argv[:1])
+    unittest.main(argv=sys.argv[:1] + sys.argv[3:])

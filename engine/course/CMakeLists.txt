@@ -1,0 +1,1 @@
+swimscope_add_layer(course LINKS swimscope_lab swimscope_json)

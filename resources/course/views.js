@@ -1,0 +1,388 @@
+// The views of the page. They pass input to the engine (engine/course/course.h) and show its state.
+// A view has a `root` element and update(elapsed), which takes milliseconds and returns true while
+// the view needs another frame.
+"use strict";
+
+const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
+
+function byId(id) {
+  return document.getElementById(id);
+}
+
+function makeElement(tag, properties, ...children) {
+  const element = Object.assign(document.createElement(tag), properties);
+  element.append(...children);
+  return element;
+}
+
+/** Skips an equal text, which a screen reader would announce again. */
+function setText(element, text) {
+  if (element.textContent !== text) {
+    element.textContent = text;
+  }
+}
+
+/** Skips an equal value, which would reset the highlight of an open list. */
+function setValue(select, value) {
+  if (select.value !== String(value)) {
+    select.value = value;
+  }
+}
+
+/** Shows one button or option per item, with its index as the value. Reuse keeps the focus. */
+function setItems(parent, tag, items) {
+  while (parent.children.length > items.length) {
+    parent.lastChild.remove();
+  }
+  for (const [index, { text, isEnabled = true }] of items.entries()) {
+    const child = parent.children[index] ?? parent.appendChild(makeElement(tag, { value: index }));
+    setText(child, text);
+    child.disabled = !isEnabled;
+  }
+}
+
+function measureCanvas(canvas) {
+  return { width: canvas.clientWidth, height: canvas.clientHeight };
+}
+
+class ContentsView {
+  root = byId("contents");
+  #course;
+  /** Milliseconds until the cover stops, so that an idle page uses no CPU. */
+  #coverTime = 0;
+
+  constructor(course) {
+    this.#course = course;
+    for (const { id, title, method } of course.contents.experiments) {
+      byId("experiments").append(
+        makeElement("a", { className: "card", href: `#${id}` },
+          makeElement("b", {}, title), makeElement("p", { className: "secondary" }, method)));
+    }
+  }
+
+  open() {
+    const { contents: { lessons, texts }, progress } = this.#course;
+    byId("parts").replaceChildren();
+    let list;
+    for (const [index, { id, title, part, duration = "" }] of lessons.entries()) {
+      if (part !== lessons[index - 1]?.part) {
+        list = makeElement("ol", {});
+        byId("parts").append(makeElement("section", { className: "card" }, makeElement("h2", {}, part), list));
+      }
+      const isDone = progress.isDone(id);
+      list.append(makeElement("li", { className: isDone ? "done" : "" },
+        makeElement("a", { href: `#${index + 1}.1` },
+          makeElement("span", { className: "number" }, index + 1),
+          title,
+          makeElement("span", { className: "secondary end" }, isDone ? texts.done : duration))));
+    }
+    byId("start").href = progress.address ?? "#1.1";
+    setText(byId("start"), progress.address ? texts.resume : texts.start);
+    this.#course.request("openLab");
+    this.#course.request("step");
+    this.#course.request("play", { isPlaying: true });
+    this.#coverTime = reducedMotion.matches ? 0 : 30_000;
+    this.#course.show(this, texts.title);
+  }
+
+  update(elapsed) {
+    const canvas = byId("cover");
+    drawPicture(canvas, this.#course.request("draw", { elapsed, ...measureCanvas(canvas) }).picture);
+    this.#coverTime -= elapsed;
+    return this.#coverTime > 0;
+  }
+}
+
+/** Shows the steps of a lesson, its exercise, or the free lab. */
+class PlayerView {
+  root = byId("player");
+  #course;
+  #lessonIndex = 0;
+  /** The latest response to "draw", and the transform with which its picture was drawn. */
+  #state = null;
+  #transform = null;
+
+  constructor(course) {
+    this.#course = course;
+    for (const [value, name] of Object.entries(course.contents.speeds)) {
+      byId("speed").add(new Option(name, value));
+    }
+    for (const button of this.root.querySelectorAll("[data-command]")) {
+      button.onclick = () => course.run(button.dataset.command);
+    }
+    const runWithIndex = (command) => ({ target }) => {
+      if (target.value) {
+        course.run(command, { index: Number(target.value) });
+      }
+    };
+    byId("choices").onclick = runWithIndex("choose");
+    byId("actions").onclick = runWithIndex("act");
+    byId("node").onchange = runWithIndex("select");
+    byId("play").onclick = () => course.run("play", { isPlaying: !this.#state.isPlaying });
+    byId("speed").onchange = ({ target }) => course.run("speed", { value: Number(target.value) });
+    byId("picture").onclick = (event) => this.#selectNode(event);
+    byId("lab-parameters").onclick = () => course.parameters.edit(() => course.navigate("#lab"));
+    document.addEventListener("keydown", (event) => this.#handleKey(event));
+  }
+
+  /** `step` is a one-based number or "exercise". */
+  openLesson(index, step) {
+    this.#course.request("openLesson", { index });
+    if (step === "exercise") {
+      this.#course.request("showExercise");
+    } else {
+      this.#course.request("showStep", { index: step - 1 });
+    }
+    this.#lessonIndex = index;
+    this.#open(`${index + 1}. ${this.#course.contents.lessons[index].title}`);
+  }
+
+  openLab() {
+    this.#course.request("openLab", { settings: this.#course.parameters.settings });
+    this.#open(this.#course.contents.texts.freeLab);
+  }
+
+  #open(title) {
+    this.#state = null;
+    setText(byId("title"), title);
+    this.#course.show(this, title);
+  }
+
+  update(elapsed) {
+    const canvas = byId("picture");
+    const previous = this.#state;
+    const focused = document.activeElement;
+    const state = this.#course.request("draw",
+      { elapsed, isAnimated: !reducedMotion.matches, ...measureCanvas(canvas) });
+    this.#state = state;
+    this.root.className = state.mode;
+    this.#showHeader(state);
+    this.#showPrompt(state.prompt);
+    byId("lab-controls").hidden = !state.lab;
+    byId("lesson-controls").hidden = Boolean(state.lab);
+    if (state.lab) {
+      this.#showLabControls(state.lab);
+    } else {
+      this.#showLessonControls(state);
+      this.#saveProgress(state);
+    }
+    this.#transform = drawPicture(canvas, state.picture);
+    canvas.setAttribute("aria-label", state.summary);
+    this.#moveFocus(previous, focused);
+    return state.isMoving;
+  }
+
+  #showHeader({ mode, protocol, position, isPlaying, speed }) {
+    const { texts } = this.#course.contents;
+    setText(byId("protocol"), protocol);
+    setText(byId("position"), position);
+    setText(byId("play"), isPlaying ? texts.pause : texts.play);
+    setValue(byId("speed"), speed);
+    byId("position").hidden = mode !== "steps";
+    byId("playback").hidden = mode === "steps";
+  }
+
+  #showPrompt({ text, choices, result, tone, detail }) {
+    setText(byId("caption"), text);
+    setItems(byId("choices"), "button", choices.map((choice) => ({ text: choice })));
+    setText(byId("result"), result);
+    setText(byId("detail"), detail);
+    byId("feedback").className = tone;
+  }
+
+  #showLabControls({ nodes, actions }) {
+    setItems(byId("node"), "option", nodes);
+    setValue(byId("node"), nodes.findIndex((node) => node.isSelected));
+    setItems(byId("actions"), "button", actions);
+    byId("lesson-progress").value = 0;
+  }
+
+  #showLessonControls({ mode, stepIndex, isComplete, prompt }) {
+    const { lessons, texts } = this.#course.contents;
+    const lesson = lessons[this.#lessonIndex];
+    const isStep = mode === "steps";
+    const isLast = lesson === lessons.at(-1);
+    byId("lesson-progress").value = isStep ? (stepIndex + 1) / (lesson.stepCount + 1) : 1;
+    byId("back").disabled = !prompt.canGoBack;
+    byId("forward").hidden = !isStep;
+    byId("retry").hidden = !prompt.canRetry;
+    byId("hint").hidden = !prompt.canShowHint;
+    byId("solution").hidden = !prompt.canPlaySolution;
+    byId("explore").hidden = !isComplete;
+    byId("lesson-experiment").hidden = !prompt.canRunExperiment;
+    byId("lesson-experiment").href = `#${lesson.experiment}`;
+    const next = byId("next-lesson");
+    next.hidden = isStep;
+    next.href = isLast ? "#contents" : `#${this.#lessonIndex + 2}.1`;
+    next.classList.toggle("primary", isComplete);
+    setText(next, isLast ? texts.contents : texts.nextLesson);
+  }
+
+  #saveProgress({ mode, stepIndex, isComplete }) {
+    const { contents, progress } = this.#course;
+    const address = `#${this.#lessonIndex + 1}.${mode === "steps" ? stepIndex + 1 : "exercise"}`;
+    this.#course.replaceAddress(address);
+    if (isComplete) {
+      const next = byId("next-lesson").hash;
+      progress.markDone(contents.lessons[this.#lessonIndex].id);
+      progress.address = next === "#contents" ? address : next;
+    } else {
+      progress.address = address;
+    }
+  }
+
+  /** Enter continues a lesson, but neither answers nor skips an exercise. */
+  #moveFocus(previous, focused) {
+    const { mode, isComplete, prompt } = this.#state;
+    const hasNewResult = prompt.result !== previous?.prompt.result;
+    const isFocusLost = focused.hidden || focused.disabled || !focused.isConnected;
+    if (mode === previous?.mode && !hasNewResult && !isFocusLost) {
+      return;
+    }
+    let target = "caption";
+    if (mode === "steps") {
+      target = "forward";
+    } else if (mode === "exercise" && isComplete) {
+      target = "next-lesson";
+    } else if (prompt.result) {
+      target = "retry";
+    }
+    byId(target).focus({ preventScroll: true });
+    if (prompt.detail && mode !== "lab") {
+      byId("feedback").scrollIntoView({ block: "nearest" });
+    }
+  }
+
+  #handleKey(event) {
+    const hasModifier = event.altKey || event.ctrlKey || event.metaKey;
+    if (this.root.hidden || hasModifier || event.target.closest("select, dialog")) {
+      return;
+    }
+    const buttons = { ArrowLeft: "back", PageUp: "back", ArrowRight: "forward", PageDown: "forward" };
+    const button = byId(buttons[event.key]);
+    if (button?.offsetParent) {
+      event.preventDefault();
+      button.click();
+    }
+  }
+
+  /** Selects the nearest node, because a node of a large cluster is smaller than a finger. */
+  #selectNode({ offsetX, offsetY }) {
+    const MAX_DISTANCE = 48;
+    const point = this.#transform.inverse().transformPoint({ x: offsetX, y: offsetY });
+    const nodes = this.#state.lab?.nodes ?? [];
+    const distances = nodes.map(({ x, y }) => Math.hypot(x - point.x, y - point.y));
+    const nearest = Math.min(...distances);
+    if (nearest <= MAX_DISTANCE) {
+      this.#course.run("select", { index: distances.indexOf(nearest) });
+    }
+  }
+}
+
+class ExperimentView {
+  root = byId("experiment");
+  #course;
+  /** "running", "finished" or "canceled". */
+  #phase = "canceled";
+
+  constructor(course) {
+    this.#course = course;
+    const restart = () => course.navigate(location.hash);
+    byId("run").onclick = restart;
+    byId("experiment-parameters").onclick = () => course.parameters.edit(restart);
+    byId("cancel").onclick = () => {
+      this.#phase = "canceled";
+      course.update();
+      byId("run").focus();
+    };
+  }
+
+  open(index) {
+    const { id, title, method, parameter } = this.#course.contents.experiments[index];
+    this.#course.request("startExperiment", { index, settings: this.#course.parameters.settings });
+    this.#phase = "running";
+    setText(byId("experiment-title"), title);
+    setText(byId("method"), method);
+    setText(byId("parameter"), parameter);
+    byId("export").download = `${id}.csv`;
+    this.#course.show(this, title);
+    byId("experiment-title").focus();
+  }
+
+  update() {
+    const SLICE_MILLISECONDS = 60;
+    const deadline = performance.now() + SLICE_MILLISECONDS;
+    while (this.#phase === "running" && performance.now() < deadline) {
+      if (this.#course.request("advanceExperiment").isFinished) {
+        this.#phase = "finished";
+      }
+    }
+    const state = this.#course.request("drawExperiment", measureCanvas(byId("plot")));
+    const isCanceled = this.#phase === "canceled";
+    setText(byId("fixed-parameters"), state.parameters);
+    setText(byId("experiment-status"), isCanceled ? this.#course.contents.texts.canceled : state.status);
+    byId("experiment-progress").value = state.progress;
+    byId("rows").replaceChildren(...state.rows.map(
+      (cells) => makeElement("tr", {}, ...cells.map((cell) => makeElement("td", {}, cell)))));
+    byId("export").href = `data:text/csv,${encodeURIComponent(state.csv)}`;
+    byId("export").hidden = this.#phase !== "finished";
+    byId("cancel").hidden = this.#phase !== "running";
+    byId("run").hidden = !isCanceled;
+    drawPicture(byId("plot"), state.picture);
+    return this.#phase === "running";
+  }
+}
+
+/** Edits the settings that the free lab and the experiments share. */
+class ParameterDialog {
+  static #DEFAULTS = { protocol: 0, values: {} };
+  settings = ParameterDialog.#DEFAULTS;
+  #course;
+
+  constructor(course) {
+    this.#course = course;
+    setItems(byId("protocols"), "option", course.contents.protocols.map((text) => ({ text })));
+    byId("protocols").onchange = () => this.#fill(this.#read());
+    byId("defaults").onclick = () => this.#fill(ParameterDialog.#DEFAULTS);
+    byId("close").onclick = () => this.close();
+  }
+
+  edit(onApplied) {
+    this.#fill(this.settings);
+    byId("parameter-form").onsubmit = () => {
+      this.settings = this.#read();
+      onApplied();
+    };
+    byId("parameters").showModal();
+  }
+
+  close() {
+    byId("parameters").close();
+  }
+
+  /** Omits the disabled fields, which the browser does not validate. */
+  #read() {
+    const fields = [...new FormData(byId("parameter-form"))];
+    return {
+      protocol: Number(byId("protocols").value),
+      values: Object.fromEntries(fields.map(([key, value]) => [key, Number(value)])),
+    };
+  }
+
+  #fill(settings) {
+    setValue(byId("protocols"), settings.protocol);
+    byId("fields").replaceChildren();
+    for (const field of this.#course.request("listParameters", { settings }).parameters) {
+      const input = makeElement("input", {
+        type: "number",
+        required: true,
+        name: field.key,
+        min: field.minimum,
+        max: field.maximum,
+        value: settings.values[field.key] ?? field.defaultValue,
+        disabled: field.disabledReason !== "",
+      });
+      byId("fields").append(makeElement("label", { title: field.disabledReason }, field.label, input));
+    }
+  }
+}
