@@ -6,7 +6,7 @@
 #include <charconv>
 #include <utility>
 
-#include <openssl/evp.h>
+#include "engine/base/base64_groups.h"
 
 namespace swimscope::base {
 
@@ -96,25 +96,15 @@ bool fromHex(std::string_view text, Bytes& out) {
     return valid;
 }
 
-std::string toBase64(BytesView bytes) {
-    // OpenSSL also writes a terminating null, for which std::string has room.
-    std::string out((bytes.size() + 2) / 3 * 4, '\0');
-    EVP_EncodeBlock(reinterpret_cast<unsigned char*>(out.data()), bytes.data(),
-                    static_cast<int>(bytes.size()));
-    return out;
-}
-
 bool fromBase64(std::string_view text, Bytes& out) {
     out.clear();
     text = trimmed(text);
-    // OpenSSL accepts padding anywhere, requires complete groups and decodes them to three bytes.
     if (!dropBase64Padding(text) || text.find_first_not_of(kBase64Alphabet) != text.npos) {
         return false;
     }
     std::string groups(text);
     groups.resize((text.size() + 3) / 4 * 4, 'A');
-    out.resize(groups.size() / 4 * 3);
-    EVP_DecodeBlock(out.data(), asBytes(groups).data(), static_cast<int>(groups.size()));
+    out = decodeBase64Groups(groups);
     out.resize(text.size() * 3 / 4);
     return true;
 }

@@ -3284,8 +3284,8 @@
             <translation>密钥长度必须为 16、24 或 32 字节</translation>
         </message>
         <message>
-            <source>OpenSSL rejected the key</source>
-            <translation>OpenSSL 拒绝了该密钥</translation>
+            <source>the cryptography library rejected the {0}-byte key</source>
+            <translation>加密库拒绝了这个 {0} 字节的密钥</translation>
         </message>
         <message>
             <source>the encrypted block is empty</source>

@@ -6,6 +6,7 @@
 #include "engine/base/duration_parser.h"
 #include "engine/base/key_parser.h"
 #include "engine/sim/script/script_values.h"
+#include "engine/wire/cipher.h"
 
 namespace swimscope::sim {
 
@@ -177,6 +178,9 @@ base::Bytes TokenReader::readHex() {
     base::Bytes bytes;
     if (!base::fromHex(text, bytes) || !base::isValidKeyLength(bytes.size())) {
         fail(base::phrase("invalid key: expected 16, 24 or 32 bytes in hexadecimal"));
+    } else if (const auto cipher = wire::Cipher::create(bytes); !cipher) {
+        // The course for the browser has no AES-192.
+        fail(cipher.error().phrase());
     }
     return bytes;
 }
