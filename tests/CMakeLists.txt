@@ -68,7 +68,7 @@ endforeach()
 
 target_link_libraries(products_test PRIVATE swimscope_events)
 # These tests run against simulated clusters.
-target_link_libraries(poller_test PRIVATE swimscope_sim)
+target_link_libraries(poller_test PRIVATE swimscope_events swimscope_sim)
 foreach(test diagnosis_test recording_test session_test)
   target_link_libraries(${test} PRIVATE swimscope_session swimscope_sim)
 endforeach()

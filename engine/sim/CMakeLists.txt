@@ -1,1 +1,1 @@
-swimscope_add_layer(sim LINKS swimscope_io swimscope_swim swimscope_poller swimscope_diagnosis swimscope_events)
+swimscope_add_layer(sim LINKS swimscope_io swimscope_swim swimscope_app_protocols)

@@ -3,13 +3,10 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "engine/events/event_record.h"
-
 namespace swimscope::sim {
 
-/// ID of a simulated host, assigned from 1 in the order in which hosts are added. It is also the
-/// observer ID of the host's events.
-using HostId = events::ObserverId;
+/// ID of a simulated host, assigned from 1 in the order in which hosts are added.
+using HostId = std::uint32_t;
 
 inline constexpr HostId kNoHost = 0;
 

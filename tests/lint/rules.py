@@ -23,7 +23,7 @@ LAYERS = {
     "recording": {"base", "wire", "io", "swim", "poller", "app_protocols", "diagnosis", "events"},
     "capture": {"base", "wire", "io", "swim", "poller", "app_protocols", "diagnosis", "events"},
     "net": {"base", "io"},
-    "sim": {"base", "wire", "io", "swim", "poller", "app_protocols", "diagnosis", "events"},
+    "sim": {"base", "wire", "io", "swim", "app_protocols"},
     "logging": {"base"},
     "session": {"base", "wire", "io", "swim", "poller", "app_protocols", "diagnosis",
                 "events", "capture", "recording", "net", "logging"},

@@ -111,7 +111,7 @@ public:
         m_result.members = m_env.cluster().size();
         m_env.logAction = [this](const std::string& text) { logLine("action:     " + text); };
         m_env.stateTally().setEventHandler(
-            [this](const events::EventRecord& record) { m_oracle.onEvent(record); });
+            [this](const HostEvent& record) { m_oracle.onEvent(record); });
         m_env.observer().onRecord = [this](const events::EventRecord& record) {
             if (const auto* event = std::get_if<diagnosis::FindingEvent>(&record.event)) {
                 recordFinding(*event);

@@ -64,9 +64,8 @@ const std::string& currentNodeName(const ActualHostState& host) {
 
 }  // namespace
 
-void IncidentOracle::onEvent(const events::EventRecord& record) {
-    const auto* event = std::get_if<swim::Event>(&record.event);
-    const auto subjectName = event == nullptr ? std::nullopt : suspectedOrDeadMemberName(*event);
+void IncidentOracle::onEvent(const HostEvent& record) {
+    const auto subjectName = suspectedOrDeadMemberName(record.event);
     const HostId host = subjectName ? m_env.cluster().find(*subjectName) : kNoHost;
     if (host != kNoHost && host <= m_hosts.size()) {
         m_hosts[indexOf(host)].lastSuspected = record.instant;

@@ -20,7 +20,7 @@ public:
     IncidentOracle(const IncidentEnvironment& env, AccessMode mode, base::Duration grace)
         : m_env(env), m_mode(mode), m_grace(grace) {}
 
-    void onEvent(const events::EventRecord& record);
+    void onEvent(const HostEvent& record);
     void tick();
     /// Returns true if the session cannot know an affected member, for example because it was
     /// reaped before the session started.

@@ -15,10 +15,9 @@ bool StateTally::isAliveEverywhere(HostId host) const {
     return found == m_dissenters.end() || found->second.empty();
 }
 
-void StateTally::onEvent(const events::EventRecord& record) {
-    const auto* event = std::get_if<swim::Event>(&record.event);
-    if (event && !m_cluster.truth().host(record.observer).leaving) {
-        handleEvent(record.observer, *event);
+void StateTally::onEvent(const HostEvent& record) {
+    if (!m_cluster.truth().host(record.observer).leaving) {
+        handleEvent(record.observer, record.event);
     }
     if (m_handler) {
         m_handler(record);

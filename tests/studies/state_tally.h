@@ -13,7 +13,7 @@ namespace swimscope::sim {
 /// all member lists in every simulated second.
 class StateTally final : private RunListener {
 public:
-    using EventHandler = std::function<void(const events::EventRecord&)>;
+    using EventHandler = std::function<void(const HostEvent&)>;
 
     /// The cluster must outlive the tally.
     explicit StateTally(Cluster& cluster);
@@ -28,7 +28,7 @@ public:
     void setEventHandler(EventHandler handler) { m_handler = std::move(handler); }
 
 private:
-    void onEvent(const events::EventRecord& record) override;
+    void onEvent(const HostEvent& record) override;
     void onFaultApplied(base::Instant now, const Fault& fault) override;
     void handleEvent(HostId observer, const swim::Event& event);
     void handleEntry(HostId observer, const swim::Member& member, bool isAlive);

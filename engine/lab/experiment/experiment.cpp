@@ -128,11 +128,10 @@ private:
         return !m_simulation.statistics().detections().empty();
     }
 
-    void onEvent(const events::EventRecord& record) override {
-        const auto* event = std::get_if<swim::Event>(&record.event);
-        if (const auto* died = std::get_if<swim::NodeDied>(event)) {
+    void onEvent(const sim::HostEvent& record) override {
+        if (const auto* died = std::get_if<swim::NodeDied>(&record.event)) {
             m_deaths.emplace(died->member.name(), died->member.incarnation);
-        } else if (std::get_if<swim::NodeUpdated>(event) && record.observer != kSubject) {
+        } else if (std::get_if<swim::NodeUpdated>(&record.event) && record.observer != kSubject) {
             m_updated.insert(record.observer);
         }
     }

@@ -5,6 +5,7 @@
 
 #include "engine/base/format.h"
 #include "engine/lab/picture/scene_layout.h"
+#include "engine/sim/state_text.h"
 
 namespace swimscope::lab {
 
@@ -30,22 +31,6 @@ std::string joinLabelLines(std::string text, const PictureLabels::Lines& lines) 
         text += ", " + line.text;
     }
     return text;
-}
-
-base::Phrase labelState(swim::State state) {
-    switch (state) {
-        case swim::State::Alive:
-            return phrase("alive");
-        case swim::State::Suspect:
-            return phrase("suspect");
-        case swim::State::Dead:
-            return phrase("dead");
-        case swim::State::Left:
-            return phrase("left");
-        case swim::State::Unknown:
-            break;
-    }
-    return phrase("unknown");
 }
 
 base::Phrase labelSeconds(base::Duration time) {
@@ -131,7 +116,7 @@ std::optional<double> PictureLabels::measureTimer(const Entry& entry) const {
 
 void PictureLabels::addEntry(const Entry& entry, Lines& lines) const {
     lines.push_back(
-        {m_translate(phrase("{0}: {1}", nameOf(entry.subject), labelState(entry.state))),
+        {m_translate(phrase("{0}: {1}", nameOf(entry.subject), sim::formatState(entry.state))),
          entry.state, Mark::State});
     if (m_display.has(DisplayItem::Incarnation)) {
         lines.push_back({m_translate(phrase("incarnation {0}", entry.incarnation)), entry.state});
@@ -436,8 +421,8 @@ std::optional<PictureLabels::Line> PictureLabels::describeSubject() const {
     const std::optional<double> remaining =
         measureTimer(*std::ranges::min_element(entries, {}, &Entry::deadline));
     const base::Phrase text =
-        base::plural(total, "{0} in {1} of {2} list", "{0} in {1} of {2} lists", labelState(worst),
-                     entries.size(), total);
+        base::plural(total, "{0} in {1} of {2} list", "{0} in {1} of {2} lists",
+                     sim::formatState(worst), entries.size(), total);
     return Line{m_translate(text), worst, remaining ? Mark::Timer : Mark::None,
                 remaining.value_or(0)};
 }
@@ -449,7 +434,7 @@ void PictureLabels::addLegend(Lines& lines) const {
     }
     const base::Phrase title = spread->entry
                                    ? phrase("Update “{0}: {1}”", nameOf(spread->entry->subject),
-                                            labelState(spread->entry->state))
+                                            sim::formatState(spread->entry->state))
                                    : phrase("Broadcast “{0}”", spread->text);
     const base::Phrase count =
         phrase("on {0} of {1} nodes", spread->receipts.size(), spread->nodeCount);

@@ -15,7 +15,7 @@ ExerciseJudge::~ExerciseJudge() {
     m_cluster.removeListener(this);
 }
 
-void ExerciseJudge::onEvent(const events::EventRecord& record) {
+void ExerciseJudge::onEvent(const sim::HostEvent& record) {
     if (record.instant >= m_start && !m_result) {
         m_history.onEvent(record);
     }

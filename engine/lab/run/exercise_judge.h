@@ -35,7 +35,7 @@ public:
     const std::optional<ExerciseResult>& result() const { return m_result; }
 
 private:
-    void onEvent(const events::EventRecord& record) override;
+    void onEvent(const sim::HostEvent& record) override;
     bool isTrue(const sim::ScriptAssertion& assertion) const;
 
     sim::Cluster& m_cluster;

@@ -59,10 +59,8 @@ Narrator::~Narrator() {
     m_cluster.removeListener(this);
 }
 
-void Narrator::onEvent(const events::EventRecord& record) {
-    if (const auto* event = std::get_if<swim::Event>(&record.event)) {
-        m_events.emplace_back(record.observer, *event);
-    }
+void Narrator::onEvent(const sim::HostEvent& record) {
+    m_events.emplace_back(record.observer, record.event);
 }
 
 void Narrator::onTimersExpired(HostId host) {

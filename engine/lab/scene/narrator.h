@@ -101,7 +101,7 @@ private:
         std::set<std::tuple<Moment::Kind, std::uint32_t, swim::State>> narrated = {};
     };
 
-    void onEvent(const events::EventRecord& record) override;
+    void onEvent(const sim::HostEvent& record) override;
     void onTimersExpired(HostId host) override;
 
     void narrateInstant();

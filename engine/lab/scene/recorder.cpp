@@ -129,23 +129,19 @@ void Recorder::onFaultApplied(base::Instant now, const sim::Fault& fault) {
     }
 }
 
-void Recorder::onEvent(const events::EventRecord& record) {
-    const auto* event = std::get_if<swim::Event>(&record.event);
-    if (!event) {
-        return;
-    }
-    m_spreads.handleEvent(record.observer, *event);
+void Recorder::onEvent(const sim::HostEvent& record) {
+    m_spreads.handleEvent(record.observer, record.event);
     HostLog& log = m_logs[record.observer];
     // A node sends the ping of its next probe before it reports the result of the previous one.
     std::optional<Probe>& probe = isBetweenPeriods(log) ? log.previousProbe : log.probe;
-    if (const auto* message = std::get_if<swim::MessageReceived>(event)) {
+    if (const auto* message = std::get_if<swim::MessageReceived>(&record.event)) {
         if (const DataRecord data = DataRecord::decode(base::asText(message->bytes));
             data.version == 0) {
             log.message = data.pair;
         }
-    } else if (probe && std::holds_alternative<swim::ProbeAnswered>(*event)) {
+    } else if (probe && std::holds_alternative<swim::ProbeAnswered>(record.event)) {
         probe->ackedAt = record.instant;
-    } else if (probe && std::holds_alternative<swim::ProbeFailed>(*event)) {
+    } else if (probe && std::holds_alternative<swim::ProbeFailed>(record.event)) {
         log.failedProbes.insert(probe->target);
         log.failedAt = record.instant;
     }
@@ -153,7 +149,7 @@ void Recorder::onEvent(const events::EventRecord& record) {
     if (log.failedAt == record.instant && probe) {
         helpers = probe->helpers;
     }
-    addDecision(record.observer, *event, helpers);
+    addDecision(record.observer, record.event, helpers);
 }
 
 void Recorder::addDecision(HostId id, const swim::Event& event,

@@ -53,7 +53,7 @@ private:
         std::deque<Decision> decisions = {};
     };
 
-    void onEvent(const events::EventRecord& record) override;
+    void onEvent(const sim::HostEvent& record) override;
     void onMessageSent(const sim::MessageView& message) override;
     void onMessageLost(const sim::MessageView& message) override;
     void onFaultApplied(base::Instant now, const sim::Fault& fault) override;

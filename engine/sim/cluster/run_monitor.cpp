@@ -32,10 +32,7 @@ void RunMonitor::publishEvent(base::Instant now, HostId host, swim::Event&& even
     if (m_listeners.empty()) {
         return;
     }
-    events::EventRecord record;
-    record.observer = host;
-    record.instant = now;
-    record.event = std::move(event);
+    const HostEvent record{host, now, std::move(event)};
     for (RunListener* listener : m_listeners) {
         listener->onEvent(record);
     }

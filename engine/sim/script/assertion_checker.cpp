@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "engine/diagnosis/formatting.h"
+#include "engine/sim/state_text.h"
 
 namespace swimscope::sim {
 
@@ -25,7 +25,7 @@ std::vector<HostId> resolveObservers(const Cluster& cluster, const std::vector<H
 }
 
 base::Phrase statePhrase(const std::optional<swim::State>& state) {
-    return state ? diagnosis::formatState(*state) : base::phrase("not listed");
+    return state ? formatState(*state) : base::phrase("not listed");
 }
 
 AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
@@ -213,22 +213,18 @@ HostId findLastHost(const Assertion& assertion) {
 
 }  // namespace
 
-void AssertionHistory::onEvent(const events::EventRecord& report) {
-    const auto* event = std::get_if<swim::Event>(&report.event);
-    if (event == nullptr) {
-        return;
-    }
-    if (const auto* message = std::get_if<swim::MessageReceived>(event)) {
+void AssertionHistory::onEvent(const HostEvent& report) {
+    if (const auto* message = std::get_if<swim::MessageReceived>(&report.event)) {
         m_received.emplace(report.observer, std::string(base::asText(message->bytes)));
-    } else if (const auto* suspected = std::get_if<swim::NodeSuspected>(event)) {
+    } else if (const auto* suspected = std::get_if<swim::NodeSuspected>(&report.event)) {
         m_reportedStates.emplace(report.observer, suspected->member.name(), swim::State::Suspect);
-    } else if (const auto* died = std::get_if<swim::NodeDied>(event)) {
+    } else if (const auto* died = std::get_if<swim::NodeDied>(&report.event)) {
         m_reportedStates.emplace(report.observer, died->member.name(), swim::State::Dead);
-    } else if (const auto* left = std::get_if<swim::NodeLeft>(event)) {
+    } else if (const auto* left = std::get_if<swim::NodeLeft>(&report.event)) {
         m_reportedStates.emplace(report.observer, left->member.name(), swim::State::Left);
-    } else if (const auto* joined = std::get_if<swim::NodeJoined>(event)) {
+    } else if (const auto* joined = std::get_if<swim::NodeJoined>(&report.event)) {
         m_reportedStates.emplace(report.observer, joined->member.name(), swim::State::Alive);
-    } else if (const auto* failed = std::get_if<swim::ProbeFailed>(event)) {
+    } else if (const auto* failed = std::get_if<swim::ProbeFailed>(&report.event)) {
         m_firstSuspectingHosts.emplace(failed->node, report.observer);
         m_failures.insert_or_assign(failed->node, *failed);
     }

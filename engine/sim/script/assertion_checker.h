@@ -18,7 +18,7 @@ bool needsHistory(const ScriptAssertion& assertion);
 /// Records the events needed to check assertions about the past.
 class AssertionHistory : public RunListener {
 public:
-    void onEvent(const events::EventRecord& report) override;
+    void onEvent(const HostEvent& report) override;
 
     bool wasEverReported(HostId observer, const std::string& subject, swim::State state) const {
         return m_reportedStates.contains({observer, subject, state});

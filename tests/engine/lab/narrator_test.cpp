@@ -69,7 +69,7 @@ public:
     }
 
 private:
-    void onEvent(const events::EventRecord& record) override { m_records.push_back(record); }
+    void onEvent(const sim::HostEvent& record) override { m_records.push_back(record); }
 
     void step() {
         advanceToNextMoment(m_run);
@@ -93,8 +93,8 @@ private:
 
     template <typename Event>
     bool hasEvent(const Moment& moment) const {
-        for (const events::EventRecord& record : m_records) {
-            const auto* event = std::get_if<Event>(std::get_if<swim::Event>(&record.event));
+        for (const sim::HostEvent& record : m_records) {
+            const auto* event = std::get_if<Event>(&record.event);
             if (!event || record.observer != moment.actor || record.instant != moment.at) {
                 continue;
             }
@@ -139,8 +139,8 @@ private:
             return isCounted && isListed;
         }
         return host == subject || std::ranges::any_of(m_records, [host](const auto& record) {
-                   return record.observer == host && std::get_if<swim::MessageReceived>(
-                                                         std::get_if<swim::Event>(&record.event));
+                   return record.observer == host &&
+                          std::get_if<swim::MessageReceived>(&record.event);
                });
     }
     bool hasSpread(const Moment& moment) const {
@@ -212,7 +212,7 @@ private:
     Lesson m_lesson;
     Run m_run;
     sim::Cluster m_cluster;
-    std::vector<events::EventRecord> m_records;
+    std::vector<sim::HostEvent> m_records;
     std::size_t m_checked = 0;
     std::string m_log;
 };

@@ -133,13 +133,12 @@ private:
 /// Hashes the members' events, excluding those that the poller's requests cause directly.
 class MemberEventHasher final : public sim::RunListener {
 public:
-    void onEvent(const events::EventRecord& record) override {
-        const auto* event = std::get_if<swim::Event>(&record.event);
-        if (event == nullptr || std::holds_alternative<swim::PushPullDone>(*event) ||
-            std::holds_alternative<swim::PeerInputRejected>(*event)) {
+    void onEvent(const sim::HostEvent& record) override {
+        if (std::holds_alternative<swim::PushPullDone>(record.event) ||
+            std::holds_alternative<swim::PeerInputRejected>(record.event)) {
             return;
         }
-        hash.add(record.instant, record.observer, *event);
+        hash.add(record.instant, record.observer, record.event);
     }
     sim::TraceHash hash;
 };

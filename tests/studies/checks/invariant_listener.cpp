@@ -25,7 +25,7 @@ std::vector<std::string> InvariantListener::finish() {
     return descriptions;
 }
 
-void InvariantListener::onEvent(const events::EventRecord& record) {
+void InvariantListener::onEvent(const HostEvent& record) {
     const GroundTruth& truth = m_cluster.truth();
     const HostId id = record.observer;
     // A process that started after checking began has a complete event history.
@@ -33,7 +33,7 @@ void InvariantListener::onEvent(const events::EventRecord& record) {
         truth.host(id).generation > m_initialGenerations[indexOf(id)]) {
         m_checker.onBoot(truth, id);
     }
-    m_checker.onNodeEvent(truth, id, record.instant, std::get<swim::Event>(record.event));
+    m_checker.onNodeEvent(truth, id, record.instant, record.event);
 }
 
 void InvariantListener::onFaultApplied(base::Instant now, const Fault& fault) {

@@ -23,7 +23,7 @@ public:
     std::vector<std::string> finish();
 
 private:
-    void onEvent(const events::EventRecord& record) override;
+    void onEvent(const HostEvent& record) override;
     void onFaultApplied(base::Instant now, const Fault& fault) override;
     void onTimersExpired(HostId id) override;
 

@@ -16,9 +16,8 @@ using namespace std::chrono_literals;
 /// Records when each host receives a metadata update.
 class UpdateRecorder final : public RunListener {
 public:
-    void onEvent(const events::EventRecord& record) override {
-        const auto* event = std::get_if<swim::Event>(&record.event);
-        if (event != nullptr && std::holds_alternative<swim::NodeUpdated>(*event)) {
+    void onEvent(const HostEvent& record) override {
+        if (std::holds_alternative<swim::NodeUpdated>(record.event)) {
             times.push_back(record.instant);
         }
     }

@@ -39,9 +39,8 @@ public:
     explicit DeathCounter(const Cluster& cluster, std::size_t slowed)
         : m_cluster(cluster), m_slowed(slowed) {}
 
-    void onEvent(const events::EventRecord& record) override {
-        const auto* event = std::get_if<swim::Event>(&record.event);
-        const auto* died = event ? std::get_if<swim::NodeDied>(event) : nullptr;
+    void onEvent(const HostEvent& record) override {
+        const auto* died = std::get_if<swim::NodeDied>(&record.event);
         if (died == nullptr) {
             return;
         }

@@ -20,9 +20,8 @@ public:
     }
     std::optional<base::Instant> suspectedAt() const { return m_suspectedAt; }
 
-    void onEvent(const events::EventRecord& record) override {
-        const auto* event = std::get_if<swim::Event>(&record.event);
-        const auto* suspected = event ? std::get_if<swim::NodeSuspected>(event) : nullptr;
+    void onEvent(const HostEvent& record) override {
+        const auto* suspected = std::get_if<swim::NodeSuspected>(&record.event);
         if (suspected != nullptr && !m_suspectedAt && suspected->member.name() == m_name) {
             m_suspectedAt = record.instant;
         }

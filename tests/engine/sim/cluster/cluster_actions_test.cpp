@@ -53,9 +53,8 @@ TEST_F(ClusterActions, DuplicateNameIsNotListed) {
 /// Records the last user message that each host received.
 class MessageRecorder : public RunListener {
 public:
-    void onEvent(const events::EventRecord& report) override {
-        const auto* event = std::get_if<swim::Event>(&report.event);
-        if (const auto* message = std::get_if<swim::MessageReceived>(event)) {
+    void onEvent(const HostEvent& report) override {
+        if (const auto* message = std::get_if<swim::MessageReceived>(&report.event)) {
             received[report.observer] = std::string(base::asText(message->bytes));
         }
     }

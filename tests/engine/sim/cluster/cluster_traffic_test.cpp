@@ -20,7 +20,7 @@ ClusterOptions trafficOptions(std::size_t nodes) {
 /// Counts the events and messages that it receives.
 class CountingListener : public RunListener {
 public:
-    void onEvent(const events::EventRecord& report) override {
+    void onEvent(const HostEvent& report) override {
         ++reports;
         last = report;
     }
@@ -33,7 +33,7 @@ public:
     int reports = 0;
     int lostCount = 0;
     std::vector<MessageView> sent;
-    events::EventRecord last;
+    HostEvent last;
 };
 
 TEST(ClusterTraffic, ListenersReceiveEventsAndMessages) {
@@ -74,8 +74,7 @@ TEST(ClusterTraffic, CommandResultCarriesCommandId) {
     CountingListener listener;
     cluster.addListener(&listener);
     const auto id = cluster.sendCommand(1, swim::SendToAddress{makeSimAddress(2), base::Bytes(3)});
-    const auto* result =
-        std::get_if<swim::CommandResult>(std::get_if<swim::Event>(&listener.last.event));
+    const auto* result = std::get_if<swim::CommandResult>(&listener.last.event);
     ASSERT_NE(result, nullptr);
     EXPECT_EQ(result->id, id);
     EXPECT_TRUE(result->ok);

@@ -31,9 +31,8 @@ protected:
     Cluster m_cluster{options()};
 
 private:
-    void onEvent(const events::EventRecord& record) override {
-        const auto* event = std::get_if<swim::Event>(&record.event);
-        m_received += std::get_if<swim::MessageReceived>(event) != nullptr ? 1 : 0;
+    void onEvent(const HostEvent& record) override {
+        m_received += std::get_if<swim::MessageReceived>(&record.event) != nullptr ? 1 : 0;
     }
 
     std::size_t m_received = 0;
