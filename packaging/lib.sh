@@ -44,6 +44,9 @@ peer_packages=(serf prometheus 'promtool?' prometheus-alertmanager)
 
 peers_prefix="$root/build/peers"
 conda_prefix="$root/build/conda"
+zig_prefix="$root/build/zig"
+# Zig's standard library changes with each minor version.
+zig_version=0.15
 # Further options of each call of configure.
 configure_options=()
 
@@ -223,6 +226,23 @@ find_conda() {
         command -v "$program" && return
     done
     return 1
+}
+
+has_zig() { [[ "$("$zig_prefix/bin/zig" version 2>/dev/null)" == "$zig_version".* ]]; }
+
+can_get_zig() { has_zig || find_conda >/dev/null; }
+
+# Installs Zig from conda-forge in zig_prefix, unless that folder has the required version.
+need_zig() {
+    local conda
+    if has_zig; then
+        return
+    fi
+    conda="$(find_conda)" || fail "Cannot install Zig: install micromamba, mamba or conda first"
+    log_step "Installing Zig $zig_version in $zig_prefix"
+    rm -rf "$zig_prefix"
+    run_quietly "$conda" create -q -y -p "$zig_prefix" --override-channels -c conda-forge \
+        "zig=$zig_version" </dev/null || fail "Cannot install Zig: see the output above"
 }
 
 # Creates the environment of environment.yml, unless it is current, and selects its programs.

@@ -16,10 +16,14 @@ jobs:
       # The script creates namespaces and Debian roots.
       options: --privileged --init
     steps:
-      - run: apt-get update && apt-get install -y ca-certificates git
+      - run: apt-get update && apt-get install -y bzip2 ca-certificates git
       - uses: actions/checkout@v4
       - name: Check that the tag matches the version
         run: grep -F "project(Swimscope VERSION ${GITHUB_REF_NAME#v} " CMakeLists.txt
+      # The course needs Zig from conda-forge.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
       - run: packaging/release
       - uses: actions/upload-artifact@v4
         with:
