@@ -37,11 +37,14 @@ class IncludeRules(RuleTest):
         for path, target in invalid:
             self.assertViolates(rules.layers, f"engine/{path}", f'#include "{target}"\n')
 
+    def test_simulator_cannot_include_the_monitor(self):
+        self.assertViolates(rules.layers, "engine/sim/a.h", '#include "engine/diagnosis/b.h"\n')
+
     def test_downward_include_is_allowed(self):
         for path, target in [("swim/a.h", "engine/wire/b.h"), ("swim/a.h", "engine/swim/b.h"),
                              ("diagnosis/a.h", "engine/poller/b.h"),
                              ("events/a.h", "engine/diagnosis/b.h"),
-                             ("sim/a.h", "engine/diagnosis/b.h"), ("sim/a.h", "engine/poller/b.h"),
+                             ("sim/a.h", "engine/swim/b.h"), ("sim/a.h", "engine/app_protocols/b.h"),
                              ("cli/main.cpp", "engine/session/b.h"), ("base/a.h", "vector")]:
             self.assertPasses(rules.layers, f"engine/{path}", f'#include "{target}"\n')
 
