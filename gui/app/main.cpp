@@ -123,17 +123,6 @@ void leaveWhenWaylandEnds() {
         });
 }
 
-/// Returns the exit status.
-int exportCourse(const QString& directory) {
-    Translator translator;
-    const QString error = LabController::exportCourse(LessonLibrary(LessonLibrary::defaultFolder()),
-                                                      translator, directory);
-    if (!error.isEmpty()) {
-        std::fprintf(stderr, "swimscope: %s\n", qPrintable(error));
-    }
-    return error.isEmpty() ? EXIT_SUCCESS : EXIT_FAILURE;
-}
-
 /// Shows the main window or the lab until it is closed, and returns the exit status.
 int run(const StartOptions& options) {
     bool isRestarting = false;
@@ -246,11 +235,6 @@ int main(int argc, char** argv) {
     }
     const bool styleChosen = hasStyleOverride(argc, argv);
     std::vector<std::string> texts = protectNameOption(argc, argv);
-    // The export needs fonts, but no display.
-    if (std::ranges::any_of(
-            texts, [](const std::string& text) { return text.starts_with("--export-course"); })) {
-        qputenv("QT_QPA_PLATFORM", "offscreen");
-    }
     std::vector<char*> arguments(texts.size() + 1);
     std::transform(texts.begin(), texts.end(), arguments.begin(),
                    [](std::string& text) { return text.data(); });
@@ -270,9 +254,6 @@ int main(int argc, char** argv) {
     ElidingProxyStyle::install(styleChosen ? QString() : QStringLiteral("Fusion"));
     applyBodyFont();
     installWheelGuard();
-    if (!parsed.options->courseDirectory.isEmpty()) {
-        return exportCourse(parsed.options->courseDirectory);
-    }
     try {
         return run(*parsed.options);
     } catch (const std::system_error& error) {

@@ -5,5 +5,4 @@ file(GLOB lessons CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/demos/*.demo)
 qt_add_resources(swimscope_gui_lab "swimscope_lessons"
   PREFIX "/swimscope"
   BASE ${CMAKE_SOURCE_DIR}/resources
-  FILES ${lessons} ${CMAKE_SOURCE_DIR}/resources/course/course.css
-    ${CMAKE_SOURCE_DIR}/resources/course/course.js)
+  FILES ${lessons})

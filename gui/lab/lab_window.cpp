@@ -81,8 +81,6 @@ void LabWindow::addMenus() {
     file.addSeparator();
     m_exportImage = addMenuAction(file, "actionExportLabImage", tr("&Export as image…"),
                                   "Ctrl+Shift+E", [this] { exportImage(); });
-    addMenuAction(file, "actionExportCourse", tr("Export co&urse…"), "",
-                  [this] { Q_EMIT exportCourseRequested(); });
     file.addSeparator();
     m_copyLesson = addMenuAction(file, "actionCopyLesson", tr("Save a &copy of this lesson…"), "",
                                  [this] { saveLessonCopy(); });

@@ -39,7 +39,6 @@ public:
     void setProjectorMode(bool isOn);
 
 Q_SIGNALS:
-    void exportCourseRequested();
     void helpRequested();
     void closed();
 

@@ -14954,49 +14954,6 @@ Samples: %4 (latest %5 ago)</source>
         </message>
     </context>
     <context>
-        <name>CoursePage</name>
-        <message>
-            <source>SWIM and memberlist, step by step</source>
-            <translation>一步步学习 SWIM 与 memberlist</translation>
-        </message>
-        <message>
-            <source>Each picture is one moment of a simulated cluster. Use the buttons or the arrow keys to move between steps. The exercises and the free lab are in the Swimscope application.</source>
-            <translation>每张图都是模拟集群的一个瞬间。用按钮或方向键切换步骤。练习和自由实验在 Swimscope 应用程序中。</translation>
-        </message>
-        <message>
-            <source>Start</source>
-            <translation>开始</translation>
-        </message>
-        <message>
-            <source>Contents</source>
-            <translation>目录</translation>
-        </message>
-        <message>
-            <source>Continue</source>
-            <translation>继续</translation>
-        </message>
-        <message>
-            <source>Next lesson</source>
-            <translation>下一课</translation>
-        </message>
-        <message>
-            <source>Step %1 of %2</source>
-            <translation>第 %1 步，共 %2 步</translation>
-        </message>
-        <message>
-            <source>Back</source>
-            <translation>上一步</translation>
-        </message>
-        <message>
-            <source>Correct.</source>
-            <translation>正确。</translation>
-        </message>
-        <message>
-            <source>Incorrect.</source>
-            <translation>不正确。</translation>
-        </message>
-    </context>
-    <context>
         <name>ExerciseBar</name>
         <message>
             <source>Run experiment</source>
@@ -15124,26 +15081,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>无法打开实验室</translation>
         </message>
         <message>
-            <source>Export course</source>
-            <translation>导出课程</translation>
-        </message>
-        <message>
-            <source>Course exported</source>
-            <translation>课程已导出</translation>
-        </message>
-        <message>
-            <source>%1 now has one HTML file per language. Students need only a browser.</source>
-            <translation>%1 中现在每种语言各有一个 HTML 文件。学生只需要浏览器。</translation>
-        </message>
-        <message>
-            <source>Cannot export course</source>
-            <translation>无法导出课程</translation>
-        </message>
-        <message>
-            <source>Invalid lesson “%1”: %2</source>
-            <translation>课程“%1”无效：%2</translation>
-        </message>
-        <message>
             <source>Le&amp;ssons</source>
             <translation>课程(&amp;S)</translation>
         </message>
@@ -15185,10 +15122,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>&amp;Export as image…</source>
             <translation>导出为图片(&amp;E)…</translation>
-        </message>
-        <message>
-            <source>Export co&amp;urse…</source>
-            <translation>导出课程(&amp;U)…</translation>
         </message>
         <message>
             <source>Save a &amp;copy of this lesson…</source>

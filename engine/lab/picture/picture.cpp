@@ -101,12 +101,10 @@ private:
 
     double measure(const std::string& text) const { return m_options.measureText(text, m_font); }
 
-    void add(shape::Figure figure, std::uint64_t packet = 0) {
-        m_picture.shapes.push_back({std::move(figure), packet});
-    }
+    void add(shape::Figure figure) { m_picture.shapes.push_back({std::move(figure)}); }
 
-    void addText(const Rect& rect, const std::string& text, Color color, std::uint64_t packet = 0) {
-        add(shape::Text{rect, text, color, m_font}, packet);
+    void addText(const Rect& rect, const std::string& text, Color color) {
+        add(shape::Text{rect, text, color, m_font});
     }
 
     bool isFree(const Rect& rect) const {
@@ -265,8 +263,7 @@ private:
         }
         constexpr double kBackgroundOpacity = 0.5;
         add(shape::PacketDot{position, isInFocus ? 7.0 : 4.0, m_labels.classifyPacket(packet),
-                             isInFocus ? 1 : kBackgroundOpacity},
-            packet.id);
+                             isInFocus ? 1 : kBackgroundOpacity});
     }
 
     void addPacketLabel(const Packet& packet) {
@@ -336,8 +333,8 @@ private:
         double radius = kCardRadius;
         if (lines.size() == 1) {
             radius = box.height / 2;
-            add(shape::PacketPill{box, m_labels.classifyPacket(packet), isLost(packet)}, packet.id);
-            addText(box, lines.front().text, findHeaderColors(packet).text, packet.id);
+            add(shape::PacketPill{box, m_labels.classifyPacket(packet), isLost(packet)});
+            addText(box, lines.front().text, findHeaderColors(packet).text);
         } else {
             addCard(box, lines, &packet);
         }
@@ -360,16 +357,16 @@ private:
     }
 
     /// Adds the mark of a line at the left of `row`.
-    void addMark(const Rect& row, const PictureLabels::Line& line, std::uint64_t packet = 0) {
+    void addMark(const Rect& row, const PictureLabels::Line& line) {
         constexpr double kMarkSize = 0.62;
         const double side = kMarkSize * row.height;
         const Rect rect = Rect::around({row.left + side, row.center().y}, {side, side});
         if (line.mark == PictureLabels::Mark::State && line.state) {
-            add(shape::StateGlyph{rect, *line.state}, packet);
+            add(shape::StateGlyph{rect, *line.state});
         } else if (line.mark == PictureLabels::Mark::Timer) {
-            add(shape::TimerRing{rect.center(), side / 2 - 1, line.remaining}, packet);
+            add(shape::TimerRing{rect.center(), side / 2 - 1, line.remaining});
         } else if (line.mark == PictureLabels::Mark::Receipt) {
-            add(shape::CheckMark{rect}, packet);
+            add(shape::CheckMark{rect});
         }
     }
 
@@ -386,7 +383,6 @@ private:
 
     /// Adds the card of a node, or of a packet, whose first line is a header.
     void addCard(const Rect& box, const Lines& lines, const Packet* packet = nullptr) {
-        const std::uint64_t id = packet ? packet->id : 0;
         const double height = box.height / static_cast<double>(lines.size());
         Rect row{box.left, box.top, box.width, height};
         for (std::size_t i = 0; i < lines.size(); ++i, row.top += height) {
@@ -394,21 +390,20 @@ private:
                 packet && i == 0 ? findHeaderColors(*packet) : findCardLineColors(lines[i]);
             add(shape::Box{{row.left, row.top, row.width, box.bottom() - row.top},
                            colors.background,
-                           kCardRadius},
-                id);
+                           kCardRadius});
             if (i > 0) {
                 // Only the first row has round corners at its top.
-                add(shape::Box{{row.left, row.top, row.width, kCardRadius}, colors.background}, id);
+                add(shape::Box{{row.left, row.top, row.width, kCardRadius}, colors.background});
             }
-            addMark(row, lines[i], id);
+            addMark(row, lines[i]);
             // The text leaves the center only as far as its mark requires.
             const double slack = row.width - kCardPadding - measure(lines[i].text);
             const double indent = std::max(2 * measureMark(lines[i], height) - slack, 0.0);
             addText({row.left + indent, row.top + 1, row.width - indent, height - 2}, lines[i].text,
-                    colors.text, id);
+                    colors.text);
         }
         const Color outline = packet ? m_labels.classifyPacket(*packet) : Color::StrongBorder;
-        add(shape::Box{box, Color::None, kCardRadius, outline, 1.5}, id);
+        add(shape::Box{box, Color::None, kCardRadius, outline, 1.5});
     }
 
     /// Only the subject gets a state glyph. At another node, it would seem to be that node's state.

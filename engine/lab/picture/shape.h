@@ -142,8 +142,6 @@ using Figure = std::variant<Text, Line, Arrow, Box, BrokenLink, Cross, PacketDot
 
 struct Shape {
     shape::Figure figure = {};
-    /// The ID of the packet with which the shape moves, or 0.
-    std::uint64_t packet = 0;
 };
 
 }  // namespace swimscope::lab

@@ -13,7 +13,6 @@ class QMenu;
 namespace swimscope::gui {
 
 class LabWindow;
-class Translator;
 class WelcomePage;
 class WindowMenus;
 
@@ -23,8 +22,8 @@ class LabController final : public QObject {
 
 public:
     /// `userLessons` is the folder of the custom lessons, or empty.
-    LabController(WindowMenus& menus, WelcomePage& welcome, Translator& translator,
-                  const QString& userLessons, QWidget& mainWindow);
+    LabController(WindowMenus& menus, WelcomePage& welcome, const QString& userLessons,
+                  QWidget& mainWindow);
     ~LabController() override;
 
     /// Shows the lab's window. Returns an error message instead, or an empty string.
@@ -34,11 +33,6 @@ public:
     /// Returns null until the lab has been opened.
     LabWindow* window() const { return m_window.get(); }
 
-    /// Writes swimscope-course-LANGUAGE.html for each language into `folder`, which is created if
-    /// necessary. Returns an error message, or an empty string. Restores the translator's language.
-    static QString exportCourse(const LessonLibrary& library, Translator& translator,
-                                const QString& folder);
-
 Q_SIGNALS:
     void windowClosed();
 
@@ -47,9 +41,7 @@ private:
     void showError(const QString& error);
     void openLesson(int index);
     void listLessons();
-    void askToExportCourse();
 
-    Translator& m_translator;
     QWidget& m_mainWindow;
     QMenu* m_lessonsMenu;
     LessonLibrary m_library;

@@ -61,13 +61,6 @@ void addWindowOptions(CLI::App& app, StartOptions& start) {
            },
            "Save screenshots and a summary to this directory, then exit")
         ->type_name("DIRECTORY");
-    app.add_option_function<std::string>(
-           "--export-course",
-           [&start](const std::string& path) {
-               start.courseDirectory = QFile::decodeName(path.c_str());
-           },
-           "Save the lessons as HTML to this directory, then exit")
-        ->type_name("DIRECTORY");
     app.add_option("--screenshot-after", start.screenshotDelaySeconds,
                    "Wait this long before taking the screenshots (default: 20)")
         ->type_name("SECONDS");

@@ -35,8 +35,6 @@ struct StartOptions {
     /// Output directory for the screenshot tour. Empty for a normal run.
     QString screenshotDirectory;
     int screenshotDelaySeconds = 20;
-    /// Output directory for the course. Empty for a normal run.
-    QString courseDirectory;
 };
 
 /// Returns true if the name is that of a lesson, a script or a saved run.

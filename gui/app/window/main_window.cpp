@@ -70,7 +70,7 @@ MainWindow::MainWindow(SessionBridge& bridge, Translator& translator, ProfileSto
       m_title(bridge, m_widgets, m_layout, m_connections, *this),
       m_shutdown(bridge, *m_widgets.status, *this),
       m_appearance(m_menus, translator, *this),
-      m_lab(m_menus, *m_widgets.welcome, translator,
+      m_lab(m_menus, *m_widgets.welcome,
             persistence == Persistence::Enabled ? LessonLibrary::defaultFolder() : QString(),
             *this) {
     setObjectName(QStringLiteral("mainWindow"));

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "gui/widgets/style/style_sheet.h"
-#include "gui/widgets/style/theme_override.h"
 #include "gui/widgets/style/zoom.h"
 
 namespace swimscope::gui {
@@ -201,14 +200,6 @@ QString themeChoiceName(ThemeChoice choice) {
 
 const Theme& theme() {
     return g_current != nullptr ? *g_current : Theme::light();
-}
-
-ThemeOverride::ThemeOverride(const Theme& replacement) : m_previous(g_current) {
-    g_current = &replacement;
-}
-
-ThemeOverride::~ThemeOverride() {
-    g_current = m_previous;
 }
 
 ThemeNotifier& ThemeNotifier::instance() {

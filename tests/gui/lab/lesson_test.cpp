@@ -4,7 +4,6 @@
 #include <QSettings>
 #include <QTemporaryDir>
 
-#include "gui/lab/lessons/course_page.h"
 #include "gui/lab/picture/scene_labels.h"
 #include "gui/widgets/file_dialogs.h"
 #include "tests/gui/lab/lab_fixture.h"
@@ -276,20 +275,6 @@ private Q_SLOTS:
                  QString());
         QTRY_VERIFY(library.formatEntry(index).contains("Mine"));
         QCOMPARE(window.openLesson(index), QString());
-    }
-
-    void courseEscapesItsText() {
-        QCOMPARE(m_lab->window.openLesson(1), QString());
-        lab::Lesson hostile = lesson();
-        hostile.title[""] = "<img>%1";
-        hostile.steps[0].text[""] = "<img>%2";
-        hostile.steps[0].scene.nodes[0].name = "\"><img>%3";
-        const QString html = CoursePage::toHtml({hostile});
-        QVERIFY(!html.contains("<img"));
-        for (const char* text :
-             {"&lt;img&gt;%1", "&lt;img&gt;%2", "&quot;&gt;&lt;img&gt;%3</text>"}) {
-            QVERIFY2(html.contains(text), text);
-        }
     }
 };
 

@@ -2,10 +2,8 @@
 
 #include <QPainter>
 
-#include "gui/lab/picture/scene_svg.h"
 #include "gui/widgets/style/packet_color.h"
 #include "gui/widgets/style/theme.h"
-#include "gui/widgets/style/theme_override.h"
 #include "tests/gui/lab/lab_fixture.h"
 #include "tests/gui/support/test_program.h"
 
@@ -124,15 +122,6 @@ private Q_SLOTS:
             };
             QVERIFY(measureNode({500, 390}) > measureNode({500, 250}));
         }
-    }
-
-    void courseIsLightInADarkWindow() {
-        const test::LabFixture fixture;
-        const ThemeOverride dark(Theme::dark());
-        const QString svg = renderSceneAsSvg(fixture.view().scene(), {{}, {1}}, lab::Canvas::Wide);
-        QVERIFY(svg.contains(Theme::light().aliveOutline.name()));
-        QVERIFY(!svg.contains(Theme::dark().aliveOutline.name()));
-        QVERIFY(theme().isDark);
     }
 };
 

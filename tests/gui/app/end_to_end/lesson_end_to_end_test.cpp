@@ -172,26 +172,6 @@ private Q_SLOTS:
         QVERIFY(fixture.bridge->isRunning());
         QCOMPARE(fixture.bridge->nodes().nodeNames(), NodeNames{"scope"});
     }
-
-    void courseHasEachLanguageAndKeepsTheOwnOne() {
-        Translator translator;
-        translator.setLanguage("zh_CN");
-        const QTemporaryDir folder;
-        const LessonLibrary library{QString()};
-        QCOMPARE(LabController::exportCourse(library, translator, folder.filePath("new")),
-                 QString());
-        QCOMPARE(QLocale().language(), QLocale::Chinese);
-        for (const QString language : {"en", "zh_CN"}) {
-            QFile file(folder.filePath("new/swimscope-course-" + language + ".html"));
-            QVERIFY(file.open(QIODevice::ReadOnly));
-            const QString html = QString::fromUtf8(file.readAll());
-            QCOMPARE(html.contains(QRegularExpression("\\p{Han}")), language != "en");
-            QCOMPARE(html.contains(">Continue<") || html.contains(">crashed<"), language == "en");
-            QVERIFY(!html.contains(QRegularExpression("src=|https?:|url\\(")));
-        }
-        QVERIFY(LabController::exportCourse(library, translator, "/dev/null/x")
-                    .contains("/dev/null/x"));
-    }
 };
 
 }  // namespace
