@@ -15,7 +15,7 @@
 #include "gui/lab/lab_workspace.h"
 #include "gui/lab/lessons/contents_page.h"
 #include "gui/lab/lessons/lesson_library.h"
-#include "gui/lab/lessons/lesson_text.h"
+#include "gui/lab/picture/scene_labels.h"
 #include "gui/lab/picture/scene_view.h"
 #include "gui/lab/simulation/new_lab_dialog.h"
 #include "gui/models/common/engine_text.h"
@@ -102,10 +102,10 @@ QString LabWindow::formatTitle() const {
     if (m_pages->currentWidget() == m_contents) {
         return tr("Contents");
     }
-    if (m_workspace->mode() == LabWorkspace::Mode::FreeLab) {
+    if (m_workspace->mode() == lab::Player::Mode::FreeLab) {
         return tr("Free lab");
     }
-    return LessonText::localize(m_workspace->lesson().title);
+    return SceneLabels::localize(m_workspace->lesson().title);
 }
 
 void LabWindow::showPage(QWidget& page) {
@@ -114,7 +114,7 @@ void LabWindow::showPage(QWidget& page) {
     setWindowTitle(title.isEmpty() ? QStringLiteral("Swimscope")
                                    : title + QStringLiteral(" – Swimscope"));
     const bool isContents = &page == m_contents;
-    const bool hasRun = !isContents && m_workspace->mode() != LabWorkspace::Mode::Steps;
+    const bool hasRun = !isContents && m_workspace->mode() != lab::Player::Mode::Steps;
     const bool hasLesson = !isContents && !m_workspace->lesson().steps.empty();
     setDisabledReason(*m_saveRun,
                       reasonIf(!hasRun, tr("Available in an exercise and in the free lab")));
@@ -146,7 +146,7 @@ QString LabWindow::openScript(const std::string& text, const sim::ScriptOverride
 }
 
 QString LabWindow::openFreeLab(const sim::ScriptOverrides& overrides) {
-    return openScript(NewLabDialog::defaultScript(), overrides);
+    return openScript(lab::makeFreeLab()->source, overrides);
 }
 
 QString LabWindow::openLesson(int index) {
@@ -182,12 +182,13 @@ void LabWindow::askForFreeLab() {
     NewLabDialog dialog(this);
     // An experiment changes one value of the open lab at a time.
     const bool isFreeLab = m_pages->currentWidget() == m_workspace &&
-                           m_workspace->mode() == LabWorkspace::Mode::FreeLab;
+                           m_workspace->mode() == lab::Player::Mode::FreeLab;
     if (isFreeLab && m_workspace->lesson().steps.empty()) {
-        dialog.loadCluster(m_workspace->playback().run().cluster().options());
+        dialog.load(lab::readFreeLabSettings(m_workspace->playback().run().cluster().options()));
     }
     if (dialog.exec() == QDialog::Accepted) {
-        showOpenError(openScript(dialog.script(), {}));
+        const auto lesson = lab::makeFreeLab(dialog.settings());
+        showOpenError(lesson ? openScript(lesson->source, {}) : translatePhrase(lesson.error()));
     }
 }
 
@@ -211,7 +212,7 @@ void LabWindow::saveLessonCopy() {
     m_library.createUserFolder();
     const lab::Lesson& lesson = m_workspace->lesson();
     const QString name =
-        datedFileName({LessonText::localize(lesson.title)}) + QStringLiteral(".demo");
+        datedFileName({SceneLabels::localize(lesson.title)}) + QStringLiteral(".demo");
     const QString path = QFileDialog::getSaveFileName(this, tr("Save lesson copy"),
                                                       QDir(m_library.userFolder()).filePath(name),
                                                       tr("Lessons (*.demo)"));

@@ -2,14 +2,11 @@
 
 #include <QComboBox>
 #include <QLabel>
-#include <QStackedWidget>
 #include <QTimer>
 
-#include "gui/lab/lessons/exercise_bar.h"
+#include "gui/lab/lessons/lesson_bar.h"
 #include "gui/lab/lessons/lesson_library.h"
 #include "gui/lab/lessons/lesson_progress.h"
-#include "gui/lab/lessons/lesson_text.h"
-#include "gui/lab/lessons/step_bar.h"
 #include "gui/lab/picture/caption_label.h"
 #include "gui/lab/picture/scene_labels.h"
 #include "gui/lab/picture/scene_view.h"
@@ -28,24 +25,6 @@ namespace {
 constexpr int kContentsRow = 0;
 constexpr int kFreeLabRow = 1;
 
-/// Returns the inspected node if its probe involves the selected node, or else kNoHost. The ack of
-/// an unrelated probe would seem to contradict the caption.
-lab::HostId chooseDisplayedProber(const Playback& playback) {
-    const lab::HostId prober = playback.inspectedNode();
-    const lab::HostId selected = playback.selection().node;
-    if (prober == selected) {
-        return prober;
-    }
-    const std::optional<lab::Probe>& probe = playback.scene().node(prober).probe;
-    return probe && probe->target == selected ? prober : lab::kNoHost;
-}
-
-lab::GossipSettings readGossipSettings(const lab::Run& run) {
-    const swim::Options options =
-        sim::restrictToProtocol(run.cluster().options().node, run.protocol());
-    return {options.gossipNodes, options.gossipInterval, options.retransmitMult};
-}
-
 }  // namespace
 
 LabWorkspace::LabWorkspace(const LessonLibrary& library, QWidget* parent)
@@ -57,43 +36,41 @@ LabWorkspace::LabWorkspace(const LessonLibrary& library, QWidget* parent)
     m_error = makeParagraph(m_view, QStringLiteral("labError"), FontRole::Body, "production");
     m_error->hide();
     makeColumnLayout(m_view, {Stretch{}, m_error}, {.margins = {16, 0, 16, 4}});
-    m_panel = new SidePanel(m_playback, this);
-    m_lessonBars = new QStackedWidget(this);
-    m_stepBar = new StepBar(m_lessonBars);
-    m_exerciseBar = new ExerciseBar(m_playback, m_lessonBars);
-    m_lessonBars->addWidget(m_stepBar);
-    m_lessonBars->addWidget(m_exerciseBar);
-    m_freeLabBar = new FreeLabBar(m_playback, this);
+    m_panel = new SidePanel(m_driver, this);
+    m_lessonBar = new LessonBar(m_driver, this);
+    m_freeLabBar = new FreeLabBar(m_driver, this);
     makeColumnLayout(
         this,
-        {header, {makeRowLayout(nullptr, {{m_view, 1}, m_panel}), 1}, m_lessonBars, m_freeLabBar});
+        {header, {makeRowLayout(nullptr, {{m_view, 1}, m_panel}), 1}, m_lessonBar, m_freeLabBar});
     connect(&Zoom::instance(), &Zoom::changed, this, &LabWorkspace::updateSizes);
     onWidgetEvents(*this, {QEvent::Resize}, [this] { updateSizes(); });
     updateSizes();
     setTabOrderFromLayout(*this);
 
-    connectBars();
-    connect(m_view, &SceneView::selectionRequested, this, [this](lab::SceneSelection selection) {
-        // An exercise has no side panel that could show a packet.
-        if (m_mode == Mode::FreeLab || (selection.packet == 0 && selection.node != lab::kNoHost)) {
-            m_playback.select(selection);
+    connect(m_lessonBar, &LessonBar::nextLessonRequested, this, [this] {
+        if (hasNextLesson()) {
+            Q_EMIT lessonRequested(findLessonIndex() + 1);
+        } else {
+            Q_EMIT contentsRequested();
         }
     });
+    connect(m_view, &SceneView::selectionRequested, this,
+            [this](lab::SceneSelection selection) { m_player.select(selection); });
     connect(m_view, &SceneView::playRequested, this,
-            [this] { m_playback.setPlaying(!m_playback.isPlaying()); });
+            [this] { playback().setPlaying(!playback().isPlaying()); });
     connect(m_view, &SceneView::menuRequested, this, [this](const QPoint& position) {
-        if (m_mode == Mode::FreeLab) {
+        if (mode() == Mode::FreeLab) {
             m_freeLabBar->showMenu(position);
         }
     });
     auto* errorTimer = new QTimer(this);
     errorTimer->setSingleShot(true);
     connect(errorTimer, &QTimer::timeout, m_error, &QWidget::hide);
-    connect(&m_playback, &Playback::failed, this, [this, errorTimer](const QString& reason) {
+    connect(&m_driver, &PlayerDriver::failed, this, [this, errorTimer](const QString& reason) {
         setTextOrHide(*m_error, reason);
         errorTimer->start(std::chrono::seconds(10));
     });
-    connect(&m_playback, &Playback::changed, this, &LabWorkspace::refresh);
+    connect(&m_driver, &PlayerDriver::changed, this, &LabWorkspace::refresh);
     connect(&library, &LessonLibrary::changed, this, &LabWorkspace::fillLessonList);
 }
 
@@ -103,8 +80,8 @@ void LabWorkspace::updateSizes() {
     m_freeLabBar->setCaptionLineHeight(lineHeight);
     // Room for a question and its answer keeps the picture from changing its size between steps.
     constexpr int kLessonLines = 4;
-    constexpr int kButtonRowHeight = 56;
-    m_lessonBars->setMinimumHeight(kLessonLines * lineHeight + kButtonRowHeight);
+    constexpr int kButtonRowHeight = 72;
+    m_lessonBar->setMinimumHeight(kLessonLines * lineHeight + kButtonRowHeight);
 }
 
 QWidget* LabWorkspace::createHeader() {
@@ -124,11 +101,13 @@ QWidget* LabWorkspace::createHeader() {
     }
     m_stepLabel = makeLabel(header, QStringLiteral("lessonStep"), FontRole::Small, "secondary");
     m_progress = new LessonProgress(header);
-    m_controls = new PlaybackControls(m_playback, header);
+    m_controls = new PlaybackControls(m_driver, header);
     makeRowLayout(header,
                   {m_lessonList, m_protocolLabel, m_protocolList, Stretch{}, m_stepLabel,
                    m_progress, m_controls},
                   {.margins = {16, 0, 16, 0}, .spacing = 12});
+    // The controls of all modes together would widen a small window.
+    m_controls->hide();
     setScaledHeight(*header, 42);
 
     connect(m_lessonList, &QComboBox::activated, this, [this] {
@@ -141,42 +120,17 @@ QWidget* LabWorkspace::createHeader() {
         fillLessonList();
     });
     connect(m_protocolList, &QComboBox::activated, this, [this](int index) {
-        m_playback.setProtocol(sim::kProtocols[static_cast<std::size_t>(index)]);
+        playback().setProtocol(sim::kProtocols[static_cast<std::size_t>(index)]);
     });
-    connect(m_progress, &LessonProgress::stepSelected, this, &LabWorkspace::showStep);
+    connect(m_progress, &LessonProgress::stepSelected, this,
+            [this](int index) { m_player.showStep(static_cast<std::size_t>(index)); });
     return header;
-}
-
-void LabWorkspace::connectBars() {
-    connect(m_stepBar, &StepBar::backRequested, this, [this] { showStep(m_stepIndex - 1); });
-    connect(m_stepBar, &StepBar::nextRequested, this, [this] {
-        if (m_stepIndex + 1 < std::ssize(m_lesson->steps)) {
-            showStep(m_stepIndex + 1);
-        } else {
-            showExercise();
-        }
-    });
-    connect(m_exerciseBar, &ExerciseBar::backRequested, this,
-            [this] { showStep(static_cast<int>(m_lesson->steps.size()) - 1); });
-    connect(m_exerciseBar, &ExerciseBar::freeLabRequested, this, &LabWorkspace::showFreeLab);
-    connect(m_exerciseBar, &ExerciseBar::nextLessonRequested, this, [this] {
-        if (hasNextLesson()) {
-            Q_EMIT lessonRequested(findLessonIndex() + 1);
-        } else {
-            Q_EMIT contentsRequested();
-        }
-    });
-    connect(m_exerciseBar, &ExerciseBar::completed, this, [this] {
-        if (const int index = findLessonIndex(); index >= 0) {
-            Q_EMIT lessonCompleted(index);
-        }
-    });
 }
 
 int LabWorkspace::findLessonIndex() const {
     const std::vector<LibraryLesson>& lessons = m_library.lessons();
     for (std::size_t i = 0; i < lessons.size(); ++i) {
-        if (lessons[i].lesson.source == m_lesson->source) {
+        if (lessons[i].lesson.source == lesson().source) {
             return static_cast<int>(i);
         }
     }
@@ -198,104 +152,59 @@ void LabWorkspace::fillLessonList() {
         }
         m_lessonList->addItem(m_library.formatEntry(i), static_cast<int>(i));
     }
-    if (m_mode == Mode::FreeLab) {
+    if (mode() == Mode::FreeLab) {
         m_lessonList->setCurrentIndex(kFreeLabRow);
     } else if (const int index = findLessonIndex(); index >= 0) {
         m_lessonList->setCurrentIndex(m_lessonList->findData(index));
     } else {
-        m_lessonList->addItem(LessonText::formatTitle(*m_lesson));
+        m_lessonList->addItem(SceneLabels::formatTitle(lesson()));
         m_lessonList->setCurrentIndex(m_lessonList->count() - 1);
     }
 }
 
-void LabWorkspace::setLesson(lab::Lesson lesson) {
-    m_lesson = std::make_shared<const lab::Lesson>(std::move(lesson));
+void LabWorkspace::resetForNewLesson() {
+    m_shownMode.reset();
     m_expectedHash.reset();
     m_reportedProblems = 0;
-    m_stepIndex = 0;
 }
 
-void LabWorkspace::openLesson(lab::Lesson lesson) {
-    setLesson(std::move(lesson));
-    if (m_lesson->steps.empty()) {
-        setMode(Mode::FreeLab);
-        m_playback.open(m_lesson, m_lesson->script.cluster.protocol, {}, {});
-        m_playback.select({1});
-        m_playback.setSpeed(Playback::kSlowMotion);
-        m_playback.setPlaying(true);
-        m_view->setFocus();
-        return;
-    }
-    m_exerciseBar->setLesson(m_lesson, hasNextLesson());
-    showStep(0);
+void LabWorkspace::openLesson(lab::Lesson staged) {
+    resetForNewLesson();
+    m_player.openLesson(std::move(staged));
 }
 
 void LabWorkspace::openRun(lab::SavedRun saved) {
-    setLesson(std::move(saved.lesson));
-    setMode(Mode::FreeLab);
-    m_playback.open(m_lesson, saved.protocol, std::move(saved.actions), saved.end);
+    resetForNewLesson();
     m_expectedHash = {saved.end, saved.hash};
-    m_playback.select({1});
-    m_playback.followNarration();
-    m_view->setFocus();
-}
-
-void LabWorkspace::showStep(int index) {
-    const auto count = static_cast<int>(m_lesson->steps.size());
-    if (index < 0 || index >= count) {
-        return;
-    }
-    const lab::Step& step = m_lesson->steps[static_cast<std::size_t>(index)];
-    const bool isNext = m_mode == Mode::Steps && index == m_stepIndex + 1;
-    m_stepIndex = index;
-    setMode(Mode::Steps);
-    m_playback.setPlaying(false);
-    m_view->showStep(step, isNext ? &step - 1 : nullptr);
-    showProtocol(step.scene.protocol);
-    m_stepLabel->setText(tr("Step %1 of %2").arg(index + 1).arg(count));
-    m_progress->setSteps(index + 1, count);
-    m_stepBar->showStep(step, index == 0);
-    m_stepBar->setFocus();
-}
-
-void LabWorkspace::showExercise() {
-    setMode(Mode::Exercise);
-    m_exerciseBar->start();
-    // In the picture, one more press of the key that advances the steps would select another node.
-    m_exerciseBar->setFocus();
-}
-
-void LabWorkspace::showFreeLab() {
-    setMode(Mode::FreeLab);
-    if (m_playback.selection().node == lab::kNoHost) {
-        m_playback.select({1});
-    }
-    m_playback.followNarration();
-    m_view->setFocus();
+    m_player.openRun(std::move(saved));
 }
 
 void LabWorkspace::setProjectorMode(bool isOn) {
     m_isProjectorMode = isOn;
-    m_panel->setVisible(m_mode == Mode::FreeLab && !isOn);
+    m_panel->setVisible(mode() == Mode::FreeLab && !isOn);
     m_freeLabBar->setCompact(isOn);
 }
 
-void LabWorkspace::setMode(Mode mode) {
-    m_mode = mode;
-    const bool isFreeLab = mode == Mode::FreeLab;
-    m_playback.setNarrated(isFreeLab);
+void LabWorkspace::showMode() {
+    const bool isFreeLab = mode() == Mode::FreeLab;
+    m_view->setInteractive(mode() != Mode::Steps);
     m_protocolLabel->setVisible(!isFreeLab);
     m_protocolList->setVisible(isFreeLab);
-    m_stepLabel->setVisible(mode == Mode::Steps);
-    m_progress->setVisible(mode == Mode::Steps);
-    m_controls->setVisible(mode != Mode::Steps);
+    m_stepLabel->setVisible(mode() == Mode::Steps);
+    m_progress->setVisible(mode() == Mode::Steps);
+    m_controls->setVisible(mode() != Mode::Steps);
     m_panel->setVisible(isFreeLab && !m_isProjectorMode);
     m_freeLabBar->setVisible(isFreeLab);
-    m_lessonBars->setVisible(!isFreeLab);
-    m_lessonBars->setCurrentIndex(mode == Mode::Steps ? 0 : 1);
+    m_lessonBar->setVisible(!isFreeLab);
+    m_lessonBar->setHasNextLesson(hasNextLesson());
     m_error->hide();
     fillLessonList();
     Q_EMIT modeChanged();
+    if (isFreeLab) {
+        m_view->setFocus();
+    } else {
+        m_lessonBar->focusDefaultButton();
+    }
 }
 
 void LabWorkspace::showProtocol(sim::Protocol protocol) {
@@ -305,65 +214,44 @@ void LabWorkspace::showProtocol(sim::Protocol protocol) {
     }
 }
 
-/// An exercise keeps the items that its author chose. The free lab keeps those that are about the
-/// nodes, and adds what its actions can change.
-lab::Display LabWorkspace::chooseDisplay() const {
-    using enum lab::Display::Item;
-    lab::Display display;
-    if (m_lesson->exercise) {
-        display = m_lesson->exercise->display;
-    } else if (!m_lesson->steps.empty()) {
-        display = m_lesson->steps.back().display;
-    } else {
-        display.items = {Incarnation};
-    }
-    const lab::HostId selected = m_playback.selection().node;
-    if (m_mode == Mode::FreeLab) {
-        for (const lab::Display::Item item : {Lists, Heartbeats, Probes, Suspicions}) {
-            display.items.erase(item);
-        }
-        display.items.insert({Timer, Messages, Links, Time});
-        if (m_lesson->script.cluster.hasKeyValueStore) {
-            display.items.insert(Data);
-        }
-        display.prober = chooseDisplayedProber(m_playback);
-        display.inspected = m_playback.inspectedNode();
-        display.settings = readGossipSettings(m_playback.run());
-        display.subjects.clear();
-    }
-    if (selected != lab::kNoHost && !display.subjects.contains(selected)) {
-        display.subjects = {selected};
-    }
-    // After a rewind, the lesson may not have added a subject yet.
-    std::erase_if(display.subjects,
-                  [this](lab::HostId host) { return host > m_playback.scene().nodes.size(); });
-    return display;
-}
-
 void LabWorkspace::refresh() {
-    if (m_mode == Mode::Steps) {
-        return;
+    if (m_shownMode != mode()) {
+        m_shownMode = mode();
+        showMode();
     }
-    m_view->showScene(m_playback.scene(), chooseDisplay(), m_playback.selection());
-    showProtocol(m_playback.run().protocol());
-    reportProblems();
+    const lab::Frame frame = m_player.frame();
+    m_view->showFrame(frame);
+    showProtocol(frame.scene.protocol);
+    if (mode() == Mode::Steps) {
+        const int number = static_cast<int>(m_player.stepIndex()) + 1;
+        const int count = static_cast<int>(lesson().steps.size());
+        m_stepLabel->setText(tr("Step %1 of %2").arg(number).arg(count));
+        m_progress->setSteps(number, count);
+    } else {
+        reportProblems();
+    }
+    const bool isNewlyComplete = m_player.isComplete() && !m_wasComplete;
+    m_wasComplete = m_player.isComplete();
+    if (isNewlyComplete && findLessonIndex() >= 0) {
+        Q_EMIT lessonCompleted(findLessonIndex());
+    }
 }
 
 void LabWorkspace::reportProblems() {
-    const lab::Run& run = m_playback.run();
-    if (m_playback.isSeeking()) {
+    const lab::Run& run = playback().run();
+    if (playback().isSeeking()) {
         return;
     }
     const std::vector<base::Phrase> problems = run.problems();
     const bool hasNewProblem = problems.size() > m_reportedProblems;
     m_reportedProblems = problems.size();
     if (hasNewProblem) {
-        Q_EMIT m_playback.failed(
+        Q_EMIT m_driver.failed(
             tr("The run differs from its script: %1").arg(translatePhrase(problems.back())));
     }
     const auto expected = std::exchange(m_expectedHash, std::nullopt);
     if (expected && expected->first == run.now() && expected->second != run.cluster().traceHash()) {
-        Q_EMIT m_playback.failed(tr("The replay differs from the saved run."));
+        Q_EMIT m_driver.failed(tr("The replay differs from the saved run."));
     }
 }
 

@@ -14855,168 +14855,6 @@ Samples: %4 (latest %5 ago)</source>
         </message>
     </context>
     <context>
-        <name>ActionText</name>
-        <message>
-            <source>Kill %1</source>
-            <translation>终止 %1</translation>
-        </message>
-        <message>
-            <source>Make %1 leave</source>
-            <translation>让 %1 离开</translation>
-        </message>
-        <message>
-            <source>Restart %1 with the name %2</source>
-            <translation>以名称 %2 重启 %1</translation>
-        </message>
-        <message>
-            <source>Restart %1 at a new address</source>
-            <translation>在新地址上重启 %1</translation>
-        </message>
-        <message>
-            <source>Restart %1</source>
-            <translation>重启 %1</translation>
-        </message>
-        <message>
-            <source>Suspend %1</source>
-            <translation>挂起 %1</translation>
-        </message>
-        <message>
-            <source>Resume %1</source>
-            <translation>恢复 %1</translation>
-        </message>
-        <message>
-            <source>Restore the speed of %1</source>
-            <translation>恢复 %1 的速度</translation>
-        </message>
-        <message>
-            <source>Slow %1 down by %2</source>
-            <translation>让 %1 变慢 %2</translation>
-        </message>
-        <message>
-            <source>Add a node</source>
-            <translation>添加节点</translation>
-        </message>
-        <message>
-            <source>Join %1 through %2</source>
-            <translation>让 %1 通过 %2 加入</translation>
-        </message>
-        <message>
-            <source>Cut link %1–%2</source>
-            <translation>切断链路 %1–%2</translation>
-        </message>
-        <message>
-            <source>Restore link %1–%2</source>
-            <translation>恢复链路 %1–%2</translation>
-        </message>
-        <message>
-            <source>Partition %1 from the rest</source>
-            <translation>用分区隔离 %1</translation>
-        </message>
-        <message>
-            <source>Heal</source>
-            <translation>恢复连通</translation>
-        </message>
-        <message>
-            <source>Set packet loss to %1</source>
-            <translation>将丢包率设为 %1</translation>
-        </message>
-        <message>
-            <source>Set packet loss of %1 to %2</source>
-            <translation>将 %1 的丢包率设为 %2</translation>
-        </message>
-        <message>
-            <source>Set latency to %1</source>
-            <translation>将延迟设为 %1</translation>
-        </message>
-        <message>
-            <source>Set latency of %1 to %2</source>
-            <translation>将 %1 的延迟设为 %2</translation>
-        </message>
-        <message>
-            <source>Drop the packet</source>
-            <translation>丢弃数据包</translation>
-        </message>
-        <message>
-            <source>Broadcast “%1” from %2</source>
-            <translation>从 %2 广播“%1”</translation>
-        </message>
-        <message>
-            <source>Send “%1” from %2 to %3 over TCP</source>
-            <translation>%2 通过 TCP 向 %3 发送“%1”</translation>
-        </message>
-        <message>
-            <source>Send “%1” from %2 to %3 over UDP</source>
-            <translation>%2 通过 UDP 向 %3 发送“%1”</translation>
-        </message>
-        <message>
-            <source>Set metadata of %1 to “%2”</source>
-            <translation>将 %1 的元数据设为“%2”</translation>
-        </message>
-    </context>
-    <context>
-        <name>ExerciseBar</name>
-        <message>
-            <source>Run experiment</source>
-            <translation>运行实验</translation>
-        </message>
-        <message>
-            <source>Show hint</source>
-            <translation>显示提示</translation>
-        </message>
-        <message>
-            <source>Play solution</source>
-            <translation>播放解答</translation>
-        </message>
-        <message>
-            <source>Try again</source>
-            <translation>重试</translation>
-        </message>
-        <message>
-            <source>Back</source>
-            <translation>上一步</translation>
-        </message>
-        <message>
-            <source>Open in free lab</source>
-            <translation>在自由实验中打开</translation>
-        </message>
-        <message>
-            <source>Next lesson</source>
-            <translation>下一课</translation>
-        </message>
-        <message>
-            <source>The lesson is complete. You can experiment with its cluster in the free lab.</source>
-            <translation>本课已结束。你可以在自由实验中继续操作这个集群。</translation>
-        </message>
-        <message>
-            <source>Exercise: %1</source>
-            <translation>练习：%1</translation>
-        </message>
-        <message>
-            <source>Solved. %1</source>
-            <translation>已完成。%1</translation>
-        </message>
-        <message>
-            <source>Not solved. %1</source>
-            <translation>未完成。%1</translation>
-        </message>
-        <message>
-            <source>Hint: %1</source>
-            <translation>提示：%1</translation>
-        </message>
-        <message>
-            <source>No action has been applied yet</source>
-            <translation>尚未执行任何操作</translation>
-        </message>
-        <message>
-            <source>No result yet. Watch how the cluster reacts.</source>
-            <translation>尚无结果。请观察集群的反应。</translation>
-        </message>
-        <message>
-            <source>Show contents</source>
-            <translation>显示目录</translation>
-        </message>
-    </context>
-    <context>
         <name>FileDialogs</name>
         <message>
             <source>Cannot write %1: %2</source>
@@ -15056,18 +14894,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>No action to undo</source>
             <translation>没有可撤销的操作</translation>
-        </message>
-        <message>
-            <source>Right-click a node and choose an action, such as Kill. Then click Step to follow the consequences.</source>
-            <translation>右键单击一个节点并选择操作，例如“终止”。然后单击“单步”，逐步观察结果。</translation>
-        </message>
-        <message>
-            <source>%1 after the action</source>
-            <translation>操作后 %1</translation>
-        </message>
-        <message>
-            <source>Earlier, at %1: %2</source>
-            <translation>此前（%1）：%2</translation>
         </message>
     </context>
     <context>
@@ -15282,24 +15108,6 @@ Samples: %4 (latest %5 ago)</source>
         </message>
     </context>
     <context>
-        <name>LessonText</name>
-        <message>
-            <source>%1 (%2 min)</source>
-            <translation>%1（%2 分钟）</translation>
-        </message>
-    </context>
-    <context>
-        <name>Playback</name>
-        <message>
-            <source>Cannot apply the action: the lab has not reached the selected time yet</source>
-            <translation>无法执行操作：实验室尚未到达所选时间</translation>
-        </message>
-        <message>
-            <source>Cannot apply the action: %1</source>
-            <translation>无法执行操作：%1</translation>
-        </message>
-    </context>
-    <context>
         <name>PlaybackControls</name>
         <message>
             <source>Pause</source>
@@ -15341,16 +15149,8 @@ Samples: %4 (latest %5 ago)</source>
     <context>
         <name>SceneLabels</name>
         <message>
-            <source>SWIM paper</source>
-            <translation>SWIM 论文</translation>
-        </message>
-        <message>
-            <source>memberlist</source>
-            <translation>memberlist</translation>
-        </message>
-        <message>
-            <source>memberlist with Lifeguard</source>
-            <translation>memberlist + Lifeguard</translation>
+            <source>%1 (%2 min)</source>
+            <translation>%1（%2 分钟）</translation>
         </message>
     </context>
     <context>
@@ -15457,33 +15257,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>“%1” reached %2 of %3 nodes in %4</source>
             <translation>“%1”在 %4 内到达了 %3 个节点中的 %2 个</translation>
-        </message>
-    </context>
-    <context>
-        <name>StepBar</name>
-        <message>
-            <source>Back</source>
-            <translation>上一步</translation>
-        </message>
-        <message>
-            <source>Continue</source>
-            <translation>继续</translation>
-        </message>
-        <message>
-            <source>This is the first step</source>
-            <translation>这已是第一步</translation>
-        </message>
-        <message>
-            <source>Answer: %1</source>
-            <translation>答案：%1</translation>
-        </message>
-        <message>
-            <source>Correct: %1</source>
-            <translation>回答正确：%1</translation>
-        </message>
-        <message>
-            <source>Incorrect. Answer: %1</source>
-            <translation>回答错误。答案：%1</translation>
         </message>
     </context>
     <context>
@@ -16004,28 +15777,8 @@ links down</source>
     <context>
         <name>NewLabDialog</name>
         <message>
-            <source>SuspicionMult</source>
-            <translation>SuspicionMult（怀疑倍数）</translation>
-        </message>
-        <message>
-            <source>IndirectChecks (helpers)</source>
-            <translation>IndirectChecks（协助节点数）</translation>
-        </message>
-        <message>
-            <source>ProbeInterval (ms)</source>
-            <translation>ProbeInterval（毫秒）</translation>
-        </message>
-        <message>
             <source>New free lab</source>
             <translation>新建自由实验</translation>
-        </message>
-        <message>
-            <source>Nodes</source>
-            <translation>节点数</translation>
-        </message>
-        <message>
-            <source>Random seed</source>
-            <translation>随机种子</translation>
         </message>
         <message>
             <source>Protocol</source>
@@ -16034,18 +15787,6 @@ links down</source>
         <message>
             <source>Timing</source>
             <translation>时间参数</translation>
-        </message>
-        <message>
-            <source>GossipNodes (fan-out)</source>
-            <translation>GossipNodes（扇出）</translation>
-        </message>
-        <message>
-            <source>GossipInterval (ms)</source>
-            <translation>GossipInterval（毫秒）</translation>
-        </message>
-        <message>
-            <source>RetransmitMult</source>
-            <translation>RetransmitMult（重传倍数）</translation>
         </message>
         <message>
             <source>Each of N nodes sends an update RetransmitMult × ⌈log₁₀(N + 1)⌉ times</source>
@@ -16058,10 +15799,6 @@ links down</source>
         <message>
             <source>Start</source>
             <translation>开始</translation>
-        </message>
-        <message>
-            <source>This protocol only piggybacks updates, and sends no gossip packets</source>
-            <translation>此协议只捎带更新，不发送 Gossip 数据包</translation>
         </message>
     </context>
     <context>
@@ -16320,22 +16057,6 @@ links down</source>
             <translation>CSV 文件 (*.csv)</translation>
         </message>
         <message>
-            <source>Mean and range of %1 seeds. A point is missing where a run had no result.</source>
-            <translation>%1 个随机种子的平均值和范围。若某次运行没有结果，则不绘制该点。</translation>
-        </message>
-        <message>
-            <source>Mean and range of %1 seeds.</source>
-            <translation>%1 个随机种子的平均值和范围。</translation>
-        </message>
-        <message>
-            <source>Running: %1%</source>
-            <translation>正在运行：%1%</translation>
-        </message>
-        <message>
-            <source>Nodes: %1</source>
-            <translation>节点数：%1</translation>
-        </message>
-        <message>
             <source>Close</source>
             <translation>关闭</translation>
         </message>
@@ -16354,6 +16075,53 @@ links down</source>
         <message>
             <source>Export CSV…</source>
             <translation>导出 CSV…</translation>
+        </message>
+    </context>
+    <context>
+        <name>LessonBar</name>
+        <message>
+            <source>Try again</source>
+            <translation>重试</translation>
+        </message>
+        <message>
+            <source>Show hint</source>
+            <translation>显示提示</translation>
+        </message>
+        <message>
+            <source>Play solution</source>
+            <translation>播放解答</translation>
+        </message>
+        <message>
+            <source>Back</source>
+            <translation>上一步</translation>
+        </message>
+        <message>
+            <source>Run experiment</source>
+            <translation>运行实验</translation>
+        </message>
+        <message>
+            <source>Open in free lab</source>
+            <translation>在自由实验中打开</translation>
+        </message>
+        <message>
+            <source>Continue</source>
+            <translation>继续</translation>
+        </message>
+        <message>
+            <source>Next lesson</source>
+            <translation>下一课</translation>
+        </message>
+        <message>
+            <source>Show contents</source>
+            <translation>显示目录</translation>
+        </message>
+        <message>
+            <source>No action has been applied yet</source>
+            <translation>尚未执行任何操作</translation>
+        </message>
+        <message>
+            <source>This is the first step</source>
+            <translation>这已是第一步</translation>
         </message>
     </context>
 </TS>

@@ -55,10 +55,11 @@ std::vector<FreeLabParameter> listClusterParameters(const sim::ClusterOptions& c
     };
 }
 
-std::string formatParameterLine(const std::string& key, int value) {
+std::string formatParameterLine(const FreeLabParameter& parameter, int value) {
+    const std::string key(parameter.key);
     const std::string line =
         key + " " + std::to_string(value) + (key.ends_with("Interval") ? "ms\n" : "\n");
-    return key == "nodes" || key == "seed" ? line : "option " + line;
+    return parameter.isNodeOption() ? "option " + line : line;
 }
 
 base::Bytes numberMessage(const Run& run, const std::string& prefix) {
@@ -102,14 +103,13 @@ base::Result<Lesson> makeFreeLab(const FreeLabSettings& settings) {
     std::map<std::string, int> remaining = settings.values;
     // The disabled parameters apply if the run is repeated with another protocol.
     for (const FreeLabParameter& parameter : listFreeLabParameters(settings)) {
-        const std::string key(parameter.key);
-        const auto given = remaining.extract(key);
+        const auto given = remaining.extract(std::string(parameter.key));
         const int value = given ? given.mapped() : parameter.defaultValue;
         if (value < parameter.minimum || value > parameter.maximum) {
             return base::Error{base::phrase("Invalid value for {0}: expected {1} to {2}",
                                             parameter.label, parameter.minimum, parameter.maximum)};
         }
-        script += formatParameterLine(key, value);
+        script += formatParameterLine(parameter, value);
     }
     if (!remaining.empty()) {
         return base::Error{base::phrase("Unknown parameter: {0}", remaining.begin()->first)};

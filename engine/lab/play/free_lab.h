@@ -22,6 +22,9 @@ struct FreeLabParameter {
     int defaultValue = 0;
     /// Empty if the protocol uses the parameter.
     base::Phrase disabledReason = {};
+
+    /// Returns true if the timing preset determines the default.
+    bool isNodeOption() const { return key != "nodes" && key != "seed"; }
 };
 
 struct FreeLabSettings {

@@ -39,6 +39,8 @@ struct Prompt {
     bool canShowHint = false;
     bool canPlaySolution = false;
     bool canRunExperiment = false;
+
+    bool operator==(const Prompt&) const = default;
 };
 
 /// Takes a student through a lesson: its steps, its exercise, and then the free lab. A front end

@@ -7,8 +7,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "gui/lab/lessons/lesson_bar.h"
 #include "gui/lab/lessons/lesson_library.h"
-#include "gui/lab/lessons/step_bar.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
 

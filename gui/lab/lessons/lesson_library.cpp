@@ -9,7 +9,7 @@
 
 #include "engine/lab/lesson/lesson_reader.h"
 #include "engine/lab/limits.h"
-#include "gui/lab/lessons/lesson_text.h"
+#include "gui/lab/picture/scene_labels.h"
 
 namespace swimscope::gui {
 
@@ -63,12 +63,12 @@ LessonLibrary::LessonLibrary(const QString& userFolder, QObject* parent)
 
 QString LessonLibrary::formatEntry(std::size_t index) const {
     return QString::number(index + 1) + QLatin1String("  ") +
-           LessonText::formatTitle(m_lessons[index].lesson);
+           SceneLabels::formatTitle(m_lessons[index].lesson);
 }
 
 QString LessonLibrary::formatPart(std::size_t index) const {
     const LibraryLesson& entry = m_lessons[index];
-    return entry.isUserLesson ? tr("Custom") : LessonText::localize(entry.lesson.part);
+    return entry.isUserLesson ? tr("Custom") : SceneLabels::localize(entry.lesson.part);
 }
 
 void LessonLibrary::markDone(std::size_t index) {

@@ -18,9 +18,13 @@ constexpr QSizeF kWorkspaceInEms(61, 33);
 
 QLabel* makeCaptionLabel(QWidget* parent, const QString& objectName) {
     QLabel* label = makeParagraph(parent, objectName);
-    label->setProperty(kCaptionProperty, true);
+    markAsCaption(*label);
     label->setAlignment(Qt::AlignHCenter | Qt::AlignTop);
     return label;
+}
+
+void markAsCaption(QWidget& widget) {
+    widget.setProperty(kCaptionProperty, true);
 }
 
 int scaleCaptions(QWidget& workspace) {
@@ -29,9 +33,9 @@ int scaleCaptions(QWidget& workspace) {
     const double pixels = std::min(workspace.width() / kWorkspaceInEms.width(),
                                    workspace.height() / kWorkspaceInEms.height());
     font.setPointSizeF(font.pointSizeF() * std::max(1.0, pixels / QFontInfo(font).pixelSize()));
-    for (QLabel* label : workspace.findChildren<QLabel*>()) {
-        if (label->property(kCaptionProperty).toBool()) {
-            label->setFont(font);
+    for (QWidget* widget : workspace.findChildren<QWidget*>()) {
+        if (widget->property(kCaptionProperty).toBool()) {
+            widget->setFont(font);
         }
     }
     return QFontMetrics(font).lineSpacing();

@@ -9,6 +9,8 @@ namespace swimscope::gui {
 
 /// Creates a centered paragraph for the text below the picture.
 QLabel* makeCaptionLabel(QWidget* parent, const QString& objectName);
+/// Makes scaleCaptions() also set the font of `widget`.
+void markAsCaption(QWidget& widget);
 /// Scales the captions in `workspace` with its size, as the picture scales its labels. Returns the
 /// height of one line in pixels.
 int scaleCaptions(QWidget& workspace);

@@ -2,6 +2,7 @@
 
 #include <QLocale>
 
+#include "engine/lab/play/action_text.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 
@@ -11,28 +12,30 @@ std::string translateToUtf8(const base::Phrase& phrase) {
     return translatePhrase(phrase).toStdString();
 }
 
+lab::Locale makeLabLocale() {
+    return {QLocale().name().toStdString(), translateToUtf8};
+}
+
 QString SceneLabels::nameProtocol(sim::Protocol protocol) {
-    switch (protocol) {
-        case sim::Protocol::Swim:
-            return tr("SWIM paper");
-        case sim::Protocol::Memberlist:
-            return tr("memberlist");
-        case sim::Protocol::Lifeguard:
-            break;
-    }
-    return tr("memberlist with Lifeguard");
+    return translatePhrase(lab::nameProtocol(protocol));
 }
 
 QString SceneLabels::formatSeconds(base::Duration time, int decimals) {
     return TextFormat::duration(time, base::DurationStyle::Seconds, decimals);
 }
 
-QString SceneLabels::formatPercent(double share) {
-    return QLocale().toString(100 * share) + QLatin1Char('%');
+QString SceneLabels::nameAction(const sim::Fault& fault, const lab::Scene& scene) {
+    return QString::fromStdString(lab::nameAction(fault, scene, translateToUtf8));
 }
 
-QString SceneLabels::formatLatency(const sim::Latency& latency) {
-    return TextFormat::duration(latency.low(), base::DurationStyle::Rounded);
+QString SceneLabels::localize(const lab::Translations& texts) {
+    return QString::fromStdString(makeLabLocale().localize(texts));
+}
+
+QString SceneLabels::formatTitle(const lab::Lesson& lesson) {
+    const QString title = localize(lesson.title);
+    const int minutes = lab::estimateMinutes(lesson);
+    return minutes == 0 ? title : tr("%1 (%2 min)").arg(title, QString::number(minutes));
 }
 
 }  // namespace swimscope::gui

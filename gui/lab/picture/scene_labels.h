@@ -3,14 +3,17 @@
 #include <QCoreApplication>
 #include <QString>
 
+#include "engine/lab/lesson/lesson.h"
 #include "engine/lab/picture/picture_labels.h"
 
 namespace swimscope::gui {
 
 /// The lab::TranslateFunction of the GUI.
 std::string translateToUtf8(const base::Phrase& phrase);
+/// Returns the current language of the GUI.
+lab::Locale makeLabLocale();
 
-/// Formats the values of a scene for the controls around the picture.
+/// Formats the values of a lesson or a scene for the controls around the picture.
 class SceneLabels {
     Q_DECLARE_TR_FUNCTIONS(SceneLabels)
 
@@ -19,8 +22,11 @@ public:
     static QString nameProtocol(sim::Protocol protocol);
     /// Returns a time or a duration, such as "2.5 s".
     static QString formatSeconds(base::Duration time, int decimals = 1);
-    static QString formatPercent(double share);
-    static QString formatLatency(const sim::Latency& latency);
+    /// Returns a command such as "Kill n3".
+    static QString nameAction(const sim::Fault& fault, const lab::Scene& scene);
+    static QString localize(const lab::Translations& texts);
+    /// Returns the title with the estimated duration, such as "The probe (3 min)".
+    static QString formatTitle(const lab::Lesson& lesson);
 };
 
 }  // namespace swimscope::gui

@@ -8,7 +8,6 @@
 #include "gui/lab/picture/scene_labels.h"
 #include "gui/models/common/text_format.h"
 #include "gui/widgets/accessible_items.h"
-#include "gui/widgets/style/motion_settings.h"
 #include "gui/widgets/style/theme.h"
 
 namespace swimscope::gui {
@@ -34,10 +33,6 @@ struct AccessibleSceneItems {
     }
 };
 
-const lab::Packet* findFocusPacket(const lab::Scene& scene) {
-    return scene.focus.empty() ? nullptr : scene.findPacket(scene.focus.front());
-}
-
 lab::Size toLabSize(const QSizeF& size) {
     return {size.width(), size.height()};
 }
@@ -48,44 +43,28 @@ SceneView::SceneView(QWidget* parent) : QWidget(parent) {
     installAccessible<SceneView, AccessibleList<AccessibleSceneItems>>();
     setObjectName(QStringLiteral("sceneView"));
     setAccessibleName(tr("Cluster"));
-    connect(&m_animation, &QVariantAnimation::valueChanged, this, [this] { update(); });
 }
 
-void SceneView::showStep(const lab::Step& step, const lab::Step* previous) {
-    constexpr int kHalfFlightMs = 600;
-    showScene(step.scene, step.display, {});
-    setFocusPolicy(Qt::NoFocus);
-    setAccessibleDescription(QString::fromStdString(
-        lab::PictureLabels(step.scene, step.display, translateToUtf8).summarizePicture()));
-    if (!previous || step.replay || isMotionReduced()) {
-        return;
-    }
-    m_previous = {previous->scene, previous->display};
-    const lab::Packet* last = findFocusPacket(previous->scene);
-    // The new caption is already visible, so the old packet flies on only if the step results from
-    // it.
-    const bool hasArrived = last && !last->lostAt && last->arrival <= step.scene.at;
-    const bool isResult = hasArrived && step.scene.at - last->arrival <= last->arrival - last->sent;
-    const int from = isResult ? -1 : 0;
-    const int to = step.scene.focus.empty() ? 0 : 1;
-    m_animation.setStartValue(double(from));
-    m_animation.setEndValue(double(to));
-    m_animation.setDuration((to - from) * kHalfFlightMs);
-    m_animation.start();
+void SceneView::setInteractive(bool isOn) {
+    setFocusPolicy(isOn ? Qt::StrongFocus : Qt::NoFocus);
 }
 
-void SceneView::showScene(lab::Scene scene, lab::Display display, lab::SceneSelection selection) {
-    m_animation.stop();
-    if (scene.nodes.size() != m_frame.scene.nodes.size()) {
-        m_layout = lab::SceneLayout(m_layout.canvas(), scene.nodes.size());
+void SceneView::showFrame(const lab::Frame& frame) {
+    if (frame.scene.nodes.size() != m_scene.nodes.size()) {
+        m_layout = lab::SceneLayout(m_layout.canvas(), frame.scene.nodes.size());
     }
-    m_frame = {std::move(scene), std::move(display)};
-    if (!isInteractive()) {
-        setFocusPolicy(Qt::StrongFocus);
-        setAccessibleDescription(tr("Press the arrow keys to select a node or a packet."));
+    m_scene = frame.scene;
+    m_display = frame.display;
+    m_now = frame.now;
+    const lab::PictureLabels labels(m_scene, m_display, translateToUtf8);
+    const QString description = isInteractive()
+                                    ? tr("Press the arrow keys to select a node or a packet.")
+                                    : QString::fromStdString(labels.summarizePicture());
+    if (description != accessibleDescription()) {
+        setAccessibleDescription(description);
     }
-    const bool isNewSelection = selection != m_selection;
-    m_selection = selection;
+    const bool isNewSelection = frame.selection != m_selection;
+    m_selection = frame.selection;
     if (isNewSelection && hasFocus() && currentItem() >= 0) {
         QAccessibleEvent event(this, QAccessible::Focus);
         event.setChild(currentItem());
@@ -107,15 +86,6 @@ void SceneView::resizeEvent(QResizeEvent*) {
 }
 
 void SceneView::paintEvent(QPaintEvent*) {
-    const bool isAnimated = m_animation.state() == QVariantAnimation::Running;
-    const double phase = isAnimated ? m_animation.currentValue().toDouble() : 1;
-    const Frame& frame = phase < 0 ? m_previous : m_frame;
-    m_paintedTime = frame.scene.at;
-    if (const lab::Packet* packet = findFocusPacket(frame.scene)) {
-        const base::Duration half = packet->halfway() - packet->sent;
-        m_paintedTime +=
-            std::chrono::duration_cast<base::Duration>(half * (phase < 0 ? phase + 1 : phase - 1));
-    }
     QPainter painter(this);
     painter.fillRect(rect(), theme().surface);
     if (hasFocus() && window()->testAttribute(Qt::WA_KeyboardFocusChange)) {
@@ -123,8 +93,8 @@ void SceneView::paintEvent(QPaintEvent*) {
         painter.drawRect(rect().adjusted(1, 1, -1, -1));
     }
     painter.setTransform(canvasTransform(), /*combine=*/true);
-    m_painted = lab::buildPicture(m_layout, frame.scene, frame.display,
-                                  makePictureOptions(m_paintedTime, m_selection));
+    m_painted =
+        lab::buildPicture(m_layout, m_scene, m_display, makePictureOptions(m_now, m_selection));
     for (const lab::Shape& shape : m_painted.shapes) {
         paintShape(painter, shape);
     }
@@ -186,7 +156,7 @@ int SceneView::itemAt(const QPoint& position) const {
 }
 
 QString SceneView::itemText(int index) const {
-    const lab::PictureLabels labels(m_frame.scene, m_frame.display, translateToUtf8);
+    const lab::PictureLabels labels(m_scene, m_display, translateToUtf8);
     const lab::SceneSelection item = selectionOf(index);
     return QString::fromStdString(item.packet == 0
                                       ? labels.summarizeNode(item.node)

@@ -1,11 +1,9 @@
 #pragma once
 
-#include <QVariantAnimation>
 #include <QWidget>
-#include <optional>
 #include <vector>
 
-#include "engine/lab/lesson/lesson.h"
+#include "engine/lab/play/player.h"
 #include "gui/lab/picture/shape_painter.h"
 
 namespace swimscope::gui {
@@ -18,17 +16,14 @@ class SceneView final : public QWidget {
 public:
     explicit SceneView(QWidget* parent = nullptr);
 
-    /// Shows a step. If it follows `previous`, the packet of that step arrives first, the idle time
-    /// is skipped, and the new packet then travels halfway.
-    void showStep(const lab::Step& step, const lab::Step* previous = nullptr);
-    /// Shows the current scene of a simulation.
-    void showScene(lab::Scene scene, lab::Display display, lab::SceneSelection selection);
+    void showFrame(const lab::Frame& frame);
+    /// Sets whether the user can select items. Initially false.
+    void setInteractive(bool isOn);
 
-    const lab::Scene& scene() const { return m_frame.scene; }
+    const lab::Scene& scene() const { return m_scene; }
     const lab::SceneSelection& selection() const { return m_selection; }
-    /// Return the labels and the virtual time of the last paint.
+    /// Returns the labels of the last paint.
     std::vector<lab::shape::Text> paintedLabels() const { return m_painted.texts(); }
-    base::Instant paintedTime() const { return m_paintedTime; }
 
     /// The items are the nodes, followed by the packets in the focus.
     int itemCount() const;
@@ -56,11 +51,6 @@ protected:
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
-    struct Frame {
-        lab::Scene scene;
-        lab::Display display;
-    };
-
     bool isInteractive() const { return focusPolicy() != Qt::NoFocus; }
     QTransform canvasTransform() const;
     lab::SceneSelection selectionOf(int index) const;
@@ -68,14 +58,12 @@ private:
     void selectItem(int index);
     QPoint menuPosition() const;
 
-    Frame m_frame;
-    Frame m_previous;
+    lab::Scene m_scene;
+    lab::Display m_display;
+    base::Instant m_now{};
     lab::SceneLayout m_layout{lab::Canvas::Wide, 0};
     lab::SceneSelection m_selection;
-    /// Runs from -1 to 0 for the packet of the previous step, and from 0 to 1 for the current one.
-    QVariantAnimation m_animation{this};
     lab::Picture m_painted;
-    base::Instant m_paintedTime{};
 };
 
 }  // namespace swimscope::gui

@@ -1,27 +1,27 @@
 #include "gui/lab/simulation/action_menu.h"
 
-#include <algorithm>
 #include <numeric>
 
-#include "gui/lab/simulation/action_text.h"
-#include "gui/lab/simulation/playback.h"
+#include "engine/lab/play/free_lab.h"
+#include "gui/lab/picture/scene_labels.h"
+#include "gui/lab/simulation/player_driver.h"
 
 namespace swimscope::gui {
 
-ActionMenu::ActionMenu(Playback& playback, QWidget* parent) : QMenu(parent), m_playback(playback) {
+ActionMenu::ActionMenu(PlayerDriver& driver, QWidget* parent) : QMenu(parent), m_driver(driver) {
     setObjectName(QStringLiteral("labActionMenu"));
     connect(this, &QMenu::aboutToShow, this, &ActionMenu::rebuild);
 }
 
 void ActionMenu::addFault(QMenu& menu, const sim::Fault& fault) {
-    const QString text = ActionText::describe(fault, m_playback.scene());
-    menu.addAction(text, &m_playback, [this, fault] { m_playback.apply(fault); });
+    const QString text = SceneLabels::nameAction(fault, m_driver.playback().scene());
+    menu.addAction(text, &m_driver, [this, fault] { m_driver.apply(fault); });
 }
 
 void ActionMenu::addPeerMenu(const QString& title, sim::HostId host,
                              const std::function<sim::Fault(sim::HostId)>& makeFault) {
     QMenu& menu = *addMenu(title);
-    for (sim::HostId peer = 1; peer <= m_playback.scene().nodes.size(); ++peer) {
+    for (sim::HostId peer = 1; peer <= m_driver.playback().scene().nodes.size(); ++peer) {
         if (peer != host) {
             addFault(menu, makeFault(peer));
         }
@@ -32,8 +32,8 @@ void ActionMenu::addPeerMenu(const QString& title, sim::HostId host,
 void ActionMenu::rebuild() {
     qDeleteAll(findChildren<QMenu*>(Qt::FindDirectChildrenOnly));
     clear();
-    const lab::Scene& scene = m_playback.scene();
-    const lab::SceneSelection selection = m_playback.selection();
+    const lab::Scene& scene = m_driver.playback().scene();
+    const lab::SceneSelection selection = m_driver.playback().selection();
     if (const lab::Packet* packet = scene.findPacket(selection.packet);
         packet && packet->serial != 0) {
         addFault(*this, sim::DropPacket{packet->serial});
@@ -56,7 +56,7 @@ void ActionMenu::rebuild() {
 
 void ActionMenu::addProcessActions(sim::HostId host) {
     using namespace std::chrono_literals;
-    const lab::Node& node = m_playback.scene().node(host);
+    const lab::Node& node = m_driver.playback().scene().node(host);
     if (!node.hasProcess()) {
         addFault(*this, sim::Restart{host});
         return;
@@ -82,7 +82,7 @@ void ActionMenu::addProcessActions(sim::HostId host) {
 
 void ActionMenu::addNetworkActions(sim::HostId host) {
     using namespace std::chrono_literals;
-    const lab::Scene& scene = m_playback.scene();
+    const lab::Scene& scene = m_driver.playback().scene();
     addPeerMenu(tr("Cut a link"), host, [&scene, host](sim::HostId peer) -> sim::Fault {
         if (scene.network.cuts().contains({host, peer})) {
             return sim::RestoreLink{host, peer};
@@ -110,21 +110,15 @@ void ActionMenu::addNetworkActions(sim::HostId host) {
     }
 }
 
-/// Each message has its own text, so that its receivers can be told from those of earlier ones.
 void ActionMenu::addMessageActions(sim::HostId host) {
-    const lab::Run& run = m_playback.run();
-    const auto earlier = std::ranges::count_if(run.appliedActions(), [](const lab::Action& action) {
-        return std::holds_alternative<sim::BroadcastText>(action.fault) ||
-               std::holds_alternative<sim::SendText>(action.fault);
+    const lab::Run& run = m_driver.playback().run();
+    addFault(*this, lab::makeBroadcast(run, host));
+    addPeerMenu(tr("Send over UDP"), host, [&](sim::HostId to) {
+        return lab::makeMessage(run, host, to, /*isReliable=*/false);
     });
-    const std::string number = std::to_string(earlier + 1);
-    const base::Bytes text = base::toBytes("hi " + number);
-    const bool hasStore = run.cluster().options().hasKeyValueStore;
-    addFault(*this, sim::BroadcastText{host, hasStore ? base::toBytes("price=1" + number) : text});
-    addPeerMenu(tr("Send over UDP"), host,
-                [&](sim::HostId to) { return sim::SendText{host, to, text, /*reliable=*/false}; });
-    addPeerMenu(tr("Send over TCP"), host,
-                [&](sim::HostId to) { return sim::SendText{host, to, text, /*reliable=*/true}; });
+    addPeerMenu(tr("Send over TCP"), host, [&](sim::HostId to) {
+        return lab::makeMessage(run, host, to, /*isReliable=*/true);
+    });
 }
 
 }  // namespace swimscope::gui

@@ -7,14 +7,14 @@
 
 namespace swimscope::gui {
 
-class Playback;
+class PlayerDriver;
 
 /// The actions of the free lab on the selected node or packet. The menu is filled when it opens.
 class ActionMenu final : public QMenu {
     Q_OBJECT
 
 public:
-    ActionMenu(Playback& playback, QWidget* parent);
+    ActionMenu(PlayerDriver& driver, QWidget* parent);
 
 private:
     void rebuild();
@@ -26,7 +26,7 @@ private:
     void addPeerMenu(const QString& title, sim::HostId host,
                      const std::function<sim::Fault(sim::HostId peer)>& makeFault);
 
-    Playback& m_playback;
+    PlayerDriver& m_driver;
 };
 
 }  // namespace swimscope::gui

@@ -23,7 +23,7 @@ ExperimentDialog::ExperimentDialog(lab::ExperimentKind kind, const sim::ClusterO
     method->setText(translatePhrase(info.method));
     QLabel* parameters =
         makeParagraph(this, QStringLiteral("experimentParameters"), FontRole::Small, "secondary");
-    parameters->setText(describeParameters());
+    parameters->setText(QString::fromStdString(m_experiment.describeParameters(translateToUtf8)));
     m_plot = new ExperimentPlot(m_experiment, this);
     m_status =
         makeParagraph(this, QStringLiteral("experimentStatus"), FontRole::Small, "secondary");
@@ -47,35 +47,13 @@ ExperimentDialog::ExperimentDialog(lab::ExperimentKind kind, const sim::ClusterO
     m_timer.start(0);
 }
 
-QString ExperimentDialog::describeParameters() const {
-    const sim::ClusterOptions& cluster = m_experiment.cluster();
-    const swim::Options node = sim::restrictToProtocol(cluster.node, cluster.protocol);
-    constexpr std::chrono::milliseconds kUnit(1);
-    QStringList parts{SceneLabels::nameProtocol(cluster.protocol)};
-    if (m_experiment.kind() != lab::ExperimentKind::SpreadTime) {
-        parts << tr("Nodes: %1").arg(cluster.nodes);
-    }
-    parts << QStringLiteral("ProbeInterval: %1 ms").arg(node.probeInterval / kUnit)
-          << QStringLiteral("IndirectChecks: %1").arg(node.indirectChecks);
-    if (m_experiment.kind() != lab::ExperimentKind::DetectionTime) {
-        parts << QStringLiteral("SuspicionMult: %1").arg(node.suspicionMult);
-    }
-    if (node.gossipInterval > base::Duration()) {
-        parts << QStringLiteral("GossipNodes: %1").arg(node.gossipNodes)
-              << QStringLiteral("GossipInterval: %1 ms").arg(node.gossipInterval / kUnit);
-    }
-    parts << QStringLiteral("RetransmitMult: %1").arg(node.retransmitMult);
-    return parts.join(QStringLiteral(" · "));
-}
-
 void ExperimentDialog::advance() {
     constexpr std::uint64_t kEventsPerSlice = 5'000;
     if (m_experiment.advance(kEventsPerSlice)) {
         m_timer.stop();
         showResults();
-    } else {
-        m_status->setText(tr("Running: %1%").arg(qRound(100 * m_experiment.progress())));
     }
+    m_status->setText(translatePhrase(m_experiment.describeStatus()));
     m_plot->update();
 }
 
@@ -87,11 +65,6 @@ void ExperimentDialog::showResults() {
         }
     }
     m_plot->setAccessibleDescription(means.join(QStringLiteral(", ")));
-    const QString status =
-        means.size() == std::ssize(m_experiment.points())
-            ? tr("Mean and range of %1 seeds.")
-            : tr("Mean and range of %1 seeds. A point is missing where a run had no result.");
-    m_status->setText(status.arg(lab::Experiment::kSeeds));
     setDisabledReason(*m_export, {});
     m_close->setText(tr("Close"));
 }

@@ -20,7 +20,6 @@ public:
     ExperimentDialog(lab::ExperimentKind kind, const sim::ClusterOptions& cluster, QWidget* parent);
 
 private:
-    QString describeParameters() const;
     void advance();
     void showResults();
     void exportCsv();

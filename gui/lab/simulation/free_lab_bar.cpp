@@ -11,9 +11,8 @@
 #include "gui/lab/picture/caption_label.h"
 #include "gui/lab/picture/scene_labels.h"
 #include "gui/lab/simulation/action_menu.h"
-#include "gui/lab/simulation/action_text.h"
 #include "gui/lab/simulation/experiment_dialog.h"
-#include "gui/lab/simulation/playback.h"
+#include "gui/lab/simulation/player_driver.h"
 #include "gui/lab/simulation/protocol_comparison.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/widgets/charts/time_slider.h"
@@ -29,8 +28,6 @@ using SliderTime = std::chrono::duration<int, std::milli>;
 int toSliderValue(base::Instant time) {
     return std::chrono::duration_cast<SliderTime>(time.time_since_epoch()).count();
 }
-
-constexpr int kNarrationLines = 2;
 
 /// A mark on the slider, for either an action or a moment.
 struct RunMark {
@@ -58,7 +55,7 @@ Glyph chooseMomentGlyph(lab::Moment::Kind kind) {
     }
 }
 
-std::vector<RunMark> listRunMarks(const Playback& playback) {
+std::vector<RunMark> listRunMarks(const lab::Playback& playback) {
     std::vector<RunMark> marks;
     for (const lab::Action& action : playback.run().actions()) {
         marks.push_back({action.at, Glyph::Info, &action.fault});
@@ -74,7 +71,7 @@ std::vector<RunMark> listRunMarks(const Playback& playback) {
 
 }  // namespace
 
-FreeLabBar::FreeLabBar(Playback& playback, QWidget* parent) : QFrame(parent), m_playback(playback) {
+FreeLabBar::FreeLabBar(PlayerDriver& driver, QWidget* parent) : QFrame(parent), m_driver(driver) {
     setObjectName(QStringLiteral("freeLabBar"));
     setProperty("panel", QStringLiteral("foot"));
     const auto addButton = [this](const char* name, const QString& text,
@@ -88,11 +85,11 @@ FreeLabBar::FreeLabBar(Playback& playback, QWidget* parent) : QFrame(parent), m_
     m_captionTime = makeLabel(this, QStringLiteral("labCaptionTime"), FontRole::Body, "secondary");
     m_captionTime->setAlignment(Qt::AlignCenter);
     m_captionTime->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    m_menu = new ActionMenu(playback, this);
+    m_menu = new ActionMenu(driver, this);
     m_actions = addButton("labActions", tr("Actions"));
     m_actions->setMenu(m_menu);
-    QPushButton* add = addButton("labAdd", ActionText::describe(sim::AddHost{}, {}));
-    QPushButton* heal = addButton("labHeal", ActionText::describe(sim::Heal{}, {}));
+    QPushButton* add = addButton("labAdd", SceneLabels::nameAction(sim::AddHost{}, {}));
+    QPushButton* heal = addButton("labHeal", SceneLabels::nameAction(sim::Heal{}, {}));
     heal->setToolTip(tr("Repair all links, and resume all slow and suspended nodes"));
     m_undo = addButton("labUndo", tr("Undo"));
     QPushButton* experiments = addButton("labExperiments", tr("Experiments"));
@@ -109,50 +106,52 @@ FreeLabBar::FreeLabBar(Playback& playback, QWidget* parent) : QFrame(parent), m_
     makeColumnLayout(this, {m_caption, m_buttonRow, m_slider},
                      {.margins = {16, 8, 16, 4}, .spacing = 4});
 
-    connect(add, &QPushButton::clicked, this, [this] { m_playback.apply(sim::AddHost{}); });
-    connect(heal, &QPushButton::clicked, this, [this] { m_playback.apply(sim::Heal{}); });
-    connect(m_undo, &QPushButton::clicked, &playback, &Playback::undo);
+    connect(add, &QPushButton::clicked, this, [this] { m_driver.apply(sim::AddHost{}); });
+    connect(heal, &QPushButton::clicked, this, [this] { m_driver.apply(sim::Heal{}); });
+    connect(m_undo, &QPushButton::clicked, this, [this] { m_driver.playback().undo(); });
     connect(new QShortcut(QKeySequence::Undo, m_undo), &QShortcut::activated, m_undo,
             &QPushButton::click);
     connectSlider();
-    connect(&playback, &Playback::changed, this, &FreeLabBar::refresh);
+    connect(&driver, &PlayerDriver::changed, this, &FreeLabBar::refresh);
 }
 
 QMenu* FreeLabBar::makeExperimentMenu() {
     auto* menu = makeWidget<QMenu>(this, QStringLiteral("labExperimentMenu"));
     for (const lab::ExperimentKind kind : lab::kExperimentKinds) {
         menu->addAction(translatePhrase(lab::describeExperiment(kind).title), this, [this, kind] {
-            m_playback.setPlaying(false);
-            ExperimentDialog(kind, m_playback.run().cluster().options(), this).exec();
+            m_driver.playback().setPlaying(false);
+            ExperimentDialog(kind, m_driver.playback().run().cluster().options(), this).exec();
         });
     }
     menu->addSeparator();
     menu->addAction(tr("Compare protocols…"), this, [this] {
-        m_playback.setPlaying(false);
-        ProtocolComparisonDialog(m_playback, this).exec();
+        m_driver.playback().setPlaying(false);
+        ProtocolComparisonDialog(m_driver.playback().run(), this).exec();
     });
     return menu;
 }
 
 void FreeLabBar::connectSlider() {
     const auto seek = [this](base::Instant time) {
-        m_playback.setPlaying(false);
-        m_playback.seek(time);
+        m_driver.playback().setPlaying(false);
+        m_driver.playback().seek(time);
     };
     connect(m_slider, &TimeSlider::valueChanged, this,
             [seek](int value) { seek(base::Instant(SliderTime(value))); });
-    connect(m_slider, &TimeSlider::endRequested, this, [this, seek] { seek(m_playback.end()); });
+    connect(m_slider, &TimeSlider::endRequested, this,
+            [this, seek] { seek(m_driver.playback().end()); });
     connect(m_slider, &TimeSlider::playRequested, this,
-            [this] { m_playback.setPlaying(!m_playback.isPlaying()); });
+            [this] { m_driver.playback().setPlaying(!m_driver.playback().isPlaying()); });
     connect(m_slider, &TimeSlider::markClicked, this, [this, seek](std::size_t index) {
-        seek(listRunMarks(m_playback).at(index).at);
-        m_playback.followNarration();
+        seek(listRunMarks(m_driver.playback()).at(index).at);
+        m_driver.playback().followNarration();
     });
     connect(m_slider, &TimeSlider::stepRequested, this,
             [this, seek](TimeSlider::Step step, bool forward) {
                 constexpr SliderTime kSteps[] = {SliderTime(25), SliderTime(1000),
                                                  SliderTime(10'000)};
-                seek(m_playback.run().now() + kSteps[static_cast<int>(step)] * (forward ? 1 : -1));
+                seek(m_driver.playback().run().now() +
+                     kSteps[static_cast<int>(step)] * (forward ? 1 : -1));
             });
 }
 
@@ -161,7 +160,7 @@ void FreeLabBar::showMenu(const QPoint& position) {
 }
 
 void FreeLabBar::setCaptionLineHeight(int pixels) {
-    m_caption->setMinimumHeight(kNarrationLines * pixels);
+    m_caption->setMinimumHeight(lab::Player::kNarrationLines * pixels);
 }
 
 void FreeLabBar::setCompact(bool isCompact) {
@@ -173,60 +172,34 @@ void FreeLabBar::setCompact(bool isCompact) {
     }
 }
 
-void FreeLabBar::showCaption() {
-    const std::vector<lab::Moment>& moments = m_playback.run().narrator().moments();
-    if (moments.empty()) {
-        m_caption->setText(
-            tr("Right-click a node and choose an action, such as Kill. Then click Step to follow "
-               "the consequences."));
-        m_captionTime->clear();
-        return;
-    }
-    const base::Instant at = moments.back().at;
-    const auto action = std::ranges::find(moments.rbegin(), moments.rend(),
-                                          lab::Moment::Kind::Action, &lab::Moment::kind);
-    // Moments can coincide, such as a join and the refutation that it causes.
-    QStringList lines;
-    for (auto moment = moments.rbegin(); moment <= action && moment->at == at; ++moment) {
-        lines.prepend(translatePhrase(moment->text));
-    }
-    // After the end of a story, the picture shows packets that the caption does not describe.
-    if (!m_playback.run().narrator().isOpen() && at < m_playback.run().now()) {
-        lines.front() = tr("Earlier, at %1: %2")
-                            .arg(SceneLabels::formatSeconds(at.time_since_epoch()), lines.front());
-    }
-    m_caption->setText(lines.mid(0, kNarrationLines).join(QLatin1Char('\n')));
-    m_captionTime->setText(
-        at == action->at
-            ? QString()
-            : tr("%1 after the action").arg(SceneLabels::formatSeconds(at - action->at)));
-}
-
 void FreeLabBar::refresh() {
     if (!isVisible()) {
         return;
     }
-    showCaption();
-    const lab::Run& run = m_playback.run();
-    const lab::SceneSelection selection = m_playback.selection();
-    const QString node = QString::fromStdString(
-        lab::PictureLabels(m_playback.scene(), {}, translateToUtf8).nameOf(selection.node));
+    const lab::Prompt prompt = m_driver.player().prompt(makeLabLocale());
+    m_caption->setText(QString::fromStdString(prompt.text));
+    m_captionTime->setText(QString::fromStdString(prompt.detail));
+    const lab::Run& run = m_driver.playback().run();
+    const lab::SceneSelection selection = m_driver.playback().selection();
+    const QString node =
+        QString::fromStdString(lab::PictureLabels(m_driver.playback().scene(), {}, translateToUtf8)
+                                   .nameOf(selection.node));
     m_actions->setText(node.isEmpty() || selection.packet != 0 ? tr("Actions")
                                                                : tr("Actions on %1").arg(node));
     setDisabledReason(*m_undo, reasonIf(run.appliedActions().empty(), tr("No action to undo")));
 
     // The range grows in steps, so that the labels do not move in every frame.
     constexpr int kRangeStep = 30'000;
-    const int end = toSliderValue(m_playback.end());
+    const int end = toSliderValue(m_driver.playback().end());
     m_slider->showValue(toSliderValue(run.now()), (end / kRangeStep + 1) * kRangeStep);
     m_slider->setSpans({{0, end}});
     std::vector<TimeSlider::Mark> marks;
-    for (const RunMark& mark : listRunMarks(m_playback)) {
+    for (const RunMark& mark : listRunMarks(m_driver.playback())) {
         marks.push_back({toSliderValue(mark.at), mark.glyph});
     }
     m_slider->setMarks(std::move(marks), [this](std::size_t index) {
-        const RunMark mark = listRunMarks(m_playback).at(index);
-        return mark.fault ? ActionText::describe(*mark.fault, m_playback.scene())
+        const RunMark mark = listRunMarks(m_driver.playback()).at(index);
+        return mark.fault ? SceneLabels::nameAction(*mark.fault, m_driver.playback().scene())
                           : translatePhrase(mark.text);
     });
 }

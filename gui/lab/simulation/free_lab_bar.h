@@ -10,7 +10,7 @@ class QPushButton;
 namespace swimscope::gui {
 
 class ActionMenu;
-class Playback;
+class PlayerDriver;
 class TimeSlider;
 
 /// The caption and the actions of the free lab, and the slider that rewinds its run.
@@ -18,7 +18,7 @@ class FreeLabBar final : public QFrame {
     Q_OBJECT
 
 public:
-    FreeLabBar(Playback& playback, QWidget* parent);
+    FreeLabBar(PlayerDriver& driver, QWidget* parent);
 
     /// Opens the actions on the selection at a screen position.
     void showMenu(const QPoint& position);
@@ -34,9 +34,8 @@ private:
     QMenu* makeExperimentMenu();
     void connectSlider();
     void refresh();
-    void showCaption();
 
-    Playback& m_playback;
+    PlayerDriver& m_driver;
     QBoxLayout* m_buttonRow;
     QLabel* m_caption;
     QLabel* m_captionTime;

@@ -4,13 +4,13 @@
 #include <QPushButton>
 #include <QShortcut>
 
-#include "gui/lab/simulation/playback.h"
+#include "gui/lab/simulation/player_driver.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 
-PlaybackControls::PlaybackControls(Playback& playback, QWidget* parent)
-    : QWidget(parent), m_playback(playback) {
+PlaybackControls::PlaybackControls(PlayerDriver& driver, QWidget* parent)
+    : QWidget(parent), m_driver(driver) {
     m_play = makeButton(this, QStringLiteral("labPlay"), nullptr, QStringLiteral("pause"));
     m_play->setText(tr("Pause"));
     m_play->setMinimumWidth(m_play->sizeHint().width());
@@ -23,31 +23,32 @@ PlaybackControls::PlaybackControls(Playback& playback, QWidget* parent)
     m_speed = makeWidget<QComboBox>(this, QStringLiteral("labSpeed"));
     m_speed->setAccessibleName(tr("Speed"));
     m_speed->setToolTip(tr("Slow motion follows the packets of the selected node"));
-    m_speed->addItem(tr("Slow motion"), Playback::kSlowMotion);
+    m_speed->addItem(tr("Slow motion"), lab::Playback::kSlowMotion);
     for (const std::uint32_t speed : lab::kSpeeds) {
         m_speed->addItem(tr("%1× speed").arg(speed), speed);
     }
     makeRowLayout(this, {m_play, step, m_speed}, {.spacing = 8});
 
     connect(m_play, &QPushButton::clicked, this,
-            [this] { m_playback.setPlaying(!m_playback.isPlaying()); });
-    connect(step, &QPushButton::clicked, &playback, &Playback::step);
+            [this] { m_driver.playback().setPlaying(!m_driver.playback().isPlaying()); });
+    connect(step, &QPushButton::clicked, this, [this] { m_driver.playback().step(); });
     connect(new QShortcut(Qt::Key_F5, m_play), &QShortcut::activated, m_play, &QPushButton::click);
     connect(new QShortcut(Qt::Key_F6, step), &QShortcut::activated, step, &QPushButton::click);
     connect(m_speed, &QComboBox::activated, this,
-            [this] { m_playback.setSpeed(m_speed->currentData().toUInt()); });
-    connect(&playback, &Playback::changed, this, &PlaybackControls::refresh);
+            [this] { m_driver.playback().setSpeed(m_speed->currentData().toUInt()); });
+    connect(&driver, &PlayerDriver::changed, this, &PlaybackControls::refresh);
     refresh();
 }
 
 void PlaybackControls::refresh() {
-    const bool isPlaying = m_playback.isPlaying();
+    const bool isPlaying = m_driver.playback().isPlaying();
     if (const QString text = isPlaying ? tr("Pause") : tr("Play"); text != m_play->text()) {
         m_play->setText(text);
         m_play->setIcon(icon(isPlaying ? QStringLiteral("pause") : QStringLiteral("run")));
     }
     // Setting the current item again would reset the highlight of an open list in every frame.
-    if (const int index = m_speed->findData(m_playback.speed()); index != m_speed->currentIndex()) {
+    if (const int index = m_speed->findData(m_driver.playback().speed());
+        index != m_speed->currentIndex()) {
         m_speed->setCurrentIndex(index);
     }
 }

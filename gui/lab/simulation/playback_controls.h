@@ -7,19 +7,19 @@ class QPushButton;
 
 namespace swimscope::gui {
 
-class Playback;
+class PlayerDriver;
 
 /// Play or Pause, Step and the speed. Their shortcuts work while the controls are visible.
 class PlaybackControls final : public QWidget {
     Q_OBJECT
 
 public:
-    PlaybackControls(Playback& playback, QWidget* parent);
+    PlaybackControls(PlayerDriver& driver, QWidget* parent);
 
 private:
     void refresh();
 
-    Playback& m_playback;
+    PlayerDriver& m_driver;
     QPushButton* m_play;
     QComboBox* m_speed;
 };

@@ -6,14 +6,13 @@
 #include <QTableWidget>
 
 #include "gui/lab/picture/scene_labels.h"
-#include "gui/lab/simulation/playback.h"
 #include "gui/models/common/text_format.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 
-ProtocolComparisonDialog::ProtocolComparisonDialog(const Playback& playback, QWidget* parent)
-    : QDialog(parent), m_comparison(playback.run()) {
+ProtocolComparisonDialog::ProtocolComparisonDialog(const lab::Run& run, QWidget* parent)
+    : QDialog(parent), m_comparison(run) {
     setObjectName(QStringLiteral("protocolComparison"));
     setWindowTitle(tr("Compare protocols"));
     m_summary = makeParagraph(this, QStringLiteral("compareSummary"));

@@ -10,15 +10,13 @@ class QTableWidget;
 
 namespace swimscope::gui {
 
-class Playback;
-
 /// One table that compares the protocols on the current run. Run it modally, because the lesson of
 /// the run must stay open.
 class ProtocolComparisonDialog final : public QDialog {
     Q_OBJECT
 
 public:
-    ProtocolComparisonDialog(const Playback& playback, QWidget* parent);
+    ProtocolComparisonDialog(const lab::Run& run, QWidget* parent);
 
 private:
     void advance();

@@ -8,8 +8,7 @@
 #include <algorithm>
 
 #include "gui/lab/picture/scene_labels.h"
-#include "gui/lab/simulation/action_text.h"
-#include "gui/lab/simulation/playback.h"
+#include "gui/lab/simulation/player_driver.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/widgets/charts/time_series_chart.h"
@@ -29,7 +28,7 @@ bool isAlreadyListed(const lab::Spread& spread) {
 
 }  // namespace
 
-SidePanel::SidePanel(Playback& playback, QWidget* parent) : QFrame(parent), m_playback(playback) {
+SidePanel::SidePanel(PlayerDriver& driver, QWidget* parent) : QFrame(parent), m_driver(driver) {
     setObjectName(QStringLiteral("labSidePanel"));
     setProperty("panel", QStringLiteral("side"));
     m_title = makeParagraph(this, QStringLiteral("labPanelTitle"), FontRole::BodyStrong);
@@ -59,7 +58,7 @@ SidePanel::SidePanel(Playback& playback, QWidget* parent) : QFrame(parent), m_pl
     m_spread->setAccessibleName(tr("Spread of the latest update"));
     m_spread->setFixedHeight(m_spread->minimumSizeHint().height());
     m_drop = makeButton(this, QStringLiteral("labDrop"));
-    m_drop->setText(ActionText::describe(sim::DropPacket{}, {}));
+    m_drop->setText(SceneLabels::nameAction(sim::DropPacket{}, {}));
     makeColumnLayout(this,
                      {m_title,
                       m_summary,
@@ -74,11 +73,11 @@ SidePanel::SidePanel(Playback& playback, QWidget* parent) : QFrame(parent), m_pl
 
     connect(m_drop, &QPushButton::clicked, this, [this] {
         if (const lab::Packet* packet =
-                m_playback.scene().findPacket(m_playback.selection().packet)) {
-            m_playback.apply(sim::DropPacket{packet->serial});
+                m_driver.playback().scene().findPacket(m_driver.playback().selection().packet)) {
+            m_driver.apply(sim::DropPacket{packet->serial});
         }
     });
-    connect(&playback, &Playback::changed, this, &SidePanel::refresh);
+    connect(&driver, &PlayerDriver::changed, this, &SidePanel::refresh);
     onWidgetEvents(*this, {QEvent::Show}, [this] { refresh(); });
 }
 
@@ -86,9 +85,9 @@ void SidePanel::refresh() {
     if (!isVisible()) {
         return;
     }
-    const lab::Scene& scene = m_playback.scene();
-    const lab::HostId host = m_playback.inspectedNode();
-    const lab::Packet* packet = scene.findPacket(m_playback.selection().packet);
+    const lab::Scene& scene = m_driver.playback().scene();
+    const lab::HostId host = m_driver.playback().inspectedNode();
+    const lab::Packet* packet = scene.findPacket(m_driver.playback().selection().packet);
     const bool showsNode = !packet && host != lab::kNoHost;
     if (packet) {
         showPacket(*packet);
@@ -104,7 +103,8 @@ void SidePanel::refresh() {
     m_drop->setVisible(packet && packet->serial != 0);
     m_decisionsTitle->setVisible(showsNode);
     m_decisions->setVisible(showsNode);
-    const lab::Node* subject = showsNode ? &scene.node(m_playback.selection().node) : nullptr;
+    const lab::Node* subject =
+        showsNode ? &scene.node(m_driver.playback().selection().node) : nullptr;
     const bool hasSpread = subject && subject->spread && !isAlreadyListed(*subject->spread);
     if (hasSpread) {
         showSpread(*subject->spread);
@@ -114,7 +114,7 @@ void SidePanel::refresh() {
 }
 
 void SidePanel::showNode(lab::HostId host) {
-    const lab::Scene& scene = m_playback.scene();
+    const lab::Scene& scene = m_driver.playback().scene();
     const lab::Node& node = scene.node(host);
     const QString title = tr("Member list of %1").arg(QString::fromStdString(node.name));
     const bool isNewNode = title != m_title->text();
@@ -134,7 +134,7 @@ void SidePanel::showNode(lab::HostId host) {
     showEntries(entries);
     if (isNewNode) {
         const auto subject =
-            std::ranges::find(entries, m_playback.selection().node, &lab::Entry::subject);
+            std::ranges::find(entries, m_driver.playback().selection().node, &lab::Entry::subject);
         m_entries->scrollToItem(
             m_entries->topLevelItem(static_cast<int>(subject - entries.begin())),
             QAbstractItemView::PositionAtCenter);
@@ -144,7 +144,7 @@ void SidePanel::showNode(lab::HostId host) {
 
 void SidePanel::showPacket(const lab::Packet& packet) {
     const lab::Display display;
-    const lab::PictureLabels labels(m_playback.scene(), display, translateToUtf8);
+    const lab::PictureLabels labels(m_driver.playback().scene(), display, translateToUtf8);
     m_title->setText(tr("%1, from %2 to %3")
                          .arg(QString::fromStdString(labels.describeKind(packet)),
                               QString::fromStdString(labels.nameOf(packet.from)),
@@ -171,7 +171,7 @@ void SidePanel::showPacket(const lab::Packet& packet) {
 
 void SidePanel::showEntries(const std::vector<lab::Entry>& entries) {
     const lab::Display display;
-    const lab::PictureLabels labels(m_playback.scene(), display, translateToUtf8);
+    const lab::PictureLabels labels(m_driver.playback().scene(), display, translateToUtf8);
     m_entries->setVisible(!entries.empty());
     while (m_entries->topLevelItemCount() > std::ssize(entries)) {
         delete m_entries->topLevelItem(m_entries->topLevelItemCount() - 1);
@@ -190,7 +190,7 @@ void SidePanel::showEntries(const std::vector<lab::Entry>& entries) {
 }
 
 void SidePanel::showDecisions(lab::HostId host) {
-    const auto& decisions = m_playback.run().recorder().decisions(host);
+    const auto& decisions = m_driver.playback().run().recorder().decisions(host);
     std::string key;
     for (const lab::Decision& decision : decisions) {
         key += std::to_string(decision.at.time_since_epoch().count()) + decision.text.english();
@@ -231,10 +231,11 @@ void SidePanel::showSpread(const lab::Spread& spread) {
     QString update = QString::fromStdString(spread.text);
     if (spread.entry) {
         const lab::Display display;
-        update = tr("%1: %2").arg(
-            QString::fromStdString(lab::PictureLabels(m_playback.scene(), display, translateToUtf8)
-                                       .nameOf(spread.entry->subject)),
-            TextFormat::stateLabel(spread.entry->state));
+        update =
+            tr("%1: %2").arg(QString::fromStdString(lab::PictureLabels(m_driver.playback().scene(),
+                                                                       display, translateToUtf8)
+                                                        .nameOf(spread.entry->subject)),
+                             TextFormat::stateLabel(spread.entry->state));
     }
     m_spreadText->setText(tr("“%1” reached %2 of %3 nodes in %4")
                               .arg(update, QString::number(delays.size()),

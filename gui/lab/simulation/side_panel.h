@@ -12,7 +12,7 @@ class QTreeWidget;
 
 namespace swimscope::gui {
 
-class Playback;
+class PlayerDriver;
 class TimeSeriesChart;
 
 /// Shows the member list, the decision log and the latest update of the selected node, or the
@@ -21,7 +21,7 @@ class SidePanel final : public QFrame {
     Q_OBJECT
 
 public:
-    SidePanel(Playback& playback, QWidget* parent);
+    SidePanel(PlayerDriver& driver, QWidget* parent);
 
 protected:
     void showEvent(QShowEvent*) override { refresh(); }
@@ -34,7 +34,7 @@ private:
     void showDecisions(lab::HostId host);
     void showSpread(const lab::Spread& spread);
 
-    Playback& m_playback;
+    PlayerDriver& m_driver;
     QLabel* m_title;
     QLabel* m_summary;
     QTreeWidget* m_entries;

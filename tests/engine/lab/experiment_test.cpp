@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/lab/lesson/lesson_reader.h"
+#include "engine/lab/play/free_lab.h"
 
 namespace swimscope::lab {
 namespace {
@@ -12,8 +13,7 @@ namespace {
 /// Runs an experiment in the default free lab with further script lines.
 std::unique_ptr<Experiment> runExperiment(ExperimentKind kind, const std::string& lines,
                                           std::uint64_t budget = 10'000) {
-    const auto lesson =
-        readLesson("nodes 5\ntiming lan\nprotocol swim\nlink latency 50ms\nrun 0s\n" + lines);
+    const auto lesson = readLesson(makeFreeLab()->source + lines);
     auto experiment = std::make_unique<Experiment>(kind, lesson->script.cluster);
     while (!experiment->advance(budget)) {
     }

@@ -15,6 +15,8 @@ using namespace std::chrono_literals;
 inline constexpr std::string_view kSmallLab =
     "nodes 5\nshort-names\nstart converged\nlink latency 50ms\noption probeTimeout 200ms\nrun 0s\n";
 
+inline const Locale kEnglishLocale{"", &base::Phrase::english};
+
 inline Lesson mustReadLesson(std::string_view text = kSmallLab,
                              const sim::ScriptOverrides& overrides = {}) {
     auto lesson = readLesson(text, overrides);

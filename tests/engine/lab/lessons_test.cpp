@@ -7,6 +7,8 @@
 #include <gtest/gtest.h>
 
 #include "engine/lab/lesson/lesson_stage.h"
+#include "engine/lab/play/action_text.h"
+#include "engine/lab/play/player.h"
 #include "engine/sim/script/fault_text.h"
 #include "tests/engine/lab/lab_support.h"
 
@@ -39,6 +41,13 @@ void expectBothLanguages(const Translations& texts) {
         ASSERT_NE(found, texts.end()) << "no text in language \"" << language << '"';
         EXPECT_FALSE(found->second.empty());
     }
+}
+
+void playUntilPaused(Player& player) {
+    for (int frame = 0; frame < 20'000 && player.isMoving(); ++frame) {
+        player.tick(100ms);
+    }
+    ASSERT_FALSE(player.isMoving());
 }
 
 class CourseLesson : public testing::TestWithParam<std::filesystem::path> {
@@ -133,6 +142,83 @@ TEST_P(CourseLesson, FirstPartShowsOnlyThePacketsOfThePaper) {
             const bool isInPaper = !packet.isTcp && packet.kind <= Packet::Kind::Ack;
             EXPECT_TRUE(isInPaper || lesson.part.at("") != "SWIM") << step.line;
         }
+    }
+}
+
+TEST_P(CourseLesson, PlayerShowsEachStepAndEachReplyAfterItsRequest) {
+    Player player;
+    player.openLesson(lesson);
+    for (const Step& step : lesson.steps) {
+        SCOPED_TRACE(step.line);
+        EXPECT_EQ(player.prompt(kEnglishLocale).text, step.text.at(""));
+        EXPECT_FALSE(player.isComplete());
+        const auto* moment = std::get_if<PacketMoment>(&step.moment);
+        for (int frame = 0; moment && moment->isReply && frame < 6; ++frame) {
+            const base::Instant now = player.frame().now;
+            EXPECT_EQ(now >= step.scene.findPacket(step.scene.focus.front())->sent, frame >= 3);
+            player.tick(200ms);
+            EXPECT_GT(player.frame().now, now);
+        }
+        playUntilPaused(player);
+        EXPECT_EQ(player.frame().now, step.scene.at);
+        if (!step.choices.empty()) {
+            player.goForward();
+            EXPECT_TRUE(player.prompt(kEnglishLocale).result.starts_with("Answer: "));
+        }
+        for (std::size_t i = 0; i < step.choices.size(); ++i) {
+            player.showStep(player.stepIndex());
+            ASSERT_TRUE(player.choose(i));
+            const Prompt prompt = player.prompt(kEnglishLocale);
+            EXPECT_EQ(prompt.tone == Prompt::Tone::Success, step.choices[i].isCorrect);
+            EXPECT_EQ(prompt.detail, step.explanation.at(""));
+            EXPECT_TRUE(prompt.choices.empty());
+        }
+        player.goForward();
+    }
+    EXPECT_EQ(player.mode(), Player::Mode::Exercise);
+    EXPECT_EQ(player.isComplete(), !lesson.exercise);
+}
+
+TEST_P(CourseLesson, PlayerCompletesTheExerciseWithTheRightChoices) {
+    if (!lesson.exercise) {
+        return;
+    }
+    Player player;
+    player.openLesson(lesson);
+    player.showExercise();
+    const std::vector<std::string> choices = player.prompt(kEnglishLocale).choices;
+    for (const Action& action : lesson.exercise->solution) {
+        player.playback().seek(action.at);
+        const auto choice = std::ranges::find(
+            choices, nameAction(action.fault, player.frame().scene, kEnglishLocale.translate));
+        ASSERT_TRUE(player.choose(static_cast<std::size_t>(choice - choices.begin())));
+    }
+    playUntilPaused(player);
+    EXPECT_TRUE(player.isComplete());
+    EXPECT_EQ(player.prompt(kEnglishLocale).result, "Solved");
+    EXPECT_EQ(player.prompt(kEnglishLocale).canRunExperiment, lesson.experiment.has_value());
+}
+
+TEST_P(CourseLesson, PlayerRejectsAWrongChoiceAndThenPlaysTheSolution) {
+    Player player;
+    player.openLesson(lesson);
+    for (std::size_t i = 0; lesson.exercise && i < lesson.exercise->offers.size(); ++i) {
+        const Exercise::Offer& offer = lesson.exercise->offers[i];
+        if (!offer.rejectAfter) {
+            continue;
+        }
+        player.showExercise();
+        EXPECT_FALSE(player.prompt(kEnglishLocale).canRetry);
+        ASSERT_TRUE(player.choose(i));
+        playUntilPaused(player);
+        const Prompt prompt = player.prompt(kEnglishLocale);
+        EXPECT_EQ(prompt.result, "Not solved");
+        EXPECT_EQ(prompt.detail, offer.explanation.at(""));
+        EXPECT_TRUE(prompt.canRetry);
+        EXPECT_FALSE(player.isComplete());
+        player.playSolution();
+        playUntilPaused(player);
+        EXPECT_TRUE(player.isComplete());
     }
 }
 

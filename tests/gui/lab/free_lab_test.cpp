@@ -87,7 +87,7 @@ class FreeLabTest : public QObject {
 
     /// Checks the column of the current protocol against the run's own statistics.
     void checkComparison() {
-        ProtocolComparisonDialog dialog(m_lab->playback(), &m_lab->window);
+        ProtocolComparisonDialog dialog(m_lab->playback().run(), &m_lab->window);
         const auto& table = *dialog.findChild<QTableWidget*>();
         QTRY_VERIFY(table.item(0, 0));
         const int column = static_cast<int>(cluster().options().protocol);
@@ -165,7 +165,7 @@ private Q_SLOTS:
     void everyPanelMatchesTheSimulator() {
         QFETCH(int, lesson);
         QCOMPARE(m_lab->window.openLesson(lesson), QString());
-        m_lab->workspace().showExercise();
+        m_lab->workspace().player().showExercise();
         m_lab->playback().setPlaying(false);
         m_lab->click("exerciseExplore");
         QVERIFY(m_lab->waitForSeek());
@@ -281,22 +281,13 @@ private Q_SLOTS:
         QCOMPARE(m_lab->text("labPanelTitle"), "Member list of n3");
     }
 
-    void captionOfAnEndedStoryHasItsTime() {
-        QVERIFY(m_lab->act("Cut link n1–n2"));
-        QVERIFY(stepTo("to n3, n4 and n5"));
-        QVERIFY(stepTo("The probe succeeds"));
-        QVERIFY(!m_lab->text("labCaption").startsWith("Earlier"));
-        m_lab->click("labStep");
-        QVERIFY(m_lab->text("labCaption").startsWith("Earlier, at "));
-    }
-
     void undetectedRestartHasNoSpread() {
         QVERIFY(m_lab->act("Restart n1"));
         QVERIFY(stepTo("No node has detected the restart"));
         QCOMPARE(m_lab->text("labSpreadText"), QString());
     }
 
-    void firstNodeOffersTwoHalves() { QVERIFY(m_lab->act("Partition n1, n2 from the rest")); }
+    void firstNodeOffersTwoHalves() { QVERIFY(m_lab->act("Partition n1 and n2 from the rest")); }
 
     void clickOnAGlyphSelectsItsNode() {
         QCOMPARE(m_lab->window.openFreeLab({100, {}}), QString());
@@ -369,7 +360,7 @@ private Q_SLOTS:
 
     void aLessonLeadsToItsExperimentAndEnterToTheNextLesson() {
         QCOMPARE(m_lab->window.openLesson(6), QString());
-        m_lab->workspace().showExercise();
+        m_lab->workspace().player().showExercise();
         QCOMPARE(m_lab->window.focusWidget()->objectName(), "lessonNext");
         QVERIFY(m_lab->find<QPushButton>("exerciseExperiment").isVisible());
         QVERIFY(readExperiment([this] { m_lab->click("exerciseExperiment"); }).contains("128: "));
@@ -412,7 +403,7 @@ private Q_SLOTS:
 
     void compareShowsEveryColumn() {
         QVERIFY(m_lab->runFor(5s));
-        ProtocolComparisonDialog dialog(m_lab->playback(), &m_lab->window);
+        ProtocolComparisonDialog dialog(m_lab->playback().run(), &m_lab->window);
         dialog.show();
         const auto& table = *dialog.findChild<QTableWidget*>();
         QTRY_VERIFY(table.item(0, 0));
@@ -467,7 +458,7 @@ private Q_SLOTS:
         m_lab->click("labAdd");
         QVERIFY(m_lab->runFor(10s));
         m_lab->clickItem(2);
-        QVERIFY(m_lab->act("Partition n1, n2, n3 from the rest"));
+        QVERIFY(m_lab->act("Partition n1, n2 and n3 from the rest"));
         QVERIFY(m_lab->runFor(90s));
         m_lab->click("labHeal");
         QVERIFY(m_lab->runFor(20s));

@@ -27,7 +27,7 @@ public:
     ~LabFixture() { window.close(); }
 
     LabWorkspace& workspace() const { return window.workspace(); }
-    Playback& playback() const { return workspace().playback(); }
+    lab::Playback& playback() const { return workspace().playback(); }
     SceneView& view() const { return workspace().view(); }
     int lessonCount() const { return static_cast<int>(library.lessons().size()); }
 

@@ -74,8 +74,8 @@ private Q_SLOTS:
             QTest::keyClick(&m_lab->window, back);
             QVERIFY(m_lab->text("lessonStep").startsWith("Step 1 of"));
         }
-        for (int presses = 0;
-             presses < 30 && m_lab->workspace().mode() == LabWorkspace::Mode::Steps; ++presses) {
+        for (int presses = 0; presses < 30 && m_lab->workspace().mode() == lab::Player::Mode::Steps;
+             ++presses) {
             QTest::keyClick(&m_lab->window, Qt::Key_Right);
         }
         QTest::keyClick(&m_lab->window, Qt::Key_PageDown);
@@ -89,15 +89,21 @@ private Q_SLOTS:
         for (int presses = 0; presses < 30; ++presses) {
             QTest::keyClick(QApplication::focusWidget(), Qt::Key_Right);
         }
-        QCOMPARE(m_lab->workspace().mode(), LabWorkspace::Mode::Exercise);
+        QCOMPARE(m_lab->workspace().mode(), lab::Player::Mode::Exercise);
         QCOMPARE(m_lab->playback().selection().node, *lesson().exercise->display.subjects.begin());
+        for (const char* name :
+             {"lessonChoice0", "lessonChoice1", "lessonChoice2", "lessonChoice3", "exerciseHint"}) {
+            QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
+            QCOMPARE(QApplication::focusWidget()->objectName(), name);
+        }
     }
 
     void answerKeepsTheQuestion() {
         QCOMPARE(m_lab->window.openLesson(1), QString());
         const auto question = std::ranges::find_if(
             lesson().steps, [](const lab::Step& step) { return !step.choices.empty(); });
-        m_lab->workspace().showStep(static_cast<int>(question - lesson().steps.begin()));
+        m_lab->workspace().player().showStep(
+            static_cast<std::size_t>(question - lesson().steps.begin()));
         m_lab->click(question->choices[0].isCorrect ? "lessonChoice1" : "lessonChoice0");
         QCOMPARE(m_lab->text("lessonCaption").toStdString(), question->text.at(""));
         QCOMPARE(m_lab->text("lessonExplanation").toStdString(), question->explanation.at(""));
@@ -113,36 +119,23 @@ private Q_SLOTS:
         QCOMPARE(m_lab->text("labProtocolLabel"), "SWIM paper");
     }
 
-    void exercisesContinueThePictureAndJudgeAnswers() {
+    void exercisesContinueThePictureWithLargeChoices() {
         for (int index = 0; index < m_lab->lessonCount(); ++index) {
             QCOMPARE(m_lab->window.openLesson(index), QString());
             if (!lesson().exercise) {
                 continue;
             }
-            m_lab->workspace().showStep(static_cast<int>(lesson().steps.size()) - 1);
+            m_lab->workspace().player().showStep(lesson().steps.size() - 1);
             const QList<QRect> positions = nodeRects();
-            m_lab->workspace().showExercise();
+            m_lab->workspace().player().showExercise();
             QVERIFY(m_lab->waitForSeek());
             QVERIFY(m_lab->playback().isPlaying());
             QCOMPARE(nodeRects(), positions);
-            const std::vector<lab::Exercise::Offer>& offers = lesson().exercise->offers;
-            for (std::size_t i = 0; i < offers.size(); ++i) {
-                if (!offers[i].rejectAfter) {
-                    continue;
-                }
-                m_lab->click(QStringLiteral("exerciseAction%1").arg(i));
-                QVERIFY(!m_lab->text("exerciseFeedback").isEmpty());
-                QVERIFY(m_lab->runFor(*offers[i].rejectAfter));
-                QCOMPARE(m_lab->text("exerciseFeedback").toStdString(),
-                         "Not solved. " + offers[i].explanation.at(""));
-                m_lab->click("exerciseRetry");
-                QVERIFY(m_lab->waitForSeek());
-                QCOMPARE(m_lab->text("exerciseFeedback"), QString());
-            }
-            m_lab->click("exerciseSolve");
-            QVERIFY(m_lab->runFor(120s));
-            QVERIFY2(m_lab->text("exerciseFeedback").startsWith("Solved."),
-                     qPrintable(m_lab->text("exerciseTask")));
+            const auto& caption = m_lab->find<QLabel>("lessonCaption");
+            const auto& choice = m_lab->find<QPushButton>("lessonChoice0");
+            QCOMPARE(choice.font().pointSizeF(), caption.font().pointSizeF());
+            const int top = caption.mapFromGlobal(choice.mapToGlobal(QPoint())).y();
+            QVERIFY(top - caption.heightForWidth(caption.width()) < choice.height() / 2);
         }
     }
 
@@ -151,9 +144,9 @@ private Q_SLOTS:
             QCOMPARE(m_lab->window.openLesson(index), QString());
             for (std::size_t i = 0; lesson().exercise && i < lesson().exercise->offers.size();
                  ++i) {
-                m_lab->workspace().showExercise();
+                m_lab->workspace().player().showExercise();
                 QVERIFY(m_lab->waitForSeek());
-                m_lab->click(QStringLiteral("exerciseAction%1").arg(i));
+                m_lab->click(QStringLiteral("lessonChoice%1").arg(i));
                 QVERIFY(m_lab->runFor(5s));
                 m_lab->click("exerciseExplore");
                 QVERIFY(m_lab->text("labPanelTitle").startsWith("Member list of"));
@@ -226,17 +219,17 @@ private Q_SLOTS:
 
         m_lab->window.openContents();
         m_lab->click("contentsLesson3");
-        m_lab->workspace().showExercise();
+        m_lab->workspace().player().showExercise();
         for (const bool isCorrect : {false, true}) {
             QVERIFY(m_lab->waitForSeek());
-            m_lab->click(isCorrect ? "exerciseAction2" : "exerciseAction0");
+            m_lab->click(isCorrect ? "lessonChoice2" : "lessonChoice0");
             QVERIFY(m_lab->runFor(30s));
             QCOMPARE(isShownAsDone(3), isCorrect);
             m_lab->click("exerciseRetry");
         }
 
         QCOMPARE(m_lab->window.openLesson(m_lab->lessonCount() - 1), QString());
-        m_lab->workspace().showExercise();
+        m_lab->workspace().player().showExercise();
         m_lab->click("lessonNext");
         QVERIFY(m_lab->text("contentsSummary").startsWith("3 of "));
         QCOMPARE(m_lab->find<QPushButton>("contentsStart").text(), "Start lesson 2");

@@ -73,7 +73,7 @@ private Q_SLOTS:
         test::LabFixture fixture;
         for (const lab::HostId nodes : {5u, 16u}) {
             QCOMPARE(fixture.window.openFreeLab({nodes, {}}), QString());
-            fixture.playback().apply(sim::Pause{2});
+            QVERIFY(fixture.playback().apply(sim::Pause{2}));
             fixture.clickItem(0);
             QVERIFY(fixture.act("Broadcast “hi 1” from n1"));
             QVERIFY(fixture.runFor(10s));
@@ -115,7 +115,7 @@ private Q_SLOTS:
             scene.nodes.resize(nodes);
             const auto measureNode = [&scene](const QSize& size) {
                 SceneView view;
-                view.showScene(scene, {}, {});
+                view.showFrame({scene, {}, {}, {}});
                 view.resize(size);
                 view.grab();
                 return view.itemRect(0).width();

@@ -193,7 +193,7 @@ void RandomUser::openOrCloseWindow() {
 
 void RandomUser::operateLab(LabWindow& lab) {
     const bool isInLesson =
-        lab.workspace().isVisible() && lab.workspace().mode() != LabWorkspace::Mode::FreeLab;
+        lab.workspace().isVisible() && lab.workspace().mode() != lab::Player::Mode::FreeLab;
     if (isInLesson && draw(4) != 0) {
         playLesson(lab);
         return;
@@ -221,7 +221,7 @@ void RandomUser::switchLesson(LabWindow& lab) {
 /// Skips ahead or clicks a button below the picture, where most answers are wrong.
 void RandomUser::playLesson(LabWindow& lab) {
     LabWorkspace& workspace = lab.workspace();
-    const bool isExercise = workspace.mode() == LabWorkspace::Mode::Exercise;
+    const bool isExercise = workspace.mode() == lab::Player::Mode::Exercise;
     const int choice = draw(4);
     if (isExercise && choice == 0) {
         const int seconds = draw(30);
@@ -230,13 +230,13 @@ void RandomUser::playLesson(LabWindow& lab) {
     } else if (choice == 0) {
         const int step = draw(std::ssize(workspace.lesson().steps));
         log(QStringLiteral("go to step %1").arg(step + 1));
-        workspace.showStep(step);
+        workspace.player().showStep(static_cast<std::size_t>(step));
     } else if (!isExercise && choice == 1) {
         log(QStringLiteral("go to the exercise"));
-        workspace.showExercise();
+        workspace.player().showExercise();
     } else {
-        const QLatin1String bar(isExercise ? "exerciseBar" : "stepBar");
-        QList<QPushButton*> buttons = lab.findChild<QWidget*>(bar)->findChildren<QPushButton*>();
+        QList<QPushButton*> buttons =
+            lab.findChild<QWidget*>("lessonBar")->findChildren<QPushButton*>();
         buttons.removeIf(
             [](const QPushButton* button) { return !button->isVisible() || !button->isEnabled(); });
         if (!buttons.isEmpty()) {

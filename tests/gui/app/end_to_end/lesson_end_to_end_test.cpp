@@ -3,7 +3,7 @@
 
 #include <QRegularExpression>
 
-#include "gui/lab/lessons/lesson_text.h"
+#include "gui/lab/picture/scene_labels.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/type_scale.h"
 #include "tests/gui/lab/lab_fixture.h"
@@ -45,23 +45,6 @@ class LessonEndToEndTest : public QObject {
         }
     }
 
-    /// Plays the animation frame by frame, and checks that a reply follows its request.
-    void playAnimation(const lab::Step& step) {
-        SceneView& view = m_lab->view();
-        auto& animation = *view.findChild<QVariantAnimation*>();
-        const auto* moment = std::get_if<lab::PacketMoment>(&step.moment);
-        base::Instant before{};
-        for (int ms = 0; moment && moment->isReply && ms < animation.duration(); ms += 200) {
-            animation.setCurrentTime(ms);
-            view.grab();
-            expect(view.paintedTime() > before, "the animation runs backward");
-            before = view.paintedTime();
-            const bool isSent = before >= step.scene.findPacket(step.scene.focus.front())->sent;
-            expect(isSent == (ms >= animation.duration() / 2), "the reply precedes its request");
-        }
-        animation.stop();
-    }
-
     void checkPicture(const lab::Step& step, lab::Canvas canvas) {
         const lab::SceneLayout layout(canvas, step.scene.nodes.size());
         const auto labels =
@@ -80,7 +63,7 @@ class LessonEndToEndTest : public QObject {
             }
         }
         for (const auto& name :
-             QRegularExpression("\\bn\\d+\\b").globalMatch(LessonText::localize(step.text))) {
+             QRegularExpression("\\bn\\d+\\b").globalMatch(SceneLabels::localize(step.text))) {
             expect(texts.contains(name.captured()), name.captured() + " has no label");
         }
     }
@@ -91,27 +74,26 @@ class LessonEndToEndTest : public QObject {
         int number = 0;
         for (const lab::Step& step : lesson.steps) {
             m_place = QStringLiteral("%1.%2").arg(index + 1).arg(++number);
-            QCOMPARE(m_lab->text("lessonCaption"), LessonText::localize(step.text));
+            QCOMPARE(m_lab->text("lessonCaption"), SceneLabels::localize(step.text));
             if (checksPictures) {
-                playAnimation(step);
                 checkPicture(step, lab::Canvas::Wide);
                 checkPicture(step, lab::Canvas::Tall);
             }
-            checkPanel("stepBar");
+            checkPanel("lessonBar");
             if (!step.choices.empty()) {
                 m_lab->click("lessonChoice0");
-                checkPanel("stepBar");
+                checkPanel("lessonBar");
             }
             m_lab->click("lessonContinue");
         }
         m_place = QStringLiteral("exercise %1").arg(index + 1);
-        m_lab->find<QPushButton>("exerciseHint").setChecked(true);
-        checkPanel("exerciseBar");
+        m_lab->click("exerciseHint");
+        checkPanel("lessonBar");
         checkPanel("labHeader");
         if (lesson.exercise) {
             m_lab->click("exerciseSolve");
             QVERIFY(m_lab->runFor(std::chrono::seconds(120)));
-            checkPanel("exerciseBar");
+            checkPanel("lessonBar");
         }
         m_lab->click("exerciseExplore");
         checkPanel("labHeader");
