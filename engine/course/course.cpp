@@ -74,6 +74,9 @@ std::vector<OfferedAction> listActions(const lab::Playback& playback) {
         actions.push_back({sim::Partition{{half}}});
     }
     actions.push_back({sim::Heal{}});
+    // The seed is in the other half, so that the join can merge the groups of either partition.
+    const auto last = static_cast<lab::HostId>(playback.scene().nodes.size());
+    actions.push_back({sim::JoinHosts{host, {host <= half.size() ? last : 1}}, hasProcess});
     return actions;
 }
 

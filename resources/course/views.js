@@ -53,6 +53,7 @@ class ContentsView {
 
   constructor(course) {
     this.#course = course;
+    byId("show-experiments").onclick = () => byId("experiments").firstChild.focus();
     for (const { id, title, method } of course.contents.experiments) {
       byId("experiments").append(
         makeElement("a", { className: "card", href: `#${id}` },
@@ -97,7 +98,8 @@ class ContentsView {
 class PlayerView {
   root = byId("player");
   #course;
-  #lessonIndex = 0;
+  /** An element of the contents, or null for a free lab with the student's parameters. */
+  #lesson = null;
   /** The latest response to "draw", and the transform with which its picture was drawn. */
   #state = null;
   #transform = null;
@@ -133,16 +135,24 @@ class PlayerView {
     } else {
       this.#course.request("showStep", { index: step - 1 });
     }
-    this.#lessonIndex = index;
-    this.#open(`${index + 1}. ${this.#course.contents.lessons[index].title}`);
+    const { lessons, texts } = this.#course.contents;
+    const isLast = index === lessons.length - 1;
+    for (const link of [byId("next-lesson"), byId("leave-lab")]) {
+      link.href = isLast ? "#contents" : `#${index + 2}.1`;
+      setText(link, isLast ? texts.contents : texts.nextLesson);
+    }
+    this.#open(`${index + 1}. ${lessons[index].title}`, lessons[index]);
   }
 
   openLab() {
     this.#course.request("openLab", { settings: this.#course.parameters.settings });
-    this.#open(this.#course.contents.texts.freeLab);
+    this.#open(this.#course.contents.texts.freeLab, null);
   }
 
-  #open(title) {
+  #open(title, lesson) {
+    byId("lab-parameters").hidden = lesson !== null;
+    byId("leave-lab").hidden = lesson === null;
+    this.#lesson = lesson;
     this.#state = null;
     setText(byId("title"), title);
     this.#course.show(this, title);
@@ -198,10 +208,8 @@ class PlayerView {
   }
 
   #showLessonControls({ mode, stepIndex, isComplete, prompt }) {
-    const { lessons, texts } = this.#course.contents;
-    const lesson = lessons[this.#lessonIndex];
+    const lesson = this.#lesson;
     const isStep = mode === "steps";
-    const isLast = lesson === lessons.at(-1);
     byId("lesson-progress").value = isStep ? (stepIndex + 1) / (lesson.stepCount + 1) : 1;
     byId("back").disabled = !prompt.canGoBack;
     byId("forward").hidden = !isStep;
@@ -211,20 +219,18 @@ class PlayerView {
     byId("explore").hidden = !isComplete;
     byId("lesson-experiment").hidden = !prompt.canRunExperiment;
     byId("lesson-experiment").href = `#${lesson.experiment}`;
-    const next = byId("next-lesson");
-    next.hidden = isStep;
-    next.href = isLast ? "#contents" : `#${this.#lessonIndex + 2}.1`;
-    next.classList.toggle("primary", isComplete);
-    setText(next, isLast ? texts.contents : texts.nextLesson);
+    byId("next-lesson").hidden = isStep;
+    byId("next-lesson").classList.toggle("primary", isComplete);
   }
 
   #saveProgress({ mode, stepIndex, isComplete }) {
     const { contents, progress } = this.#course;
-    const address = `#${this.#lessonIndex + 1}.${mode === "steps" ? stepIndex + 1 : "exercise"}`;
+    const number = contents.lessons.indexOf(this.#lesson) + 1;
+    const address = `#${number}.${mode === "steps" ? stepIndex + 1 : "exercise"}`;
     this.#course.replaceAddress(address);
     if (isComplete) {
       const next = byId("next-lesson").hash;
-      progress.markDone(contents.lessons[this.#lessonIndex].id);
+      progress.markDone(this.#lesson.id);
       progress.address = next === "#contents" ? address : next;
     } else {
       progress.address = address;

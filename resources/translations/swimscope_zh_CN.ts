@@ -7744,6 +7744,10 @@
             <translation>无效的请求：{0}</translation>
         </message>
         <message>
+            <source>The run has reached its time limit. Start a new free lab to continue.</source>
+            <translation>本次运行已达到时间上限。请新建自由实验以继续。</translation>
+        </message>
+        <message>
             <source>all of {0}</source>
             <translation>{0} 的全部节点</translation>
         </message>
@@ -9098,8 +9102,8 @@
             <translation>提示：{0}</translation>
         </message>
         <message>
-            <source>No result yet. Watch how the cluster reacts.</source>
-            <translation>尚无结果。请观察集群的反应。</translation>
+            <source>No result yet. Watch the cluster. Some exercises need a second action.</source>
+            <translation>尚无结果。请观察集群。有些练习需要第二个操作。</translation>
         </message>
     </context>
     <context>

@@ -239,6 +239,13 @@ class Course(unittest.TestCase):
             self.play(4)
             self.assertIn("dead in 12 of 12 lists", self.find("#picture").accessible_name)
 
+    def test_free_lab_of_a_lesson_leads_to_the_next_lesson(self):
+        self.open("#16.exercise")
+        self.find("#explore").click()
+        self.assertFalse(self.find("#lab-parameters").is_displayed())
+        self.find("#leave-lab").click()
+        self.wait(lambda: self.find("#title").text.startswith("17."))
+
     def test_progress_lasts_for_the_visit_without_storage(self):
         self.inject("Object.defineProperty(window, 'localStorage', {get() { throw Error(); }});")
         self.open("#1.exercise")

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "engine/base/format.h"
+#include "engine/lab/limits.h"
 #include "engine/lab/play/action_text.h"
 
 namespace swimscope::lab {
@@ -66,6 +67,10 @@ GossipSettings readGossipSettings(const Run& run) {
 }
 
 Prompt promptForNarration(const Run& run, const Locale& locale) {
+    if (run.now() >= base::Instant(kMaxRunTime)) {
+        return {locale.translate(
+            base::phrase("The run has reached its time limit. Start a new free lab to continue."))};
+    }
     const std::vector<Moment>& moments = run.narrator().moments();
     if (moments.empty()) {
         return {
@@ -408,8 +413,8 @@ Prompt Player::promptForExercise(const Locale& locale) const {
     if (!hint.empty() && m_isHintShown) {
         prompt.detail = locale.translate(base::phrase("Hint: {0}", hint));
     } else if (!run.appliedActions().empty()) {
-        prompt.detail =
-            locale.translate(base::phrase("No result yet. Watch how the cluster reacts."));
+        prompt.detail = locale.translate(
+            base::phrase("No result yet. Watch the cluster. Some exercises need a second action."));
     }
     return prompt;
 }

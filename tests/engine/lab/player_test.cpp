@@ -50,6 +50,15 @@ TEST_F(LessonPlayer, IgnoresCallsThatDoNotApplyToAnExercise) {
     EXPECT_EQ(prompt().text, "b");
 }
 
+TEST_F(LessonPlayer, ReportsTheEndOfARun) {
+    player.showFreeLab();
+    player.playback().seek(base::Instant::max());
+    for (int i = 0; i < 1000 && player.isMoving(); ++i) {
+        player.tick({});
+    }
+    EXPECT_TRUE(prompt().text.starts_with("The run has reached its time limit"));
+}
+
 TEST_F(LessonPlayer, FreeLabHasTheClusterOfTheLessonButNotItsControls) {
     player.showFreeLab();
     player.goForward();
