@@ -186,7 +186,7 @@ json::Value writePicture(lab::Size size, const std::vector<lab::Shape>& shapes) 
     json::Value list{json::Type::Array};
     for (const lab::Shape& shape : shapes) {
         list.children.push_back(
-            std::visit([](const auto& figure) { return writeFigure(figure); }, shape.figure));
+            std::visit([](const auto& figure) { return writeFigure(figure); }, shape));
     }
     json::Value picture = makeObject({{"width", size.width}, {"height", size.height}});
     picture.add("shapes", std::move(list));

@@ -68,8 +68,8 @@ std::vector<Shape> buildPlot(const Experiment& experiment, Size size, Font font,
                PlotLabels::kCenter, Color::Text);
     for (const double tick : up.ticks(step)) {
         const double level = up.toPixel(tick);
-        shapes.push_back({shape::Line{{{area.left, level}, {area.right(), level}},
-                                      tick == 0 ? Color::SecondaryText : Color::Border}});
+        shapes.emplace_back(shape::Line{{{area.left, level}, {area.right(), level}},
+                                        tick == 0 ? Color::SecondaryText : Color::Border});
         labels.add(base::formatFixed(tick, tickDecimals), {area.left - line / 2, level},
                    PlotLabels::kRight, Color::SecondaryText);
     }
@@ -87,15 +87,15 @@ std::vector<Shape> buildPlot(const Experiment& experiment, Size size, Font font,
         const Point mean{column, up.toPixel(summary->mean)};
         const Segment range{{column, up.toPixel(summary->minimum)},
                             {column, up.toPixel(summary->maximum)}};
-        shapes.push_back({shape::Line{range, Color::SecondaryText, 1.5}});
-        shapes.push_back({shape::Line{{previous.value_or(mean), mean}, Color::Focus, 2}});
-        shapes.push_back({shape::Box{Rect::around(mean, {8, 8}), Color::Focus, 4}});
+        shapes.emplace_back(shape::Line{range, Color::SecondaryText, 1.5});
+        shapes.emplace_back(shape::Line{{previous.value_or(mean), mean}, Color::Focus, 2});
+        shapes.emplace_back(shape::Box{Rect::around(mean, {8, 8}), Color::Focus, 4});
         labels.add(base::formatFixed(summary->mean, up.to <= 1 ? 2 : 1),
                    mean - Point{5, 3 + line / 2}, PlotLabels::kRight, Color::Focus);
         previous = mean;
     }
     for (const shape::Text& text : labels.texts) {
-        shapes.push_back({text});
+        shapes.emplace_back(text);
     }
     return shapes;
 }

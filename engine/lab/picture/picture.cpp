@@ -101,7 +101,7 @@ private:
 
     double measure(const std::string& text) const { return m_options.measureText(text, m_font); }
 
-    void add(shape::Figure figure) { m_picture.shapes.push_back({std::move(figure)}); }
+    void add(Shape item) { m_picture.shapes.push_back(std::move(item)); }
 
     void addText(const Rect& rect, const std::string& text, Color color) {
         add(shape::Text{rect, text, color, m_font});
@@ -109,7 +109,7 @@ private:
 
     bool isFree(const Rect& rect) const {
         return std::ranges::none_of(m_picture.shapes, [&rect](const Shape& item) {
-            const auto* text = std::get_if<shape::Text>(&item.figure);
+            const auto* text = std::get_if<shape::Text>(&item);
             return text && text->rect.intersects(rect);
         });
     }
@@ -619,7 +619,7 @@ private:
 std::vector<shape::Text> Picture::texts() const {
     std::vector<shape::Text> found;
     for (const Shape& item : shapes) {
-        if (const auto* text = std::get_if<shape::Text>(&item.figure)) {
+        if (const auto* text = std::get_if<shape::Text>(&item)) {
             found.push_back(*text);
         }
     }

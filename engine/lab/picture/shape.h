@@ -135,13 +135,10 @@ struct CheckMark {
     Rect rect = {};
 };
 
-using Figure = std::variant<Text, Line, Arrow, Box, BrokenLink, Cross, PacketDot, PacketPill,
-                            NodeBody, TimerRing, StateGlyph, CheckMark>;
-
 }  // namespace shape
 
-struct Shape {
-    shape::Figure figure = {};
-};
+using Shape = std::variant<shape::Text, shape::Line, shape::Arrow, shape::Box, shape::BrokenLink,
+                           shape::Cross, shape::PacketDot, shape::PacketPill, shape::NodeBody,
+                           shape::TimerRing, shape::StateGlyph, shape::CheckMark>;
 
 }  // namespace swimscope::lab

@@ -183,7 +183,7 @@ lab::PictureOptions makePictureOptions(base::Instant now, lab::SceneSelection se
 
 void paintShape(QPainter& painter, const lab::Shape& shape) {
     painter.setRenderHint(QPainter::Antialiasing);
-    std::visit([&painter](const auto& figure) { paintFigure(painter, figure); }, shape.figure);
+    std::visit([&painter](const auto& figure) { paintFigure(painter, figure); }, shape);
 }
 
 }  // namespace swimscope::gui

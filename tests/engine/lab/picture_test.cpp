@@ -11,7 +11,7 @@ template <typename Figure>
 std::vector<Figure> selectFigures(const Picture& picture) {
     std::vector<Figure> figures;
     for (const Shape& item : picture.shapes) {
-        if (const auto* figure = std::get_if<Figure>(&item.figure)) {
+        if (const auto* figure = std::get_if<Figure>(&item)) {
             figures.push_back(*figure);
         }
     }

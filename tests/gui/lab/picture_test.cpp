@@ -23,7 +23,7 @@ class PictureTest : public QObject {
             painted = lab::buildPicture(layout, scene, {{lab::Display::Item::Messages}, {1}},
                                         makePictureOptions(scene.at));
             for (const lab::Shape& shape : painted.shapes) {
-                if (!std::holds_alternative<lab::shape::Text>(shape.figure)) {
+                if (!std::holds_alternative<lab::shape::Text>(shape)) {
                     paintShape(painter, shape);
                 }
             }
