@@ -179,6 +179,7 @@ json::Value Course::start(const json::Value& request) {
             makeObject({{"id", lab::kExperimentKeywords[experiments.size()]},
                         {"title", m_catalog.translate(info.title)},
                         {"method", m_catalog.translate(info.method)},
+                        {"result", m_catalog.translate(info.resultLabel)},
                         {"parameter", m_catalog.translate(info.parameterLabel)}}));
     }
     std::vector<std::string> protocols;

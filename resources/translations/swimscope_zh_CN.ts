@@ -7748,6 +7748,10 @@
             <translation>本次运行已达到时间上限。请新建自由实验以继续。</translation>
         </message>
         <message>
+            <source>Nodes: {0} (limit: {1})</source>
+            <translation>节点数：{0}（上限：{1}）</translation>
+        </message>
+        <message>
             <source>all of {0}</source>
             <translation>{0} 的全部节点</translation>
         </message>
@@ -8886,16 +8890,12 @@
             <translation>演示集群之外的程序之间的数据包不可见</translation>
         </message>
         <message>
-            <source>Nodes: {0}</source>
-            <translation>节点数：{0}</translation>
-        </message>
-        <message>
             <source>Running: {0}%</source>
             <translation>正在运行：{0}%</translation>
         </message>
         <message>
-            <source>Mean and range of {0} seeds. A point is missing where a run had no result.</source>
-            <translation>{0} 个随机种子的平均值和范围。若某次运行没有结果，则不绘制该点。</translation>
+            <source>Mean and range of {0} seeds. A point is missing if one of its runs did not get that far within {1} protocol periods.</source>
+            <translation>{0} 个随机种子的平均值和范围。若某次运行在 {1} 个协议周期内未达到该状态，则不绘制该点。</translation>
         </message>
         <message>
             <source>Mean and range of {0} seeds.</source>

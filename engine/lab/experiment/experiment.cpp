@@ -200,7 +200,8 @@ std::string Experiment::describeParameters(const TranslateFunction& translate) c
     constexpr std::chrono::milliseconds kUnit(1);
     std::string text = translate(nameProtocol(m_cluster.protocol));
     if (m_kind != ExperimentKind::SpreadTime) {
-        text += " · " + translate(base::phrase("Nodes: {0}", m_cluster.nodes));
+        text += " · " +
+                translate(base::phrase("Nodes: {0} (limit: {1})", m_cluster.nodes, kMaxFixedNodes));
     }
     text += " · ProbeInterval: " + std::to_string(node.probeInterval / kUnit) + " ms";
     text += " · IndirectChecks: " + std::to_string(node.indirectChecks);
@@ -221,8 +222,9 @@ base::Phrase Experiment::describeStatus() const {
     for (const ExperimentPoint& point : m_points) {
         if (!point.summarize()) {
             return base::phrase(
-                "Mean and range of {0} seeds. A point is missing where a run had no result.",
-                kSeeds);
+                "Mean and range of {0} seeds. A point is missing if one of its runs did not get "
+                "that far within {1} protocol periods.",
+                kSeeds, kTrialLength);
         }
     }
     return base::phrase("Mean and range of {0} seeds.", kSeeds);
