@@ -253,6 +253,17 @@ class Hosts:
         console's. The sender of a dropped packet gets no error."""
         self.add_rule(self._GATEWAY, rule, "forward")
 
+    def masquerade(self, address):
+        """Moves a host into a private subnet behind the router's NAT."""
+        private, public = "172.20.0.2", "10.99.0.253"
+        self.unplug(address)
+        self.plug(address, private)
+        self.on(self._GATEWAY, "ip", "addr", "add", public, "dev", "lo")
+        self.on(self._GATEWAY, "nft", "-f", "-", text="add table ip nat\n"
+                "add chain ip nat out { type nat hook postrouting priority srcnat; }\n"
+                f"add rule ip nat out ip saddr {private} snat to {public}\n")
+        self.add_router_rule(f"ip daddr {private} ct state != established drop")
+
     def delay(self, address, seconds):
         """Delays the IPv4 packets to and from one host. The caller must close the result."""
         self._switch_to(self._router)
