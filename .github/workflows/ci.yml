@@ -38,11 +38,10 @@ jobs:
           name: test-report
           path: build/dev/test-report.xml
 
-  # No maintainer has run Swimscope on macOS, so this job only reports the state.
+  # No maintainer has run Swimscope on macOS, so only a failed build fails this job.
   macos:
     runs-on: macos-latest
     timeout-minutes: 90
-    continue-on-error: true
     steps:
       - uses: actions/checkout@v4
       - run: >-
@@ -51,3 +50,4 @@ jobs:
       - run: cmake --preset dev -DSWIMSCOPE_TESTS=ON
       - run: cmake --build --preset dev --target unit_tests
       - run: ctest --preset dev -L unit -E '^library[.]' -j 4
+        continue-on-error: true

@@ -1,7 +1,7 @@
 """Usage: check_portability.py BUILD_DIRECTORY ZIG_PREFIX JOBS
 
-Checks the syntax of all sources with libc++, and of the engine for macOS on arm64. It links and runs
-nothing. The build directory must be a finished unity build, which provides the generated sources.
+Checks the syntax of all sources with libc++, and of the engine and its tests for macOS on arm64.
+It links and runs nothing. The build directory must be a finished unity build, which provides the generated sources.
 """
 import json
 import re
@@ -18,7 +18,7 @@ MACOS_VERSION = "13.3"
 SYSTEM_HEADERS = [Path("/usr/include", sysconfig.get_config_var("MULTIARCH")), Path("/usr/include")]
 THIRD_PARTY_HEADERS = ("asio", "boost", "CLI", "toml++", "nlohmann", "spdlog", "fmt", "google", "histedit.h",
                        "snappy*.h", "sqlite3.h", "zstd*.h", "zlib.h", "zconf.h", "ares*.h", "openssl/*",
-                       "pcap")
+                       "pcap", "gtest", "gmock")
 
 
 def link_third_party_headers(folder):
@@ -63,8 +63,9 @@ def main(build, prefix, jobs):
     build, prefix = Path(build).resolve(), Path(prefix).resolve()
     units = json.loads((build / "compile_commands.json").read_text("utf-8"))
     units = [unit for unit in units if Path(unit["file"]).exists()]
-    engine = [unit for unit in units if Path(unit["file"]).is_relative_to(build / "engine")]
-    if not engine:
+    # The test programs of the engine's layers are the targets of tests/CMakeLists.txt.
+    engine = [unit for unit in units if re.search(r" -o (engine|tests/CMakeFiles)/", unit["command"])]
+    if not any("/Unity/" in unit["file"] for unit in engine):
         sys.exit(f"Invalid build directory {build}: expected a unity build")
     with tempfile.TemporaryDirectory() as third_party:
         link_third_party_headers(Path(third_party))

@@ -4,7 +4,11 @@
 #include <cstdlib>
 #include <new>
 
+#ifdef __APPLE__
+#include <malloc/malloc.h>
+#else
 #include <malloc.h>
+#endif
 
 /// Measures the heap usage of a test program. Replaces the global new and delete operators, so
 /// include it in at most one source file per program.
@@ -17,19 +21,27 @@ struct HeapUsage {
 };
 inline HeapUsage g_heap;
 
+inline std::size_t measureBlock(void* block) {
+#ifdef __APPLE__
+    return malloc_size(block);
+#else
+    return malloc_usable_size(block);
+#endif
+}
+
 inline void* trackedAlloc(std::size_t size) {
     void* block = std::malloc(size == 0 ? 1 : size);
     if (block == nullptr) {
         throw std::bad_alloc();
     }
-    g_heap.current += malloc_usable_size(block);
+    g_heap.current += measureBlock(block);
     g_heap.peak = std::max(g_heap.peak, g_heap.current);
     return block;
 }
 
 inline void trackedFree(void* block) noexcept {
     if (block != nullptr) {
-        g_heap.current -= std::min(g_heap.current, malloc_usable_size(block));
+        g_heap.current -= std::min(g_heap.current, measureBlock(block));
         std::free(block);
     }
 }

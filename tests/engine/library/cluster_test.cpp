@@ -29,6 +29,7 @@
 
 #include "engine/base/seed.h"
 #include "engine/net/asio_address.h"
+#include "engine/platform/descriptor.h"
 #include "engine/wire/message_codec.h"
 #include "tests/support/loopback_address.h"
 
@@ -708,15 +709,17 @@ TEST(Cluster, AllDescriptorsAreCloseOnExec) {
     const std::vector<int> before = inheritableFds();
     // Keep two TCP connections open: an outbound connection to an unresponsive seed, and an inbound
     // connection from an idle client.
-    const int seed = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    sockaddr_in at{AF_INET, 0, {htonl(INADDR_LOOPBACK)}, {}};
+    const int seed = platform::adoptCloseOnExec(::socket(AF_INET, SOCK_STREAM, 0)).release();
+    sockaddr_in at{};
+    at.sin_family = AF_INET;
+    at.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
     auto* address = reinterpret_cast<sockaddr*>(&at);
     socklen_t size = sizeof at;
     ASSERT_EQ(::bind(seed, address, size) | ::listen(seed, 1) | ::getsockname(seed, address, &size),
               0);
     TestNode a("a", {"127.0.0.1:" + std::to_string(ntohs(at.sin_port))});
-    const int dialed = ::accept4(seed, nullptr, nullptr, SOCK_CLOEXEC);
-    const int accepted = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    const int dialed = platform::adoptCloseOnExec(::accept(seed, nullptr, nullptr)).release();
+    const int accepted = platform::adoptCloseOnExec(::socket(AF_INET, SOCK_STREAM, 0)).release();
     const std::string host = test::loopbackHost();
     at.sin_addr.s_addr = ::inet_addr(host.c_str());
     at.sin_port =

@@ -3,11 +3,11 @@
 #include <filesystem>
 #include <functional>
 
+#include <dlfcn.h>
 #include <fcntl.h>
 #include <gtest/gtest.h>
 #include <netinet/in.h>
 #include <sys/socket.h>
-#include <sys/syscall.h>
 #include <unistd.h>
 
 #include "engine/platform/child_process.h"
@@ -25,7 +25,7 @@ extern "C" int fsync(int fd) {
     if (onFsync) {
         onFsync(fd);
     }
-    return static_cast<int>(::syscall(SYS_fsync, fd));
+    return reinterpret_cast<int (*)(int)>(::dlsym(RTLD_NEXT, "fsync"))(fd);
 }
 
 namespace swimscope::platform {
@@ -36,8 +36,7 @@ TEST(File, IsSyncedBeforeTheRenameAndItsFolderAfterward) {
     ASSERT_FALSE(createTemporaryFile(path));
     std::string calls;
     onFsync = [&](int fd) {
-        calls += std::filesystem::is_directory("/proc/self/fd/" + std::to_string(fd)) ? "folder"
-                                                                                      : "file";
+        calls += std::filesystem::is_directory("/dev/fd/" + std::to_string(fd)) ? "folder" : "file";
         calls += std::filesystem::is_empty(path) ? " before, " : " after";
     };
     EXPECT_FALSE(replacePrivateFile(path, "new"));
@@ -132,7 +131,7 @@ TEST(Process, OnlyTheStartedThreadBlocksSignals) {
     const auto isBlocked = [] {
         sigset_t mask;
         ::pthread_sigmask(SIG_SETMASK, nullptr, &mask);
-        return ::sigismember(&mask, SIGUSR1) == 1;
+        return sigismember(&mask, SIGUSR1) == 1;
     };
     startThreadWithoutSignals([&] { EXPECT_TRUE(isBlocked()); }).join();
     EXPECT_FALSE(isBlocked());

@@ -16,6 +16,7 @@
 #include <unistd.h>
 
 #include "engine/cli/terminal/line_reader.h"
+#include "engine/platform/descriptor.h"
 #include "tests/support/loopback_address.h"
 
 namespace swimscope::cli {
@@ -24,7 +25,11 @@ namespace {
 using Json = nlohmann::json;
 
 struct Pipe {
-    Pipe() { EXPECT_EQ(pipe2(ends.data(), O_CLOEXEC), 0); }
+    Pipe() {
+        platform::Pipe created = platform::createPipe();
+        EXPECT_TRUE(created.reader);
+        ends = {created.reader.release(), created.writer.release()};
+    }
     ~Pipe() {
         closeWriter();
         ::close(ends[0]);

@@ -13,6 +13,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "engine/platform/descriptor.h"
 #include "engine/session/session.h"
 #include "tests/support/loopback_address.h"
 
@@ -177,8 +178,9 @@ TEST(PollProgram, RepeatsUntilTimeLimit) {
 
 TEST(PollProgram, WatchEndsWhenTheReaderExits) {
     SingleNode member;
-    std::array<int, 2> ends{};
-    ASSERT_EQ(pipe2(ends.data(), O_CLOEXEC), 0);
+    platform::Pipe created = platform::createPipe();
+    ASSERT_TRUE(created.reader);
+    const std::array ends{created.reader.release(), created.writer.release()};
     // The first report is the only output, because the cluster does not change.
     std::thread reader([fd = ends[0]] {
         char first = 0;

@@ -2,8 +2,10 @@
 #include <csignal>
 #include <thread>
 
+#ifdef __linux__
 #include <linux/capability.h>
 #include <sys/syscall.h>
+#endif
 #include <unistd.h>
 
 #include "engine/recording/store/history_folder.h"
@@ -21,20 +23,26 @@ class ReadOnlyFolder {
 public:
     explicit ReadOnlyFolder(std::string folder) : m_folder(std::move(folder)) {
         fs::permissions(m_folder, fs::perms::owner_read | fs::perms::owner_exec);
+#ifdef __linux__
         syscall(SYS_capget, &m_header, m_capabilities);
         __user_cap_data_struct reduced[2] = {m_capabilities[0], m_capabilities[1]};
         reduced[0].effective = 0;
         syscall(SYS_capset, &m_header, reduced);
+#endif
     }
     ~ReadOnlyFolder() {
+#ifdef __linux__
         syscall(SYS_capset, &m_header, m_capabilities);
+#endif
         fs::permissions(m_folder, fs::perms::owner_all);
     }
 
 private:
     std::string m_folder;
+#ifdef __linux__
     __user_cap_header_struct m_header{_LINUX_CAPABILITY_VERSION_3, 0};
     __user_cap_data_struct m_capabilities[2] = {};
+#endif
 };
 
 constexpr fs::perms kOwnerOnly = fs::perms::owner_read | fs::perms::owner_write;
