@@ -52,6 +52,53 @@ std::string formatOptionHelp(const CLI::Option& option) {
     return text + option.get_description() + "\n";
 }
 
+struct HelpGroup {
+    std::string title;
+    std::vector<std::string> options;
+};
+
+/// Lists the options under titles. The first group has every option that no other group names.
+std::string formatOptionGroups(const CLI::App& app) {
+    static const std::vector<HelpGroup> kGroups{
+        {"Local node options",
+         {"--name", "--tag", "--meta", "--timing", "--ack-payload", "--allow", "--merge",
+          "--reuse-name", "--force", "--allow-server-tags"}},
+        {"Network options",
+         {"--bind", "--advertise", "--tcp-only", "--rate-limit", "--rate", "--any-subnet",
+          "--dns-config", "--raft-api"}},
+        {"Protocol options",
+         {"--app", "--protocol", "--skip-inbound-label-check", "--no-verify-incoming",
+          "--no-verify-outgoing"}},
+        {"Remote options",
+         {"--via", "--upload", "--remote-key-file", "--attach", "--socket", "--history"}},
+        {"Kubernetes options", {"--kube", "--kube-context", "--kube-debug", "--kube-image"}},
+        {"Window options", {"--theme", "--lang", "--screenshot", "--screenshot-after"}},
+        {"General options", {"--verbose", "--log-file", "--version", "--help"}},
+    };
+    std::vector<const CLI::Option*> common =
+        app.get_options([](const CLI::Option* option) { return option->nonpositional(); });
+    const auto formatGroup = [](const std::string& title,
+                                const std::vector<const CLI::Option*>& members) {
+        std::string lines;
+        for (const CLI::Option* option : members) {
+            lines += formatOptionHelp(*option);
+        }
+        return lines.empty() ? lines : "\n" + title + ":\n" + lines;
+    };
+    std::string text;
+    for (const HelpGroup& group : kGroups) {
+        std::vector<const CLI::Option*> members;
+        for (const std::string& name : group.options) {
+            if (const CLI::Option* option = app.get_option_no_throw(name)) {
+                members.push_back(option);
+                std::erase(common, option);
+            }
+        }
+        text += formatGroup(group.title, members);
+    }
+    return formatGroup("Options", common) + text;
+}
+
 /// The layout of CLI11 differs between its versions, and wraps the tables in a footer. The man
 /// pages and the completions are generated from this one.
 std::string formatHelp(const CLI::App& app) {
@@ -61,16 +108,17 @@ std::string formatHelp(const CLI::App& app) {
         usage = "Usage: " + usage;
     }
     std::string positionals;
-    std::string options;
     for (const CLI::Option* option : app.get_options()) {
-        (option->nonpositional() ? options : positionals) += formatOptionHelp(*option);
+        if (!option->nonpositional()) {
+            positionals += formatOptionHelp(*option);
+        }
     }
     std::string text = app.get_description() + "\n" + usage + "\n";
     if (!positionals.empty()) {
         text += "\nPositionals:\n" + positionals;
     }
     const std::string footer = app.get_footer();
-    return text + "\nOptions:\n" + options + "\n" + (footer.empty() ? "" : footer + "\n");
+    return text + formatOptionGroups(app) + "\n" + (footer.empty() ? "" : footer + "\n");
 }
 
 /// Returns true if the last sentence of `line` continues in a line that starts with `next`.

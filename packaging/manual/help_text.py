@@ -25,9 +25,13 @@ class Program:
     description: str
     usage: str
     positionals: list = field(default_factory=list)
-    options: list = field(default_factory=list)
+    groups: dict = field(default_factory=dict)  # lists of options by title
     notes: list = field(default_factory=list)  # paragraphs; only tables contain line breaks
     subcommands: list = field(default_factory=list)  # Program objects
+
+    @property
+    def options(self):
+        return [option for group in self.groups.values() for option in group]
 
     @property
     def page(self):
@@ -74,8 +78,8 @@ def parse_program(path, name, *subcommand):
     for block in blocks:
         if block[0] == "Positionals:":
             program.positionals = parse_options(block[1:])
-        elif block[0] == "Options:":
-            program.options = parse_options(block[1:])
+        elif block[0].lower().endswith("options:"):
+            program.groups[block[0].removesuffix(":")] = parse_options(block[1:])
         elif block[-1].startswith("  ") and (subcommand or block[0] == "Examples:"):
             program.notes.append("\n".join(block))
         elif block[-1].startswith("  "):

@@ -47,7 +47,11 @@ def man_page(program, version, extra_sections="", commands="", see_also=()):
         text += [entry(bold(subcommand.name.split()[-1]), subcommand.description)
                  for subcommand in program.subcommands]
     text.append(".SH OPTIONS\n")
-    text += map(option_entry, program.positionals + program.options)
+    text += map(option_entry, program.positionals)
+    for title, options in program.groups.items():
+        if title != "Options":
+            text.append(f".SS {title}\n")
+        text += map(option_entry, options)
     text.append(extra_sections)
     if commands:
         text.append(f".SH CONSOLE COMMANDS\n{command_entries(commands)}")

@@ -202,6 +202,19 @@ TEST(Help, WrapsADescriptionInItsOwnColumn) {
               "  --key KEY  Use this gossip key\n             for all nodes\n");
 }
 
+TEST(NodeOptions, HelpListsCommonOptionsFirst) {
+    const std::string help = parseJoinOptions({"--help"}, std::nullopt).output;
+    std::size_t previous = 0;
+    for (const char* text :
+         {"Options:", "  --key-file ", "  --json ", "Local node options:", "  --name ",
+          "Remote options:", "  --via ", "Kubernetes options:", "  --kube ", "--help"}) {
+        ASSERT_NE(help.find(text), std::string::npos) << text;
+        EXPECT_GT(help.find(text), previous) << text;
+        previous = help.find(text);
+    }
+    EXPECT_EQ(help.find("Window options:"), std::string::npos);
+}
+
 TEST(NodeOptions, HelpAndVersionGoToStandardOutput) {
     const ParsedNodeOptions help = parseNodeOptions({"--help"}, std::nullopt);
     EXPECT_FALSE(help.options);
