@@ -1,40 +1,21 @@
 #include "engine/base/key_parser.h"
 
 #include <algorithm>
-#include <optional>
 #include <string>
 #include <utility>
+
+#include "engine/base/config_scanner.h"
 
 namespace swimscope::base {
 
 namespace {
 
-constexpr std::string_view kWhitespace = " \t\r";
 constexpr std::string_view kKeySeparators = " \t\r\n,;'\"[]{}";
 
 using Tokens = std::vector<std::string_view>;
 
 std::string_view skipLeading(std::string_view front, std::string_view text) {
     return text.substr(std::min(text.find_first_not_of(front), text.size()));
-}
-
-bool consumePrefix(std::string_view word, std::string_view& text) {
-    const bool matches = text.starts_with(word);
-    text.remove_prefix(matches ? word.size() : 0);
-    return matches;
-}
-
-/// Strips a UTF-8 byte order mark and narrows UTF-16 text, both of which Windows tools produce.
-std::string withoutByteOrderMark(std::string_view text) {
-    if (text.starts_with("\xef\xbb\xbf")) {
-        return std::string(text.substr(3));
-    }
-    std::string plain(text);
-    if (text.starts_with("\xff\xfe") || text.starts_with("\xfe\xff")) {
-        plain.erase(0, 2);
-        std::erase(plain, '\0');
-    }
-    return plain;
 }
 
 /// Strips a trailing comment. A "#" inside quotes is part of a configuration value.
@@ -53,35 +34,17 @@ void appendTokens(std::string_view line, Tokens& tokens) {
     }
 }
 
-bool isIdentifierChar(char c) {
-    const bool isLower = c >= 'a' && c <= 'z';
-    const bool isUpper = c >= 'A' && c <= 'Z';
-    return isLower || isUpper || c == '_';
-}
-
-/// Returns the value that a configuration line assigns to `encrypt` or `encrypt_key`. Does not
-/// match `auto_encrypt` or `encrypt_verify_incoming`.
-std::optional<std::string_view> findEncryptValue(std::string_view line) {
-    constexpr std::string_view kName = "encrypt";
-    if (skipLeading(kWhitespace, line).starts_with("//")) {
-        return std::nullopt;
-    }
-    for (std::size_t at = line.find(kName); at != line.npos; at = line.find(kName, at + 1)) {
-        std::string_view rest = line.substr(at + kName.size());
-        consumePrefix("_key", rest);
-        consumePrefix("\"", rest);
-        rest = skipLeading(kWhitespace, rest);
-        const bool startsWord = at == 0 || !isIdentifierChar(line[at - 1]);
-        const bool isAssignment = rest.starts_with('=') || rest.starts_with(':');
-        if (startsWord && isAssignment) {
-            rest = skipLeading(kWhitespace, rest.substr(1));
-            if (!consumePrefix("\"", rest)) {
-                consumePrefix("'", rest);
-            }
-            return rest.substr(0, rest.find_first_of(kKeySeparators));
+/// Appends the values of `encrypt` and `encrypt_key`. Also searches `depth` levels of quoted text,
+/// because a unit file or a manifest embeds the agent's options in a string.
+void appendEncryptValues(std::string_view text, int depth, std::vector<std::string>& values) {
+    for (const ConfigEntry& entry : scanConfig(text).entries) {
+        const std::string name = entry.path.substr(entry.path.find_last_of(".-") + 1);
+        if (name == "encrypt" || name == "encrypt_key") {
+            values.push_back(entry.value);
+        } else if (depth > 0) {
+            appendEncryptValues(entry.value, depth - 1, values);
         }
     }
-    return std::nullopt;
 }
 
 /// Returns true for a listing of the installed keys, in which other words are not errors: the JSON
@@ -140,19 +103,20 @@ Error makeKeyError(const Phrase& reason, bool mayBeUnencoded) {
 Result<std::vector<Bytes>> parseKeys(std::string_view text) {
     const std::string plain = withoutByteOrderMark(text);
     Tokens tokens;
-    std::optional<Tokens> encrypt;
-    for (std::string_view rest = plain; !rest.empty();) {
+    std::vector<std::string> encrypt;
+    appendEncryptValues(plain, /*depth=*/3, encrypt);
+    for (const std::string& value : encrypt) {
+        appendTokens(value, tokens);
+    }
+    for (std::string_view rest = plain; encrypt.empty() && !rest.empty();) {
         const std::string_view line = rest.substr(0, rest.find('\n'));
         rest.remove_prefix(std::min(line.size() + 1, rest.size()));
         appendTokens(withoutComment(line), tokens);
-        if (const auto value = findEncryptValue(withoutComment(line))) {
-            appendTokens(*value, encrypt ? *encrypt : encrypt.emplace());
-        }
     }
     std::vector<Bytes> keys;
     std::size_t number = 0;
-    const bool isListing = !encrypt && isKeyListing(plain, tokens);
-    for (const std::string_view word : encrypt ? *encrypt : tokens) {
+    const bool isListing = encrypt.empty() && isKeyListing(plain, tokens);
+    for (const std::string_view word : tokens) {
         if (Status status = addKey(word, ++number, keys); !status && !isListing) {
             // An unencoded key may contain separators, and then spans all words.
             const bool mayBeWholeText = keys.empty() && resemblesGoSecretKey(plain);

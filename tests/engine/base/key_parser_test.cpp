@@ -58,6 +58,11 @@ TEST(KeyParser, ParsesEncryptSettingFromConfig) {
                  "\", \"server\": true}",
              "{\n  \"encrypt_key\" : \"" + kNewText + "\"\n}",
              "serf agent -encrypt=" + kNewText + " -node=a",
+             "/*\nencrypt = \"" + kOldText + "\"\n*/ encrypt = \"" + kNewText + "\"",
+             "[Service]\nEnvironment=\"OPTIONS=-ui -encrypt=" + kNewText + "\"",
+             "args:\n  - \"-encrypt=" + kNewText + "\"",
+             "gossip:\n  encrypt: " + kNewText,
+             "CONSUL_LOCAL_CONFIG='{\"encrypt\": \"" + kNewText + "\"}'",
          }) {
         EXPECT_EQ(parsedKeys(text), Keys{kNew}) << text;
     }
