@@ -2,6 +2,7 @@
 
 #include <string>
 
+#include "engine/base/agent_config.h"
 #include "engine/options/parsed.h"
 #include "engine/session/setting_table.h"
 
@@ -14,7 +15,13 @@ struct GivenSettings {
     session::SettingValues values{};
     /// Name of the option that has supplied the seeds.
     std::string seedOption{};
+    /// What addAgentConfig() has taken.
+    base::AgentConfig agent{};
 
+    /// Fills the seeds and the key from an agent's configuration, unless other options have set
+    /// them, and adds its gossip port to the given seeds. Fails if the agent has a key that is
+    /// neither readable nor given, so that no plaintext is sent by accident.
+    base::Status addAgentConfig(const std::string& path);
     /// Returns the name of the option that sets `setting`.
     std::string nameOption(const session::Setting& setting) const;
     /// Calls session::applySettings(), and appends the keys from the environment if the source uses

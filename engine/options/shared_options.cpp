@@ -1,6 +1,7 @@
 #include "engine/options/shared_options.h"
 
 #include <algorithm>
+#include <cstdio>
 
 #include "engine/base/duration_parser.h"
 #include "engine/base/text_list.h"
@@ -53,11 +54,33 @@ CLI::Option* addSettingOption(CLI::App& app, const session::Setting& setting,
     return option->type_name(setting.valueName);
 }
 
+void addAgentConfigOption(CLI::App& app, GivenSettings& given) {
+    const CLI::Option* option = app.add_option("--agent-config")
+                                    ->description(
+                                        "Read the gossip key, port and join addresses from a "
+                                        "configuration of Consul, Nomad or Serf")
+                                    ->type_name("FILE|DIRECTORY");
+    // This callback runs after those of the options, which take precedence.
+    app.callback([option, &given] {
+        if (option->count() == 0) {
+            return;
+        }
+        const base::Status status = given.addAgentConfig(option->as<std::string>());
+        for (const base::Phrase& line : given.agent.describe()) {
+            std::fprintf(stderr, "%s\n", line.english().c_str());
+        }
+        rejectIfFailed(status);
+    });
+}
+
 }  // namespace
 
 void addSettingOptions(CLI::App& app, GivenSettings& given) {
     using Route = session::SettingRoute;
     const bool canJoin = given.route == Route::Node || given.route == Route::Gui;
+    if (given.route != Route::Replay) {
+        addAgentConfigOption(app, given);
+    }
     for (const session::Setting& setting : session::settingTable()) {
         if (!setting.isAcceptedBy(given.route)) {
             continue;

@@ -17,7 +17,8 @@ inline constexpr const char* kKeyPrivacyNote =
     "SWIMSCOPE_KEYS environment variable to keep keys private.\n";
 
 /// Adds an option for each row of session::settingTable() that `given.route` accepts. A command
-/// that cannot join declares its seeds with addSeedOption().
+/// that cannot join declares its seeds with addSeedOption(). Also adds --agent-config, which
+/// reports to standard error what it has taken.
 void addSettingOptions(CLI::App& app, GivenSettings& given);
 /// Adds an option or a positional argument that supplies the seeds.
 CLI::Option* addSeedOption(CLI::App& app, GivenSettings& given, const std::string& name,

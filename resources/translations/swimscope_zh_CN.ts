@@ -9105,6 +9105,64 @@
             <source>No result yet. Watch the cluster. Some exercises need a second action.</source>
             <translation>尚无结果。请观察集群。有些练习需要第二个操作。</translation>
         </message>
+        <message>
+            <source>Invalid agent configuration: expected the settings of one Consul, Nomad or Serf agent</source>
+            <translation>agent 配置无效：应为一个 Consul、Nomad 或 Serf agent 的设置</translation>
+        </message>
+        <message>
+            <source>The gossip port is unknown, because the settings match several products.</source>
+            <translation>这些设置符合多个产品，因此无法确定 gossip 端口。</translation>
+        </message>
+        <message>
+            <source>Nomad clients do not gossip. Use the configuration of a server.</source>
+            <translation>Nomad 客户端不参与 gossip。请使用服务器的配置。</translation>
+        </message>
+        <message>
+            <source>Skipped the WAN addresses, which belong to a separate gossip pool.</source>
+            <translation>已跳过 WAN 地址，它们属于另一个 gossip 池。</translation>
+        </message>
+        <message>
+            <source>Skipped {0}, which has several values.</source>
+            <translation>已跳过 {0}，该设置有多个值。</translation>
+        </message>
+        <message>
+            <source>Skipped a templated or invalid value of {0}.</source>
+            <translation>已跳过 {0} 中的模板值或无效值。</translation>
+        </message>
+        <message>
+            <source>The keys are in the file that keyring_file names.</source>
+            <translation>密钥位于 keyring_file 指定的文件中。</translation>
+        </message>
+        <message>
+            <source>Skipped a cloud auto-join entry of {0}.</source>
+            <translation>已跳过 {0} 中的云自动加入条目。</translation>
+        </message>
+        <message>
+            <source>{0} contains no .hcl or .json file</source>
+            <translation>{0} 中没有 .hcl 或 .json 文件</translation>
+        </message>
+        <message>
+            <source>the gossip key</source>
+            <translation>gossip 密钥</translation>
+        </message>
+        <message>
+            <source>gossip port {0}</source>
+            <translation>gossip 端口 {0}</translation>
+        </message>
+        <message>
+            <source>From the agent configuration: {0}.</source>
+            <translation>已从 agent 配置读取：{0}。</translation>
+        </message>
+        <message>
+            <source>Cannot read {0}: a bracket or a quote is missing</source>
+            <translation>无法读取 {0}：缺少括号或引号</translation>
+        </message>
+        <message numerus="yes">
+            <source>the addresses {0}</source>
+            <translation>
+                <numerusform>地址 {0}</numerusform>
+            </translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
@@ -12076,10 +12134,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>请输入集群中任一节点的地址</translation>
         </message>
         <message>
-            <source>The encryption key for this connection could not be stored on this host. Enter the key again.</source>
-            <translation>此连接的密钥未能保存在本机，请重新输入。</translation>
-        </message>
-        <message>
             <source>Base64-encoded. Leave empty if the cluster is not encrypted.</source>
             <translation>Base64 编码。如果集群未加密，请留空。</translation>
         </message>
@@ -12374,6 +12428,34 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Length to download (default: 24h)</source>
             <translation>要下载的时长（默认：24h）</translation>
+        </message>
+        <message>
+            <source>The cluster is encrypted, but its key is not stored on this host. Enter the key.</source>
+            <translation>集群已加密，但本机未存储其密钥。请输入密钥。</translation>
+        </message>
+        <message>
+            <source>Read configuration</source>
+            <translation>读取配置</translation>
+        </message>
+        <message>
+            <source>Read the addresses and the key from a configuration of Consul, Nomad or Serf</source>
+            <translation>从 Consul、Nomad 或 Serf 的配置中读取地址和密钥</translation>
+        </message>
+        <message>
+            <source>Open file…</source>
+            <translation>打开文件…</translation>
+        </message>
+        <message>
+            <source>Agent configurations (*.hcl *.json)</source>
+            <translation>agent 配置 (*.hcl *.json)</translation>
+        </message>
+        <message>
+            <source>All files (*)</source>
+            <translation>所有文件 (*)</translation>
+        </message>
+        <message>
+            <source>Open folder…</source>
+            <translation>打开文件夹…</translation>
         </message>
     </context>
     <context>

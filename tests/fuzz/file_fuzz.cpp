@@ -1,3 +1,4 @@
+#include "engine/base/agent_config.h"
 #include "engine/base/bytes.h"
 #include "engine/base/key_parser.h"
 #include "engine/lab/lesson/lesson_reader.h"
@@ -5,8 +6,8 @@
 #include "engine/session/console.h"
 #include "tests/fuzz/fuzz_security.h"
 
-/// Fuzzes the text parsers for lab scripts, saved runs, keys and console commands.
-/// Each must succeed or return an error message.
+/// Fuzzes the text parsers for lab scripts, saved runs, keys, agent configurations and console
+/// commands. Each must succeed or return an error message.
 namespace swimscope::fuzz {
 namespace {
 
@@ -24,6 +25,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     fuzz::requireValueOrError(lab::readLesson(text));
     fuzz::requireValueOrError(lab::readRun(text));
     fuzz::requireValueOrError(base::parseKeys(text));
+    fuzz::requireValueOrError(base::parseAgentConfig({std::string(text)}));
     fuzz::requireValueOrError(session::parseConsoleLine(text.substr(0, text.find('\n'))));
     return 0;
 }

@@ -236,6 +236,7 @@ options::Parsed<SendProgramOptions> parseSendOptions(options::Arguments argument
         options::rejectCombination(app, "--all", {"--to"});
         options::rejectIfFailed(given.applyTo(options.settings));
         assignSendOperands(operands, options);
+        options.settings.seeds = given.agent.addPort(options.settings.seeds);
         options.settings.autoStart = false;
         options.settings.pollInterval = {};
         options.settings.mode =

@@ -59,7 +59,7 @@ std::string formatProgramUsage() {
     }
     return text +
            "\nExamples:\n"
-           "  swimscope-node status 10.0.0.5:8301 --key-file consul.hcl  # Check a cluster\n"
+           "  swimscope-node status --agent-config /etc/consul.d         # Check a cluster\n"
            "  swimscope-node doctor 10.0.0.5:7946                        # Test an address\n"
            "  swimscope-node join 10.0.0.5:7946                          # Run a node\n";
 }

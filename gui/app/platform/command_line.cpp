@@ -89,7 +89,7 @@ LabArguments readLab(const CLI::App& app, const ConnectionArguments& given,
                      const options::GivenSettings& settings) {
     const bool isPositional = app.count("--simulate") == 0;
     const std::string name = isPositional ? "recording" : "--simulate";
-    rejectCombination(app, name, {"--profile"});
+    rejectCombination(app, name, {"--profile", "--agent-config"});
     if (const std::string other = findSettingOption(settings, isPositional ? "file" : "");
         !other.empty()) {
         reject("Cannot combine " + name + " with " + other);
@@ -138,7 +138,8 @@ void checkFileOptions(const ConnectionSettings& settings) {
 /// Returns nullopt if the options select no connection.
 std::optional<ConnectionSettings> readCluster(const CLI::App& app,
                                               const options::GivenSettings& given) {
-    if (app.count("--tcp-only") > 0 && app.count("--observe") + app.count("--kube") == 0) {
+    const bool observesSeeds = given.values.contains("seeds") && given.seedOption != "--join";
+    if (app.count("--tcp-only") > 0 && !observesSeeds && app.count("--kube") == 0) {
         reject("--tcp-only requires --observe or --kube");
     }
     ConnectionSettings settings;

@@ -3,21 +3,25 @@
 #include <QCheckBox>
 #include <QComboBox>
 #include <QCoreApplication>
+#include <QFileDialog>
 #include <QGridLayout>
 #include <QLabel>
 #include <QLineEdit>
+#include <QMenu>
 #include <QPushButton>
 #include <QRegularExpression>
 #include <QSignalBlocker>
 #include <QToolButton>
 #include <algorithm>
 
+#include "engine/base/agent_config.h"
 #include "engine/products/products.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/connection/key_store.h"
 #include "gui/pages/connect/connection_fields.h"
 #include "gui/pages/connect/expander_button.h"
 #include "gui/pages/connect/mode_selector.h"
+#include "gui/widgets/file_dialogs.h"
 #include "gui/widgets/style/cluster_color.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
@@ -112,8 +116,7 @@ QString describeCommand(const ConnectionSettings& settings) {
 QString describeKeysField(const QString& typed, const ConnectionSettings& entered) {
     if (entered.isMissingKeys()) {
         return ConnectionForm::tr(
-            "The encryption key for this connection could not be stored on this host. Enter the "
-            "key again.");
+            "The cluster is encrypted, but its key is not stored on this host. Enter the key.");
     }
     if (!entered.keys.empty()) {
         return describeKeys(typed, entered.keys);
@@ -157,6 +160,7 @@ ConnectionForm::ConnectionForm(KeyStore& keyStore, QWidget* parent)
 void ConnectionForm::addMainRows(QGridLayout& grid) {
     using enum SettingField::Syntax;
     addField(grid, {"seeds", tr("Address"), tr("host:port (comma-separated)"), Addresses});
+    addAgentConfigControls();
     m_modeSelector = new ModeSelector(this);
     addFormRow(grid, makeFormLabel(this, tr("Mode"), *m_modeSelector), m_modeSelector);
     addField(grid, {"keys", tr("Key")});
@@ -255,6 +259,64 @@ void ConnectionForm::addProfileInfoFields(QGridLayout& grid) {
             &ConnectionForm::profileInfoEdited);
 }
 
+void ConnectionForm::addAgentConfigControls() {
+    SettingField* box = findField("seeds");
+    QPushButton* button = makeButton(box, QStringLiteral("agentConfigButton"));
+    button->setText(tr("Read configuration"));
+    button->setToolTip(
+        tr("Read the addresses and the key from a configuration of Consul, Nomad or Serf"));
+    auto* menu = new QMenu(button);
+    menu->addAction(tr("Open file…"), this, [this, button] {
+        loadAgentConfig(
+            chooseFileToOpen(*this, button->text(),
+                             {tr("Agent configurations (*.hcl *.json)"), tr("All files (*)")}));
+    });
+    menu->addAction(tr("Open folder…"), this, [this, button] {
+        loadAgentConfig(QFileDialog::getExistingDirectory(this, button->text()));
+    });
+    button->setMenu(menu);
+    box->addButton(button);
+    m_agentSummary =
+        makeParagraph(box, QStringLiteral("agentSummary"), FontRole::Small, "secondary");
+    m_agentError = makeParagraph(box, QStringLiteral("agentError"), FontRole::Small, "error");
+    for (QLabel* label : {m_agentSummary, m_agentError}) {
+        box->layout()->addWidget(label);
+        label->hide();
+    }
+}
+
+void ConnectionForm::loadAgentConfig(const QString& path) {
+    if (path.isEmpty()) {
+        return;
+    }
+    const auto config = base::readAgentConfig(QFile::encodeName(path).toStdString());
+    if (!config) {
+        m_agentSummary->hide();
+        setTextOrHide(*m_agentError, translatePhrase(config.error().phrase()));
+        return;
+    }
+    SettingField& seeds = *findField("seeds");
+    if (!config->seeds.empty()) {
+        seeds.load({{"seeds", config->seeds}});
+    } else if (const auto entered = seeds.value()) {
+        seeds.load({{"seeds", config->addPort(*entered)}});
+    }
+    if (config->key) {
+        setKeys({*config->key});
+        m_keys.edited = true;
+    }
+    if (config->isEncrypted) {
+        m_keys.required = true;
+    }
+    QStringList lines;
+    for (const base::Phrase& line : config->describe()) {
+        lines << translatePhrase(line);
+    }
+    m_agentError->hide();
+    setTextOrHide(*m_agentSummary, lines.join(QLatin1Char('\n')));
+    Q_EMIT settingsEdited();
+}
+
 void ConnectionForm::addKeyControls() {
     QLineEdit& keys = lineEdit(Field::Keys);
     keys.setEchoMode(QLineEdit::Password);
@@ -306,6 +368,8 @@ QLineEdit& ConnectionForm::lineEdit(Field which) const {
 void ConnectionForm::loadProfile(const ClusterProfile& profile) {
     const ConnectionSettings& settings = profile.settings;
     QSignalBlocker blocker(this);
+    m_agentSummary->hide();
+    m_agentError->hide();
     m_profileInfo.name->setText(profile.name);
     selectColor(profile.color);
     m_profileInfo.production->setChecked(profile.production);

@@ -31,6 +31,9 @@ public:
     explicit ConnectionForm(KeyStore& keyStore, QWidget* parent = nullptr);
     /// Fills the fields from `profile`. The profile's ID is ignored.
     void loadProfile(const ClusterProfile& profile);
+    /// Fills the address and the key from a file or folder of Consul, Nomad or Serf, and shows the
+    /// result or the error. Keeps a field for which there is no value. Ignores an empty path.
+    void loadAgentConfig(const QString& path);
     void setKeys(const std::vector<base::Bytes>& keys);
     /// Updates the form after the profile has been saved under `name`.
     void onSaved(const QString& name);
@@ -67,6 +70,7 @@ private:
     void addField(QGridLayout& grid, const SettingField::Description& description);
     QComboBox* addChoice(QGridLayout& grid, const QString& objectName, const QString& label);
     void addProfileInfoFields(QGridLayout& grid);
+    void addAgentConfigControls();
     void addKeyControls();
     void alignLabels();
     /// Returns null if the setting has no text field.
@@ -96,6 +100,8 @@ private:
 
     std::vector<SettingField*> m_fields;
     ModeSelector* m_modeSelector;
+    QLabel* m_agentSummary;
+    QLabel* m_agentError;
     QLabel* m_keyringWarning;
     QPushButton* m_moreButton;
     QWidget* m_more;

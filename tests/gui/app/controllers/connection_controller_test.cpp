@@ -370,7 +370,7 @@ private Q_SLOTS:
             });
             open();
             m_fixture->cluster.drain();
-            QVERIFY2(hint.contains("Enter the key again"), qPrintable(hint));
+            QVERIFY2(hint.contains("Enter the key"), qPrintable(hint));
             QCOMPARE(focused, QStringLiteral("keysEdit"));
             // The message omits the profile name, because the user can edit the name while it is
             // shown.

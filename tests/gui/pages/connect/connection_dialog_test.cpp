@@ -10,6 +10,7 @@
 #include "gui/models/connection/key_store.h"
 #include "gui/pages/connect/mode_selector.h"
 #include "gui/pages/connect/profile_list.h"
+#include "gui/widgets/file_dialogs.h"
 #include "tests/gui/support/fake_keyring.h"
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/test_program.h"
@@ -61,6 +62,19 @@ private Q_SLOTS:
         QCOMPARE(edit("bindEdit").placeholderText(), "Any address and port");
         selector.setMode(AccessMode::Join);
         QCOMPARE(edit("bindEdit").placeholderText(), "0.0.0.0:7946");
+    }
+
+    void readsAnAgentConfiguration() {
+        auto& form = *m_dialog->findChild<ConnectionForm*>();
+        const QString path = m_directory.filePath("consul.hcl");
+        QCOMPARE(writeFile(path, "retry_join = [\"a\"]\nencrypt = \"" + key(32).toLatin1() + '"'),
+                 "");
+        form.loadAgentConfig(path);
+        QCOMPARE(m_dialog->settings().keys.size(), 1U);
+        QVERIFY(form.findChild<QLabel*>("agentSummary")->text().contains("a:8301"));
+        form.loadAgentConfig(path + ".absent");
+        QVERIFY(form.findChild<QLabel*>("agentError")->isVisible());
+        QCOMPARE(edit("seedsEdit").text(), "a:8301");
     }
 
     void readsTheExpectedNodeCount() {

@@ -1,0 +1,123 @@
+#include <filesystem>
+#include <fstream>
+#include <string>
+#include <vector>
+
+#include <gtest/gtest.h>
+#include <unistd.h>
+
+#include "engine/cli/commands/poll_program.h"
+
+namespace swimscope::cli {
+namespace {
+
+class AgentConfigOption : public testing::Test {
+protected:
+    using Texts = std::vector<std::string>;
+
+    void SetUp() override { std::filesystem::create_directories(folder); }
+    void TearDown() override { std::filesystem::remove_all(folder); }
+    void write(const std::string& name, const std::string& text) {
+        std::ofstream(folder + name) << text;
+    }
+
+    /// Parses `status` with `text` as m.hcl in the folder. Returns default settings after an error.
+    session::LiveSettings parse(const std::string& text, Texts arguments = {}) {
+        write("m.hcl", text);
+        arguments.insert(arguments.end(), {"--agent-config", folder});
+        testing::internal::CaptureStderr();
+        const auto parsed = parsePollOptions(PollSubcommand::Status, arguments, std::nullopt);
+        printed = testing::internal::GetCapturedStderr() + parsed.error;
+        for (const char* secret : {"MDEyMzQ1", "hunter2", "provider="}) {
+            EXPECT_FALSE(hasPrinted(secret)) << printed;
+        }
+        return parsed.options ? parsed.options->settings : session::LiveSettings();
+    }
+    bool hasPrinted(const std::string& text) const { return printed.find(text) != printed.npos; }
+
+    const std::string folder = testing::TempDir() + "agent-" + std::to_string(::getpid()) + "/";
+    const std::string quotedKey = "\"MDEyMzQ1Njc4OWFiY2RlZg==\"";
+    const std::vector<base::Bytes> keys{base::toBytes(std::string_view("0123456789abcdef"))};
+    std::string printed;
+};
+
+TEST_F(AgentConfigOption, TakesOnlyGossipAddresses) {
+    const std::vector<std::pair<std::string, Texts>> cases{
+        {R"(server = true retry_join = ["a", "b:1", "fd00::1", "[fd00::2]", "a"])",
+         {"a:8301", "b:1", "[fd00::1]:8301", "[fd00::2]:8301"}},
+        {R"({"ports": {"serf_lan": 9, "serf_wan": 8}, "retry_join": ["a"], "retry_join_wan": ["w"]})",
+         {"a:9"}},
+        {"server = true\nretry_join = [ # \"x\"\n\"a\", // \"y\"\n/* \"z\",\n*/ ]", {"a:8301"}},
+        {"server = true\nx = <<-END\nretry_join = [\"x\"\n END\nretry_join = [\"a\"]", {"a:8301"}},
+        {R"(server { enabled = true server_join { retry_join = ["a"] } }
+            client { server_join { retry_join = ["c:4647"] } } consul { address = "d" })",
+         {"a:4648"}},
+        {R"({"server": [{"retry_join": ["a"]}], "ports": [{"serf": 9}]})", {"a:9"}},
+        {R"({"profile": "lan", "start_join": ["a"]})", {"a:7946"}},
+        {R"({"bind": "0.0.0.0:9", "retry_join": ["a"]})", {"a:9"}},
+        {R"({"retry_join": ["a", "b:1"]})", {"b:1"}},
+        {R"(server = true retry_join = ["provider=aws key=\"hunter2\"", "{{ f "x" }}", "a"])",
+         {"a:8301"}},
+        {R"(server = true bind_addr = "10.0.0.1")", {"10.0.0.1:8301"}},
+        {R"(server = true bind_addr = "[::]")", {"[::1]:8301"}},
+        {"server { enabled = true }", {"127.0.0.1:4648"}},
+    };
+    for (const auto& [text, seeds] : cases) {
+        EXPECT_EQ(parse(text).seeds, seeds) << text << "\n" << printed;
+        EXPECT_TRUE(hasPrinted(seeds.front())) << printed;
+    }
+}
+
+TEST_F(AgentConfigOption, TakesTheKeyOfEachProduct) {
+    for (const std::string& text :
+         {"encrypt = " + quotedKey, "server { encrypt = " + quotedKey + " }",
+          "{\"encrypt_key\":\n" + quotedKey + "}"}) {
+        EXPECT_EQ(parse(text).keys, keys) << printed;
+    }
+}
+
+TEST_F(AgentConfigOption, MergesAFolderLikeTheAgent) {
+    write("z.json", R"({"ports": {"serf_lan": 2}, "retry_join": ["z"]})");
+    write("z.json.bak", R"({"retry_join": ["old"]})");
+    EXPECT_EQ(parse(R"(ports { serf_lan = 1 } retry_join = ["m"])").seeds, (Texts{"m:2", "z:2"}));
+    write("z.json", R"({"server": {"server_join": {"retry_join": ["z"]}}})");
+    EXPECT_EQ(parse(R"(server { server_join { retry_join = ["m"] } })").seeds, Texts{"z:4648"});
+}
+
+TEST_F(AgentConfigOption, ExplicitOptionsWin) {
+    for (const std::string key : {"AAAAAAAAAAAAAAAAAAAAAA==", "${key}"}) {
+        const auto settings = parse("retry_join = [\"a\"] encrypt = \"" + key + "\"",
+                                    {"b,c:1", "n/::1", "--key", quotedKey});
+        EXPECT_EQ(settings.seeds, (Texts{"b:8301", "c:1", "n/[::1]:8301"}));
+        EXPECT_EQ(settings.keys, keys);
+        EXPECT_TRUE(hasPrinted(": gossip port 8301.")) << printed;
+    }
+}
+
+TEST_F(AgentConfigOption, ReportsInsteadOfGuessing) {
+    const std::vector<std::pair<std::string, std::string>> cases{
+        {R"(encrypt = "{{ hunter2 }}")", "Missing gossip key"},
+        {R"({"keyring_file": "k"})", "keyring_file"},
+        {"encrypt = \"hunter2\"\nencrypt = " + quotedKey, "several values"},
+        {R"(ports { serf_lan = ${port} } retry_join = ["a"])", "value of ports.serf_lan"},
+        {R"(server = true bind_addr = "{{ GetPrivateIP }}")", "value of bind_addr"},
+        {R"(retry_join = ["a"])", "several products"},
+        {"retry_join = [" + quotedKey + "]", "value of retry_join"},
+        {R"(client { servers = ["a"] })", "Nomad clients"},
+        {"ports { serf = 1 serf_lan = 2 }", "one Consul, Nomad or Serf agent"},
+        {"hunter2", "one Consul, Nomad or Serf agent"},
+        {"retry_join = [\"provider=aws hunter2]", "is missing"},
+        {std::string(100'000, '['), "is missing"},
+        {std::string(2'000'000, ' '), "larger than"},
+    };
+    for (const auto& [text, reason] : cases) {
+        EXPECT_EQ(parse(text).seeds, Texts()) << reason;
+        EXPECT_TRUE(hasPrinted(reason)) << reason << "\n" << printed;
+    }
+    std::filesystem::create_symlink("absent", folder + "a.hcl");
+    EXPECT_EQ(parse("server = true").seeds, Texts());
+    EXPECT_TRUE(hasPrinted("Cannot read")) << printed;
+}
+
+}  // namespace
+}  // namespace swimscope::cli
