@@ -161,7 +161,9 @@ std::string wrapHelp(const std::string& help, std::size_t width) {
 
 int EarlyExit::print() const {
     const std::size_t width = platform::terminalWidth(fileno(stdout));
-    std::fputs((width == 0 ? output : wrapHelp(output, width - 1)).c_str(), stdout);
+    const bool wrapsHelp = exitCode == 0 && width > 0;
+    std::fputs((wrapsHelp ? wrapHelp(output, width - 1) : output).c_str(), stdout);
+    std::fflush(stdout);
     std::fputs(error.c_str(), stderr);
     return exitCode;
 }

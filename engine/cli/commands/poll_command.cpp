@@ -8,6 +8,7 @@
 #include "engine/cli/commands/subcommands.h"
 #include "engine/cli/output/event_json.h"
 #include "engine/cli/output/event_text.h"
+#include "engine/cli/output/listener_output.h"
 #include "engine/platform/terminal.h"
 #include "engine/session/settings.h"
 
@@ -310,15 +311,21 @@ ParsedPollOptions parsePollOptions(PollSubcommand subcommand, options::Arguments
         "and\n"
         "connectivity also a failed request), "
         "2 invalid arguments, 3 unreachable cluster or system\nerror.");
-    return options::parse(app, std::move(arguments), options, [&] {
+    std::string listeners;
+    ParsedPollOptions parsed = options::parse(app, std::move(arguments), options, [&] {
         options::rejectIfFailed(given.applyTo(options.settings));
         if (options.settings.seeds.empty() && !options.settings.kube() &&
             !options.settings.attach()) {
+            if (isStatus && !options.settings.isRemote()) {
+                listeners = formatListeners(platform::findLocalListeners(), options.json);
+            }
             options::reject("Missing address: expected HOST[:PORT] or --kube");
         }
         command.configure(app, options);
         configurePollSession(options);
     });
+    parsed.output += listeners;
+    return parsed;
 }
 
 int runPoll(const PollProgramOptions& options, const Stdio& stdio) {
