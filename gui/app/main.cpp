@@ -159,6 +159,10 @@ int run(const StartOptions& options) {
     leaveWhenWaylandEnds();
     windowsAtExit = &windows;
     const auto guard = qScopeGuard([] { windowsAtExit = nullptr; });
+    if (!takesScreenshots) {
+        QObject::connect(&windows, &WindowList::windowAdded, &windows,
+                         [](WindowList::Entry& entry) { entry.window.watchLocalListeners(); });
+    }
     WindowList::Entry& first = windows.add();
     MainWindow& window = first.window;
     const TerminationSignals signals;

@@ -6,6 +6,7 @@
 #include <QMenu>
 #include <QTimer>
 
+#include "engine/platform/listeners.h"
 #include "gui/app/controllers/banner_controller.h"
 #include "gui/app/controllers/confirmations.h"
 #include "gui/app/controllers/demo_controller.h"
@@ -23,6 +24,7 @@
 #include "gui/app/window/help_dialogs.h"
 #include "gui/app/window/help_window.h"
 #include "gui/app/window/main_tool_bar.h"
+#include "gui/bridge/background_task.h"
 #include "gui/bridge/session_bridge.h"
 #include "gui/bridge/settings_mapping.h"
 #include "gui/lab/lab_window.h"
@@ -160,6 +162,22 @@ void MainWindow::connectStartPage() {
     connect(&m_connections.recents(), &RecentClusters::changed, this,
             &MainWindow::updateRecentClusters);
     new BannerController(m_bridge, m_connections, m_widgets, this);
+}
+
+void MainWindow::watchLocalListeners() {
+    WelcomePage* welcome = m_widgets.welcome;
+    const auto showListeners = [welcome](const std::vector<platform::LocalListener>& found) {
+        QList<WelcomePage::Listener> listeners;
+        for (const platform::LocalListener& listener : found) {
+            listeners.append({listener.address, listener.program});
+        }
+        welcome->setListeners(listeners);
+    };
+    onWidgetEvents(*welcome, {QEvent::Show, QEvent::WindowActivate}, [welcome, showListeners] {
+        runInBackground(
+            *QThreadPool::globalInstance(), [] { return platform::findLocalListeners(); }, *welcome,
+            showListeners);
+    });
 }
 
 /// Adds the actions that start or end a session, or change its access mode.

@@ -38,6 +38,8 @@ public:
     /// See ConnectionController::startProfile().
     void startProfile(const ClusterProfile& profile);
     void openConnectionDialog(const ConnectionSettings& settings, const QString& failure = {});
+    /// Makes the start page list the possible nodes on this host whenever it is shown or activated.
+    void watchLocalListeners();
     LabController& lab() { return m_lab; }
     void showView(int view) { m_navigator.showPage(view); }
     void selectNode(const std::optional<NodeName>& name) { m_navigator.selectNode(name); }

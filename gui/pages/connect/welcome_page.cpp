@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/bytes.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/connection/profile_store.h"
 #include "gui/widgets/illustration.h"
@@ -31,6 +32,7 @@ constexpr int kRecentHeight = 34;
 constexpr int kRecentNameWidth = 180;
 constexpr int kMinRecentNameWidth = 60;
 constexpr int kMinRecentRows = 2;
+constexpr int kMaxListenerRows = 5;
 
 QPushButton* makeEntryButton(QWidget* parent, const char* name, const char* kind,
                              const QString& text) {
@@ -118,6 +120,38 @@ QWidget* makeRecentRow(QWidget* parent, const RecentCluster& recent, const QStri
     return row;
 }
 
+QWidget* makeListenerRow(QWidget* parent, const QString& program, const QString& address) {
+    auto* row = makeWidget<QWidget>(parent, QStringLiteral("listenerRow"));
+    row->setAttribute(Qt::WA_TransparentForMouseEvents);
+    auto* name = makeWidget<ElidedNameLabel>(row, QStringLiteral("listenerName"));
+    name->setFont(fontForRole(FontRole::BodyStrong));
+    name->setTextFormat(Qt::PlainText);
+    name->setText(program);
+    QLabel* where = makeLabel(row, QStringLiteral("listenerAddress"), FontRole::Small, "secondary");
+    where->setText(address);
+    QLabel* mode = makeLabel(row, QStringLiteral("listenerMode"), FontRole::Small, "secondary");
+    mode->setText(WelcomePage::tr("Observe"));
+    makeRowLayout(row, {name, {where, 1}, mode}, {.spacing = 8});
+    return row;
+}
+
+QListWidget* makeClusterList(QWidget* parent, const QString& name) {
+    auto* list = makeWidget<QListWidget>(parent, name);
+    list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    // QListWidget lays out its rows again after a resize only if word wrap is on. Without it, rows
+    // would keep their initial width.
+    list->setWordWrap(true);
+    return list;
+}
+
+/// Sizes the list for `rows` rows, and hides its card if there are none.
+void fitClusterList(QListWidget& list, int rows) {
+    // In a short window, let the list shrink and scroll so that other widgets do not overlap it.
+    list.setMinimumHeight(scaled(kRecentHeight) * qMin(rows, kMinRecentRows));
+    list.setMaximumHeight(scaled(kRecentHeight) * rows);
+    list.parentWidget()->setVisible(rows > 0);
+}
+
 }  // namespace
 
 struct WelcomePage::Entry {
@@ -140,7 +174,9 @@ WelcomePage::WelcomePage(QWidget* parent) : QWidget(parent) {
     auto* cards =
         makeRowLayout(nullptr, {{makeConnectCard(), 1}, {makeDemoCard(), 1}, {makeLearnCard(), 1}},
                       {.spacing = kEntrySpacing});
-    makeColumnLayout(middle, {header, cards, makeRecentCard()}, {.spacing = kEntrySpacing});
+    auto* lists = makeRowLayout(nullptr, {{makeListenerCard(), 1}, {makeRecentCard(), 1}},
+                                {.spacing = kEntrySpacing});
+    makeColumnLayout(middle, {header, cards, lists}, {.spacing = kEntrySpacing});
     auto* center = makeRowLayout(nullptr, {Stretch{}, {middle, 1000}, Stretch{}},
                                  {.spacing = kInheritedSpacing});
     auto* column = new QVBoxLayout(this);
@@ -258,18 +294,56 @@ QWidget* WelcomePage::makeRecentCard() {
     QFrame* card = makePanel(this, QStringLiteral("recentCard"), "card");
     m_recentTitle = makeLabel(card, QStringLiteral("recentTitle"), FontRole::Small, "secondary");
     m_recentTitle->setIndent(8);
-    m_recent = makeWidget<QListWidget>(card, QStringLiteral("recentList"));
-    m_recent->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    // QListWidget lays out its rows again after a resize only if word wrap is on. Without it, rows
-    // would keep their initial width.
-    m_recent->setWordWrap(true);
+    m_recent = makeClusterList(card, QStringLiteral("recentList"));
     m_recentTitle->setBuddy(m_recent);
     for (const auto signal : {&QListWidget::itemClicked, &QListWidget::itemActivated}) {
         connect(m_recent, signal, this,
                 [this](QListWidgetItem* item) { openRecentCluster(m_recent->row(item)); });
     }
-    makeColumnLayout(card, {m_recentTitle, m_recent}, {.margins = {8, 8, 8, 6}, .spacing = 2});
+    makeColumnLayout(card, {m_recentTitle, {m_recent, 1000}, Stretch{}},
+                     {.margins = {8, 8, 8, 6}, .spacing = 2});
     return card;
+}
+
+QWidget* WelcomePage::makeListenerCard() {
+    QFrame* card = makePanel(this, QStringLiteral("listenerCard"), "card");
+    QLabel* title =
+        makeParagraph(card, QStringLiteral("listenerTitle"), FontRole::Small, "secondary");
+    title->setIndent(8);
+    title->setText(tr("Possible nodes on this host (omits containers and dskit)"));
+    title->setToolTip(tr("Programs that listen on the same TCP and UDP port"));
+    m_listenerList = makeClusterList(card, QStringLiteral("listenerList"));
+    m_listenerList->setAccessibleName(title->text());
+    for (const auto signal : {&QListWidget::itemClicked, &QListWidget::itemActivated}) {
+        connect(m_listenerList, signal, this, [this](const QListWidgetItem* item) {
+            Q_EMIT sessionRequested(item->data(Qt::UserRole).toString(), AccessMode::Observe);
+        });
+    }
+    makeColumnLayout(card, {title, {m_listenerList, 1000}, Stretch{}},
+                     {.margins = {8, 8, 8, 6}, .spacing = 2});
+    card->hide();
+    return card;
+}
+
+void WelcomePage::setListeners(const QList<Listener>& listeners) {
+    // The click that activates the window also causes an update, and must not lose its row.
+    if (listeners == m_listeners) {
+        return;
+    }
+    m_listeners = listeners;
+    m_listenerList->clear();
+    for (const Listener& listener : listeners) {
+        const QString address = QString::fromStdString(listener.address);
+        const QString program = listener.program.empty()
+                                    ? tr("Unknown program")
+                                    : QString::fromStdString(base::printable(listener.program));
+        auto* item = new QListWidgetItem(m_listenerList);
+        item->setSizeHint({0, scaled(kRecentHeight)});
+        item->setData(Qt::UserRole, address);
+        item->setData(Qt::AccessibleTextRole, tr("%1, %2").arg(program, address));
+        m_listenerList->setItemWidget(item, makeListenerRow(m_listenerList, program, address));
+    }
+    fitClusterList(*m_listenerList, qMin(m_listenerList->count(), kMaxListenerRows));
 }
 
 void WelcomePage::requestSession(AccessMode mode) {
@@ -310,11 +384,7 @@ void WelcomePage::populateRecentList() {
             (QStringList{recent.name} + describeTarget(recent.settings)).join(QLatin1Char('\n'))));
         m_recent->setItemWidget(item, makeRecentRow(m_recent, recent, last));
     }
-    // In a short window, let the list shrink and scroll so that other widgets do not overlap it.
-    const int rows = static_cast<int>(m_recents.size());
-    m_recent->setMinimumHeight(height * qMin(rows, kMinRecentRows));
-    m_recent->setMaximumHeight(height * rows);
-    m_recent->parentWidget()->setVisible(!m_recents.isEmpty());
+    fitClusterList(*m_recent, m_recent->count());
 }
 
 void WelcomePage::openRecentCluster(int row) {

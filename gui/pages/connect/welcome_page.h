@@ -13,14 +13,24 @@ class QListWidget;
 
 namespace swimscope::gui {
 
-/// The start page: the entries Connect, Demo and Learn, and the recent clusters below them.
+/// The start page: the entries Connect, Demo and Learn, and below them the recent clusters and the
+/// possible nodes on this host.
 class WelcomePage final : public QWidget {
     Q_OBJECT
 
 public:
+    /// A possible node on this host. `program` is untrusted, and empty if it is unknown.
+    struct Listener {
+        std::string address;
+        std::string program;
+
+        bool operator==(const Listener&) const = default;
+    };
+
     explicit WelcomePage(QWidget* parent = nullptr);
     /// Sets the recently used and saved clusters.
     void setRecentClusters(const QList<RecentCluster>& recent, base::WallTime now);
+    void setListeners(const QList<Listener>& listeners);
 
     /// Shows why the entered address is invalid, until the user edits it.
     void setError(const QString& message);
@@ -46,6 +56,7 @@ private:
     QWidget* makeDemoCard();
     QWidget* makeLearnCard();
     QWidget* makeRecentCard();
+    QWidget* makeListenerCard();
     void populateRecentList();
     void openRecentCluster(int row);
     void requestSession(AccessMode mode);
@@ -56,6 +67,8 @@ private:
     QLabel* m_error;
     QLabel* m_recentTitle;
     QListWidget* m_recent;
+    QList<Listener> m_listeners;
+    QListWidget* m_listenerList;
 };
 
 }  // namespace swimscope::gui

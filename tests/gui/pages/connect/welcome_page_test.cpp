@@ -49,6 +49,22 @@ private Q_SLOTS:
         QCOMPARE(dialog.at(0).at(0).toString(), QStringLiteral("10.0.0.1:7946"));
     }
 
+    void observesListenerWithOneClick() {
+        auto* list = m_view->findChild<QListWidget*>("listenerList");
+        QSignalSpy requested(m_view.get(), &WelcomePage::sessionRequested);
+        QVERIFY(!list->isVisible());
+        m_view->setListeners({{"127.0.0.1:7946", "a\x1b"}, {"[::1]:8301", ""}});
+        QVERIFY(list->isVisible());
+        QCOMPARE(list->item(0)->data(Qt::AccessibleTextRole).toString(), "a\\x1b, 127.0.0.1:7946");
+        QTest::mouseClick(list->viewport(), Qt::LeftButton, {},
+                          list->visualItemRect(list->item(1)).center());
+        QCOMPARE(requested.count(), 1);
+        QCOMPARE(requested.at(0).at(0).toString(), "[::1]:8301");
+        QCOMPARE(requested.at(0).at(1).value<AccessMode>(), AccessMode::Observe);
+        m_view->setListeners({});
+        QVERIFY(!list->isVisible());
+    }
+
     void reopensRecentCluster() {
         auto* list = m_view->findChild<QListWidget*>("recentList");
         QVERIFY(!list->isVisible());
