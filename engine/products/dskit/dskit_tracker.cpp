@@ -50,21 +50,15 @@ Check checkRings(const DskitTracker& dskit, const ClusterStatus& status,
             parts.push_back(ring.summary());
         }
     }
-    std::vector<std::string> healthy;
     const std::span<const RingStatus> rings = dskit.rings();
     for (std::size_t i = 0; i < rings.size() && i <= kMaxSummarizedRings; ++i) {
-        if (i == 0 || rings[i].healthyCount() < rings[i].rows.size()) {
+        if (i == 0 || !rings[i].rows.empty()) {
             parts.push_back(rings[i].summary());
-        } else if (!rings[i].rows.empty()) {
-            healthy.emplace_back(rings[i].name());
         }
     }
     Phrase text = parts.front();
     for (const Phrase& part : std::span(parts).subspan(1)) {
         text = phrase("{0}; {1}", text, part);
-    }
-    if (!healthy.empty()) {
-        text = phrase("{0}; all healthy: {1}", text, formatList(healthy, kMaxSummarizedRings));
     }
     if (!undecoded.empty()) {
         text = phrase("{0}; not decoded: {1}", text, formatList(undecoded));

@@ -329,7 +329,7 @@ TEST(RingRules, ReportsMissingIngestersAndMixedProducts) {
         return scenario.status().headline.text.english();
     };
     EXPECT_EQ(diagnose({"collectors/distributor", "rulers/ring"}), "No ingester in the ring");
-    EXPECT_EQ(diagnose({"collectors/ring", "collectors/index-gateway", "collectors/store-gateway"}),
+    EXPECT_EQ(diagnose({"collectors/compactor", "collectors/index-gateway", "collectors/store-gateway"}),
               "Clusters merged: Loki and Mimir share one gossip pool");
 }
 
@@ -450,6 +450,23 @@ TEST(RingRules, IsIncompleteIfAMalformedPairMayHideARing) {
     EXPECT_EQ(
         scenario.status().headline.text.english(),
         "Incomplete: 3 nodes alive, but a check fails (Rings: a part of the state is not decoded)");
+}
+
+TEST(RingRules, SummaryCountsTheInstancesOfEveryRing) {
+    test::AnalyzerFixture scenario;
+    test::pollWithUserState(scenario, {"a", "b"}, 3, [](const auto&) {
+        base::Bytes state;
+        for (const char* key : {"collectors/compactor", "collectors/index-gateway"}) {
+            test::RingBuilder ring(key);
+            ring.instance("a", test::addressForName("a").toString(), kRingActive, "", kRingStart);
+            const base::Bytes pair = ring.build();
+            state.insert(state.end(), pair.begin(), pair.end());
+        }
+        return state;
+    });
+    EXPECT_TRUE(std::ranges::any_of(scenario.status().checks, [](const Check& check) {
+        return check.text.english().ends_with("; 1 of 1 index-gateway instances healthy");
+    }));
 }
 
 TEST(RingRules, IsIncompleteIfThereAreTooManyRings) {
