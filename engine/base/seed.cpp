@@ -71,9 +71,13 @@ Result<Seed> parseSeed(std::string_view text, std::uint16_t defaultPort) {
     if (host.starts_with("dns+")) {
         host.remove_prefix(4);
     } else if (host.starts_with("dnssrv+") || host.starts_with("dnssrvnoa+")) {
-        return Error{
-            base::phrase("SRV lookups are not supported (enter the host name of the service and "
-                         "its gossip port)")};
+        host.remove_prefix(host.find('+') + 1);
+        // The resolver selects an SRV lookup by the underscore.
+        if (!host.starts_with('_')) {
+            return Error{
+                base::phrase("an SRV name must have the form _SERVICE._tcp.DOMAIN (or enter "
+                             "HOST:PORT without the prefix)")};
+        }
     }
     if (host.starts_with("provider=")) {
         return Error{

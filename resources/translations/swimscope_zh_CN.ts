@@ -3874,8 +3874,8 @@
             <translation>连续 UDP ping：{1} 个中丢失 {0} 个，RTT 为 {2}，停顿 {3} 次</translation>
         </message>
         <message>
-            <source>Check the address, and which process or proxy listens on port {0} there (ss -ltnp).</source>
-            <translation>请检查地址，并确认该主机上监听端口 {0} 的是哪个进程或代理（ss -ltnp）。</translation>
+            <source>Check the address, and which process or proxy listens on port {0} there (ss -ltnp). In a service mesh, declare the port as TCP (appProtocol: tcp) or exclude it from the proxy.</source>
+            <translation>请检查地址，以及该主机上哪个进程或代理在监听端口 {0}（ss -ltnp）。在服务网格中，请将该端口声明为 TCP（appProtocol: tcp）或使其绕过代理。</translation>
         </message>
         <message>
             <source>Indirect probes between {0} and {1} fail</source>
@@ -5824,6 +5824,18 @@
             <translation>gossip 无法反映从未加入的节点</translation>
         </message>
         <message>
+            <source>Check that the Kubernetes service exists and has a ready pod, or set publishNotReadyAddresses on it. The name resolves only inside Kubernetes, so connect through a pod from elsewhere (CLI: --kube).</source>
+            <translation>请检查该 Kubernetes 服务是否存在且有就绪的 Pod，或为其设置 publishNotReadyAddresses。该名称只能在 Kubernetes 内部解析，从外部请通过 Pod 连接。</translation>
+        </message>
+        <message>
+            <source>Too few nodes: 1 node without a peer</source>
+            <translation>节点过少：仅 1 个节点，没有对端</translation>
+        </message>
+        <message>
+            <source>Check the node&apos;s join addresses, and give Swimscope the address of a second node. If the node is meant to run alone, set the expected nodes to 1 (CLI: --expect).</source>
+            <translation>请检查该节点的加入地址，并向 Swimscope 提供第二个节点的地址。如果该节点本应单独运行，请将预期节点数设为 1。</translation>
+        </message>
+        <message>
             <source>Check that the missing nodes are running and have the right join addresses, key and label.</source>
             <translation>请检查缺少的节点是否在运行，以及加入地址、密钥和集群标签（label）是否正确。</translation>
         </message>
@@ -5994,10 +6006,6 @@
         <message>
             <source>The event clock of {0} is {1} behind {2}</source>
             <translation>{0} 的事件时钟比 {2} 落后 {1}</translation>
-        </message>
-        <message>
-            <source>{0}; all healthy: {1}</source>
-            <translation>{0}；全部健康：{1}</translation>
         </message>
         <message>
             <source>{0}; not decoded: {1}</source>
@@ -6428,8 +6436,8 @@
             </translation>
         </message>
         <message>
-            <source>SRV lookups are not supported (enter the host name of the service and its gossip port)</source>
-            <translation>不支持 SRV 查询（请输入服务的主机名及其 gossip 端口）</translation>
+            <source>an SRV name must have the form _SERVICE._tcp.DOMAIN (or enter HOST:PORT without the prefix)</source>
+            <translation>SRV 名称的格式必须为 _SERVICE._tcp.DOMAIN（或输入不带前缀的 HOST:PORT）</translation>
         </message>
         <message>
             <source>Joining with the {0} timing preset, which matches the measured probe timeout of the nodes.</source>
@@ -10336,6 +10344,18 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Recent and saved clusters</source>
             <translation>最近使用和已保存的集群</translation>
+        </message>
+        <message>
+            <source>Possible nodes on this host (omits containers and dskit)</source>
+            <translation>本机上可能的节点（不含容器和 dskit）</translation>
+        </message>
+        <message>
+            <source>Programs that listen on the same TCP and UDP port</source>
+            <translation>在同一 TCP 和 UDP 端口上监听的程序</translation>
+        </message>
+        <message>
+            <source>Unknown program</source>
+            <translation>未知程序</translation>
         </message>
         <message>
             <source>%1, %2</source>

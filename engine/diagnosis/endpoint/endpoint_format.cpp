@@ -169,7 +169,9 @@ Phrase formatGossipPortAdvice(const CheckedEndpoint& check) {
     }
     if (check.scope == poller::CheckScope::Protocol || (port && port->use == PortService::Gossip)) {
         return phrase(
-            "Check the address, and which process or proxy listens on port {0} there (ss -ltnp).",
+            "Check the address, and which process or proxy listens on port {0} there (ss -ltnp). "
+            "In a service mesh, declare the port as TCP (appProtocol: tcp) or exclude it from the "
+            "proxy.",
             check.address.port);
     }
     if (port) {

@@ -13,8 +13,13 @@ struct Form {
     bool literal;
 };
 
-TEST(Seed, RejectsSrvLookups) {
-    EXPECT_FALSE(parseSeed("dnssrv+_gossip._tcp.loki", 7946));
+TEST(Seed, AcceptsSrvPrefixesOnlyBeforeAnSrvName) {
+    for (const std::string prefix : {"dnssrv+", "dnssrvnoa+"}) {
+        const auto seed = parseSeed(prefix + "_gossip._tcp.loki", 7946);
+        ASSERT_TRUE(seed);
+        EXPECT_EQ(seed->host, "_gossip._tcp.loki");
+        EXPECT_FALSE(parseSeed(prefix, 7946));
+    }
     EXPECT_FALSE(parseSeed("dnssrvnoa+loki:7946", 7946));
 }
 

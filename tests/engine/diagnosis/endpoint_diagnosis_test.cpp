@@ -133,6 +133,15 @@ TEST(EndpointDiagnosis, ReportsUnknownHostName) {
     expectComplete(diagnoseAt(peer, "nowhere.example:7946"), CauseCode::NameUnknown);
 }
 
+TEST(EndpointDiagnosis, SuspectsUnreadyPodsOnlyForAKubernetesName) {
+    for (const std::string name : {"a.b.svc:7946", "a.b.svc.cluster.local", "a.svcs.example"}) {
+        ScriptedPeer peer;
+        EXPECT_EQ(mentions(diagnoseAt(peer, name)->advice.english(), "publishNotReadyAddresses"),
+                  name != "a.svcs.example")
+            << name;
+    }
+}
+
 TEST(EndpointDiagnosis, ReportsInvalidAddress) {
     ScriptedPeer peer;
     expectComplete(diagnoseAt(peer, "10.0.0.1:seven"), CauseCode::NameUnknown);

@@ -4,9 +4,19 @@ namespace swimscope::diagnosis {
 
 namespace {
 
+Phrase formatLookupAdvice(std::string_view host) {
+    if (host.ends_with(".svc") || host.find(".svc.") != std::string_view::npos) {
+        return phrase(
+            "Check that the Kubernetes service exists and has a ready pod, or set "
+            "publishNotReadyAddresses on it. The name resolves only inside Kubernetes, so connect "
+            "through a pod from elsewhere (CLI: --kube).");
+    }
+    return phrase("Check the spelling and this host's DNS settings, or use an IP address.");
+}
+
 EndpointMessage describeUnknownHost(const CheckedEndpoint& check) {
     return {phrase("Cannot resolve host name {0}.", quoteUntrusted(check.target)),
-            phrase("Check the spelling and this host's DNS settings, or use an IP address.")};
+            formatLookupAdvice(base::splitHostPort(check.target).host)};
 }
 
 }  // namespace
