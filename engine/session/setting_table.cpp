@@ -551,7 +551,8 @@ std::vector<Setting> makeRows() {
          "Limit polls and probes to this many bytes per second (default: 256k)"},
         {"expect", bindField(&S::expectedNodes, IntegerFormat{0, diagnosis::kMaxTracked}),
          kEveryRoute & ~kSend, kEngines, "N",
-         "Report a finding if fewer nodes are alive (default: 0, no minimum)"},
+         "Report a finding if fewer nodes are alive (default: 2 for a single status run, otherwise "
+         "0)"},
         {"raft_api", bindField(&S::raftApi, RaftApiFormat{}), kEveryRoute & ~(kPoll | kSend),
          kEngines, "URL",
          "Read the leader of Consul or Nomad from this HTTP API, or 'off' (default: auto, the "

@@ -54,7 +54,7 @@ class DiagnosisProtocolsTest(IncidentCase):
     def test_plaintext_nodes_are_reported_if_a_key_is_configured(self):
         key = new_key()
         plain = SerfAgent("plain", self.network.address(), timing="lan")
-        run = CliRun("status", plain.address, more=["--key", key])
+        run = CliRun("status", plain.address, more=["--key", key, "--expect", "1"])
         found = active_problems(active_findings(run.objects))
         self.assertEqual([f["cause"] for f in found], ["not-encrypted"], describe(found))
         encrypted = SerfAgent("encrypted", self.network.address(), key=key)

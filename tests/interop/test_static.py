@@ -62,7 +62,8 @@ class StaticTest(Case):
         self.write_file(config, f"nameserver {self.network.CONSOLE}\nsearch example\n")
 
     def test_records_an_encrypted_cluster(self):
-        self.read_events("verdict", "status", self.agent.address, "--record", "/a.swimscope")
+        self.read_events("verdict", "status", self.agent.address, "--expect", "1",
+                         "--record", "/a.swimscope")
         self.assertEqual(sorted(os.listdir(self.root)), ["a.swimscope", "node"])
         rows = self.read_events("verdict", "replay", "/a.swimscope")
         self.assertEqual({row["node"] for row in rows}, {"a"})
@@ -82,7 +83,8 @@ class StaticTest(Case):
     def test_resolves_names_through_resolv_conf(self):
         self.start_name_server("etc/resolv.conf")
         self.assert_reads_members(f"seed.example:{PORT}")
-        self.assert_reads_members("_gossip._tcp.example")
+        for prefix in ("", "dnssrv+", "dnssrvnoa+"):
+            self.assert_reads_members(prefix + "_gossip._tcp.example")
         # A name without a dot uses UDP and the search domain.
         self.assert_reads_members(f"seed:{PORT}")
 

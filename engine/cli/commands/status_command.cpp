@@ -48,6 +48,12 @@ void configureStatus(const CLI::App& app, PollProgramOptions& options) {
     options::rejectCombination(app, "--tcp-only", {"--gossip", "--rate"});
     options::rejectCombination(app, "--attach", {"--record", "--rate", "--packets"});
     session::LiveSettings& settings = options.settings;
+    // A lone node has usually lost its cluster. Further addresses or pods lead to a more specific
+    // finding.
+    const bool hasOneAddress = settings.seeds.size() == 1 && !settings.kube();
+    if (!options.interval && hasOneAddress && app.count("--expect") == 0) {
+        settings.expectedNodes = 2;
+    }
     if (settings.recording) {
         const std::string& target =
             settings.kube() ? settings.kube()->target : settings.seeds.front();
@@ -161,7 +167,7 @@ int runStatus(const PollProgramOptions& options, const Stdio& stdio) {
 }  // namespace
 
 const PollCommandDefinition kStatusCommand{
-    "Discover the cluster through these nodes",
+    "Discover the cluster through these nodes (default: list possible nodes on this host)",
     "Prints the status, the incidents, the nodes and the checks in under 100 lines. Above 40\n"
     "nodes, only those with problems are listed. If the member lists contain more than 256 hosts\n"
     "outside the subnets (/24, or /64 for IPv6) of the given addresses, those hosts are polled\n"

@@ -227,6 +227,17 @@ TEST(Analyzer, DropsUnidentifiedViewOnceAddressIsIdentified) {
     EXPECT_EQ(scenario.status().matrix.observers().size(), 3u);
 }
 
+TEST(Analyzer, SurvivorIsNotReportedAsALoneNode) {
+    AnalyzerFixture scenario;
+    scenario.feed(NodeCountExpected{2});
+    for (int round = 0; round < 10; ++round) {
+        scenario.wait(5s).feedNoResponse("b", poller::FetchError::Refused);
+        scenario.pollRound({"a"}, [](ViewBuilder& view) { view.dead("b"); }).status();
+        EXPECT_EQ(scenario.count(CauseCode::TooFewNodes), 0u) << scenario.dump();
+    }
+    EXPECT_TRUE(scenario.status().headline.isAlarm()) << scenario.dump();
+}
+
 TEST(Analyzer, LocalNodeIsAloneAfterItsOnlyPeerHasLeft) {
     for (const bool hasLeft : {true, false}) {
         AnalyzerFixture scenario;

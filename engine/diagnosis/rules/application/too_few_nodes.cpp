@@ -5,40 +5,65 @@ namespace swimscope::diagnosis {
 
 namespace {
 
+bool hasOnlySwimscopeNodes(const ClusterSnapshot& snapshot) {
+    for (std::size_t member = 0; member < snapshot.memberCount(); ++member) {
+        if (!snapshot.status(member).isSwimscopeNode()) {
+            return false;
+        }
+    }
+    return true;
+}
+
 void reportTooFewNodes(const RuleContext& context, Reporter& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
     const std::size_t expected = context.store.expectedNodeCount;
     if (expected == 0 || snapshot.responderCount() == 0 || !snapshot.hasCompletedRound()) {
         return;
     }
+    const bool countsSwimscopeNodes = hasOnlySwimscopeNodes(snapshot);
     std::size_t alive = 0;
+    bool hasClient = false;
     std::vector<std::string> restarting;
     std::vector<std::string> dead;
     for (std::size_t member = 0; member < snapshot.memberCount(); ++member) {
         const MemberStatus& status = snapshot.status(member);
-        if (!status.isSwimscopeNode() && isRestartExpected(status, snapshot.now())) {
+        if (status.isSwimscopeNode() && !countsSwimscopeNodes) {
+            continue;
+        }
+        if (isRestartExpected(status, snapshot.now())) {
             restarting.emplace_back(status.name());
         }
         // A server that has left has a finding of its own.
         const bool hasLeft = status.verdict() == Verdict::Left;
-        if (status.isSwimscopeNode() || (hasLeft && !status.role()->isServer())) {
+        if (hasLeft && !status.role()->isServer()) {
             continue;
         }
         if (hasLeft || status.verdict() == Verdict::Dead) {
             dead.emplace_back(status.name());
         } else {
             ++alive;
+            hasClient |= status.role()->isAgent && !status.role()->isServer();
         }
     }
-    if (alive >= expected) {
+    // A minimum of two only requires a peer. A dead peer and a client without a server have
+    // findings of their own.
+    const bool requiresOnlyPeer = expected == 2;
+    const bool hasOtherFinding = !dead.empty() || hasClient;
+    if (alive >= expected || (requiresOnlyPeer && hasOtherFinding)) {
         return;
     }
     FindingBuilder& finding = out.add("");
-    finding.text(phrase("Too few nodes: {0} alive, {1} expected", alive, expected))
-        .evidence(phrase("Gossip cannot show a node that has never joined"))
-        .advice(
-            phrase("Check that the missing nodes are running and have the right join addresses, "
-                   "key and label."));
+    finding.evidence(phrase("Gossip cannot show a node that has never joined"));
+    if (requiresOnlyPeer && alive == 1) {
+        finding.text(phrase("Too few nodes: 1 node without a peer"))
+            .advice(phrase(
+                "Check the node's join addresses, and give Swimscope the address of a second node. "
+                "If the node is meant to run alone, set the expected nodes to 1 (CLI: --expect)."));
+    } else {
+        finding.text(phrase("Too few nodes: {0} alive, {1} expected", alive, expected))
+            .advice(phrase("Check that the missing nodes are running and have the right join "
+                           "addresses, key and label."));
+    }
     if (alive + restarting.size() >= expected) {
         finding.culprits(restarting).markTentative();
         return;

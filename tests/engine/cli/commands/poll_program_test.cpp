@@ -82,19 +82,19 @@ std::string readFile(std::FILE* file) {
     return text;
 }
 
-/// Returns options for JSON output. For `status`, they include --tcp-only.
+/// Returns options for JSON output. For `status`, they include --tcp-only and --expect=1.
 PollProgramOptions makeOptions(PollSubcommand subcommand, const std::string& address,
                                std::vector<std::string> arguments = {}) {
     arguments.insert(arguments.end(), {address, "--json", "--bind", test::anyPort()});
     if (subcommand == PollSubcommand::Status) {
-        arguments.emplace_back("--tcp-only");
+        arguments.insert(arguments.end(), {"--tcp-only", "--expect=1"});
     }
     return parsePollOptions(subcommand, std::move(arguments), std::nullopt).options.value();
 }
 
-/// Returns the options that the command line `status ADDRESS ARGUMENTS...` selects.
+/// Returns the options that the command line `status ADDRESS --expect=1 ARGUMENTS...` selects.
 PollProgramOptions parseStatus(const std::string& address, std::vector<std::string> arguments) {
-    arguments.insert(arguments.end(), {address, "--bind", test::anyPort()});
+    arguments.insert(arguments.end(), {address, "--expect=1", "--bind", test::anyPort()});
     return parsePollOptions(PollSubcommand::Status, std::move(arguments), std::nullopt)
         .options.value();
 }
@@ -157,6 +157,16 @@ TEST(PollProgram, DiagnosesUnreachableAddress) {
         EXPECT_EQ(result.errors.find("Connection refused at") != std::string::npos,
                   subcommand != PollSubcommand::Doctor);
     }
+}
+
+TEST(PollProgram, SingleStatusRunReportsALoneNode) {
+    const SingleNode node;
+    const auto parsed = parsePollOptions(PollSubcommand::Status,
+                                         {node.address, "--json", "--bind", test::anyPort()}, {});
+    const PollOutput result = run(parsed.options.value());
+    EXPECT_EQ(result.code, kExitFindings);
+    ASSERT_FALSE(result.eventsNamed("finding").empty()) << result.output;
+    EXPECT_EQ(result.eventsNamed("finding").back()["text"], "Too few nodes: 1 node without a peer");
 }
 
 TEST(PollProgram, PrintsTextTable) {

@@ -64,6 +64,19 @@ TEST(PollOptions, InvalidOptionsExitWithTwo) {
     EXPECT_FALSE(parse({"a", "--rate", "1000"}, PollSubcommand::Status).options);
 }
 
+TEST(PollOptions, OnlyASingleStatusRunExpectsAPeer) {
+    EXPECT_EQ(parse({"a"}).options->settings.expectedNodes, 2u);
+    EXPECT_EQ(parse({"a", "--expect=0"}).options->settings.expectedNodes, 0u);
+    EXPECT_EQ(parse({"a", "--watch=1s"}).options->settings.expectedNodes, 0u);
+    EXPECT_EQ(parse({"a"}, PollSubcommand::Members).options->settings.expectedNodes, 0u);
+}
+
+TEST(PollOptions, StatusWithoutAnAddressListsOnlyThisHost) {
+    EXPECT_NE(parse({}).output.find("omits containers and dskit"), std::string::npos);
+    EXPECT_NE(parse({"--json"}).output.find(R"("listeners":[)"), std::string::npos);
+    EXPECT_EQ(parse({"--via", "ssh a"}).output, "");
+}
+
 TEST(PollOptions, StatusPingsUnlessTcpOnly) {
     const auto byDefault = parse({"a"});
     ASSERT_TRUE(byDefault.options) << byDefault.error;
