@@ -116,15 +116,19 @@ TEST(LabRun, ReadsFilesWithAByteOrderMark) {
     EXPECT_TRUE(readRun(file));
 }
 
-TEST(LabRun, ReplaysARunOfRelease030) {
-    std::ostringstream file;
-    file << std::ifstream(SWIMSCOPE_VECTORS "/lab_0.3.0.run").rdbuf();
-    const auto saved = readRun(file.str());
-    ASSERT_TRUE(saved) << saved.error();
-    lab::Run run(saved->lesson, saved->protocol, saved->actions);
-    run.advance(saved->end);
-    EXPECT_EQ(base::english(run.problems()), std::vector<std::string>());
-    EXPECT_EQ(run.cluster().traceHash(), saved->hash);
+TEST(LabRun, ReplaysTheRunsOfEarlierReleases) {
+    for (const char* path :
+         {SWIMSCOPE_VECTORS "/lab_0.3.0.run", SWIMSCOPE_VECTORS "/lab_0.4.0.run"}) {
+        SCOPED_TRACE(path);
+        std::ostringstream file;
+        file << std::ifstream(path).rdbuf();
+        const auto saved = readRun(file.str());
+        ASSERT_TRUE(saved) << saved.error();
+        lab::Run run(saved->lesson, saved->protocol, saved->actions);
+        run.advance(saved->end);
+        EXPECT_EQ(base::english(run.problems()), std::vector<std::string>());
+        EXPECT_EQ(run.cluster().traceHash(), saved->hash);
+    }
 }
 
 TEST(LabRun, SavedRunErrorsIncludeLineNumber) {

@@ -157,5 +157,15 @@ TEST_F(RecordingProgram, ContinuesAndReadsTheHistoryOfRelease030) {
     EXPECT_TRUE(has(output, "Network partition") && has(output, "role=cache"));
 }
 
+TEST_F(RecordingProgram, ContinuesAndReadsTheHistoryOfRelease040) {
+    const std::string fixture = folder + "/history.swimscope";
+    std::filesystem::copy_file(SWIMSCOPE_VECTORS "/history_0.4.0.swimscope", fixture);
+    ASSERT_TRUE(recording::StoreWriter::open(fixture, "test", /*hasPayloads=*/false));
+    ASSERT_EQ(replay({fixture}), 0) << errors;
+    EXPECT_TRUE(has(output, "Node down: web-3"));
+    ASSERT_EQ(report({fixture}), 0) << errors;
+    EXPECT_TRUE(has(output, "Node down: web-3"));
+}
+
 }  // namespace
 }  // namespace swimscope::cli

@@ -189,7 +189,7 @@ private Q_SLOTS:
         }
     }
 
-    void readsTheFormatOfRelease030() {
+    void readsTheFormatOfReleases030And040() {
         QByteArray text =
             "{'swimscopeProfile': 2, 'name': 'prod-eu', 'color': '#0072b2', 'production': true, "
             "'encrypted': true, 'settings': {'advertise': '10.0.9.9', 'app': 'serf', "
