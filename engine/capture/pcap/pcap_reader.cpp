@@ -160,7 +160,8 @@ private:
         if (const std::optional<std::uint64_t> size = m_input.size()) {
             // A file can grow while it is read.
             const std::uint64_t position = m_input.bytesRead();
-            progress.fraction = position < *size ? static_cast<double>(position) / *size : 1.0;
+            progress.fraction =
+                position < *size ? static_cast<double>(position) / static_cast<double>(*size) : 1.0;
         }
         if (!m_sink.handleProgress(progress)) {
             m_isStopped = true;

@@ -86,7 +86,8 @@ Canvas chooseCanvas(Size available) {
     if (scale(Canvas::Wide) >= kMinLegibleScale) {
         return Canvas::Wide;
     }
-    return std::ranges::max({Canvas::Wide, Canvas::Compact, Canvas::Tall}, {}, scale);
+    constexpr Canvas kCanvases[] = {Canvas::Wide, Canvas::Compact, Canvas::Tall};
+    return *std::ranges::max_element(kCanvases, {}, scale);
 }
 
 SceneLayout::SceneLayout(Canvas canvas, std::size_t nodeCount) : m_canvas(canvas) {

@@ -502,7 +502,7 @@ QString ConnectionForm::updateField(SettingField& field, const ConnectionSetting
     const bool isShown = isUsed || isSettingUsed(setting, session::DirectSource{});
     field.setVisible(isShown);
     field.label().setVisible(isShown);
-    const QString error = isUsed ? field.findError(entered) : QString();
+    QString error = isUsed ? field.findError(entered) : QString();
     // An error blocks the connection in any mode, so its field must be reachable.
     setDisabledReason(field.lineEdit(),
                       reasonIf(error.isEmpty(), describeUnusedSetting(setting, entered)));

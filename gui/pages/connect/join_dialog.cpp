@@ -331,7 +331,7 @@ QString JoinDialog::validatePayloads() {
     if (m_comparison && metaError.isEmpty()) {
         m_comparison->setLocalMetadata(edits().meta.value_or(m_plan.meta));
     }
-    const QString error = firstReason({metaError, ackError});
+    QString error = firstReason({metaError, ackError});
     setDisabledReason(*m_detailsButton, reasonIf(m_detailsButton->isChecked(), error));
     return error;
 }
