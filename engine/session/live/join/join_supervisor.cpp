@@ -144,6 +144,7 @@ io::Task<> JoinSupervisor::runAttempt() {
 }
 
 io::Task<std::optional<PlannedJoin>> JoinSupervisor::obtainPlan(const SeedSelector& selector) {
+    // NOLINTNEXTLINE(performance-unnecessary-copy-initialization): must outlive the suspensions.
     const poller::MemberViewRef view = selector.best();
     if (!m_node) {
         m_diagnoser.cancel();
