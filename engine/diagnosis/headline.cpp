@@ -190,27 +190,30 @@ std::optional<Headline> describeMissingCoverage(const ClusterStatus& status,
     return describeStatus(Health::Incomplete, detail, Headline::Page::Checks);
 }
 
-/// Counts the dead nodes of a healthy cluster by the reason why they are not expected to respond.
-/// Returns an empty phrase if there are none.
+/// Describes the failed nodes of a healthy cluster, with the reason why they are not expected to
+/// respond. Returns an empty phrase if there are none.
 Phrase describeUncountedNodes(const ClusterStatus& status) {
-    if (status.counts.dead == 0) {
-        return {};
-    }
-    std::size_t replaced = 0;
+    std::vector<std::string> replaced;
+    std::size_t deadSwimscopeNodes = status.counts.dead;
     for (const auto& [name, successor] : status.successors) {
         const MemberStatus* member = status.find(name);
-        if (member && member->nodeVerdict().state() == MemberState::Dead) {
-            ++replaced;
+        if (!member || member->verdict() == Verdict::Left) {
+            continue;
+        }
+        replaced.push_back(name);
+        if (member->nodeVerdict().state() == MemberState::Dead && deadSwimscopeNodes > 0) {
+            --deadSwimscopeNodes;
         }
     }
     std::vector<Phrase> parts;
-    if (replaced > 0) {
-        parts.push_back(counted(replaced, "{0} dead node that was replaced",
-                                "{0} dead nodes that were replaced"));
+    // A running node that advertises the address of another one looks the same.
+    if (!replaced.empty()) {
+        parts.push_back(plural(replaced.size(), "{0}, which appears to have been replaced",
+                               "{0}, which appear to have been replaced", formatList(replaced, 2)));
     }
-    if (status.counts.dead > replaced) {
-        parts.push_back(counted(status.counts.dead - replaced, "{0} dead Swimscope node",
-                                "{0} dead Swimscope nodes"));
+    if (deadSwimscopeNodes > 0) {
+        parts.push_back(
+            counted(deadSwimscopeNodes, "{0} dead Swimscope node", "{0} dead Swimscope nodes"));
     }
     return formatList(std::move(parts));
 }

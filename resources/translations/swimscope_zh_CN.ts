@@ -1026,8 +1026,8 @@
             <translation>每个地址上都有一个独立进程以此名称响应，并通告该地址</translation>
         </message>
         <message>
-            <source>Port forward or load balancer: {0}</source>
-            <translation>端口转发或负载均衡器：{0}</translation>
+            <source>Second address of a node: {0}</source>
+            <translation>节点的另一个地址：{0}</translation>
         </message>
         <message>
             <source>{0} responds at {1} but advertises {2}</source>
@@ -6046,9 +6046,9 @@
             </translation>
         </message>
         <message numerus="yes">
-            <source>{0} dead nodes that were replaced</source>
+            <source>{0}, which appear to have been replaced</source>
             <translation>
-                <numerusform>{0} 个已被替换的失效节点</numerusform>
+                <numerusform>似乎已被替换的 {0}</numerusform>
             </translation>
         </message>
         <message>
@@ -7760,6 +7760,10 @@
             <translation>节点数：{0}（上限：{1}）</translation>
         </message>
         <message>
+            <source>No member list has a second live node</source>
+            <translation>没有任何成员表包含第二个存活节点</translation>
+        </message>
+        <message>
             <source>all of {0}</source>
             <translation>{0} 的全部节点</translation>
         </message>
@@ -8430,8 +8434,8 @@
             <translation>Raft：正在查询 HTTP API</translation>
         </message>
         <message>
-            <source>Raft: leader confirmed in {0}; no answer for {1}</source>
-            <translation>Raft：已确认 {0} 的 leader；{1} 无应答</translation>
+            <source>Raft: leader reported in {0}; no answer for {1}</source>
+            <translation>Raft：{0} 已报告 leader；{1} 无应答</translation>
         </message>
         <message>
             <source>Raft not checked: the query of the HTTP API is turned off</source>
@@ -8442,8 +8446,8 @@
             <translation>未检查 Raft：无法查询 Raft API 的 URL：{0}</translation>
         </message>
         <message>
-            <source>Raft not checked: no HTTP API answered for this cluster. To check the leader, connect through an agent&apos;s host or set the Raft API (CLI: --via or --raft-api URL).</source>
-            <translation>未检查 Raft：此集群的 HTTP API 均无应答。要检查 leader，请通过 agent 所在的主机连接，或设置 Raft API。</translation>
+            <source>Raft not checked: found no HTTP API that lists these servers. To check the leader, connect through an agent&apos;s host or set the Raft API (CLI: --via or --raft-api URL).</source>
+            <translation>未检查 Raft：未找到列出这些 server 的 HTTP API。要检查 leader，请通过 agent 所在的主机连接，或设置 Raft API。</translation>
         </message>
         <message>
             <source>Leader according to the HTTP API: {0}</source>
@@ -8562,8 +8566,8 @@
             <translation>[{0}] {1}</translation>
         </message>
         <message>
-            <source>Raft: leader confirmed in {0}, answers up to {1} old</source>
-            <translation>Raft：已确认 {0} 的 leader，最旧的应答为 {1}前</translation>
+            <source>Raft: leader reported in {0}, answers up to {1} old</source>
+            <translation>Raft：{0} 已报告 leader，最旧的应答为 {1}前</translation>
         </message>
         <message>
             <source>Alive, but not in the Raft peer set of {0}: {1}</source>

@@ -92,7 +92,8 @@ Phrase explainUncheckedRaft(const RaftAnswers& answers) {
                       *answers.urlError);
     }
     return phrase(
-        "Raft not checked: no HTTP API answered for this cluster. To check the leader, connect "
+        "Raft not checked: found no HTTP API that lists these servers. To check the leader, "
+        "connect "
         "through an agent's host or set the Raft API (CLI: --via or --raft-api URL).");
 }
 
@@ -255,7 +256,7 @@ Check SiteTracker::checkRaft(base::Instant now, const RaftAnswers& answers) cons
     }
     if (!led.empty() && unanswered.empty()) {
         return {kRaft, Checked,
-                phrase("Raft: leader confirmed in {0}, answers up to {1} old", formatList(led),
+                phrase("Raft: leader reported in {0}, answers up to {1} old", formatList(led),
                        formatDuration(std::chrono::ceil<std::chrono::seconds>(age)))};
     }
     if (answers.querying.isEnabled && (answers.querying.isStarting || !m_areServersCounted)) {
@@ -263,7 +264,7 @@ Check SiteTracker::checkRaft(base::Instant now, const RaftAnswers& answers) cons
     }
     if (!led.empty()) {
         return {kRaft, Partial,
-                phrase("Raft: leader confirmed in {0}; no answer for {1}", formatList(led),
+                phrase("Raft: leader reported in {0}; no answer for {1}", formatList(led),
                        formatList(unanswered))};
     }
     return {kRaft, NotChecked, explainUncheckedRaft(answers)};

@@ -95,13 +95,15 @@ TEST(Analyzer, UpdatesSingleMemberInLargeStableCluster) {
 }
 
 TEST(Analyzer, HealthyHeadlineExplainsReplacedNodes) {
-    AnalyzerFixture scenario;
-    scenario.pollRound(memberNames("a", 3), [](ViewBuilder& view) {
-        view.dead("old").address(test::addressForName("a-01").toString());
-    });
-    EXPECT_EQ(scenario.status().headline.text.english(),
-              "Gossip healthy: all 3 nodes alive (not counting 1 dead node "
-              "that was replaced)");
+    for (const auto state : {wire::NodeState::Dead, wire::NodeState::Suspect}) {
+        AnalyzerFixture scenario;
+        scenario.pollRound(memberNames("a", 3), [state](ViewBuilder& view) {
+            view.row("old", state, 1).address(test::addressForName("a-01").toString());
+        });
+        EXPECT_EQ(scenario.status().headline.text.english(),
+                  "Gossip healthy: all 3 nodes alive (not counting old, which appears to have been "
+                  "replaced)");
+    }
 }
 
 TEST(Analyzer, DeadSwimscopeNodeIsCountedAndReportedAsInfo) {

@@ -53,14 +53,15 @@ void reportTooFewNodes(const RuleContext& context, Reporter& out) {
         return;
     }
     FindingBuilder& finding = out.add("");
-    finding.evidence(phrase("Gossip cannot show a node that has never joined"));
     if (requiresOnlyPeer && alive == 1) {
         finding.text(phrase("Too few nodes: 1 node without a peer"))
+            .evidence(phrase("No member list has a second live node"))
             .advice(phrase(
                 "Check the node's join addresses, and give Swimscope the address of a second node. "
                 "If the node is meant to run alone, set the expected nodes to 1 (CLI: --expect)."));
     } else {
         finding.text(phrase("Too few nodes: {0} alive, {1} expected", alive, expected))
+            .evidence(phrase("Gossip cannot show a node that has never joined"))
             .advice(phrase("Check that the missing nodes are running and have the right join "
                            "addresses, key and label."));
     }

@@ -52,7 +52,7 @@ void reportLoadBalancers(const RuleContext& context, Reporter& out) {
             continue;
         }
         finding
-            .text(names.size() == 1 ? phrase("Port forward or load balancer: {0}", address)
+            .text(names.size() == 1 ? phrase("Second address of a node: {0}", address)
                                     : phrase("Load balancer: {0}", address))
             .advice(phrase("Use this address only as a seed. Connect to each node at its own "
                            "address to be sure which node responds."));
