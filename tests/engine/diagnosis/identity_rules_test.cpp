@@ -22,6 +22,18 @@ poller::ReverseProbeReceived makeReverseProbe(const std::string& node, const std
     return probe;
 }
 
+TEST(IdentityRules, NodesWithWrongAdvertiseAddressesAreNeverAPartition) {
+    AnalyzerFixture scenario;
+    for (int second = 0; second < 8; ++second) {
+        scenario.feedView(ViewBuilder("a").polledAddress("192.0.2.1:7946").alive("a").dead("b"));
+        scenario.feedView(ViewBuilder("b").polledAddress("192.0.2.2:7946").alive("b").dead("a"));
+        EXPECT_EQ(scenario.count(CauseCode::Partition), 0u) << second;
+        scenario.wait(1s);
+    }
+    EXPECT_EQ(scenario.text(CauseCode::BadAdvertiseAddress),
+              "Unreachable advertise addresses on all nodes");
+}
+
 TEST(IdentityRules, ReportsLoopbackAmongRoutableAddresses) {
     AnalyzerFixture scenario;
     scenario.pollAll(memberNames("a", 3),

@@ -55,6 +55,18 @@ bool areGroupsConfirmedByLinks(const ConnectivityEvidence& connectivity) {
     return !probed.empty() && std::ranges::none_of(connectivity.groups, isDivided);
 }
 
+/// Wrong advertise addresses also separate nodes, but are tested only after the first poll.
+bool awaitsAddressTest(const RuleContext& context) {
+    const base::Instant now = context.snapshot.now();
+    if (now >= context.store.firstResponseAt.value_or(now) + kSettleTime) {
+        return false;
+    }
+    return std::ranges::all_of(context.evidence.connectivity.groups.back(), [&](const auto& name) {
+        const Reachability* reach = context.snapshot.reachability().find(name);
+        return reach && reach->unadvertisedAddress();
+    });
+}
+
 void reportPartition(const RuleContext& context, Reporter& out) {
     const ConnectivityEvidence& connectivity = context.evidence.connectivity;
     if (context.partitions.isSplitByLonePods() && connectivity.links.groups.empty()) {
@@ -62,6 +74,9 @@ void reportPartition(const RuleContext& context, Reporter& out) {
     }
     FindingBuilder& finding = out.add("cluster");
     addGroups(context, finding);
+    if (awaitsAddressTest(context)) {
+        finding.markTentative();
+    }
     const InstanceRegistry* instances = context.store.appStates.instances();
     const bool wereJoined = instances && instances->describeGroups(connectivity.groups, finding);
     if (context.evidence.cluster.has(Fact::GroupsDisjoint) && !wereJoined) {
