@@ -90,7 +90,7 @@ class JsonTest(unittest.TestCase):
 
     def test_events_match_the_sources(self):
         # An event name is passed to a function that starts a line, or is added as "event".
-        calls = re.findall(r'\b(?:beginLine|memberLine)\(([^()]*)\)', self.sources)
+        calls = re.findall(r'\b(?:beginLine|memberLine)\(([^()]*)', self.sources)
         emitted = set(re.findall(r'"(\w+)"', " ".join(calls)))
         emitted.update(re.findall(r'"event",\s*"(\w+)"', self.sources))
         # Each table of the state report starts with the event name of its rows.
