@@ -31,8 +31,9 @@ base::Status GivenSettings::addAgentConfig(const std::string& path) {
         // The address is the default recipient, so the user must choose it.
         agent.seeds.clear();
     } else if (agent.seeds.empty()) {
-        return base::Error{base::verbatim(
-            "Missing address: the agent configuration has no usable gossip address")};
+        return base::Error{
+            base::verbatim("Missing address: expected HOST[:PORT], because the agent configuration "
+                           "has no usable gossip address")};
     } else {
         values["seeds"] = agent.seeds;
         seedOption = "--agent-config";

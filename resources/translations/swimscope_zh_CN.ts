@@ -7046,8 +7046,8 @@
             <translation>{1} 中的 {0} 服务器失联：{2}</translation>
         </message>
         <message>
-            <source>Check why {0} is missing, and restore or replace it.</source>
-            <translation>请检查 {0} 缺失的原因，并恢复或替换该服务器。</translation>
+            <source>Check why {0} is missing, and restore it unless another server replaces it.</source>
+            <translation>请检查 {0} 缺失的原因；如果没有其他服务器替代它，请将其恢复。</translation>
         </message>
         <message>
             <source>{0} server left gracefully in {1}: {2}</source>

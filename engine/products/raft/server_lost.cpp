@@ -20,7 +20,9 @@ void reportLostServer(const ClusterSnapshot& snapshot, const Site& site, const s
                                   !server.isStartTimeEstimated();
     if (!wasLeaveObserved || server.history()->failedAt) {
         finding.text(phrase("{0} server lost in {1}: {2}", site.traits().name, site.name, name))
-            .advice(phrase("Check why {0} is missing, and restore or replace it.", name));
+            .advice(phrase(
+                "Check why {0} is missing, and restore it unless another server replaces it.",
+                name));
         return;
     }
     finding
