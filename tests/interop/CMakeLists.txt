@@ -76,6 +76,10 @@ function(add_case)
     LABELS "realtime;${CASE_LABELS}" TIMEOUT 600 COST ${CASE_COST}
     SKIP_REGULAR_EXPRESSION "case [^\n]*: not run: " FIXTURES_REQUIRED "${CASE_FIXTURE}"
     ENVIRONMENT "${environment};SWIMSCOPE_PLACE=${CASE_PLACE};SWIMSCOPE_GENERATION=${CASE_GENERATION}")
+  # On two cores, several clusters of 140 Go nodes do not finish starting.
+  if(CASE_TEST MATCHES "^test_large_cluster[.]")
+    set_tests_properties(${CASE_NAME} PROPERTIES RESOURCE_LOCK large_cluster)
+  endif()
 endfunction()
 
 file(GLOB modules CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/test_*.py)
