@@ -329,8 +329,9 @@ TEST(RingRules, ReportsMissingIngestersAndMixedProducts) {
         return scenario.status().headline.text.english();
     };
     EXPECT_EQ(diagnose({"collectors/distributor", "rulers/ring"}), "No ingester in the ring");
-    EXPECT_EQ(diagnose({"collectors/compactor", "collectors/index-gateway", "collectors/store-gateway"}),
-              "Clusters merged: Loki and Mimir share one gossip pool");
+    EXPECT_EQ(
+        diagnose({"collectors/compactor", "collectors/index-gateway", "collectors/store-gateway"}),
+        "Clusters merged: Loki and Mimir share one gossip pool");
 }
 
 TEST(RingRules, PortForwardReportsTheOneResponse) {
