@@ -178,14 +178,16 @@ void PathTracker::handleSeries(const poller::PingSeriesCompleted& series) {
         return;
     }
     pushLatest(record->series, summarizeSeries(series), kSeriesHistory);
+    const std::vector<Stall> stalls = findStalls(series.pings);
     if (SeriesSummary& summary = record->series.back(); summary.rtt) {
         // Late acks between long runs of lost pings indicate a full queue instead of an outage.
-        if (summary.hasOutage && isLate(*summary.rtt)) {
+        // If the acks arrive in bursts, the unacked pings were sent during another stall.
+        if (summary.hasOutage && isLate(*summary.rtt) && stalls.empty()) {
             summary.loss = countQueueDrops(series.pings, summary.until - *summary.rtt);
         }
         pushLatest(m_rtts, *summary.rtt, kRttHistory);
     }
-    for (const Stall& stall : findStalls(series.pings)) {
+    for (const Stall& stall : stalls) {
         pushLatest(record->stalls, stall, kSeriesHistory);
     }
 }
