@@ -3934,9 +3934,9 @@
             </translation>
         </message>
         <message numerus="yes">
-            <source>{0}, {1} of {2} servers alive</source>
+            <source>{0}, {1} of {2} expected servers alive</source>
             <translation>
-                <numerusform>{0}，{2} 台服务器中有 {1} 台存活</numerusform>
+                <numerusform>{0}，预期的 {2} 台服务器中有 {1} 台存活</numerusform>
             </translation>
         </message>
         <message numerus="yes">
@@ -7078,8 +7078,8 @@
             <translation>{0} 台服务器失联：{1}</translation>
         </message>
         <message>
-            <source>Servers responding: {0} of {1}</source>
-            <translation>有响应的服务器：{0} 台，共 {1} 台</translation>
+            <source>Servers responding: {0} of {1} expected</source>
+            <translation>有响应的服务器：{0} 台，预期 {1} 台</translation>
         </message>
         <message>
             <source>Largest group of servers</source>

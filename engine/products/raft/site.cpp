@@ -329,7 +329,8 @@ std::vector<std::string> Site::listSeparatedServers() const {
 std::vector<Phrase> Site::describeServers() const {
     std::vector<Phrase> lines;
     if (size() > 0) {
-        lines.push_back(phrase("Servers responding: {0} of {1}", responding.size(), size()));
+        lines.push_back(
+            phrase("Servers responding: {0} of {1} expected", responding.size(), size()));
     }
     if (largestGroup != responding) {
         lines.push_back(formatLabeledNames(phrase("Largest group of servers"), largestGroup));

@@ -286,8 +286,9 @@ void SiteTracker::summarize(const ClusterStatus& status, const ObservationStore&
         }
     }
     if (m_areServersCounted) {
-        summary.checks.push_back({Check::Kind::Servers, Check::State::Checked,
-                                  phrase("Servers responding: {0} of {1}", responding, total)});
+        summary.checks.push_back(
+            {Check::Kind::Servers, Check::State::Checked,
+             phrase("Servers responding: {0} of {1} expected", responding, total)});
     } else {
         summary.checks.push_back(
             {Check::Kind::Servers, Check::State::Pending, phrase("Servers: not polled yet")});

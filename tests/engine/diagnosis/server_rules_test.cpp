@@ -418,8 +418,8 @@ TEST(ServerRules, FailedServerStaysLostAfterAutopilotRemovesIt) {
         pollConsul(scenario, {pool});
         EXPECT_EQ(scenario.text(findCause("server-lost")), "Consul server lost in dc1: s4");
     }
-    EXPECT_TRUE(
-        test::hasEvidence(scenario.find(findCause("server-lost")), "Servers responding: 3 of 3"));
+    EXPECT_TRUE(test::hasEvidence(scenario.find(findCause("server-lost")),
+                                  "Servers responding: 3 of 3 expected"));
     pool.running["s6"] = makeConsulServers(6).running["s6"];
     pollConsul(scenario, {pool});
     EXPECT_EQ(scenario.count(findCause("server-lost")), 0u) << scenario.dump();
@@ -819,7 +819,7 @@ TEST(ServerRules, UnjoinedServerDoesNotGetItsOwnServerCount) {
     pollConsul(scenario, {makeConsulServers(2), alone});
     EXPECT_EQ(scenario.count(findCause("no-quorum")), 0u) << scenario.dump();
     const Finding* finding = scenario.find(findCause("server-lost"));
-    EXPECT_TRUE(test::hasEvidence(finding, "Servers responding: 2 of 3"));
+    EXPECT_TRUE(test::hasEvidence(finding, "Servers responding: 2 of 3 expected"));
     EXPECT_TRUE(test::hasEvidence(finding, "Servers that are running but have not joined: s3"));
 }
 
