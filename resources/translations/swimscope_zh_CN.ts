@@ -7764,6 +7764,10 @@
             <translation>没有任何成员表包含第二个存活节点</translation>
         </message>
         <message>
+            <source>Raft not checked: the HTTP API on loopback lists none of these servers as a peer</source>
+            <translation>未检查 Raft：回环地址上的 HTTP API 未将这些服务器中的任何一台列为 Raft 对等节点</translation>
+        </message>
+        <message>
             <source>all of {0}</source>
             <translation>{0} 的全部节点</translation>
         </message>
@@ -8447,7 +8451,7 @@
         </message>
         <message>
             <source>Raft not checked: found no HTTP API that lists these servers. To check the leader, connect through an agent&apos;s host or set the Raft API (CLI: --via or --raft-api URL).</source>
-            <translation>未检查 Raft：未找到列出这些 server 的 HTTP API。要检查 leader，请通过 agent 所在的主机连接，或设置 Raft API。</translation>
+            <translation>未检查 Raft：未找到列出这些服务器的 HTTP API。要检查 leader，请通过 agent 所在的主机连接，或设置 Raft API。</translation>
         </message>
         <message>
             <source>Leader according to the HTTP API: {0}</source>

@@ -83,7 +83,7 @@ void addSiteEvidence(const ClusterSnapshot& snapshot, const Site& site, Evidence
     }
 }
 
-Phrase explainUncheckedRaft(const RaftAnswers& answers) {
+Phrase explainUncheckedRaft(base::Instant now, const RaftAnswers& answers) {
     if (!answers.querying.isEnabled) {
         return phrase("Raft not checked: the query of the HTTP API is turned off");
     }
@@ -91,10 +91,16 @@ Phrase explainUncheckedRaft(const RaftAnswers& answers) {
         return phrase("Raft not checked: cannot query the URL of the Raft API: {0}",
                       *answers.urlError);
     }
+    const auto isLocalAnswer = [now](const auto& entry) {
+        return entry.second.isCurrent(now) && entry.second.result.isFromLoopback;
+    };
+    if (std::ranges::any_of(answers.byAgent, isLocalAnswer)) {
+        return phrase(
+            "Raft not checked: the HTTP API on loopback lists none of these servers as a peer");
+    }
     return phrase(
         "Raft not checked: found no HTTP API that lists these servers. To check the leader, "
-        "connect "
-        "through an agent's host or set the Raft API (CLI: --via or --raft-api URL).");
+        "connect through an agent's host or set the Raft API (CLI: --via or --raft-api URL).");
 }
 
 }  // namespace
@@ -267,7 +273,7 @@ Check SiteTracker::checkRaft(base::Instant now, const RaftAnswers& answers) cons
                 phrase("Raft: leader reported in {0}; no answer for {1}", formatList(led),
                        formatList(unanswered))};
     }
-    return {kRaft, NotChecked, explainUncheckedRaft(answers)};
+    return {kRaft, NotChecked, explainUncheckedRaft(now, answers)};
 }
 
 void SiteTracker::summarize(const ClusterStatus& status, const ObservationStore& store,

@@ -217,6 +217,27 @@ TEST(ServerRules, DiscardsUnknownPeersOnlyFromLoopback) {
     }
 }
 
+TEST(ServerRules, AdvisesAnotherHostOnlyIfNoApiResponds) {
+    test::AnalyzerFixture scenario;
+    const auto describeChecks = [&scenario] {
+        std::string text;
+        for (const Check& check : scenario.status().checks) {
+            text += check.text.english() + '\n';
+        }
+        return text;
+    };
+    ConsulPool pool = makeConsulServers(3);
+    scenario.feed(RaftQueryingChanged{.isEnabled = true});
+    pollConsul(scenario, {pool});
+    EXPECT_NE(describeChecks().find("--via"), std::string::npos) << describeChecks();
+
+    pool.answers = {makeRaftAnswer("s1", "", {})};
+    pool.answers[0].isFromLoopback = true;
+    pollConsul(scenario, {pool});
+    EXPECT_NE(describeChecks().find("lists none of these servers"), std::string::npos)
+        << describeChecks();
+}
+
 TEST(ServerRules, LeaderFromTheApiOutweighsTheServerCount) {
     test::AnalyzerFixture scenario;
     ConsulPool pool = makeConsulServers(3);
