@@ -215,7 +215,9 @@ private:
         const auto seed = parseSeed(address, m_config.port.value_or(0));
         if (!seed || !isLiteralAddress(address)) {
             skipValue(name);
-        } else if (seed->port != 0 && m_config.seeds.size() < kMaxAgentSeeds) {
+        } else if (m_config.seeds.size() == kMaxAgentSeeds) {
+            addNote(phrase("Skipped the join addresses after the first {0}.", kMaxAgentSeeds));
+        } else if (seed->port != 0) {
             const std::string complete = m_config.addPort({address}).front();
             if (std::ranges::count(m_config.seeds, complete) == 0) {
                 m_config.seeds.push_back(complete);

@@ -7768,6 +7768,10 @@
             <translation>未检查 Raft：回环地址上的 HTTP API 未将这些服务器中的任何一台列为 Raft 对等节点</translation>
         </message>
         <message>
+            <source>Skipped the join addresses after the first {0}.</source>
+            <translation>已跳过前 {0} 个之后的加入地址。</translation>
+        </message>
+        <message>
             <source>all of {0}</source>
             <translation>{0} 的全部节点</translation>
         </message>

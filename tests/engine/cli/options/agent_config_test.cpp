@@ -84,6 +84,15 @@ TEST_F(AgentConfigOption, MergesAFolderLikeTheAgent) {
     EXPECT_EQ(parse(R"(server { server_join { retry_join = ["m"] } })").seeds, Texts{"z:4648"});
 }
 
+TEST_F(AgentConfigOption, ReportsTheAddressesAboveTheLimit) {
+    std::string text = "server = true retry_join = [";
+    for (int i = 0; i < 71; ++i) {
+        text += "\"n" + std::to_string(i) + "\",";
+    }
+    EXPECT_EQ(parse(text + "]").seeds.size(), 64u);
+    EXPECT_TRUE(hasPrinted("Skipped the join addresses after the first 64.")) << printed;
+}
+
 TEST_F(AgentConfigOption, ExplicitOptionsWin) {
     for (const std::string key : {"AAAAAAAAAAAAAAAAAAAAAA==", "${key}"}) {
         const auto settings = parse("retry_join = [\"a\"] encrypt = \"" + key + "\"",
