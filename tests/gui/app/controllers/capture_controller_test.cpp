@@ -102,7 +102,8 @@ private Q_SLOTS:
     void showsEachSuspicionOfADroppedFile() {
         QMimeData data;
         data.setUrls({QUrl::fromLocalFile(saveCapture(makeGossip()))});
-        QDragEnterEvent drag({}, Qt::CopyAction, &data, {}, {});
+        // Qt 6.4 has no constructor for QPointF, and later versions deprecate that for QPoint.
+        QT_IGNORE_DEPRECATIONS(QDragEnterEvent drag(QPoint(), Qt::CopyAction, &data, {}, {});)
         QDropEvent drop({}, Qt::CopyAction, &data, {}, {});
         QApplication::sendEvent(m_fixture->window.get(), &drag);
         QApplication::sendEvent(m_fixture->window.get(), &drop);
