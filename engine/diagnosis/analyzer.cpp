@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iterator>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "engine/diagnosis/coverage.h"
@@ -70,6 +71,20 @@ void addHistoryEvidence(const ClusterSnapshot& snapshot, Finding& finding) {
             "\"acknowledge\").",
             formatList(names));
         finding.advisesRemoval = false;
+    }
+}
+
+/// Any fault of a node delays both the updates that it receives and those that it originates.
+void discardExplainedLags(const Evidence& evidence, GossipLagTracker& tracker) {
+    std::set<std::string_view> faulty;
+    for (const Symptom& symptom : evidence.symptoms) {
+        faulty.insert(symptom.node);
+        tracker.lags.erase(symptom.node);
+    }
+    for (auto& [name, lag] : tracker.lags) {
+        if (lag.missing && faulty.contains(lag.missing->member)) {
+            lag.missing.reset();
+        }
     }
 }
 
@@ -315,10 +330,7 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     auto next = std::make_shared<ClusterStatus>();
     updateFindings(observed, evidence, !connectionLostSince, *next);
     summarizeEvidence(evidence, *next);
-    for (const Symptom& symptom : evidence.symptoms) {
-        // Any fault of a node delays its updates.
-        store.gossipLags.lags.erase(symptom.node);
-    }
+    discardExplainedLags(evidence, store.gossipLags);
     if (evidence.cluster.has(Fact::UdpUnavailable)) {
         store.localPort.confirmBlock();
     }

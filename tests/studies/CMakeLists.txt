@@ -45,8 +45,8 @@ add_test(NAME studies.ablation COMMAND swimscope-study ablation --per-cause 5)
 add_test(NAME studies.episodes COMMAND swimscope-study episodes
   --seed 7001 --per-cause 4 --max-nodes 10)
 # Each of these incidents once ended as several findings.
-set(causes crash-loop isolated)
-set(cause_seeds 9103 9103)
+set(causes crash-loop isolated partial-partition)
+set(cause_seeds 9103 9103 7004)
 foreach(cause seed IN ZIP_LISTS causes cause_seeds)
   add_test(NAME studies.episodes.${cause} COMMAND swimscope-study episodes
     --cause ${cause} --seed ${seed} --per-cause 1 --max-nodes 10)
