@@ -7,9 +7,10 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// Node a updates its metadata before each poll round. The nodes in `late` learn of the updates in
-/// every `period`-th round.
-std::string diagnoseLateUpdates(const std::string& late, std::uint32_t period) {
+/// Node a updates its metadata, or refutes, before each poll round. The nodes in `late` learn of
+/// the updates in every `period`-th round.
+std::string diagnoseLateUpdates(const std::string& late, std::uint32_t period,
+                                bool isRefuting = false) {
     test::AnalyzerFixture scenario;
     for (std::uint32_t round = 0; round < 20; ++round) {
         scenario.wait(5s)
@@ -17,7 +18,8 @@ std::string diagnoseLateUpdates(const std::string& late, std::uint32_t period) {
                        [&](test::ViewBuilder& view) {
                            const bool isLate =
                                late.find(view.build()->observer) != std::string::npos;
-                           view.alive("a", 1 + round - (isLate ? round % period : 0));
+                           const std::uint32_t version = 1 + round - (isLate ? round % period : 0);
+                           view.alive("a", version).meta(isRefuting ? "" : std::to_string(version));
                        })
             .status();
     }
@@ -28,6 +30,7 @@ TEST(GossipLag, ReportsOnlyASingleNodeThatDependsOnPushPull) {
     EXPECT_EQ(diagnoseLateUpdates("c", 5), "Gossip stalled: c (learns updates only by push/pull)");
     EXPECT_EQ(diagnoseLateUpdates("c", 2), "") << "the update was still spreading";
     EXPECT_EQ(diagnoseLateUpdates("bd", 5), "") << "no single node is at fault";
+    EXPECT_EQ(diagnoseLateUpdates("c", 5, /*isRefuting=*/true), "") << "the origin is flapping";
 }
 
 }  // namespace
