@@ -15,9 +15,7 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr std::size_t kEpisodeCount = 3;
-/// About two standard errors of 104 runs below the measured rate of 90%. Any change to the timing
-/// of the probes draws a new sample, even with the same seeds.
-constexpr std::size_t kEpisodeGoalPercent = 85;
+constexpr std::size_t kEpisodeGoalPercent = 90;
 /// Serf's ReconnectInterval.
 constexpr base::Duration kRejoinInterval = 30s;
 constexpr base::Duration kMinRecoveryTime = 3min;
