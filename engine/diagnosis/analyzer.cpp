@@ -74,7 +74,8 @@ void addHistoryEvidence(const ClusterSnapshot& snapshot, Finding& finding) {
     }
 }
 
-/// Any fault of a node delays both the updates that it receives and those that it originates.
+/// Discards the late updates to and from nodes with a symptom, because their fault explains the
+/// delay.
 void discardExplainedLags(const Evidence& evidence, GossipLagTracker& tracker) {
     std::set<std::string_view> faulty;
     for (const Symptom& symptom : evidence.symptoms) {

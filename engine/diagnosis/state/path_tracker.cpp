@@ -181,7 +181,7 @@ void PathTracker::handleSeries(const poller::PingSeriesCompleted& series) {
     const std::vector<Stall> stalls = findStalls(series.pings);
     if (SeriesSummary& summary = record->series.back(); summary.rtt) {
         // Late acks between long runs of lost pings indicate a full queue instead of an outage.
-        // If the acks arrive in bursts, the unacked pings were sent during another stall.
+        // A stalling node acks its queued pings after the series, so they do not count as lost.
         if (summary.hasOutage && isLate(*summary.rtt) && stalls.empty()) {
             summary.loss = countQueueDrops(series.pings, summary.until - *summary.rtt);
         }

@@ -102,7 +102,7 @@ private Q_SLOTS:
     void showsEachSuspicionOfADroppedFile() {
         QMimeData data;
         data.setUrls({QUrl::fromLocalFile(saveCapture(makeGossip()))});
-        // Qt 6.4 has no constructor for QPointF, and later versions deprecate that for QPoint.
+        // Qt 6.12 deprecates this constructor, and Qt 6.4 has no other.
         QT_IGNORE_DEPRECATIONS(QDragEnterEvent drag(QPoint(), Qt::CopyAction, &data, {}, {});)
         QDropEvent drop({}, Qt::CopyAction, &data, {}, {});
         QApplication::sendEvent(m_fixture->window.get(), &drag);
