@@ -141,6 +141,24 @@ TEST(PathEvidence, LossIsResolvedAfterItEnds) {
     expectNoOtherCause(analysis, {"", CauseCode::LocalPacketLoss, "", {}});
 }
 
+TEST(PathEvidence, UnlocatedLossIsReportedOnlyIfItContinues) {
+    // Every third ping is lost at first, and then either as many or a normal share.
+    for (const int laterInterval : {3, 31}) {
+        test::AnalyzerFixture scenario;
+        for (int round = 0; round < 12; ++round) {
+            ASSERT_TRUE(scenario.wait(5s).pollRound({"a", "b", "c"}).findings().empty());
+        }
+        bool isReported = false;
+        for (int round = 0; round < 12; ++round) {
+            scenario.wait(5s).pollRound({"a", "b", "c"});
+            const int interval = round < 3 ? 3 : laterInterval;
+            scenario.feed(test::makeAckedSeries(scenario.now(), "c", interval));
+            isReported = isReported || scenario.count(CauseCode::Unresponsive) > 0;
+        }
+        EXPECT_EQ(isReported, laterInterval == 3) << "one loss in " << laterInterval;
+    }
+}
+
 TEST(PathEvidence, NodeIsNotComparedWithSeriesFromBeforeTheLoss) {
     test::AnalyzerFixture scenario;
     scenario.pollRound({"a", "b", "c"});

@@ -39,12 +39,20 @@ Phrase describePartialResponse(const RuleContext& context, const Symptom& sympto
                         symptom.node);
 }
 
-/// Returns true for lost pings in the first series of a session. The time to fire does not apply
-/// then, but a healthy network also loses pings.
-bool isFirstLoss(const RuleContext& context, const Symptom& symptom) {
-    return symptom.kind == Fact::PingLoss &&
-           context.store.firstResponseAt >
-               context.snapshot.now() - kFirstResultsTime - kPathTestTime;
+/// Returns true for ping loss that may not be a current fault.
+bool isUnconfirmedLoss(const RuleContext& context, const Symptom& symptom) {
+    if (symptom.kind != Fact::PingLoss) {
+        return false;
+    }
+    // The time to fire does not apply to the first series, but a healthy network also loses pings.
+    const bool isFirstSeries =
+        context.store.firstResponseAt > context.snapshot.now() - kFirstResultsTime - kPathTestTime;
+    // The loss statistics span many pings, so they outlast a fault by more than the time to fire.
+    const PathRecord* path = context.store.paths.find(symptom.node);
+    const bool isLatestSeriesLossy =
+        path && !path->series.empty() && path->series.back().loss.isSignificant(kNormalLoss);
+    const bool isCurrent = isLatestSeriesLossy || context.factsOf(symptom.node).has(Fact::LateAcks);
+    return isFirstSeries || !isCurrent;
 }
 
 void reportUnresponsiveNodes(const RuleContext& context, Reporter& out) {
@@ -59,8 +67,8 @@ void reportUnresponsiveNodes(const RuleContext& context, Reporter& out) {
         finding.text(phrase("Several nodes respond only partly"))
             .advice(phrase("Check the network between this host and the cluster. The cause is not "
                            "confirmed."));
-        if (std::ranges::all_of(byNode,
-                                [&](auto& each) { return isFirstLoss(context, *each.second); })) {
+        if (std::ranges::all_of(
+                byNode, [&](auto& each) { return isUnconfirmedLoss(context, *each.second); })) {
             finding.markTentative();
         }
         for (const auto& [name, symptom] : byNode) {
@@ -70,7 +78,7 @@ void reportUnresponsiveNodes(const RuleContext& context, Reporter& out) {
     }
     for (const auto& [name, symptom] : byNode) {
         FindingBuilder& finding = out.add(name);
-        if (isFirstLoss(context, *symptom)) {
+        if (isUnconfirmedLoss(context, *symptom)) {
             finding.markTentative();
         }
         finding.culprit(name)
