@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/headline.h"
 #include "engine/diagnosis/limits.h"
 #include "engine/products/dskit/ring_rules.h"

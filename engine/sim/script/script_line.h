@@ -8,9 +8,11 @@
 #include <string_view>
 #include <vector>
 
+#include "engine/base/bytes.h"
 #include "engine/base/result.h"
 #include "engine/sim/ids.h"
 #include "engine/sim/network/latency.h"
+#include "engine/swim/member.h"
 
 namespace swimscope::sim {
 

@@ -5,6 +5,7 @@
 #include <set>
 #include <string_view>
 
+#include "engine/diagnosis/cluster_status.h"
 #include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/connectivity/connectivity_model.h"

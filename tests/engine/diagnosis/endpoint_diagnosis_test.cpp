@@ -1,3 +1,5 @@
+#include "engine/diagnosis/endpoint/endpoint_diagnosis.h"
+
 #include <gtest/gtest.h>
 
 #include "engine/poller/doctor/endpoint_checker.h"
