@@ -8,6 +8,7 @@
 
 #include "engine/platform/listeners.h"
 #include "gui/app/controllers/banner_controller.h"
+#include "gui/app/controllers/capture_controller.h"
 #include "gui/app/controllers/confirmations.h"
 #include "gui/app/controllers/demo_controller.h"
 #include "gui/app/controllers/history_controller.h"
@@ -421,5 +422,4 @@ void MainWindow::refresh() {
 
 }  // namespace swimscope::gui
 
-#include "gui/app/controllers/capture_controller.h"
 #include "moc_main_window.cpp"
