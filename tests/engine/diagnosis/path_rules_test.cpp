@@ -142,7 +142,7 @@ TEST(PathEvidence, LossIsResolvedAfterItEnds) {
 }
 
 TEST(PathEvidence, UnlocatedLossIsReportedOnlyIfItContinues) {
-    // Every third ping is lost at first, and then either as many or a normal share.
+    // The loss starts at one ping in 3. It then continues, or drops to a normal one in 31.
     for (const int laterInterval : {3, 31}) {
         test::AnalyzerFixture scenario;
         for (int round = 0; round < 12; ++round) {

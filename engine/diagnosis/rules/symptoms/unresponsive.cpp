@@ -44,10 +44,10 @@ bool isUnconfirmedLoss(const RuleContext& context, const Symptom& symptom) {
     if (symptom.kind != Fact::PingLoss) {
         return false;
     }
-    // The time to fire does not apply to the first series, but a healthy network also loses pings.
+    // Loss in the first series may be random, and at startup a finding would fire without delay.
     const bool isFirstSeries =
         context.store.firstResponseAt > context.snapshot.now() - kFirstResultsTime - kPathTestTime;
-    // The loss statistics span many pings, so they outlast a fault by more than the time to fire.
+    // The loss rate includes old pings, so only the latest series shows that the loss continues.
     const PathRecord* path = context.store.paths.find(symptom.node);
     const bool isLatestSeriesLossy =
         path && !path->series.empty() && path->series.back().loss.isSignificant(kNormalLoss);
