@@ -361,6 +361,7 @@ private:
         }
 
         std::vector<base::Duration> rtts;
+        std::vector<base::Instant> starts;
         std::size_t others = 0;
         std::size_t stalling = 0;
         for (const ReachabilityTracker::Entry* reference : m_references) {
@@ -375,19 +376,26 @@ private:
             path.referenceLoss += sumLoss(concurrent);
             if (!concurrent.empty()) {
                 rtts.push_back(*concurrent.back()->rtt);
+                starts.push_back(concurrent.back()->from);
             }
             const auto stalls = findRecentStalls(reference->first);
             if (!stalls.empty()) {
                 ++stalling;
             }
         }
-        const bool isCompared = 2 * rtts.size() > others;
-        if (isCompared) {
+        // A series that is newer than those of most reference nodes may be the first to show a
+        // fault of all paths, so the node must also differ without that series.
+        SeriesList compared;
+        if (2 * rtts.size() > others) {
+            std::ranges::sort(starts, std::greater());
+            compared =
+                findSeries(name, series.front()->from, starts[others / 2] + kSeriesStartSkew);
             std::ranges::sort(rtts);
             path.referenceRtt = rtts[rtts.size() / 2];
         }
         const bool isSlowerThanReferences =
-            isCompared && path.rtt > kOutlierFactor * path.referenceRtt;
+            !compared.empty() &&
+            std::min(path.rtt, *compared.back()->rtt) > kOutlierFactor * path.referenceRtt;
         const bool isSlow =
             isSlowerThanReferences && m_store.paths.isLate(path.rtt) && path.stallCount == 0;
         const bool isStalling = path.stallCount >= kMinStalls;
@@ -399,7 +407,8 @@ private:
         const bool exceedsClusterLoss = !m_evidence.cluster.has(Fact::AllPathsLossy) ||
                                         path.loss.exceeds(m_evidence.paths.loss);
         const bool isOutlier = !isLossCommon || (series.size() > 1 && exceedsClusterLoss);
-        const bool exceedsReferenceLoss = isCompared && path.loss.exceeds(path.referenceLoss);
+        const bool exceedsReferenceLoss =
+            path.loss.exceeds(path.referenceLoss) && sumLoss(compared).exceeds(path.referenceLoss);
         node.facts.add(Fact::PathLossy, isLossy && isOutlier && exceedsReferenceLoss);
         node.facts.add(Fact::PathSlow, isSlow);
         // Bursts from most nodes are due to this host or its link.

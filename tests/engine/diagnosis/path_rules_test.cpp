@@ -173,6 +173,41 @@ TEST(PathEvidence, NodeIsNotComparedWithSeriesFromBeforeTheLoss) {
     EXPECT_EQ(scenario.text(CauseCode::PacketLoss), "High UDP packet loss: c");
 }
 
+TEST(PathEvidence, EarlierLostPingDoesNotMakeOldSeriesComparable) {
+    for (const CauseCode cause : {CauseCode::PacketLoss, CauseCode::SlowNode}) {
+        SCOPED_TRACE(causeName(cause));
+        test::AnalyzerFixture scenario;
+        const auto feedFaultySeries = [&] {
+            const bool isSlow = cause == CauseCode::SlowNode;
+            auto series = test::makeAckedSeries(scenario.now(), "c", isSlow ? 0 : 2);
+            if (isSlow) {
+                for (poller::PingSample& ping : series.pings) {
+                    ping.rtt = 870ms;
+                }
+            }
+            scenario.feed(series);
+        };
+        const auto feedReferenceSeries = [&] {
+            scenario.feed(test::makeAckedSeries(scenario.now(), "a"));
+            scenario.feed(test::makeAckedSeries(scenario.now(), "b"));
+        };
+        scenario.pollRound({"a", "b", "c"}).feed(test::makeAckedSeries(scenario.now(), "c", 31));
+        feedReferenceSeries();
+
+        // The fault may affect every path, because only one has been measured since it began.
+        scenario.wait(17s).pollRound({"a", "b", "c"});
+        feedFaultySeries();
+        EXPECT_EQ(scenario.count(cause), 0u) << scenario.dump();
+
+        // The series need not be simultaneous if they alternate.
+        scenario.wait(9s).pollRound({"a", "b", "c"});
+        feedReferenceSeries();
+        scenario.wait(11s).pollRound({"a", "b", "c"});
+        feedFaultySeries();
+        EXPECT_EQ(scenario.count(cause), 1u) << scenario.dump();
+    }
+}
+
 TEST(PathEvidence, LateAckIsNotLoss) {
     test::AnalyzerFixture scenario;
     for (int i = 0; i < 40; ++i) {
