@@ -286,9 +286,10 @@ public:
     /// member with a shorter timeout may not have read the data. As in memberlist, the receiver
     /// discards an empty message.
     ///
-    /// At most 128 messages are in progress, and 16 per member, so they may arrive out of order.
-    /// The others wait, which does not count toward the timeout. Fails if 100,000 messages or 64
-    /// MiB are waiting. A message that has timed out may still be delivered.
+    /// At most 256 messages are in progress, and 16 per member, so they may arrive out of order.
+    /// The others wait, which does not count toward the timeout, and fail if their member dies or
+    /// leaves. If 100,000 messages or 64 MiB are waiting, those to unresponsive members fail first.
+    /// A message that has timed out may still be delivered.
     void send(std::string_view member, std::string_view bytes, Callback callback = {});
     /// Sends one UDP packet to the named member. Success does not confirm delivery.
     void sendBestEffort(std::string_view member, std::string_view bytes, Callback callback = {});

@@ -12,11 +12,14 @@ namespace swimscope::library {
 /// broadcasts, outgoing TCP messages, and the two classes of received messages (see Inbox).
 inline constexpr std::size_t kMaxQueuedMessages = 100'000;
 inline constexpr std::size_t kMaxQueuedBytes = 64u << 20;
-/// Maximum number of TCP messages in progress, in total and per member. The total leaves a process
-/// with 1,024 file descriptors room for its own files. The limit per member keeps an unresponsive
-/// member from taking all connections.
-inline constexpr std::size_t kMaxSends = 128;
-inline constexpr std::size_t kMaxSendsPerMember = 16;
+/// Maximum number of TCP messages in progress. Together with the inbound connections, it leaves a
+/// process with 1,024 file descriptors room for its own files.
+inline constexpr std::size_t kMaxSends = 256;
+/// Parameters of the rules in SendQueue.
+inline constexpr std::size_t kMaxSharedSends = 128;
+inline constexpr std::size_t kInitialSendWindow = 4;
+inline constexpr std::size_t kMaxSendWindow = 16;
+inline constexpr base::Duration kSendStallTime = std::chrono::seconds(1);
 /// Maximum number of seed addresses that are dialed at a time.
 inline constexpr std::size_t kMaxSeedDials = 64;
 /// Maximum number of queued notices. Further notices are dropped.

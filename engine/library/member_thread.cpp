@@ -329,9 +329,11 @@ void MemberThread::handleEvent(swim::Event& event) {
         }
     } else if (auto* died = std::get_if<swim::NodeDied>(&event)) {
         enqueue(Kind::Leave, m_config.onLeave, died->member);
+        m_sends.removeMember(died->member.name(), "the member was marked dead");
         rejoinIfIsolated();
     } else if (auto* left = std::get_if<swim::NodeLeft>(&event)) {
         enqueue(Kind::Leave, m_config.onLeave, left->member);
+        m_sends.removeMember(left->member.name(), "the member has left");
         rejoinIfIsolated();
     } else if (auto* updated = std::get_if<swim::NodeUpdated>(&event)) {
         enqueue(Kind::Update, m_config.onUpdate, updated->member);

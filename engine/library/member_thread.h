@@ -108,7 +108,7 @@ private:
     std::unique_ptr<net::Driver> m_driver;
     std::map<swim::CommandId, CompletionCallback> m_callbacks;
     swim::CommandId m_lastId = 0;
-    SendQueue m_sends;
+    SendQueue m_sends{[this] { return m_loop.now(); }};
     std::unique_ptr<SeedDialer> m_dialer;
     /// Never resized after construction, because callbacks refer to the entries.
     std::vector<Seed> m_seeds;

@@ -28,6 +28,7 @@
 #include <unistd.h>
 
 #include "engine/base/seed.h"
+#include "engine/library/limits.h"
 #include "engine/net/asio_address.h"
 #include "engine/platform/descriptor.h"
 #include "engine/wire/message_codec.h"
@@ -416,6 +417,35 @@ TEST(Cluster, FullQueueDelaysTcpButNotUdp) {
     }
     EXPECT_FALSE(isSent);
     EXPECT_TRUE(dispatchUntil({&a, &b}, [&] { return isSent && a.messages.size() == 5; }));
+}
+
+TEST(Cluster, BacklogFailsWhenMemberDiesOrLeaves) {
+    asio::io_context context;
+    const asio::ip::tcp::acceptor silent(context, {asio::ip::address_v4::loopback(), 0});
+    asio::ip::udp::socket socket(context, {asio::ip::address_v4::loopback(), 0});
+    Config config = TestNode::makeConfig("a");
+    config.tcpTimeout = 1h;
+    config.probeInterval = 0s;
+    TestNode a(config);
+    const base::Endpoint address = *base::Endpoint::parse(a->address());
+    for (const std::string name : {"dead", "left"}) {
+        config.name = name;
+        config.seeds = {a->address()};
+        config.advertise = net::fromAsio(silent.local_endpoint()).toString();
+        TestNode peer(config);
+        ASSERT_TRUE(dispatchUntil({&a}, [&] { return a->members().size() == 2; }));
+        peer.cluster.reset();
+        std::vector<std::string> results;
+        for (std::size_t i = 0; i < library::kInitialSendWindow + 30; ++i) {
+            a->send(name, "x", [&](const auto& result) { results.push_back(result.text); });
+        }
+        ASSERT_EQ(a->metrics().queuedSends, 30u);
+        // A dead message from the member itself is a leave.
+        socket.send_to(asio::buffer(wire::encoded(wire::Dead{100, name, "left"})),
+                       {*net::toAsio(address.ip), address.port});
+        ASSERT_TRUE(dispatchUntil({&a}, [&] { return results.size() == 30; }));
+        EXPECT_TRUE(results[0].ends_with(name)) << results[0];
+    }
 }
 
 TEST(Cluster, ReportsSuspicionOfLocalNode) {

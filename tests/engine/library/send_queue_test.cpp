@@ -26,15 +26,87 @@ struct SendQueueTest : testing::Test {
         return started;
     }
 
-    SendQueue queue;
+    /// Completes the messages to "healthy" and returns their count. The others stay in progress.
+    std::size_t completeHealthy() {
+        std::size_t count = 0;
+        while (auto send = queue.takeNext()) {
+            if (send->command.node == "healthy") {
+                send->done(makeSuccess(base::verbatim("sent")));
+                ++count;
+            }
+        }
+        return count;
+    }
+
+    base::Instant now{};
+    SendQueue queue{[this] { return now; }};
     std::vector<std::string> results;
 };
 
-TEST_F(SendQueueTest, UnresponsiveMemberDoesNotDelayOthers) {
-    add("frozen", 1000);
-    EXPECT_EQ(startAll().size(), kMaxSendsPerMember);
-    add("healthy", 1);
-    EXPECT_EQ(startAll().at(0).command.node, "healthy");
+TEST_F(SendQueueTest, UnresponsiveMembersDoNotDelayOthers) {
+    for (int member = 0; member < 127; ++member) {
+        add(std::to_string(member), 50);
+        startAll();
+        add("healthy", 20);
+        ASSERT_EQ(completeHealthy(), 20u) << member;
+    }
+}
+
+TEST_F(SendQueueTest, MembersThatTimedOutCannotTakeAllConnections) {
+    for (int member = 0; member < 1000; ++member) {
+        add(std::to_string(member), 50);
+    }
+    for (int round = 0; round < 5; ++round) {
+        for (const SendQueue::Send& send : startAll()) {
+            send.done(makeFailure(base::verbatim("timeout")));
+        }
+    }
+    EXPECT_FALSE(startAll().empty());
+    add("healthy", 20);
+    EXPECT_EQ(completeHealthy(), 20u);
+}
+
+TEST_F(SendQueueTest, ConnectionsOfMemberFollowItsResults) {
+    add("a", 100);
+    std::vector<std::size_t> connections;
+    for (const bool isSent : {true, true, true, false, true, true}) {
+        const auto started = startAll();
+        connections.push_back(started.size());
+        for (const SendQueue::Send& send : started) {
+            send.done(isSent ? makeSuccess({}) : makeFailure({}));
+        }
+    }
+    EXPECT_EQ(connections, (std::vector<std::size_t>{4, 8, 16, 16, 1, 2}));
+}
+
+TEST_F(SendQueueTest, FullQueueFailsTheLargestBacklog) {
+    add("frozen", kMaxQueuedMessages);
+    add("healthy", 3, 1'000'000);
+    add("frozen", 1);
+    EXPECT_EQ(results,
+              std::vector<std::string>(4, "Cannot send to frozen: the send queue is full"));
+    EXPECT_EQ(completeHealthy(), 3u);
+}
+
+TEST_F(SendQueueTest, StalledBacklogsYieldTheWholeQueue) {
+    for (int member = 0; member < 8; ++member) {
+        add(std::to_string(member), 12, kMaxQueuedBytes / 64);
+        startAll();
+    }
+    now += kSendStallTime;
+    add("healthy", 4, kMaxQueuedBytes / 4);
+    add("0", 1);
+    EXPECT_EQ(completeHealthy(), 4u);
+}
+
+TEST_F(SendQueueTest, RestartedMemberDoesNotWaitForOldConnections) {
+    add("a", kInitialSendWindow + 2);
+    const auto old = startAll();
+    queue.removeMember("a", "dead");
+    EXPECT_EQ(results, std::vector<std::string>(2, "Cannot send to a: dead"));
+    add("a", 50);
+    old.front().done(makeFailure(base::verbatim("timeout")));
+    EXPECT_EQ(startAll().size(), kInitialSendWindow);
 }
 
 TEST_F(SendQueueTest, SendsEverythingWithinConnectionLimit) {
