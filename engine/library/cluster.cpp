@@ -69,8 +69,11 @@ struct Cluster::Impl {
         }
     }
     void handle(const swim::MessageReceived& message) const {
-        handlers.onMessage({message.from.toString(), toText(message.bytes),
-                            message.via == swim::MessageTransport::Stream});
+        const bool isReliable = message.via == swim::MessageTransport::Stream;
+        if (isReliable) {
+            member->resumeMessages();
+        }
+        handlers.onMessage({message.from.toString(), toText(message.bytes), isReliable});
     }
     void handle(const library::RemoteState& remote) const {
         handlers.onRemoteState(remote.state, remote.join);

@@ -228,11 +228,11 @@ struct Config {
 ///
 /// The protocol runs on a background thread, so a slow handler never causes peers to suspect this
 /// node. Handlers and callbacks never run on that thread; events are queued until run() or
-/// dispatch() is called. While 100,000 messages and states from inbound TCP connections or 64 MiB
-/// of them are queued, the node accepts no connection, so that senders wait and nothing is dropped.
-/// Other messages, states, acks and conflicts have a separate limit of the same size, beyond which
-/// they are dropped and reported to onNotice. If membership changes accumulate, only the latest
-/// change of each member is delivered.
+/// dispatch() is called. While 100,000 TCP messages or 64 MiB of them are queued, further ones wait
+/// with their connections open, and none is dropped. States have a separate limit of the same size,
+/// and UDP messages, acks and conflicts share a third. Beyond those limits, they are dropped and
+/// reported to onNotice. If membership changes accumulate, only the latest change of each member is
+/// delivered.
 ///
 /// All methods may be called from any thread and from handlers, with two exceptions: the object
 /// must not be destroyed while one of its methods is running, and only one thread at a time may be

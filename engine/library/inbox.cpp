@@ -48,12 +48,9 @@ std::optional<std::size_t> findMessageSize(const Inbox::Item& item) {
     return std::nullopt;
 }
 
-bool isFromInboundConnection(const Inbox::Item& item) {
-    if (const auto* message = std::get_if<swim::MessageReceived>(&item)) {
-        return message->via == swim::MessageTransport::Stream;
-    }
-    const auto* remote = std::get_if<RemoteState>(&item);
-    return remote != nullptr && remote->isInbound;
+bool isTcpMessage(const Inbox::Item& item) {
+    const auto* message = std::get_if<swim::MessageReceived>(&item);
+    return message != nullptr && message->via == swim::MessageTransport::Stream;
 }
 
 }  // namespace
@@ -105,11 +102,10 @@ void Inbox::putLocked(Item item) {
 std::optional<Inbox::Item> Inbox::next() {
     const std::lock_guard lock(m_mutex);
     if (const std::uint64_t dropped = std::exchange(m_dropped, 0); dropped > 0) {
-        return Notice{
-            NoticeLevel::Warning,
-            std::to_string(dropped) +
-                " UDP messages or other events were dropped because the application did not "
-                "dispatch them in time"};
+        return Notice{NoticeLevel::Warning, std::to_string(dropped) +
+                                                " UDP messages, states or other events were "
+                                                "dropped because the application did not "
+                                                "dispatch them in time"};
     }
     if (empty()) {
         return std::nullopt;
@@ -128,7 +124,7 @@ std::size_t Inbox::size() const {
     return m_batchedJoins.size() + m_items.size();
 }
 
-bool Inbox::canAcceptConnection() const {
+bool Inbox::hasRoomForTcpMessage() const {
     const std::lock_guard lock(m_mutex);
     return m_reliable.messages < kMaxQueuedMessages && m_reliable.bytes < kMaxQueuedBytes;
 }
@@ -140,13 +136,20 @@ void Inbox::clearWakeup() {
     }
 }
 
-bool Inbox::hasCapacityFor(const Item& item) const {
-    if (isFromInboundConnection(item)) {
+Inbox::Usage& Inbox::findUsage(const Item& item) {
+    if (std::holds_alternative<RemoteState>(item)) {
+        return m_states;
+    }
+    return isTcpMessage(item) ? m_reliable : m_droppable;
+}
+
+bool Inbox::hasCapacityFor(const Item& item) {
+    if (isTcpMessage(item)) {
         return true;
     }
     if (const auto size = findMessageSize(item)) {
-        return m_droppable.messages < kMaxQueuedMessages &&
-               m_droppable.bytes + *size <= kMaxQueuedBytes;
+        const Usage& usage = findUsage(item);
+        return usage.messages < kMaxQueuedMessages && usage.bytes + *size <= kMaxQueuedBytes;
     }
     return !std::holds_alternative<Notice>(item) || m_notices < kMaxQueuedNotices;
 }
@@ -156,7 +159,7 @@ void Inbox::updateCounters(const Item& item, bool isAdded) {
         counter = isAdded ? counter + by : counter - by;
     };
     if (const auto size = findMessageSize(item)) {
-        Usage& usage = isFromInboundConnection(item) ? m_reliable : m_droppable;
+        Usage& usage = findUsage(item);
         change(usage.messages, 1);
         change(usage.bytes, *size);
     }

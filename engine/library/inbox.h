@@ -29,8 +29,6 @@ struct MemberChange {
 struct RemoteState {
     std::string state;
     bool join = false;
-    /// True if the peer opened the connection.
-    bool isInbound = false;
 };
 
 /// The arguments of Config::onPingComplete.
@@ -48,10 +46,10 @@ struct Notice {
 
 /// Thread-safe queue of events for the application, with an eventfd that signals pending items.
 /// Each class of items has its own bound (see limits.h), so none can displace another:
-/// - Messages and states from inbound TCP connections are never dropped. The producer must stop
-///   accepting connections while canAcceptConnection() is false.
-/// - Other messages and states, acks and conflicts are dropped and counted at their limit. So are
-///   notices.
+/// - TCP messages are never dropped. The producer must pause them while hasRoomForTcpMessage() is
+///   false.
+/// - UDP messages, acks and conflicts are dropped and counted at their common limit.
+/// - States and notices are dropped and counted, each at their own limit.
 /// - Accumulated membership changes are merged to one per member.
 class Inbox {
 public:
@@ -69,8 +67,8 @@ public:
     /// Removes and returns the oldest item, or nullopt if the queue is empty.
     std::optional<Item> next();
     std::size_t size() const;
-    /// Returns false while the items from inbound TCP connections are at their limit.
-    bool canAcceptConnection() const;
+    /// Returns false while the TCP messages are at their limit.
+    bool hasRoomForTcpMessage() const;
     /// Blocks until an item is pending, wake() is called or `timeout` expires.
     void wait(base::Duration timeout) const { platform::waitReadable({fd()}, timeout); }
     /// Interrupts wait(). Async-signal-safe.
@@ -87,7 +85,8 @@ private:
     };
 
     void putLocked(Item item);
-    bool hasCapacityFor(const Item& item) const;
+    Usage& findUsage(const Item& item);
+    bool hasCapacityFor(const Item& item);
     void updateCounters(const Item& item, bool isAdded);
     bool empty() const { return m_batchedJoins.empty() && m_items.empty(); }
     MemberChange takeBatchedJoin();
@@ -101,6 +100,7 @@ private:
     std::deque<Item> m_items;
     std::size_t m_changes = 0;
     Usage m_reliable;
+    Usage m_states;
     Usage m_droppable;
     std::size_t m_notices = 0;
     /// When more membership changes than this are pending, they are merged to one change per

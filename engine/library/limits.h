@@ -9,7 +9,7 @@
 namespace swimscope::library {
 
 /// Count and total size at which a queue of messages is full. The limits apply separately to
-/// broadcasts, outgoing TCP messages, and the two classes of received messages (see Inbox).
+/// broadcasts, outgoing TCP messages, and the three classes of received messages (see Inbox).
 inline constexpr std::size_t kMaxQueuedMessages = 100'000;
 inline constexpr std::size_t kMaxQueuedBytes = 64u << 20;
 /// Maximum number of TCP messages in progress. Together with the inbound connections, it leaves a

@@ -102,7 +102,7 @@ base::Status MemberThread::bind(Settings settings) {
                                           m_delegate, randomSeed());
     m_driver = std::make_unique<net::Driver>(m_loop, *std::move(sockets), *m_node,
                                              [this](base::Instant) { drain(); });
-    m_driver->setAcceptCondition([this] { return m_inbox.canAcceptConnection(); });
+    m_driver->setAcceptCondition([this] { return m_node->canAcceptStream(); });
     m_dialer = std::make_unique<SeedDialer>(m_loop, bound, m_address,
                                             std::bind_front(&MemberThread::submit, this));
     return {};
@@ -270,6 +270,10 @@ void MemberThread::submitKeys(KeyChange change, std::vector<base::Bytes> keys,
     done(last);
 }
 
+void MemberThread::resumeMessages() {
+    m_loop.post([this] { m_driver->flush(); });
+}
+
 void MemberThread::runPeriodically(base::Duration interval, std::function<void()> work) {
     m_loop.post([this, interval, work = std::make_shared<std::function<void()>>(std::move(work))] {
         scheduleRepeating(interval, work);
@@ -304,6 +308,7 @@ void MemberThread::drain() {
             handleEvent(event);
         }
     } while (!events.empty());
+    m_node->setMessagesPaused(!m_inbox.hasRoomForTcpMessage());
     m_delegate.transmitLimit =
         swim::retransmitLimit(m_node->options().retransmitMult, m_node->liveCount());
 }
@@ -366,8 +371,7 @@ void MemberThread::handleAck(const swim::ProbeAnswered& ack) {
 void MemberThread::handlePushPull(const swim::PushPullDone& pushPull) {
     std::string state = std::exchange(m_delegate.remoteState, {});
     if (m_config.onRemoteState && !state.empty()) {
-        m_inbox.put(
-            RemoteState{std::move(state), pushPull.join, /*isInbound=*/!pushPull.initiated});
+        m_inbox.put(RemoteState{std::move(state), pushPull.join});
     }
 }
 

@@ -55,6 +55,8 @@ public:
     void setState(std::string state, CompletionCallback done);
     void setAckPayload(std::string payload, CompletionCallback done);
     void changeKey(KeyChange change, std::string_view text, CompletionCallback done);
+    /// Continues the delivery of TCP messages. Call after taking one from the inbox.
+    void resumeMessages();
     void runPeriodically(base::Duration interval, std::function<void()> work);
 
 private:

@@ -31,9 +31,11 @@ inline constexpr std::size_t kMaxInboundPushPulls = 127;
 /// When kMaxInboundPushPulls is reached, a push/pull that has been idle for this long is closed to
 /// make room for a new one.
 inline constexpr base::Duration kPushPullStallTime = std::chrono::seconds(1);
-/// Maximum bytes buffered across all incomplete inbound streams. The stream that exceeds it is
-/// closed.
+/// Maximum bytes buffered across all incomplete inbound streams and deferred messages. The
+/// incomplete stream that exceeds it is closed.
 inline constexpr std::size_t kMaxInboundBytes = 256u << 20;
+/// Compressed size of the deferred messages at which Node::canAcceptStream() returns false.
+inline constexpr std::size_t kMaxDeferredBytes = 128u << 20;
 /// Maximum number of indirect pings relayed concurrently. Further requests are dropped.
 inline constexpr std::size_t kMaxRelays = 4096;
 /// Maximum number of confirmations stored per suspicion. Confirmations beyond the expected number

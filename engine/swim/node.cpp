@@ -163,6 +163,9 @@ void Node::Impl::handleTimer(const TimerKey& key) {
         case TimerKind::Exchange:
             exchanges.handleTimeout(io::ExchangeId{key.id});
             return;
+        case TimerKind::DeferredMessage:
+            exchanges.deliverDeferred();
+            return;
         case TimerKind::Ticket:
             tickets.handleTimeout(key.id);
             return;
@@ -229,6 +232,14 @@ void Node::submitCommand(base::Instant now, CommandId id, Command command) {
 
 void Node::restrictGossipTargets(std::vector<base::Endpoint> peers) {
     m_impl->gossip.restrictGossipTargets(std::move(peers));
+}
+
+void Node::setMessagesPaused(bool isPaused) {
+    m_impl->exchanges.setMessagesPaused(isPaused);
+}
+
+bool Node::canAcceptStream() const {
+    return m_impl->exchanges.canAcceptStream();
 }
 
 void Node::takeEvents(std::vector<Event>& out) {

@@ -64,6 +64,13 @@ public:
     /// Restricts future gossip rounds to these addresses. This ensures that broadcasts queued just
     /// before a Leave command reach the same peers as the leave message.
     void restrictGossipTargets(std::vector<base::Endpoint> peers);
+    /// Applies backpressure to TCP user messages. While paused, they wait in compressed form with
+    /// their streams open. Pings and push/pulls continue. Call after each takeEvents(): a call with
+    /// false schedules only the oldest waiting message, for the next expire().
+    void setMessagesPaused(bool isPaused);
+    /// Returns false while the waiting messages are at their limit. A caller that pauses messages
+    /// must then accept no stream.
+    bool canAcceptStream() const;
     /// Replaces the contents of `out` with the events emitted since the last call.
     void takeEvents(std::vector<Event>& out);
 

@@ -36,6 +36,7 @@ enum class TimerKind : std::uint8_t {
     Relay,
     AppPing,
     Exchange,
+    DeferredMessage,
     Ticket,
 };
 struct TimerKey {

@@ -179,7 +179,8 @@ void ExchangeManager::handleData(io::ExchangeId id, base::BytesView bytes) {
     const Progress progress = exchange->decoder().feed(bytes);
     if (exchange->kind() == Exchange::Kind::Inbound) {
         m_inboundBytes += exchange->decoder().bytesReceived() - before;
-        if (m_inboundBytes > kMaxInboundBytes && progress == Progress::NeedMore) {
+        if (m_inboundBytes + m_deferred.bytes() > kMaxInboundBytes &&
+            progress == Progress::NeedMore) {
             m_core.emitRejection(
                 exchange->peer(),
                 base::phrase("TCP connection closed: incomplete messages exceed the buffer limit"));
@@ -281,6 +282,13 @@ void ExchangeManager::handleRequest(Exchange& exchange) {
         mergeRequest(exchange, *request, join, measurePushPull(exchange, *request));
     } else if (const auto* user = std::get_if<wire::UserMessage>(&message)) {
         if (!user->bytes.empty()) {
+            if (m_areMessagesPaused || m_deferred.oldest() != nullptr) {
+                // The stream stays open, so that it counts toward the driver's limits and a sender
+                // that waits for the close slows down.
+                m_deferred.add(exchange);
+                remove(exchange.id());
+                return;
+            }
             m_core.emit(MessageReceived{exchange.peer(), MessageTransport::Stream,
                                         base::toBytes(user->bytes)});
         }
@@ -295,6 +303,22 @@ void ExchangeManager::handleRequest(Exchange& exchange) {
                              base::phrase("unexpected message type on an inbound TCP connection"));
     }
     close(exchange.id());
+}
+
+void ExchangeManager::setMessagesPaused(bool isPaused) {
+    m_areMessagesPaused = isPaused;
+    if (isPaused) {
+        m_core.timers.cancel({TimerKind::DeferredMessage});
+    } else if (const auto* oldest = m_deferred.oldest()) {
+        // The timer is already due. It lets the driver handle packets between two decompressions.
+        m_core.timers.set({TimerKind::DeferredMessage}, oldest->receivedAt);
+    }
+}
+
+void ExchangeManager::deliverDeferred() {
+    m_core.actions.emplace_back(io::CloseStream{m_deferred.oldest()->id});
+    m_core.emit(m_deferred.takeOldest());
+    m_earliestInboundTimeout = m_core.now + m_core.options.tcpTimeout;
 }
 
 void ExchangeManager::handleResponse(Exchange& exchange) {
@@ -376,6 +400,13 @@ void ExchangeManager::handleTimeout(io::ExchangeId id) {
     const base::Phrase waited =
         base::formatDuration(m_core.options.tcpTimeout, base::DurationStyle::Milliseconds, 0);
     if (exchange->kind() == Exchange::Kind::Inbound) {
+        // Deferred messages can exhaust the driver's read budget. The rest of this stream then
+        // waits in the kernel, and a timeout would lose a message that was sent in time.
+        if (m_deferred.oldest() != nullptr || m_core.now < m_earliestInboundTimeout) {
+            m_core.timers.set({TimerKind::Exchange, id.value},
+                              m_core.now + m_core.options.tcpTimeout);
+            return;
+        }
         ++m_core.counters.streamFaults;
         m_core.emitRejection(
             exchange->peer(),

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "engine/swim/node_core.h"
+#include "engine/swim/stream/deferred_messages.h"
 #include "engine/swim/stream/exchange.h"
 #include "engine/swim/stream/state_exchange.h"
 
@@ -49,6 +50,11 @@ public:
     void close(io::ExchangeId id);
     bool isOpen(io::ExchangeId id) const { return m_exchanges.contains(id); }
 
+    /// See Node::setMessagesPaused() and Node::canAcceptStream().
+    void setMessagesPaused(bool isPaused);
+    bool canAcceptStream() const { return !m_deferred.isFull(); }
+    void deliverDeferred();
+
 private:
     io::ExchangeId nextId() { return {m_lastId += 2}; }
     Exchange* find(io::ExchangeId id);
@@ -84,6 +90,10 @@ private:
     std::size_t m_inbound = 0;
     std::size_t m_inboundBytes = 0;
     std::size_t m_inboundPushPulls = 0;
+    bool m_areMessagesPaused = false;
+    DeferredMessages m_deferred;
+    /// One TCP timeout after the delivery of the last deferred message.
+    base::Instant m_earliestInboundTimeout = base::Instant::min();
 };
 
 }  // namespace swimscope::swim

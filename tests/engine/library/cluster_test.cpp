@@ -18,6 +18,7 @@
 #include <asio/io_context.hpp>
 #include <asio/ip/tcp.hpp>
 #include <asio/ip/udp.hpp>
+#include <asio/write.hpp>
 #include <fcntl.h>
 #include <gtest/gtest.h>
 #include <netinet/in.h>
@@ -32,6 +33,7 @@
 #include "engine/net/asio_address.h"
 #include "engine/platform/descriptor.h"
 #include "engine/wire/message_codec.h"
+#include "engine/wire/stream_codec.h"
 #include "tests/support/loopback_address.h"
 
 namespace swimscope {
@@ -397,7 +399,7 @@ TEST(Cluster, DoesNotJoinItselfAtAnotherAddress) {
               "Cannot join: no seed specified");
 }
 
-TEST(Cluster, FullQueueDelaysTcpButNotUdp) {
+TEST(Cluster, FullQueueDelaysOnlyTcpMessages) {
     Config config = TestNode::makeConfig("a");
     config.tcpTimeout = 1h;
     config.probeInterval = 1h;
@@ -415,8 +417,36 @@ TEST(Cluster, FullQueueDelaysTcpButNotUdp) {
     for (int i = 0; i < 20; ++i) {
         EXPECT_TRUE(awaitResult(b, &Cluster::ping, "a").ok);
     }
+    EXPECT_TRUE(awaitResult(b, &Cluster::join, config.seeds).ok);
     EXPECT_FALSE(isSent);
     EXPECT_TRUE(dispatchUntil({&a, &b}, [&] { return isSent && a.messages.size() == 5; }));
+}
+
+TEST(Cluster, LimitsMessagesOfOpenConnections) {
+    Config config = TestNode::makeConfig("a");
+    config.tcpTimeout = 1h;
+    TestNode a(config);
+    const base::Endpoint address = *base::Endpoint::parse(a->address());
+    asio::io_context context;
+    std::vector<asio::ip::tcp::socket> sockets;
+    for (int i = 0; i < 10; ++i) {
+        sockets.emplace_back(context).connect({*net::toAsio(address.ip), address.port});
+    }
+    // Only this node is dispatched while the messages arrive.
+    TestNode other("other");
+    ASSERT_TRUE(dispatchUntil({&other}, [&] { return a->metrics().tcpAccepted == 10; }));
+    const auto queuedBefore = a->metrics().queuedEvents;
+    const base::Bytes request =
+        wire::compressStream(wire::encodeUserStream(base::Bytes(17'000'000, 'x')));
+    for (auto& socket : sockets) {
+        asio::write(socket, asio::buffer(request));
+        socket.close();
+    }
+    ASSERT_TRUE(dispatchUntil(
+        {&other}, [&] { return a->metrics().tcpBytesReceived == 10 * request.size(); }));
+    EXPECT_EQ(a->metrics().queuedEvents, queuedBefore + 4);
+    ASSERT_TRUE(dispatchUntil({&a}, [&] { return a.messages.size() == 10; }));
+    EXPECT_TRUE(a.messages.back().bytes == std::string(17'000'000, 'x'));
 }
 
 TEST(Cluster, BacklogFailsWhenMemberDiesOrLeaves) {

@@ -80,28 +80,29 @@ TEST(Inbox, CountsDroppedMessages) {
     const auto* notice = std::get_if<Notice>(&*first);
     ASSERT_NE(notice, nullptr);
     EXPECT_EQ(notice->text.find("3 UDP messages"), 0u) << notice->text;
-    EXPECT_TRUE(inbox.canAcceptConnection());
+    EXPECT_TRUE(inbox.hasRoomForTcpMessage());
     // Taking a message frees capacity for another.
     inbox.next();
     inbox.put(swim::MessageReceived{{}, swim::MessageTransport::Packet, large});
     EXPECT_EQ(inbox.size(), 4u);
 }
 
-TEST(Inbox, KeepsEverythingFromInboundConnections) {
+TEST(Inbox, KeepsAllTcpMessagesBesideOtherClasses) {
     const std::string large(kMaxQueuedBytes / 2, 'x');
     Inbox inbox;
-    for (int i = 0; i < 2; ++i) {
+    for (int i = 0; i < 4; ++i) {
         inbox.put(swim::MessageReceived{
             {}, swim::MessageTransport::Stream, base::Bytes(large.size(), 0)});
-        inbox.put(RemoteState{large, /*join=*/true, /*isInbound=*/true});
     }
+    inbox.put(RemoteState{large});
+    inbox.put(RemoteState{large});
     inbox.put(swim::MessageReceived{{}, swim::MessageTransport::Packet, {1}});
-    EXPECT_EQ(inbox.size(), 5u);
+    EXPECT_EQ(inbox.size(), 7u);
     for (int i = 0; i < 3; ++i) {
-        EXPECT_FALSE(inbox.canAcceptConnection());
+        EXPECT_FALSE(inbox.hasRoomForTcpMessage());
         inbox.next();
     }
-    EXPECT_TRUE(inbox.canAcceptConnection());
+    EXPECT_TRUE(inbox.hasRoomForTcpMessage());
 }
 
 TEST(Inbox, BoundsStatesAcksAndConflicts) {

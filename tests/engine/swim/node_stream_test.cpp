@@ -151,6 +151,69 @@ TEST(Streams, LimitsTheBytesOfAllIncompleteMessages) {
     EXPECT_TRUE(std::holds_alternative<io::CloseStream>(actions[0]));
 }
 
+/// Lets `host` deliver its oldest paused message.
+void resumeOneMessage(VirtualNetwork& network, Host& host) {
+    host.node->setMessagesPaused(false);
+    host.node->expire(network.now());
+    network.flush(host.address);
+}
+
+TEST(Streams, PausedMessagesSurviveTimeoutAndKeyRotationInOrder) {
+    HostConfig config;
+    config.label = "blue";
+    config.keys = {base::Bytes(16, 1), base::Bytes(16, 2)};
+    TestCluster pair(2, config);
+    pair.a().node->setMessagesPaused(true);
+    for (std::uint8_t i = 0; i < 3; ++i) {
+        pair.network.submit(pair.b(), SendReliable{"a", base::Bytes(5000, i)});
+        pair.network.run(1min);
+    }
+    ASSERT_TRUE(pair.await(pair.a(), pair.network.submit(pair.a(), KeyUse{config.keys[1]}))->ok);
+    ASSERT_TRUE(pair.await(pair.a(), pair.network.submit(pair.a(), KeyRemove{config.keys[0]}))->ok);
+    for (std::uint8_t i = 0; i < 3; ++i) {
+        ASSERT_EQ(pair.a().all<MessageReceived>().size(), i);
+        resumeOneMessage(pair.network, pair.a());
+        EXPECT_EQ(pair.a().all<MessageReceived>().at(i).bytes, base::Bytes(5000, i));
+    }
+}
+
+TEST(Streams, PausedMessagesOutliveTheirConnectionsWithinLimits) {
+    for (const auto& [size, limit] :
+         {std::pair<std::size_t, std::size_t>{1, kMaxInboundStreams}, {kMaxDeferredBytes / 8, 8}}) {
+        VirtualNetwork network;
+        Host& a = network.add(namedConfig("a"));
+        a.node->setMessagesPaused(true);
+        for (std::size_t i = 0; i < limit; ++i) {
+            ASSERT_TRUE(a.node->canAcceptStream());
+            const io::ExchangeId id{1000 + 2 * i};
+            a.node->streamAccepted(network.now(), id, kExternalAddress);
+            a.node->streamData(network.now(), id, wire::encodeUserStream(base::Bytes(size)));
+            a.node->streamFailed(network.now(), id, {});
+        }
+        EXPECT_FALSE(a.node->canAcceptStream());
+        resumeOneMessage(network, a);
+        EXPECT_TRUE(a.hasEvent<MessageReceived>());
+        EXPECT_TRUE(a.node->canAcceptStream());
+    }
+}
+
+TEST(Streams, PausedMessageSuspendsTimeoutOfUnreadStreams) {
+    VirtualNetwork network;
+    HostConfig config = namedConfig("a");
+    config.options.tcpTimeout = 10s;
+    Host& a = network.add(config);
+    a.node->setMessagesPaused(true);
+    a.node->streamAccepted(network.now(), {1000}, kExternalAddress);
+    a.node->streamAccepted(network.now(), {1002}, kExternalAddress);
+    a.node->streamData(network.now(), {1000}, wire::encodeUserStream(base::Bytes(1)));
+    network.run(59s);
+    resumeOneMessage(network, a);
+    network.run(9s);
+    EXPECT_FALSE(a.hasEvent<PeerInputRejected>());
+    network.run(11s);
+    EXPECT_TRUE(a.hasEvent<PeerInputRejected>());
+}
+
 /// Returns a push/pull whose only node entry is incomplete.
 base::Bytes truncatedPushPull() {
     wire::PushNodeState node;
