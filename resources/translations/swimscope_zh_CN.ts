@@ -2138,12 +2138,12 @@
             <translation>{1}中有 {0} 个将本地节点列为存活。</translation>
         </message>
         <message>
-            <source>Consul rejects the local node. Check its tags: a node with a role tag needs a matching dc tag, and the WAN pool admits only servers.</source>
-            <translation>Consul 拒绝了本地节点。请检查其标签：带有 role 标签的节点需要匹配的 dc 标签，而 WAN 池只接纳服务器。</translation>
+            <source>Nodes respond, but none lists the local node as alive. Check its tags: in Consul, a node with a role tag needs a matching dc tag, and the WAN pool admits only servers.</source>
+            <translation>各节点有响应，但都未将本地节点列为存活。请检查其标签：在 Consul 中，带有 role 标签的节点需要匹配的 dc 标签，而 WAN 池只接纳服务器。</translation>
         </message>
         <message>
-            <source>Nodes respond, but none lists the local node. An allowlist, a protocol version mismatch or an application rule is blocking the join. Use Observe mode.</source>
-            <translation>各节点有响应，但都未列出本地节点。允许列表、协议版本不匹配或应用规则阻止了加入。请使用“观察”模式。</translation>
+            <source>Nodes respond, but none lists the local node as alive. Check their logs for the reason, or use Observe mode.</source>
+            <translation>各节点有响应，但都未将本地节点列为存活。请在这些节点的日志中查找原因，或使用“观察”模式。</translation>
         </message>
         <message>
             <source>The local node is the only cluster member. Other nodes can join at {0}.</source>

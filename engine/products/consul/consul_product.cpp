@@ -126,8 +126,9 @@ const Product& getConsulProduct() {
                   {8503, "Consul", PortService::Grpc, 8301},
                   {8600, "Consul", PortService::Dns, 8301}},
         .join = {.refusalAdvice = phrase(
-                     "Consul rejects the local node. Check its tags: a node with a role tag needs "
-                     "a matching dc tag, and the WAN pool admits only servers.")},
+                     "Nodes respond, but none lists the local node as alive. Check its tags: in "
+                     "Consul, a node with a role tag needs a matching dc tag, and the WAN pool "
+                     "admits only servers.")},
         .servers =
             ServerTraits{.roleTag = "consul",
                          .sitePoolName = "LAN",

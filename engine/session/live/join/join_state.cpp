@@ -69,8 +69,8 @@ base::Phrase describeRefused(const JoinStateInputs& inputs) {
         return inputs.refusalAdvice;
     }
     return base::phrase(
-        "Nodes respond, but none lists the local node. An allowlist, a protocol version "
-        "mismatch or an application rule is blocking the join. Use Observe mode.");
+        "Nodes respond, but none lists the local node as alive. Check their logs for the "
+        "reason, or use Observe mode.");
 }
 
 base::Phrase describeAlone(const JoinStateInputs& inputs) {

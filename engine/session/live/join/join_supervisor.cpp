@@ -594,6 +594,8 @@ void JoinSupervisor::handleView(const poller::MemberViewRef& view) {
             targets.push_back(formatSeed(listSeeds(), view->address));
         }
         m_task = runRedial(allowsMerge() ? uniteSeeds(targets, listSeeds()) : targets);
+    } else if (matches && !m_attempt.isExcluded) {
+        m_peers.announceIfUnlisted(now(), *m_node, *view);
     }
 }
 

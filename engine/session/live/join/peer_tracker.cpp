@@ -12,6 +12,9 @@ namespace swimscope::session {
 
 namespace {
 
+/// Limits a poll round to about one announcement, which its recipient then gossips.
+constexpr base::Duration kMinAnnouncementInterval = std::chrono::seconds(1);
+
 bool isLivePeer(const swim::Node& node, swim::Slot row) {
     return node.table().state(row) == swim::State::Alive &&
            node.table().name(row) != node.options().name;
@@ -194,6 +197,28 @@ void PeerTracker::countListings(JoinStateInputs& inputs) const {
             inputs.conflictAddress = row->identity->address();
         }
     }
+}
+
+void PeerTracker::announceIfUnlisted(base::Instant now, LocalNode& node,
+                                     const poller::MemberView& view) {
+    if (now < m_ownEntry.nextAnnouncement ||
+        !node.filter().isTrusted(view.observer, view.address)) {
+        return;
+    }
+    if (const poller::ViewRow* own = view.find(m_settings.name)) {
+        const bool isHere = own->identity->address().isSameAddress(m_address.advertised());
+        if (wire::isLiveState(own->state) || !isHere) {
+            return;
+        }
+    } else {
+        // A program without an entry may have rejected the local node, and would log each attempt.
+        const diagnosis::MemberStatus* sender = m_monitor.status().find(view.observer);
+        if (!sender || !sender->isSwimscopeNode()) {
+            return;
+        }
+    }
+    m_ownEntry.nextAnnouncement = now + kMinAnnouncementInterval;
+    node.submit(now, kInternalIds, swim::Join{{view.address.toString()}});
 }
 
 bool PeerTracker::detectRemoval(base::Instant now, const ClusterFilter& filter) {

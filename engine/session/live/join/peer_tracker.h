@@ -8,6 +8,7 @@
 #include "engine/session/live/join/cluster_filter.h"
 #include "engine/session/live/join/join_state.h"
 #include "engine/session/live/join/node_address.h"
+#include "engine/session/live/local_node.h"
 #include "engine/session/live/monitor/cluster_monitor.h"
 
 namespace swimscope::session {
@@ -54,6 +55,10 @@ public:
     JoinStateInputs update(const swim::Node* node);
     /// Polls early while `isAwaitingListing`, instead of waiting for the next round.
     void verifyListing(base::Instant now, bool isAwaitingListing);
+    /// Starts a push/pull with the sender of the matching list `view` if that member has missed the
+    /// local node's alive message. Gossip is not enough, because the ClusterFilter of a Swimscope
+    /// peer drops the packets of a node that is unknown, dead or left, including its refutation.
+    void announceIfUnlisted(base::Instant now, LocalNode& node, const poller::MemberView& view);
     /// Returns true once when all responding nodes of the cluster have dropped the entry with the
     /// local node's name. This happens if the cluster restarts or reaps an old entry. The local
     /// node may still have live peers, because probes succeed or because of other Swimscope nodes.
@@ -66,6 +71,8 @@ private:
         std::optional<base::Endpoint> owner;
         /// When a polled list first had the entry.
         std::optional<base::Instant> listedSince;
+        /// The earliest time of the next push/pull of announceIfUnlisted().
+        base::Instant nextAnnouncement{};
         /// True if the entry is suspected at the maximum incarnation.
         bool isUnrefutable = false;
     };
