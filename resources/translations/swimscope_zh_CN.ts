@@ -7454,6 +7454,10 @@
             <translation>正在进行加入前的集群检查。</translation>
         </message>
         <message>
+            <source>The local node&apos;s only remaining peers are other Swimscope nodes.</source>
+            <translation>本地节点的对端节点只剩下其他 Swimscope 节点。</translation>
+        </message>
+        <message>
             <source>The local node has no live peers outside this host. It will rejoin when its cluster responds.</source>
             <translation>本地节点在本机之外没有存活的对端节点。集群响应后将重新加入。</translation>
         </message>

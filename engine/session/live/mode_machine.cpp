@@ -293,7 +293,7 @@ void ModeMachine::handleResult(base::Instant now, JoinSupervisor::Result result)
         destroySupervisor(now);
         // All consent was given for the previous cluster.
         m_config.settings.acceptedRisks.clear();
-        *m_formerMembers = {};
+        *m_formerMembers = std::get<JoinSupervisor::ClusterReplaced>(result).members;
         if (!enterJoinMode(now, std::nullopt, request)) {
             enterObserveMode(now, AccessMode::Observe);
         }

@@ -195,6 +195,19 @@ bool ClusterFilter::isForeign(const poller::MemberView& view) const {
     return !m_formerMembers->isEmpty() && !matches(readList(view));
 }
 
+bool ClusterFilter::hasLostApplication() const {
+    return m_formerMembers->isApplicationCluster() && !m_members.hasApplicationNode();
+}
+
+bool ClusterFilter::isApplicationElsewhere(const poller::MemberView& view) const {
+    if (!hasLostApplication()) {
+        return false;
+    }
+    const PeerList list = readList(view);
+    const bool isOwnCluster = list.listsLocalNodeAsLive && matches(list);
+    return hasLiveApplicationNode(list.peers) && !isOwnCluster;
+}
+
 bool ClusterFilter::isInCluster(std::string_view name, const base::Endpoint& address) const {
     return isTrusted(name, address) || (isSearching() && m_formerMembers->contains(name, address));
 }

@@ -68,6 +68,12 @@ public:
     std::optional<Rank> rank(const poller::MemberView& view) const;
     /// Returns true if the cluster is known and the list does not match.
     bool isForeign(const poller::MemberView& view) const;
+    /// Returns true if the session has joined an application's cluster, and no member runs the
+    /// application any longer.
+    bool hasLostApplication() const;
+    /// Returns true if hasLostApplication(), and `view` shows application nodes in a foreign
+    /// cluster or in one without the local node.
+    bool isApplicationElsewhere(const poller::MemberView& view) const;
     /// Returns true for a trusted member, and for a former member while the node is searching.
     bool isInCluster(std::string_view name, const base::Endpoint& address) const;
     bool isTrusted(std::string_view name, const base::Endpoint& address) const {

@@ -44,6 +44,9 @@ base::Phrase describeJoined(const JoinStateInputs& inputs) {
             "of them. {2}",
             inputs.listedBy, inputs.observers, *inputs.refusal);
     }
+    if (inputs.hasLostApplication && !inputs.isFounder) {
+        return base::phrase("The local node's only remaining peers are other Swimscope nodes.");
+    }
     if (inputs.observers == 0 && inputs.isFounder) {
         return base::phrase("Another node has joined the local node's cluster.");
     }

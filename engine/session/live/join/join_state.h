@@ -23,6 +23,8 @@ struct JoinStateInputs {
     std::size_t livePeers = 0;
     /// True if all live peers run on this host, although there were remote peers before.
     bool onlyColocatedPeers = false;
+    /// See ClusterFilter::hasLostApplication().
+    bool hasLostApplication = false;
     /// Number of recently polled members, and how many of them list the local node as alive.
     std::uint32_t observers = 0;
     std::uint32_t listedBy = 0;

@@ -254,6 +254,27 @@ io::Task<> JoinSupervisor::runRedial(std::vector<std::string> targets) {
     co_await m_inbox.wait(kSeedBackoffMax);
 }
 
+io::Task<> JoinSupervisor::runSeedRecheck() {
+    co_await m_inbox.wait(kClusterReplacedTime);
+    const std::vector<std::string> seeds = listSeeds();
+    const auto polled = co_await m_checks.pollSeeds(seeds);
+    const ClusterFilter& filter = m_node->filter();
+    const auto isElsewhere = [&](const auto& view) { return filter.isApplicationElsewhere(*view); };
+    const auto isForeign = [&](const auto& view) { return filter.isForeign(*view); };
+    if (!polled || !std::ranges::all_of(*polled, isElsewhere)) {
+        co_return;
+    }
+    if (m_config.settings.allowMerge || !std::ranges::all_of(*polled, isForeign)) {
+        m_attempt.isExcluded = true;
+    } else if (!m_acceptsAnyPeer) {
+        ClusterReplaced replaced;
+        replaced.members.add(
+            selectIdentifyingNodes(listPeers(*polled->front(), m_config.settings.name)));
+        co_await leaveGracefully(*m_node, m_peers, m_inbox, /*isRefused=*/false);
+        m_result = std::move(replaced);
+    }
+}
+
 io::Task<> JoinSupervisor::runJoinCommand(JoinCommand command) {
     swim::CommandResult result = co_await joinThrough(command);
     reportState();
@@ -572,13 +593,18 @@ void JoinSupervisor::handleInput(base::Instant now, JoinInput input) {
 }
 
 void JoinSupervisor::handleView(const poller::MemberViewRef& view) {
-    if (!m_node || m_isLeaving) {
+    if (!m_node || m_isLeaving || m_node->node().hasLeft()) {
         return;
     }
     m_silence->handlePoll(now());
     const bool matches = m_node->filter().handleView(*view);
     if (matches && m_detectedApp.empty()) {
         m_detectedApp = detectProduct(*view).traits().application;
+    }
+    const bool isIdleMember = hasPeers() && !m_attempt.isExcluded && !m_task.isPending();
+    if (isIdleMember && m_node->filter().isApplicationElsewhere(*view) &&
+        canBeSeed(listSeeds(), view->address)) {
+        m_task = runSeedRecheck();
     }
     const bool isMergeSeed = m_config.settings.allowMerge && canBeSeed(listSeeds(), view->address);
     if (!m_attempt.hasJoined || (!matches && !isMergeSeed)) {
@@ -651,6 +677,13 @@ void JoinSupervisor::tick(base::Instant now) {
     }
     const JoinStateInputs inputs = reportState();
     if (!m_node || m_isLeaving || m_result) {
+        return;
+    }
+    if (m_node->node().hasLeft()) {
+        // A command may have canceled runSeedRecheck() during its leave.
+        if (!m_task.isPending()) {
+            restart(now);
+        }
         return;
     }
     if (const auto replacement = m_address.findReplacement()) {
@@ -752,6 +785,7 @@ JoinStateInputs JoinSupervisor::reportState() {
         inputs.leaveSummary = std::get<Left>(*m_result).summary.phrase();
     }
     inputs.isFounder = listSeeds().empty();
+    inputs.hasLostApplication = m_node && m_node->filter().hasLostApplication();
     inputs.checkingInbound = m_attempt.isCheckingUdp;
     inputs.refusal = m_diagnoser.refusal();
     if (const events::JoinPlan* plan = pendingPlan()) {

@@ -27,6 +27,7 @@ base::Phrase describeNameInUse(const std::string& name, const base::Endpoint& ow
 /// - This host was suspended for more than kSuspendGap, or has another address.
 /// - The node has lost all peers, or receives nothing from them (see SilenceDetector).
 /// - The cluster responds to polls, but has dropped the node or lists its name elsewhere.
+/// - Only Swimscope peers remain, and the application runs at the seeds; see runSeedRecheck().
 ///
 /// The next node inherits the settings, the port, the incarnation and the Lamport clocks. A node
 /// that *accepts any peer*, because it has no seeds or LiveSettings::allowMerge, is replaced only
@@ -47,7 +48,10 @@ public:
         bool isClaimed = false;
     };
     /// Only another cluster responds.
-    struct ClusterReplaced {};
+    struct ClusterReplaced {
+        /// The nodes of that cluster. If empty, the next member list identifies the cluster.
+        KnownNodes members;
+    };
     /// The local node cannot be created.
     struct Failed {
         base::Phrase reason;
@@ -124,6 +128,10 @@ private:
     io::Task<swim::CommandResult> dial(std::vector<std::string> seeds, bool allowsMerge);
     io::Task<> dialAndReport(std::vector<std::string> targets);
     io::Task<> runRedial(std::vector<std::string> targets);
+    /// Follows the seeds if all that respond after kClusterReplacedTime show the application
+    /// elsewhere. Swimscope nodes that outlive their cluster together never lose all peers. If the
+    /// cluster is foreign, the node leaves first, so that no peer follows without its own plan.
+    io::Task<> runSeedRecheck();
     /// Interrupts the attempt for one joinThrough(), and continues it unless the node has joined.
     io::Task<> runJoinCommand(JoinCommand command);
     /// Tries once to join through the seeds of `command` only.

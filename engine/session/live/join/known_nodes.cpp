@@ -71,6 +71,9 @@ std::vector<ListedNode> selectIdentifyingNodes(std::span<const ListedNode> list)
 }
 
 void KnownNodes::add(const ListedNode& node) {
+    if (isEmpty()) {
+        m_isApplicationCluster = !node.isSwimscope;
+    }
     if (!contains(node.name, node.address)) {
         ++m_size;
     }

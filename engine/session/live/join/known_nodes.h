@@ -46,6 +46,9 @@ public:
     /// Returns the number of nodes that have been added, including those that are no longer kept.
     std::size_t size() const { return m_size; }
     bool isEmpty() const { return m_size == 0; }
+    /// Returns true if the node that was added first is not a Swimscope node. A cluster of
+    /// Swimscope nodes remains one when a program joins later.
+    bool isApplicationCluster() const { return m_isApplicationCluster; }
     bool contains(std::string_view name, const base::Endpoint& address) const;
     /// Returns true if a node other than a Swimscope node has this name, at any address.
     bool containsName(std::string_view name) const;
@@ -63,6 +66,7 @@ private:
     std::unordered_set<std::size_t> m_recent;
     std::unordered_set<std::size_t> m_older;
     std::size_t m_size = 0;
+    bool m_isApplicationCluster = false;
 };
 
 }  // namespace swimscope::session
