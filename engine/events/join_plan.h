@@ -11,13 +11,15 @@
 
 namespace swimscope::events {
 
-/// One way in which a join can affect a cluster.
+/// One way in which the local node can affect a cluster.
 struct JoinRisk {
-    /// The unit of consent. Accepting one kind accepts no other.
+    /// Identifies the risk. Accepting one risk accepts no other. Saved consents contain these
+    /// numbers, so append new values.
     enum class Kind : std::uint8_t {
         /// The peers list and probe the local node. See session::JoinConfirmation.
         Membership,
-        /// Swimscope cannot know how the program treats an additional member.
+        /// Swimscope cannot know how the program treats an additional member. A plan lists each
+        /// possible effect. These share one consent, because they vary with the nodes that are up.
         UnknownProgram,
         /// The application is known to reject the local node or to be harmed by it.
         Application,
@@ -27,6 +29,24 @@ struct JoinRisk {
         Merge,
         /// The peers cannot ping this host.
         InboundUdp,
+        /// The program may dial the local node's name.
+        AddressName,
+        /// The local node lacks a Serf tag in which all peers have an address.
+        AddressTags,
+        /// The program may fail to parse the metadata.
+        MetaFormat,
+        /// A metadata field has another type than that of a peer.
+        FieldTypes,
+        /// The metadata lacks fields of a peer.
+        MissingFields,
+        /// The program may fail to parse the ack payload.
+        AckFormat,
+        /// Peers crashed after the previous join or edit.
+        Crash,
+        /// A tag has a lasting effect, such as an entry in Consul's catalog.
+        TagEffect,
+        /// Other hosts can reach nodes on loopback through the local node.
+        LoopbackExposure,
     };
     Kind kind = Kind::Membership;
     /// Complete sentences.
@@ -37,6 +57,14 @@ struct JoinRisk {
     bool operator==(const JoinRisk&) const = default;
 };
 using JoinRiskKinds = std::set<JoinRisk::Kind>;
+
+/// Returns the risks that arise because Swimscope does not know the cluster's program.
+inline const JoinRiskKinds& listProgramRisks() {
+    using enum JoinRisk::Kind;
+    static const JoinRiskKinds kRisks{UnknownProgram, AddressName,   AddressTags, MetaFormat,
+                                      FieldTypes,     MissingFields, AckFormat,   Crash};
+    return kRisks;
+}
 
 /// How the local node will present itself to a cluster, and what can go wrong.
 struct JoinPlan {
@@ -58,9 +86,12 @@ struct JoinPlan {
     bool hasRisk(JoinRisk::Kind kind) const {
         return std::ranges::count(risks, kind, &JoinRisk::kind) > 0;
     }
+    bool hasProgramRisk() const {
+        return std::ranges::any_of(listProgramRisks(), [this](auto kind) { return hasRisk(kind); });
+    }
     /// Returns true if the join may damage the program's own state, which a leave does not repair.
     bool canDamageProgram() const {
-        return hasRisk(JoinRisk::Kind::UnknownProgram) || hasRisk(JoinRisk::Kind::Application);
+        return hasProgramRisk() || hasRisk(JoinRisk::Kind::Application);
     }
     /// Returns the kinds of the risks that need consent.
     JoinRiskKinds openRisks() const {

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "engine/base/phrase.h"
@@ -18,6 +19,15 @@ inline base::Phrase describeMissingFields(const std::vector<std::string>& fields
         "The program may read missing metadata fields as zero or empty. Swimscope has no value for "
         "{0} (CLI: --meta).",
         base::formatList(fields, kMaxNamedFields));
+}
+
+/// Returns the result of a metadata edit that adds `risks` and has not been confirmed.
+inline base::Phrase describeUnconfirmedEdit(const base::Phrase& risks) {
+    return base::phrase("Cannot change the metadata without confirmation (CLI: --yes). {0}", risks);
+}
+
+inline bool isUnconfirmedEdit(const base::Phrase& result) {
+    return std::string_view(result.key()) == describeUnconfirmedEdit({}).key();
 }
 
 }  // namespace swimscope::events

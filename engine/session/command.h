@@ -36,9 +36,24 @@ struct AcceptJoinCommand {
     /// If set, replace LiveSettings::meta, with the tags, and LiveSettings::ackPayload.
     std::optional<base::Bytes> meta = std::nullopt;
     std::optional<base::Bytes> ackPayload = std::nullopt;
-    /// If set, replaces LiveSettings::name. The join then starts over and checks the new name, to
-    /// which no consent to reuse a name applies.
+    /// If set, replaces LiveSettings::name.
     std::optional<std::string> name = std::nullopt;
+
+    /// Removes from `accepted` the risks of the values that this command replaces. The next plan
+    /// checks the new values, and asks again if they have such a risk too.
+    void withdrawReplacedRisks(events::JoinRiskKinds& accepted) const {
+        using Risk = events::JoinRisk::Kind;
+        if (meta) {
+            accepted.erase(Risk::MetaFormat);
+            accepted.erase(Risk::FieldTypes);
+        }
+        if (ackPayload) {
+            accepted.erase(Risk::AckFormat);
+        }
+        if (name) {
+            accepted.erase(Risk::NameReuse);
+        }
+    }
 };
 struct LeaveCommand {};
 /// Requests the member list. The session emits a MemberListing event and then the result.
@@ -87,12 +102,18 @@ struct PingCommand {
     /// address is used. Requires Join mode.
     std::string address = {};
 };
+/// Replaces the local node's metadata with at most 512 bytes. Empty metadata restores the default.
 struct SetMetaCommand {
     base::Bytes meta;
+    /// Consents to the risks that the edit adds to the plan. Without consent, such an edit fails
+    /// with events::describeUnconfirmedEdit() and changes nothing.
+    bool confirmed = false;
 };
 /// Merges tags into those of the local node. A tag with an empty value is removed.
 struct SetTagsCommand {
     app_protocols::Tags tags;
+    /// See SetMetaCommand::confirmed.
+    bool confirmed = false;
 };
 /// Requests a NodeMetrics event with all counters, followed by a result such as "Health score: 0
 /// (healthy)".
@@ -104,7 +125,7 @@ struct KeysCommand {
     Action action = Action::List;
     base::Bytes key;
 };
-/// Sets whether a running node rejects unencrypted incoming messages and encrypts outgoing ones.
+/// Sets whether the local node rejects unencrypted incoming messages and encrypts outgoing ones.
 /// The result reports both settings.
 struct SetVerificationCommand {
     std::optional<bool> incoming = std::nullopt;

@@ -255,6 +255,7 @@ ParseResult parseConnectivity(Arguments& arguments) {
 
 ParseResult parseMeta(Arguments& arguments) {
     SetMetaCommand set;
+    set.confirmed = arguments.isNextOption() && arguments.takeIf("--yes");
     if (!arguments.empty()) {
         set.meta = base::toBytes(std::string_view(arguments.takeRestOfLine()));
     }
@@ -263,6 +264,7 @@ ParseResult parseMeta(Arguments& arguments) {
 
 ParseResult parseTag(Arguments& arguments) {
     SetTagsCommand set;
+    set.confirmed = arguments.takeIf("--yes");
     for (const std::string& pair : arguments.takeAll()) {
         const std::size_t equals = pair.find('=');
         if (equals == std::string::npos || equals == 0) {
@@ -416,10 +418,10 @@ const std::vector<CommandSpec>& commandSpecs() {
          base::phrase("Ping a node and show the round-trip time. Give an address if the node is "
                       "not listed."),
          parsePing, true},
-        {"meta", "meta [TEXT]",
+        {"meta", "meta [--yes] [TEXT]",
          base::phrase("Send TEXT unchanged as the metadata. Omit TEXT to restore the default."),
          parseMeta},
-        {"tag", "tag KEY=VALUE ...",
+        {"tag", "tag [--yes] KEY=VALUE ...",
          base::phrase(
              "Set tags of the local node; KEY= removes one. The swimscope tag is always added."),
          parseTag},
@@ -523,6 +525,8 @@ std::vector<std::string> commandOptions(std::string_view command) {
         {"query", {"--node", "--tag", "--timeout"}},
         {"acknowledge", {"--undo"}},
         {"connectivity", {"--yes"}},
+        {"meta", {"--yes"}},
+        {"tag", {"--yes"}},
         {"verify", {"both", "incoming", "off", "on", "outgoing"}},
         {"mode", {"join", "observe", "observe-tcp"}},
         {"keys", {"add", "list", "remove", "use"}},

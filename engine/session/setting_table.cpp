@@ -395,11 +395,11 @@ Codec bindList(List LiveSettings::* member, Format format) {
 }
 
 /// Returns the codec of a flag that accepts `risks`.
-Codec bindRiskFlag(const std::vector<Risk>& risks) {
+Codec bindRiskFlag(const events::JoinRiskKinds& risks) {
     return bindAccessors(
         FlagFormat{},
         [risks](const LiveSettings& settings) {
-            return settings.acceptedRisks.contains(risks.front());
+            return std::ranges::includes(settings.acceptedRisks, risks);
         },
         [risks](LiveSettings& settings, bool isAccepted) {
             if (isAccepted) {
@@ -468,7 +468,18 @@ std::vector<Setting> makeRows() {
                                     {"application", Risk::Application},
                                     {"name-reuse", Risk::NameReuse},
                                     {"merge", Risk::Merge},
-                                    {"inbound-udp", Risk::InboundUdp}}};
+                                    {"inbound-udp", Risk::InboundUdp},
+                                    {"address-name", Risk::AddressName},
+                                    {"address-tags", Risk::AddressTags},
+                                    {"meta-format", Risk::MetaFormat},
+                                    {"field-types", Risk::FieldTypes},
+                                    {"missing-fields", Risk::MissingFields},
+                                    {"ack-format", Risk::AckFormat},
+                                    {"crash", Risk::Crash},
+                                    {"tag-effect", Risk::TagEffect},
+                                    {"loopback-exposure", Risk::LoopbackExposure}}};
+    events::JoinRiskKinds forcedRisks = events::listProgramRisks();
+    forcedRisks.insert(Risk::Application);
     const ChoiceFormat<JoinConfirmation> confirmations{{{"risks", JoinConfirmation::Risks},
                                                         {"products", JoinConfirmation::Products},
                                                         {"always", JoinConfirmation::Always}}};
@@ -534,7 +545,8 @@ std::vector<Setting> makeRows() {
          "(default: auto)"},
         {"bind", bindField(&S::bind, TextFormat{Type::Words}), kEveryRoute, kEngines, "IP:PORT",
          "Listen on this address; repeatable for a node, which sends from the first (default: "
-         "0.0.0.0:7946 for a node, otherwise any address and port)"},
+         "0.0.0.0:7946 for a node, 127.0.0.1:7946 in a cluster on loopback, otherwise any address "
+         "and port)"},
         {"advertise", bindField(&S::advertise, text), kEveryRoute, kEngines, "IP:PORT",
          "Set the address at which nodes can reach this host (default: auto-detect)"},
         {"skip_inbound_label_check", bindField(&S::skipInboundLabelCheck, flag), kCli | kRemote,
@@ -584,7 +596,7 @@ std::vector<Setting> makeRows() {
         {"join_confirmation", bindField(&S::joinConfirmation, confirmations), kRemote, kEngines},
         {"reuse_name", bindRiskFlag({Risk::NameReuse}), kNode, kEngines, "",
          "Join even if the name belongs to a failed or left Serf, Consul or Nomad agent"},
-        {"force", bindRiskFlag({Risk::UnknownProgram, Risk::Application}), kNode, kEngines, "",
+        {"force", bindRiskFlag(forcedRisks), kNode, kEngines, "",
          "Join without asking, even if the application is unknown or may be harmed"},
         {"allow_server_tags", bindField(&S::allowServerTags, flag), kNode | kRemote, kEngines, "",
          "Allow role=consul and role=nomad, which make agents treat the local node as a server"},

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/swim/key_policy.h"
 #include "engine/swim/limits.h"
 #include "engine/swim/reply_address.h"
 #include "engine/wire/limits.h"
@@ -191,20 +192,7 @@ void CommandHandler::perform(CommandId id, const Broadcast& command) {
 }
 
 base::Status CommandHandler::validateKeyChange(bool adding) const {
-    if (m_core.security.encryptionEnabled()) {
-        return {};
-    }
-    const bool isSafe = !m_core.hasLivePeers() ||
-                        (!m_core.security.verifyIncoming && !m_core.security.verifyOutgoing);
-    if (adding && isSafe) {
-        return {};
-    }
-    if (adding) {
-        return base::Error{
-            base::phrase("the cluster is not encrypted, so a key would isolate "
-                         "the local node (CLI: run \"verify both off\" first)")};
-    }
-    return base::Error{base::phrase("the cluster is not encrypted")};
+    return checkKeyChange(m_core.security, adding, m_core.hasLivePeers());
 }
 
 void CommandHandler::perform(CommandId id, const KeyAdd& command) {
@@ -253,19 +241,7 @@ void CommandHandler::perform(CommandId id, const KeyRemove& command) {
 void CommandHandler::perform(CommandId id, const SetGossipVerify& command) {
     m_core.security.verifyIncoming = command.incoming.value_or(m_core.security.verifyIncoming);
     m_core.security.verifyOutgoing = command.outgoing.value_or(m_core.security.verifyOutgoing);
-    const base::Phrase incomingText = m_core.security.verifyIncoming
-                                          ? base::phrase("Incoming plaintext: rejected")
-                                          : base::phrase("Incoming plaintext: accepted");
-    const base::Phrase sent = m_core.security.verifyOutgoing
-                                  ? base::phrase("outgoing traffic: encrypted")
-                                  : base::phrase("outgoing traffic: not encrypted");
-    if (m_core.security.encryptionEnabled()) {
-        m_core.emitResult(id, true, base::phrase("{0}, {1}", incomingText, sent));
-    } else {
-        m_core.emitResult(
-            id, true,
-            base::phrase("{0}, {1} (takes effect when a key is installed)", incomingText, sent));
-    }
+    m_core.emitResult(id, true, describeVerification(m_core.security));
 }
 
 }  // namespace swimscope::swim

@@ -26,11 +26,11 @@ session::LiveSettings applyJoinConsent(const ConnectionSettings& settings) {
     mapped.joinConfirmation = settings.isProduction ? session::JoinConfirmation::Always
                                                     : session::JoinConfirmation::Products;
     const bool isExplicitJoin = settings.mode == AccessMode::Join && !settings.isOneClick;
-    if (isExplicitJoin && !settings.isProduction && !session::describeTagRisk(mapped)) {
+    if (isExplicitJoin && !settings.isProduction) {
         mapped.acceptedRisks.insert(Risk::Membership);
     }
     if (const auto& consent = settings.joinConsent) {
-        mapped.acceptedRisks.insert(Risk::UnknownProgram);
+        mapped.acceptedRisks.insert(consent->risks.begin(), consent->risks.end());
         mapped.ackPayload = consent->ackPayload;
         if (consent->meta) {
             mapped.meta = consent->meta;

@@ -8142,10 +8142,6 @@
             <translation>即使本地节点离开，对该程序造成的损害也可能持续存在。</translation>
         </message>
         <message>
-            <source>The join probably crashed {0}, which stopped listening within seconds. Swimscope switched to Observe mode and will not rejoin by itself. Check the program&apos;s log for an error about the local node&apos;s metadata or ack payload.</source>
-            <translation>{0} 在加入后几秒内停止监听，很可能是这次加入导致了崩溃。Swimscope 已切换到观察模式，不会自动重新加入。请检查该程序的日志中是否有关于本地节点元数据或应答载荷的错误。</translation>
-        </message>
-        <message>
             <source>Cannot apply the fault: {0} already has the same or a worse fault</source>
             <translation>无法施加故障：{0} 已有相同或更严重的故障</translation>
         </message>
@@ -9186,6 +9182,34 @@
             <translation>
                 <numerusform>地址 {0}</numerusform>
             </translation>
+        </message>
+        <message>
+            <source>Cannot change the metadata without confirmation (CLI: --yes). {0}</source>
+            <translation>未经确认，无法更改元数据。{0}</translation>
+        </message>
+        <message>
+            <source>The program may fail to parse the local node&apos;s metadata, because its own nodes use another type for {0}.</source>
+            <translation>该程序可能无法解析本地节点的元数据，因为其自身节点的 {0} 使用另一种类型。</translation>
+        </message>
+        <message>
+            <source>The program may fail to parse the local node&apos;s ack payload, because its own nodes use another format.</source>
+            <translation>该程序可能无法解析本地节点的应答载荷，因为其自身节点使用另一种格式。</translation>
+        </message>
+        <message>
+            <source>The program may fail to parse the local node&apos;s metadata, which is not a valid JSON object like that of the other nodes.</source>
+            <translation>该程序可能无法解析本地节点的元数据：其他节点使用 JSON 对象，而该元数据不是有效的 JSON 对象。</translation>
+        </message>
+        <message>
+            <source>Other hosts could reach {0}, which has a loopback address, because the local node listens on all interfaces and relays gossip (CLI: --bind).</source>
+            <translation>{0} 使用回环地址，但本地节点监听所有网络接口并转发 gossip，其他主机可能因此访问到它。</translation>
+        </message>
+        <message>
+            <source>Nodes stopped within seconds of the local node&apos;s last join or edit, and may crash again.</source>
+            <translation>本地节点上次加入或修改后的几秒内有节点停止运行，这些节点可能再次崩溃。</translation>
+        </message>
+        <message>
+            <source>The local node probably crashed {0}, which stopped listening within seconds of a join or edit. Swimscope switched to Observe mode and will not rejoin by itself. Check the program&apos;s log for an error about the local node&apos;s metadata or ack payload.</source>
+            <translation>{0} 在加入或修改后的几秒内停止监听，很可能是本地节点导致了崩溃。Swimscope 已切换到观察模式，不会自动重新加入。请检查该程序的日志中是否有关于本地节点元数据或应答载荷的错误。</translation>
         </message>
     </context>
     <context>
@@ -12493,6 +12517,10 @@ Samples: %4 (latest %5 ago)</source>
             <source>Open folder…</source>
             <translation>打开文件夹…</translation>
         </message>
+        <message>
+            <source>Automatic, port 7946</source>
+            <translation>自动，端口 7946</translation>
+        </message>
     </context>
     <context>
         <name>NodeProperties</name>
@@ -13487,24 +13515,8 @@ Samples: %4 (latest %5 ago)</source>
     <context>
         <name>MetadataDialog</name>
         <message>
-            <source>Tags would replace the raw metadata. Apply empty metadata first.</source>
-            <translation>标签会替换原始元数据。请先应用空的元数据。</translation>
-        </message>
-        <message>
             <source>Tags and metadata of the local node</source>
             <translation>本地节点的标签和元数据</translation>
-        </message>
-        <message>
-            <source>Tags</source>
-            <translation>标签</translation>
-        </message>
-        <message>
-            <source>Raw text</source>
-            <translation>原始文本</translation>
-        </message>
-        <message>
-            <source>Raw hex</source>
-            <translation>原始十六进制</translation>
         </message>
         <message>
             <source>Cancel</source>
@@ -13519,32 +13531,12 @@ Samples: %4 (latest %5 ago)</source>
             <translation>正在通告更改…</translation>
         </message>
         <message>
-            <source>Cannot apply: memberlist limits node metadata to %1 bytes</source>
-            <translation>无法应用：memberlist 将节点元数据限制为 %1 字节</translation>
+            <source>Default metadata</source>
+            <translation>默认元数据</translation>
         </message>
         <message>
-            <source>Invalid tag “%1”: expected key=value</source>
-            <translation>标签“%1”无效：应为 key=value</translation>
-        </message>
-        <message>
-            <source>Invalid tag “%1”: duplicate key</source>
-            <translation>标签“%1”无效：键重复</translation>
-        </message>
-        <message>
-            <source>Enter one key=value pair per line. The swimscope tag is added automatically if it fits.</source>
-            <translation>每行输入一个 key=value。如果空间足够，会自动添加 swimscope 标签。</translation>
-        </message>
-        <message>
-            <source>Raw metadata replaces all tags and is sent unchanged. Empty input restores the default.</source>
-            <translation>原始元数据会替换所有标签并按原样发送。留空则恢复默认值。</translation>
-        </message>
-        <message>
-            <source>%1 of %2 bytes</source>
-            <translation>%1 / %2 字节</translation>
-        </message>
-        <message>
-            <source>Maximum: %1 bytes</source>
-            <translation>上限：%1 字节</translation>
+            <source>Apply anyway</source>
+            <translation>仍然应用</translation>
         </message>
     </context>
     <context>
@@ -14759,20 +14751,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>应答载荷</translation>
         </message>
         <message>
-            <source>Empty</source>
-            <translation>空</translation>
-        </message>
-        <message>
-            <source>Invalid payload: expected at most %1 bytes.</source>
-            <translation>载荷无效：最多 %1 字节。</translation>
-        </message>
-        <message>
             <source>Select each check box under the risks to join.</source>
             <translation>勾选各项风险下的复选框后才能加入。</translation>
-        </message>
-        <message>
-            <source>The spaces mark a Swimscope node without adding a JSON field.</source>
-            <translation>这些空格用于标识 Swimscope 节点，而无需添加 JSON 字段。</translation>
         </message>
         <message>
             <source>Damage to the program can remain after the local node leaves.</source>
@@ -14789,6 +14769,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Another node of the cluster has this name.</source>
             <translation>集群中的另一个节点已使用此名称。</translation>
+        </message>
+        <message>
+            <source>Listen on all interfaces anyway</source>
+            <translation>仍然监听所有网络接口</translation>
         </message>
     </context>
     <context>
@@ -16244,6 +16228,33 @@ links down</source>
         <message>
             <source>This is the first step</source>
             <translation>这已是第一步</translation>
+        </message>
+    </context>
+    <context>
+        <name>MetadataEditor</name>
+        <message>
+            <source>Empty</source>
+            <translation>空</translation>
+        </message>
+        <message>
+            <source>Invalid tag “%1”: expected key=value</source>
+            <translation>标签“%1”无效：应为 key=value</translation>
+        </message>
+        <message>
+            <source>Invalid tag “%1”: duplicate key</source>
+            <translation>标签“%1”无效：键重复</translation>
+        </message>
+        <message>
+            <source>Invalid size of %1 bytes: expected at most %2</source>
+            <translation>大小 %1 字节无效：最多 %2 字节</translation>
+        </message>
+        <message>
+            <source>Enter one key=value pair per line.</source>
+            <translation>每行输入一个 key=value。</translation>
+        </message>
+        <message>
+            <source>The spaces mark a Swimscope node without adding a JSON field.</source>
+            <translation>这些空格用于标识 Swimscope 节点，而无需添加 JSON 字段。</translation>
         </message>
     </context>
 </TS>

@@ -33,7 +33,7 @@ public:
         LiveSettings settings;
         settings.mode = mode;
         settings.name = "swimscope";
-        settings.acceptedRisks = {events::JoinRisk::Kind::UnknownProgram};
+        settings.acceptedRisks = events::listProgramRisks();
         settings.keys = m_cluster.options().security.keys;
         settings.label = m_cluster.options().security.label;
         return settings;

@@ -32,7 +32,7 @@ std::string formatPlanMetadata(base::BytesView meta) {
 }
 
 std::string formatJoinPlan(const events::JoinPlan& plan) {
-    const bool isUnknown = plan.hasRisk(events::JoinRisk::Kind::UnknownProgram);
+    const bool isUnknown = plan.hasProgramRisk();
     const bool hasRawPayloads = isUnknown && !session::usesSerfProtocol(plan.app);
     std::string text = "\nJoin plan\n  Name         " + base::printable(plan.name) + "\n";
     if (isUnknown) {

@@ -504,6 +504,24 @@ std::optional<pb::JoinRiskKind> toWire(events::JoinRisk::Kind value) {
             return pb::JOIN_RISK_KIND_MERGE;
         case events::JoinRisk::Kind::InboundUdp:
             return pb::JOIN_RISK_KIND_INBOUND_UDP;
+        case events::JoinRisk::Kind::AddressName:
+            return pb::JOIN_RISK_KIND_ADDRESS_NAME;
+        case events::JoinRisk::Kind::AddressTags:
+            return pb::JOIN_RISK_KIND_ADDRESS_TAGS;
+        case events::JoinRisk::Kind::MetaFormat:
+            return pb::JOIN_RISK_KIND_META_FORMAT;
+        case events::JoinRisk::Kind::FieldTypes:
+            return pb::JOIN_RISK_KIND_FIELD_TYPES;
+        case events::JoinRisk::Kind::MissingFields:
+            return pb::JOIN_RISK_KIND_MISSING_FIELDS;
+        case events::JoinRisk::Kind::AckFormat:
+            return pb::JOIN_RISK_KIND_ACK_FORMAT;
+        case events::JoinRisk::Kind::Crash:
+            return pb::JOIN_RISK_KIND_CRASH;
+        case events::JoinRisk::Kind::TagEffect:
+            return pb::JOIN_RISK_KIND_TAG_EFFECT;
+        case events::JoinRisk::Kind::LoopbackExposure:
+            return pb::JOIN_RISK_KIND_LOOPBACK_EXPOSURE;
     }
     return std::nullopt;
 }

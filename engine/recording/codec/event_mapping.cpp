@@ -68,7 +68,7 @@ void map(Mapper& mapper, pb::JoinPlan& pb, events::JoinPlan& value) {
     PB_REPEATED_MESSAGE(risks, risks);
     PB_FIELD(peer_name, peerName);
     PB_FIELD(peer_meta, peerMeta);
-    constexpr std::size_t kMaxRisks = 16;
+    constexpr std::size_t kMaxRisks = 64;
     mapper.require(value.risks.size() <= kMaxRisks);
 }
 

@@ -13,10 +13,10 @@
 #include "engine/diagnosis/formatting.h"
 #include "engine/products/products.h"
 #include "engine/session/live/join/join_planner.h"
-#include "engine/session/live/key_change.h"
 #include "engine/session/live/message_nodes.h"
 #include "engine/session/sent_message.h"
 #include "engine/session/settings.h"
+#include "engine/swim/key_policy.h"
 #include "engine/swim/limits.h"
 
 namespace swimscope::session {
@@ -142,6 +142,7 @@ void CommandRunner::operator()(const AcceptJoinCommand& accept) {
     }
     LiveSettings settings = m_settings;
     settings.acceptedRisks.merge(accept.risks.value_or(plan->openRisks()));
+    accept.withdrawReplacedRisks(settings.acceptedRisks);
     if (accept.meta) {
         settings.meta = accept.meta;
         settings.tags.clear();
@@ -421,83 +422,12 @@ void CommandRunner::operator()(const PingCommand& ping) {
     sendToNode(std::move(request));
 }
 
-std::optional<base::Phrase> CommandRunner::checkTags(const app_protocols::Tags& tags) {
-    for (const swim::Member& peer : m_modes.memberListing().members) {
-        const app_protocols::MemberRole role =
-            products::all().describeMember(peer.identity->meta());
-        if (auto reason = products::all().find(role.productId).checkTags(tags, role)) {
-            return reason;
-        }
-    }
-    return checkServerTags(m_settings, tags);
-}
-
 void CommandRunner::operator()(const SetMetaCommand& set) {
-    if (auto reason = checkTags(app_protocols::readTagsAsSerf(set.meta))) {
-        reply(false, *std::move(reason));
-        return;
-    }
-    LiveSettings changed = m_settings;
-    changed.tags.clear();
-    changed.meta = set.meta.empty() ? std::nullopt : std::optional(set.meta);
-    const base::Status status =
-        m_modes.localNode() ? app().setMeta(set.meta) : checkMetadata(changed);
-    if (!status) {
-        reply(false, status.error());
-        return;
-    }
-    m_settings = std::move(changed);
-    m_modes.warnAboutTags();
-    announceMetadata();
+    m_modes.editMetadata(m_now, m_id, set);
 }
 
 void CommandRunner::operator()(const SetTagsCommand& set) {
-    app_protocols::Tags tags = m_modes.localNode() ? app().tags() : m_settings.tags;
-    for (const auto& [key, value] : set.tags) {
-        if (value.empty() && key == app_protocols::kSwimscopeTag && !tags.contains(key)) {
-            reply(
-                false,
-                base::phrase(
-                    "Cannot remove the swimscope tag. Run \"meta TEXT\" to replace all metadata."));
-            return;
-        }
-        if (value.empty()) {
-            tags.erase(key);
-        } else {
-            tags[key] = value;
-        }
-    }
-    if (auto reason = checkTags(tags)) {
-        reply(false, *std::move(reason));
-        return;
-    }
-    LiveSettings changed = m_settings;
-    changed.tags = tags;
-    const base::Status status = m_modes.localNode() ? app().setTags(tags) : checkMetadata(changed);
-    if (!status) {
-        reply(false, status.error());
-        return;
-    }
-    m_settings.tags = std::move(tags);
-    m_settings.meta.reset();
-    if (set.tags.contains("role")) {
-        m_modes.warnAboutTags();
-    }
-    announceMetadata();
-}
-
-void CommandRunner::replyStored() {
-    reply(true, base::phrase("The local node will join with this change"));
-}
-
-void CommandRunner::announceMetadata() {
-    if (!m_modes.localNode()) {
-        replyStored();
-        return;
-    }
-    swim::UpdateNode update;
-    update.pushPulls = m_modes.supervisor()->isUdpBlocked() ? swim::kAnnouncementPushPulls : 0;
-    sendToNode(update);
+    m_modes.editMetadata(m_now, m_id, set);
 }
 
 void CommandRunner::operator()(const HealthCommand&) {
@@ -520,41 +450,29 @@ void CommandRunner::operator()(const HealthCommand&) {
 }
 
 void CommandRunner::operator()(const KeysCommand& keys) {
-    if (!m_modes.localNode() && keys.action != KeysCommand::Action::List) {
-        if (const base::Status status = changeStoredKeys(keys, m_settings, m_monitor)) {
-            replyStored();
-        } else {
-            reply(false, base::phrase("Cannot change the keys: {0}", status.error().phrase()));
-        }
+    if (keys.action == KeysCommand::Action::List) {
+        listKeys();
         return;
     }
-    switch (keys.action) {
-        case KeysCommand::Action::List:
-            listKeys();
-            return;
-        case KeysCommand::Action::Add:
-            sendToNode(swim::KeyAdd{keys.key});
-            return;
-        case KeysCommand::Action::Use:
-            sendToNode(swim::KeyUse{keys.key});
-            return;
-        case KeysCommand::Action::Remove:
-            sendToNode(swim::KeyRemove{keys.key});
-            return;
+    const bool wasInstalled = std::ranges::count(m_settings.keys, keys.key) > 0;
+    const base::Status status =
+        keyChanger().changeKeys(m_now, keys, m_modes.supervisor()->hasCluster());
+    if (!status) {
+        reply(false, base::phrase("Cannot change the keys: {0}", status.error().phrase()));
+    } else if (keys.action == KeysCommand::Action::Add) {
+        reply(true, base::phrase("Key added"));
+    } else if (keys.action == KeysCommand::Action::Use) {
+        reply(true, base::phrase("Primary key changed"));
+    } else if (wasInstalled) {
+        reply(true, base::phrase("Key removed"));
+    } else {
+        reply(true, base::phrase("The key was not in the keyring"));
     }
 }
 
 void CommandRunner::operator()(const SetVerificationCommand& verify) {
-    if (m_modes.localNode()) {
-        sendToNode(swim::SetGossipVerify{verify.incoming, verify.outgoing});
-        return;
-    }
-    m_settings.verifyIncoming = verify.incoming.value_or(m_settings.verifyIncoming);
-    m_settings.verifyOutgoing = verify.outgoing.value_or(m_settings.verifyOutgoing);
-    if (auto security = makeSecurity(m_settings)) {
-        m_monitor.setSecurity(*std::move(security));
-    }
-    replyStored();
+    keyChanger().setVerification(m_now, verify);
+    reply(true, swim::describeVerification(*makeSecurity(m_settings)));
 }
 
 void CommandRunner::listKeys() {

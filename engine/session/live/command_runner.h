@@ -6,6 +6,7 @@
 
 #include "engine/diagnosis/product/recipient.h"
 #include "engine/session/command.h"
+#include "engine/session/live/key_change.h"
 #include "engine/session/live/local_node_sampler.h"
 #include "engine/session/live/mode_machine.h"
 
@@ -62,20 +63,15 @@ private:
     /// gossip it further. memberlist itself does not relay user messages, so this fails unless the
     /// application on every member relays this kind of broadcast.
     void sendBroadcastOverTcp(swim::Broadcast broadcast, const std::vector<swim::Member>& members);
-    /// Announces the local node's updated metadata to the cluster.
-    void announceMetadata();
     /// Returns the application that `recipient` runs. Without a recipient, returns the applications
     /// of all peers that have not left.
     std::set<diagnosis::Recipient> findRecipients(
         const std::optional<std::string>& recipient = std::nullopt);
     /// Returns the product of the local node's protocol, or else the detected application.
     const diagnosis::Product& findClusterApplication();
-    /// Returns why the local node must not announce `tags`, if there is a reason.
-    std::optional<base::Phrase> checkTags(const app_protocols::Tags& tags);
     void reportProgress(base::Phrase text);
     void reply(bool ok, base::LocalizedText text);
-    /// Reports a change of the settings while Join mode has no local node.
-    void replyStored();
+    KeyChanger keyChanger() { return {m_settings, m_monitor, m_modes.localNode()}; }
     void listKeys();
 
     LiveSettings& m_settings;

@@ -2,56 +2,54 @@
 
 #include <utility>
 
-#include "engine/base/redactor.h"
+#include "engine/session/live/join/edit_planner.h"
 
 namespace swimscope::session {
 
-namespace {
-
-base::Status changeKeyring(const KeysCommand& command, wire::Keyring& keyring) {
+base::Status KeyChanger::changeKeys(base::Instant now, const KeysCommand& command,
+                                    bool hasCluster) const {
+    auto keys = planKeyEdit(settings, command, hasCluster);
+    if (!keys) {
+        return base::Error{keys.error()};
+    }
+    settings.keys = *std::move(keys);
     switch (command.action) {
         case KeysCommand::Action::Add:
-            return keyring.add(command.key);
+            propagate(now, swim::KeyAdd{command.key});
+            break;
         case KeysCommand::Action::Use:
-            return keyring.use(command.key);
+            propagate(now, swim::KeyUse{command.key});
+            break;
         case KeysCommand::Action::Remove:
-            return keyring.remove(command.key);
+            propagate(now, swim::KeyRemove{command.key});
+            break;
         case KeysCommand::Action::List:
             break;
     }
     return {};
 }
 
-}  // namespace
-
-base::Status changeStoredKeys(const KeysCommand& command, LiveSettings& settings,
-                              ClusterMonitor& monitor) {
-    auto security = makeSecurity(settings);
-    if (!security) {
-        return base::Error{security.error()};
-    }
-    if (base::Status status = changeKeyring(command, security->keyring); !status) {
-        return status;
-    }
-    settings.keys = security->keyring.keys();
-    base::registerKeys(settings.keys);
-    monitor.setSecurity(*std::move(security));
-    return {};
+void KeyChanger::setVerification(base::Instant now, const SetVerificationCommand& command) const {
+    settings.verifyIncoming = command.incoming.value_or(settings.verifyIncoming);
+    settings.verifyOutgoing = command.outgoing.value_or(settings.verifyOutgoing);
+    propagate(now, swim::SetGossipVerify{command.incoming, command.outgoing});
 }
 
-void installKey(base::Instant now, const base::Bytes& key, bool isPrimary, LiveSettings& settings,
-                ClusterMonitor& monitor, LocalNode* node) {
-    if (node) {
-        node->submit(now, kInternalIds, swim::KeyAdd{key});
-        if (isPrimary) {
-            node->submit(now, kInternalIds, swim::KeyUse{key});
-        }
-        node->syncKeys();
-        return;
-    }
-    const base::Status added = changeStoredKeys({KeysCommand::Action::Add, key}, settings, monitor);
+void KeyChanger::installKey(base::Instant now, const base::Bytes& key, bool isPrimary) const {
+    const bool hasCluster = node && node->hasPeers();
+    const base::Status added = changeKeys(now, {KeysCommand::Action::Add, key}, hasCluster);
     if (added && isPrimary) {
-        (void)changeStoredKeys({KeysCommand::Action::Use, key}, settings, monitor);
+        (void)changeKeys(now, {KeysCommand::Action::Use, key}, hasCluster);
+    }
+}
+
+void KeyChanger::propagate(base::Instant now, swim::Command command) const {
+    if (node) {
+        // The node's keyring may have a key from a Serf query that the settings do not have yet.
+        node->submit(now, kInternalIds, std::move(command));
+        node->syncKeys();
+    } else if (auto security = makeSecurity(settings)) {
+        monitor.setSecurity(*std::move(security));
     }
 }
 

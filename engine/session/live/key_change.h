@@ -3,18 +3,24 @@
 #include "engine/session/command.h"
 #include "engine/session/live/local_node.h"
 
-/// Changes of the gossip keys. The local node owns the keyring, and passes it on to the settings
-/// and the poller. Without a node, these functions change those two directly. Engine thread only.
 namespace swimscope::session {
 
-/// Applies `command` while there is no local node. Fails without a change if the keyring refuses
-/// it.
-base::Status changeStoredKeys(const KeysCommand& command, LiveSettings& settings,
-                              ClusterMonitor& monitor);
+/// Changes the gossip keys and their verification in the settings, the poller and, if it exists,
+/// the local node. For the engine thread only.
+struct KeyChanger {
+    LiveSettings& settings;
+    ClusterMonitor& monitor;
+    LocalNode* node;
 
-/// Adds a valid key unless it is installed, and optionally makes it the primary key. `node` may be
-/// null.
-void installKey(base::Instant now, const base::Bytes& key, bool isPrimary, LiveSettings& settings,
-                ClusterMonitor& monitor, LocalNode* node);
+    /// Fails without a change if planKeyEdit() fails.
+    base::Status changeKeys(base::Instant now, const KeysCommand& command, bool hasCluster) const;
+    void setVerification(base::Instant now, const SetVerificationCommand& command) const;
+    /// Adds a valid key unless it is installed, and optionally makes it the primary key.
+    void installKey(base::Instant now, const base::Bytes& key, bool isPrimary) const;
+
+private:
+    /// Passes the settings to the poller, and the equivalent `command` to the node.
+    void propagate(base::Instant now, swim::Command command) const;
+};
 
 }  // namespace swimscope::session

@@ -79,7 +79,7 @@ void KeyReloader::reload(base::Instant now) {
 }
 
 void KeyReloader::install(base::Instant now, const base::Bytes& key, bool isPrimary) {
-    installKey(now, key, isPrimary, m_config.settings, m_monitor, m_modes.localNode());
+    KeyChanger{m_config.settings, m_monitor, m_modes.localNode()}.installKey(now, key, isPrimary);
 }
 
 }  // namespace swimscope::session

@@ -8,8 +8,8 @@
 #include "engine/products/products.h"
 #include "engine/session/limits.h"
 #include "engine/session/live/message_nodes.h"
+#include "engine/swim/limits.h"
 #include "engine/swim/membership/member_table.h"
-#include "engine/wire/limits.h"
 
 namespace swimscope::session {
 
@@ -122,7 +122,12 @@ base::Status LocalNode::create(std::unique_ptr<Transport> transport,
     m_transport = std::move(transport);
     // The poller also probes the local node, and uses it as a helper.
     const auto isPoller = [&host = m_monitor.poller()](const base::Endpoint& peer, bool isTcp) {
-        return isTcp ? host.transport().hasOutboundStream(peer) : peer == host.address();
+        if (isTcp) {
+            return host.transport().hasOutboundStream(peer);
+        }
+        // A poller on all interfaces reaches a node on loopback from a loopback address.
+        const bool hasPollerIp = peer.ip == host.address().ip || peer.ip.isLoopback();
+        return hasPollerIp && peer.port == host.address().port;
     };
     m_transport->attach(
         *m_node,
@@ -150,12 +155,13 @@ events::SessionStarted LocalNode::describe() const {
             settings.label, !settings.keys.empty(),     findPayloadLimits(*m_node)};
 }
 
-bool LocalNode::follows(const PlannedJoin& planned) {
-    if (m_setup != planned.setup || protocol().nodeMeta(wire::kMaxMeta) != planned.plan.meta) {
-        return false;
+void LocalNode::announceMetadata(base::Instant now, swim::CommandId id, bool overTcp) {
+    const LiveSettings& settings = m_config.settings;
+    (void)protocol().setMeta(settings.meta.value_or(base::Bytes()));
+    if (!settings.meta) {
+        (void)protocol().setTags(settings.tags);
     }
-    return usesSerfProtocol(m_setup.app) ||
-           protocol().ackPayload().value_or(base::Bytes()) == planned.plan.ackPayload;
+    submit(now, id, swim::UpdateNode{.pushPulls = overTcp ? swim::kAnnouncementPushPulls : 0});
 }
 
 bool LocalNode::isOwnView(const poller::MemberView& view) const {

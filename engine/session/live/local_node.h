@@ -70,8 +70,10 @@ public:
     base::Duration prepareNextTick(base::Instant now);
 
     const NodeSetup& setup() const { return m_setup; }
-    /// Returns true if the node has the setup and the payloads of `planned`.
-    bool follows(const PlannedJoin& planned);
+    ExposedValues exposedValues() { return readExposedValues(m_setup, protocol()); }
+    /// Announces the metadata of the settings, which planMetadataEdit() has validated. With
+    /// `overTcp`, push/pulls carry it too. Produces one final result with `id`.
+    void announceMetadata(base::Instant now, swim::CommandId id, bool overTcp);
     ClusterFilter& filter() { return *m_filter; }
     /// Returns true if the member list has another node that is alive or suspect.
     bool hasPeers() const { return node().liveCount() > 1; }

@@ -36,7 +36,7 @@ std::optional<base::Endpoint> findNameOwner(const std::string& name,
 /// Withdraws the consent that applies to one join only.
 void expireConsent(LiveSettings& settings) {
     using Risk = events::JoinRisk::Kind;
-    for (const Risk risk : {Risk::Membership, Risk::Merge, Risk::InboundUdp}) {
+    for (const Risk risk : {Risk::Membership, Risk::TagEffect, Risk::Merge, Risk::InboundUdp}) {
         settings.acceptedRisks.erase(risk);
     }
 }
@@ -131,6 +131,18 @@ void ModeMachine::join(base::Instant now, swim::CommandId id, JoinCommand comman
     }
 }
 
+void ModeMachine::editMetadata(base::Instant now, swim::CommandId id, const MetadataEdit& edit) {
+    if (!std::holds_alternative<Joining>(m_state)) {
+        rejectAfterLeave(id);
+        return;
+    }
+    const bool hadTagRisk = describeTagRisk(m_config.settings).has_value();
+    m_join->editMetadata(now, id, edit);
+    if (!hadTagRisk) {
+        warnAboutTags();
+    }
+}
+
 base::Status ModeMachine::checkRename(const std::string& name) const {
     if (isAdmitted()) {
         return base::Error{
@@ -144,7 +156,6 @@ base::Status ModeMachine::checkRename(const std::string& name) const {
 
 void ModeMachine::acceptPlan(base::Instant now, swim::CommandId id, LiveSettings settings) {
     if (settings.name != m_config.settings.name) {
-        settings.acceptedRisks.erase(events::JoinRisk::Kind::NameReuse);
         m_config.hasDefaultName = false;
     }
     m_config.settings = std::move(settings);
@@ -220,13 +231,16 @@ void ModeMachine::checkForCrashes(base::Instant now) {
     }
     m_outbox.report(SessionNotice{
         SessionNotice::Severity::Error,
-        base::phrase("The join probably crashed {0}, which stopped listening within seconds. "
+        base::phrase("The local node probably crashed {0}, which stopped listening within seconds "
+                     "of a join or edit. "
                      "Swimscope switched to Observe mode and will not rejoin by itself. Check the "
                      "program's log for an error about the local node's metadata or ack payload.",
                      base::formatList(crashed)),
         /*persistent=*/true});
     // The next join shows its plan again, so that the user can correct the payloads.
-    m_config.settings.acceptedRisks.erase(events::JoinRisk::Kind::UnknownProgram);
+    for (const events::JoinRisk::Kind risk : events::listProgramRisks()) {
+        m_config.settings.acceptedRisks.erase(risk);
+    }
     setMode(now, kInternalIds, AccessMode::Observe);
 }
 
@@ -294,6 +308,7 @@ void ModeMachine::handleResult(base::Instant now, JoinSupervisor::Result result)
         // All consent was given for the previous cluster.
         m_config.settings.acceptedRisks.clear();
         *m_formerMembers = std::get<JoinSupervisor::ClusterReplaced>(result).members;
+        m_crashes = {};
         if (!enterJoinMode(now, std::nullopt, request)) {
             enterObserveMode(now, AccessMode::Observe);
         }

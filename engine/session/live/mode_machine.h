@@ -21,7 +21,7 @@ namespace swimscope::session {
 /// | Joining   | another cluster has replaced the joined one     | Joining (new plan)   |
 /// | Joining   | the user's name is taken, or a bind fails       | Observing            |
 /// | Joining   | an Observe mode is selected, leave(), finish()  | Leaving              |
-/// | Joining   | the join has crashed peers (JoinCrashDetector)  | Leaving, to Observe  |
+/// | Joining   | the plan has crashed peers (JoinCrashDetector)  | Leaving, to Observe  |
 /// | Leaving   | the node has left                               | Draining             |
 /// | Draining  | the node's TCP streams are closed, or deadline  | `next`, or Ended     |
 ///
@@ -36,10 +36,11 @@ public:
     /// Fails if the session starts in Join mode and could not create a local node.
     base::Status bind();
     void start(base::Instant now);
-    /// Each of these three produces one final result with `id`.
+    /// Each of these four produces one final result with `id`.
     void setMode(base::Instant now, swim::CommandId id, AccessMode mode, JoinCommand request = {});
     void join(base::Instant now, swim::CommandId id, JoinCommand command);
     void leave(base::Instant now, swim::CommandId id);
+    void editMetadata(base::Instant now, swim::CommandId id, const MetadataEdit& edit);
     /// Fails if a join that waits for consent cannot continue under this name.
     base::Status checkRename(const std::string& name) const;
     /// Continues the join that waits for consent with `settings`. Produces one final result with
@@ -68,7 +69,6 @@ public:
     /// Returns the local node's member list plus the non-alive members that it has reaped. Without
     /// an admitted local node, returns all known members with their verdicts.
     events::MemberListing memberListing() const;
-    void warnAboutTags();
 
 private:
     struct Observing {
@@ -99,8 +99,9 @@ private:
     base::Status enterJoinMode(base::Instant now, const std::optional<base::Endpoint>& owner,
                                JoinCommand request = {});
     void enterObserveMode(base::Instant now, AccessMode mode);
+    void warnAboutTags();
     void reportObserving(base::Instant now);
-    /// Polls the peers after a join, and switches to Observe mode if the join has crashed them.
+    /// Polls the peers after a join or edit, and switches to Observe mode if they have crashed.
     void checkForCrashes(base::Instant now);
     void resolveNameConflict(base::Instant now, JoinSupervisor::NameConflict conflict);
     /// Replaces a default name that is in use. Fails if the user chose the name.

@@ -74,7 +74,7 @@ constexpr auto findLast(AccessMode) {
     return AccessMode::Join;
 }
 constexpr auto findLast(events::JoinRisk::Kind) {
-    return events::JoinRisk::Kind::InboundUdp;
+    return events::JoinRisk::Kind::LoopbackExposure;
 }
 constexpr auto findLast(KeysCommand::Action) {
     return KeysCommand::Action::Remove;
@@ -383,11 +383,13 @@ void map(Mapper& mapper, pb::PingCommand& pb, PingCommand& value) {
     MAP_FIELD(address, address);
 }
 
-void map(Mapper& mapper, pb::Empty&, SetMetaCommand& value) {
+void map(Mapper& mapper, pb::SetMetaCommand& pb, SetMetaCommand& value) {
+    MAP_FIELD(confirmed, confirmed);
     mapData(mapper, value.meta);
 }
 
 void map(Mapper& mapper, pb::SetTagsCommand& pb, SetTagsCommand& value) {
+    MAP_FIELD(confirmed, confirmed);
     MAP_NESTED(tags, tags);
 }
 

@@ -173,7 +173,7 @@ QString ConnectionController::start(const ClusterProfile& cluster) {
         }
         return error;
     }
-    m_joinEdits = m_cluster.settings.joinConsent.value_or(JoinConsent());
+    m_joinConsent = m_cluster.settings.joinConsent.value_or(JoinConsent());
     m_requestedMode = cluster.settings.mode;
     m_observeMode = std::min(m_requestedMode, AccessMode::Observe);
     m_awaitsResponse = cluster.settings.hasSeeds() || cluster.settings.attach();
@@ -218,18 +218,25 @@ void ConnectionController::rememberNodeName(const std::string& name) {
     addToRecents();
 }
 
-void ConnectionController::rememberJoinConsent(const JoinConsent& edits) {
-    if (edits.meta) {
-        m_joinEdits.meta = edits.meta;
+void ConnectionController::rememberJoinConsent(const session::AcceptJoinCommand& consent) {
+    for (const events::JoinRisk::Kind risk : events::listProgramRisks()) {
+        if (consent.risks->contains(risk)) {
+            m_joinConsent.risks.insert(risk);
+        }
     }
-    if (edits.ackPayload) {
-        m_joinEdits.ackPayload = edits.ackPayload;
+    consent.withdrawReplacedRisks(m_joinConsent.risks);
+    if (consent.meta) {
+        m_joinConsent.meta = consent.meta;
     }
-    m_store.saveJoinConsent(m_cluster, m_joinEdits);
-    m_cluster.settings.joinConsent = m_joinEdits;
+    if (consent.ackPayload) {
+        m_joinConsent.ackPayload = consent.ackPayload;
+    }
+    m_store.saveJoinConsent(m_cluster, m_joinConsent);
+    m_cluster.settings.joinConsent = m_joinConsent;
 }
 
 void ConnectionController::withdrawJoinConsent() {
+    m_joinConsent.risks.clear();
     m_store.removeJoinConsent(m_cluster.id);
     m_cluster.settings.joinConsent.reset();
     noteAccessMode(AccessMode::Observe);

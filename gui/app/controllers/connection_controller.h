@@ -108,7 +108,7 @@ private:
     void addToRecents();
     /// Keeps a name from the join dialog for later connections, which may not show that dialog.
     void rememberNodeName(const std::string& name);
-    void rememberJoinConsent(const JoinConsent& edits);
+    void rememberJoinConsent(const session::AcceptJoinCommand& consent);
     /// Keeps a reconnection and the next start of the profile from repeating a harmful join.
     void withdrawJoinConsent();
     void onKeysFetched(const QString& id, const QVector<QByteArray>& keys);
@@ -132,8 +132,8 @@ private:
     AccessMode m_requestedMode = AccessMode::ObserveTcp;
     /// The mode to which a declined join returns.
     AccessMode m_observeMode = AccessMode::Observe;
-    /// The payloads that the user has edited. The running session keeps them without a consent.
-    JoinConsent m_joinEdits;
+    /// The consent of the running session, which keeps the edited payloads after a crash.
+    JoinConsent m_joinConsent;
     /// The profile to start once its keys have been fetched.
     std::optional<ClusterProfile> m_pendingProfile;
     /// True if the user has declined an approval during the current outage.

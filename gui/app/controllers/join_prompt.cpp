@@ -66,11 +66,12 @@ void JoinPrompt::accept() {
     if (name) {
         Q_EMIT renamed(*name);
     }
-    if (m_plan.hasRisk(events::JoinRisk::Kind::UnknownProgram)) {
-        Q_EMIT consented(edits);
+    const session::AcceptJoinCommand consent{m_plan.openRisks(), edits.meta, edits.ackPayload,
+                                             name};
+    if (m_plan.hasProgramRisk()) {
+        Q_EMIT consented(consent);
     }
-    m_bridge.submit(
-        session::AcceptJoinCommand{m_plan.openRisks(), edits.meta, edits.ackPayload, name});
+    m_bridge.submit(consent);
 }
 
 }  // namespace swimscope::gui

@@ -3,6 +3,7 @@
 #include <QObject>
 #include <QPointer>
 
+#include "engine/session/command.h"
 #include "gui/models/connection/profile_store.h"
 #include "gui/pages/connect/join_dialog.h"
 
@@ -25,7 +26,7 @@ public:
 
 Q_SIGNALS:
     /// The user has agreed to join an unknown program.
-    void consented(const JoinConsent& edits);
+    void consented(const session::AcceptJoinCommand& consent);
     /// The user has agreed to join under another name than that of the plan.
     void renamed(const std::string& name);
     void declined();

@@ -10,6 +10,7 @@
 #include <chrono>
 #include <utility>
 
+#include "engine/events/join_risk_text.h"
 #include "gui/app/controllers/page_navigator.h"
 #include "gui/app/window/window_menus.h"
 #include "gui/app/window/window_widgets.h"
@@ -299,15 +300,11 @@ void NodeActions::editMetadata() {
     m_dialog->open();
 }
 
-void NodeActions::applyMetadata(const MetadataChange& change) {
-    if (change.meta) {
-        m_metadataCommand = m_bridge.submit(session::SetMetaCommand{*change.meta});
-    }
-    if (change.tags) {
-        m_metadataCommand = m_bridge.submit(session::SetTagsCommand{*change.tags});
-    }
+void NodeActions::applyMetadata(const base::Bytes& meta, bool isConfirmed) {
+    m_metadataCommand = m_bridge.submit(session::SetMetaCommand{meta, isConfirmed});
     if (m_metadataCommand == 0) {
-        m_dialog->showError(tr("Cannot apply: the session does not accept commands"));
+        m_dialog->showFailure(tr("Cannot apply: the session does not accept commands"),
+                              /*canConfirm=*/false);
     }
 }
 
@@ -324,7 +321,8 @@ void NodeActions::handleResult(const swim::CommandResult& result) {
             m_dialog->accept();
             return;
         }
-        m_dialog->showError(translateCapitalized(result.text.phrase()));
+        m_dialog->showFailure(translateCapitalized(result.text.phrase()),
+                              events::isUnconfirmedEdit(result.text.phrase()));
     }
 }
 

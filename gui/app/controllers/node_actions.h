@@ -18,7 +18,6 @@ class SessionBridge;
 class TablePage;
 class WindowMenus;
 class WindowWidgets;
-struct MetadataChange;
 
 /// Owns the actions on one node, which the menu bar, the row menu and the node details share. The
 /// actions submit session commands, and this class shows their results.
@@ -53,7 +52,7 @@ private:
     void fetchMemberList(const NodeName& name);
     void changeKeys();
     void editMetadata();
-    void applyMetadata(const MetadataChange& change);
+    void applyMetadata(const base::Bytes& meta, bool isConfirmed);
     void handleResult(const swim::CommandResult& result);
     /// Shows the result in the node details or, if they do not show the node, in a tooltip.
     void showPingResult(const swim::CommandResult& result);

@@ -23,6 +23,8 @@ using events::AccessMode;
 struct JoinConsent {
     std::optional<base::Bytes> meta = std::nullopt;
     std::optional<base::Bytes> ackPayload = std::nullopt;
+    /// A subset of events::listProgramRisks().
+    events::JoinRiskKinds risks = {};
 
     bool operator==(const JoinConsent&) const = default;
 };

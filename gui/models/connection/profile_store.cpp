@@ -488,7 +488,11 @@ void ProfileStore::saveJoinConsent(const ClusterProfile& profile, const JoinCons
             return;
         }
     }
-    QVariantMap stored{{"target", digestJoinTarget(profile.settings)}};
+    QVariantList risks;
+    for (const events::JoinRisk::Kind risk : consent.risks) {
+        risks << static_cast<int>(risk);
+    }
+    QVariantMap stored{{"target", digestJoinTarget(profile.settings)}, {"risks", risks}};
     if (consent.meta) {
         stored.insert("meta", toByteArray(*consent.meta));
     }
@@ -509,7 +513,15 @@ std::optional<JoinConsent> ProfileStore::findJoinConsent(const ClusterProfile& p
         }
         return base::toBytes(toBytesView(stored.value(key).toByteArray()));
     };
-    return JoinConsent{read("meta"), read("ackPayload")};
+    JoinConsent consent{read("meta"), read("ackPayload")};
+    // Version 0.5.0 did not store the risks, so its consents ask once more.
+    const QVariantList risks = stored.value("risks").toList();
+    for (const events::JoinRisk::Kind risk : events::listProgramRisks()) {
+        if (risks.contains(static_cast<int>(risk))) {
+            consent.risks.insert(risk);
+        }
+    }
+    return consent;
 }
 
 void ProfileStore::removeJoinConsent(const QString& id) {

@@ -540,7 +540,7 @@ void ConnectionForm::validate() {
                                 ? tr("Derived from the name of the remote host")
                                 : QString::fromStdString(session::defaultNodeName()));
     QLineEdit& bind = findField("bind")->lineEdit();
-    bind.setPlaceholderText(joins ? QStringLiteral("0.0.0.0:7946") : tr("Any address and port"));
+    bind.setPlaceholderText(joins ? tr("Automatic, port 7946") : tr("Any address and port"));
 }
 
 void ConnectionForm::fillAppChoices() {

@@ -12,11 +12,8 @@
 #include <QTextBoundaryFinder>
 #include <QToolButton>
 #include <algorithm>
-#include <string_view>
 #include <utility>
 
-#include "engine/app_protocols/json_marker.h"
-#include "engine/app_protocols/limits.h"
 #include "engine/events/join_risk_text.h"
 #include "engine/products/products.h"
 #include "gui/models/common/engine_text.h"
@@ -24,7 +21,7 @@
 #include "gui/pages/connect/expander_button.h"
 #include "gui/pages/connect/metadata_comparison.h"
 #include "gui/pages/connect/setting_field.h"
-#include "gui/pages/console/payload_editor.h"
+#include "gui/pages/nodes/metadata_editor.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
 
@@ -39,10 +36,8 @@ enum JoinPayloadTab { kMetadataTab, kAckPayloadTab, kJoinPayloadTabCount };
 constexpr int kJoinFormWidth = 560;
 constexpr int kJoinPayloadHeight = 56;
 
-/// Returns true if the user can edit the payloads. Serf defines the format of both.
-bool hasRawPayloads(const events::JoinPlan& plan) {
-    return plan.hasRisk(JoinRiskKind::UnknownProgram) &&
-           !products::all().find(plan.app).traits().usesSerfProtocol();
+bool isSerfPlan(const events::JoinPlan& plan) {
+    return products::all().find(plan.app).traits().usesSerfProtocol();
 }
 
 Confirmation makeJoinQuestion(const QString& cluster, bool isProduction) {
@@ -66,15 +61,11 @@ QString overrideLabel(JoinRiskKind kind) {
             return JoinDialog::tr("Merge the clusters");
         case JoinRiskKind::InboundUdp:
             return JoinDialog::tr("Join without inbound UDP");
-        case JoinRiskKind::Membership:
-        case JoinRiskKind::UnknownProgram:
-            break;
+        case JoinRiskKind::LoopbackExposure:
+            return JoinDialog::tr("Listen on all interfaces anyway");
+        default:
+            return {};
     }
-    return {};
-}
-
-bool isMissingFieldsRisk(const events::JoinRisk& risk) {
-    return std::string_view(risk.text.key()) == events::describeMissingFields({}).key();
 }
 
 bool needsOverride(const events::JoinRisk& risk) {
@@ -84,44 +75,6 @@ bool needsOverride(const events::JoinRisk& risk) {
 QString firstSentenceOf(const QString& text) {
     QTextBoundaryFinder sentences(QTextBoundaryFinder::Sentence, text);
     return text.left(sentences.toNextBoundary()).trimmed();
-}
-
-PayloadEditor* makeJoinEditor(QWidget* form, const QString& name, const QString& title,
-                              base::BytesView planned) {
-    auto* editor = new PayloadEditor(form, name, title);
-    editor->textEdit().setPlaceholderText(JoinDialog::tr("Empty"));
-    editor->setPayload(toByteArray(planned));
-    editor->textEdit().setMinimumHeight(scaled(kJoinPayloadHeight));
-    return editor;
-}
-
-/// Shows an error or a note below the payload. Returns the error, or an empty string.
-QString validateJoinPayload(PayloadEditor& editor) {
-    const QByteArray bytes = editor.payload().value_or(QByteArray());
-    QString error = editor.inputError();
-    if (std::cmp_greater(bytes.size(), app_protocols::kMaxMetaBytes)) {
-        error = JoinDialog::tr("Invalid payload: expected at most %1 bytes.")
-                    .arg(app_protocols::kMaxMetaBytes);
-    }
-    const bool hasMarker =
-        base::asText(toBytesView(bytes)).starts_with(app_protocols::kSwimscopeJsonPrefix);
-    if (error.isEmpty() && hasMarker) {
-        editor.setError(
-            JoinDialog::tr("The spaces mark a Swimscope node without adding a JSON field."),
-            /*highlighted=*/false);
-    } else {
-        editor.setError(error, /*highlighted=*/true);
-    }
-    return error;
-}
-
-/// Returns nullopt unless `editor` exists and has a valid payload other than `planned`.
-std::optional<base::Bytes> findEditedPayload(const PayloadEditor* editor, base::BytesView planned) {
-    const auto bytes = editor ? editor->payload() : std::nullopt;
-    if (!bytes || base::equal(toBytesView(*bytes), planned)) {
-        return std::nullopt;
-    }
-    return base::toBytes(toBytesView(*bytes));
 }
 
 /// Shows the whole form if the screen has room, and otherwise keeps the buttons on the screen.
@@ -155,7 +108,7 @@ JoinDialog::JoinDialog(const events::JoinPlan& plan, const QString& cluster, boo
         }
     }
     column->addLayout(makeNameRow(form));
-    if (plan.hasRisk(JoinRiskKind::UnknownProgram) && !plan.peerMeta.empty()) {
+    if (plan.hasProgramRisk() && !plan.peerMeta.empty()) {
         m_comparison = new MetadataComparison(NodeName(plan.peerName), plan.peerMeta, form);
         column->addWidget(m_comparison);
     }
@@ -219,10 +172,12 @@ QWidget* JoinDialog::makeDetails(QWidget* form) {
     QStringList lines{tr("Versions: protocol %1, delegate %2")
                           .arg(m_plan.protocolVersion)
                           .arg(m_plan.delegateVersion)};
-    if (hasRawPayloads(m_plan)) {
+    if (m_plan.hasRisk(JoinRiskKind::UnknownProgram) && !isSerfPlan(m_plan)) {
         lines.prepend(
             tr("The cluster runs an unknown program. Observing it and sending direct messages need "
                "no join."));
+    }
+    if (m_plan.hasProgramRisk()) {
         column->addLayout(makePayloadEditors(details));
     }
     // Accents on capital letters extend above the line.
@@ -237,11 +192,19 @@ QLayout* JoinDialog::makePayloadEditors(QWidget* form) {
     QToolButton* ackTab = m_payloadTabs[kAckPayloadTab];
     metaTab->setText(tr("Metadata"));
     ackTab->setText(tr("Ack payload"));
-    m_meta = makeJoinEditor(form, QStringLiteral("joinMeta"), metaTab->text(), m_plan.meta);
-    m_ackPayload =
-        makeJoinEditor(form, QStringLiteral("joinAck"), ackTab->text(), m_plan.ackPayload);
-    connect(m_meta, &PayloadEditor::changed, this, &JoinDialog::validate);
-    connect(m_ackPayload, &PayloadEditor::changed, this, &JoinDialog::validate);
+    m_meta = new MetadataEditor(form, QStringLiteral("joinMeta"), metaTab->text(), m_plan.meta,
+                                isSerfPlan(m_plan));
+    m_ackPayload = new MetadataEditor(form, QStringLiteral("joinAck"), ackTab->text(),
+                                      m_plan.ackPayload, /*isSerf=*/false);
+    for (MetadataEditor* editor : {m_meta, m_ackPayload}) {
+        editor->textEdit().setMinimumHeight(scaled(kJoinPayloadHeight));
+        connect(editor, &PayloadEditor::changed, this, &JoinDialog::validate);
+    }
+    if (isSerfPlan(m_plan)) {
+        // Serf's ack payload is a network coordinate, so only the tags are editable.
+        metaTab->hide();
+        ackTab->hide();
+    }
     connect(metaTab, &QToolButton::toggled, this, &JoinDialog::showSelectedPayload);
     showSelectedPayload();
     QLayout* header = makeRowLayout(
@@ -265,7 +228,7 @@ void JoinDialog::updateRisks() {
     QStringList others;
     for (const events::JoinRisk& risk : m_plan.risks) {
         QString text = translatePhrase(risk.text);
-        if (m_comparison && isMissingFieldsRisk(risk)) {
+        if (m_comparison && risk.kind == JoinRiskKind::MissingFields) {
             const std::vector<std::string>& fields = m_comparison->missingFields();
             text =
                 reasonIf(!fields.empty(), translatePhrase(events::describeMissingFields(fields)));
@@ -314,16 +277,18 @@ QString JoinDialog::validateName() {
 }
 
 JoinConsent JoinDialog::edits() const {
-    return {findEditedPayload(m_meta, m_plan.meta),
-            findEditedPayload(m_ackPayload, m_plan.ackPayload)};
+    if (!m_meta) {
+        return {};
+    }
+    return {m_meta->editedBytes(), m_ackPayload->editedBytes()};
 }
 
 QString JoinDialog::validatePayloads() {
     QString metaError;
     QString ackError;
     if (m_meta) {
-        metaError = validateJoinPayload(*m_meta);
-        ackError = validateJoinPayload(*m_ackPayload);
+        metaError = m_meta->error();
+        ackError = m_ackPayload->error();
         // An error blocks the Join button, so its editor must stay visible.
         setDisabledReason(*m_payloadTabs[kAckPayloadTab], metaError);
         setDisabledReason(*m_payloadTabs[kMetadataTab], reasonIf(m_meta->isHidden(), ackError));

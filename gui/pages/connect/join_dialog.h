@@ -15,7 +15,7 @@ class QToolButton;
 namespace swimscope::gui {
 
 class MetadataComparison;
-class PayloadEditor;
+class MetadataEditor;
 
 /// Shows a join plan and asks for consent. The dialog starts with the main risk, the risks that
 /// need a check box, the name and, for an unknown program, a comparison of the metadata. The other
@@ -64,8 +64,8 @@ private:
     QPushButton* m_detailsButton;
     QLabel* m_otherRisks;
     /// Both are null unless the payloads are editable.
-    PayloadEditor* m_meta = nullptr;
-    PayloadEditor* m_ackPayload = nullptr;
+    MetadataEditor* m_meta = nullptr;
+    MetadataEditor* m_ackPayload = nullptr;
     QList<QToolButton*> m_payloadTabs;
     /// Null unless a node of an unknown program has metadata.
     MetadataComparison* m_comparison = nullptr;

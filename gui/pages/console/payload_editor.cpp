@@ -140,6 +140,15 @@ void PayloadEditor::useInlineLayout() {
     fitHeightToText();
 }
 
+void PayloadEditor::useTextOnly() {
+    // refresh() and the parent control the visibility of the two containers.
+    for (const QWidget* container : {m_viewBar, m_encodingPane}) {
+        for (QWidget* control : container->findChildren<QWidget*>()) {
+            control->hide();
+        }
+    }
+}
+
 void PayloadEditor::fitHeightToText() {
     const QTextDocument& document = *m_text->document();
     const int lines = std::clamp(document.lineCount(), 1, kMaxInlineLines);

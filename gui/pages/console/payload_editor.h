@@ -18,7 +18,7 @@ namespace swimscope::gui {
 /// The editor stores the bytes, and a view only displays them. The bytes change if the user edits
 /// the text, the type byte or the msgpack option, or selects or removes a file. A view that cannot
 /// represent the bytes is disabled. Invalid input has no bytes, so it disables the other views.
-class PayloadEditor final : public QFrame {
+class PayloadEditor : public QFrame {
     Q_OBJECT
 
 public:
@@ -52,6 +52,10 @@ public:
 
 Q_SIGNALS:
     void changed();
+
+protected:
+    /// Hides the views and the type byte, for text that a subclass encodes.
+    void useTextOnly();
 
 private:
     enum View { Text, Hex, Json, File, ViewCount };

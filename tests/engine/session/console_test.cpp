@@ -28,6 +28,10 @@ TEST(Console, ParsesEveryCommand) {
     EXPECT_EQ(parseAs<PingCommand>("ping n1 10.0.0.1:9").address, "10.0.0.1:9");
     EXPECT_EQ(text(parseAs<SetMetaCommand>("meta a  b").meta), "a  b");
     EXPECT_TRUE(parseAs<SetMetaCommand>("meta").meta.empty());
+    EXPECT_TRUE(parseAs<SetMetaCommand>("meta --yes a").confirmed);
+    EXPECT_EQ(text(parseAs<SetMetaCommand>("meta --yes a").meta), "a");
+    EXPECT_FALSE(parseAs<SetMetaCommand>("meta a --yes").confirmed);
+    EXPECT_TRUE(parseAs<SetTagsCommand>("tag --yes a=1").confirmed);
     EXPECT_EQ(parseAs<AcknowledgeCommand>("acknowledge db-1").subject, "db-1");
     EXPECT_FALSE(parseAs<AcknowledgeCommand>("acknowledge --undo db-1").acknowledged);
     EXPECT_EQ(parseAs<SetTagsCommand>("tag a=1 b= c=x=y").tags,

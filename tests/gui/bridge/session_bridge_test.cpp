@@ -220,7 +220,7 @@ private Q_SLOTS:
         ConnectionSettings again = demo();
         again.source = {};
         again.seeds = {m_cluster->seed()};
-        again.acceptedRisks = {swimscope::events::JoinRisk::Kind::UnknownProgram};
+        again.acceptedRisks = swimscope::events::listProgramRisks();
         QCOMPARE(m_bridge->start(again), QString());
         m_cluster->advance();
         QCOMPARE(aliveCount(), kDemoMembers);

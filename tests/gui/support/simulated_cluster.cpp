@@ -402,7 +402,7 @@ SimulatedCluster::SessionResult SimulatedCluster::startSession(
     session::LiveSettings settings, std::shared_ptr<capture::PacketQueue> packets) {
     if (settings.isDemo()) {
         // A join recognizes the real demo by its nodes on loopback, and needs no consent.
-        settings.acceptedRisks.insert(events::JoinRisk::Kind::UnknownProgram);
+        settings.acceptedRisks.merge(events::JoinRiskKinds(events::listProgramRisks()));
     }
     settings.source = {};
     const std::lock_guard lock(m_network->mutex);

@@ -149,7 +149,7 @@ io::Task<bool> JoinChecks::confirmSeed(const SeedSelector& selector, const event
     if (!seed || !selector.confirms(*seed)) {
         co_return false;
     }
-    if (plan.hasRisk(events::JoinRisk::Kind::UnknownProgram)) {
+    if (plan.hasProgramRisk()) {
         // The minimum interval between two polls must not delay the first check for a crash.
         const base::Instant nextPoll = seed->receivedAt + poller::PollerOptions().minInterval;
         co_await m_inbox.wait(nextPoll - kFirstCrashPollDelay - m_inbox.now());

@@ -1,7 +1,7 @@
 #include "engine/session/live/join/join_crash_detector.h"
 
 #include <algorithm>
-#include <variant>
+#include <utility>
 
 #include "engine/app_protocols/member_role.h"
 #include "engine/diagnosis/cluster_status.h"
@@ -23,8 +23,8 @@ JoinCrashDetector::Peer* JoinCrashDetector::findPeer(const base::Endpoint& addre
 }
 
 void JoinCrashDetector::expireWindow(base::Instant now) {
-    if (m_joinedAt && now > *m_joinedAt + kJoinCrashWindow && !m_nextEvaluation) {
-        cancel();
+    if (m_startedAt && now > *m_startedAt + kJoinCrashWindow && !m_nextEvaluation) {
+        endWindow();
     }
 }
 
@@ -35,7 +35,13 @@ void JoinCrashDetector::handleView(base::Instant now, const poller::MemberView& 
         return;
     }
     expireWindow(now);
-    if (!m_joinedAt) {
+    if (!m_startedAt) {
+        const poller::ViewRow* own = view.find(self);
+        if (m_watchedPlan && own && own->state == wire::NodeState::Alive) {
+            m_survivedPlan = std::exchange(m_watchedPlan, std::nullopt);
+            m_failures = 0;
+            m_hasSuspectedCrash = false;
+        }
         // After a restart of the whole cluster, the first node lists none of the stopped ones.
         std::erase_if(m_peers, [&view](const Peer& peer) {
             const poller::ViewRow* row = view.find(peer.name);
@@ -48,14 +54,14 @@ void JoinCrashDetector::handleView(base::Instant now, const poller::MemberView& 
         known->respondedAt = now;
     } else if (m_peers.size() < kMaxWatchedPeers) {
         m_peers.push_back({view.address, name, now});
-    } else if (!m_joinedAt) {
+    } else if (!m_startedAt) {
         *std::ranges::min_element(m_peers, {}, &Peer::respondedAt) = {view.address, name, now};
     }
 }
 
 void JoinCrashDetector::handleFailure(base::Instant now, const poller::FetchFailed& failure) {
     expireWindow(now);
-    if (!m_joinedAt) {
+    if (!m_startedAt) {
         std::erase_if(m_peers, [&failure](const Peer& peer) {
             return peer.address.isSameAddress(failure.address);
         });
@@ -68,30 +74,60 @@ void JoinCrashDetector::handleFailure(base::Instant now, const poller::FetchFail
     }
 }
 
-void JoinCrashDetector::handleNodeEvent(base::Instant now, const swim::Event& event) {
-    const auto* exchange = std::get_if<swim::PushPullDone>(&event);
-    if (!exchange || !exchange->initiated || !exchange->join) {
-        return;
-    }
+void JoinCrashDetector::watchJoin(base::Instant now, const base::Endpoint& contacted,
+                                  ExposedValues values, bool isProgramKnown) {
     expireWindow(now);
-    if (Peer* peer = findPeer(exchange->peer)) {
+    if (Peer* peer = findPeer(contacted)) {
         peer->isContacted = true;
         peer->respondedAt = now;
     }
-    if (!m_joinedAt) {
+    startWindow(now, std::move(values), isProgramKnown);
+}
+
+void JoinCrashDetector::watchEdit(base::Instant now, const swim::Node& node, ExposedValues values,
+                                  bool isProgramKnown) {
+    expireWindow(now);
+    if (!m_startedAt) {
+        // A healthy cluster is rarely polled, so the node's own list is the more recent evidence.
+        m_peers.clear();
+        for (const swim::Member& member : node.members()) {
+            const bool runsProgram = member.name() != node.options().name &&
+                                     !app_protocols::isSwimscope(member.identity->meta());
+            if (runsProgram && member.state == swim::State::Alive &&
+                m_peers.size() < kMaxWatchedPeers) {
+                const base::Endpoint address = member.identity->address();
+                m_peers.push_back({{address.ip.unmapped(), address.port},
+                                   std::string(member.name()),
+                                   now,
+                                   /*isContacted=*/m_peers.size() < kMaxCrashPolls});
+            }
+        }
+    }
+    startWindow(now, std::move(values), isProgramKnown);
+}
+
+void JoinCrashDetector::startWindow(base::Instant now, ExposedValues values, bool isProgramKnown) {
+    m_toleratedFailures = isProgramKnown || values == m_survivedPlan ? 1 : 0;
+    m_watchedPlan = std::move(values);
+    if (!m_startedAt) {
         std::erase_if(m_peers,
                       [now](const Peer& peer) { return now > peer.respondedAt + kWatchedPeerAge; });
     }
-    m_joinedAt = now;
+    m_startedAt = now;
     m_nextPoll = now + kFirstCrashPollDelay;
 }
 
 void JoinCrashDetector::cancel() {
+    m_watchedPlan.reset();
+    endWindow();
+}
+
+void JoinCrashDetector::endWindow() {
     std::erase_if(m_peers, [](const Peer& peer) { return peer.isClosed; });
     for (Peer& peer : m_peers) {
         peer.isContacted = false;
     }
-    m_joinedAt.reset();
+    m_startedAt.reset();
     m_nextPoll.reset();
     m_nextEvaluation.reset();
 }
@@ -107,8 +143,8 @@ std::vector<base::Endpoint> JoinCrashDetector::takeDuePolls(base::Instant now) {
     if (!m_nextPoll || now < *m_nextPoll) {
         return {};
     }
-    m_nextPoll = *m_joinedAt + kCrashPollGrowth * (now - *m_joinedAt);
-    if (*m_nextPoll > *m_joinedAt + kJoinCrashWindow) {
+    m_nextPoll = *m_startedAt + kCrashPollGrowth * (now - *m_startedAt);
+    if (*m_nextPoll > *m_startedAt + kJoinCrashWindow) {
         m_nextPoll.reset();
     }
     std::vector<base::Endpoint> addresses;
@@ -149,6 +185,11 @@ std::vector<std::string> JoinCrashDetector::takeCrashedPeers(
         return {};
     }
     cancel();
+    ++m_failures;
+    if (m_failures <= m_toleratedFailures) {
+        return {};
+    }
+    m_hasSuspectedCrash = true;
     std::ranges::sort(crashed);
     return crashed;
 }

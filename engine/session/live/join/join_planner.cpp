@@ -7,9 +7,11 @@
 
 #include "engine/app_protocols/display_tags.h"
 #include "engine/app_protocols/member_role.h"
+#include "engine/app_protocols/payload.h"
 #include "engine/events/join_risk_text.h"
 #include "engine/products/products.h"
 #include "engine/session/demo/demo_identity.h"
+#include "engine/session/live/join/seed_cluster_check.h"
 #include "engine/wire/limits.h"
 
 namespace swimscope::session {
@@ -23,13 +25,42 @@ using ProgramRows = std::vector<poller::ViewRow>;
 /// A smaller number after a colon is more likely a version or a time, as in "redis:7" or "02:30".
 constexpr std::uint16_t kMinServicePort = 80;
 
+/// A risk before the user's consent is applied.
+struct DetectedRisk {
+    RiskKind kind;
+    base::Phrase text;
+    /// The tags or metadata fields that the risk concerns, sorted.
+    std::vector<std::string> fields = {};
+    /// False if the user is only informed.
+    bool needsConsent = true;
+};
+using DetectedRisks = std::vector<DetectedRisk>;
+
+void addRisk(DetectedRisks& risks, RiskKind kind, std::optional<base::Phrase> text) {
+    if (text) {
+        risks.push_back({kind, *std::move(text)});
+    }
+}
+
+bool isProgramNode(const poller::ViewRow& row, const std::string& self) {
+    return row.name() != self && !app_protocols::isSwimscope(row.identity->meta());
+}
+
 /// Returns the rows of the nodes that run the cluster's program, sorted by name.
 ProgramRows listProgramNodes(const poller::MemberView& view, const std::string& self) {
     ProgramRows rows = view.rows;
-    std::erase_if(rows, [&self](const poller::ViewRow& row) {
-        return row.name() == self || app_protocols::isSwimscope(row.identity->meta());
-    });
+    std::erase_if(rows, [&self](const poller::ViewRow& row) { return !isProgramNode(row, self); });
     return rows;
+}
+
+ProgramRows listLiveProgramNodes(const poller::MemberView& view, const std::string& self) {
+    ProgramRows rows = listProgramNodes(view, self);
+    std::erase_if(rows, [](const poller::ViewRow& row) { return !wire::isLiveState(row.state); });
+    return rows;
+}
+
+bool hasAutomaticAddress(const LiveSettings& settings) {
+    return settings.bind.empty() && settings.advertise.empty();
 }
 
 bool isOnLoopback(const poller::ViewRow& row) {
@@ -94,14 +125,16 @@ void selectVersions(const poller::MemberView& view, bool isSerf, NodeSetup& setu
     }
 }
 
-NodeSetup selectSetup(const LiveSettings& settings, const poller::MemberView& view,
-                      const ProgramRows& rows, PayloadFormat ackFormat) {
+NodeSetup selectSetup(const LiveSettings& settings, const JoinFacts& facts) {
+    const poller::MemberView& view = *facts.view;
+    const ProgramRows rows = listProgramNodes(view, settings.name);
     const diagnosis::Product& product = detectProduct(view);
     NodeSetup setup = makeDefaultSetup(settings);
+    setup.loopbackIp = facts.loopbackIp;
     setup.app = effectiveApp(settings, product.traits().application);
     selectVersions(view, product.traits().usesSerfProtocol(), setup);
     if (!product.traits().join.areEffectsKnown && !usesSerfProtocol(setup.app)) {
-        setup.formats = selectFormats(findMetaFormat(rows), ackFormat);
+        setup.formats = selectFormats(findMetaFormat(rows), facts.ackFormat);
     }
     if (!product.traits().join.lastNameReason.empty() && !rows.empty() &&
         setup.name <= rows.back().name()) {
@@ -155,33 +188,82 @@ std::vector<std::string> findMissingAddressTags(const ProgramRows& peers, base::
     return missing;
 }
 
-std::optional<base::Phrase> describeAddressTagRisk(const poller::MemberView& view,
-                                                   const ProgramRows& peers, base::BytesView meta) {
-    if (!detectProduct(view).traits().usesSerfProtocol()) {
-        return std::nullopt;
-    }
+void addAddressTagRisk(DetectedRisks& risks, const ProgramRows& peers, base::BytesView meta) {
     const std::vector<std::string> missing = findMissingAddressTags(peers, meta);
     if (missing.empty()) {
-        return std::nullopt;
+        return;
     }
-    return base::phrase(
+    const base::Phrase text = base::phrase(
         "The program may add each member to Raft or send requests to it (CLI: --tag). All nodes "
         "have an address in their tags, but the local node lacks {0}.",
         base::formatList(missing, events::kMaxNamedFields));
+    risks.push_back({RiskKind::AddressTags, text, missing});
 }
 
-std::optional<base::Phrase> describeMissingFields(const events::JoinPlan& plan) {
-    const app_protocols::Tags own = app_protocols::readDisplayTags(plan.meta);
+void addMissingFieldRisk(DetectedRisks& risks, base::BytesView peerMeta, base::BytesView meta) {
+    const app_protocols::Tags own = app_protocols::readDisplayTags(meta);
     std::vector<std::string> missing;
-    for (const auto& [key, value] : app_protocols::readDisplayTags(plan.peerMeta)) {
+    for (const auto& [key, value] : app_protocols::readDisplayTags(peerMeta)) {
         if (!own.contains(key)) {
             missing.push_back(key);
         }
     }
-    if (missing.empty()) {
-        return std::nullopt;
+    if (!missing.empty()) {
+        risks.push_back({RiskKind::MissingFields, events::describeMissingFields(missing), missing});
     }
-    return events::describeMissingFields(missing);
+}
+
+/// Adds the paths of the fields that both objects have with different types. Go decodes null into
+/// any type.
+void findMistypedFields(const json::Value& peer, const json::Value& own, const std::string& prefix,
+                        std::vector<std::string>& paths) {
+    for (const json::Value& field : own.children) {
+        const auto model = std::ranges::find(peer.children, field.key, &json::Value::key);
+        if (model == peer.children.end() || model->type == json::Type::Null ||
+            field.type == json::Type::Null) {
+            continue;
+        }
+        if (model->type != field.type) {
+            paths.push_back(prefix + field.key);
+        } else if (field.type == json::Type::Object) {
+            findMistypedFields(*model, field, prefix + field.key + ".", paths);
+        }
+    }
+}
+
+void addFieldTypeRisk(DetectedRisks& risks, base::BytesView peerMeta, base::BytesView meta) {
+    const PayloadFormat format = app_protocols::detectPayloadFormat(peerMeta);
+    if (!isStructured(format) || format != app_protocols::detectPayloadFormat(meta)) {
+        return;
+    }
+    std::vector<std::string> fields;
+    findMistypedFields(app_protocols::decodePayload(peerMeta).value,
+                       app_protocols::decodePayload(meta).value, "", fields);
+    if (fields.empty()) {
+        return;
+    }
+    std::ranges::sort(fields);
+    const base::Phrase text = base::phrase(
+        "The program may fail to parse the local node's metadata, because its own nodes use "
+        "another type for {0}.",
+        base::formatList(fields, events::kMaxNamedFields));
+    risks.push_back({RiskKind::FieldTypes, text, fields});
+}
+
+std::optional<base::Phrase> describeAckFormatRisk(const LiveSettings& settings,
+                                                  PayloadFormat format) {
+    if (format == PayloadFormat::Unknown && !settings.ackPayload) {
+        return base::phrase(
+            "The program's ack payload has an unknown format, so the program may fail "
+            "to parse that of the local node (CLI: --ack-payload).");
+    }
+    if (format != PayloadFormat::Empty && settings.ackPayload &&
+        format != app_protocols::detectPayloadFormat(*settings.ackPayload)) {
+        return base::phrase(
+            "The program may fail to parse the local node's ack payload, because its own nodes use "
+            "another format.");
+    }
+    return std::nullopt;
 }
 
 std::optional<base::Phrase> describeMetaFormatRisk(const LiveSettings& settings,
@@ -191,6 +273,11 @@ std::optional<base::Phrase> describeMetaFormatRisk(const LiveSettings& settings,
         return base::phrase(
             "The program's metadata has an unknown format, so the program may fail to parse that "
             "of the local node (CLI: --meta).");
+    }
+    if (format == PayloadFormat::Json && format != app_protocols::detectPayloadFormat(meta)) {
+        return base::phrase(
+            "The program may fail to parse the local node's metadata, which is not a valid JSON "
+            "object like that of the other nodes.");
     }
     if (format != PayloadFormat::Empty && format != app_protocols::detectPayloadFormat(meta)) {
         return base::phrase(
@@ -240,44 +327,63 @@ std::optional<base::Phrase> describeSharedIpRisk(const ProgramRows& peers,
 
 /// Returns the risks that apply to a plain memberlist program with the live nodes `peers`, the
 /// main risk first.
-std::vector<base::Phrase> describeProgramRisks(const LiveSettings& settings, const JoinFacts& facts,
-                                               const ProgramRows& peers,
-                                               const events::JoinPlan& plan) {
-    std::vector<base::Phrase> risks;
-    const auto add = [&risks](std::optional<base::Phrase> risk) {
-        if (risk) {
-            risks.push_back(*std::move(risk));
-        }
-    };
-    add(describeAddressNameRisk(peers));
-    add(describeMetaFormatRisk(settings, peers, plan.meta));
-    if (facts.ackFormat == PayloadFormat::Unknown && !settings.ackPayload) {
-        add(
-            base::phrase("The program's ack payload has an unknown format, so the program may fail "
-                         "to parse that of the local node (CLI: --ack-payload)."));
+DetectedRisks detectProgramRisks(const LiveSettings& settings, const JoinFacts& facts,
+                                 const ProgramRows& peers, base::BytesView meta) {
+    DetectedRisks risks;
+    addRisk(risks, RiskKind::AddressName, describeAddressNameRisk(peers));
+    addRisk(risks, RiskKind::MetaFormat, describeMetaFormatRisk(settings, peers, meta));
+    addRisk(risks, RiskKind::AckFormat, describeAckFormatRisk(settings, facts.ackFormat));
+    if (const auto peer = std::ranges::find_if(peers, hasMetadata); peer != peers.end()) {
+        addFieldTypeRisk(risks, peer->identity->meta(), meta);
+        addMissingFieldRisk(risks, peer->identity->meta(), meta);
     }
-    add(describeMissingFields(plan));
-    add(base::phrase("The program may assign work to the local node."));
+    addRisk(risks, RiskKind::UnknownProgram,
+            base::phrase("The program may assign work to the local node."));
     // The broadcasts of a single node have no other recipient.
     if (peers.size() != 1) {
-        add(base::phrase("The program loses broadcasts unless it re-queues them."));
+        addRisk(risks, RiskKind::UnknownProgram,
+                base::phrase("The program loses broadcasts unless it re-queues them."));
     }
-    add(describeSharedIpRisk(peers, facts.address.ip));
+    addRisk(risks, RiskKind::UnknownProgram, describeSharedIpRisk(peers, facts.address.ip));
     return risks;
 }
 
-/// Lists the risks of `plan` for a cluster whose program has the live nodes `peers`. The join
-/// dialog shows the first sentence as the main risk, so the general ones follow the specific ones.
-std::vector<events::JoinRisk> listRisks(const SessionConfig& config, const JoinFacts& facts,
-                                        const ProgramRows& peers, const events::JoinPlan& plan) {
+std::optional<base::Phrase> describeLoopbackExposure(const LiveSettings& settings,
+                                                     const JoinFacts& facts, const NodeSetup& setup,
+                                                     const ProgramRows& peers) {
+    // In the list of another host, a loopback address does not refer to this host.
+    if (!hasAutomaticAddress(settings) || setup.loopbackIp ||
+        !facts.view->address.ip.isLoopback()) {
+        return std::nullopt;
+    }
+    const auto peer = std::ranges::find_if(peers, isOnLoopback);
+    if (peer == peers.end()) {
+        return std::nullopt;
+    }
+    return base::phrase(
+        "Other hosts could reach {0}, which has a loopback address, because the local node listens "
+        "on all interfaces and relays gossip (CLI: --bind).",
+        std::string(peer->name()));
+}
+
+ExposedValues planExposedValues(const LiveSettings& settings, const NodeSetup& setup) {
+    return readExposedValues(
+        setup, *products::all().find(setup.app).makeProtocol(makeAppOptions(settings, setup)));
+}
+
+/// Lists the risks of a node with `setup` in the cluster of `facts.view`. The join dialog shows the
+/// first sentence as the main risk, so the general ones follow the specific ones.
+DetectedRisks detectRisks(const SessionConfig& config, const JoinFacts& facts,
+                          const NodeSetup& setup) {
     const LiveSettings& settings = config.settings;
-    std::vector<events::JoinRisk> risks;
-    const auto add = [&](RiskKind kind, std::optional<base::Phrase> text, bool asks = true) {
-        if (text) {
-            risks.push_back(
-                {kind, *std::move(text), asks && !settings.acceptedRisks.contains(kind)});
-        }
-    };
+    const base::Bytes meta = planExposedValues(settings, setup).meta;
+    const ProgramRows peers = listLiveProgramNodes(*facts.view, settings.name);
+    DetectedRisks risks;
+    if (facts.hasSuspectedCrash) {
+        addRisk(risks, RiskKind::Crash,
+                base::phrase("Nodes stopped within seconds of the local node's last join or edit, "
+                             "and may crash again."));
+    }
     const bool isLoopback =
         peers.empty() ? facts.address.ip.isLoopback() : std::ranges::all_of(peers, isOnLoopback);
     const bool isLocal = isLoopback && !config.isRemote;
@@ -285,32 +391,52 @@ std::vector<events::JoinRisk> listRisks(const SessionConfig& config, const JoinF
     if (isUnknown) {
         const bool hasPayloads =
             std::ranges::any_of(peers, hasMetadata) || facts.ackFormat != PayloadFormat::Empty;
-        for (base::Phrase& text : describeProgramRisks(settings, facts, peers, plan)) {
-            add(RiskKind::UnknownProgram, std::move(text), /*asks=*/!isLocal || hasPayloads);
+        for (DetectedRisk& risk : detectProgramRisks(settings, facts, peers, meta)) {
+            risk.needsConsent = !isLocal || hasPayloads;
+            risks.push_back(std::move(risk));
         }
-    } else {
-        add(RiskKind::UnknownProgram, describeAddressTagRisk(*facts.view, peers, plan.meta));
+    } else if (detectProduct(*facts.view).traits().usesSerfProtocol()) {
+        addAddressTagRisk(risks, peers, meta);
     }
     if (settings.joinConfirmation != JoinConfirmation::Risks) {
-        add(RiskKind::Membership, isUnknown ? std::nullopt : describeTagRisk(settings));
+        addRisk(risks, RiskKind::TagEffect, isUnknown ? std::nullopt : describeTagRisk(settings));
         const bool isProduct = !isUnknown && !isLocal && !peers.empty();
         if (isProduct || settings.joinConfirmation == JoinConfirmation::Always) {
-            add(RiskKind::Membership,
-                base::phrase(
-                    "All nodes will list the local node, probe it and detect when it leaves."));
+            addRisk(risks, RiskKind::Membership,
+                    base::phrase(
+                        "All nodes will list the local node, probe it and detect when it leaves."));
         }
     }
-    add(RiskKind::Application, describeApplicationRisk(settings, *facts.view));
-    add(RiskKind::NameReuse, facts.nameRisk);
+    addRisk(risks, RiskKind::LoopbackExposure,
+            describeLoopbackExposure(settings, facts, setup, peers));
+    addRisk(risks, RiskKind::Application, describeApplicationRisk(settings, *facts.view));
+    addRisk(risks, RiskKind::NameReuse, facts.nameRisk);
     if (facts.mergesClusters) {
-        add(RiskKind::Merge, base::phrase("The seeds belong to different clusters, and joining "
-                                          "would merge them permanently (CLI: --merge)."));
+        addRisk(risks, RiskKind::Merge,
+                base::phrase("The seeds belong to different clusters, and joining "
+                             "would merge them permanently (CLI: --merge)."));
     }
     if (facts.isUdpBlocked) {
-        add(RiskKind::InboundUdp,
+        addRisk(
+            risks, RiskKind::InboundUdp,
             base::phrase("Nodes cannot ping this host over UDP and would repeatedly suspect the "
                          "local node. Behind NAT, join from a cluster host (CLI: --via). "
                          "Otherwise, check that the firewalls allow inbound UDP."));
+    }
+    return risks;
+}
+
+/// Includes the risks in the other clusters, to which the node cannot adapt its setup.
+DetectedRisks detectAllRisks(const SessionConfig& config, const JoinFacts& facts,
+                             const NodeSetup& setup) {
+    DetectedRisks risks = detectRisks(config, facts, setup);
+    for (const poller::MemberViewRef& view : facts.otherViews) {
+        const JoinFacts other{.view = view, .address = facts.address};
+        for (DetectedRisk& risk : detectRisks(config, other, setup)) {
+            if (std::ranges::count(risks, risk.text, &DetectedRisk::text) == 0) {
+                risks.push_back(std::move(risk));
+            }
+        }
     }
     return risks;
 }
@@ -343,27 +469,80 @@ bool isUnknownProgram(const poller::MemberView& view, const std::string& self) {
     return !rows.empty() && std::ranges::none_of(rows, isDemoNode);
 }
 
+bool hasLiveProgramNode(const poller::MemberView& view, const std::string& self) {
+    return std::ranges::any_of(view.rows, [&self](const poller::ViewRow& row) {
+        return wire::isLiveState(row.state) && isProgramNode(row, self);
+    });
+}
+
+ExposedValues readExposedValues(const NodeSetup& setup, app_protocols::AppProtocol& protocol) {
+    const auto ackPayload = usesSerfProtocol(setup.app) ? std::nullopt : protocol.ackPayload();
+    return {setup, protocol.nodeMeta(wire::kMaxMeta), ackPayload.value_or(base::Bytes())};
+}
+
+std::optional<base::IpAddress> selectLoopbackIp(const LiveSettings& settings,
+                                                const std::vector<std::string>& seeds,
+                                                const std::vector<poller::MemberViewRef>& views) {
+    std::vector<base::IpAddress> ips;
+    for (const poller::MemberViewRef& view : views) {
+        for (const poller::ViewRow& row : view->rows) {
+            if (wire::isLiveState(row.state) && row.name() != settings.name) {
+                ips.push_back(row.identity->address().ip);
+            }
+        }
+        ips.push_back(view->address.ip);
+    }
+    for (const base::Endpoint& seed : seedAddresses(seeds)) {
+        ips.push_back(seed.ip);
+    }
+    if (!hasAutomaticAddress(settings) || ips.empty() ||
+        !std::ranges::all_of(ips, &base::IpAddress::isLoopback)) {
+        return std::nullopt;
+    }
+    return base::IpAddress::parse(ips.front().unmapped().isV4() ? "127.0.0.1" : "::1");
+}
+
 PlannedJoin planJoin(const SessionConfig& config, const JoinFacts& facts) {
     const LiveSettings& settings = config.settings;
-    ProgramRows rows = listProgramNodes(*facts.view, settings.name);
-    NodeSetup setup = selectSetup(settings, *facts.view, rows, facts.ackFormat);
+    NodeSetup setup = facts.fixedSetup ? *facts.fixedSetup : selectSetup(settings, facts);
     const auto protocol =
         products::all().find(setup.app).makeProtocol(makeAppOptions(settings, setup));
-    const auto ackPayload = usesSerfProtocol(setup.app) ? std::nullopt : protocol->ackPayload();
+    const ExposedValues values = readExposedValues(setup, *protocol);
     events::JoinPlan plan{.name = setup.name,
                           .app = setup.app,
-                          .meta = protocol->nodeMeta(wire::kMaxMeta),
-                          .ackPayload = ackPayload.value_or(base::Bytes()),
+                          .meta = values.meta,
+                          .ackPayload = values.ackPayload,
                           .protocolVersion = setup.protocolVersion,
                           .delegateVersion = protocol->delegateVersion(),
                           .risks = {}};
-    std::erase_if(rows, [](const poller::ViewRow& row) { return !wire::isLiveState(row.state); });
-    if (const auto peer = std::ranges::find_if(rows, hasMetadata); peer != rows.end()) {
+    const ProgramRows peers = listLiveProgramNodes(*facts.view, settings.name);
+    if (const auto peer = std::ranges::find_if(peers, hasMetadata); peer != peers.end()) {
         plan.peerName = peer->name();
         plan.peerMeta = base::toBytes(peer->identity->meta());
     }
-    plan.risks = listRisks(config, facts, rows, plan);
+    for (const DetectedRisk& risk : detectAllRisks(config, facts, setup)) {
+        const bool isAccepted = settings.acceptedRisks.contains(risk.kind);
+        plan.risks.push_back({risk.kind, risk.text, risk.needsConsent && !isAccepted});
+    }
     return {std::move(plan), std::move(setup)};
+}
+
+RiskChange compareRisks(const SessionConfig& config, const LiveSettings& edited,
+                        const JoinFacts& facts, const NodeSetup& setup) {
+    const DetectedRisks before = detectAllRisks(config, facts, setup);
+    SessionConfig changed = config;
+    changed.settings = edited;
+    RiskChange change;
+    for (const DetectedRisk& risk : detectAllRisks(changed, facts, setup)) {
+        const auto covers = [&risk](const DetectedRisk& known) {
+            return known.kind == risk.kind && std::ranges::includes(known.fields, risk.fields);
+        };
+        if (risk.needsConsent && std::ranges::none_of(before, covers)) {
+            change.gained.push_back({risk.kind, risk.text});
+        }
+        change.remaining.insert(risk.kind);
+    }
+    return change;
 }
 
 base::Phrase describeOpenRisks(const events::JoinPlan& plan) {
@@ -380,7 +559,10 @@ base::Phrase describeOpenRisks(const events::JoinPlan& plan) {
             append(risk.text);
         }
     }
-    if (kinds.contains(RiskKind::UnknownProgram) || kinds.contains(RiskKind::Application)) {
+    const bool canForce = std::ranges::any_of(kinds, [](RiskKind kind) {
+        return kind == RiskKind::Application || events::listProgramRisks().contains(kind);
+    });
+    if (canForce) {
         append(base::phrase("Damage to the program can remain after the local node leaves."));
         append(base::phrase(
             "Swimscope is observing until the join is confirmed (CLI: \"accept\" or --force)."));

@@ -2,6 +2,7 @@
 
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "engine/app_protocols/app_protocol.h"
 #include "engine/diagnosis/product/product.h"
@@ -11,20 +12,6 @@
 
 namespace swimscope::session {
 
-/// The results of the checks that precede a join.
-struct JoinFacts {
-    /// A peer's complete member list. Must not be null.
-    poller::MemberViewRef view = {};
-    /// The format of a peer's ack payload.
-    app_protocols::PayloadFormat ackFormat = app_protocols::PayloadFormat::Empty;
-    /// The local node's advertise address.
-    base::Endpoint address = {};
-    /// See JoinChecks::checkSerfName().
-    std::optional<base::Phrase> nameRisk = {};
-    bool mergesClusters = false;
-    bool isUdpBlocked = false;
-};
-
 /// The parameters that a local node cannot change while it runs. See events::JoinPlan.
 struct NodeSetup {
     std::string name;
@@ -32,6 +19,8 @@ struct NodeSetup {
     std::uint8_t protocolVersion = 0;
     std::uint8_t delegateVersion = 0;
     app_protocols::PayloadFormats formats = {};
+    /// If set, the node binds to this address instead of all interfaces.
+    std::optional<base::IpAddress> loopbackIp = {};
 
     bool operator==(const NodeSetup&) const = default;
 };
@@ -40,10 +29,52 @@ NodeSetup makeDefaultSetup(const LiveSettings& settings);
 /// Returns the options of the node's application protocol, without a random seed.
 app_protocols::AppOptions makeAppOptions(const LiveSettings& settings, const NodeSetup& setup);
 
+/// The results of the checks that precede a join.
+struct JoinFacts {
+    /// A peer's complete member list. Must not be null.
+    poller::MemberViewRef view = {};
+    /// One list of each further cluster that the join would merge.
+    std::vector<poller::MemberViewRef> otherViews = {};
+    /// The format of a peer's ack payload.
+    app_protocols::PayloadFormat ackFormat = app_protocols::PayloadFormat::Empty;
+    /// The local node's advertise address.
+    base::Endpoint address = {};
+    /// See selectLoopbackIp().
+    std::optional<base::IpAddress> loopbackIp = {};
+    /// The setup of a running node that the plan cannot replace.
+    std::optional<NodeSetup> fixedSetup = {};
+    /// See JoinChecks::checkSerfName().
+    std::optional<base::Phrase> nameRisk = {};
+    bool mergesClusters = false;
+    bool isUdpBlocked = false;
+    /// See JoinCrashDetector::hasSuspectedCrash().
+    bool hasSuspectedCrash = false;
+};
+
+/// The values that a local node presents to its peers. See events::JoinPlan.
+struct ExposedValues {
+    NodeSetup setup;
+    base::Bytes meta;
+    base::Bytes ackPayload;
+
+    bool operator==(const ExposedValues&) const = default;
+};
+ExposedValues readExposedValues(const NodeSetup& setup, app_protocols::AppProtocol& protocol);
+
 struct PlannedJoin {
     events::JoinPlan plan;
     NodeSetup setup;
+
+    ExposedValues exposedValues() const { return {setup, plan.meta, plan.ackPayload}; }
 };
+
+/// Returns the loopback address to which the local node binds, or nullopt for the configured
+/// addresses. A node on all interfaces would relay between the network and a cluster on loopback.
+/// The result is set if neither a bind nor an advertise address is configured, and the seeds and
+/// the live nodes of `views` all have loopback addresses. A host name counts through its view.
+std::optional<base::IpAddress> selectLoopbackIp(const LiveSettings& settings,
+                                                const std::vector<std::string>& seeds,
+                                                const std::vector<poller::MemberViewRef>& views);
 
 /// Decides how the local node presents itself, and which risks need the user's consent. Pure.
 ///
@@ -59,12 +90,23 @@ struct PlannedJoin {
 /// - A product adds the risks and conditions of its diagnosis::JoinPolicy.
 PlannedJoin planJoin(const SessionConfig& config, const JoinFacts& facts);
 
+struct RiskChange {
+    /// The risks that are new or concern a further field. Earlier consent does not cover them.
+    std::vector<events::JoinRisk> gained;
+    events::JoinRiskKinds remaining;
+};
+/// Compares the plans of a node with `setup` before and after its settings change to `edited`.
+RiskChange compareRisks(const SessionConfig& config, const LiveSettings& edited,
+                        const JoinFacts& facts, const NodeSetup& setup);
+
 /// Returns the product of the sender of `view`, whichever application is configured.
 const diagnosis::Product& detectProduct(const poller::MemberView& view);
 
 /// Returns true if `view` lists nodes other than Swimscope's, and the effects of a join on their
 /// program are unknown. The effects on the demo cluster are known.
 bool isUnknownProgram(const poller::MemberView& view, const std::string& self);
+/// Returns true if `view` lists a live node that is neither `self` nor another Swimscope node.
+bool hasLiveProgramNode(const poller::MemberView& view, const std::string& self);
 /// Returns the risks that need consent, followed by advice.
 base::Phrase describeOpenRisks(const events::JoinPlan& plan);
 

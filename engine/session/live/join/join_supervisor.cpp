@@ -65,15 +65,6 @@ std::string formatSeed(const std::vector<std::string>& seeds, const base::Endpoi
     return address.toString();
 }
 
-/// Adds the risks of the cluster of `other` to `plan`. The node cannot adapt its setup to both.
-void addRisks(events::JoinPlan& plan, const events::JoinPlan& other) {
-    for (const events::JoinRisk& risk : other.risks) {
-        if (std::ranges::count(plan.risks, risk) == 0) {
-            plan.risks.push_back(risk);
-        }
-    }
-}
-
 base::Phrase describeForeignSeed(const base::Endpoint& seed) {
     return base::phrase(
         "{0} belongs to a different cluster, and joining it would merge the "
@@ -146,9 +137,12 @@ io::Task<> JoinSupervisor::runAttempt() {
 io::Task<std::optional<PlannedJoin>> JoinSupervisor::obtainPlan(const SeedSelector& selector) {
     // NOLINTNEXTLINE(performance-unnecessary-copy-initialization): must outlive the suspensions.
     const poller::MemberViewRef view = selector.best();
+    const bool hasTwoClusters = selector.seedClusters().hasMultipleClusters();
+    const std::vector views = selector.listViews(hasTwoClusters || allowsMerge());
+    const auto loopbackIp = selectLoopbackIp(m_config.settings, selector.seeds(), views);
     if (!m_node) {
         m_diagnoser.cancel();
-        m_address.selectFor(view->address.ip);
+        m_address.selectFor(view->address.ip, loopbackIp);
     }
     const std::optional<base::Endpoint> namesake = findNamesake(*view);
     if (namesake) {
@@ -159,9 +153,8 @@ io::Task<std::optional<PlannedJoin>> JoinSupervisor::obtainPlan(const SeedSelect
         }
     }
 
-    const bool hasTwoClusters = selector.seedClusters().hasMultipleClusters();
-    const std::vector views = selector.listViews(hasTwoClusters || allowsMerge());
-    const PlannedJoin planned = co_await checkAndPlan(views, hasTwoClusters && !allowsMerge());
+    const PlannedJoin planned =
+        co_await checkAndPlan(views, loopbackIp, hasTwoClusters && !allowsMerge());
     // A check that has timed out proves nothing if the seed has stopped.
     const bool isConfirmed = co_await m_checks.confirmSeed(selector, planned.plan);
     if (!isConfirmed) {
@@ -185,6 +178,7 @@ io::Task<std::optional<PlannedJoin>> JoinSupervisor::obtainPlan(const SeedSelect
 }
 
 io::Task<PlannedJoin> JoinSupervisor::checkAndPlan(std::vector<poller::MemberViewRef> views,
+                                                   std::optional<base::IpAddress> loopbackIp,
                                                    bool mergesClusters) {
     const LiveSettings& settings = m_config.settings;
     const poller::MemberViewRef view = views.front();
@@ -195,9 +189,12 @@ io::Task<PlannedJoin> JoinSupervisor::checkAndPlan(std::vector<poller::MemberVie
         notifyOnce(NoticeSeverity::Warning, *warning);
     }
     JoinFacts facts{.view = view,
-                    .ackFormat = m_ackFormat,
+                    .otherViews = std::vector(views.begin() + 1, views.end()),
+                    .ackFormat = m_facts.ackFormat,
                     .address = m_address.advertised(),
-                    .mergesClusters = mergesClusters};
+                    .loopbackIp = loopbackIp,
+                    .mergesClusters = mergesClusters,
+                    .hasSuspectedCrash = m_crashes.hasSuspectedCrash()};
 
     const bool isRejoin = !m_node && m_peers.hadPeers();
     const bool mayReuseName =
@@ -216,13 +213,12 @@ io::Task<PlannedJoin> JoinSupervisor::checkAndPlan(std::vector<poller::MemberVie
     m_attempt.isCheckingUdp = !isUdpWaived && !view->tcpOnly && !hasPeers();
     co_await m_checks.checkUdp(facts, samplesAck, m_attempt.isCheckingUdp);
     m_attempt.isCheckingUdp = false;
-    m_ackFormat = facts.ackFormat;
-    PlannedJoin planned = planJoin(m_config, facts);
-    for (std::size_t i = 1; i < views.size(); ++i) {
-        addRisks(planned.plan,
-                 planJoin(m_config, {.view = views[i], .address = facts.address}).plan);
+    if (hasPeers()) {
+        facts.fixedSetup = m_node->setup();
+    } else {
+        m_facts = facts;
     }
-    co_return planned;
+    co_return planJoin(m_config, facts);
 }
 
 io::Task<swim::CommandResult> JoinSupervisor::dial(std::vector<std::string> seeds,
@@ -290,8 +286,9 @@ io::Task<swim::CommandResult> JoinSupervisor::joinThrough(const JoinCommand& com
         co_return makeResult(false, polled.error());
     }
     const std::string name = m_config.settings.name;
+    const auto loopbackIp = selectLoopbackIp(m_config.settings, command.seeds, *polled);
     if (!m_node) {
-        m_address.selectFor(polled->front()->address.ip);
+        m_address.selectFor(polled->front()->address.ip, loopbackIp);
     }
 
     // Keep one list of each cluster of which the node is not a member.
@@ -314,7 +311,8 @@ io::Task<swim::CommandResult> JoinSupervisor::joinThrough(const JoinCommand& com
     }
 
     if (!clusters.empty()) {
-        const PlannedJoin planned = co_await checkAndPlan(clusters, /*mergesClusters=*/false);
+        const PlannedJoin planned =
+            co_await checkAndPlan(clusters, loopbackIp, /*mergesClusters=*/false);
         SeedSelector selector({.name = name, .seeds = command.seeds, .formerMembers = members});
         selector.handleView(clusters.front(), m_monitor.status());
         const bool isConfirmed = co_await m_checks.confirmSeed(selector, planned.plan);
@@ -390,7 +388,7 @@ io::Task<> JoinSupervisor::runLeave() {
 // The node
 
 base::Result<std::unique_ptr<LocalNode>> JoinSupervisor::makeNode(const NodeSetup& setup) {
-    auto transport = m_address.bind();
+    auto transport = m_address.bind(setup.loopbackIp);
     if (!transport) {
         return base::Error{transport.error()};
     }
@@ -411,13 +409,13 @@ bool JoinSupervisor::provideNode(const PlannedJoin& planned, const KnownNodes& m
         *m_sessionMembers = members;
         m_formerMembers = m_sessionMembers;
     }
-    if (!m_node || (!hasPeers() && !m_node->follows(planned))) {
+    if (!m_node || (!hasPeers() && m_node->exposedValues() != planned.exposedValues())) {
         stopNode();
         if (!startNode(planned.setup)) {
             return false;
         }
     }
-    applyRisks(planned.plan);
+    logRisks(planned.plan);
     return true;
 }
 
@@ -463,8 +461,10 @@ void JoinSupervisor::stopNode() {
 // Commands
 
 base::Status JoinSupervisor::prepare() {
+    NodeSetup setup = makeDefaultSetup(m_config.settings);
+    setup.loopbackIp = selectLoopbackIp(m_config.settings, m_config.settings.seeds, {});
     // This node never starts, so it neither sends nor receives.
-    const auto node = makeNode(makeDefaultSetup(m_config.settings));
+    const auto node = makeNode(setup);
     if (!node) {
         return base::Error{node.error()};
     }
@@ -531,6 +531,31 @@ void JoinSupervisor::acceptPlan(base::Instant now, swim::CommandId id) {
     m_outbox.reply(id, true, base::phrase("Joining the cluster"));
 }
 
+void JoinSupervisor::editMetadata(base::Instant now, swim::CommandId id, const MetadataEdit& edit) {
+    m_inbox.setTime(now);
+    m_monitor.analyzer().evaluateIfChanged(now);
+    auto edited = planMetadataEdit(m_config, currentFacts(), edit);
+    if (!edited) {
+        m_outbox.reply(id, false, edited.error());
+        return;
+    }
+    m_config.settings = *std::move(edited);
+    if (m_node) {
+        m_node->announceMetadata(now, id, /*overTcp=*/isUdpBlocked());
+        m_crashes.watchEdit(now, m_node->node(), m_node->exposedValues(), isProgramKnown());
+    } else {
+        m_outbox.reply(id, true, base::phrase("The local node will join with this change"));
+    }
+    if (m_attempt.pendingPlan) {
+        m_attempt.pendingPlan = planJoin(m_config, m_facts).plan;
+        if (m_attempt.pendingPlan->needsConsent()) {
+            reportState();
+        } else {
+            restart(now);
+        }
+    }
+}
+
 void JoinSupervisor::retry(base::Instant now) {
     m_inbox.setTime(now);
     m_diagnoser.cancel();
@@ -581,7 +606,8 @@ void JoinSupervisor::handleInput(base::Instant now, JoinInput input) {
     } else if (const auto* result = std::get_if<poller::PollerResult>(&input)) {
         m_checks.handleResult(*result);
         if (const auto key = m_diagnoser.handleResult(*result)) {
-            installKey(now, *key, /*isPrimary=*/true, m_config.settings, m_monitor, node());
+            KeyChanger{m_config.settings, m_monitor, node()}.installKey(now, *key,
+                                                                        /*isPrimary=*/true);
         }
     } else if (const auto* diagnosis = std::get_if<diagnosis::EndpointDiagnosis>(&input)) {
         m_diagnoser.handleDiagnosis(*diagnosis);
@@ -606,6 +632,9 @@ void JoinSupervisor::handleView(const poller::MemberViewRef& view) {
         canBeSeed(listSeeds(), view->address)) {
         m_task = runSeedRecheck();
     }
+    if (matches && hasLiveProgramNode(*view, m_config.settings.name)) {
+        m_facts.view = view;
+    }
     const bool isMergeSeed = m_config.settings.allowMerge && canBeSeed(listSeeds(), view->address);
     if (!m_attempt.hasJoined || (!matches && !isMergeSeed)) {
         return;
@@ -619,9 +648,21 @@ void JoinSupervisor::handleView(const poller::MemberViewRef& view) {
         if (matches) {
             targets.push_back(formatSeed(listSeeds(), view->address));
         }
-        m_task = runRedial(allowsMerge() ? uniteSeeds(targets, listSeeds()) : targets);
+        redial(view, allowsMerge() ? uniteSeeds(targets, listSeeds()) : targets);
     } else if (matches && !m_attempt.isExcluded) {
         m_peers.announceIfUnlisted(now(), *m_node, *view);
+    }
+}
+
+void JoinSupervisor::redial(const poller::MemberViewRef& view, std::vector<std::string> targets) {
+    JoinFacts facts = currentFacts();
+    facts.view = view;
+    const events::JoinPlan plan = planJoin(m_config, facts).plan;
+    // The peers of a node without seeds have joined that node by their own configuration.
+    if (plan.needsConsent() && !listSeeds().empty()) {
+        m_refused = {plan, JoinCommand{std::move(targets), allowsMerge()}};
+    } else {
+        m_task = runRedial(std::move(targets));
     }
 }
 
@@ -631,12 +672,12 @@ void JoinSupervisor::handleNodeEvent(base::Instant now, const swim::Event& event
     if (hasPeers()) {
         m_attempt.hasJoined = true;
     }
-    if (m_attempt.isProgramUnknown) {
-        m_crashes.handleNodeEvent(now, event);
-    }
     if (const auto* result = std::get_if<swim::CommandResult>(&event); result && result->final) {
         m_inbox.post(*result);
     } else if (const auto* exchange = std::get_if<swim::PushPullDone>(&event)) {
+        if (exchange->initiated && exchange->join) {
+            m_crashes.watchJoin(now, exchange->peer, m_node->exposedValues(), isProgramKnown());
+        }
         if (m_node->hasPeers()) {
             // A list has matched. Another Serf cluster would adopt these clocks from the first
             // request, and then drop its own events as too old.
@@ -741,6 +782,33 @@ const events::JoinPlan* JoinSupervisor::pendingPlan() const {
     return m_attempt.pendingPlan ? &*m_attempt.pendingPlan : nullptr;
 }
 
+JoinFacts JoinSupervisor::currentFacts() const {
+    JoinFacts facts = m_facts;
+    facts.hasSuspectedCrash = m_crashes.hasSuspectedCrash();
+    if (m_node) {
+        facts.fixedSetup = m_node->setup();
+    }
+    if (!facts.view && hasPeers()) {
+        // The peers have joined the local node, and none has been polled yet.
+        const diagnosis::ViewMatrix& views = m_monitor.status().matrix;
+        if (const auto own = views.findObserver(m_config.settings.name)) {
+            facts.view = views.view(*own);
+        }
+    }
+    return facts;
+}
+
+bool JoinSupervisor::isProgramKnown() const {
+    const JoinFacts facts = currentFacts();
+    return facts.view && !planJoin(m_config, facts).plan.hasProgramRisk();
+}
+
+bool JoinSupervisor::hasCluster() const {
+    // A cluster that refuses the poller may have restarted with encryption.
+    const bool awaitsCluster = m_facts.view && !listSeeds().empty() && !m_diagnoser.refusal();
+    return hasPeers() || awaitsCluster;
+}
+
 bool JoinSupervisor::isUdpBlocked() const {
     if (hasPeers()) {
         return m_silence->isUdpBlocked();
@@ -820,13 +888,12 @@ void JoinSupervisor::reportStarted(const events::SessionStarted& started) {
     }
 }
 
-void JoinSupervisor::applyRisks(const events::JoinPlan& plan) {
+void JoinSupervisor::logRisks(const events::JoinPlan& plan) {
     for (const events::JoinRisk& risk : plan.risks) {
         if (risk.kind == JoinRiskKind::Application) {
             notifyOnce(NoticeSeverity::Warning, risk.text);
-        } else if (risk.kind == JoinRiskKind::UnknownProgram) {
+        } else if (events::listProgramRisks().contains(risk.kind)) {
             notifyOnce(NoticeSeverity::Info, risk.text);
-            m_attempt.isProgramUnknown = true;
         }
     }
 }

@@ -6,6 +6,7 @@
 #include <variant>
 #include <vector>
 
+#include "engine/session/live/join/edit_planner.h"
 #include "engine/session/live/join/graceful_leave.h"
 #include "engine/session/live/join/join_checks.h"
 #include "engine/session/live/join/join_crash_detector.h"
@@ -76,10 +77,11 @@ public:
     /// Stops, and starts the next attempt with the current settings.
     void restart(base::Instant now);
 
-    /// These three produce one final result with `id`. Call acceptPlan() only for a pendingPlan(),
+    /// These four produce one final result with `id`. Call acceptPlan() only for a pendingPlan(),
     /// after adding to LiveSettings::acceptedRisks. Call none of them after leave().
     void join(base::Instant now, swim::CommandId id, JoinCommand command);
     void acceptPlan(base::Instant now, swim::CommandId id);
+    void editMetadata(base::Instant now, swim::CommandId id, const MetadataEdit& edit);
     void leave(base::Instant now, swim::CommandId id);
     /// Tries again now if the join was refused.
     void retry(base::Instant now);
@@ -100,6 +102,8 @@ public:
     const events::JoinPlan* pendingPlan() const;
     /// Returns the cluster's application as a value of `--app`. Empty before the first member list.
     const std::string& detectedApp() const { return m_detectedApp; }
+    /// Returns true if the node has peers, or waits for a cluster that has accepted its keys.
+    bool hasCluster() const;
     /// Returns true if peers respond over TCP but their UDP packets do not reach this host.
     bool isUdpBlocked() const;
 
@@ -123,7 +127,11 @@ private:
     io::Task<std::optional<PlannedJoin>> obtainPlan(const SeedSelector& selector);
     /// Plans the node for the first of `views`, with the risks of all of them.
     io::Task<PlannedJoin> checkAndPlan(std::vector<poller::MemberViewRef> views,
+                                       std::optional<base::IpAddress> loopbackIp,
                                        bool mergesClusters);
+    /// Returns the facts for a plan of the running node, or else of the next one.
+    JoinFacts currentFacts() const;
+    bool isProgramKnown() const;
     /// Returns the result of the node's push/pulls with `seeds`.
     io::Task<swim::CommandResult> dial(std::vector<std::string> seeds, bool allowsMerge);
     io::Task<> dialAndReport(std::vector<std::string> targets);
@@ -146,6 +154,9 @@ private:
     bool startNode(const NodeSetup& setup);
     void stopNode();
     void handleView(const poller::MemberViewRef& view);
+    /// Dials `targets` again with a node that accepts any peer, unless its plan for the cluster of
+    /// `view` needs consent.
+    void redial(const poller::MemberViewRef& view, std::vector<std::string> targets);
     /// Returns the address at which `view` lists another live node with the local node's name.
     std::optional<base::Endpoint> findNamesake(const poller::MemberView& view) const;
     std::vector<std::string> listSeeds() const;
@@ -155,8 +166,8 @@ private:
     /// Reports the connection state if it has changed, and returns its inputs.
     JoinStateInputs reportState();
     void reportStarted(const events::SessionStarted& started);
-    /// Logs the risks, because the user may not have been asked, and arms the JoinCrashDetector.
-    void applyRisks(const events::JoinPlan& plan);
+    /// Logs the risks, because the user may not have been asked.
+    void logRisks(const events::JoinPlan& plan);
     void notifyOnce(events::SessionNotice::Severity severity, const base::Phrase& text);
     base::Instant now() const { return m_inbox.now(); }
 
@@ -180,7 +191,9 @@ private:
     NodeAddress m_address;
     PeerTracker m_peers{m_config.settings, m_address, m_monitor};
     std::string m_detectedApp;
-    app_protocols::PayloadFormat m_ackFormat = app_protocols::PayloadFormat::Empty;
+    /// The results of the last checks, with the latest list that shows the cluster's program. Its
+    /// view is null until a cluster has responded.
+    JoinFacts m_facts;
     /// Peers ignore a message that is not newer than those of the previous node.
     std::uint32_t m_incarnation = 0;
     app_protocols::LamportTimes m_lamportTimes;
@@ -196,7 +209,6 @@ private:
     struct Attempt {
         std::optional<events::JoinPlan> pendingPlan;
         bool isCheckingUdp = false;
-        bool isProgramUnknown = false;
         /// True once the node has had a peer, or if it has no seeds.
         bool hasJoined = false;
         /// True if a poll or a suspend has shown that the cluster no longer has the node.

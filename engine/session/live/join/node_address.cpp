@@ -4,13 +4,18 @@
 
 namespace swimscope::session {
 
-base::Result<std::unique_ptr<Transport>> NodeAddress::bind() {
-    auto transport = m_environment.openTransport(m_listen);
+base::Result<std::unique_ptr<Transport>> NodeAddress::bind(
+    const std::optional<base::IpAddress>& loopbackIp) {
+    std::vector<base::Endpoint> listen = m_listen;
+    if (loopbackIp) {
+        listen.front().ip = *loopbackIp;
+    }
+    auto transport = m_environment.openTransport(listen);
     if (!transport && (m_config.settings.bind.empty() || m_bound.port != 0)) {
         // An agent on this host may be using the default port, or another process may have taken
         // the port between two attempts.
-        m_listen.front().port = 0;
-        transport = m_environment.openTransport(m_listen);
+        listen.front().port = 0;
+        transport = m_environment.openTransport(listen);
     }
     if (transport) {
         m_bound = (*transport)->localEndpoint();
@@ -26,7 +31,8 @@ AddressChoice NodeAddress::select() const {
                          m_clusterIp ? m_environment.findRoute(*m_clusterIp) : std::nullopt);
 }
 
-void NodeAddress::selectFor(const base::IpAddress& member) {
+void NodeAddress::selectFor(const base::IpAddress& member,
+                            const std::optional<base::IpAddress>& loopbackIp) {
     if (!m_clusterIp && isAutomatic()) {
         m_clusterIp = member.unmapped();
         if (m_config.settings.bind.empty() && !m_clusterIp->isV4()) {
@@ -34,7 +40,7 @@ void NodeAddress::selectFor(const base::IpAddress& member) {
         }
     }
     // Another process may have taken the port. An error recurs when the node is created.
-    (void)bind();
+    (void)bind(loopbackIp);
 }
 
 std::optional<base::Endpoint> NodeAddress::findReplacement() const {

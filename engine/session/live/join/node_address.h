@@ -21,11 +21,11 @@ public:
 
     /// Binds the sockets of a node and selects its advertise address. Later calls use the same
     /// port. If the port is in use, only the first call with a configured address fails. The other
-    /// calls take a free port.
-    base::Result<std::unique_ptr<Transport>> bind();
+    /// calls take a free port. See NodeSetup::loopbackIp.
+    base::Result<std::unique_ptr<Transport>> bind(const std::optional<base::IpAddress>& loopbackIp);
     /// Selects the address that the next node will advertise to the cluster of `member`. A seed's
     /// host name may resolve to either IP family.
-    void selectFor(const base::IpAddress& member);
+    void selectFor(const base::IpAddress& member, const std::optional<base::IpAddress>& loopbackIp);
 
     const AddressChoice& choice() const { return m_choice; }
     const base::Endpoint& advertised() const { return m_choice.address; }

@@ -19,11 +19,15 @@ struct CrashingCluster : Laptop {
         const swim::Slot row = node ? node->table().find("laptop") : swim::MemberTable::kNone;
         return row != swim::MemberTable::kNone && node->table().state(row) == swim::State::Alive;
     }
+    std::string readLaptopMeta(sim::HostId id) const {
+        const swim::MemberTable& table = cluster.node(id)->table();
+        return std::string(base::asText(table.identity(table.find("laptop")).meta()));
+    }
     /// Runs the simulation. A supervisor restarts each crashed node after `restartDelay`.
     void run(base::Duration duration, base::Duration restartDelay = 1h) {
         for (const base::Instant end = cluster.now() + duration; cluster.now() < end;) {
             for (const sim::HostId id : strictHosts) {
-                if (listsLaptop(id)) {
+                if (listsLaptop(id) && readLaptopMeta(id).find(poison) != std::string::npos) {
                     ++crashes;
                     kill(id);
                     cluster.scheduleAt(cluster.now() + restartDelay,
@@ -36,10 +40,12 @@ struct CrashingCluster : Laptop {
     void kill(sim::HostId id) { ASSERT_TRUE(cluster.apply(sim::Kill{id})); }
     bool hasFallenBack() const {
         return state().kind == StateKind::Observing && !host.hasLocalNode() &&
-               hasReported("The join probably crashed");
+               hasReported("The local node probably crashed");
     }
 
     std::set<sim::HostId> strictHosts;
+    /// The strict hosts crash only if the metadata contains this text.
+    std::string poison;
     int crashes = 0;
 };
 
@@ -104,8 +110,64 @@ TEST(JoinCrash, DetectsACrashSecondsAfterTheJoinAndAfterARejoin) {
     upgraded.strictHosts = {1};
     ASSERT_TRUE(upgraded.cluster.apply(sim::Restart{1}));
     upgraded.run(2min, /*restartDelay=*/5s);
-    EXPECT_EQ(upgraded.crashes, 1);
+    EXPECT_EQ(upgraded.crashes, 2) << "the cluster had survived this plan";
     EXPECT_TRUE(upgraded.hasFallenBack()) << upgraded.transcript();
+}
+
+TEST(JoinCrash, FallsBackAfterAnEditAndAsksAgain) {
+    for (const sim::HostId nodes : {1u, 3u, 11u}) {
+        for (const base::Duration restartDelay : {1700ms, 23000ms}) {
+            SCOPED_TRACE(std::to_string(nodes) + ", " + std::to_string(restartDelay / 1ms));
+            CrashingCluster laptop(clusterOfSize(nodes));
+            for (sim::HostId id = 1; id <= nodes; ++id) {
+                laptop.strictHosts.insert(id);
+            }
+            laptop.poison = "weight=-1";
+            laptop.join();
+            laptop.run(47s);
+            laptop.host.submit(SetTagsCommand{{{"weight", "-1"}}});
+            laptop.run(1min, restartDelay);
+            EXPECT_TRUE(laptop.hasFallenBack()) << laptop.transcript();
+
+            laptop.crashes = 0;
+            laptop.execute(SetModeCommand{AccessMode::Join});
+            laptop.run(20s);
+            EXPECT_TRUE(laptop.state().plan->openRisks().contains(Risk::Crash));
+            EXPECT_TRUE(laptop.execute(SetTagsCommand{{{"weight", "1"}}}).ok);
+            EXPECT_TRUE(base::asText(laptop.state().plan->meta).ends_with("weight=1"));
+            EXPECT_TRUE(laptop.execute(AcceptJoinCommand{}).ok);
+            laptop.run(20s);
+            EXPECT_EQ(laptop.crashes, 0);
+            EXPECT_EQ(laptop.state().kind, StateKind::Joined) << laptop.transcript();
+        }
+    }
+}
+
+TEST(JoinCrash, ToleratesOneRestartAfterEachRejoinWithASurvivedPlan) {
+    CrashingCluster laptop(clusterOfSize(1));
+    laptop.join();
+    for (int round = 0; round < 3; ++round) {
+        laptop.run(1min);
+        for (int restart = 0; restart < 2; ++restart) {
+            laptop.kill(1);
+            laptop.run(9s);
+            ASSERT_TRUE(laptop.cluster.apply(sim::Restart{1}));
+            ASSERT_TRUE(laptop.await([&] { return laptop.listsLaptop(1); })) << laptop.transcript();
+            laptop.run(1300ms);
+        }
+    }
+    EXPECT_FALSE(laptop.hasReported("probably crashed"));
+}
+
+TEST(JoinCrash, StopsCrashingAProgramThatEmbedsSerf) {
+    sim::ClusterOptions options = serfCluster();
+    options.nodes = 1;
+    CrashingCluster laptop(options);
+    laptop.strictHosts = {1};
+    laptop.start();
+    laptop.run(3min, /*restartDelay=*/5s);
+    EXPECT_EQ(laptop.crashes, 2);
+    EXPECT_TRUE(laptop.hasFallenBack()) << laptop.transcript();
 }
 
 TEST(JoinCrash, AsksBeforeTheNextJoinAlsoAfterARemoteReconnection) {

@@ -41,10 +41,13 @@ TEST(JoinPlan, EveryWayOfJoiningAnUnknownProgramWaitsForConsent) {
         EXPECT_TRUE(laptop.hasReported("--force") && laptop.hasReported("swimscope-node send"));
 
         EXPECT_FALSE(laptop.execute(AcceptJoinCommand{.meta = base::Bytes(513)}).ok);
-        EXPECT_TRUE(laptop
-                        .execute(AcceptJoinCommand{.meta = base::toBytes("m"),
-                                                   .ackPayload = base::toBytes("a")})
-                        .ok);
+        laptop.execute(
+            AcceptJoinCommand{.meta = base::toBytes("m"), .ackPayload = base::toBytes("a")});
+        // The edited metadata is not JSON, which the user has not been asked about.
+        ASSERT_TRUE(laptop.awaitState(StateKind::Refused));
+        EXPECT_EQ(laptop.state().plan->openRisks(), std::set{Risk::MetaFormat});
+        EXPECT_TRUE(program.peerNames.empty());
+        EXPECT_TRUE(laptop.execute(AcceptJoinCommand{}).ok);
         EXPECT_TRUE(laptop.awaitState(StateKind::Joined)) << laptop.transcript();
         laptop.execute(SetModeCommand{AccessMode::Observe});
         EXPECT_TRUE(laptop.awaitState(StateKind::Observing));
@@ -69,10 +72,11 @@ TEST(JoinPlan, AnnouncesOnlyTheEditedName) {
         laptop.cluster.runFor(10s);
         EXPECT_EQ(laptop.state().plan->name, "laptop");
     }
-    EXPECT_TRUE(laptop.execute(AcceptJoinCommand{.meta = base::toBytes("m"), .name = "edited"}).ok);
+    EXPECT_TRUE(
+        laptop.execute(AcceptJoinCommand{.meta = base::toBytes("{}"), .name = "edited"}).ok);
     EXPECT_TRUE(laptop.awaitState(StateKind::Joined)) << laptop.transcript();
     EXPECT_EQ(program.peerNames, Texts{"edited"});
-    EXPECT_EQ(program.receivedMeta, Texts{"m"});
+    EXPECT_EQ(program.receivedMeta, Texts{"{}"});
 }
 
 TEST(JoinPlan, AsksAgainIfTheEditedNameBelongsToAFailedAgent) {
@@ -213,12 +217,56 @@ TEST(JoinPlan, ListsOnlyTheRisksThatApply) {
     EXPECT_TRUE(listsRisk(planFor({json}, config), "no value for net.port "));
     config.settings.meta = base::toBytes("id=7 net.port=8");
     EXPECT_FALSE(listsRisk(planFor({json}, config), "no value for"));
-    EXPECT_TRUE(listsRisk(planFor({json}, config), "another format"));
+    EXPECT_TRUE(listsRisk(planFor({json}, config), "not a valid JSON"));
+    config.settings.meta = base::toBytes(R"({"id": null, "net": {"port": "8"}})");
+    EXPECT_TRUE(listsRisk(planFor({json}, config), "another type for net.port."));
+    config.settings.ackPayload = base::toBytes("{,}");
+    EXPECT_FALSE(planFor({json}, config).hasRisk(Risk::AckFormat));
+    EXPECT_TRUE(
+        planFor({json}, config, app_protocols::PayloadFormat::Json).hasRisk(Risk::AckFormat));
 
     const PlannedPeer neighbor{"10.0.0.9:2", "", "n2"};
     EXPECT_TRUE(listsRisk(planFor({json, neighbor}), "loses broadcasts"));
     EXPECT_TRUE(listsRisk(planFor({json, neighbor}), "shares the IP address 10.0.0.9 with n2."));
     EXPECT_FALSE(listsRisk(planFor({json, neighbor, {"10.0.0.9:3", "", "n3"}}), "shares the IP"));
+}
+
+TEST(JoinPlan, BindsToLoopbackOrAsksBeforeExposingALoopbackNode) {
+    const struct {
+        std::vector<std::string> seeds;
+        std::vector<std::string> members;
+        std::string bound;
+        bool asks = false;
+        std::string bind = {};
+        std::string advertise = {};
+    } cases[] = {{{"127.0.0.1:7000"}, {"127.0.0.1:7000", "127.0.3.9:7000"}, "127.0.0.1"},
+                 {{"localhost:7000"}, {"[::1]:7000"}, "::1"},
+                 {{"127.0.0.1:7000"}, {"10.0.0.1:7946"}, ""},
+                 {{"127.0.0.1:7000"}, {"127.0.0.1:7000", "10.0.0.1:7946"}, "", true},
+                 {{"127.0.0.1:7000", "10.0.0.1"}, {"127.0.0.1:7000"}, "", true},
+                 {{"127.0.0.1:7000"}, {"127.0.0.1:7000"}, "", false, "0.0.0.0"},
+                 {{"127.0.0.1:7000"}, {"127.0.0.1:7000"}, "", false, "", "10.0.0.9"}};
+    for (const auto& entry : cases) {
+        SCOPED_TRACE(&entry - cases);
+        auto view = std::make_shared<poller::MemberView>();
+        view->address = *base::Endpoint::parse("127.0.0.1:7000");
+        const auto add = [&view](const std::string& address, wire::NodeState state) {
+            const std::string name = "n" + std::to_string(view->rows.size());
+            view->rows.edit().push_back(
+                {wire::Identity::create(name, *base::Endpoint::parse(address), {}, {}), 1, state});
+        };
+        add("10.0.0.7:7946", wire::NodeState::Left);
+        for (const std::string& member : entry.members) {
+            add(member, wire::NodeState::Alive);
+        }
+        SessionConfig config;
+        config.settings.bind = entry.bind;
+        config.settings.advertise = entry.advertise;
+        const auto ip = selectLoopbackIp(config.settings, entry.seeds, {view});
+        EXPECT_EQ(ip ? ip->toString() : "", entry.bound);
+        const PlannedJoin planned = planJoin(config, {.view = view, .loopbackIp = ip});
+        EXPECT_EQ(planned.plan.openRisks().contains(Risk::LoopbackExposure), entry.asks);
+    }
 }
 
 TEST(JoinPlan, ListsTheMostSpecificRiskFirst) {

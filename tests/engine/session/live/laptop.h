@@ -36,7 +36,7 @@ struct Laptop {
         settings.name = "laptop";
         settings.seeds = {cluster.addressOf(1).toString()};
         settings.emitMetrics = false;
-        settings.acceptedRisks = {Risk::UnknownProgram};
+        settings.acceptedRisks = events::listProgramRisks();
     }
 
     void start() { ASSERT_TRUE(host.start(settings)); }

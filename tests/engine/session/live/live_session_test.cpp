@@ -124,7 +124,7 @@ TEST(LiveSession, ConfirmsJoinBeforeNextPollRound) {
 LiveSettings agent(const std::string& name) {
     LiveSettings settings = memberSettings(name);
     settings.meta = base::toBytes("agent");
-    settings.acceptedRisks = {events::JoinRisk::Kind::UnknownProgram};
+    settings.acceptedRisks = events::listProgramRisks();
     return settings;
 }
 
@@ -186,7 +186,7 @@ TEST(LiveSession, AddsASuffixWhenTheDefaultNameIsInUse) {
     ASSERT_TRUE(seed.execute(JoinCommand{{addressOf(holder)}}).ok);
     LiveSettings settings = memberSettings("");
     settings.seeds = {addressOf(seed)};
-    settings.acceptedRisks = {events::JoinRisk::Kind::UnknownProgram};
+    settings.acceptedRisks = events::listProgramRisks();
     SessionHarness joiner(settings);
     EXPECT_TRUE(holder.awaitNode<swim::NodeJoined>(host + "-2"));
     EXPECT_TRUE(awaitState(joiner, Kind::Joined));
@@ -210,6 +210,7 @@ TEST(LiveSession, WarnsAboutTheConsulClientRole) {
     settings.tags = {{"role", "node"}};
     SessionHarness tagged(settings);
     ASSERT_TRUE(tagged.awaitEvent<events::SessionNotice>(isWarning));
+    ASSERT_TRUE(tagged.execute(SetTagsCommand{{{"role", ""}}}).ok);
     tagged.clearEvents();
     ASSERT_TRUE(tagged.execute(SetTagsCommand{{{"role", "node"}}}).ok);
     EXPECT_TRUE(tagged.awaitEvent<events::SessionNotice>(isWarning));

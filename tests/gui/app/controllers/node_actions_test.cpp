@@ -36,10 +36,8 @@ class NodeActionsTest : public QObject {
         button("editMetadataButton").click();
         QVERIFY(hasDialog());
     }
-    void apply(int format, const QString& text) {
-        m_app->find<QToolButton>(qPrintable(QStringLiteral("metadataFormat%1").arg(format)))
-            .click();
-        editor(qPrintable(QStringLiteral("metadataText%1").arg(format))).setPlainText(text);
+    void apply(const QString& text) {
+        editor("metadataText").setPlainText(text);
         button("metadataApply").click();
     }
 
@@ -92,54 +90,49 @@ private Q_SLOTS:
         QVERIFY(button("pingButton").toolTip().contains("TCP only"));
     }
 
-    void addsAndRemovesTags() {
+    void editsTheMetadata() {
         openDialog();
-        apply(0, "zone=a\nteam = db\n");
+        apply("rack=r17 team=db");
         m_app->advance();
         QCOMPARE(localTag("team"), "db");
         openDialog();
-        QCOMPARE(editor("metadataText0").toPlainText(), "team=db\nzone=a\n");
-        apply(0, "zone=b");
+        QCOMPARE(editor("metadataText").toPlainText(), "rack=r17 team=db");
+        apply("");
         m_app->advance();
-        QCOMPARE(localTag("zone"), "b");
         QCOMPARE(localTag("team"), QString());
     }
 
-    void switchesBetweenRawMetadataAndTags() {
-        const QString json = QStringLiteral("{\"http\":{\"port\":80}}");
+    /// The simulated demo counts as an unknown program with "key=value" metadata.
+    void sendsARiskyEditOnlyAfterItsConfirmation() {
         openDialog();
-        apply(1, json);
+        apply("{\"port\":80}");
         m_app->advance();
-        QCOMPARE(localTag("http.port"), "80");
-        openDialog();
-        QVERIFY(m_app->find<QToolButton>("metadataFormat1").isChecked());
-        QCOMPARE(editor("metadataText1").toPlainText(), json);
-        QVERIFY(!m_app->find<QToolButton>("metadataFormat0").isEnabled());
-        apply(1, "");
+        QVERIFY(label("metadataStatus").contains("may fail to parse"));
+        QCOMPARE(localTag("port"), QString());
+        QVERIFY(!button("metadataApply").isEnabled() && !button("metadataConfirm").isHidden());
+        editor("metadataText").setPlainText("{\"port\":81}");
+        QVERIFY(button("metadataConfirm").isHidden());
+        button("metadataApply").click();
         m_app->advance();
-        openDialog();
-        apply(0, "zone=a");
+        button("metadataConfirm").click();
         m_app->advance();
-        QCOMPARE(localTag("zone"), "a");
+        QCOMPARE(localTag("port"), "81");
     }
 
     void rejectsInvalidInput() {
         openDialog();
-        apply(1, QString(513, 'x'));
-        QCOMPARE(label("metadataSize"), "513 of 512 bytes");
-        QVERIFY(label("metadataStatus").startsWith("Cannot apply"));
-        apply(2, "abc");
-        QVERIFY(label("metadataStatus").startsWith("Invalid hex at line 1"));
-        for (const char* lines : {"zone", "zone=", "=a", "a=1\na=2"}) {
-            apply(0, lines);
-            QVERIFY2(label("metadataStatus").startsWith("Invalid tag"), lines);
-            QVERIFY(!button("metadataApply").isEnabled());
-        }
+        button("metadataFormat1").click();
+        apply(QString(2 * 513, 'a'));
+        QVERIFY(label("metadataVerdict").startsWith("Invalid size of 513 bytes"));
+        apply("abc");
+        QVERIFY(label("metadataVerdict").startsWith("Invalid hex at line 1"));
+        QVERIFY(!button("metadataApply").isEnabled());
     }
 
     void showsErrorOfSession() {
         openDialog();
-        apply(0, "role=consul");
+        // Serf reads metadata without a tag map as the role.
+        apply("consul");
         m_app->advance();
         QVERIFY(label("metadataStatus").contains("as a server"));
         QVERIFY(button("metadataApply").isEnabled());

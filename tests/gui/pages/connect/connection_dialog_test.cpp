@@ -61,7 +61,7 @@ private Q_SLOTS:
         selector.setMode(AccessMode::Observe);
         QCOMPARE(edit("bindEdit").placeholderText(), "Any address and port");
         selector.setMode(AccessMode::Join);
-        QCOMPARE(edit("bindEdit").placeholderText(), "0.0.0.0:7946");
+        QCOMPARE(edit("bindEdit").placeholderText(), "Automatic, port 7946");
     }
 
     void readsAnAgentConfiguration() {

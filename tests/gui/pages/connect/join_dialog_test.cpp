@@ -91,6 +91,7 @@ private Q_SLOTS:
 
     void updatesTheRiskOfMissingFields() {
         events::JoinPlan plan = makePlan("{\"id\":1,\"role\":2}");
+        plan.risks.front().kind = events::JoinRisk::Kind::MissingFields;
         plan.risks.front().text = base::phrase(
             "The program may read missing metadata fields as zero or empty. Swimscope has no value "
             "for "
@@ -126,15 +127,24 @@ private Q_SLOTS:
         QCOMPARE(readComparison(JoinDialog(makePlan(""), "kv", false, nullptr)), QStringList());
     }
 
-    void comparesSerfTagsWithoutOfferingRawPayloads() {
+    void editsSerfTagsAsLines() {
         events::JoinPlan plan = makePlan("");
         plan.app = "serf";
-        plan.meta = app_protocols::encodeTagMap({{"zone", "b"}});
+        plan.meta = app_protocols::encodeTagMap({{"swimscope", "1"}, {"zone", "b"}});
         plan.peerMeta = app_protocols::encodeTagMap({{"rpc_addr", ":8400"}, {"zone", "a"}});
         const JoinDialog dialog(plan, "log", false, nullptr);
         QCOMPARE(readComparison(dialog), (QStringList{"rpc_addr|:8400|Missing", "zone|a|b"}));
-        QVERIFY(dialog.findChild<QPlainTextEdit*>("joinMetaText") == nullptr);
+        auto& meta = *dialog.findChild<QPlainTextEdit*>("joinMetaText");
+        QCOMPARE(meta.toPlainText(), "zone=b\n");
         QVERIFY(dialog.edits() == JoinConsent());
+        for (const char* lines : {"zone", "=a", "a=1\na=2"}) {
+            meta.setPlainText(lines);
+            QVERIFY2(!dialog.findChild<QPushButton*>("confirmDo")->isEnabled(), lines);
+        }
+        meta.setPlainText("rpc_addr = :1\nsegment=");
+        QVERIFY(
+            dialog.edits().meta ==
+            app_protocols::encodeTagMap({{"rpc_addr", ":1"}, {"segment", ""}, {"swimscope", "1"}}));
     }
 
     void mentionsNoDamageForAKnownProduct() {

@@ -1,0 +1,134 @@
+// Checks that an edit of the local node passes the checks of a join, with or without a node.
+
+#include "engine/events/join_risk_text.h"
+#include "tests/engine/session/live/laptop.h"
+
+namespace swimscope::session {
+namespace {
+
+constexpr const char* kPeerMeta = R"({"grpc":"10.8.0.1:81","port":8417,"zone":"eu-1b"})";
+constexpr const char* kOwnMeta = R"({"grpc":"","port":0})";
+
+/// A laptop that has joined a program with JSON metadata, after accepting only the listed risks.
+struct JoinedProgram {
+    explicit JoinedProgram(bool allowMerge = false) {
+        program.start(laptop.cluster);
+        laptop.settings.seeds = {program.address.toString()};
+        laptop.settings.acceptedRisks.clear();
+        laptop.settings.allowMerge = allowMerge;
+        laptop.settings.meta = base::toBytes(kOwnMeta);
+        laptop.start();
+        EXPECT_TRUE(laptop.awaitState(StateKind::Refused));
+        laptop.execute(AcceptJoinCommand{});
+        EXPECT_TRUE(laptop.awaitState(StateKind::Joined));
+        laptop.cluster.runFor(30s);
+    }
+    void beginOutage() {
+        laptop.host.setCutOff(true);
+        laptop.cluster.runFor(2min);
+    }
+    void endOutage() {
+        laptop.host.setCutOff(false);
+        laptop.cluster.runFor(2min);
+    }
+    swim::CommandResult edit(std::string_view meta, bool isConfirmed = false) {
+        return laptop.execute(SetMetaCommand{base::toBytes(meta), isConfirmed});
+    }
+
+    Program program{kPeerMeta, ""};
+    Laptop laptop;
+};
+
+/// The parameter is true if the edit occurs during an outage, which stops the local node.
+class NodeEdit : public testing::TestWithParam<bool>, public JoinedProgram {
+    void SetUp() override {
+        if (GetParam()) {
+            beginOutage();
+        }
+        ASSERT_NE(laptop.host.hasLocalNode(), GetParam());
+    }
+    void TearDown() override {
+        EXPECT_EQ(laptop.state().kind, StateKind::Joined) << laptop.transcript();
+    }
+};
+
+TEST_P(NodeEdit, NeedsConfirmationForEachGainedRisk) {
+    for (const char* meta : {R"({"grpc":"","port":0,})", R"({"grpc":"","port":"0"})",
+                             R"({"grpc":""})", "grpc=a port=0", ""}) {
+        const swim::CommandResult result = edit(meta);
+        EXPECT_TRUE(!result.ok && events::isUnconfirmedEdit(result.text.phrase())) << meta;
+    }
+    endOutage();
+    EXPECT_EQ(program.receivedMeta, Texts{kOwnMeta});
+}
+
+TEST_P(NodeEdit, NeedsNoConfirmationForAnExistingRisk) {
+    const char* meta = R"({"grpc":"","port":9,"owner":"sre"})";
+    EXPECT_TRUE(edit(meta).ok);
+    endOutage();
+    EXPECT_EQ(program.receivedMeta, (Texts{kOwnMeta, meta}));
+}
+
+TEST_P(NodeEdit, ConsentLastsAsLongAsTheRisk) {
+    EXPECT_TRUE(edit("invalid", /*isConfirmed=*/true).ok);
+    beginOutage();
+    endOutage();
+    EXPECT_TRUE(program.receivedMeta.contains("invalid"));
+    EXPECT_TRUE(edit(kOwnMeta).ok);
+    EXPECT_FALSE(edit("invalid").ok);
+}
+
+TEST_P(NodeEdit, RefusesAKeyThatWouldIsolateTheNode) {
+    const KeysCommand add{KeysCommand::Action::Add, base::Bytes(16, 7)};
+    EXPECT_FALSE(laptop.execute(add).ok);
+    EXPECT_TRUE(laptop.host.sessionState().keys.empty());
+    EXPECT_TRUE(laptop.execute(SetVerificationCommand{false, false}).ok);
+    EXPECT_TRUE(laptop.execute(add).ok);
+    endOutage();
+    EXPECT_EQ(laptop.host.sessionState().keys, std::vector<base::Bytes>{add.key});
+}
+
+INSTANTIATE_TEST_SUITE_P(Outage, NodeEdit, testing::Bool());
+
+TEST(Rejoin, WaitsIfThePlanHasGainedARisk) {
+    for (const bool allowMerge : {false, true}) {
+        SCOPED_TRACE(allowMerge);
+        JoinedProgram joined(allowMerge);
+        joined.beginOutage();
+        joined.program.meta = base::toBytes("\x81\xa4port\x07");
+        joined.program.submit(joined.laptop.cluster, swim::UpdateNode{});
+        joined.program.peerNames.clear();
+        joined.endOutage();
+        EXPECT_TRUE(joined.program.peerNames.empty());
+        EXPECT_EQ(joined.laptop.state().plan->openRisks(), std::set{Risk::MetaFormat});
+        EXPECT_TRUE(joined.laptop.execute(AcceptJoinCommand{}).ok);
+        EXPECT_TRUE(joined.laptop.awaitState(StateKind::Joined)) << joined.laptop.transcript();
+    }
+}
+
+TEST(Rejoin, DoesNotAskAgainIfTheClusterHasGrown) {
+    Program second(kPeerMeta, "");
+    JoinedProgram joined;
+    joined.beginOutage();
+    second.address.ip = base::IpAddress::v4(10, 8, 0, 2);
+    second.start(joined.laptop.cluster, "payment-service-04");
+    second.submit(joined.laptop.cluster, swim::Join{{joined.program.address.toString()}});
+    joined.laptop.cluster.runFor(5s);
+    joined.endOutage();
+    EXPECT_TRUE(second.peerNames.contains("laptop")) << joined.laptop.transcript();
+}
+
+TEST(NewCluster, ChecksAnEditAgainstThePeersThatHaveJoined) {
+    Program program(kPeerMeta, "");
+    Laptop laptop;
+    laptop.settings.seeds.clear();
+    laptop.settings.meta = base::toBytes(kOwnMeta);
+    laptop.start();
+    program.start(laptop.cluster);
+    program.submit(laptop.cluster, swim::Join{{"10.9.0.1"}});
+    ASSERT_TRUE(laptop.awaitState(StateKind::Joined));
+    EXPECT_FALSE(laptop.execute(SetMetaCommand{base::toBytes("{,}")}).ok);
+}
+
+}  // namespace
+}  // namespace swimscope::session
