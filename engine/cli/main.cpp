@@ -118,7 +118,6 @@ const EntryPoint* takeSubcommand(Arguments& arguments) {
 
 int main(int argc, char** argv) {
     Arguments arguments(argv + 1, argv + argc);
-    // A node without options would open an unencrypted gossip port.
     if (arguments.empty() || arguments == Arguments{"help"}) {
         return options::EarlyExit{EXIT_SUCCESS, cli::formatProgramOverview(), {}}.print();
     }

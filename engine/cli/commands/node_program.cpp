@@ -46,7 +46,8 @@ constexpr std::chrono::seconds kScriptWait{15};
 class NodeHelpFormatter : public CLI::Formatter {
 public:
     std::string make_usage(const CLI::App*, std::string) const override {
-        return formatProgramUsage() + "\nWith options but no command, the program runs a node.\n";
+        return formatProgramUsage() +
+               "\nWith node options but no command, the program runs a node.\n";
     }
 };
 
@@ -365,6 +366,12 @@ ParsedNodeOptions parseNodeOptions(options::Arguments arguments,
             rejectUnknownArgument(app.remaining().front());
         }
         applyNodeSettings(given, options);
+        // The node would take the gossip port from the host's own agent.
+        if (given.values.empty()) {
+            options::reject(
+                "Missing command. Run swimscope-node --help to list the commands, or set --bind "
+                "IP:PORT to start a new cluster.");
+        }
     });
 }
 

@@ -36,6 +36,7 @@ std::pair<std::size_t, std::string> parseSubcommand(Arguments arguments) {
 const std::vector<KeyParser> kKeyParsers{
     {"node",
      [](Arguments arguments) {
+         arguments.emplace_back("--name=n1");
          return summarize(parseNodeOptions(std::move(arguments), std::nullopt));
      }},
     {"members", parseSubcommand<PollSubcommand::Members>},

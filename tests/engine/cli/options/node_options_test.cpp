@@ -45,6 +45,26 @@ TEST(NodeOptions, ParsesAllSettings) {
     EXPECT_EQ(settings.tags, (app_protocols::Tags{{"role", "web"}, {"empty", ""}}));
 }
 
+TEST(NodeOptions, OutputOptionsAloneStartNoNode) {
+    const options::Arguments outputOptions{"-v",     "-vv",       "--verbose",
+                                           "--json", "--packets", "--log-file=/dev/null"};
+    for (unsigned subset = 0; subset < 1u << outputOptions.size(); ++subset) {
+        options::Arguments arguments;
+        for (std::size_t i = 0; i < outputOptions.size(); ++i) {
+            if ((subset >> i & 1) != 0) {
+                arguments.push_back(outputOptions[i]);
+            }
+        }
+        for (const auto& keys : {options::EnvironmentKeys(), options::EnvironmentKeys(kKey16)}) {
+            const ParsedNodeOptions parsed = parseNodeOptions(arguments, keys);
+            EXPECT_FALSE(parsed.options) << testing::PrintToString(arguments);
+            EXPECT_EQ(parsed.exitCode, 2);
+            EXPECT_NE(parsed.error.find("Missing command"), std::string::npos) << parsed.error;
+        }
+    }
+    EXPECT_TRUE(parseNodeOptions({"--json", "--packets", "--bind=127.0.0.1:5"}, {}).options);
+}
+
 TEST(NodeOptions, RejectsAlertmanager) {
     EXPECT_FALSE(parseNodeOptions({"--app", "alertmanager"}, std::nullopt).options);
 }
@@ -71,10 +91,10 @@ TEST(NodeOptions, ParsesAdvancedSettings) {
 }
 
 TEST(NodeOptions, AppliesDefaults) {
-    EXPECT_TRUE(parseSettings({}).verifyIncoming);
-    EXPECT_TRUE(parseSettings({}).verifyOutgoing);
+    EXPECT_TRUE(parseSettings({"--name", "n1"}).verifyIncoming);
+    EXPECT_TRUE(parseSettings({"--name", "n1"}).verifyOutgoing);
 
-    const session::LiveSettings settings = parseSettings({});
+    const session::LiveSettings settings = parseSettings({"--name", "n1"});
     EXPECT_FALSE(settings.timing);
     EXPECT_EQ(settings.app, "auto");
     EXPECT_EQ(settings.mode, session::AccessMode::Join);
