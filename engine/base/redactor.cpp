@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <bitset>
+#include <charconv>
 #include <memory>
 #include <mutex>
 #include <set>
+#include <utility>
 #include <vector>
 
 #include "engine/base/key_parser.h"
@@ -16,6 +18,81 @@ namespace {
 
 /// A truncated key is masked if at least this many characters remain.
 constexpr std::size_t kMinKeyPrefix = 8;
+/// Number of nested escapings that are undone. A URL in a URL in a JSON string has three.
+constexpr int kMaxEscapeDepth = 3;
+constexpr std::size_t kMaxEscapeBytes = 10;
+
+/// One byte of unescaped data, and the length of the text that represents it.
+struct UnescapedByte {
+    char value = 0;
+    std::size_t length = 1;
+};
+
+struct NumericEscape {
+    std::string_view prefix;
+    int radix = 16;
+    std::size_t maxDigits = 0;
+    std::string_view suffix{};
+};
+
+/// The escapes of URLs, of JSON, Go and C strings, and of HTML and XML.
+constexpr NumericEscape kNumericEscapes[] = {{"%", 16, 2}, {"\\x", 16, 2},      {"\\u", 16, 4},
+                                             {"\\", 8, 3}, {"&#x", 16, 4, ";"}, {"&#", 10, 4, ";"}};
+constexpr std::pair<std::string_view, char> kNamedEscapes[] = {
+    {"\\\\", '\\'},  {"\\/", '/'},     {"\\+", '+'},    {"\\\"", '"'}, {"\\'", '\''},
+    {"\\a", '\a'},   {"\\b", '\b'},    {"\\f", '\f'},   {"\\n", '\n'}, {"\\r", '\r'},
+    {"\\t", '\t'},   {"\\v", '\v'},    {"&amp;", '&'},  {"&lt;", '<'}, {"&gt;", '>'},
+    {"&quot;", '"'}, {"&apos;", '\''}, {"&plus;", '+'}, {"&sol;", '/'}};
+
+bool isEscapeStart(char c) {
+    return c == '%' || c == '\\' || c == '&';
+}
+
+/// Reads the escape sequence at the start of `text`, or else its first byte.
+UnescapedByte readUnescapedByte(std::string_view text) {
+    if (!isEscapeStart(text.front())) {
+        return {text.front()};
+    }
+    for (const NumericEscape& escape : kNumericEscapes) {
+        if (!text.starts_with(escape.prefix)) {
+            continue;
+        }
+        const std::string_view digits = text.substr(escape.prefix.size(), escape.maxDigits);
+        std::uint8_t value = 0;
+        const auto [end, error] =
+            std::from_chars(digits.data(), digits.data() + digits.size(), value, escape.radix);
+        const auto length = static_cast<std::size_t>(end - text.data());
+        const bool isComplete = escape.suffix.empty()
+                                    ? length == escape.prefix.size() + escape.maxDigits
+                                    : text.substr(length).starts_with(escape.suffix);
+        if (error == std::errc() && isComplete) {
+            return {static_cast<char>(value), length + escape.suffix.size()};
+        }
+    }
+    for (const auto& [name, value] : kNamedEscapes) {
+        if (text.starts_with(name)) {
+            return {value, name.size()};
+        }
+    }
+    return {text.front()};
+}
+
+std::string unescapeOnce(std::string_view text) {
+    std::string result;
+    while (!text.empty()) {
+        const UnescapedByte byte = readUnescapedByte(text);
+        result += byte.value;
+        text.remove_prefix(byte.length);
+    }
+    return result;
+}
+
+/// Returns true if `text` starts with an ellipsis, or with an escape sequence that one has cut.
+bool startsWithTruncation(std::string_view text) {
+    const std::string_view start = text.substr(0, kMaxEscapeBytes);
+    const std::size_t ellipsis = std::min(start.find("..."), start.find("…"));
+    return ellipsis == 0 || (ellipsis != start.npos && isEscapeStart(start.front()));
+}
 
 std::string replaceCharacter(std::string_view text, char from, std::string_view to) {
     std::string result;
@@ -37,8 +114,10 @@ std::vector<std::string> listKeyEncodings(BytesView key) {
     const std::string raw(asText(key));
     const std::string base64 = replaceCharacter(toBase64(key), '=', "");
     const std::string urlBase64 = replaceCharacter(replaceCharacter(base64, '+', "-"), '/', "_");
-    const std::string jsonBase64 = replaceCharacter(base64, '/', "\\/");
-    std::vector encodings{raw, printable(raw), printableName(raw), base64, urlBase64, jsonBase64};
+    std::vector encodings{raw, printable(raw), printableName(raw), base64, urlBase64};
+    // Encoding a URL query turns a space into a plus sign, and decoding it does the reverse.
+    encodings.push_back(replaceCharacter(raw, ' ', "+"));
+    encodings.push_back(replaceCharacter(base64, '+', " "));
     // Binary data is displayed and saved in hex, and can contain the key as text.
     for (const std::string& data : {raw, base64, toHex(key)}) {
         for (const std::string_view separator : {"", " ", ":"}) {
@@ -53,7 +132,7 @@ std::vector<std::string> listKeyEncodings(BytesView key) {
     return encodings;
 }
 
-/// Finds all encodings of a set of keys in one pass over the data. Immutable.
+/// Finds all encodings of a set of keys in one pass per level of escaping. Immutable.
 class KeyMatcher {
 public:
     explicit KeyMatcher(const std::vector<Bytes>& keys) {
@@ -65,7 +144,7 @@ public:
         }
     }
 
-    std::string mask(std::string_view data) const {
+    std::string mask(std::string_view data, int escapeDepth = kMaxEscapeDepth) const {
         std::string masked(data);
         for (std::size_t at = 0; at + kMinKeyPrefix <= data.size(); ++at) {
             const std::string_view rest = data.substr(at);
@@ -73,10 +152,33 @@ public:
                 std::fill_n(masked.data() + at, measureKey(rest), '*');
             }
         }
+        if (escapeDepth > 0 && std::ranges::any_of(data, isEscapeStart)) {
+            maskEscaped(data, escapeDepth, masked);
+        }
         return masked;
     }
 
 private:
+    /// Searches the unescaped `data`, because encoders differ in the characters that they escape.
+    void maskEscaped(std::string_view data, int escapeDepth, std::string& masked) const {
+        const std::string unescaped = unescapeOnce(data);
+        if (unescaped.size() == data.size()) {
+            return;
+        }
+        const std::string maskedUnescaped = mask(unescaped, escapeDepth - 1);
+        if (maskedUnescaped == unescaped) {
+            return;
+        }
+        std::size_t at = 0;
+        for (const char c : maskedUnescaped) {
+            const std::size_t length = readUnescapedByte(data.substr(at)).length;
+            if (c == '*') {
+                std::fill_n(masked.data() + at, length, '*');
+            }
+            at += length;
+        }
+    }
+
     static std::size_t readPair(std::string_view data) {
         return std::size_t{asBytes(data)[0]} << 8 | asBytes(data)[1];
     }
@@ -89,7 +191,7 @@ private:
              encoding != m_encodings.end() && encoding->starts_with(prefix); ++encoding) {
             const std::string_view rest(std::ranges::mismatch(data, *encoding).in1, data.end());
             const std::size_t length = data.size() - rest.size();
-            if (length == encoding->size() || rest.starts_with("...") || rest.starts_with("…")) {
+            if (length == encoding->size() || startsWithTruncation(rest)) {
                 longest = std::max(longest, length);
             }
         }

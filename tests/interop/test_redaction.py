@@ -6,15 +6,17 @@ import os
 import signal
 import subprocess
 from pathlib import Path
+from urllib.parse import quote_plus
 
 from support.cli_runs import CliRun, Poller
 from support.harness import TIMEOUT, Case, built, in_default_suite
 from support.peers import SerfAgent, SwimscopeNode, wait_converged
 from support.recordings import all_contents
 
-KEY = b"thirty-two-bytes-of-a-gossip-key"
+# In Base64, this key has a plus sign and a slash.
+KEY = b"thirty-two-bytes-~-a?-gossip-key"
 KEY_TEXT = base64.b64encode(KEY).decode()
-FORMS = (KEY_TEXT, KEY.decode(), KEY.hex(), KEY.hex().upper())
+FORMS = (KEY_TEXT, KEY.decode(), KEY.hex(), KEY.hex().upper(), quote_plus(KEY_TEXT))
 
 
 def run_cli(*arguments):

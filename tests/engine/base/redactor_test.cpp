@@ -25,6 +25,44 @@ TEST(Redactor, MasksEveryEncodingOfAKnownKey) {
     }
 }
 
+std::vector<std::string> listEscapedKeys() {
+    registerBase64("+XNjYXBlZC/rZXkg+DEyMw==");
+    std::vector<std::string> texts;
+    for (const std::string plus :
+         {"+", " ", "%20", "%2B", "%2b", "%252B", "%25252B", "\\u002B", "\\\\u002b", "\\x2b",
+          "\\053", "\\+", "&#43;", "&#x2B;", "&plus;", "\\u0026#43;"}) {
+        for (const char* slash : {"/", "%2F", "%5C%2F", "\\/", "\\\\\\/", "&#x2f;", "&sol;"}) {
+            texts.push_back(plus + "XNjYXBlZC" + slash + "rZXkg" + plus + "DEyMw");
+        }
+    }
+    return texts;
+}
+
+TEST(Redactor, MasksAnEscapedKey) {
+    std::vector<std::string> texts = listEscapedKeys();
+    registerBase64(toBase64(asBytes("a \"pass\" & *key\n")));
+    texts.insert(texts.end(),
+                 {"a+%22pass%22+%26+%2Akey%0A", "a%20%22pass%22%20%26%20*key%0a",
+                  "a \\\"pass\\\" \\u0026 *key\\n", "a &quot;pass&quot; &amp; *key&#10;"});
+    for (const std::string& text : texts) {
+        EXPECT_EQ(maskKnownKeys("a%20b?key=" + text + "%3D&c"),
+                  "a%20b?key=" + std::string(text.size(), '*') + "%3D&c");
+    }
+    for (const char* text :
+         {"%", "%2", "%2A%zz", "\\", "\\u12", "&#", "&#999;", "%2BXNjYXBlZC%2F"}) {
+        EXPECT_EQ(maskKnownKeys(text), text);
+    }
+}
+
+TEST(Redactor, MasksAnEscapedKeyThatIsTruncatedAnywhere) {
+    for (const std::string& text : listEscapedKeys()) {
+        for (std::size_t length = text.find("ZC"); length < text.size(); ++length) {
+            const std::string masked = maskKnownKeys(text.substr(0, length) + "...");
+            EXPECT_EQ(masked.find('X'), std::string::npos) << masked;
+        }
+    }
+}
+
 TEST(Redactor, MasksATruncatedKeyButNotASharedPrefix) {
     registerBase64(toBase64(asBytes("production-key-1")));
     EXPECT_EQ(maskKnownKeys(truncateText("a=production-key-1", 14)), "a=************...");
