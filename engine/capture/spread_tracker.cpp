@@ -1,6 +1,7 @@
 #include "engine/capture/spread_tracker.h"
 
 #include <algorithm>
+#include <bit>
 #include <utility>
 
 #include "engine/app_protocols/incoming.h"
@@ -76,8 +77,11 @@ void SpreadTracker::add(base::Instant now, Packet& packet) {
             m_bytes += payload.size();
         }
         addCopy(message, packet);
-        if (message.content) {
-            packet.copyGroups.push_back(group);
+        if (!message.content) {
+            continue;
+        }
+        packet.copyGroups.push_back(group);
+        if (message.copyCount <= kMaxTransmissions || std::has_single_bit(message.copyCount)) {
             m_changed.insert(group);
         }
     }
@@ -89,11 +93,10 @@ void SpreadTracker::addCopy(Message& message, const Packet& packet) {
     if (!isFirstCopy && message.copies.size() >= kMaxTransmissions) {
         return;
     }
-    // A TCP message is complete only after later packets have passed.
-    const auto position = std::ranges::upper_bound(message.copies, packet.time, {}, &Copy::time);
-    message.copies.insert(position, {packet.time, packet.from, packet.to, packet.isTcp});
-    message.bytes += sizeof(Copy);
-    m_bytes += sizeof(Copy);
+    constexpr std::size_t kTreeNodeBytes = sizeof(Copy) + 4 * sizeof(void*);
+    message.copies.insert({packet.time, packet.from, packet.to, packet.isTcp});
+    message.bytes += kTreeNodeBytes;
+    m_bytes += kTreeNodeBytes;
 }
 
 std::optional<events::Spread> SpreadTracker::takeFinished(base::Instant now) {
@@ -128,11 +131,11 @@ std::optional<base::WallTime> SpreadTracker::oldestTime() const {
     if (m_messages.empty()) {
         return std::nullopt;
     }
-    return m_messages.begin()->second.copies.front().time;
+    return m_messages.begin()->second.copies.begin()->time;
 }
 
 events::Spread SpreadTracker::makeSpread(std::uint64_t group, const Message& message) const {
-    const Copy& first = message.copies.front();
+    const Copy& first = *message.copies.begin();
     events::Spread spread{.copyGroup = group,
                           .time = first.time,
                           .message = *message.content,
@@ -140,7 +143,7 @@ events::Spread SpreadTracker::makeSpread(std::uint64_t group, const Message& mes
                           .transmissionCount = message.copyCount};
     describeContent(m_cluster.product(), spread.message);
 
-    std::set<std::string> covered{spread.origin};
+    std::set<std::string, std::less<>> covered{spread.origin};
     for (const Copy& copy : message.copies) {
         const std::string recipient = m_cluster.findName(copy.to);
         const bool isFirstCopy = covered.insert(recipient).second;
@@ -154,13 +157,18 @@ events::Spread SpreadTracker::makeSpread(std::uint64_t group, const Message& mes
         // The message was not meant for the other nodes.
         return spread;
     }
-    for (std::string& node : m_cluster.listNodes(first.to, first.time)) {
-        if (covered.contains(node)) {
-            continue;
+    const std::vector<std::string_view> nodes = m_cluster.listNodes(first.to, first.time);
+    spread.missedCount = nodes.size();
+    for (const std::string_view node : covered) {
+        const auto [begin, end] = std::equal_range(nodes.begin(), nodes.end(), node);
+        spread.missedCount -= static_cast<std::size_t>(end - begin);
+    }
+    for (const std::string_view node : nodes) {
+        if (spread.missed.size() == events::kMaxListedUnknownRecipients) {
+            break;
         }
-        ++spread.missedCount;
-        if (spread.missed.size() < events::kMaxListedUnknownRecipients) {
-            spread.missed.push_back(std::move(node));
+        if (!covered.contains(node)) {
+            spread.missed.emplace_back(node);
         }
     }
     std::ranges::sort(spread.missed, [](const std::string& a, const std::string& b) {

@@ -6,6 +6,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "engine/capture/copy_detector.h"
@@ -27,8 +28,9 @@ public:
         /// Returns the name of the node at `address`, or the address as text. Never empty.
         std::function<std::string(const base::Endpoint& address)> findName;
         /// Returns the nodes that a message to `recipient` at `time` could have reached, sorted.
-        std::function<std::vector<std::string>(const base::Endpoint& recipient,
-                                               base::WallTime time)>
+        /// The names must stay valid until the spread has been taken.
+        std::function<std::vector<std::string_view>(const base::Endpoint& recipient,
+                                                    base::WallTime time)>
             listNodes;
         std::function<const diagnosis::Product&()> product;
     };
@@ -43,7 +45,8 @@ public:
 
     /// Removes and returns the oldest spread if it has ended before `now`.
     std::optional<events::Spread> takeFinished(base::Instant now);
-    /// Returns the oldest unfinished spread that has changed since it was last returned.
+    /// Returns the oldest unfinished spread that has changed since it was last returned. Beyond
+    /// kMaxTransmissions, only a doubling of the copies is a change, so the total work is linear.
     std::optional<events::Spread> takeChanged();
     /// Returns the time of the first transmission of the oldest unfinished spread.
     std::optional<base::WallTime> oldestTime() const;
@@ -54,13 +57,15 @@ private:
         base::Endpoint from;
         base::Endpoint to;
         bool isTcp = false;
+
+        bool operator<(const Copy& other) const { return time < other.time; }
     };
     struct Message {
         base::Instant startedAt{};
         /// Unset for a message that is ignored.
         std::optional<app_protocols::AppEvent> content;
-        /// Ordered by time. Never empty.
-        std::vector<Copy> copies;
+        /// Never empty. A TCP message is complete only after later packets have passed.
+        std::multiset<Copy> copies;
         std::set<base::Endpoint> recipients;
         std::size_t copyCount = 0;
         /// The share of m_bytes.

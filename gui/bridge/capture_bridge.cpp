@@ -123,7 +123,7 @@ void CaptureBridge::read(const std::string& path, Channel& channel) {
             reader->setSecurity(*std::exchange(channel.newSecurity, std::nullopt));
         }
     };
-    reader.emplace(wire::Security(), [&](capture::CaptureStep step) {
+    const auto handleStep = [&](capture::CaptureStep step) {
         applySecurity();
         std::unique_lock lock(channel.mutex);
         channel.changed.wait(lock,
@@ -134,6 +134,10 @@ void CaptureBridge::read(const std::string& path, Channel& channel) {
             QMetaObject::invokeMethod(&m_timer, [this] { m_timer.setInterval(0); });
         }
         return channel.target == State::Complete;
+    };
+    reader.emplace(wire::Security(), handleStep, [&channel] {
+        const std::lock_guard lock(channel.mutex);
+        return channel.target == State::Closed;
     });
     applySecurity();
     reader->read(path);

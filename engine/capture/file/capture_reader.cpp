@@ -41,8 +41,9 @@ private:
 
 class CaptureReader::Impl {
 public:
-    explicit Impl(StepHandler handleStep)
+    Impl(StepHandler handleStep, AbortCheck isAborted)
         : m_handleStep(std::move(handleStep)),
+          m_isAborted(std::move(isAborted)),
           m_spreads(m_copies, {std::bind_front(&OverheardMembers::findName, &m_members),
                                std::bind_front(&OverheardMembers::listLiveNodes, &m_members),
                                [this]() -> const diagnosis::Product& {
@@ -55,8 +56,10 @@ public:
     void finish(const base::Status& result);
 
 private:
+    bool isAborted() const { return m_isAborted && m_isAborted(); }
     void recordCutPayload(const TransportPayload& payload);
     void addGossip(Packet& packet, TransportPayload::Kind kind);
+    void addSpreads(const std::function<std::optional<events::Spread>()>& takeNext);
     void addSpread(events::Spread spread);
     void addEvent(base::WallTime time, events::SessionEvent event);
     void deliverStep();
@@ -64,6 +67,7 @@ private:
     std::optional<CaptureNotice> makeNotice() const;
 
     const StepHandler m_handleStep;
+    const AbortCheck m_isAborted;
     GossipDecoder m_decoder;
     OverheardMembers m_members;
     CopyDetector m_copies;
@@ -93,6 +97,10 @@ void CaptureReader::Impl::setSecurity(wire::Security security) {
 }
 
 void CaptureReader::Impl::handlePayload(const TransportPayload& payload) {
+    // A stop reaches readPcap() only with the next progress, and then flushes the TCP connections.
+    if (isAborted() || (m_isStopped && payload.kind == TransportPayload::Kind::Udp)) {
+        return;
+    }
     if (payload.cutAt) {
         recordCutPayload(payload);
         return;
@@ -142,9 +150,7 @@ void CaptureReader::Impl::recordCutPayload(const TransportPayload& payload) {
 
 void CaptureReader::Impl::addGossip(Packet& packet, TransportPayload::Kind kind) {
     const base::Instant now = m_clock.advance(packet.time);
-    while (std::optional<events::Spread> spread = m_spreads.takeFinished(now)) {
-        addSpread(*std::move(spread));
-    }
+    addSpreads([this, now] { return m_spreads.takeFinished(now); });
     if (m_summary.packetCount == 0) {
         m_summary.from = packet.time;
     }
@@ -162,6 +168,17 @@ void CaptureReader::Impl::addGossip(Packet& packet, TransportPayload::Kind kind)
         addEvent(packet.time, std::move(event));
     }
     m_spreads.add(now, packet);
+}
+
+void CaptureReader::Impl::addSpreads(
+    const std::function<std::optional<events::Spread>()>& takeNext) {
+    while (!isAborted()) {
+        std::optional<events::Spread> spread = takeNext();
+        if (!spread) {
+            return;
+        }
+        addSpread(*std::move(spread));
+    }
 }
 
 void CaptureReader::Impl::addSpread(events::Spread spread) {
@@ -187,23 +204,23 @@ bool CaptureReader::Impl::handleProgress(const ReadProgress& progress) {
     m_summary.frameCount = progress.frameCount;
     m_summary.fraction = progress.fraction;
     m_lacksFragments = progress.lacksFragments;
-    while (std::optional<events::Spread> spread = m_spreads.takeChanged()) {
-        addSpread(*std::move(spread));
-    }
+    addSpreads([this] { return m_spreads.takeChanged(); });
     deliverStep();
     return !m_isStopped;
 }
 
 void CaptureReader::Impl::finish(const base::Status& result) {
-    while (std::optional<events::Spread> spread = m_spreads.takeFinished(base::Instant::max())) {
-        addSpread(*std::move(spread));
-    }
+    addSpreads([this] { return m_spreads.takeFinished(base::Instant::max()); });
     m_result = result;
     m_summary.isFinished = true;
     deliverStep();
 }
 
 void CaptureReader::Impl::deliverStep() {
+    if (isAborted()) {
+        m_isStopped = true;
+        return;
+    }
     if (diagnosis::ClusterStatusRef status = m_members.takeStatus(m_summary.until)) {
         m_step.records.insert(m_step.records.begin(),
                               events::EventRecord{0, toCaptureInstant(m_summary.until),
@@ -291,8 +308,8 @@ std::optional<CaptureNotice> CaptureReader::Impl::makeNotice() const {
     return std::nullopt;
 }
 
-CaptureReader::CaptureReader(wire::Security security, StepHandler handleStep)
-    : m_impl(std::make_unique<Impl>(std::move(handleStep))) {
+CaptureReader::CaptureReader(wire::Security security, StepHandler handleStep, AbortCheck isAborted)
+    : m_impl(std::make_unique<Impl>(std::move(handleStep), std::move(isAborted))) {
     setSecurity(std::move(security));
 }
 

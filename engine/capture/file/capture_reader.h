@@ -17,10 +17,13 @@ public:
     /// Returns false to stop. May block, which pauses the reading. While a pipe is idle, it
     /// receives an empty step every 100 ms.
     using StepHandler = std::function<bool(CaptureStep step)>;
+    /// Returns true once no further step is needed. Unlike a stop, this discards the unfinished
+    /// messages. It is polled for each packet and each message.
+    using AbortCheck = std::function<bool()>;
 
     /// Only the keys and the label of `security` apply. Plaintext is always decoded. A label is not
     /// secret, so without one, each packet is decoded with its own.
-    CaptureReader(wire::Security security, StepHandler handleStep);
+    CaptureReader(wire::Security security, StepHandler handleStep, AbortCheck isAborted = {});
     ~CaptureReader() override;
 
     /// Calls readPcap() and finish().

@@ -2,12 +2,14 @@
 
 #include <cstddef>
 
-/// Limits that keep the memory for reading a capture independent of its length.
+/// Limits that keep the memory and the work per message independent of the length of a capture.
 namespace swimscope::capture {
 
 /// Further nodes appear only by their addresses.
 inline constexpr std::size_t kMaxCaptureNodes = 20'000;
 inline constexpr std::size_t kMaxCaptureAddresses = 2 * kMaxCaptureNodes;
+/// Number of nodes with one name, or of addresses on one host, that are examined for a message.
+inline constexpr std::size_t kMaxCandidateNodes = 256;
 /// Longer names are ignored, and longer metadata is truncated. memberlist allows 512 bytes of it.
 inline constexpr std::size_t kMaxCaptureNameBytes = 256;
 inline constexpr std::size_t kMaxCaptureMetaBytes = 2048;

@@ -1,5 +1,7 @@
 #include "engine/capture/file/node_directory.h"
 
+#include <algorithm>
+
 #include "engine/capture/file/limits.h"
 
 namespace swimscope::capture {
@@ -18,6 +20,22 @@ const OverheardNode* findClusterRoot(const OverheardNode* node) {
 
 bool isUsableName(std::string_view name) {
     return !name.empty() && name.size() <= kMaxCaptureNameBytes;
+}
+
+std::string formatNameWithAddress(const OverheardNode& node) {
+    return node.name + " (" + node.address.toString() + ")";
+}
+
+/// Returns false if `nodes` does not have `node` under `name`.
+bool eraseNode(NodeDirectory::NodesByName& nodes, const std::string& name,
+               const OverheardNode* node) {
+    for (auto [entry, end] = nodes.equal_range(name); entry != end; ++entry) {
+        if (entry->second == node) {
+            nodes.erase(entry);
+            return true;
+        }
+    }
+    return false;
 }
 
 }  // namespace
@@ -39,17 +57,14 @@ OverheardNode* NodeDirectory::add(std::string_view name, const base::Endpoint& a
     if (owner != nullptr && owner->name == name) {
         return owner;
     }
-    OverheardNode* node = nullptr;
-    for (auto [entry, end] = m_byName.equal_range(name); entry != end; ++entry) {
-        if (entry->second->address == address) {
-            return entry->second;
-        }
-        if (entry->second->address.ip.empty()) {
-            node = entry->second;
-        }
+    if (const auto known = m_byIdentity.find({name, address}); known != m_byIdentity.end()) {
+        return known->second->second;
     }
-    if (node != nullptr) {
+    OverheardNode* node = nullptr;
+    if (const auto nameOnly = m_byIdentity.extract({name, base::Endpoint()})) {
+        node = nameOnly.mapped()->second;
         node->address = address;
+        m_byIdentity[{node->name, address}] = nameOnly.mapped();
         ++m_version;
     } else {
         node = create(name, address);
@@ -68,12 +83,18 @@ std::vector<OverheardNode*> NodeDirectory::addName(std::string_view name,
     if (!m_byName.contains(name)) {
         connect(create(name, {}), peer);
     }
-    const bool isUnique = m_byName.count(name) == 1;
+    // equal_range() is linear in libstdc++ if the key has another type.
+    const auto first = m_byName.lower_bound(name);
+    auto entry = m_byName.upper_bound(name);
     std::vector<OverheardNode*> nodes;
-    for (auto [entry, end] = m_byName.equal_range(name); entry != end; ++entry) {
-        if (isUnique || isSameCluster(entry->second, peer)) {
-            nodes.push_back(entry->second);
-        }
+    while (entry != first && nodes.size() < kMaxCandidateNodes) {
+        --entry;
+        nodes.push_back(entry->second);
+    }
+    std::ranges::reverse(nodes);
+    if (nodes.size() > 1) {
+        std::erase_if(nodes,
+                      [peer](const OverheardNode* node) { return !isSameCluster(node, peer); });
     }
     return nodes;
 }
@@ -117,8 +138,13 @@ std::optional<base::Endpoint> NodeDirectory::findDialer(const base::IpAddress& h
         return std::nullopt;
     }
     std::optional<base::Endpoint> dialer;
+    std::size_t examined = 0;
     for (auto entry = m_byAddress.lower_bound({host, 0});
          entry != m_byAddress.end() && entry->first.ip == host; ++entry) {
+        ++examined;
+        if (examined > kMaxCandidateNodes) {
+            return std::nullopt;
+        }
         if (!isSameCluster(entry->second, peer)) {
             continue;
         }
@@ -130,14 +156,6 @@ std::optional<base::Endpoint> NodeDirectory::findDialer(const base::IpAddress& h
     return dialer;
 }
 
-std::vector<const OverheardNode*> NodeDirectory::list() const {
-    std::vector<const OverheardNode*> nodes;
-    for (const auto& [name, node] : m_byName) {
-        nodes.push_back(node);
-    }
-    return nodes;
-}
-
 std::string NodeDirectory::displayName(const OverheardNode& node) const {
     if (node.name.empty()) {
         return node.address.toString();
@@ -146,7 +164,7 @@ std::string NodeDirectory::displayName(const OverheardNode& node) const {
     if (first != m_byName.end() && first->second == &node) {
         return node.name;
     }
-    return node.name + " (" + node.address.toString() + ")";
+    return formatNameWithAddress(node);
 }
 
 OverheardNode* NodeDirectory::create(std::string_view name, const base::Endpoint& address) {
@@ -154,18 +172,27 @@ OverheardNode* NodeDirectory::create(std::string_view name, const base::Endpoint
         return nullptr;
     }
     m_nodes.push_back({.name = std::string(name), .address = address});
-    m_byName.emplace(name, &m_nodes.back());
+    OverheardNode* const node = &m_nodes.back();
+    m_byIdentity[{node->name, address}] = m_byName.emplace(name, node);
+    m_byDisplayName.emplace(displayName(*node), node);
     ++m_version;
-    return &m_nodes.back();
+    return node;
 }
 
 void NodeDirectory::unlist(const OverheardNode* node) {
-    for (auto [entry, end] = m_byName.equal_range(node->name); entry != end; ++entry) {
-        if (entry->second == node) {
-            m_byName.erase(entry);
-            ++m_version;
-            return;
-        }
+    if (!eraseNode(m_byDisplayName, displayName(*node), node)) {
+        return;
+    }
+    const auto next = m_byName.erase(m_byIdentity.at({node->name, node->address}));
+    m_byIdentity.erase({node->name, node->address});
+    ++m_version;
+    if (next == m_byName.end()) {
+        return;
+    }
+    // The next node can now be the first one with its name.
+    OverheardNode* const successor = next->second;
+    if (eraseNode(m_byDisplayName, formatNameWithAddress(*successor), successor)) {
+        m_byDisplayName.emplace(displayName(*successor), successor);
     }
 }
 

@@ -6,7 +6,9 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <tuple>
+#include <utility>
 #include <vector>
 
 #include "engine/base/address.h"
@@ -50,10 +52,13 @@ struct OverheardNode {
 /// the limits in limits.h, and all functions with pointer parameters accept null.
 class NodeDirectory {
 public:
+    using NodesByName = std::multimap<std::string, OverheardNode*, std::less<>>;
+
     /// Returns the node at `address`, which has no name if it is new.
     OverheardNode* addAddress(const base::Endpoint& address);
     OverheardNode* add(std::string_view name, const base::Endpoint& address);
     /// Returns the nodes that `name` can mean in the cluster of `peer`. Adds one if there is none.
+    /// Examines only the newest kMaxCandidateNodes.
     std::vector<OverheardNode*> addName(std::string_view name, const OverheardNode* peer);
     /// Records that `node` sends from `source`, which differs from its address behind NAT.
     void setSource(OverheardNode* node, const base::Endpoint& source);
@@ -65,7 +70,8 @@ public:
     std::optional<base::Endpoint> findDialer(const base::IpAddress& host,
                                              const base::Endpoint& listener,
                                              const OverheardNode* peer) const;
-    std::vector<const OverheardNode*> list() const;
+    /// Returns the nodes by their display names.
+    const NodesByName& list() const { return m_byDisplayName; }
     std::string displayName(const OverheardNode& node) const;
     /// Increases whenever list() or a display name changes.
     std::uint64_t version() const { return m_version; }
@@ -76,7 +82,10 @@ private:
 
     std::deque<OverheardNode> m_nodes;
     /// The nodes without a name have the empty key.
-    std::multimap<std::string, OverheardNode*, std::less<>> m_byName;
+    NodesByName m_byName;
+    NodesByName m_byDisplayName;
+    /// The entries of m_byName by name and advertised address.
+    std::map<std::pair<std::string_view, base::Endpoint>, NodesByName::iterator> m_byIdentity;
     std::map<base::Endpoint, OverheardNode*> m_byAddress;
     std::uint64_t m_version = 0;
 };

@@ -364,20 +364,19 @@ std::string OverheardMembers::findName(const base::Endpoint& address) const {
     return node != nullptr ? m_nodes.displayName(*node) : address.toString();
 }
 
-std::vector<std::string> OverheardMembers::listLiveNodes(const base::Endpoint& peer,
-                                                         base::WallTime time) const {
+std::vector<std::string_view> OverheardMembers::listLiveNodes(const base::Endpoint& peer,
+                                                              base::WallTime time) const {
     const OverheardNode* const member = m_nodes.find(peer);
-    std::vector<std::string> names;
-    for (const OverheardNode* node : m_nodes.list()) {
+    std::vector<std::string_view> names;
+    for (const auto& [name, node] : m_nodes.list()) {
         const bool wasDown = isDown(*node) && !node->isDisputed && node->since <= time;
         const bool wasAbsent = wasDown || node->joinedAt > time;
         // A mere address belongs to a client, and a mere name can belong to one of the recipients.
         const bool isIdentified = !node->name.empty() && !node->address.ip.empty();
         if (!wasAbsent && isIdentified && NodeDirectory::isSameCluster(node, member)) {
-            names.push_back(m_nodes.displayName(*node));
+            names.push_back(name);
         }
     }
-    std::ranges::sort(names);
     return names;
 }
 
@@ -394,10 +393,10 @@ diagnosis::ClusterStatusRef OverheardMembers::takeStatus(base::WallTime now) {
     }
     m_reportedVersion = m_nodes.version();
     std::map<std::string, const OverheardNode*> sorted;
-    for (const OverheardNode* node : m_nodes.list()) {
+    for (const auto& [name, node] : m_nodes.list()) {
         // Without a state, a mere name would only count one of the addresses twice.
         if (m_hasStates || !node->address.ip.empty()) {
-            sorted.emplace(m_nodes.displayName(*node), node);
+            sorted.emplace_hint(sorted.end(), name, node);
         }
     }
     auto status = std::make_shared<diagnosis::ClusterStatus>();

@@ -36,7 +36,8 @@ public:
 
     /// See SpreadTracker::Cluster.
     std::string findName(const base::Endpoint& address) const;
-    std::vector<std::string> listLiveNodes(const base::Endpoint& peer, base::WallTime time) const;
+    std::vector<std::string_view> listLiveNodes(const base::Endpoint& peer,
+                                                base::WallTime time) const;
 
     /// Empty for a plain program, and until metadata or a push/pull shows the product.
     const std::string& productId() const { return m_productId; }

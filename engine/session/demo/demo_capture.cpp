@@ -171,7 +171,7 @@ std::string DemoCapture::findName(const base::Endpoint& address) const {
     return name.empty() ? address.toString() : name;
 }
 
-std::vector<std::string> DemoCapture::listNodes(base::WallTime time) {
+std::vector<std::string_view> DemoCapture::listNodes(base::WallTime time) {
     std::vector<std::string>& names = m_liveNodes[time];
     if (names.empty()) {
         for (const diagnosis::MemberStatus& member : m_monitor.status().members) {
@@ -181,12 +181,12 @@ std::vector<std::string> DemoCapture::listNodes(base::WallTime time) {
         }
         std::ranges::sort(names);
     }
-    return names;
+    return {names.begin(), names.end()};
 }
 
 void DemoCapture::report(events::Spread spread) {
     spread.sentGroup = m_outbox.tagger().findSentGroup(spread.copyGroup);
-    const auto isOtherProgram = [this](const std::string& name) {
+    const auto isOtherProgram = [this](std::string_view name) {
         return name != m_config.settings.name &&
                std::ranges::none_of(kDemoIdentities, [&name](const DemoIdentity& node) {
                    return name == node.name;

@@ -37,7 +37,7 @@ private:
     /// Returns true for the ping or the ack that a ping-req of the poller has caused.
     bool matchLinkTest(const capture::Packet& packet);
     std::string findName(const base::Endpoint& address) const;
-    std::vector<std::string> listNodes(base::WallTime time);
+    std::vector<std::string_view> listNodes(base::WallTime time);
     void report(events::Spread spread);
 
     const SessionConfig& m_config;
