@@ -29,6 +29,7 @@
 #include "gui/bridge/settings_mapping.h"
 #include "gui/models/connection/key_store.h"
 #include "gui/models/connection/profile_store.h"
+#include "gui/widgets/click_guard.h"
 #include "gui/widgets/style/eliding_proxy_style.h"
 #include "gui/widgets/style/motion_settings.h"
 #include "gui/widgets/style/theme.h"
@@ -257,6 +258,7 @@ int main(int argc, char** argv) {
     }
     ElidingProxyStyle::install(styleChosen ? QString() : QStringLiteral("Fusion"));
     applyBodyFont();
+    installClickGuard();
     installWheelGuard();
     try {
         return run(*parsed.options);

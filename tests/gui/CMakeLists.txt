@@ -103,14 +103,16 @@ endif()
 # The random-action test (docs/internals/testing.md). packaging/test runs it with random seeds.
 if(TARGET swimscope_gui_app)
   add_executable(gui_random_actions_test random_actions/main.cpp random_actions/random_user.cpp
-    random_actions/random_faults.cpp)
+    random_actions/random_faults.cpp random_actions/random_browsing.cpp)
   target_link_libraries(gui_random_actions_test PRIVATE swimscope_gui_app gui_test_support Qt6::Test)
   foreach(seed 1 2 3 4)
     add_test(NAME gui.random_actions.seed_${seed} COMMAND gui_random_actions_test ${seed} 150)
     set_tests_properties(gui.random_actions.seed_${seed} PROPERTIES LABELS gui TIMEOUT 300)
   endforeach()
   add_test(NAME gui.random_actions.lab COMMAND gui_random_actions_test 1 400 lab)
-  set_tests_properties(gui.random_actions.lab PROPERTIES LABELS gui TIMEOUT 300)
+  add_test(NAME gui.random_actions.browse COMMAND gui_random_actions_test 1 300 browse)
+  set_tests_properties(gui.random_actions.lab gui.random_actions.browse PROPERTIES
+    LABELS gui TIMEOUT 300)
 endif()
 
 # A high-DPI scale factor changes the text layout.

@@ -61,11 +61,11 @@ Glyph findEventGlyph(const QModelIndex& index) {
 }
 
 /// Paints the type after a glyph or an arrow. The payload of a message shares its cell with the
-/// result and with a link that sends a broadcast to the remaining nodes.
+/// result.
 class ConsoleDelegate final : public RowDelegate {
 public:
-    ConsoleDelegate(const ConsoleModel& model, MessageComposer& composer, QObject* parent)
-        : RowDelegate(parent), m_model(model), m_composer(composer) {}
+    ConsoleDelegate(const ConsoleModel& model, QObject* parent)
+        : RowDelegate(parent), m_model(model) {}
 
     QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override {
         if (index.column() == ConsoleModel::Detail) {
@@ -93,7 +93,7 @@ protected:
             paintSymbol(painter, content, index);
             paintRuns(painter, content.adjusted(kRowGlyphWidth, 0, 0, 0), {makeRun(index)});
         } else if (const std::optional<MessageCell> cell = layOutMessage(content, index)) {
-            for (const Part& part : {cell->payload, cell->result, cell->link}) {
+            for (const Part& part : {cell->payload, cell->result}) {
                 // paintRuns() would elide the middle of a single word, as it does for names.
                 TextRun run = part.run;
                 run.text = QFontMetrics(run.font).elidedText(run.text, Qt::ElideRight,
@@ -105,22 +105,6 @@ protected:
         }
     }
 
-    bool editorEvent(QEvent* event, QAbstractItemModel*, const QStyleOptionViewItem& option,
-                     const QModelIndex& index) override {
-        const bool isRelease = event->type() == QEvent::MouseButtonRelease;
-        if (!isRelease && event->type() != QEvent::MouseButtonPress) {
-            return false;
-        }
-        const auto& click = static_cast<const QMouseEvent&>(*event);
-        const auto cell = layOutMessage(cellContentRect(option.rect), index);
-        const bool isOnLink =
-            cell && click.button() == Qt::LeftButton && cell->link.rect.contains(click.pos());
-        if (isOnLink && isRelease) {
-            m_composer.send(*m_model.message(index.row())->makeFollowUp());
-        }
-        return isOnLink;
-    }
-
 private:
     struct Part {
         TextRun run;
@@ -129,7 +113,6 @@ private:
     struct MessageCell {
         Part payload;
         Part result;
-        Part link;
     };
 
     TextRun makeRun(const QModelIndex& index) const {
@@ -176,10 +159,7 @@ private:
         if (message == nullptr || index.column() != ConsoleModel::Detail) {
             return std::nullopt;
         }
-        const TextRun link{labelFollowUp(*message, m_composer), theme().link,
-                           fontForRole(FontRole::Body)};
-        MessageCell cell{
-            {makeRun(index)}, {makeRun(index.siblingAtColumn(ConsoleModel::Note))}, {link}};
+        MessageCell cell{{makeRun(index)}, {makeRun(index.siblingAtColumn(ConsoleModel::Note))}};
         const auto measure = [](const TextRun& run) {
             return run.text.isEmpty() ? 0 : textCellSize(run.text, run.font).width();
         };
@@ -189,15 +169,12 @@ private:
             part.rect.setWidth(std::clamp(maxWidth, 0, measure(part.run)));
             rest.adjust(part.rect.width(), 0, 0, 0);
         };
-        place(cell.payload,
-              std::max(rest.width() / 3, rest.width() - measure(cell.result.run) - measure(link)));
-        place(cell.result, rest.width() - measure(link));
-        place(cell.link, rest.width());
+        place(cell.payload, std::max(rest.width() / 3, rest.width() - measure(cell.result.run)));
+        place(cell.result, rest.width());
         return cell;
     }
 
     const ConsoleModel& m_model;
-    MessageComposer& m_composer;
 };
 
 }  // namespace
@@ -238,8 +215,6 @@ ConsolePane::ConsolePane(EventLogModel& eventLog, MessageLogModel& messageLog, Q
         inspectCurrentRow();
     });
     onRowActivated(*m_table, [this] { activateCurrentRow(); });
-    connect(m_composer, &MessageComposer::conditionsChanged, m_table->viewport(),
-            qOverload<>(&QWidget::update));
     connect(m_composer, &MessageComposer::sendRequested, this,
             [this] { m_isAwaitingSentRow = true; });
     const auto markRead = [this] {
@@ -281,7 +256,7 @@ QWidget* ConsolePane::makeLogPane() {
     };
     connect(&Zoom::instance(), &Zoom::changed, this, applyRowHeight);
     applyRowHeight();
-    m_table->setItemDelegate(new ConsoleDelegate(*m_model, *m_composer, m_table));
+    m_table->setItemDelegate(new ConsoleDelegate(*m_model, m_table));
     m_table->setSelectionMode(QAbstractItemView::ExtendedSelection);
     m_table->hideColumn(ConsoleModel::Note);
     auto* fitter =

@@ -102,14 +102,6 @@ TextRun makeResultRun(const QString& text, bool hasFailed) {
     return {text, hasFailed ? theme().error : theme().text2, fontForRole(FontRole::Body)};
 }
 
-QString labelFollowUp(const LoggedMessage& message, const MessageComposer& composer) {
-    const std::optional<OutgoingMessage> followUp = message.makeFollowUp();
-    if (!followUp || !composer.checkMessage(*followUp).isEmpty()) {
-        return {};
-    }
-    return MessageInspector::tr("Send to %1 more").arg(followUp->nodes.size());
-}
-
 MessageInspector::MessageInspector(MessageComposer& composer, QWidget* parent)
     : QFrame(parent), m_composer(composer) {
     setObjectName(QStringLiteral("messageInspector"));
@@ -362,9 +354,12 @@ void MessageInspector::refreshButtons() {
     if (!m_message) {
         return;
     }
-    m_resendToUnknown->setText(labelFollowUp(*m_message, m_composer));
-    m_resendToUnknown->setVisible(!m_resendToUnknown->text().isEmpty() &&
-                                  m_tabs->currentIndex() == NodesTab);
+    const std::optional<OutgoingMessage> followUp = m_message->makeFollowUp();
+    const bool canFollowUp = followUp && m_composer.checkMessage(*followUp).isEmpty();
+    if (canFollowUp) {
+        m_resendToUnknown->setText(tr("Send to %1 more").arg(followUp->nodes.size()));
+    }
+    m_resendToUnknown->setVisible(canFollowUp && m_tabs->currentIndex() == NodesTab);
     const bool hasComposer = !m_composer.isHidden();
     m_send->setVisible(hasComposer);
     m_send->setText(m_message->outgoing ? tr("Resend") : tr("Reply"));

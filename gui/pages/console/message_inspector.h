@@ -24,10 +24,6 @@ QSize limitNameWidth(const QSize& cell);
 /// Returns the result text. Only a failure is colored.
 TextRun makeResultRun(const QString& text, bool hasFailed);
 
-/// Returns the label of the action that sends LoggedMessage::makeFollowUp(), or an empty string if
-/// `composer` cannot send such a message.
-QString labelFollowUp(const LoggedMessage& message, const MessageComposer& composer);
-
 /// Shows one message in two tabs: its transmissions, recipients or senders, and its payload.
 class MessageInspector final : public QFrame {
     Q_OBJECT

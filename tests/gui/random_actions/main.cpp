@@ -13,10 +13,12 @@
 #include "gui/app/window/window_list.h"
 #include "gui/bridge/settings_mapping.h"
 #include "gui/models/common/engine_text.h"
+#include "gui/widgets/click_guard.h"
 #include "gui/widgets/style/eliding_proxy_style.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/type_scale.h"
 #include "gui/widgets/wheel_guard.h"
+#include "tests/gui/random_actions/random_browsing.h"
 #include "tests/gui/random_actions/random_faults.h"
 #include "tests/gui/random_actions/random_user.h"
 #include "tests/gui/support/window_fixture.h"
@@ -109,17 +111,16 @@ void runActions(std::uint64_t seed, int steps, Scope scope) {
 }  // namespace
 
 int main(int argc, char** argv) {
-    const bool isLabOnly = argc == 4 && qstrcmp(argv[3], "lab") == 0;
-    if (argc != 3 && !isLabOnly) {
-        std::fputs("Usage: gui_random_actions_test SEED|random STEPS [lab]\n", stderr);
+    const QByteArray scope = argc == 4 ? argv[3] : "";
+    if (argc != 3 && scope != "lab" && scope != "browse") {
+        std::fputs("Usage: gui_random_actions_test SEED|random STEPS [lab|browse]\n", stderr);
         return 2;
     }
     const std::uint64_t seed = qstrcmp(argv[1], "random") == 0 ? std::random_device()()
                                                                : QByteArray(argv[1]).toULongLong();
     const int steps = QByteArray(argv[2]).toInt();
     const QByteArray repeat = "repeat with: gui_random_actions_test " +
-                              QByteArray::number(qulonglong{seed}) + ' ' + argv[2] +
-                              (isLabOnly ? " lab" : "");
+                              QByteArray::number(qulonglong{seed}) + ' ' + argv[2] + ' ' + scope;
     std::puts(repeat.constData());
     std::fflush(stdout);
     const QTemporaryDir folder;
@@ -133,9 +134,14 @@ int main(int argc, char** argv) {
     QApplication::setQuitOnLastWindowClosed(false);
     ElidingProxyStyle::install(QStringLiteral("Fusion"));
     applyBodyFont();
+    installClickGuard();
     installWheelGuard();
     ThemeNotifier::instance().apply(parseThemeChoice({}));
-    runActions(seed, steps, isLabOnly ? Scope::Lab : Scope::All);
+    if (scope == "browse") {
+        gui::test::browseAtRandom(seed, steps);
+    } else {
+        runActions(seed, steps, scope == "lab" ? Scope::Lab : Scope::All);
+    }
     std::puts("Passed");
     return 0;
 }

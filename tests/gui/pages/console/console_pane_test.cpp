@@ -12,9 +12,11 @@
 
 #include "gui/models/logs/console_model.h"
 #include "gui/pages/console/message_composer.h"
+#include "gui/widgets/click_guard.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/painted_text.h"
+#include "tests/gui/support/slow_click.h"
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope::gui;
@@ -52,6 +54,7 @@ class ConsolePaneTest : public QObject {
     bool showsPlaceholder() { return !m_view->findChild<QLabel*>("messagesEmpty")->isHidden(); }
 
 private Q_SLOTS:
+    void initTestCase() { installClickGuard(); }
     void init() {
         m_view.reset();
         m_events = std::make_unique<EventLogModel>();
@@ -321,9 +324,7 @@ private Q_SLOTS:
 
         m_view->findChild<QAbstractButton*>("closeInspectorButton")->click();
         QVERIFY(!resend.isVisible());
-        QTRY_VERIFY(findText("Sent to 1 node; no copy came back") && findText("Send to 1 more"));
-        QTest::mouseClick(table().viewport(), Qt::LeftButton, {}, *findText("Send to 1 more"));
-        QCOMPARE(sent.count(), 2);
+        QTRY_VERIFY(findText("Sent to 1 node; no copy came back"));
 
         m_model->apply(events.sent(3, "web-1", "other", Delivery::Reliable).take());
         table().selectRow(0);
@@ -331,6 +332,32 @@ private Q_SLOTS:
         events.sent(4, "db-1", "flush").sent(5, "web-1", "", Delivery::Reliable, {}, /*group=*/4);
         m_model->apply(events.take());
         QVERIFY(resend.isHidden());
+    }
+
+    void doubleClickOnARowSparesTheButtonThatAppears() {
+        EventBuilder events;
+        for (swimscope::swim::CommandId id = 1; id <= 40; ++id) {
+            events.sent(id, "", "flush", Delivery::Broadcast)
+                .recipients(id, {.unknown = 1}, {{"web-1"}})
+                .commandResult(id, true, "");
+        }
+        m_model->apply(events.take());
+        // The inspector opens below the log.
+        m_view->resize(800, 600);
+        QVERIFY(QTest::qWaitForWindowExposed(m_view.get()));
+        QSignalSpy sent(&m_view->composer(), &MessageComposer::sendRequested);
+        auto* resend = m_view->findChild<QPushButton*>("resendToUnknownButton");
+        table().selectRow(0);
+        QCoreApplication::processEvents();
+        const QPoint point = resend->mapTo(m_view.get(), resend->rect().center());
+        table().clearSelection();
+        QTRY_COMPARE(m_view->childAt(point), table().viewport());
+
+        clickSlowly(*m_view->windowHandle(), point, 2);
+        QCOMPARE(m_view->childAt(point), resend);
+        QCOMPARE(sent.count(), 0);
+        clickSlowly(*m_view->windowHandle(), point, 2);
+        QCOMPARE(sent.count(), 2);
     }
 
     void keepsItsRowsInPlaceWhileTyping() {
