@@ -354,6 +354,7 @@ void Analyzer::Impl::completeStatus(const ClusterSnapshot& snapshot, ClusterStat
     const base::Instant now = snapshot.now();
     next.at = now;
     next.isPaused = store.isPaused;
+    next.arePingsStopped = store.arePingsStopped;
     next.members = store.tracker.members();
     next.counts = store.tracker.memberIndex().counts;
     next.findings = findingTracker.findings();

@@ -182,6 +182,13 @@ private:
             add(Kind::Links, State::NotChecked, phrase("Links not tested: TCP only"));
             return;
         }
+        if (m_status.arePingsStopped) {
+            add(Kind::Udp, State::NotChecked,
+                phrase("UDP not tested: pings take broadcasts from this program"));
+            add(Kind::Links, State::NotChecked,
+                phrase("Links not tested: indirect probes take broadcasts from this program"));
+            return;
+        }
         addPings();
         if (links.possible > 0) {
             add(Kind::Links, rateProbes(links.tested, links.possible),

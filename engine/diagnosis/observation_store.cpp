@@ -180,9 +180,11 @@ struct InputVisitor {
         return std::exchange(store.inboundUdpBlocked, !input.reachable) == input.reachable;
     }
     bool operator()(const UdpProbingChanged& input) {
-        if (input.isEnabled == store.probingSince.has_value()) {
+        if (input.isEnabled == store.probingSince.has_value() &&
+            input.arePingsStopped == store.arePingsStopped) {
             return false;
         }
+        store.arePingsStopped = input.arePingsStopped;
         store.probingSince = input.isEnabled ? std::optional(now) : std::nullopt;
         return true;
     }

@@ -152,6 +152,8 @@ struct SetPollingCommand {
     std::optional<base::Duration> interval = std::nullopt;
     /// See LiveSettings::rateLimit.
     std::optional<std::uint64_t> rateLimit = std::nullopt;
+    /// See LiveSettings::alwaysPing.
+    std::optional<bool> alwaysPing = std::nullopt;
 };
 /// Polls every node once within the rate limit, even while polling is paused. The result is
 /// immediate. The round is reported by poller::PollProgress events.

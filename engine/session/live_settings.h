@@ -104,6 +104,9 @@ struct LiveSettings {
     /// node is asked for. Zero selects the default of poller::PollerOptions.
     double pingRate = 0;
     double probeRate = 0;
+    /// If false, Observe mode stops its routine UDP measurements once they have taken a broadcast
+    /// from an unknown program.
+    bool alwaysPing = false;
     /// If false, no node is asked to ping this host.
     bool allowReverseProbes = true;
 

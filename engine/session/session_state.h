@@ -19,6 +19,7 @@ struct SessionState {
     base::Duration pollInterval{};
     std::uint64_t rateLimit = 0;
     bool allowAnySubnet = false;
+    bool alwaysPing = false;
     /// Has no setting, because a session must poll before it can pause.
     bool isPollingPaused = false;
 
@@ -36,6 +37,7 @@ struct SessionState {
         settings.pollInterval = pollInterval;
         settings.rateLimit = rateLimit;
         settings.allowAnySubnet = allowAnySubnet;
+        settings.alwaysPing = alwaysPing;
     }
     bool operator==(const SessionState&) const = default;
 };

@@ -6739,10 +6739,6 @@
             <source>Sample: a node may miss it</source>
             <translation>采样：可能漏收</translation>
         </message>
-        <message>
-            <source>Observing takes broadcasts from this program, because its acks carry them to Swimscope. Unless the program relays broadcasts, a node can miss one permanently. TCP only mode avoids this (CLI: --tcp-only).</source>
-            <translation>观察会占用此程序的广播，因为广播随应答发给了 Swimscope。除非程序转发广播，否则节点可能永久漏收。仅 TCP 模式可避免此问题。</translation>
-        </message>
         <message numerus="yes">
             <source>{0} copies from {1} nodes</source>
             <translation>
@@ -9211,6 +9207,22 @@
             <source>The local node probably crashed {0}, which stopped listening within seconds of a join or edit. Swimscope switched to Observe mode and will not rejoin by itself. Check the program&apos;s log for an error about the local node&apos;s metadata or ack payload.</source>
             <translation>{0} 在加入或修改后的几秒内停止监听，很可能是本地节点导致了崩溃。Swimscope 已切换到观察模式，不会自动重新加入。请检查该程序的日志中是否有关于本地节点元数据或应答载荷的错误。</translation>
         </message>
+        <message>
+            <source>UDP not tested: pings take broadcasts from this program</source>
+            <translation>未测试 UDP：ping 会占用此程序的广播</translation>
+        </message>
+        <message>
+            <source>Links not tested: indirect probes take broadcasts from this program</source>
+            <translation>未测试链路：间接探测会占用此程序的广播</translation>
+        </message>
+        <message>
+            <source>{0}; UDP not checked</source>
+            <translation>{0}；未检查 UDP</translation>
+        </message>
+        <message>
+            <source>Swimscope stopped its routine pings, because the acks take broadcasts from this program. RTT and UDP are not measured unless the pings are resumed (CLI: --always-ping).</source>
+            <translation>Swimscope 已停止例行 ping，因为应答会占用此程序的广播。恢复 ping 之前不再测量 RTT 和 UDP。</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
@@ -9604,6 +9616,14 @@
         <message>
             <source>Recordings, captures and lab files (*.swimscope *.pcap *.pcapng *.cap *.run *.demo)</source>
             <translation>录制、抓包和实验文件 (*.swimscope *.pcap *.pcapng *.cap *.run *.demo)</translation>
+        </message>
+        <message>
+            <source>Al&amp;ways ping</source>
+            <translation>始终 ping(&amp;W)</translation>
+        </message>
+        <message>
+            <source>Available only while connected to a real cluster</source>
+            <translation>仅在连接真实集群时可用</translation>
         </message>
     </context>
     <context>
@@ -12105,6 +12125,11 @@ Samples: %4 (latest %5 ago)</source>
             <source>Raft role according to the HTTP API. Peers include non-voters.</source>
             <translation>HTTP API 报告的 Raft 角色。对等节点包括无投票权的节点。</translation>
         </message>
+        <message>
+            <source>%1 (old)</source>
+            <comment>round-trip time</comment>
+            <translation>%1（旧值）</translation>
+        </message>
     </context>
     <context>
         <name>ConnectionCheck</name>
@@ -14342,10 +14367,6 @@ Samples: %4 (latest %5 ago)</source>
     <context>
         <name>BannerController</name>
         <message>
-            <source>Use TCP only</source>
-            <translation>改用仅 TCP</translation>
-        </message>
-        <message>
             <source>Retry</source>
             <translation>重试</translation>
         </message>
@@ -14448,6 +14469,14 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Join…</source>
             <translation>加入…</translation>
+        </message>
+        <message>
+            <source>Resume pings</source>
+            <translation>恢复 ping</translation>
+        </message>
+        <message>
+            <source>Pings take broadcasts from this program, so Swimscope stopped its routine pings. If you resume them, a node can miss a broadcast unless the program relays it.</source>
+            <translation>ping 会占用此程序的广播，因此 Swimscope 已停止例行 ping。恢复后，除非程序转发广播，否则节点可能漏收。</translation>
         </message>
     </context>
     <context>
@@ -15688,6 +15717,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>RTT: median %1, max %2 (%3)</source>
             <translation>RTT：中位数 %1，最大 %2（%3）</translation>
+        </message>
+        <message>
+            <source>RTT: not measured</source>
+            <translation>RTT：未测量</translation>
         </message>
     </context>
     <context>

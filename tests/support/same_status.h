@@ -44,7 +44,7 @@ inline void expectSameMatrix(const diagnosis::ViewMatrix& a, const diagnosis::Vi
 }
 
 inline void expectSameStatus(const diagnosis::ClusterStatus& a, const diagnosis::ClusterStatus& b) {
-    static_assert(countFields<diagnosis::ClusterStatus>() == 25,
+    static_assert(countFields<diagnosis::ClusterStatus>() == 26,
                   "Compare the new field here, and add it to pb::StatusDelta");
     EXPECT_EQ(a.at, b.at);
     EXPECT_EQ(a.connectionLostSince, b.connectionLostSince);
@@ -62,6 +62,7 @@ inline void expectSameStatus(const diagnosis::ClusterStatus& a, const diagnosis:
     EXPECT_EQ(a.productId, b.productId);
     EXPECT_TRUE(a.stateVersions == b.stateVersions);
     EXPECT_EQ(a.isForwarded, b.isForwarded);
+    EXPECT_EQ(a.arePingsStopped, b.arePingsStopped);
     EXPECT_EQ(a.enginePod, b.enginePod);
     EXPECT_EQ(a.isEnginePodIsolated, b.isEnginePodIsolated);
     EXPECT_EQ(a.checks, b.checks);

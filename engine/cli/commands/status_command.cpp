@@ -23,7 +23,8 @@ void addStatusOptions(CLI::App& app, PollProgramOptions& options) {
                          "until SIGINT or SIGTERM (default: run once)");
     options::addShowAll(app, options.showAll);
     app.add_flag("--gossip", options.printGossip,
-                 "Print the gossip piggybacked on acks; add --watch to follow it");
+                 "Print the gossip piggybacked on acks, which implies --always-ping; add --watch "
+                 "to follow it");
     app.add_option("--rate", options.perSecond,
                    "Limit the total pings per second, up to 50; a healthy node is pinged at most "
                    "every 2 s (default: 4 with --watch, otherwise 4 per node)")
@@ -45,9 +46,12 @@ void addStatusOptions(CLI::App& app, PollProgramOptions& options) {
 }
 
 void configureStatus(const CLI::App& app, PollProgramOptions& options) {
-    options::rejectCombination(app, "--tcp-only", {"--gossip", "--rate"});
+    options::rejectCombination(app, "--tcp-only", {"--gossip", "--rate", "--always-ping"});
     options::rejectCombination(app, "--attach", {"--record", "--rate", "--packets"});
     session::LiveSettings& settings = options.settings;
+    if (options.printGossip && !settings.attach()) {
+        settings.alwaysPing = true;
+    }
     // A lone node has usually lost its cluster. Further addresses or pods lead to a more specific
     // finding.
     const bool hasOneAddress = settings.seeds.size() == 1 && !settings.kube();

@@ -35,7 +35,7 @@ std::string formatMemberListing(events::MemberListing listing, const PollResults
         const auto* status = results.status->find(member.name());
         rows.push_back({base::printableName(member.name()), member.identity->address().toString(),
                         swim::stateName(member.state), std::to_string(member.incarnation),
-                        status ? rttText(*status, results.pings) : "-", tags[i]});
+                        status ? rttText(*results.status, *status, results.pings) : "-", tags[i]});
     }
     return formatTable(rows, style, {"INCARNATION", "TAGS"});
 }

@@ -142,7 +142,7 @@ TableRow makeRow(const diagnosis::ClusterStatus& status, const diagnosis::Member
             printable(role.version),
             printable(role.datacenter),
             agreementCell(member),
-            pings ? rttText(member, *pings) : "",
+            pings ? rttText(status, member, *pings) : "",
             now ? formatSinceTime(member.verdictSince(), member.isStartTimeEstimated(), *now) : "",
             tags};
 }
@@ -316,7 +316,8 @@ std::string headlineText(const diagnosis::Headline& headline, const TextStyle& s
     return text.empty() ? "" : style.colored(text, color) + "\n";
 }
 
-std::string rttText(const diagnosis::MemberStatus& member, const PingResults& pings) {
+std::string rttText(const diagnosis::ClusterStatus& status, const diagnosis::MemberStatus& member,
+                    const PingResults& pings) {
     const auto found = pings.find(member.name());
     if (found == pings.end() || member.verdict() == diagnosis::Verdict::Dead ||
         member.verdict() == diagnosis::Verdict::Left) {
@@ -325,7 +326,11 @@ std::string rttText(const diagnosis::MemberStatus& member, const PingResults& pi
     if (!found->second.rtt) {
         return "no ack";
     }
-    return base::formatDuration(*found->second.rtt, base::DurationStyle::Milliseconds).english();
+    constexpr base::Duration kMaxCurrentAge = std::chrono::seconds(2);
+    const bool isOld = status.arePingsStopped && status.at > found->second.at + kMaxCurrentAge;
+    const std::string rtt =
+        base::formatDuration(*found->second.rtt, base::DurationStyle::Milliseconds).english();
+    return isOld ? rtt + " (old)" : rtt;
 }
 
 std::string membersText(const diagnosis::ClusterStatus& status, const WallAnchor& now,

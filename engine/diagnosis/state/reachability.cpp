@@ -200,6 +200,8 @@ void Reachability::handleSeries(const poller::PingSeriesCompleted& series) {
         m_pings.losses->count = std::max(m_pings.losses->count, kSilentPings);
         if (m_pings.tcpOnly && from > m_pings.tcpOnly->since) {
             m_pings.tcpOnly->count += kSilentPings;
+            // Without routine pings, only the series keep these statistics from expiring.
+            m_lastLossAt = std::max(m_lastLossAt, last.sentAt);
         }
     }
     // Routine pings are so rare that their losses would otherwise outlast the fault by minutes.

@@ -53,8 +53,11 @@ bool LinkSampler::handleCommand(base::Instant now, PollerCommandId id,
     } else if (const auto* sample = std::get_if<SampleLinks>(&command)) {
         if (sample->isEnabled) {
             m_nextSample = m_nextSample.value_or(now);
-        } else {
+        } else if (m_failures.empty()) {
             stop(now);
+        } else {
+            // The retests continue, because a finding about a link ends without them.
+            m_nextSample.reset();
         }
         context().completeCommand(id, /*ok=*/true,
                                   sample->isEnabled ? base::phrase("Link sampling started")

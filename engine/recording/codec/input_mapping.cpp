@@ -352,6 +352,7 @@ void map(Mapper& mapper, pb::InboundUdpChecked& pb, diagnosis::InboundUdpChecked
 
 void map(Mapper& mapper, pb::UdpProbingChanged& pb, diagnosis::UdpProbingChanged& value) {
     PB_FIELD(is_enabled, isEnabled);
+    PB_FIELD(are_pings_stopped, arePingsStopped);
 }
 
 void map(Mapper& mapper, pb::Acknowledged& pb, diagnosis::Acknowledged& value) {

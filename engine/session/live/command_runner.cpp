@@ -546,7 +546,7 @@ void CommandRunner::operator()(const WatchCommand& watch) {
     m_sampler.setEnabled(watch.localNode);
     const bool canUseUdp = m_modes.supervisor() ? !m_modes.supervisor()->isUdpBlocked()
                                                 : m_settings.mode == AccessMode::Observe;
-    if (canUseUdp && m_monitor.polls().isRunning()) {
+    if (canUseUdp && m_monitor.polls().isRunning() && !m_monitor.probes().arePingsStopped()) {
         m_monitor.poller().poller().pingFirst(m_now, watch.unmeasuredNodes);
         m_monitor.poller().transport().flush();
     }

@@ -143,6 +143,7 @@ SessionState LiveEngine::state() const {
             .pollInterval = polling.pollInterval,
             .rateLimit = polling.rateLimit,
             .allowAnySubnet = polling.allowAnySubnet,
+            .alwaysPing = polling.alwaysPing,
             .isPollingPaused = m_monitor.polls().isPaused()};
 }
 

@@ -420,6 +420,7 @@ void map(Mapper& mapper, pb::SetPollingCommand& pb, SetPollingCommand& value) {
     MAP_IF_PRESENT(MAP_FIELD, paused, paused);
     MAP_IF_PRESENT(MAP_FIELD, interval, interval);
     MAP_IF_PRESENT(MAP_FIELD, rate_limit, rateLimit);
+    MAP_IF_PRESENT(MAP_FIELD, always_ping, alwaysPing);
 }
 
 void map(Mapper& mapper, pb::AcceptJoinCommand& pb, AcceptJoinCommand& value) {
@@ -479,6 +480,7 @@ void map(Mapper& mapper, pb::StateReport& pb, StateReport& value) {
     MAP_FIELD(poll_interval, state.pollInterval);
     MAP_FIELD(rate_limit, state.rateLimit);
     MAP_FIELD(allow_any_subnet, state.allowAnySubnet);
+    MAP_FIELD(always_ping, state.alwaysPing);
     MAP_FIELD(is_polling_paused, state.isPollingPaused);
     MAP_FIELD(sealed_keys, sealedKeys);
 }

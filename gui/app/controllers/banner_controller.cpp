@@ -60,22 +60,27 @@ BannerController::BannerController(SessionBridge& bridge, ConnectionController& 
     connect(&connections.joinPrompt(), &JoinPrompt::openChanged, this, &BannerController::refresh);
     connect(&connections, &ConnectionController::diagnosingChanged, this,
             &BannerController::refresh);
-    addSamplingBanner();
+    addPingBanner();
     refresh();
 }
 
-/// The warning has its own banner, so that it neither hides another notice nor returns after one.
-void BannerController::addSamplingBanner() {
-    Banner* banner = m_widgets.addBanner(QStringLiteral("samplingBanner"));
-    QAction* useTcp = banner->addButton("useTcpOnly", tr("Use TCP only"));
-    connect(useTcp, &QAction::triggered, this,
-            [this] { m_connections.setAccessMode(AccessMode::ObserveTcp); });
-    connect(&m_status, &SessionStatus::changed, this, [this, banner, useTcp] {
+/// Stopped pings have their own banner, which neither hides a notice nor returns after one.
+void BannerController::addPingBanner() {
+    Banner* banner = m_widgets.addBanner(QStringLiteral("pingBanner"));
+    QAction* resume = banner->addButton("resumePings", tr("Resume pings"));
+    connect(resume, &QAction::triggered, this, [this] { m_connections.setAlwaysPing(true); });
+    connect(&m_status, &SessionStatus::changed, this, [this, banner, resume] {
         const bool isLive = m_bridge.isRunning() && m_status.phase() != SessionStatus::Phase::Ended;
-        setDisabledReason(*useTcp, m_status.commandBlockReason());
-        banner->setMessage({.severity = Banner::Severity::Warning,
-                            .text = isLive ? m_status.notices().samplingWarning() : QString(),
-                            .isDismissible = true});
+        const bool isObserving = m_status.connectionState().mode == AccessMode::Observe;
+        QString text;
+        if (isLive && isObserving && m_status.cluster().arePingsStopped) {
+            text = tr(
+                "Pings take broadcasts from this program, so Swimscope stopped its routine pings. "
+                "If you resume them, a node can miss a broadcast unless the program relays it.");
+        }
+        setDisabledReason(*resume, m_status.commandBlockReason());
+        banner->setMessage(
+            {.severity = Banner::Severity::Info, .text = text, .isDismissible = true});
     });
 }
 

@@ -32,7 +32,7 @@ private:
     Banner::Message describeConnection() const;
     Banner::Message describeJoin() const;
     bool canReconnect() const;
-    void addSamplingBanner();
+    void addPingBanner();
     void refresh();
     /// Shows the current value of `field` for editing, or hides the editor.
     void showEditor(std::optional<ConnectionForm::Field> field);

@@ -207,10 +207,19 @@ void ConnectionController::addToRecents() {
 }
 
 void ConnectionController::rememberNodeName(const std::string& name) {
-    m_cluster.settings.name = name;
+    rememberSetting([&name](ConnectionSettings& settings) { settings.name = name; });
+}
+
+void ConnectionController::setAlwaysPing(bool isEnabled) {
+    rememberSetting([isEnabled](ConnectionSettings& settings) { settings.alwaysPing = isEnabled; });
+    m_bridge.setPolling({.alwaysPing = isEnabled});
+}
+
+void ConnectionController::rememberSetting(const std::function<void(ConnectionSettings&)>& edit) {
+    edit(m_cluster.settings);
     if (const ClusterProfile* saved = m_store.find(m_cluster.id)) {
         ClusterProfile profile = *saved;
-        profile.settings.name = name;
+        edit(profile.settings);
         if (const QString error = m_store.save(profile); !error.isEmpty()) {
             m_bridge.status().notices().setNotice(error, /*isError=*/true);
         }

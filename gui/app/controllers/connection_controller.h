@@ -76,6 +76,8 @@ public:
     /// Records that the user requests `mode`, for reconnect(), the recent clusters and the join
     /// dialog. The caller submits the command.
     void noteAccessMode(AccessMode mode);
+    /// Changes session::LiveSettings::alwaysPing in the running session and in its profile.
+    void setAlwaysPing(bool isEnabled);
     /// Returns true if connectivity may be measured. Measuring sends UDP packets, so TCP-only
     /// Observe mode asks for confirmation once per session.
     bool confirmMeasurement();
@@ -106,6 +108,8 @@ private:
     /// Adds the cluster to the recent ones and keeps its keys, once a node has responded.
     void rememberCluster();
     void addToRecents();
+    /// Applies `edit` to the current cluster, its saved profile and its recent entry.
+    void rememberSetting(const std::function<void(ConnectionSettings&)>& edit);
     /// Keeps a name from the join dialog for later connections, which may not show that dialog.
     void rememberNodeName(const std::string& name);
     void rememberJoinConsent(const session::AcceptJoinCommand& consent);

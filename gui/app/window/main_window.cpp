@@ -220,6 +220,19 @@ void MainWindow::addSessionActions() {
                  reasonIf(!status.isObserving(), tr("Available only in Observe mode"))});
         },
         isTcpOnly);
+    const auto alwaysPings = [this] { return m_connections.clusterProfile().settings.alwaysPing; };
+    m_menus.add(
+        Section::Mode, {"actionAlwaysPing", tr("Al&ways ping")},
+        [this, alwaysPings] { m_connections.setAlwaysPing(!alwaysPings()); },
+        [this, &status] {
+            const bool isConnected =
+                m_bridge.isRunning() && status.hasReachedCluster() && !status.isDemo();
+            return firstReason(
+                {reasonIf(!isConnected, tr("Available only while connected to a real cluster")),
+                 status.commandBlockReason(),
+                 reasonIf(!status.isObserving(), tr("Available only in Observe mode"))});
+        },
+        alwaysPings);
     connect(m_widgets.toolBar->modeSwitch, &ModeSwitch::modeRequested, &m_connections,
             &ConnectionController::setAccessMode);
     m_menus.add(

@@ -28,6 +28,10 @@ QString rttText(const Node& node, base::WallTime) {
     if (node.state() == MemberState::Dead && !node.isLocal && !node.reapedAt) {
         return NodeColumns::tr("no response");
     }
+    if (node.isRttOld && node.currentRtt() && node.state() == MemberState::Alive) {
+        return NodeColumns::tr("%1 (old)", "round-trip time")
+            .arg(TextFormat::rtt(node.currentRtt()));
+    }
     return TextFormat::rtt(displayedRtt(node));
 }
 

@@ -109,6 +109,8 @@ struct NodeRecord {
     bool pendingRemoval = false;
     /// At most kMaxRttSamples, oldest first.
     std::vector<RttSample> rtt;
+    /// True from the stop of the routine pings until the first sample after they have resumed.
+    bool isRttOld = false;
     /// At most kMaxStateSpans, oldest first.
     std::vector<StateSpan> history;
 

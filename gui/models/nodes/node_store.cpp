@@ -258,7 +258,19 @@ void NodeStore::applyStatus(const events::StatusUpdated& event) {
     if (hasRaftAnswers(before.get()) || hasRaftAnswers(m_status.get())) {
         updateRaftRoles();
     }
+    if (m_status->arePingsStopped) {
+        markRttsAsOld();
+    }
     updateConnectionLoss();
+}
+
+void NodeStore::markRttsAsOld() {
+    for (int i = 0; i < size(); ++i) {
+        if (!at(i).isRttOld) {
+            mutableAt(i).isRttOld = true;
+            markTouched(i);
+        }
+    }
 }
 
 /// Compares the new status with the previous one in a single pass, which is possible because both
@@ -517,6 +529,7 @@ void NodeStore::updateSuspecters(NodeRecord& record) {
 void NodeStore::addSample(const diagnosis::PingResult& ping) {
     if (const std::optional<int> index = indexOf(NodeName(ping.node))) {
         mutableAt(*index).addSample({m_clock.toWallTime(ping.at), ping.rtt});
+        mutableAt(*index).isRttOld = m_status->arePingsStopped;
         m_changes.rttsChanged = true;
     }
 }

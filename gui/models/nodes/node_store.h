@@ -86,6 +86,7 @@ private:
     void updateFindingMarks(const diagnosis::ClusterStatus* before);
     void updatePodNames();
     void updateRaftRoles();
+    void markRttsAsOld();
     void updateConnectionLoss();
     /// Creates or updates the member's record, and returns its index.
     int updateRecord(const diagnosis::MemberStatus& status);

@@ -82,7 +82,7 @@ std::optional<base::Duration> displayedRtt(const NodeRecord& record) {
     if (record.isLocal || hasLeftOrBeenReaped(record) || record.state() == MemberState::Dead) {
         return std::nullopt;
     }
-    return record.currentRtt();
+    return record.isRttOld ? std::nullopt : record.currentRtt();
 }
 
 std::optional<double> displayedLoss(const NodeRecord& record) {

@@ -22,6 +22,7 @@ QString suspectedByText(const NodeRecord& record);
 QString describeSuspecter(const Suspecter& suspecter);
 /// Returns the value for the RTT column. There is none for the local node and for dead, left or
 /// reaped nodes.
+/// An old RTT is no value either, so that it is not filtered, exported or shown on the map.
 std::optional<base::Duration> displayedRtt(const NodeRecord& record);
 /// Returns the value for the loss column in percent. Dead nodes show 100.
 std::optional<double> displayedLoss(const NodeRecord& record);

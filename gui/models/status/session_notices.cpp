@@ -2,7 +2,6 @@
 
 #include <utility>
 
-#include "engine/events/sampling_warning.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/event_access.h"
 #include "gui/models/common/text_format.h"
@@ -14,10 +13,6 @@ QString SessionNotices::text() const {
         return m_text;
     }
     return translatePhrase(m_abortReason.empty() ? m_persistent : m_abortReason);
-}
-
-QString SessionNotices::samplingWarning() const {
-    return translatePhrase(m_samplingWarning);
 }
 
 void SessionNotices::setNotice(const QString& text, bool isError) {
@@ -50,9 +45,6 @@ bool SessionNotices::apply(const events::EventRecord& report) {
         m_isJoined = state->kind == events::ConnectionState::Kind::Joined;
         if (m_isJoined) {
             setNotice();
-        }
-        if (state->mode != events::AccessMode::Observe) {
-            m_samplingWarning = {};
         }
         const bool wasJoinMode = std::exchange(m_mode, state->mode) == events::AccessMode::Join;
         const bool isJoinMode = m_mode == events::AccessMode::Join;
@@ -92,16 +84,13 @@ void SessionNotices::clear() {
     setNotice();
     m_persistent = {};
     m_abortReason = {};
-    m_samplingWarning = {};
     m_failures.clear();
     m_isJoined = false;
     m_mode = events::AccessMode::Observe;
 }
 
 void SessionNotices::applyNotice(const events::SessionNotice& notice) {
-    if (notice.text.phrase() == events::makeSamplingWarning()) {
-        m_samplingWarning = notice.text;
-    } else if (notice.persistent && notice.severity == events::SessionNotice::Severity::Error) {
+    if (notice.persistent && notice.severity == events::SessionNotice::Severity::Error) {
         m_abortReason = notice.text;
         setNotice();
         Q_EMIT joinAborted();

@@ -18,9 +18,6 @@ public:
     bool isError() const { return m_text.isEmpty() ? !m_abortReason.empty() : m_isError; }
     /// An empty text clears the notice.
     void setNotice(const QString& text = {}, bool isError = false);
-    /// Returns the warning that observing takes broadcasts, or an empty string. The warning ends
-    /// with Observe mode.
-    QString samplingWarning() const;
 
     /// Returns the diagnosis of a seed that cannot be reached, or null if there is none.
     const diagnosis::EndpointDiagnosis* failure() const;
@@ -52,7 +49,6 @@ private:
     base::LocalizedText m_persistent;
     /// Why the session has aborted Join mode. It replaces `m_persistent` until the next join.
     base::LocalizedText m_abortReason;
-    base::LocalizedText m_samplingWarning;
     /// Keyed by address. A host name that cannot be resolved has an empty address.
     std::map<base::Endpoint, diagnosis::EndpointDiagnosis> m_failures;
     bool m_isJoined = false;

@@ -45,13 +45,16 @@ bool updateFromStatus(ClusterProperties& cluster, const diagnosis::ClusterStatus
     const bool hasNewPools = !status.pools.empty() && status.pools != cluster.pools;
     const bool hasNewDeployment =
         cluster.productId != status.productId || cluster.enginePod != status.enginePod;
-    const bool hasChanged = hasNewPools || hasNewDeployment || cluster.skippedNodeCount != skipped;
+    const bool hasNewCoverage =
+        cluster.skippedNodeCount != skipped || cluster.arePingsStopped != status.arePingsStopped;
+    const bool hasChanged = hasNewPools || hasNewDeployment || hasNewCoverage;
     if (hasNewPools) {
         cluster.pools = status.pools;
     }
     cluster.productId = status.productId;
     cluster.enginePod = status.enginePod;
     cluster.skippedNodeCount = skipped;
+    cluster.arePingsStopped = status.arePingsStopped;
     return hasChanged;
 }
 

@@ -74,6 +74,9 @@ QString ClusterSummaryLine::describeServers() const {
 }
 
 QString ClusterSummaryLine::describeRtt(int maxNameWidth) const {
+    if (m_findings.status()->arePingsStopped) {
+        return tr("RTT: not measured");
+    }
     using NodeRtt = std::pair<base::Duration, const NodeRecord*>;
     std::vector<NodeRtt> rtts;
     for (const diagnosis::MemberStatus& member : m_findings.status()->members) {
@@ -81,7 +84,7 @@ QString ClusterSummaryLine::describeRtt(int maxNameWidth) const {
         if (node == nullptr || member.verdict() != diagnosis::Verdict::Alive) {
             continue;
         }
-        if (const std::optional<base::Duration> rtt = node->currentRtt()) {
+        if (const std::optional<base::Duration> rtt = node->currentRtt(); rtt && !node->isRttOld) {
             rtts.emplace_back(*rtt, node);
         }
     }

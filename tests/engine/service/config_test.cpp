@@ -51,6 +51,7 @@ TEST(Config, DefaultsToLoopbackAndARecordedObserveSession) {
     EXPECT_EQ(config->socket, "/run/s.sock");
     const session::LiveSettings settings = config->clusters.at(0).settings;
     EXPECT_EQ(settings.mode, session::AccessMode::Observe);
+    EXPECT_TRUE(settings.alwaysPing);
     EXPECT_EQ(settings.recording->file, "/state/prod.swimscope");
     EXPECT_EQ(settings.recording->retention, recording::Retention());
 }

@@ -4,10 +4,10 @@
 #include <utility>
 
 #include "engine/app_protocols/incoming.h"
+#include "engine/app_protocols/member_role.h"
 #include "engine/app_protocols/message_kind.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/member_conversion.h"
-#include "engine/events/sampling_warning.h"
 #include "engine/products/products.h"
 #include "engine/session/live/message_nodes.h"
 
@@ -28,6 +28,12 @@ diagnosis::EndpointDiagnosis diagnoseForApp(const poller::EndpointCheckResult& c
         result.advice = base::phrase("Set the application to auto-detect (CLI: --app auto).");
     }
     return result;
+}
+
+bool listsOnlySwimscopeNodes(const poller::MemberView& view) {
+    return std::all_of(view.rows.begin(), view.rows.end(), [](const poller::ViewRow& row) {
+        return !wire::isLiveState(row.state) || app_protocols::isSwimscope(row.identity->meta());
+    });
 }
 
 }  // namespace
@@ -59,6 +65,7 @@ void ClusterMonitor::start(base::Instant now) {
     m_analyzer.apply(now, m_config.context.pods);
     updateUdpProbing(now);
     updateAddresses(now);
+    m_poller.poller().setGossipCapture(true);
     m_poller.transport().start();
     m_polls.start();
     m_raft.start(now);
@@ -121,7 +128,8 @@ void ClusterMonitor::pollNow(base::Instant now) {
 void ClusterMonitor::setMode(base::Instant now, AccessMode mode) {
     resumePolling(now);
     const AccessMode before = std::exchange(m_config.settings.mode, mode);
-    if (mode == AccessMode::Observe && m_hasView) {
+    updateUdpProbing(now);
+    if (mode == AccessMode::Observe && m_lastView) {
         m_probes.startSampling();
     } else if (mode != AccessMode::Observe && before != AccessMode::ObserveTcp) {
         // Only Observe mode pings nodes. StopPolling ends all poller activity, so restart the poll
@@ -140,6 +148,10 @@ events::PollingState ClusterMonitor::configurePolling(base::Instant now,
         m_poller.poller().setRateLimit(now, static_cast<double>(settings.rateLimit));
         m_poller.transport().flush();
     }
+    if (command.alwaysPing) {
+        settings.alwaysPing = *command.alwaysPing;
+        updateUdpProbing(now);
+    }
     const bool wasPaused = m_polls.isPaused();
     m_polls.setPaused(command.paused.value_or(wasPaused));
     if (m_polls.isPaused() && !wasPaused) {
@@ -149,7 +161,7 @@ events::PollingState ClusterMonitor::configurePolling(base::Instant now,
         m_polls.restart();
     }
     const bool hasResumed = wasPaused && !m_polls.isPaused();
-    if (hasResumed && settings.mode == AccessMode::Observe && m_hasView) {
+    if (hasResumed && settings.mode == AccessMode::Observe && m_lastView) {
         m_probes.startSampling();
     }
     const events::PollingState state{m_polls.isPaused(), settings.pollInterval, settings.rateLimit};
@@ -158,6 +170,11 @@ events::PollingState ClusterMonitor::configurePolling(base::Instant now,
 }
 
 void ClusterMonitor::submit(poller::PollerCommandId id, poller::PollerCommand command) {
+    auto* sample = std::get_if<poller::SampleGossip>(&command);
+    // A new rate does not restart stopped pings. The checks of a join need their pings.
+    if (sample && m_probes.arePingsStopped() && m_config.settings.mode != AccessMode::Join) {
+        sample->perSecond = -1;
+    }
     m_probes.handleCommand(id, command);
     if (auto* poll = std::get_if<poller::PollCluster>(&command)) {
         if (poll->anySubnet) {
@@ -203,7 +220,6 @@ void ClusterMonitor::attachLocalNode(base::Instant now, const std::string& name,
                                      std::function<poller::MemberViewRef(base::Instant)> readView) {
     m_ignoredNode.reset();
     m_analyzer.apply(now, diagnosis::LocalNodeStarted{name});
-    m_poller.poller().setGossipCapture(true);
     m_poller.poller().setLocalNode(address, std::move(readView));
     m_polls.setLocalNode(address);
     m_polls.restart();
@@ -211,7 +227,6 @@ void ClusterMonitor::attachLocalNode(base::Instant now, const std::string& name,
 
 void ClusterMonitor::detachLocalNode(base::Instant now) {
     m_ignoredNode.reset();
-    m_poller.poller().setGossipCapture(false);
     m_poller.poller().setLocalNode({}, {});
     m_analyzer.apply(now, diagnosis::LocalNodeStopped{
                               hasLocalNode() ? m_polls.localNode()->toString() : std::string()});
@@ -231,6 +246,10 @@ ClusterMonitor::Output ClusterMonitor::drain(base::Instant now) {
         handleEvent(now, std::move(event), output);
     }
     m_poller.poller().takeGossip(output.gossip);
+    if (!hasLocalNode()) {
+        detectTakenBroadcast(now, output.gossip);
+        output.gossip.clear();
+    }
     m_raft.drain(now);
     return output;
 }
@@ -384,7 +403,7 @@ void ClusterMonitor::handleObservation(base::Instant now, poller::PollerEvent ev
 
 void ClusterMonitor::updateSeedChecker(const poller::PollerEvent& event) {
     if (m_config.settings.autoStart) {
-        const bool isConnected = m_hasView && !status().connectionLostSince;
+        const bool isConnected = m_lastView && !status().connectionLostSince;
         m_seedChecker.handleEvent(event, isConnected);
     }
 }
@@ -401,10 +420,11 @@ void ClusterMonitor::handleView(base::Instant now, const poller::MemberViewRef& 
             base::phrase("This cluster uses only TCP, like Loki, Mimir, Tempo and Cortex. Pings "
                          "and connectivity measurements are unavailable."));
     }
-    if (m_hasView) {
+    const bool isFirstView = !m_lastView;
+    m_lastView = view;
+    if (!isFirstView) {
         return;
     }
-    m_hasView = true;
     const poller::DecodedStateRef state = products::all().detectState(*view);
     m_isSerf = products::all().findProduct(state).traits().usesSerfProtocol();
     const bool isPolling = m_config.settings.autoStart && !m_polls.isPaused();
@@ -437,12 +457,6 @@ void ClusterMonitor::reportSample(const poller::GossipReceived& gossip) {
         gossip.senderAddress, gossip.bytes, m_analyzer.product().traits().usesSerfProtocol());
     if (!sample) {
         return;
-    }
-    // The known products relay their broadcasts. Detecting a product requires a member list.
-    const bool isUnknownProgram = m_hasView && !m_config.settings.isDemo() &&
-                                  &m_analyzer.product() == &products::all().plain();
-    if (isUnknownProgram && m_config.settings.mode == AccessMode::Observe) {
-        notifyOnce(events::SessionNotice::Severity::Warning, events::makeSamplingWarning());
     }
     std::vector<app_protocols::AppEvent> decoded;
     if (gossip.isFirst || std::holds_alternative<app_protocols::AppMessage>(*sample)) {
@@ -482,10 +496,55 @@ bool ClusterMonitor::isForeignCluster(const poller::MemberView& view) const {
            !m_analyzer.isRegisteredInstance(view);
 }
 
+bool ClusterMonitor::isUnknownProgram() const {
+    // Detecting a product requires a member list.
+    return m_lastView && !m_config.settings.isDemo() &&
+           &m_analyzer.product() == &products::all().plain();
+}
+
+void ClusterMonitor::detectTakenBroadcast(base::Instant now,
+                                          const std::vector<poller::GossipMessage>& gossip) {
+    const bool isObserving = m_config.settings.mode == AccessMode::Observe && m_polls.isRunning();
+    if (m_hasTakenBroadcast || !isObserving) {
+        return;
+    }
+    const bool hasUserMessage =
+        std::ranges::count(gossip, wire::MessageType::User, &poller::GossipMessage::type) > 0;
+    if (hasUserMessage && isUnknownProgram() && !listsOnlySwimscopeNodes(*m_lastView)) {
+        m_hasTakenBroadcast = true;
+        updateUdpProbing(now);
+    }
+}
+
+bool ClusterMonitor::mustStopPings() const {
+    // The known products relay their broadcasts, and one may be detected only later.
+    if (!m_hasTakenBroadcast || m_config.settings.alwaysPing || !isUnknownProgram()) {
+        return false;
+    }
+    // A join that waits for consent does not resume the pings, and a rejoin does not stop them.
+    if (m_config.settings.mode == AccessMode::Join) {
+        return m_probes.arePingsStopped() && !hasLocalNode();
+    }
+    return true;
+}
+
 void ClusterMonitor::updateUdpProbing(base::Instant now) {
     const LiveSettings& settings = m_config.settings;
-    m_analyzer.apply(now, diagnosis::UdpProbingChanged{settings.autoStart &&
-                                                       settings.mode != AccessMode::ObserveTcp});
+    const bool canProbe = settings.autoStart && settings.mode != AccessMode::ObserveTcp;
+    const bool mustStop = mustStopPings();
+    m_analyzer.apply(now, diagnosis::UdpProbingChanged{canProbe, mustStop});
+    if (mustStop == m_probes.arePingsStopped()) {
+        return;
+    }
+    m_probes.setPingsStopped(mustStop);
+    if (mustStop) {
+        notifyOnce(events::SessionNotice::Severity::Info,
+                   base::phrase("Swimscope stopped its routine pings, because the acks take "
+                                "broadcasts from this program. RTT and UDP are not measured unless "
+                                "the pings are resumed (CLI: --always-ping)."));
+    } else if (settings.mode == AccessMode::Observe && m_polls.isRunning()) {
+        m_probes.startSampling();
+    }
 }
 
 void ClusterMonitor::updateAddresses(base::Instant now) {

@@ -106,6 +106,10 @@ private:
     void handleResult(base::Instant now, const poller::PollerResult& result);
     bool isFromIgnoredNode(const poller::PollerEvent& event) const;
     bool isForeignCluster(const poller::MemberView& view) const;
+    bool isUnknownProgram() const;
+    /// Stops the routine pings if `gossip` contains a broadcast that a node may now miss.
+    void detectTakenBroadcast(base::Instant now, const std::vector<poller::GossipMessage>& gossip);
+    bool mustStopPings() const;
     void updateUdpProbing(base::Instant now);
     void updateAddresses(base::Instant now);
     void reportTraffic();
@@ -127,7 +131,10 @@ private:
     events::EndpointDiagnosed m_lastDiagnosis;
     std::optional<std::pair<std::string, base::Endpoint>> m_ignoredNode;
     std::vector<base::Bytes> m_fileKeys;
-    bool m_hasView = false;
+    /// Null until the first member list has arrived.
+    poller::MemberViewRef m_lastView;
+    /// True once an unknown program has piggybacked a user message in Observe mode.
+    bool m_hasTakenBroadcast = false;
     /// True if the first member list came with the state of Serf.
     bool m_isSerf = false;
     std::vector<base::Phrase> m_reportedNotices;

@@ -21,6 +21,9 @@ constexpr base::Duration kFollowUpTime = std::chrono::seconds(35);
 }  // namespace
 
 void ProbeSchedule::startSampling() {
+    if (m_arePingsStopped) {
+        return;
+    }
     if (const auto* fallback = std::get_if<TcpFallback>(&m_sampling)) {
         m_sampling = On{fallback->requestedRate};
     } else if (std::holds_alternative<Off>(m_sampling)) {
@@ -28,6 +31,18 @@ void ProbeSchedule::startSampling() {
     }
     m_poller.submitInternal(std::get<On>(m_sampling).rate);
     startReverseProbes();
+}
+
+void ProbeSchedule::setPingsStopped(bool areStopped) {
+    m_arePingsStopped = areStopped;
+    if (areStopped) {
+        m_sampling = Off{};
+        m_isReverseProbing = false;
+        m_poller.submitInternal(poller::SampleGossip{-1});
+        m_poller.submitInternal(poller::RunReverseProbes{base::Duration(-1)});
+        updateLinkSampling();
+    }
+    reportState();
 }
 
 void ProbeSchedule::startReverseProbes() {
@@ -95,9 +110,9 @@ void ProbeSchedule::handleMeasuredLink(base::Instant now, const poller::LinkProb
     if (link.verdict == Unreachable) {
         m_measurement.failedLinkNodes.insert({link.from, link.to});
     }
+    const bool lacksPings = m_settings.mode == AccessMode::ObserveTcp || m_arePingsStopped;
     const bool needsFollowUp =
-        m_settings.mode == AccessMode::ObserveTcp &&
-        (link.verdict != Reachable || m_analyzer.status().hasUndecidedCause());
+        lacksPings && (link.verdict != Reachable || m_analyzer.status().hasUndecidedCause());
     if (!needsFollowUp) {
         return;
     }
@@ -150,8 +165,9 @@ void ProbeSchedule::tick(base::Instant now) {
 }
 
 void ProbeSchedule::updateLinkSampling() {
-    const bool isWanted = m_settings.autoStart && m_settings.mode != AccessMode::ObserveTcp &&
-                          !std::holds_alternative<TcpFallback>(m_sampling);
+    const bool usesUdp = m_settings.mode != AccessMode::ObserveTcp &&
+                         !std::holds_alternative<TcpFallback>(m_sampling);
+    const bool isWanted = m_settings.autoStart && usesUdp && !m_arePingsStopped;
     if (m_isSamplingLinks != isWanted) {
         m_isSamplingLinks = isWanted;
         m_poller.submitInternal(poller::SampleLinks{isWanted});
@@ -199,7 +215,7 @@ void ProbeSchedule::reportState() {
             "Measuring connectivity between {0} nodes with direct and indirect probes. Swimscope "
             "is not a cluster member.",
             state.measuredNodes);
-    } else if (state.mode == AccessMode::Observe) {
+    } else if (state.mode == AccessMode::Observe && !m_arePingsStopped) {
         state.text = base::phrase(
             "Polling member lists and pinging nodes. Swimscope is not a cluster member.");
     } else {

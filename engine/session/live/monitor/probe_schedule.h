@@ -21,8 +21,10 @@ namespace swimscope::session {
 /// | TcpFallback | any UDP ack, startSampling()         | On          |
 /// | any         | StopPolling, negative SampleGossip   | Off         |
 ///
-/// In TCP only mode, a connectivity measurement that encounters a fault starts a follow-up, during
-/// which the pings and probes that determine the cause are sent.
+/// While the pings are stopped, the schedule starts no pings, link samples or reverse probes.
+///
+/// Without routine pings, a connectivity measurement that encounters a fault starts a follow-up,
+/// during which the pings and probes that determine the cause are sent.
 class ProbeSchedule {
 public:
     ProbeSchedule(const LiveSettings& settings, PollerHost& poller, const LiveAnalyzer& analyzer,
@@ -31,6 +33,10 @@ public:
 
     /// Starts the pings and reverse probes of Observe mode.
     void startSampling();
+    /// Ends or allows the routine UDP measurements; see diagnosis::ClusterStatus::arePingsStopped.
+    /// Allowing them does not call startSampling().
+    void setPingsStopped(bool areStopped);
+    bool arePingsStopped() const { return m_arePingsStopped; }
     /// Tracks a command that is passed to the poller.
     void handleCommand(poller::PollerCommandId id, const poller::PollerCommand& command);
     void handleEvent(base::Instant now, const poller::PollerEvent& event);
@@ -74,6 +80,7 @@ private:
     Measurement m_measurement;
     /// End of the follow-up, while one is running.
     std::optional<base::Instant> m_followUpEnd;
+    bool m_arePingsStopped = false;
     bool m_isMeasuring = false;
     bool m_isSamplingLinks = false;
     bool m_isReverseProbing = false;

@@ -107,6 +107,12 @@ TEST(PollOptions, OtherSubcommandsRejectStatusOptions) {
     }
 }
 
+TEST(PollOptions, RequestedGossipKeepsThePings) {
+    EXPECT_FALSE(parse({"a", "--rate", "2"}).options.value().settings.alwaysPing);
+    EXPECT_TRUE(parse({"a", "--gossip"}).options.value().settings.alwaysPing);
+    EXPECT_EQ(parse({"a", "--tcp-only", "--always-ping"}).exitCode, 2);
+}
+
 TEST(PollOptions, TcpOnlyConflictsWithPingOptions) {
     const auto gossip = parse({"a", "--tcp-only", "--gossip"});
     EXPECT_FALSE(gossip.options);

@@ -21,14 +21,6 @@ protected:
                 .node = "program", .payload = base::toBytes(text), .reliable = isReliable})
             .ok;
     }
-    /// Makes the program broadcast, and returns the number of warnings about sampling so far.
-    std::ptrdiff_t broadcastAndCountWarnings() {
-        program.submit(laptop.cluster, swim::Broadcast{base::toBytes("write")});
-        laptop.cluster.runFor(15s);
-        return std::ranges::count_if(laptop.all<events::SessionNotice>(), [](const auto& notice) {
-            return notice.text.phrase().english().starts_with("Observing takes broadcasts");
-        });
-    }
 
     Program program{"", ""};
     Laptop laptop;
@@ -92,22 +84,8 @@ TEST_F(NonMemberMessages, DoNotDelayThePolls) {
     }));
 }
 
-TEST_F(NonMemberMessages, CauseOneWarningIfSampledFromAnUnknownProgram) {
-    start(AccessMode::ObserveTcp);
-    EXPECT_EQ(broadcastAndCountWarnings(), 0);
-    laptop.execute(SetModeCommand{AccessMode::Observe});
-    EXPECT_EQ(broadcastAndCountWarnings(), 1);
-    EXPECT_EQ(broadcastAndCountWarnings(), 1);
-}
-
-TEST_F(NonMemberMessages, CauseNoWarningIfSampledFromAProduct) {
-    program.state = test::encodeFullState({{"nfl", {}}, {"sil", {}}});
-    start(AccessMode::Observe);
-    EXPECT_EQ(broadcastAndCountWarnings(), 0);
-    EXPECT_FALSE(laptop.all<app_protocols::AppMessage>().empty());
-}
-
 TEST_F(NonMemberMessages, IncludeSampledBroadcastsWhoseCopiesAreGrouped) {
+    laptop.settings.alwaysPing = true;
     start(AccessMode::Observe);
     for (const bool isMember : {false, true}) {
         laptop.host.records.clear();

@@ -77,6 +77,7 @@ TEST(RemoteMessage, KeepsValues) {
                              .pollInterval = 1500ms,
                              .rateLimit = 20'000,
                              .allowAnySubnet = true,
+                             .alwaysPing = true,
                              .isPollingPaused = true};
     EXPECT_EQ(transmit(StateReport{state}).state, state);
     EXPECT_EQ(transmit(StateReport{}).state, SessionState());

@@ -44,14 +44,26 @@ private Q_SLOTS:
         QVERIFY(fixture.find<QWidget>("includeSkippedButton").isVisible());
     }
 
-    void sampledBroadcastOffersTcpOnly() {
+    void profileRemembersResumedPings() {
         WindowFixture fixture;
-        ConnectionSettings settings;
-        settings.mode = AccessMode::Observe;
-        settings.seeds = {fixture.cluster.seed()};
-        QCOMPARE(fixture.window->startSession(settings), QString());
+        ClusterProfile profile = makeDefaultProfile();
+        profile.name = QStringLiteral("cache");
+        profile.settings.mode = AccessMode::Observe;
+        profile.settings.seeds = {fixture.cluster.seed()};
+        QCOMPARE(fixture.profiles->save(profile), QString());
+        QCOMPARE(fixture.window->connections().start(profile), QString());
         fixture.advance();
-        const QWidget& banner = fixture.find<QWidget>("samplingBanner");
+        const auto isRttOld = [&fixture] {
+            return fixture.bridge->nodes()
+                .index(0, NodeTableModel::Rtt)
+                .data()
+                .toString()
+                .endsWith("(old)");
+        };
+        const auto isRemembered = [&] {
+            return fixture.profiles->find(profile.id)->settings.alwaysPing;
+        };
+        const QWidget& banner = fixture.find<QWidget>("pingBanner");
         QVERIFY(!banner.isVisible());
 
         // The backlog lasts until an ack carries a part of it.
@@ -60,7 +72,21 @@ private Q_SLOTS:
         }
         fixture.advance(std::chrono::seconds(30));
         QVERIFY(banner.isVisible());
-        fixture.find<QAbstractButton>("useTcpOnlyButton").click();
+        QVERIFY(isRttOld());
+
+        fixture.find<QAbstractButton>("resumePingsButton").click();
+        fixture.advance(std::chrono::seconds(10));
+        QVERIFY(!banner.isVisible());
+        QVERIFY(!isRttOld());
+        QVERIFY(isRemembered());
+        QVERIFY(fixture.action("actionAlwaysPing").isChecked());
+
+        fixture.action("actionAlwaysPing").trigger();
+        fixture.advance();
+        QVERIFY(banner.isVisible());
+        QVERIFY(!isRemembered());
+
+        fixture.action("actionTcpOnly").trigger();
         fixture.advance();
         QVERIFY(fixture.action("actionTcpOnly").isChecked());
         QVERIFY(!banner.isVisible());
