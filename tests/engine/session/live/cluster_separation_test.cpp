@@ -275,7 +275,9 @@ TEST(MergeOption, AsksAboutTheRisksOfEveryCluster) {
             laptop.execute(JoinCommand{seeds, /*allowMerge=*/true});
         }
         laptop.cluster.runFor(20s);
-        EXPECT_EQ(laptop.state().plan->openRisks(), std::set{Risk::UnknownProgram}) << way;
+        EXPECT_EQ(laptop.state().plan->openRisks(),
+                  (std::set{Risk::UnknownProgram, Risk::MetaFormat}))
+            << way;
         EXPECT_EQ(laptop.host.nodeConnections, 0u) << way;
     }
 }

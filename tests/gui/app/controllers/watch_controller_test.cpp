@@ -88,7 +88,7 @@ private Q_SLOTS:
         QVERIFY(changeKey("keysAdd", oldKey + " " + newKey).startsWith("Invalid key"));
         QCOMPARE(changeKey("keysAdd", newKey), "Key added");
         QCOMPARE(label("localEncryption"), "2 keys");
-        QVERIFY(changeKey("keysRemove", oldKey).startsWith("Cannot remove"));
+        QVERIFY(changeKey("keysRemove", oldKey).startsWith("Cannot change the keys"));
         QCOMPARE(changeKey("keysUse", newKey), "Primary key changed");
         QCOMPARE(changeKey("keysRemove", oldKey), "Key removed");
         QCOMPARE(label("localEncryption"), "1 key");

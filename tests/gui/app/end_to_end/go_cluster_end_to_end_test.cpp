@@ -50,7 +50,7 @@ private Q_SLOTS:
         settings.bind = anyPort(2).toStdString();
         // A seed that stops right after the join would end Join mode.
         settings.seeds = {QString(ownHost(3) + ":7946").toStdString()};
-        settings.joinConsent.emplace();
+        settings.joinConsent.emplace().risks = swimscope::events::listProgramRisks();
         QCOMPARE(m_fixture->window->startSession(settings), QString());
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 3, kTimeoutMs);
     }

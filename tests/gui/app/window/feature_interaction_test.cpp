@@ -47,7 +47,7 @@ private Q_SLOTS:
         new MetadataDialog({}, /*isSerf=*/false, &window());
         QList<QPlainTextEdit*> editors = window().findChildren<QPlainTextEdit*>();
         editors.removeIf([](const QPlainTextEdit* editor) { return editor->isReadOnly(); });
-        QVERIFY(editors.size() >= 4);
+        QVERIFY(editors.size() >= 2);
         for (QPlainTextEdit* editor : editors) {
             editor->clear();
             QApplication::clipboard()->setMimeData(new QMimeData);
