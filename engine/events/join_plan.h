@@ -53,7 +53,17 @@ struct JoinRisk {
     base::Phrase text;
     /// False if the user has already accepted the risk, or is only informed of it.
     bool needsConsent = true;
+    /// The tags or metadata fields that the risk concerns, sorted. Untrusted.
+    std::vector<std::string> fields = {};
 
+    /// Adds `fields` to `accepted`, without duplicates.
+    void addFieldsTo(std::vector<std::string>& accepted) const {
+        for (const std::string& field : fields) {
+            if (std::ranges::count(accepted, field) == 0) {
+                accepted.push_back(field);
+            }
+        }
+    }
     bool operator==(const JoinRisk&) const = default;
 };
 using JoinRiskKinds = std::set<JoinRisk::Kind>;

@@ -116,6 +116,8 @@ struct LiveSettings {
     std::string name;
     /// The risks that need no further consent; see planJoin(). AcceptJoinCommand adds to them.
     events::JoinRiskKinds acceptedRisks;
+    /// The JoinRisk::fields that the consent covers. If empty, as with `--force`, it covers all.
+    std::vector<std::string> acceptedFields;
     JoinConfirmation joinConfirmation = JoinConfirmation::Risks;
     /// Allows the local node to merge clusters, through its seeds or through any peer that
     /// connects to it.

@@ -16,6 +16,7 @@ struct SessionState {
     std::optional<base::Bytes> meta;
     std::optional<base::Bytes> ackPayload;
     events::JoinRiskKinds acceptedRisks;
+    std::vector<std::string> acceptedFields;
     base::Duration pollInterval{};
     std::uint64_t rateLimit = 0;
     bool allowAnySubnet = false;
@@ -34,6 +35,7 @@ struct SessionState {
         settings.meta = meta;
         settings.ackPayload = ackPayload;
         settings.acceptedRisks = acceptedRisks;
+        settings.acceptedFields = acceptedFields;
         settings.pollInterval = pollInterval;
         settings.rateLimit = rateLimit;
         settings.allowAnySubnet = allowAnySubnet;

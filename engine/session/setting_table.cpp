@@ -596,6 +596,8 @@ std::vector<Setting> makeRows() {
         {"merge", bindField(&S::allowMerge, flag), kNode | kGui | kRemote, kEngines, "",
          "Join even if the seeds belong to separate clusters, which merges them"},
         {"accepted_risks", bindList<Risk>(&S::acceptedRisks, risks), kRemote, kEngines},
+        {"accepted_fields", bindList<std::string>(&S::acceptedFields, TextFormat{}), kRemote,
+         kEngines},
         {"join_confirmation", bindField(&S::joinConfirmation, confirmations), kRemote, kEngines},
         {"reuse_name", bindRiskFlag({Risk::NameReuse}), kNode, kEngines, "",
          "Join even if the name belongs to a failed or left Serf, Consul or Nomad agent"},

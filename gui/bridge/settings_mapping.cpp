@@ -31,6 +31,7 @@ session::LiveSettings applyJoinConsent(const ConnectionSettings& settings) {
     }
     if (const auto& consent = settings.joinConsent) {
         mapped.acceptedRisks.insert(consent->risks.begin(), consent->risks.end());
+        mapped.acceptedFields = consent->fields;
         mapped.ackPayload = consent->ackPayload;
         if (consent->meta) {
             mapped.meta = consent->meta;

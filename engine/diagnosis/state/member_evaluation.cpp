@@ -546,7 +546,11 @@ void computeEvaluation(const EvaluationInputs& inputs, RowUpdate& update) {
         now.lastResponse = update.reach->lastResponseTime();
         now.lossRate = update.reach->lossRate();
     }
-    if (!update.name.empty() && update.name == inputs.self) {
+    // With raw metadata, nothing else identifies the entry of a local node that has stopped.
+    const bool wasSwimscopeNode =
+        before && before->isSwimscopeNode && update.before->address() == update.identity->address();
+    const bool isLocalNode = !update.name.empty() && update.name == inputs.self;
+    if (isLocalNode || (wasSwimscopeNode && !votes.responds)) {
         now.isSwimscopeNode = true;
     }
     MemberHistory history = before ? *before->history : MemberHistory();

@@ -56,6 +56,7 @@ void map(Mapper& mapper, pb::JoinRisk& pb, events::JoinRisk& value) {
     PB_FIELD(kind, kind);
     PB_FIELD(text, text);
     PB_FIELD(needs_consent, needsConsent);
+    PB_REPEATED(fields, fields);
 }
 
 void map(Mapper& mapper, pb::JoinPlan& pb, events::JoinPlan& value) {

@@ -142,6 +142,11 @@ void CommandRunner::operator()(const AcceptJoinCommand& accept) {
     }
     LiveSettings settings = m_settings;
     settings.acceptedRisks.merge(accept.risks.value_or(plan->openRisks()));
+    for (const events::JoinRisk& risk : plan->risks) {
+        if (settings.acceptedRisks.contains(risk.kind)) {
+            risk.addFieldsTo(settings.acceptedFields);
+        }
+    }
     accept.withdrawReplacedRisks(settings.acceptedRisks);
     if (accept.meta) {
         settings.meta = accept.meta;

@@ -140,6 +140,7 @@ SessionState LiveEngine::state() const {
             .meta = settings.meta,
             .ackPayload = settings.ackPayload,
             .acceptedRisks = settings.acceptedRisks,
+            .acceptedFields = settings.acceptedFields,
             .pollInterval = polling.pollInterval,
             .rateLimit = polling.rateLimit,
             .allowAnySubnet = polling.allowAnySubnet,

@@ -307,6 +307,7 @@ void ModeMachine::handleResult(base::Instant now, JoinSupervisor::Result result)
         destroySupervisor(now);
         // All consent was given for the previous cluster.
         m_config.settings.acceptedRisks.clear();
+        m_config.settings.acceptedFields.clear();
         *m_formerMembers = std::get<JoinSupervisor::ClusterReplaced>(result).members;
         m_crashes = {};
         if (!enterJoinMode(now, std::nullopt, request)) {

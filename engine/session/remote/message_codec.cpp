@@ -477,6 +477,7 @@ void map(Mapper& mapper, pb::StateReport& pb, StateReport& value) {
     MAP_IF_PRESENT(MAP_FIELD, meta, state.meta);
     MAP_IF_PRESENT(MAP_FIELD, ack_payload, state.ackPayload);
     MAP_NESTED(accepted_risks, state.acceptedRisks);
+    MAP_NESTED(accepted_fields, state.acceptedFields);
     MAP_FIELD(poll_interval, state.pollInterval);
     MAP_FIELD(rate_limit, state.rateLimit);
     MAP_FIELD(allow_any_subnet, state.allowAnySubnet);

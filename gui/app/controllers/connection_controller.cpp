@@ -227,11 +227,15 @@ void ConnectionController::rememberSetting(const std::function<void(ConnectionSe
     addToRecents();
 }
 
-void ConnectionController::rememberJoinConsent(const session::AcceptJoinCommand& consent) {
+void ConnectionController::rememberJoinConsent(const events::JoinPlan& plan,
+                                               const session::AcceptJoinCommand& consent) {
     for (const events::JoinRisk::Kind risk : events::listProgramRisks()) {
         if (consent.risks->contains(risk)) {
             m_joinConsent.risks.insert(risk);
         }
+    }
+    for (const events::JoinRisk& risk : plan.risks) {
+        risk.addFieldsTo(m_joinConsent.fields);
     }
     consent.withdrawReplacedRisks(m_joinConsent.risks);
     if (consent.meta) {

@@ -112,7 +112,8 @@ private:
     void rememberSetting(const std::function<void(ConnectionSettings&)>& edit);
     /// Keeps a name from the join dialog for later connections, which may not show that dialog.
     void rememberNodeName(const std::string& name);
-    void rememberJoinConsent(const session::AcceptJoinCommand& consent);
+    void rememberJoinConsent(const events::JoinPlan& plan,
+                             const session::AcceptJoinCommand& consent);
     /// Keeps a reconnection and the next start of the profile from repeating a harmful join.
     void withdrawJoinConsent();
     void onKeysFetched(const QString& id, const QVector<QByteArray>& keys);

@@ -69,7 +69,7 @@ void JoinPrompt::accept() {
     const session::AcceptJoinCommand consent{m_plan.openRisks(), edits.meta, edits.ackPayload,
                                              name};
     if (m_plan.hasProgramRisk()) {
-        Q_EMIT consented(consent);
+        Q_EMIT consented(m_plan, consent);
     }
     m_bridge.submit(consent);
 }

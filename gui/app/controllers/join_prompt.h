@@ -26,7 +26,7 @@ public:
 
 Q_SIGNALS:
     /// The user has agreed to join an unknown program.
-    void consented(const session::AcceptJoinCommand& consent);
+    void consented(const events::JoinPlan& plan, const session::AcceptJoinCommand& consent);
     /// The user has agreed to join under another name than that of the plan.
     void renamed(const std::string& name);
     void declined();

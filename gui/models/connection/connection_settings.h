@@ -25,6 +25,8 @@ struct JoinConsent {
     std::optional<base::Bytes> ackPayload = std::nullopt;
     /// A subset of events::listProgramRisks().
     events::JoinRiskKinds risks = {};
+    /// See session::LiveSettings::acceptedFields.
+    std::vector<std::string> fields = {};
 
     bool operator==(const JoinConsent&) const = default;
 };

@@ -492,7 +492,15 @@ void ProfileStore::saveJoinConsent(const ClusterProfile& profile, const JoinCons
     for (const events::JoinRisk::Kind risk : consent.risks) {
         risks << static_cast<int>(risk);
     }
-    QVariantMap stored{{"target", digestJoinTarget(profile.settings)}, {"risks", risks}};
+    QVariantList fields;
+    for (const std::string& field : consent.fields) {
+        if (base::containsKnownKey(field)) {
+            return;
+        }
+        fields << QByteArray::fromStdString(field);
+    }
+    QVariantMap stored{
+        {"target", digestJoinTarget(profile.settings)}, {"risks", risks}, {"fields", fields}};
     if (consent.meta) {
         stored.insert("meta", toByteArray(*consent.meta));
     }
@@ -520,6 +528,9 @@ std::optional<JoinConsent> ProfileStore::findJoinConsent(const ClusterProfile& p
         if (risks.contains(static_cast<int>(risk))) {
             consent.risks.insert(risk);
         }
+    }
+    for (const QVariant& field : stored.value("fields").toList()) {
+        consent.fields.push_back(field.toByteArray().toStdString());
     }
     return consent;
 }

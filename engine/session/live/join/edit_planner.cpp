@@ -55,9 +55,9 @@ std::optional<base::Phrase> checkEditedTags(const LiveSettings& settings,
     return checkServerTags(settings, tags);
 }
 
-/// Updates `accepted` for an edit that causes `change`.
-base::Status applyConsent(const RiskChange& change, bool isConfirmed,
-                          events::JoinRiskKinds& accepted) {
+/// Updates the consent in `settings` for an edit that causes `change`.
+base::Status applyConsent(const RiskChange& change, bool isConfirmed, LiveSettings& settings) {
+    events::JoinRiskKinds& accepted = settings.acceptedRisks;
     base::Phrase text;
     for (const events::JoinRisk& risk : change.gained) {
         text = text.empty() ? risk.text : base::phrase("{0} {1}", text, risk.text);
@@ -66,13 +66,29 @@ base::Status applyConsent(const RiskChange& change, bool isConfirmed,
     if (!change.gained.empty() && !isConfirmed) {
         return base::Error{events::describeUnconfirmedEdit(text)};
     }
+    for (const events::JoinRisk& risk : change.remaining) {
+        if (isConfirmed && accepted.contains(risk.kind)) {
+            risk.addFieldsTo(settings.acceptedFields);
+        }
+    }
     using enum events::JoinRisk::Kind;
     for (const auto risk : {MetaFormat, FieldTypes, MissingFields, AddressTags, TagEffect}) {
-        if (!change.remaining.contains(risk)) {
+        if (std::ranges::count(change.remaining, risk, &events::JoinRisk::kind) == 0) {
             accepted.erase(risk);
         }
     }
     return {};
+}
+
+/// Withdraws the consent to the risks that an unchecked edit of `before` may have gained.
+void withdrawMetadataConsent(const LiveSettings& before, events::JoinRiskKinds& accepted) {
+    using enum events::JoinRisk::Kind;
+    accepted.erase(MetaFormat);
+    accepted.erase(FieldTypes);
+    if (before.meta || !before.tags.empty()) {
+        accepted.erase(MissingFields);
+        accepted.erase(AddressTags);
+    }
 }
 
 base::Status changeKeyring(const KeysCommand& command, wire::Keyring& keyring) {
@@ -94,8 +110,7 @@ base::Status changeKeyring(const KeysCommand& command, wire::Keyring& keyring) {
 base::Result<LiveSettings> planMetadataEdit(const SessionConfig& config, const JoinFacts& facts,
                                             const MetadataEdit& edit) {
     LiveSettings edited = config.settings;
-    const NodeSetup setup = facts.view ? planJoin(config, facts).setup
-                                       : facts.fixedSetup.value_or(makeDefaultSetup(edited));
+    const NodeSetup setup = planJoin(config, facts).setup;
     const auto trial = products::all().find(setup.app).makeProtocol(makeAppOptions(edited, setup));
     base::Status status =
         std::visit([&](const auto& command) { return applyEdit(command, *trial, edited); }, edit);
@@ -105,13 +120,15 @@ base::Result<LiveSettings> planMetadataEdit(const SessionConfig& config, const J
     if (auto reason = checkEditedTags(edited, facts.view)) {
         return base::Error{*std::move(reason)};
     }
+    const bool isConfirmed =
+        std::visit([](const auto& command) { return command.confirmed; }, edit);
     if (facts.view) {
-        const bool isConfirmed =
-            std::visit([](const auto& command) { return command.confirmed; }, edit);
-        status = applyConsent(compareRisks(config, edited, facts, setup), isConfirmed,
-                              edited.acceptedRisks);
+        status = applyConsent(compareRisks(config, edited, facts, setup), isConfirmed, edited);
     } else {
         status = checkMetadata(edited);
+        if (!isConfirmed) {
+            withdrawMetadataConsent(config.settings, edited.acceptedRisks);
+        }
     }
     if (!status) {
         return base::Error{status.error()};

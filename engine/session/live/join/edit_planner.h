@@ -13,7 +13,7 @@ using MetadataEdit = std::variant<SetMetaCommand, SetTagsCommand>;
 
 /// Returns the settings after `edit`. Fails if the metadata is invalid, or if the plan gains a risk
 /// and the edit is not confirmed. The consent to a risk of the metadata ends with that risk.
-/// `facts.view` is null if no cluster has responded yet. The first join then checks the risks.
+/// `facts.view` is null if no cluster has responded yet. The next plan then asks about the risks.
 base::Result<LiveSettings> planMetadataEdit(const SessionConfig& config, const JoinFacts& facts,
                                             const MetadataEdit& edit);
 

@@ -108,6 +108,7 @@ void JoinCrashDetector::watchEdit(base::Instant now, const swim::Node& node, Exp
 
 void JoinCrashDetector::startWindow(base::Instant now, ExposedValues values, bool isProgramKnown) {
     m_toleratedFailures = isProgramKnown || values == m_survivedPlan ? 1 : 0;
+    m_hasToleratedFailure = false;
     m_watchedPlan = std::move(values);
     if (!m_startedAt) {
         std::erase_if(m_peers,
@@ -187,6 +188,7 @@ std::vector<std::string> JoinCrashDetector::takeCrashedPeers(
     cancel();
     ++m_failures;
     if (m_failures <= m_toleratedFailures) {
+        m_hasToleratedFailure = true;
         return {};
     }
     m_hasSuspectedCrash = true;

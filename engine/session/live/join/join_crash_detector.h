@@ -2,6 +2,7 @@
 
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "engine/base/address.h"
@@ -54,6 +55,8 @@ public:
                                               const diagnosis::ClusterStatus& status);
     /// Returns true from such a result until the cluster has survived a plan.
     bool hasSuspectedCrash() const { return m_hasSuspectedCrash; }
+    /// Returns true once after a failed window that rule 4 attributes to an ordinary restart.
+    bool takeToleratedFailure() { return std::exchange(m_hasToleratedFailure, false); }
 
 private:
     struct Peer {
@@ -85,6 +88,7 @@ private:
     int m_failures = 0;
     int m_toleratedFailures = 0;
     bool m_hasSuspectedCrash = false;
+    bool m_hasToleratedFailure = false;
 };
 
 }  // namespace swimscope::session

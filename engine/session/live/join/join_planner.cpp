@@ -25,16 +25,11 @@ using ProgramRows = std::vector<poller::ViewRow>;
 /// A smaller number after a colon is more likely a version or a time, as in "redis:7" or "02:30".
 constexpr std::uint16_t kMinServicePort = 80;
 
-/// A risk before the user's consent is applied.
-struct DetectedRisk {
-    RiskKind kind;
-    base::Phrase text;
-    /// The tags or metadata fields that the risk concerns, sorted.
-    std::vector<std::string> fields = {};
-    /// False if the user is only informed.
-    bool needsConsent = true;
-};
-using DetectedRisks = std::vector<DetectedRisk>;
+/// Maximum size of JoinRisk::fields.
+constexpr std::size_t kMaxRiskFields = 256;
+
+/// Risks before the user's consent is applied.
+using DetectedRisks = std::vector<events::JoinRisk>;
 
 void addRisk(DetectedRisks& risks, RiskKind kind, std::optional<base::Phrase> text) {
     if (text) {
@@ -126,6 +121,9 @@ void selectVersions(const poller::MemberView& view, bool isSerf, NodeSetup& setu
 }
 
 NodeSetup selectSetup(const LiveSettings& settings, const JoinFacts& facts) {
+    if (!facts.view) {
+        return makeDefaultSetup(settings);
+    }
     const poller::MemberView& view = *facts.view;
     const ProgramRows rows = listProgramNodes(view, settings.name);
     const diagnosis::Product& product = detectProduct(view);
@@ -197,57 +195,72 @@ void addAddressTagRisk(DetectedRisks& risks, const ProgramRows& peers, base::Byt
         "The program may add each member to Raft or send requests to it (CLI: --tag). All nodes "
         "have an address in their tags, but the local node lacks {0}.",
         base::formatList(missing, events::kMaxNamedFields));
-    risks.push_back({RiskKind::AddressTags, text, missing});
+    risks.push_back({RiskKind::AddressTags, text, /*needsConsent=*/true, missing});
 }
 
-void addMissingFieldRisk(DetectedRisks& risks, base::BytesView peerMeta, base::BytesView meta) {
+/// Adds the paths at which both values have different types. Go decodes null into any type.
+void findMistypedFields(const json::Value& peer, const json::Value& own, const std::string& path,
+                        std::set<std::string>& paths) {
+    if (peer.type == json::Type::Null || own.type == json::Type::Null) {
+        return;
+    }
+    if (peer.type != own.type) {
+        paths.insert(path);
+        return;
+    }
+    for (const json::Value& child : own.children) {
+        if (own.type == json::Type::Object) {
+            const auto model = std::ranges::find(peer.children, child.key, &json::Value::key);
+            if (model != peer.children.end()) {
+                findMistypedFields(*model, child, path.empty() ? child.key : path + "." + child.key,
+                                   paths);
+            }
+        } else if (!peer.children.empty()) {
+            // An array can mix types.
+            const auto model = std::ranges::find(peer.children, child.type, &json::Value::type);
+            findMistypedFields(model == peer.children.end() ? peer.children.front() : *model, child,
+                               path + "[]", paths);
+        }
+    }
+}
+
+std::vector<std::string> limitFields(const std::set<std::string>& fields) {
+    std::vector<std::string> limited(fields.begin(), fields.end());
+    limited.resize(std::min(limited.size(), kMaxRiskFields));
+    return limited;
+}
+
+/// Compares `meta` with that of all peers. Their fields can differ by role, and the consent
+/// must still apply if a node with another role is the first to return after an outage.
+void addFieldRisks(DetectedRisks& risks, const ProgramRows& peers, base::BytesView meta) {
+    const PayloadFormat format = app_protocols::detectPayloadFormat(meta);
     const app_protocols::Tags own = app_protocols::readDisplayTags(meta);
-    std::vector<std::string> missing;
-    for (const auto& [key, value] : app_protocols::readDisplayTags(peerMeta)) {
-        if (!own.contains(key)) {
-            missing.push_back(key);
+    std::set<std::string> mistyped;
+    std::set<std::string> missing;
+    const json::Value ownValue = app_protocols::decodePayload(meta).value;
+    for (const poller::ViewRow& peer : peers) {
+        const base::BytesView peerMeta = peer.identity->meta();
+        if (isStructured(format) && format == app_protocols::detectPayloadFormat(peerMeta)) {
+            findMistypedFields(app_protocols::decodePayload(peerMeta).value, ownValue, "",
+                               mistyped);
+        }
+        for (const auto& [key, value] : app_protocols::readDisplayTags(peerMeta)) {
+            if (!own.contains(key)) {
+                missing.insert(key);
+            }
         }
     }
-    if (!missing.empty()) {
-        risks.push_back({RiskKind::MissingFields, events::describeMissingFields(missing), missing});
+    if (const std::vector fields = limitFields(mistyped); !fields.empty()) {
+        const base::Phrase text = base::phrase(
+            "The program may fail to parse the local node's metadata, because its own nodes use "
+            "another type for {0}.",
+            base::formatList(fields, events::kMaxNamedFields));
+        risks.push_back({RiskKind::FieldTypes, text, /*needsConsent=*/true, fields});
     }
-}
-
-/// Adds the paths of the fields that both objects have with different types. Go decodes null into
-/// any type.
-void findMistypedFields(const json::Value& peer, const json::Value& own, const std::string& prefix,
-                        std::vector<std::string>& paths) {
-    for (const json::Value& field : own.children) {
-        const auto model = std::ranges::find(peer.children, field.key, &json::Value::key);
-        if (model == peer.children.end() || model->type == json::Type::Null ||
-            field.type == json::Type::Null) {
-            continue;
-        }
-        if (model->type != field.type) {
-            paths.push_back(prefix + field.key);
-        } else if (field.type == json::Type::Object) {
-            findMistypedFields(*model, field, prefix + field.key + ".", paths);
-        }
+    if (const std::vector fields = limitFields(missing); !fields.empty()) {
+        risks.push_back({RiskKind::MissingFields, events::describeMissingFields(fields),
+                         /*needsConsent=*/true, fields});
     }
-}
-
-void addFieldTypeRisk(DetectedRisks& risks, base::BytesView peerMeta, base::BytesView meta) {
-    const PayloadFormat format = app_protocols::detectPayloadFormat(peerMeta);
-    if (!isStructured(format) || format != app_protocols::detectPayloadFormat(meta)) {
-        return;
-    }
-    std::vector<std::string> fields;
-    findMistypedFields(app_protocols::decodePayload(peerMeta).value,
-                       app_protocols::decodePayload(meta).value, "", fields);
-    if (fields.empty()) {
-        return;
-    }
-    std::ranges::sort(fields);
-    const base::Phrase text = base::phrase(
-        "The program may fail to parse the local node's metadata, because its own nodes use "
-        "another type for {0}.",
-        base::formatList(fields, events::kMaxNamedFields));
-    risks.push_back({RiskKind::FieldTypes, text, fields});
 }
 
 std::optional<base::Phrase> describeAckFormatRisk(const LiveSettings& settings,
@@ -333,10 +346,7 @@ DetectedRisks detectProgramRisks(const LiveSettings& settings, const JoinFacts& 
     addRisk(risks, RiskKind::AddressName, describeAddressNameRisk(peers));
     addRisk(risks, RiskKind::MetaFormat, describeMetaFormatRisk(settings, peers, meta));
     addRisk(risks, RiskKind::AckFormat, describeAckFormatRisk(settings, facts.ackFormat));
-    if (const auto peer = std::ranges::find_if(peers, hasMetadata); peer != peers.end()) {
-        addFieldTypeRisk(risks, peer->identity->meta(), meta);
-        addMissingFieldRisk(risks, peer->identity->meta(), meta);
-    }
+    addFieldRisks(risks, peers, meta);
     addRisk(risks, RiskKind::UnknownProgram,
             base::phrase("The program may assign work to the local node."));
     // The broadcasts of a single node have no other recipient.
@@ -377,13 +387,16 @@ DetectedRisks detectRisks(const SessionConfig& config, const JoinFacts& facts,
                           const NodeSetup& setup) {
     const LiveSettings& settings = config.settings;
     const base::Bytes meta = planExposedValues(settings, setup).meta;
-    const ProgramRows peers = listLiveProgramNodes(*facts.view, settings.name);
     DetectedRisks risks;
     if (facts.hasSuspectedCrash) {
         addRisk(risks, RiskKind::Crash,
                 base::phrase("Nodes stopped within seconds of the local node's last join or edit, "
                              "and may crash again."));
     }
+    if (!facts.view) {
+        return risks;
+    }
+    const ProgramRows peers = listLiveProgramNodes(*facts.view, settings.name);
     const bool isLoopback =
         peers.empty() ? facts.address.ip.isLoopback() : std::ranges::all_of(peers, isOnLoopback);
     const bool isLocal = isLoopback && !config.isRemote;
@@ -391,7 +404,7 @@ DetectedRisks detectRisks(const SessionConfig& config, const JoinFacts& facts,
     if (isUnknown) {
         const bool hasPayloads =
             std::ranges::any_of(peers, hasMetadata) || facts.ackFormat != PayloadFormat::Empty;
-        for (DetectedRisk& risk : detectProgramRisks(settings, facts, peers, meta)) {
+        for (events::JoinRisk& risk : detectProgramRisks(settings, facts, peers, meta)) {
             risk.needsConsent = !isLocal || hasPayloads;
             risks.push_back(std::move(risk));
         }
@@ -432,13 +445,21 @@ DetectedRisks detectAllRisks(const SessionConfig& config, const JoinFacts& facts
     DetectedRisks risks = detectRisks(config, facts, setup);
     for (const poller::MemberViewRef& view : facts.otherViews) {
         const JoinFacts other{.view = view, .address = facts.address};
-        for (DetectedRisk& risk : detectRisks(config, other, setup)) {
-            if (std::ranges::count(risks, risk.text, &DetectedRisk::text) == 0) {
+        for (events::JoinRisk& risk : detectRisks(config, other, setup)) {
+            if (std::ranges::count(risks, risk.text, &events::JoinRisk::text) == 0) {
                 risks.push_back(std::move(risk));
             }
         }
     }
     return risks;
+}
+
+bool isRiskAccepted(const LiveSettings& settings, const events::JoinRisk& risk) {
+    const auto isFieldAccepted = [&settings](const std::string& field) {
+        return std::ranges::count(settings.acceptedFields, field) > 0;
+    };
+    return settings.acceptedRisks.contains(risk.kind) &&
+           (settings.acceptedFields.empty() || std::ranges::all_of(risk.fields, isFieldAccepted));
 }
 
 }  // namespace
@@ -514,15 +535,17 @@ PlannedJoin planJoin(const SessionConfig& config, const JoinFacts& facts) {
                           .ackPayload = values.ackPayload,
                           .protocolVersion = setup.protocolVersion,
                           .delegateVersion = protocol->delegateVersion(),
-                          .risks = {}};
-    const ProgramRows peers = listLiveProgramNodes(*facts.view, settings.name);
+                          .risks = detectAllRisks(config, facts, setup)};
+    const ProgramRows peers =
+        facts.view ? listLiveProgramNodes(*facts.view, settings.name) : ProgramRows();
     if (const auto peer = std::ranges::find_if(peers, hasMetadata); peer != peers.end()) {
         plan.peerName = peer->name();
         plan.peerMeta = base::toBytes(peer->identity->meta());
     }
-    for (const DetectedRisk& risk : detectAllRisks(config, facts, setup)) {
-        const bool isAccepted = settings.acceptedRisks.contains(risk.kind);
-        plan.risks.push_back({risk.kind, risk.text, risk.needsConsent && !isAccepted});
+    for (events::JoinRisk& risk : plan.risks) {
+        if (isRiskAccepted(settings, risk)) {
+            risk.needsConsent = false;
+        }
     }
     return {std::move(plan), std::move(setup)};
 }
@@ -533,14 +556,14 @@ RiskChange compareRisks(const SessionConfig& config, const LiveSettings& edited,
     SessionConfig changed = config;
     changed.settings = edited;
     RiskChange change;
-    for (const DetectedRisk& risk : detectAllRisks(changed, facts, setup)) {
-        const auto covers = [&risk](const DetectedRisk& known) {
+    for (const events::JoinRisk& risk : detectAllRisks(changed, facts, setup)) {
+        const auto covers = [&risk](const events::JoinRisk& known) {
             return known.kind == risk.kind && std::ranges::includes(known.fields, risk.fields);
         };
         if (risk.needsConsent && std::ranges::none_of(before, covers)) {
-            change.gained.push_back({risk.kind, risk.text});
+            change.gained.push_back(risk);
         }
-        change.remaining.insert(risk.kind);
+        change.remaining.push_back(risk);
     }
     return change;
 }

@@ -31,7 +31,7 @@ app_protocols::AppOptions makeAppOptions(const LiveSettings& settings, const Nod
 
 /// The results of the checks that precede a join.
 struct JoinFacts {
-    /// A peer's complete member list. Must not be null.
+    /// A peer's complete member list. Null if no cluster is known, as for a node without seeds.
     poller::MemberViewRef view = {};
     /// One list of each further cluster that the join would merge.
     std::vector<poller::MemberViewRef> otherViews = {};
@@ -93,7 +93,8 @@ PlannedJoin planJoin(const SessionConfig& config, const JoinFacts& facts);
 struct RiskChange {
     /// The risks that are new or concern a further field. Earlier consent does not cover them.
     std::vector<events::JoinRisk> gained;
-    events::JoinRiskKinds remaining;
+    /// All risks after the change.
+    std::vector<events::JoinRisk> remaining;
 };
 /// Compares the plans of a node with `setup` before and after its settings change to `edited`.
 RiskChange compareRisks(const SessionConfig& config, const LiveSettings& edited,

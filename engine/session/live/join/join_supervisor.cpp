@@ -98,7 +98,13 @@ io::Task<> JoinSupervisor::runAttempt() {
     const std::vector<std::string> seeds = listSeeds();
     if (seeds.empty()) {
         stopNode();
-        startNode(makeDefaultSetup(m_config.settings));
+        const PlannedJoin planned =
+            planJoin(m_config, {.hasSuspectedCrash = m_crashes.hasSuspectedCrash()});
+        if (planned.plan.needsConsent()) {
+            m_attempt.pendingPlan = planned.plan;
+        } else {
+            startNode(planned.setup);
+        }
         co_return;
     }
     base::Duration backoff = kSeedBackoffMin;
@@ -547,7 +553,7 @@ void JoinSupervisor::editMetadata(base::Instant now, swim::CommandId id, const M
         m_outbox.reply(id, true, base::phrase("The local node will join with this change"));
     }
     if (m_attempt.pendingPlan) {
-        m_attempt.pendingPlan = planJoin(m_config, m_facts).plan;
+        m_attempt.pendingPlan = planJoin(m_config, currentFacts()).plan;
         if (m_attempt.pendingPlan->needsConsent()) {
             reportState();
         } else {
@@ -738,6 +744,9 @@ void JoinSupervisor::tick(base::Instant now) {
     const bool awaitsListing = m_connection.state().kind == ConnectionKind::Joining ||
                                (inputs.isFounder && inputs.observers == 0);
     m_peers.verifyListing(now, awaitsListing && inputs.livePeers > 0);
+    if (m_crashes.takeToleratedFailure()) {
+        m_peers.assumeListed(now);
+    }
     if (m_peers.detectRemoval(now, m_node->filter())) {
         m_attempt.isExcluded = true;
     }

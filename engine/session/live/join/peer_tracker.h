@@ -63,6 +63,8 @@ public:
     /// local node's name. This happens if the cluster restarts or reaps an old entry. The local
     /// node may still have live peers, because probes succeed or because of other Swimscope nodes.
     bool detectRemoval(base::Instant now, const ClusterFilter& filter);
+    /// Enables detectRemoval() if the peers have crashed before a poll could show the entry.
+    void assumeListed(base::Instant now) { m_ownEntry.listedSince = now; }
 
 private:
     /// What the running node has learned about the peers' entry for its name.

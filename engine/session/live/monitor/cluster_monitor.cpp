@@ -502,10 +502,17 @@ bool ClusterMonitor::isUnknownProgram() const {
            &m_analyzer.product() == &products::all().plain();
 }
 
+bool ClusterMonitor::isObserving() const {
+    if (m_config.settings.mode == AccessMode::Join) {
+        return !hasLocalNode() &&
+               m_outbox.connection().kind == events::ConnectionState::Kind::Refused;
+    }
+    return m_config.settings.mode == AccessMode::Observe;
+}
+
 void ClusterMonitor::detectTakenBroadcast(base::Instant now,
                                           const std::vector<poller::GossipMessage>& gossip) {
-    const bool isObserving = m_config.settings.mode == AccessMode::Observe && m_polls.isRunning();
-    if (m_hasTakenBroadcast || !isObserving) {
+    if (m_hasTakenBroadcast || !isObserving() || !m_polls.isRunning()) {
         return;
     }
     const bool hasUserMessage =
@@ -521,8 +528,8 @@ bool ClusterMonitor::mustStopPings() const {
     if (!m_hasTakenBroadcast || m_config.settings.alwaysPing || !isUnknownProgram()) {
         return false;
     }
-    // A join that waits for consent does not resume the pings, and a rejoin does not stop them.
-    if (m_config.settings.mode == AccessMode::Join) {
+    // A join resumes the pings only once its node runs, and a rejoin does not stop them.
+    if (m_config.settings.mode == AccessMode::Join && !isObserving()) {
         return m_probes.arePingsStopped() && !hasLocalNode();
     }
     return true;

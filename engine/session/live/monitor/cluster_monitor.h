@@ -111,6 +111,8 @@ private:
     void detectTakenBroadcast(base::Instant now, const std::vector<poller::GossipMessage>& gossip);
     bool mustStopPings() const;
     void updateUdpProbing(base::Instant now);
+    /// Returns true in Observe mode, and while a join waits for consent.
+    bool isObserving() const;
     void updateAddresses(base::Instant now);
     void reportTraffic();
 

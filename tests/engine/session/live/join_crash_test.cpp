@@ -143,6 +143,39 @@ TEST(JoinCrash, FallsBackAfterAnEditAndAsksAgain) {
     }
 }
 
+TEST(JoinCrash, AsksBeforeRestartingANodeWithoutSeeds) {
+    CrashingCluster laptop(clusterOfSize(1));
+    laptop.settings.seeds.clear();
+    laptop.strictHosts = {1};
+    laptop.poison = "weight=-1";
+    laptop.start();
+    laptop.cluster.sendCommand(1, swim::Join{{"10.9.0.1"}});
+    laptop.run(47s);
+    laptop.host.submit(SetTagsCommand{{{"weight", "-1"}}});
+    laptop.run(30s);
+    ASSERT_TRUE(laptop.hasFallenBack()) << laptop.transcript();
+    laptop.execute(SetModeCommand{AccessMode::Join});
+    EXPECT_TRUE(laptop.execute(SetTagsCommand{{{"weight", "1"}}}).ok);
+    laptop.run(20s);
+    EXPECT_FALSE(laptop.host.hasLocalNode());
+    EXPECT_EQ(laptop.state().plan->openRisks(), std::set{Risk::Crash});
+    EXPECT_TRUE(laptop.execute(AcceptJoinCommand{}).ok);
+    EXPECT_TRUE(laptop.host.hasLocalNode());
+}
+
+TEST(JoinCrash, DoesNotReportTheStoppedLocalNodeAsDown) {
+    CrashingCluster laptop(clusterOfSize(3));
+    laptop.settings.meta = base::toBytes("weight=1");
+    laptop.strictHosts = {1, 2, 3};
+    laptop.poison = "weight=-1";
+    laptop.join();
+    laptop.run(47s);
+    laptop.host.submit(SetMetaCommand{base::toBytes("weight=-1"), /*confirmed=*/true});
+    laptop.run(2min, /*restartDelay=*/9s);
+    ASSERT_TRUE(laptop.hasFallenBack()) << laptop.transcript();
+    EXPECT_TRUE(laptop.host.status().headline.isHealthy()) << laptop.transcript();
+}
+
 TEST(JoinCrash, ToleratesOneRestartAfterEachRejoinWithASurvivedPlan) {
     CrashingCluster laptop(clusterOfSize(1));
     laptop.join();

@@ -106,6 +106,43 @@ TEST(Rejoin, WaitsIfThePlanHasGainedARisk) {
     }
 }
 
+TEST(Rejoin, AsksAboutAFurtherFieldOnly) {
+    for (const bool isFurther : {false, true}) {
+        SCOPED_TRACE(isFurther);
+        JoinedProgram joined;
+        joined.beginOutage();
+        joined.program.meta = base::toBytes(
+            std::string_view(isFurther ? R"({"rack":"r7","zone":"a"})" : R"({"zone":"a"})"));
+        joined.program.submit(joined.laptop.cluster, swim::UpdateNode{});
+        joined.program.peerNames.clear();
+        joined.endOutage();
+        EXPECT_EQ(joined.program.peerNames.empty(), isFurther);
+        EXPECT_EQ(joined.laptop.execute(AcceptJoinCommand{}).ok, isFurther);
+        EXPECT_TRUE(joined.laptop.awaitState(StateKind::Joined)) << joined.laptop.transcript();
+    }
+}
+
+TEST(ForcedJoin, AsksAboutAnEditThatPrecededTheFirstMemberList) {
+    const std::pair<std::string_view, events::JoinRiskKinds> cases[] = {
+        {"{,}", {Risk::MetaFormat}},
+        {R"({"shards":["1"]})", {Risk::FieldTypes}},
+        {R"({"disks":[{"gb":"9"}]})", {Risk::FieldTypes}},
+        {R"({"shards":[7,null],"disks":[]})", {}}};
+    for (const auto& [meta, risks] : cases) {
+        SCOPED_TRACE(meta);
+        Program program(R"({"shards":[1,2],"disks":[{"gb":17}]})", "");
+        Laptop laptop;
+        laptop.settings.seeds = {program.address.toString()};
+        laptop.settings.acceptedRisks = events::listProgramRisks();
+        laptop.start();
+        EXPECT_TRUE(laptop.execute(SetMetaCommand{base::toBytes(meta)}).ok);
+        program.start(laptop.cluster);
+        laptop.cluster.runFor(1min);
+        EXPECT_EQ(program.peerNames.contains("laptop"), risks.empty());
+        EXPECT_EQ(laptop.state().plan->openRisks(), risks);
+    }
+}
+
 TEST(Rejoin, DoesNotAskAgainIfTheClusterHasGrown) {
     Program second(kPeerMeta, "");
     JoinedProgram joined;

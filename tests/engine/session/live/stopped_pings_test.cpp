@@ -86,6 +86,17 @@ TEST_F(StoppedPings, FollowTheFirstBroadcastUntilTheUserResumes) {
     EXPECT_EQ(countNotices(), 1);
 }
 
+TEST_F(StoppedPings, AlsoApplyWhileAJoinWaitsForConsent) {
+    laptop.settings.acceptedRisks.clear();
+    observe();
+    laptop.execute(SetModeCommand{AccessMode::Join});
+    ASSERT_TRUE(laptop.awaitState(StateKind::Refused));
+    broadcast();
+    EXPECT_EQ(countPackets(), 0u);
+    laptop.execute(AcceptJoinCommand{});
+    EXPECT_TRUE(laptop.awaitState(StateKind::Joined));
+}
+
 TEST_F(StoppedPings, AreNotResumedByOtherCommands) {
     observe();
     broadcast();

@@ -74,6 +74,7 @@ TEST(RemoteMessage, KeepsValues) {
                              .meta = base::Bytes(),
                              .ackPayload = base::Bytes{0, 255},
                              .acceptedRisks = {events::JoinRisk::Kind::InboundUdp},
+                             .acceptedFields = {"role"},
                              .pollInterval = 1500ms,
                              .rateLimit = 20'000,
                              .allowAnySubnet = true,
