@@ -58,8 +58,8 @@ struct NodeTrait {
 inline constexpr base::Duration kUnboundedMargin = base::Duration::max();
 
 /// One cause for one subject during one period. `id`, `cause`, `subject` and `since` never change.
-/// A resolved finding has the worst description of its period. The texts never include elapsed
-/// times.
+/// A resolved finding has the worst description of its period, and never changes. The texts never
+/// include elapsed times.
 struct Finding {
     /// Eight hexadecimal digits, derived from the start time, the cause and the subject.
     std::string id;
@@ -89,7 +89,8 @@ struct Finding {
     base::Instant since{};
     base::Duration startMargin{};
     /// The earliest possible end, set only if the finding is resolved. The condition ended within
-    /// `endMargin` after it. The margin is zero if the end was observed.
+    /// `endMargin` after it. The margin is zero if the end was observed, and kUnboundedMargin if
+    /// the condition is no longer checked.
     std::optional<base::Instant> until;
     base::Duration endMargin{};
     /// True if the user has acknowledged the finding, or every culprit as a dead node. The former
@@ -105,6 +106,9 @@ struct Finding {
     /// The links that the finding names, at most kMaxFindingNodes. Empty in a recording of version
     /// 0.4.0.
     std::vector<BrokenLink> links = {};
+    /// For a resolved symptom, the ID of the finding that explained it while it was active.
+    /// Otherwise empty, as in a recording of version 0.5.0.
+    std::string explainedBy = {};
 
     /// Returns the stable name of the code, also if this version lacks it.
     const char* code() const {
@@ -112,6 +116,8 @@ struct Finding {
     }
     bool isStartObserved() const { return startMargin == base::Duration(); }
     bool isEndObserved() const { return endMargin == base::Duration(); }
+    /// Returns true if the finding ended because its check did, so the condition may persist.
+    bool isNoLongerChecked() const { return endMargin == kUnboundedMargin; }
     /// Returns true for an active finding of severity warning or critical.
     bool isAlarm() const { return state == FindingState::Active && severity != Severity::Info; }
     bool operator==(const Finding&) const = default;

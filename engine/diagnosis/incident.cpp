@@ -2,108 +2,103 @@
 
 #include <algorithm>
 #include <map>
-#include <numeric>
 #include <set>
 #include <tuple>
 
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/incident_heading.h"
-#include "engine/diagnosis/rules/registry.h"
+#include "engine/diagnosis/thresholds.h"
 
 namespace swimscope::diagnosis {
 
 namespace {
 
-/// Union-find over the indexes of the findings.
-class FindingSets {
-public:
-    explicit FindingSets(std::size_t count) : m_parents(count) {
-        std::iota(m_parents.begin(), m_parents.end(), std::size_t{0});
-    }
-    std::size_t find(std::size_t index) {
-        while (m_parents[index] != index) {
-            m_parents[index] = m_parents[m_parents[index]];
-            index = m_parents[index];
-        }
-        return index;
-    }
-    void unite(std::size_t a, std::size_t b) { m_parents[find(a)] = find(b); }
+using FindingGroup = std::vector<const Finding*>;
 
-private:
-    std::vector<std::size_t> m_parents;
-};
-
-std::vector<std::string> listBlamedNodes(const Finding& finding) {
-    if (finding.severity == Severity::Info) {
-        return {};
-    }
-    if (finding.nodes.empty()) {
-        return {finding.code() + ('\n' + finding.subject)};
-    }
-    return finding.nodes;
-}
-
-/// Applies the two rules to findings that are in order of their starts.
-FindingSets linkFindings(const std::vector<const Finding*>& findings) {
-    const auto endOf = [&findings](std::size_t index) {
-        return findings[index]->until.value_or(base::Instant::max());
-    };
-    FindingSets sets(findings.size());
-    std::map<std::string_view, std::size_t> lastToBegin;
-    std::map<std::pair<bool, std::string>, std::size_t> lastToEnd;
-    for (std::size_t i = 0; i < findings.size(); ++i) {
-        const Finding& finding = *findings[i];
-        std::size_t& sameCause = lastToBegin.try_emplace(finding.code(), i).first->second;
-        if (findings[sameCause]->since >= finding.since - kGroupingWindow) {
-            sets.unite(i, sameCause);
-        }
-        sameCause = i;
-
-        for (std::string& node : listBlamedNodes(finding)) {
-            std::size_t& sameNode =
-                lastToEnd.try_emplace({isOutage(finding.cause), std::move(node)}, i).first->second;
-            if (endOf(sameNode) >= finding.since - kIncidentGap) {
-                sets.unite(i, sameNode);
-            }
-            if (endOf(i) > endOf(sameNode)) {
-                sameNode = i;
-            }
-        }
-    }
-    return sets;
-}
-
-/// Returns the duration of a resolved finding, or zero for an active one.
-base::Duration measureFinding(const Finding* finding) {
-    const bool hasEnded = finding->state == FindingState::Resolved && finding->until;
-    return hasEnded ? *finding->until - finding->since : base::Duration();
-}
-
-/// See Incident::lead.
-const Finding* selectLead(const std::vector<const Finding*>& findings) {
-    base::Duration longest{};
-    for (const Finding* finding : findings) {
-        if (!isSymptom(finding->cause)) {
-            longest = std::max(longest, measureFinding(finding));
-        }
-    }
-    return std::ranges::min(findings, {}, [longest](const Finding* finding) {
-        const bool isActive = finding->state == FindingState::Active;
-        const bool isBrief = measureFinding(finding) < longest / 2;
-        return std::tuple(!isActive, isActive && finding->isAcknowledged,
-                          -static_cast<int>(finding->severity), isBrief,
-                          isConsequence(finding->cause), isSymptom(finding->cause), finding->cause,
-                          -std::ssize(finding->nodes));
+void sortByStart(FindingGroup& findings) {
+    std::ranges::sort(findings, {}, [](const Finding* finding) {
+        return std::tie(finding->since, finding->subject, finding->id);
     });
 }
 
-Incident summarizeIncident(std::vector<const Finding*> findings) {
+/// Groups the findings of one cause that began together. `findings` are in order of their starts.
+std::vector<FindingGroup> groupByStart(const FindingGroup& findings) {
+    std::vector<FindingGroup> groups;
+    std::map<std::string_view, std::size_t> latest;
+    for (const Finding* finding : findings) {
+        const auto [entry, isFirst] = latest.try_emplace(finding->code());
+        if (isFirst || groups[entry->second].front()->since < finding->since - kGroupingWindow) {
+            entry->second = groups.size();
+            groups.emplace_back();
+        }
+        groups[entry->second].push_back(finding);
+    }
+    return groups;
+}
+
+/// Joins the groups that repeat one cause for one subject.
+std::vector<FindingGroup> joinRepetitions(std::vector<FindingGroup> groups) {
+    std::vector<FindingGroup> joined;
+    std::map<std::pair<std::string_view, std::string_view>, std::size_t> latest;
+    for (FindingGroup& group : groups) {
+        const Finding& first = *group.front();
+        if (std::ranges::count(group, first.subject, &Finding::subject) < std::ssize(group)) {
+            joined.push_back(std::move(group));
+            continue;
+        }
+        const auto [entry, isFirst] = latest.try_emplace({first.code(), first.subject});
+        if (isFirst || joined[entry->second].back()->until.value_or(first.since) <
+                           first.since - kIncidentGap) {
+            entry->second = joined.size();
+            joined.emplace_back();
+        }
+        std::ranges::copy(group, std::back_inserter(joined[entry->second]));
+    }
+    return joined;
+}
+
+/// The explained symptoms by the ID of their cause.
+using SymptomsByCause = std::map<std::string_view, FindingGroup>;
+
+/// Removes from `findings` the symptoms whose causes are among them.
+SymptomsByCause takeExplainedSymptoms(FindingGroup& findings) {
+    SymptomsByCause symptoms;
+    for (const Finding* finding : findings) {
+        if (finding->explainedBy.empty() && !finding->id.empty()) {
+            symptoms.try_emplace(finding->id);
+        }
+    }
+    FindingGroup remaining;
+    for (const Finding* finding : findings) {
+        if (const auto cause = symptoms.find(finding->explainedBy); cause != symptoms.end()) {
+            cause->second.push_back(finding);
+        } else {
+            remaining.push_back(finding);
+        }
+    }
+    findings = std::move(remaining);
+    return symptoms;
+}
+
+Incident summarizeIncident(const FindingGroup& causes, SymptomsByCause& symptoms) {
+    FindingGroup findings = causes;
+    for (const Finding* cause : causes) {
+        if (const auto explained = symptoms.extract(cause->id)) {
+            std::ranges::copy(explained.mapped(), std::back_inserter(findings));
+        }
+    }
+    sortByStart(findings);
+
     Incident incident;
     incident.id = std::ranges::min(findings, {}, &Finding::firedAt)->id;
-    incident.lead = selectLead(findings);
+    incident.lead = std::ranges::max(causes, {}, [](const Finding* finding) {
+        const bool isActive = finding->state == FindingState::Active;
+        return std::tuple(isActive, isActive && !finding->isAcknowledged, finding->severity,
+                          finding->nodes.size());
+    });
     incident.nodes = incident.lead->nodes;
     std::set<std::string_view> named(incident.lead->nodes.begin(), incident.lead->nodes.end());
-    for (const Finding* finding : findings) {
+    for (const Finding* finding : causes) {
         if (finding->state != incident.lead->state) {
             continue;
         }
@@ -114,6 +109,9 @@ Incident summarizeIncident(std::vector<const Finding*> findings) {
             }
         }
     }
+    if (!incident.isActive()) {
+        incident.severity = std::ranges::max(findings, {}, &Finding::severity)->severity;
+    }
     incident.findings = std::move(findings);
     incident.heading = formatHeading(incident);
     return incident;
@@ -122,19 +120,11 @@ Incident summarizeIncident(std::vector<const Finding*> findings) {
 }  // namespace
 
 std::vector<Incident> groupIncidents(std::vector<const Finding*> findings) {
-    std::ranges::sort(findings, {}, [](const Finding* finding) {
-        return std::tie(finding->since, finding->subject, finding->id);
-    });
-    FindingSets sets = linkFindings(findings);
-    std::map<std::size_t, std::vector<const Finding*>> groups;
-    for (std::size_t i = 0; i < findings.size(); ++i) {
-        groups[sets.find(i)].push_back(findings[i]);
-    }
-
+    SymptomsByCause symptoms = takeExplainedSymptoms(findings);
+    sortByStart(findings);
     std::vector<Incident> incidents;
-    incidents.reserve(groups.size());
-    for (auto& [root, group] : groups) {
-        incidents.push_back(summarizeIncident(std::move(group)));
+    for (const FindingGroup& causes : joinRepetitions(groupByStart(findings))) {
+        incidents.push_back(summarizeIncident(causes, symptoms));
     }
     std::ranges::stable_sort(incidents, std::greater(), [](const Incident& incident) {
         const Finding& lead = *incident.lead;

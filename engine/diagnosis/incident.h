@@ -10,24 +10,24 @@
 
 namespace swimscope::diagnosis {
 
-/// Findings that are displayed together. An incident is computed when needed and is never stored.
-/// It has no start, duration, evidence or advice of its own, so a wrong grouping cannot make a
-/// false statement. It is valid for as long as its findings are.
+/// Findings of one cause, with the symptoms that they have explained. An incident is computed when
+/// needed and is never stored. It has no start, duration, evidence or advice of its own. It is
+/// valid for as long as its findings are.
 struct Incident {
     /// The ID of the finding that fired first.
     std::string id;
     /// In order of their starts. Never empty.
     std::vector<const Finding*> findings;
-    /// The finding to show first. The criteria are, in order: active, not acknowledged, severe, at
-    /// least half as long as the longest cause, a cause before a symptom before a consequence such
-    /// as a lost server, and rule precedence.
+    /// The finding to show first, which is never an explained symptom. The criteria are, in order:
+    /// active, not acknowledged, severe, with many nodes, and early.
     const Finding* lead = nullptr;
     /// The highest severity of the active findings, or of all findings if none is active.
     Severity severity = Severity::Info;
-    /// The nodes at fault in the same findings, without duplicates. Those of `lead` come first.
+    /// The nodes at fault in the same findings, except for explained symptoms, without duplicates.
+    /// Those of `lead` come first.
     std::vector<std::string> nodes;
-    /// The title of `lead`, or a summary such as "40 nodes down: all of rack=r010", "web-1 down 5
-    /// times, about 15 s each" or "db-1: down, then key mismatch".
+    /// The title of `lead`, or a summary such as "40 nodes down: all of rack=r010" or "web-1 down 5
+    /// times, about 15 s each".
     base::Phrase heading;
 
     bool isActive() const { return lead->state == FindingState::Active; }
@@ -36,12 +36,14 @@ struct Incident {
     bool isAcknowledged() const { return isActive() && lead->isAcknowledged; }
 };
 
-/// Groups findings for display. Two findings share an incident if
-///  - they have the same cause and began within kGroupingWindow (15 s), or
-///  - they share a node at fault and are at most kIncidentGap (5 min) apart.
+/// Groups findings for display.
+///  1. A symptom belongs to the incident of its Finding::explainedBy.
+///  2. Findings of one cause and several subjects form an incident if they began within
+///     kGroupingWindow (15 s) of the first.
+///  3. The remaining findings of one cause and subject form an incident if they are at most
+///     kIncidentGap (5 min) apart.
 ///
-/// An outage groups only with outages. An info blames no node. In a finding that names no node, the
-/// cause and subject count as one.
+/// A later finding therefore never moves a resolved one under another cause.
 ///
 /// `since` and `until` must be on one clock. A finding without `until` has no end. The result has
 /// the active incidents first, then the more severe ones, outages, confirmed causes, and the newer

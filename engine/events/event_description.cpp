@@ -425,7 +425,8 @@ Description describe(const diagnosis::FindingEvent& event, const Context&) {
         return std::nullopt;
     }
     if (finding.state == diagnosis::FindingState::Resolved) {
-        result.kind = phrase("resolved");
+        result.kind =
+            finding.isNoLongerChecked() ? phrase("no longer checked") : phrase("resolved");
     } else {
         result.severity = toEventSeverity(finding.severity);
     }

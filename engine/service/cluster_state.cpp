@@ -34,8 +34,11 @@ void handleFinding(ClusterState& state, const diagnosis::FindingEvent& event,
         ++state.incidentsStarted[finding.cause];
     }
     if (event.kind != Kind::Changed || event.isNotable) {
-        const char* const step =
+        const char* step =
             event.kind == Kind::Restored ? "restored" : diagnosis::findingStateName(finding.state);
+        if (finding.isNoLongerChecked()) {
+            step = "no longer checked";
+        }
         log(finding.isAlarm() ? levelOf(finding.severity) : Level::Info,
             "finding " + finding.id + " " + step + ": " +
                 diagnosis::severityName(finding.severity) + " " + finding.code() + ": " +

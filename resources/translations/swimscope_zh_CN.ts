@@ -7358,18 +7358,6 @@
             <translation>带有 {2} 的 {1} 个节点中的 {0} 个</translation>
         </message>
         <message>
-            <source>down</source>
-            <translation>宕机</translation>
-        </message>
-        <message>
-            <source>key mismatch</source>
-            <translation>密钥不匹配</translation>
-        </message>
-        <message>
-            <source>{0}: {1}, then {2}</source>
-            <translation>{0}：先{1}，后{2}</translation>
-        </message>
-        <message>
             <source>{0} down {1} times</source>
             <translation>{0} 宕机 {1} 次</translation>
         </message>
@@ -7396,10 +7384,6 @@
         <message>
             <source>Check whether {0} is still down.</source>
             <translation>请检查 {0} 是否仍处于宕机状态。</translation>
-        </message>
-        <message>
-            <source>{0}, among other faults</source>
-            <translation>{0}，另有其他故障</translation>
         </message>
         <message>
             <source>{0} nodes reported down (partly verified): {1}</source>
@@ -9223,6 +9207,14 @@
             <source>Swimscope stopped its routine pings, because the acks take broadcasts from this program. RTT and UDP are not measured unless the pings are resumed (CLI: --always-ping).</source>
             <translation>Swimscope 已停止例行 ping，因为应答会占用此程序的广播。恢复 ping 之前不再测量 RTT 和 UDP。</translation>
         </message>
+        <message>
+            <source>no longer checked</source>
+            <translation>不再检查</translation>
+        </message>
+        <message>
+            <source>No longer checked</source>
+            <translation>不再检查</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
@@ -10844,8 +10836,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>%1 · 未解决 · 开始于 %2</translation>
         </message>
         <message>
-            <source>Also active: %1</source>
-            <translation>同时存在：%1</translation>
+            <source>%1 · No longer checked · Began %2</source>
+            <translation>%1 · 不再检查 · 开始：%2</translation>
         </message>
     </context>
     <context>
@@ -13800,6 +13792,10 @@ Samples: %4 (latest %5 ago)</source>
             <source>[%1] %2</source>
             <comment>number and title</comment>
             <translation>[%1] %2</translation>
+        </message>
+        <message>
+            <source>%1, no longer checked</source>
+            <translation>%1，不再检查</translation>
         </message>
     </context>
     <context>

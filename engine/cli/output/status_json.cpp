@@ -143,7 +143,10 @@ std::string findingJson(const diagnosis::Finding& finding, const std::string& in
         .add("text", finding.text.english())
         .add("until", until);
     json.add("until", until).add("untilAfter", !finding.isEndObserved());
-    if (!finding.isEndObserved()) {
+    if (finding.isNoLongerChecked()) {
+        json.add("noLongerChecked", true);
+        resolved.add("noLongerChecked", true);
+    } else if (!finding.isEndObserved()) {
         const base::WallTime latest =
             diagnosis::findLatestEnd(now.toWallTime(*finding.until), finding.endMargin);
         json.add("untilLatest", base::formatTime(latest, base::TimeStyle::Iso));

@@ -220,6 +220,10 @@ std::string findingStateText(const diagnosis::Finding& finding, const WallAnchor
                              const TextStyle& style) {
     std::string text = severityText(finding.severity, !finding.until, style);
     const auto format = [&now](base::WallTime time) { return formatPastTime(time, now); };
+    if (finding.until && finding.isNoLongerChecked()) {
+        return std::string(finding.code()) + " no longer checked, last observed at " +
+               format(now.toWallTime(*finding.until));
+    }
     text += std::string(" ") + finding.code();
     if (finding.until) {
         const bool isExact = finding.isStartObserved() && finding.isEndObserved();
@@ -235,10 +239,9 @@ std::string findingStateText(const diagnosis::Finding& finding, const WallAnchor
     return text;
 }
 
-/// Formats the findings other than the lead. Each further active cause has at least one title.
+/// Formats the findings other than the lead.
 std::string otherFindingsText(const diagnosis::Incident& incident, const WallAnchor& now,
                               const FindingStyle& style) {
-    std::set<std::string_view> causes{incident.lead->code()};
     std::size_t omitted = 0;
     std::string text;
     for (const diagnosis::Finding* finding : incident.findings) {
@@ -248,8 +251,6 @@ std::string otherFindingsText(const diagnosis::Incident& incident, const WallAnc
         if (style.showAll) {
             text +=
                 findingTitleText(*finding, now, style.text) + findingDetailsText(*finding, style);
-        } else if (!finding->until && causes.insert(finding->code()).second) {
-            text += findingTitleText(*finding, now, style.text);
         } else {
             ++omitted;
         }

@@ -28,6 +28,7 @@ Finding withDescription(const Finding& finding, Finding description) {
     description.startMargin = finding.startMargin;
     description.firedAt = finding.firedAt;
     description.traits = finding.traits;
+    description.explainedBy = finding.explainedBy;
     description.isAcknowledged = finding.isAcknowledged;
 
     description.nodes.resize(std::min(description.nodes.size(), kMaxFindingNodes));
@@ -92,6 +93,26 @@ std::vector<std::string> traceFinding(const FindingContext& context, const Findi
 
 }  // namespace
 
+const Finding* FindingTracker::ReportedNodes::findCause(const Finding& symptom) const {
+    const std::set<std::string_view> nodes(symptom.nodes.begin(), symptom.nodes.end());
+    const auto isAffected = [&nodes](const std::string& node) { return nodes.contains(node); };
+    const Finding* best = nullptr;
+    std::pair<std::ptrdiff_t, std::ptrdiff_t> bestCounts;
+    for (const auto& [cause, match] : causes) {
+        // A later fault, such as a partition, hides an older symptom without having caused it.
+        if (cause->since > symptom.since + kGroupingWindow) {
+            continue;
+        }
+        const std::pair counts(std::ranges::count_if(match->finding.nodes, isAffected),
+                               std::ranges::count_if(match->involved, isAffected));
+        if (counts > bestCounts) {
+            best = cause;
+            bestCounts = counts;
+        }
+    }
+    return best;
+}
+
 void FindingTracker::update(const FindingContext& context, std::vector<Match> matches) {
     std::map<CauseCode, std::size_t> counts;
     ReportedNodes reported;
@@ -129,6 +150,9 @@ void FindingTracker::update(const FindingContext& context, std::vector<Match> ma
         if (reportsFailure(open.finding)) {
             reported.culprits.insert(match.finding.nodes.begin(), match.finding.nodes.end());
             reported.involved.insert(match.involved.begin(), match.involved.end());
+            if (!isSymptom(key.first)) {
+                reported.causes.emplace_back(&open.finding, &match);
+            }
         }
     }
 
@@ -172,12 +196,20 @@ bool FindingTracker::recordMatch(const FindingContext& context, OpenFinding& ope
     open.matchedFor += context.now - std::max(m_updatedAt, open.firstMatchedAt);
     open.absentFor = {};
     open.gapUntil.reset();
+    const base::Instant wasPresentAt = open.presentAt;
     open.presentAt = std::min(match.lastEventAt.value_or(context.now), context.now);
 
     const bool isConfirmed = !match.isTentative || open.matchedFor >= kMaxConvergenceTime;
     if (open.finding.state == FindingState::Active) {
         if (isConfirmed) {
             revise(context, open, match.finding);
+            if (!open.countsEvents) {
+                open.descriptions.addSample(context.now, open.finding);
+            } else if (open.presentAt > wasPresentAt) {
+                open.descriptions.addEvent(context.now, open.finding);
+            } else {
+                open.descriptions.extend(context.now);
+            }
         }
         return false;
     }
@@ -208,9 +240,14 @@ bool FindingTracker::recordAbsence(const FindingContext& context, OpenFinding& o
     const auto isExplained = [&](const std::string& node) {
         return reported.involved.contains(node);
     };
-    if (isSymptom(finding.cause) && !open.countsEvents &&
-        std::ranges::all_of(finding.nodes, isExplained)) {
-        return true;
+    if (isSymptom(finding.cause) && std::ranges::all_of(finding.nodes, isExplained)) {
+        if (const Finding* cause = reported.findCause(finding)) {
+            open.finding.explainedBy = cause->id;
+            return true;
+        }
+        if (!open.countsEvents) {
+            return true;
+        }
     }
     const auto isDownAndUnnamed = [&](const std::string& node) {
         const bool isNamed = reported.culprits.contains(node) ||
@@ -256,7 +293,7 @@ void FindingTracker::fire(const FindingContext& context, OpenFinding& open) {
     finding.id = std::move(id);
     finding.isAcknowledged = context.conditions.isAcknowledged(finding);
 
-    open.describedAt = context.now;
+    open.descriptions.addSample(context.now, finding);
     m_events.push_back({FindingEvent::Kind::Began, finding, true, traceFinding(context, finding)});
 }
 
@@ -265,17 +302,6 @@ void FindingTracker::revise(const FindingContext& context, OpenFinding& open,
     const Finding before = std::exchange(open.finding, withDescription(open.finding, description));
     const Finding& after = open.finding;
     const bool isNotable = before.severity != after.severity || before.text != after.text;
-    if (isNotable) {
-        open.describedAt = context.now;
-    }
-    const base::Duration lasted = context.now - open.describedAt;
-    const bool isWorst = !open.worst || std::tuple(after.severity, after.nodes.size(), lasted) >=
-                                            std::tuple(open.worst->severity,
-                                                       open.worst->nodes.size(), open.worstLasted);
-    if (isWorst && lasted >= kSettleTime) {
-        open.worst = after;
-        open.worstLasted = lasted;
-    }
     if (isNotable || std::tie(before.nodes, before.advice, before.candidates) !=
                          std::tie(after.nodes, after.advice, after.candidates)) {
         m_events.push_back(
@@ -298,7 +324,7 @@ void FindingTracker::updateAcknowledgment(const FindingContext& context, OpenFin
 }
 
 void FindingTracker::resolve(OpenFinding& open) {
-    Finding finding = withDescription(open.finding, open.worst.value_or(open.finding));
+    Finding finding = withDescription(open.finding, open.descriptions.selected());
     const base::Instant end = std::max(open.presentAt, finding.since);
     finding.state = FindingState::Resolved;
     finding.until = end;
@@ -389,9 +415,11 @@ void FindingTracker::restore(Finding finding, base::Instant observedUntil) {
     }
     finding.state = FindingState::Active;
     finding.until.reset();
+    finding.explainedBy.clear();
     OpenFinding& open = m_open[key];
     open.finding = finding;
-    open.describedAt = finding.since;
+    open.descriptions.addSample(finding.since, finding);
+    open.descriptions.addSample(observedUntil, finding);
     open.presentAt = observedUntil;
     if (finding.isAcknowledged) {
         open.acknowledged = finding;

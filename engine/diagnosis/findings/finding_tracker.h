@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "engine/base/time.h"
+#include "engine/diagnosis/findings/description_selector.h"
 #include "engine/diagnosis/findings/finding_context.h"
 #include "engine/diagnosis/rules/match.h"
 
@@ -21,9 +22,9 @@ namespace swimscope::diagnosis {
 ///     Pending --(matches for Rule::fireTime)--> Active --(absent for Rule::clearTime)--> Resolved
 ///
 ///  1. A finding is never reopened, merged or given another cause. Its description follows its
-///     match. When it resolves, it keeps the worst one, by severity, nodes and duration.
+///     match. When it resolves, it keeps the one that DescriptionSelector has selected.
 ///  2. It does not clear while one of its nodes is down and no other finding names that node.
-///     A symptom clears at once if other findings explain it.
+///     A symptom clears at once if other findings explain it, and records a cause that is as old.
 ///  3. Time without observation counts toward neither duration, and a start or end in such a gap is
 ///     a range. A restart is a gap. A condition that is present when monitoring begins has an
 ///     unknown age, and fires at once unless a known fault may explain it.
@@ -62,11 +63,7 @@ private:
     /// A pending or active finding.
     struct OpenFinding {
         Finding finding;
-        /// The worst description that has lasted kSettleTime, and for how long it has applied.
-        std::optional<Finding> worst = {};
-        base::Duration worstLasted{};
-        /// When the current title and severity began.
-        base::Instant describedAt{};
+        DescriptionSelector descriptions = {};
         /// The description that the user has acknowledged.
         std::optional<Finding> acknowledged = {};
         /// True if the latest update had a match.
@@ -90,6 +87,11 @@ private:
         std::set<std::string_view> involved;
         /// The nodes that have such a finding of their own, even if it does not match.
         std::set<std::string> single;
+        /// Those of the findings that are causes, with their matches.
+        std::vector<std::pair<const Finding*, const Match*>> causes;
+
+        /// Returns the cause that explains the most nodes of `symptom` since its start, or null.
+        const Finding* findCause(const Finding& symptom) const;
     };
 
     /// Records a match. Returns true if the finding is now due to fire.

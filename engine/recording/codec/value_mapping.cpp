@@ -291,6 +291,7 @@ void map(Mapper& mapper, pb::Finding& pb, diagnosis::Finding& value) {
     }
     PB_FIELD(state, state);
     PB_FIELD(end_margin, endMargin);
+    PB_FIELD(explained_by, explainedBy);
     PB_FIELD(is_acknowledged, isAcknowledged);
     mapper.require(value.endMargin >= base::Duration());
 }

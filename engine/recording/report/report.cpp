@@ -42,17 +42,15 @@ Phrase describeDuration(const FindingSpan& span) {
 
 Phrase describeEnd(const FindingSpan& span) {
     if (span.isResolved) {
-        return phrase("Resolved");
+        return span.finding.isNoLongerChecked() ? phrase("No longer checked") : phrase("Resolved");
     }
     return phrase("Active when last observed");
 }
 
-/// Returns the findings that are visible without a click, in order of their starts: the lead, one
-/// for each other active cause, and a few for each further fault. A fault consists of the findings
-/// with one cause that began together, and their symptoms.
+/// Returns the findings that are visible without a click, in order of their starts: the lead, and a
+/// few for each repetition.
 std::vector<const FindingSpan*> listMainFindings(const RecordedIncident& incident) {
-    std::vector<const FindingSpan*> spans = incident.listOtherActiveCauses();
-    spans.insert(spans.begin(), incident.lead);
+    std::vector<const FindingSpan*> spans{incident.lead};
     std::vector<const FindingSpan*> remaining = incident.spans;
     std::ranges::stable_sort(remaining, std::greater(), [](const FindingSpan* span) {
         return std::pair(span->finding.nodes.size(), !isSymptom(span->finding.cause));
@@ -304,7 +302,11 @@ Markup ReportWriter::writeStoryEntries(std::size_t number, const RecordedInciden
     Markup entries =
         makeListEntry(text(counted(incident.spans.size(), "{0} finding", "{0} findings")), heading);
     for (const FindingSpan* span : spans) {
-        entries += writeStoryEntry(text(span->finding.text), *span);
+        Markup title = text(span->finding.text);
+        if (span->finding.severity != incident.severity) {
+            title += Markup(" ") + writeBadge(span->finding.severity);
+        }
+        entries += writeStoryEntry(title, *span);
     }
     return element("div", {{"class", "incident"}}, entries);
 }
@@ -373,7 +375,7 @@ Markup ReportWriter::writeFields(const FindingSpan& span) const {
     const auto format = [this](base::WallTime time) { return formatTime(time); };
     add(phrase("ID"), Markup(finding.id));
     add(phrase("Start"), text(diagnosis::formatStart(span.time.from, finding.startMargin, format)));
-    if (span.isResolved) {
+    if (span.isResolved && !finding.isNoLongerChecked()) {
         add(phrase("End"), text(diagnosis::formatEnd(span.time.until, finding.endMargin, format)));
     } else {
         add(phrase("End"),

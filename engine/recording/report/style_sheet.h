@@ -60,8 +60,8 @@ text{fill:var(--color,var(--text2))}
 .heading{fill:var(--text);font-weight:600}
 .end{text-anchor:end}
 .middle{text-anchor:middle}
-.band{fill:var(--back);stroke:var(--color);rx:3px}
-.periods{stroke:var(--color);stroke-width:19;opacity:.16}
+.band{fill:var(--back)}
+.period{fill:var(--color)}
 .lane{stroke-width:14}
 .lane.alive{stroke:var(--alive);stroke-width:9;opacity:.28}
 .lane.suspect{stroke:var(--suspect)}

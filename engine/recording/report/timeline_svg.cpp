@@ -162,9 +162,7 @@ void TimelinePainter::drawIncidents() {
             "a",
             {{"class", diagnosis::severityName(band.incident.severity)},
              {"href", "#" + incidentAnchor(band.number)}},
-            element("title", Markup(base::printable(title))) +
-                drawRect("band", left, y, static_cast<int>(band.right) - left, 19) +
-                drawPeriods(band.incident, y + 9) +
+            element("title", Markup(base::printable(title))) + drawPeriods(band.incident, y) +
                 drawText("middle", left + kMinBandWidth / 2, y + 14, std::to_string(band.number)));
     }
     if (incidents.rowCount > 0) {
@@ -174,11 +172,14 @@ void TimelinePainter::drawIncidents() {
 }
 
 Markup TimelinePainter::drawPeriods(const RecordedIncident& incident, int y) const {
-    std::string steps;
-    for (const FindingSpan* span : incident.spans) {
-        steps += moveTo(toX(span->time.from), y) + "H" + number(toX(span->time.until));
+    Markup rectangles;
+    for (const TimeRange& period : incident.listPeriods()) {
+        const int left = toX(period.from);
+        const int width = std::max(toX(period.until) - left, 2);
+        rectangles +=
+            drawRect("band", left, y, width, 19) + drawRect("period", left, y + 16, width, 3);
     }
-    return drawPath("periods", steps);
+    return rectangles;
 }
 
 void TimelinePainter::drawLanes() {

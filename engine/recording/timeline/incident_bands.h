@@ -16,7 +16,8 @@ inline constexpr std::size_t kMaxBandRows = 4;
 /// severe and then the newest are kept.
 std::vector<RecordedIncident> numberIncidents(std::vector<RecordedIncident> incidents);
 
-/// An incident in a timeline. The positions are in the units of the scale.
+/// The space for an incident in a timeline, in the units of the scale. Fill only the periods of the
+/// incident.
 struct IncidentBand {
     RecordedIncident incident;
     std::size_t number = 0;

@@ -1,7 +1,6 @@
 #include "engine/recording/timeline/recorded_incident.h"
 
 #include <algorithm>
-#include <set>
 #include <utility>
 
 #include "engine/diagnosis/incident.h"
@@ -33,15 +32,15 @@ const FindingSpan* RecordedIncident::findSpan(std::string_view findingId) const 
     return found == spans.end() ? nullptr : *found;
 }
 
-std::vector<const FindingSpan*> RecordedIncident::listOtherActiveCauses() const {
-    std::vector<const FindingSpan*> active;
-    std::set<std::string_view> causes{lead->finding.code()};
+std::vector<TimeRange> RecordedIncident::listPeriods() const {
+    std::vector<TimeRange> periods;
     for (const FindingSpan* span : spans) {
-        if (!span->isResolved && causes.insert(span->finding.code()).second) {
-            active.push_back(span);
+        if (periods.empty() || periods.back().until < span->time.from) {
+            periods.push_back(span->time);
         }
+        periods.back().until = std::max(periods.back().until, span->time.until);
     }
-    return active;
+    return periods;
 }
 
 std::vector<RecordedIncident> groupSpans(const std::vector<const FindingSpan*>& spans) {

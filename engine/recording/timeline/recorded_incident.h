@@ -28,8 +28,8 @@ struct RecordedIncident {
     bool hasOwnHeading() const { return heading != lead->finding.text; }
     /// Returns the finding with this ID, or null.
     const FindingSpan* findSpan(std::string_view findingId) const;
-    /// Returns the first unresolved finding of each cause, except for the cause of `lead`.
-    std::vector<const FindingSpan*> listOtherActiveCauses() const;
+    /// Returns the times at which any finding was active, in order and without overlaps.
+    std::vector<TimeRange> listPeriods() const;
 };
 
 /// Applies diagnosis::groupIncidents(), and keeps its order.

@@ -134,7 +134,8 @@ base::Phrase markUnobservedTime(const diagnosis::FindingEvent& event, const base
     if (event.kind == Kind::Began && !event.finding->isStartObserved()) {
         return diagnosis::markAsFirstObservation(text);
     }
-    if (event.kind == Kind::Ended && !event.finding->isEndObserved()) {
+    if (event.kind == Kind::Ended && !event.finding->isEndObserved() &&
+        !event.finding->isNoLongerChecked()) {
         return base::phrase("{0} (exact end not observed)", text);
     }
     return text;

@@ -26,7 +26,10 @@ QString formatForTicket(const FindingSpan& span) {
             .arg(QLatin1String(diagnosis::severityName(item.severity)), englishText(item.text),
                  TextFormat::escapeName(item.id),
                  englishText(diagnosis::formatStart(span.time.from, item.startMargin, format)));
-    if (span.isResolved) {
+    if (span.isResolved && item.isNoLongerChecked()) {
+        text += QStringLiteral("no longer checked after %1\n")
+                    .arg(TextFormat::isoTime(span.time.until));
+    } else if (span.isResolved) {
         text +=
             QStringLiteral("ended %1\n")
                 .arg(englishText(diagnosis::formatEnd(span.time.until, item.endMargin, format)));
@@ -80,6 +83,9 @@ QString FindingsModel::summarize(const FindingSpan& span) {
     const diagnosis::Finding& finding = span.finding;
     const QString severity = severityLabel(finding.severity);
     const QString since = TextFormat::findingStart(span.time.from, finding.startMargin);
+    if (span.isResolved && finding.isNoLongerChecked()) {
+        return tr("%1 · No longer checked · Began %2").arg(severity, since);
+    }
     if (span.isResolved) {
         return tr("%1 · Resolved · Began %2 · Ended %3")
             .arg(severity, since, TextFormat::findingEnd(span.time.until, finding.endMargin));
@@ -106,9 +112,6 @@ QVariant FindingsModel::data(const QModelIndex& index, int role) const {
                 lines << translateCapitalized(incident.lead->finding.text);
             }
             lines << summarize(*incident.lead);
-            for (const FindingSpan* other : incident.listOtherActiveCauses()) {
-                lines << tr("Also active: %1").arg(translateCapitalized(other->finding.text));
-            }
             return lines.join(QLatin1Char('\n'));
         }
         default:

@@ -89,7 +89,7 @@ QString TimelineText::describeBand(const recording::IncidentBand& band, bool isL
     const diagnosis::Finding& finding = lead.finding;
     QString pattern;
     if (lead.isResolved) {
-        pattern = tr("%1, resolved");
+        pattern = finding.isNoLongerChecked() ? tr("%1, no longer checked") : tr("%1, resolved");
     } else if (isLive) {
         pattern = tr("%1, active");
     } else {
@@ -98,15 +98,11 @@ QString TimelineText::describeBand(const recording::IncidentBand& band, bool isL
     const recording::TimeRange& time = lead.time;
     QStringList lines{bandTitle(band), pattern.arg(FindingsModel::severityLabel(finding.severity)),
                       tr("Began %1").arg(TextFormat::findingStart(time.from, finding.startMargin))};
-    if (lead.isResolved) {
+    if (lead.isResolved && !finding.isNoLongerChecked()) {
         lines << tr("Ended %1").arg(TextFormat::findingEnd(time.until, finding.endMargin));
     }
     if (band.incident.hasOwnHeading()) {
         lines.insert(1, translateCapitalized(finding.text));
-    }
-    for (const recording::FindingSpan* other : band.incident.listOtherActiveCauses()) {
-        lines
-            << FindingsModel::tr("Also active: %1").arg(translateCapitalized(other->finding.text));
     }
     return lines.join(QLatin1Char('\n'));
 }

@@ -38,9 +38,6 @@ std::vector<FindingListRow> listFindingRows(const std::vector<recording::Inciden
             rows.push_back({&*band, nullptr, true});
         }
         rows.push_back({&*band, incident.lead, !incident.hasOwnHeading()});
-        for (const recording::FindingSpan* other : incident.listOtherActiveCauses()) {
-            rows.push_back({&*band, other, false});
-        }
     }
     std::stable_partition(rows.begin(), rows.end(),
                           [](const auto& row) { return !row.band->incident.isResolved(); });

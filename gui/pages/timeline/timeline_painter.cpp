@@ -27,7 +27,6 @@ constexpr double kLaneBarShare = 0.8;
 constexpr int kMaxLaneBarHeight = 20;
 constexpr int kBandTitlePadding = 6;
 constexpr int kMinBandTitleWidth = 48;
-constexpr float kPauseOpacity = 0.35F;
 /// Buckets that are further apart are not connected.
 constexpr std::chrono::seconds kMaxRttPause{15};
 
@@ -192,24 +191,14 @@ void TimelinePainter::paintBand(int item) {
     }
     const QRectF box(QPointF(std::round(band.left) + 0.5, area.top() + 1.5),
                      QPointF(std::round(band.right) - 0.5, area.bottom() - 1.5));
-    const double radius = std::min(4.0, box.width() / 2);
-    m_painter.setRenderHint(QPainter::Antialiasing);
-    m_painter.setPen(QPen(outline, 1));
-    m_painter.setBrush(colors.fill);
-    m_painter.drawRoundedRect(box, radius, radius);
-    // The band fades where no finding was active.
-    const QRect inside = box.adjusted(1, 0.5, -1, -0.5).toRect();
-    base::WallTime covered = band.incident.extent.from;
-    QColor background = theme().surface;
-    background.setAlphaF(band.incident.isResolved() ? 1 : kPauseOpacity);
-    for (const recording::FindingSpan* span : band.incident.spans) {
-        if (span->time.from > covered) {
-            const QRectF pause(QPointF(m_scene.scale.toX(covered), box.top()),
-                               QPointF(m_scene.scale.toX(span->time.from), box.bottom()));
-            m_painter.fillRect(pause.intersected(inside), background);
-        }
-        covered = std::max(covered, span->time.until);
+    m_painter.setRenderHint(QPainter::Antialiasing, false);
+    for (const recording::TimeRange& period : band.incident.listPeriods()) {
+        const double left = std::round(m_scene.scale.toX(period.from));
+        const double width = std::max(std::round(m_scene.scale.toX(period.until)) - left, 2.0);
+        m_painter.fillRect(QRectF(left, box.top(), width, box.height()), colors.fill);
+        m_painter.fillRect(QRectF(left, box.bottom() - 2, width, 3), outline);
     }
+    m_painter.setRenderHint(QPainter::Antialiasing);
 
     paintText({box.topLeft(), QSizeF(scaled(kBandNumberWidth) - 1, box.height())},
               QString::number(band.number), fontForRole(FontRole::TinyStrong), colors.text,

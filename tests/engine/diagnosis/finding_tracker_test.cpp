@@ -2,6 +2,7 @@
 // the starts and ends of their findings, and the status.
 #include <algorithm>
 #include <map>
+#include <random>
 
 #include <gtest/gtest.h>
 
@@ -73,9 +74,12 @@ protected:
         }
         return leads;
     }
-    /// Returns the findings of the first incident with this cause, oldest first.
+    /// Returns the findings with this cause, oldest first.
     std::vector<const Finding*> listPeriods(CauseCode cause) const {
-        std::vector<const Finding*> findings = incidents().at(0).findings;
+        std::vector<const Finding*> findings;
+        for (const Incident& incident : incidents()) {
+            findings.insert(findings.end(), incident.findings.begin(), incident.findings.end());
+        }
         std::erase_if(findings, [cause](const Finding* each) { return each->cause != cause; });
         return findings;
     }
@@ -190,11 +194,52 @@ TEST_P(Account, EachFaultOfANodeHasItsOwnPeriod) {
     start(6);
     const base::Instant frozen = inject(sim::Pause{3}, 47s);
     const base::Instant killed = inject(sim::Kill{3}, 40s);
-    ASSERT_EQ(account().size(), 1u);
-    EXPECT_EQ(status().headline.text.english(), "n-0003: process hung, then down");
+    ASSERT_EQ(account().size(), 2u);
+    EXPECT_EQ(status().headline.text.english(), "Node down: n-0003 (connection refused)");
     EXPECT_TRUE(isNear(listPeriods(CauseCode::Hung).at(0)->since, frozen));
     EXPECT_TRUE(isNear(listPeriods(CauseCode::Hung).at(0)->until.value(), killed, 15s));
     EXPECT_TRUE(isNear(listPeriods(CauseCode::Dead).at(0)->since, killed, 15s));
+}
+
+TEST_P(Account, LaterFaultsNeverChangeAResolvedFindingOrItsCause) {
+    const unsigned seed = std::random_device()();
+    SCOPED_TRACE(testing::Message() << "seed " << seed);
+    std::mt19937 random(seed);
+    start(7);
+    std::map<std::string, std::pair<Finding, CauseCode>> history;
+    const auto compareWithHistory = [&history](const std::vector<Incident>& current) {
+        for (const Incident& incident : current) {
+            for (const Finding* finding : incident.findings) {
+                const std::pair entry(*finding, incident.lead->cause);
+                EXPECT_TRUE(finding->cause == entry.second || isSymptom(finding->cause));
+                if (finding->until) {
+                    EXPECT_TRUE(history.try_emplace(finding->id, entry).first->second == entry)
+                        << finding->text.english();
+                }
+            }
+        }
+    };
+    sim::Cluster& cluster = m_analysis->polled.cluster;
+    for (int step = 0; step < 25 && !HasFailure(); ++step) {
+        const auto node = static_cast<sim::HostId>(2 + random() % 6);
+        const std::pair<sim::Fault, sim::Fault> faults[] = {
+            {sim::Kill{node}, sim::Restart{node}},
+            {sim::Pause{node}, sim::Resume{node}},
+            {sim::SetLoss{{node}, 0.37}, sim::SetLoss{{node}, 0}},
+            {sim::Block{{node}}, sim::Heal{}},
+            {sim::Partition{{{1, 2, 3, 4}, {5, 6, 7}}}, sim::Heal{}}};
+        const auto& fault = faults[random() % std::size(faults)];
+        // An overlapping fault can make either step fail, as for a node that is already down.
+        (void)cluster.apply(fault.first);
+        cluster.scheduleAt(now() + std::chrono::seconds(11 + random() % 110),
+                           [&cluster, repair = fault.second] { (void)cluster.apply(repair); });
+        for (auto checks = random() % 40; checks > 0; --checks) {
+            m_analysis->run(3s, [] { return false; });
+            compareWithHistory(listIncidents(status()));
+            compareWithHistory(incidents());
+        }
+    }
+    EXPECT_FALSE(history.empty());
 }
 
 TEST_P(Account, PowerLossIsNotRecordedAsTheRefusalsDuringTheBoot) {
@@ -215,9 +260,9 @@ TEST_P(Account, MassFailureEndsNoFindingOfANodeThatIsDown) {
         inject(sim::Kill{node});
     }
     run(2min);
-    ASSERT_EQ(account().size(), 1u);
-    EXPECT_EQ(account()[0].nodes.size(), 91u);
-    EXPECT_EQ(account()[0].severity, Severity::Critical);
+    ASSERT_EQ(account().size(), 2u);
+    EXPECT_EQ(account()[1].nodes.size(), 91u);
+    EXPECT_EQ(account()[1].severity, Severity::Critical);
     for (const Finding* finding : listPeriods(CauseCode::Dead)) {
         EXPECT_FALSE(finding->until) << finding->text.english();
     }

@@ -2,11 +2,8 @@
 
 #include <algorithm>
 #include <deque>
-#include <random>
 
 #include <gtest/gtest.h>
-
-#include "tests/support/product_state.h"
 
 namespace swimscope::diagnosis {
 namespace {
@@ -26,6 +23,7 @@ protected:
         finding.firedAt = base::WallTime(1s * std::ssize(m_findings));
         finding.cause = cause;
         finding.text = base::verbatim(causeName(cause));
+        finding.subject = nodes.empty() ? "" : nodes.front();
         finding.nodes = std::move(nodes);
         finding.since = base::Instant(from);
         if (until) {
@@ -52,17 +50,17 @@ protected:
     std::deque<Finding> m_findings;
 };
 
-TEST_F(Incidents, OneCauseGroupsWithinFifteenSeconds) {
+TEST_F(Incidents, OneCauseGroupsWithinFifteenSecondsOfTheFirst) {
     add(CauseCode::Dead, {"a"}, 0s);
     add(CauseCode::Hung, {"x"}, 1s);
     add(CauseCode::Dead, {"b"}, 15s);
-    add(CauseCode::Dead, {"c"}, 30001ms);
+    add(CauseCode::Dead, {"c"}, 15001ms);
     EXPECT_EQ(headings(), (Texts{"dead", "hung", "2 nodes down: a and b"}));
 }
 
 TEST_F(Incidents, RackIsNamedByItsTagUntilMostNodesHaveReturned) {
     for (int i = 0; i < 40; ++i) {
-        add(CauseCode::Dead, {"n" + std::to_string(i)}, i * 700ms).traits = {{"rack=r010", 40},
+        add(CauseCode::Dead, {"n" + std::to_string(i)}, i * 370ms).traits = {{"rack=r010", 40},
                                                                              {"zone=a", 900}};
     }
     EXPECT_EQ(headings(), Texts{"40 nodes down: all of rack=r010"});
@@ -88,89 +86,41 @@ TEST_F(Incidents, RepetitionHasADurationOnlyIfAllPeriodsAreSimilarAndObserved) {
     EXPECT_EQ(headings(), (Texts{"dead", "web-1 down 6 times"}));
 }
 
-TEST_F(Incidents, SymptomOfAnotherPeriodIsAFaultOfItsOwn) {
-    add(CauseCode::Suspected, {"a"}, 198s, 207s);
-    add(CauseCode::Hung, {"a"}, 200s, 218s);
-    add(CauseCode::Hung, {"a"}, 300s, 318s);
-    EXPECT_EQ(headings(), Texts{"hung, 2 times, about 18 s each"});
-    add(CauseCode::Suspected, {"a"}, 250s, 268s);
-    EXPECT_EQ(headings(), Texts{"hung"});
-    add(CauseCode::Suspected, {"a", "b", "c"}, 0s, 100s);
-    EXPECT_EQ(headings(), Texts{"hung, among other faults"});
-}
-
-TEST_F(Incidents, SuccessiveCausesAreBothNamed) {
-    add(CauseCode::Suspected, {"db-1"}, 0s, 9s);
-    add(CauseCode::Dead, {"db-1"}, 0s, 97s);
-    add(CauseCode::KeyMismatch, {"db-1"}, 103s);
-    EXPECT_EQ(headings(), Texts{"db-1: down, then key mismatch"});
-    EXPECT_EQ(group().front().lead->cause, CauseCode::KeyMismatch);
-}
-
-TEST_F(Incidents, FindingThatFiresLateWithAnEarlierStartKeepsTheId) {
-    add(CauseCode::Suspected, {"a"}, 20s);
-    add(CauseCode::PacketLoss, {"a"}, 3s);
+TEST_F(Incidents, SymptomBelongsOnlyToTheCauseThatExplainedIt) {
+    add(CauseCode::Suspected, {"a"}, 20s, 31s).explainedBy = "1";
+    add(CauseCode::PacketLoss, {"a"}, 3s, 70s);
+    add(CauseCode::Suspected, {"a"}, 90s, 99s);
+    add(CauseCode::Unreachable, {"a"}, 110s, 130s).explainedBy = "outside the range";
+    EXPECT_EQ(headings(), (Texts{"packet-loss", "unreachable", "suspected"}));
     EXPECT_EQ(group().at(0).id, "0");
-    EXPECT_EQ(headings(), Texts{"packet-loss"});
 }
 
-TEST_F(Incidents, NewFindingLeadsAnAcknowledgedIncident) {
-    Finding& partition = add(CauseCode::Partition, {"a", "b"}, 0s);
-    partition.severity = Severity::Critical;
-    partition.isAcknowledged = true;
+TEST_F(Incidents, SharedNodesDoNotConnectCauses) {
+    add(CauseCode::SlowNode, {"b"}, 0s, 97s);
+    add(CauseCode::Partition, {"a", "b"}, 90s, 200s).severity = Severity::Critical;
+    add(CauseCode::Dead, {"b"}, 203s);
+    EXPECT_EQ(headings(), (Texts{"dead", "partition", "slow-node"}));
+    EXPECT_EQ(group().at(1).severity, Severity::Critical);
+}
+
+TEST_F(Incidents, RepetitionDoesNotJoinAFailureOfSeveralNodes) {
+    add(CauseCode::Dead, {"a"}, 0s, 20s);
+    add(CauseCode::Dead, {"a"}, 100s, 130s);
+    add(CauseCode::Dead, {"b"}, 103s, 130s);
+    EXPECT_EQ(headings(), (Texts{"2 nodes down: a and b", "dead"}));
+}
+
+TEST_F(Incidents, AreAcknowledgedOnlyIfAllActiveFindingsAre) {
+    add(CauseCode::Dead, {"a"}, 0s).isAcknowledged = true;
     EXPECT_TRUE(group().at(0).isAcknowledged());
-    add(CauseCode::Dead, {"b"}, 1h);
+    add(CauseCode::Dead, {"b"}, 9s);
     EXPECT_FALSE(group().at(0).isAcknowledged());
-    EXPECT_EQ(group().at(0).severity, Severity::Critical);
-    EXPECT_EQ(headings(), Texts{"dead, among other faults"});
-}
-
-TEST_F(Incidents, InfoDoesNotConnectFailures) {
-    add(CauseCode::VersionDiffers, {"a", "b"}, 0s).severity = Severity::Info;
-    add(CauseCode::Dead, {"a"}, 1h);
-    add(CauseCode::Dead, {"b"}, 2h);
-    EXPECT_EQ(group().size(), 3u);
 }
 
 TEST_F(Incidents, FaultWithoutNodesCanRepeat) {
     add(CauseCode::ConnectionLost, {}, 0s, 20s);
     add(CauseCode::ConnectionLost, {}, 60s);
     EXPECT_EQ(headings(), Texts{"connection-lost, 2 times"});
-}
-
-TEST_F(Incidents, AreTheTransitiveClosureOfTheTwoRules) {
-    const unsigned seed = std::random_device()();
-    SCOPED_TRACE(testing::Message() << "seed " << seed);
-    std::mt19937 random(seed);
-    const CauseCode causes[] = {CauseCode::Dead, CauseCode::Hung, test::findCause("no-quorum")};
-    constexpr std::size_t kCount = 120;
-    for (std::size_t i = 0; i < kCount; ++i) {
-        const std::chrono::seconds from(random() % 6000);
-        add(causes[random() % 3], {std::to_string(random() % 30), std::to_string(random() % 30)},
-            from, from + std::chrono::seconds(random() % 400));
-    }
-    const auto areLinked = [](const Finding& a, const Finding& b) {
-        if (a.cause == b.cause && std::chrono::abs(a.since - b.since) <= 15s) {
-            return true;
-        }
-        return isOutage(a.cause) == isOutage(b.cause) &&
-               std::ranges::find_first_of(a.nodes, b.nodes) != a.nodes.end() &&
-               std::max(a.since, b.since) - std::min(*a.until, *b.until) <= 5min;
-    };
-    std::vector<std::size_t> first;
-    for (std::size_t i = 0; i < kCount; ++i) {
-        first.push_back(i);
-        for (std::size_t k = 0; k < i; ++k) {
-            if (areLinked(m_findings[i], m_findings[k])) {
-                const auto [low, high] = std::minmax({first[i], first[k]});
-                std::ranges::replace(first, high, low);
-            }
-        }
-    }
-    const std::vector<Incident> incidents = group();
-    for (std::size_t i = 0; i < kCount; ++i) {
-        EXPECT_EQ(findIncident(incidents, std::to_string(i))->id, std::to_string(first[i]));
-    }
 }
 
 }  // namespace

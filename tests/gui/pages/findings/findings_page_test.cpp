@@ -128,7 +128,7 @@ private Q_SLOTS:
         auto status = std::make_shared<diagnosis::ClusterStatus>(
             *StatusBuilder().dead("g").dead("h").dead("i", minute(1)).build());
         status->findings[2].cause = diagnosis::CauseCode::Suspected;
-        status->findings[2].text = base::verbatim("Other cause");
+        status->findings[2].explainedBy = "id-h";
         status->findings[2].nodes = {"h"};
         EventBuilder builder;
         model.apply(builder.add(events::StatusUpdated{status}).take());
@@ -136,7 +136,6 @@ private Q_SLOTS:
         QCOMPARE(model.index(0).data().toString(), "2 nodes down: g and h");
         const QString summary = model.index(0).data(FindingsModel::SummaryRole).toString();
         QVERIFY(summary.startsWith("Node g is down\nWarning"));
-        QVERIFY(summary.endsWith("Also active: Other cause"));
         QCOMPARE(find<QLabel>(view, "findingAdvice").text(), "Restart g.");
 
         QTest::keyClick(&find<QComboBox>(view, "incidentFindings"), Qt::Key_Down);
