@@ -3,6 +3,7 @@
 #include <utility>
 #include <vector>
 
+#include "engine/io/read_paused.h"
 #include "engine/net/bound_socket.h"
 #include "engine/net/limits.h"
 #include "engine/net/resolver.h"
@@ -46,6 +47,7 @@ struct Driver::Impl final : UdpChannel::Owner, TcpChannel::Owner {
     void onStreamOpened(io::ExchangeId id) override;
     void onStreamAccepted(io::ExchangeId id, const base::Endpoint& from) override;
     void onStreamData(io::ExchangeId id, base::BytesView bytes) override;
+    void onStreamPaused(io::ExchangeId id) override;
     void onStreamEnded(io::ExchangeId id) override;
     void onStreamFailed(io::ExchangeId id, const io::NetworkError& error) override;
 
@@ -100,6 +102,12 @@ void Driver::Impl::onStreamAccepted(io::ExchangeId id, const base::Endpoint& fro
 void Driver::Impl::onStreamData(io::ExchangeId id, base::BytesView bytes) {
     const base::Instant now = loop.now();
     machine.streamData(now, id, bytes);
+    drainAndArmTimer(now);
+}
+
+void Driver::Impl::onStreamPaused(io::ExchangeId id) {
+    const base::Instant now = loop.now();
+    machine.streamPayload(now, id, std::make_shared<const io::ReadPaused>());
     drainAndArmTimer(now);
 }
 

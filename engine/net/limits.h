@@ -22,9 +22,12 @@ inline constexpr int kUdpKernelBufferMin = 64 << 10;
 /// Maximum number of inbound connections. Further ones wait in the kernel's listen queue.
 inline constexpr std::size_t kMaxInboundConnections = 512;
 /// Bytes that all open inbound streams may have delivered before they are read one at a time. With
-/// the largest stream (wire::kMaxStream) added, this stays below swim::kMaxInboundBytes, at which
-/// the node would discard a message.
+/// the largest stream (wire::kMaxStream) and the allowances added, this stays below
+/// swim::kMaxInboundBytes, at which the node would discard a message.
 inline constexpr std::size_t kInboundReadBudget = 128u << 20;
+/// An inbound stream is read regardless of the budget until it has delivered this many bytes, so
+/// that pings and small messages do not wait for large ones.
+inline constexpr std::size_t kInboundReadAllowance = 32u << 10;
 /// Initial and maximum delay before another attempt to accept a waiting connection.
 inline constexpr base::Duration kAcceptBackoffMin = std::chrono::milliseconds(5);
 inline constexpr base::Duration kAcceptBackoffMax = std::chrono::seconds(1);

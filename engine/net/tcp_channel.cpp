@@ -41,6 +41,7 @@ struct TcpChannel::State final : TcpStream::Owner, std::enable_shared_from_this<
 
     void streamOpened(TcpStream& stream) override { owner->onStreamOpened(stream.id()); }
     void streamData(TcpStream& stream, base::BytesView bytes) override;
+    void streamPaused(TcpStream& stream) override { owner->onStreamPaused(stream.id()); }
     void streamEnded(TcpStream& stream) override { owner->onStreamEnded(stream.id()); }
     void streamFailed(TcpStream& stream, const io::NetworkError& error) override {
         owner->onStreamFailed(stream.id(), error);
@@ -72,7 +73,7 @@ struct TcpChannel::State final : TcpStream::Owner, std::enable_shared_from_this<
     /// Bytes delivered by each inbound stream that the owner has not closed, and their sum.
     std::map<ExchangeId, std::size_t> bytesByStream;
     std::size_t inboundBytes = 0;
-    /// The only inbound stream that is read beyond kInboundReadBudget.
+    /// The only inbound stream that is read beyond kInboundReadBudget and its allowance.
     std::optional<ExchangeId> priorityStream;
     /// Read buffer shared by all streams. Data is delivered before the next read.
     std::array<std::uint8_t, kReceiveBuffer> buffer;
@@ -117,12 +118,14 @@ void TcpChannel::State::accept(std::size_t listener) {
 }
 
 bool TcpChannel::State::canAccept() const {
-    return acceptedOpen < kMaxInboundConnections && inboundBytes < kInboundReadBudget &&
-           owner->canAccept();
+    return acceptedOpen < kMaxInboundConnections && owner->canAccept();
 }
 
 bool TcpChannel::State::admitRead(TcpStream& stream) {
     if (!isInboundId(stream.id()) || inboundBytes < kInboundReadBudget) {
+        return true;
+    }
+    if (bytesByStream[stream.id()] < kInboundReadAllowance) {
         return true;
     }
     if (!priorityStream) {
@@ -146,10 +149,18 @@ void TcpChannel::State::releaseBudget(ExchangeId id) {
     if (!priorityStream) {
         return;
     }
-    if (priorityStream == id || inboundBytes < kInboundReadBudget) {
+    if (inboundBytes < kInboundReadBudget) {
         priorityStream.reset();
         for (const auto& entry : streams) {
             entry.second->resumeReading();
+        }
+    } else if (priorityStream == id) {
+        priorityStream.reset();
+        const auto oldest = std::ranges::find_if(
+            streams, [](const auto& entry) { return entry.second->isPaused(); });
+        if (oldest != streams.end()) {
+            priorityStream = oldest->first;
+            oldest->second->resumeReading();
         }
     }
 }

@@ -20,7 +20,9 @@ namespace swimscope::net {
 ///
 /// Under load, inbound data waits in the kernel instead of being refused, because a memberlist
 /// sender closes its connection without reading and would never see a refusal. No connection is
-/// accepted at kMaxInboundConnections, beyond kInboundReadBudget, or while the owner is busy.
+/// accepted at kMaxInboundConnections or while the owner is busy. Beyond kInboundReadBudget,
+/// streams that have used their allowance are read one at a time, and the oldest paused one is
+/// next.
 class TcpChannel {
 public:
     class Owner {
@@ -33,6 +35,8 @@ public:
         virtual void onStreamAccepted(io::ExchangeId id, const base::Endpoint& from) = 0;
         /// `bytes` is valid only during the call.
         virtual void onStreamData(io::ExchangeId id, base::BytesView bytes) = 0;
+        /// Called when input waits for the read budget. See io::ReadPaused.
+        virtual void onStreamPaused(io::ExchangeId id) = 0;
         /// Called when the peer has closed its sending side.
         virtual void onStreamEnded(io::ExchangeId id) = 0;
         /// Called when the stream has failed and no longer exists.

@@ -79,12 +79,30 @@ void TcpStream::resumeReading() {
 
 void TcpStream::read() {
     for (int i = 0; i < kReadsPerWakeUp; ++i) {
-        m_paused = !m_closing && !m_owner.admitRead(*this);
-        if (m_paused || !readOnce()) {
+        if (!m_closing && !m_owner.admitRead(*this)) {
+            pauseIfReadable();
+            return;
+        }
+        if (!readOnce()) {
             return;
         }
     }
     startReading();
+}
+
+/// A stream without input waits for its peer, so it does not count as paused.
+void TcpStream::pauseIfReadable() {
+    std::uint8_t byte = 0;
+    asio::error_code error;
+    m_socket.receive(asio::buffer(&byte, 1), tcp::socket::message_peek, error);
+    if (error == asio::error::would_block) {
+        startReading();
+    } else if (error && error != asio::error::eof) {
+        fail(toNetworkError(error));
+    } else {
+        m_paused = true;
+        m_owner.streamPaused(*this);
+    }
 }
 
 /// Reads once. Returns false if no data is available or the stream has ended.

@@ -36,6 +36,8 @@ public:
         /// Called before each read until close(). Returns false to leave the data in the kernel
         /// until resumeReading() is called.
         virtual bool admitRead(TcpStream& stream) = 0;
+        /// Called when input is waiting that admitRead() has refused.
+        virtual void streamPaused(TcpStream& stream) = 0;
         /// Returns the buffer for the next read. It can be reused after streamData() returns.
         virtual std::span<std::uint8_t> readBuffer() = 0;
     };
@@ -44,6 +46,7 @@ public:
 
     io::ExchangeId id() const { return m_id; }
     bool isClosed() const { return m_closed; }
+    bool isPaused() const { return m_paused; }
     /// Returns the local endpoint.
     asio::ip::tcp::endpoint localEndpoint() const;
 
@@ -74,6 +77,7 @@ private:
     void handleConnected();
     void read();
     bool readOnce();
+    void pauseIfReadable();
     void flush();
     void finishClose();
     void expireAfter(base::Duration delay, io::NetworkError error);

@@ -54,7 +54,8 @@ public:
     wire::StreamDecoder& decoder() { return *m_decoder; }
     const wire::StreamDecoder& decoder() const { return *m_decoder; }
 
-    /// Returns the time at which dialing started.
+    /// Returns the time at which dialing started. For an inbound stream, returns the time at which
+    /// it was accepted plus the duration of its pauses.
     base::Instant startedAt() const { return m_startedAt; }
     void setStartedAt(base::Instant when) { m_startedAt = when; }
     /// Returns the time at which data was last received.

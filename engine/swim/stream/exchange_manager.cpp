@@ -6,6 +6,7 @@
 
 #include "engine/base/format.h"
 #include "engine/io/contact_policy.h"
+#include "engine/io/read_paused.h"
 #include "engine/swim/limits.h"
 #include "engine/swim/reply_address.h"
 #include "engine/wire/message_codec.h"
@@ -115,7 +116,21 @@ void ExchangeManager::remove(io::ExchangeId id) {
         m_core.counters.pushPullTimes.add(m_core.now - found->second.startedAt());
     }
     m_core.timers.cancel({TimerKind::Exchange, id.value});
+    m_pausedAt.erase(id);
     m_exchanges.erase(found);
+}
+
+void ExchangeManager::suspendTimeout(io::ExchangeId id) {
+    m_pausedAt.try_emplace(id, m_core.now);
+    m_core.timers.cancel({TimerKind::Exchange, id.value});
+}
+
+void ExchangeManager::resumeTimeout(Exchange& exchange) {
+    if (const auto pausedAt = m_pausedAt.extract(exchange.id())) {
+        exchange.setStartedAt(exchange.startedAt() + (m_core.now - pausedAt.mapped()));
+        m_core.timers.set({TimerKind::Exchange, exchange.id().value},
+                          exchange.startedAt() + m_core.options.tcpTimeout);
+    }
 }
 
 void ExchangeManager::close(io::ExchangeId id) {
@@ -128,6 +143,7 @@ void ExchangeManager::close(io::ExchangeId id) {
 void ExchangeManager::handleAccepted(io::ExchangeId id, const base::Endpoint& from) {
     ++m_core.counters.streamsIn;
     if (!m_core.started || m_inbound >= kMaxInboundStreams) {
+        ++m_core.counters.streamFaults;
         m_core.actions.emplace_back(io::CloseStream{id});
         m_core.emitRejection(
             from, m_core.started
@@ -135,7 +151,9 @@ void ExchangeManager::handleAccepted(io::ExchangeId id, const base::Endpoint& fr
                       : base::phrase("TCP connection closed: the node has not been started"));
     } else {
         ++m_inbound;
-        m_exchanges.emplace(id, Exchange::inbound(id, from, m_core.security));
+        Exchange exchange = Exchange::inbound(id, from, m_core.security);
+        exchange.setStartedAt(m_core.now);
+        m_exchanges.emplace(id, std::move(exchange));
         m_core.timers.set({TimerKind::Exchange, id.value}, m_core.now + m_core.options.tcpTimeout);
     }
 }
@@ -173,6 +191,7 @@ void ExchangeManager::handleData(io::ExchangeId id, base::BytesView bytes) {
     if (exchange == nullptr) {
         return;
     }
+    resumeTimeout(*exchange);
     exchange->setLastDataAt(m_core.now);
     m_core.counters.streamBytesIn += bytes.size();
     const std::size_t before = exchange->decoder().bytesReceived();
@@ -181,6 +200,7 @@ void ExchangeManager::handleData(io::ExchangeId id, base::BytesView bytes) {
         m_inboundBytes += exchange->decoder().bytesReceived() - before;
         if (m_inboundBytes + m_deferred.bytes() > kMaxInboundBytes &&
             progress == Progress::NeedMore) {
+            ++m_core.counters.streamFaults;
             m_core.emitRejection(
                 exchange->peer(),
                 base::phrase("TCP connection closed: incomplete messages exceed the buffer limit"));
@@ -318,7 +338,6 @@ void ExchangeManager::setMessagesPaused(bool isPaused) {
 void ExchangeManager::deliverDeferred() {
     m_core.actions.emplace_back(io::CloseStream{m_deferred.oldest()->id});
     m_core.emit(m_deferred.takeOldest());
-    m_earliestInboundTimeout = m_core.now + m_core.options.tcpTimeout;
 }
 
 void ExchangeManager::handleResponse(Exchange& exchange) {
@@ -400,13 +419,6 @@ void ExchangeManager::handleTimeout(io::ExchangeId id) {
     const base::Phrase waited =
         base::formatDuration(m_core.options.tcpTimeout, base::DurationStyle::Milliseconds, 0);
     if (exchange->kind() == Exchange::Kind::Inbound) {
-        // Deferred messages can exhaust the driver's read budget. The rest of this stream then
-        // waits in the kernel, and a timeout would lose a message that was sent in time.
-        if (m_deferred.oldest() != nullptr || m_core.now < m_earliestInboundTimeout) {
-            m_core.timers.set({TimerKind::Exchange, id.value},
-                              m_core.now + m_core.options.tcpTimeout);
-            return;
-        }
         ++m_core.counters.streamFaults;
         m_core.emitRejection(
             exchange->peer(),
@@ -459,6 +471,10 @@ void ExchangeManager::sendTable(io::ExchangeId id, bool join) {
 
 void ExchangeManager::handlePayload(io::ExchangeId id, const io::PayloadRef& payload) {
     Exchange* exchange = find(id);
+    if (exchange != nullptr && dynamic_cast<const io::ReadPaused*>(payload.get()) != nullptr) {
+        suspendTimeout(id);
+        return;
+    }
     const auto* state = dynamic_cast<const TableState*>(payload.get());
     if (exchange == nullptr || state == nullptr) {
         return;

@@ -64,6 +64,10 @@ private:
     void writeState(const Exchange& exchange, bool join);
     void sendTable(io::ExchangeId id, bool join);
     void remove(io::ExchangeId id);
+    /// The timeout of an inbound stream excludes the driver's pauses. It continues instead of
+    /// restarting, so that a slow sender gains no time from them.
+    void suspendTimeout(io::ExchangeId id);
+    void resumeTimeout(Exchange& exchange);
 
     void handleDecodeProgress(Exchange& exchange, wire::StreamDecoder::Progress progress);
     /// Counts an inbound stream once it is identified as a push/pull. Returns false if the limit is
@@ -92,8 +96,8 @@ private:
     std::size_t m_inboundPushPulls = 0;
     bool m_areMessagesPaused = false;
     DeferredMessages m_deferred;
-    /// One TCP timeout after the delivery of the last deferred message.
-    base::Instant m_earliestInboundTimeout = base::Instant::min();
+    /// Start of the pause of each inbound stream that the driver does not read.
+    std::map<io::ExchangeId, base::Instant> m_pausedAt;
 };
 
 }  // namespace swimscope::swim

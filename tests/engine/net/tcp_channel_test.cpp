@@ -26,6 +26,7 @@ using io::ExchangeId;
 struct Stream {
     bool opened = false;
     bool accepted = false;
+    bool paused = false;
     bool ended = false;
     std::optional<std::string> failure;
     base::Bytes bytes;
@@ -46,6 +47,7 @@ struct StreamInbox final : TcpChannel::Owner {
         base::Bytes& all = streams[id].bytes;
         all.insert(all.end(), bytes.begin(), bytes.end());
     }
+    void onStreamPaused(ExchangeId id) override { streams[id].paused = true; }
     void onStreamEnded(ExchangeId id) override { streams[id].ended = true; }
     void onStreamFailed(ExchangeId id, const io::NetworkError& error) override {
         streams[id].failure = error.reason;
@@ -263,7 +265,38 @@ TEST_F(TcpChannelTest, ReadsLargeMessagesInTurn) {
         peak = std::max(peak, buffered);
         return complete == kStreams;
     }));
-    EXPECT_LE(peak, kInboundReadBudget + kReceiveBuffer + kSize);
+    EXPECT_LE(peak,
+              kInboundReadBudget + kStreams * (kInboundReadAllowance + kReceiveBuffer) + kSize);
+}
+
+TEST_F(TcpChannelTest, StalledStreamsDelayOnlyLargeOnesWhichResumeInOrder) {
+    server.start();
+    std::uint64_t opened = 0;
+    const auto send = [&](std::size_t size) {
+        const ExchangeId id{2 * opened++ + 1};
+        client.open(id, at, std::chrono::seconds(60));
+        client.send(id, base::Bytes(size, 0));
+        EXPECT_TRUE(runUntil(loop, [&] {
+            return serverInbox.streams.size() == opened &&
+                   (atServer().paused || atServer().bytes.size() == size);
+        }));
+        return serverInbox.last;
+    };
+    constexpr std::size_t kLarge = 1u << 20;
+    auto& streams = serverInbox.streams;
+    send(kInboundReadBudget / 2);
+    send(kInboundReadBudget / 2 - 1);
+    const ExchangeId stalled = send(kLarge);
+    const ExchangeId first = send(kLarge);
+    const ExchangeId second = send(kLarge);
+    EXPECT_TRUE(streams[first].paused);
+    EXPECT_FALSE(streams[send(100)].paused);
+    EXPECT_FALSE(streams[send(kInboundReadAllowance)].paused);
+    server.close(stalled);
+    ASSERT_TRUE(runUntil(loop, [&] { return streams[first].bytes.size() == kLarge; }));
+    EXPECT_LT(streams[second].bytes.size(), kLarge);
+    server.close(first);
+    EXPECT_TRUE(runUntil(loop, [&] { return streams[second].bytes.size() == kLarge; }));
 }
 
 TEST_F(TcpChannelTest, DestructionCancelsPendingWork) {

@@ -25,6 +25,7 @@ struct TcpStreamTest : testing::Test, TcpStream::Owner {
         failure = error.reason;
     }
     void streamClosed(TcpStream&) override { ++closeCount; }
+    void streamPaused(TcpStream&) override {}
     bool admitRead(TcpStream&) override { return true; }
     std::span<std::uint8_t> readBuffer() override { return buffer; }
 

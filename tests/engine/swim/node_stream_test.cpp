@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include "engine/io/read_paused.h"
 #include "engine/swim/limits.h"
 #include "engine/wire/stream_codec.h"
 #include "tests/engine/swim/test_cluster.h"
@@ -149,6 +150,7 @@ TEST(Streams, LimitsTheBytesOfAllIncompleteMessages) {
     EXPECT_EQ(streams, kMaxInboundBytes / kStateBytes);
     ASSERT_EQ(actions.size(), 1u);
     EXPECT_TRUE(std::holds_alternative<io::CloseStream>(actions[0]));
+    EXPECT_EQ(a.node->counters().streamFaults, 1u);
 }
 
 /// Lets `host` deliver its oldest paused message.
@@ -197,21 +199,45 @@ TEST(Streams, PausedMessagesOutliveTheirConnectionsWithinLimits) {
     }
 }
 
-TEST(Streams, PausedMessageSuspendsTimeoutOfUnreadStreams) {
+TEST(Streams, TimeoutExcludesPausesOfTheDriver) {
     VirtualNetwork network;
     HostConfig config = namedConfig("a");
     config.options.tcpTimeout = 10s;
     Host& a = network.add(config);
+    const base::Bytes request = wire::encodeUserStream(base::Bytes(100));
+    const auto paused = std::make_shared<const io::ReadPaused>();
+    const io::ExchangeId complete{1000};
+    const io::ExchangeId slow{1002};
+    network.run(1min);
+    a.node->streamAccepted(network.now(), complete, kExternalAddress);
+    a.node->streamAccepted(network.now(), slow, kExternalAddress);
+    a.node->streamPayload(network.now(), complete, paused);
+    for (std::size_t i = 0; i < 3; ++i) {
+        for (int repeat = 0; repeat < 2; ++repeat) {
+            a.node->streamPayload(network.now(), slow, paused);
+            network.run(1min);
+        }
+        a.node->streamData(network.now(), slow, base::BytesView(request).subspan(i, 1));
+        network.run(3s);
+    }
+    EXPECT_EQ(a.node->counters().streamFaults, 0u);
+    network.run(2s);
+    EXPECT_EQ(a.node->counters().streamFaults, 1u);
+    a.node->streamData(network.now(), complete, request);
+    network.flush(a.address);
+    EXPECT_TRUE(a.hasEvent<MessageReceived>());
+}
+
+TEST(Streams, StalledSendersTimeOutWhileMessagesArePaused) {
+    VirtualNetwork network;
+    Host& a = network.add(namedConfig("a"));
     a.node->setMessagesPaused(true);
-    a.node->streamAccepted(network.now(), {1000}, kExternalAddress);
-    a.node->streamAccepted(network.now(), {1002}, kExternalAddress);
+    for (std::uint64_t i = 0; i < 4; ++i) {
+        a.node->streamAccepted(network.now(), {1000 + 2 * i}, kExternalAddress);
+    }
     a.node->streamData(network.now(), {1000}, wire::encodeUserStream(base::Bytes(1)));
-    network.run(59s);
-    resumeOneMessage(network, a);
-    network.run(9s);
-    EXPECT_FALSE(a.hasEvent<PeerInputRejected>());
-    network.run(11s);
-    EXPECT_TRUE(a.hasEvent<PeerInputRejected>());
+    network.run(1min);
+    EXPECT_EQ(a.node->counters().streamFaults, 3u);
 }
 
 /// Returns a push/pull whose only node entry is incomplete.
