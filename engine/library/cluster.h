@@ -289,7 +289,8 @@ public:
     /// At most 256 messages are in progress, and 16 per member, so they may arrive out of order.
     /// The others wait, which does not count toward the timeout, and fail if their member dies or
     /// leaves. If 100,000 messages or 64 MiB are waiting, those to unresponsive members fail first.
-    /// A message that has timed out may still be delivered.
+    /// A message that has timed out may still be delivered. A member that is already dead or has
+    /// left is still dialed, and one failure then fails all its waiting messages.
     void send(std::string_view member, std::string_view bytes, Callback callback = {});
     /// Sends one UDP packet to the named member. Success does not confirm delivery.
     void sendBestEffort(std::string_view member, std::string_view bytes, Callback callback = {});

@@ -16,6 +16,9 @@ namespace swimscope::library {
 
 namespace {
 
+constexpr std::string_view kMemberDead = "the member was marked dead";
+constexpr std::string_view kMemberLeft = "the member has left";
+
 std::uint64_t randomSeed() {
     std::random_device device;
     return std::uint64_t{device()} << 32 | device();
@@ -315,7 +318,26 @@ void MemberThread::drain() {
 
 void MemberThread::startSends() {
     while (auto next = m_sends.takeNext()) {
-        submit(std::move(next->command), std::move(next->done));
+        auto complete = [this, name = next->command.node,
+                         done = std::move(next->done)](const swim::CommandResult& result) {
+            done(result);
+            if (!result.ok) {
+                failBacklogIfDeparted(name);
+            }
+        };
+        submit(std::move(next->command), std::move(complete));
+    }
+}
+
+void MemberThread::failBacklogIfDeparted(const std::string& name) {
+    const auto member = m_node->find(name);
+    if (!member) {
+        return;
+    }
+    if (member->state == swim::State::Dead) {
+        m_sends.failWaiting(name, kMemberDead);
+    } else if (member->state == swim::State::Left) {
+        m_sends.failWaiting(name, kMemberLeft);
     }
 }
 
@@ -334,11 +356,11 @@ void MemberThread::handleEvent(swim::Event& event) {
         }
     } else if (auto* died = std::get_if<swim::NodeDied>(&event)) {
         enqueue(Kind::Leave, m_config.onLeave, died->member);
-        m_sends.removeMember(died->member.name(), "the member was marked dead");
+        m_sends.removeMember(died->member.name(), kMemberDead);
         rejoinIfIsolated();
     } else if (auto* left = std::get_if<swim::NodeLeft>(&event)) {
         enqueue(Kind::Leave, m_config.onLeave, left->member);
-        m_sends.removeMember(left->member.name(), "the member has left");
+        m_sends.removeMember(left->member.name(), kMemberLeft);
         rejoinIfIsolated();
     } else if (auto* updated = std::get_if<swim::NodeUpdated>(&event)) {
         enqueue(Kind::Update, m_config.onUpdate, updated->member);

@@ -88,6 +88,9 @@ private:
                     const CompletionCallback& done);
     void drain();
     void startSends();
+    /// Called after a failed message. A dead member is dialed as in memberlist, because it may be
+    /// running, but its backlog must not wait for one timeout per message.
+    void failBacklogIfDeparted(const std::string& name);
     void scheduleRepeating(base::Duration interval,
                            const std::shared_ptr<std::function<void()>>& work);
     void rejoinIfIsolated();

@@ -100,7 +100,7 @@ std::optional<SendQueue::Send> SendQueue::takeNext() {
     return send;
 }
 
-void SendQueue::removeMember(std::string_view member, std::string_view reason) {
+void SendQueue::failWaiting(std::string_view member, std::string_view reason) {
     const auto found = m_recipients.find(member);
     if (found == m_recipients.end()) {
         return;
@@ -109,8 +109,12 @@ void SendQueue::removeMember(std::string_view member, std::string_view reason) {
     while (!recipient.waiting.empty()) {
         failNewest(recipient, reason);
     }
-    recipient.active = 0;
     reschedule(recipient);
+}
+
+void SendQueue::removeMember(std::string_view member, std::string_view reason) {
+    failWaiting(member, reason);
+    m_recipients.erase(std::string(member));
 }
 
 void SendQueue::release(const std::string& member, std::uint64_t id, bool isSent) {

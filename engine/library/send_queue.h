@@ -43,6 +43,8 @@ public:
     /// Removes the next message that may start, or returns nullopt. The message counts as in
     /// progress until its callback is invoked, which must happen while this queue exists.
     std::optional<Send> takeNext();
+    /// Fails the waiting messages of `member`. Those in progress still count toward its window.
+    void failWaiting(std::string_view member, std::string_view reason);
     /// Fails the waiting messages of `member`. Later messages do not wait for those in progress,
     /// because the member may restart at another address.
     void removeMember(std::string_view member, std::string_view reason);

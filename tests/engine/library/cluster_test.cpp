@@ -478,6 +478,45 @@ TEST(Cluster, BacklogFailsWhenMemberDiesOrLeaves) {
     }
 }
 
+TEST(Cluster, DepartedMemberIsDialedUntilOneMessageFails) {
+    for (const std::string name : {"dead", "left"}) {
+        asio::io_context context;
+        asio::ip::tcp::acceptor listener(context, {asio::ip::address_v4::loopback(), 0});
+        asio::ip::udp::socket socket(context, {asio::ip::address_v4::loopback(), 0});
+        Config config = TestNode::makeConfig("a");
+        config.tcpTimeout = 1h;
+        config.probeInterval = 0s;
+        config.pushPullInterval = 0s;
+        TestNode a(config);
+        const base::Endpoint address = *base::Endpoint::parse(a->address());
+        config.name = name;
+        config.seeds = {a->address()};
+        config.advertise = net::fromAsio(listener.local_endpoint()).toString();
+        TestNode peer(config);
+        ASSERT_TRUE(dispatchUntil({&a}, [&] { return a->members().size() == 2; }));
+        peer.cluster.reset();
+        socket.send_to(asio::buffer(wire::encoded(wire::Dead{100, name, "left"})),
+                       {*net::toAsio(address.ip), address.port});
+        ASSERT_TRUE(dispatchUntil({&a}, [&] { return !a.departed.empty(); }));
+
+        std::vector<bool> results;
+        for (int i = 0; i < 30; ++i) {
+            a->send(name, "x", [&](const auto& result) { results.push_back(result.ok); });
+        }
+        ASSERT_EQ(a->metrics().queuedSends, 30 - library::kInitialSendWindow);
+        auto succeeding = listener.accept();
+        succeeding.shutdown(asio::socket_base::shutdown_send);
+        ASSERT_TRUE(dispatchUntil({&a}, [&] { return !results.empty(); }));
+        const auto waiting = a->metrics().queuedSends;
+        EXPECT_GT(waiting, 0u);
+
+        auto failing = listener.accept();
+        asio::write(failing, asio::buffer(wire::encoded(wire::Err{"refused"})));
+        ASSERT_TRUE(dispatchUntil({&a}, [&] { return results.size() == 2 + waiting; }));
+        EXPECT_EQ(std::count(results.begin(), results.end(), true), 1);
+    }
+}
+
 TEST(Cluster, ReportsSuspicionOfLocalNode) {
     TestNode a("a");
     const base::Endpoint to = *base::parseIpPort(a->address(), {});

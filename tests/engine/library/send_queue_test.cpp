@@ -109,6 +109,15 @@ TEST_F(SendQueueTest, RestartedMemberDoesNotWaitForOldConnections) {
     EXPECT_EQ(startAll().size(), kInitialSendWindow);
 }
 
+TEST_F(SendQueueTest, FailedBacklogFreesNoConnections) {
+    add("a", kInitialSendWindow + 2);
+    startAll();
+    queue.failWaiting("a", "dead");
+    EXPECT_EQ(results, std::vector<std::string>(2, "Cannot send to a: dead"));
+    add("a", 50);
+    EXPECT_TRUE(startAll().empty());
+}
+
 TEST_F(SendQueueTest, SendsEverythingWithinConnectionLimit) {
     for (int member = 0; member < 37; ++member) {
         add(std::to_string(member), 41);
