@@ -146,6 +146,11 @@ void AppNode::streamData(base::Instant now, io::ExchangeId id, base::BytesView b
     drainEvents(now);
 }
 
+void AppNode::streamPaused(base::Instant now, io::ExchangeId id) {
+    m_node.streamPaused(now, id);
+    drainEvents(now);
+}
+
 void AppNode::streamEnded(base::Instant now, io::ExchangeId id) {
     m_node.streamEnded(now, id);
     drainEvents(now);

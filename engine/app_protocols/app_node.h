@@ -53,6 +53,7 @@ public:
     void streamOpened(base::Instant now, io::ExchangeId id) override;
     void streamAccepted(base::Instant now, io::ExchangeId id, const base::Endpoint& from) override;
     void streamData(base::Instant now, io::ExchangeId id, base::BytesView bytes) override;
+    void streamPaused(base::Instant now, io::ExchangeId id) override;
     void streamEnded(base::Instant now, io::ExchangeId id) override;
     void streamFailed(base::Instant now, io::ExchangeId id, const io::NetworkError& error) override;
     void resolved(base::Instant now, io::ResolveId id, std::span<const base::Endpoint> addresses,

@@ -65,6 +65,10 @@ void Tap::streamData(base::Instant now, io::ExchangeId id, base::BytesView bytes
     m_machine.streamData(now, id, bytes);
 }
 
+void Tap::streamPaused(base::Instant now, io::ExchangeId id) {
+    m_machine.streamPaused(now, id);
+}
+
 void Tap::streamEnded(base::Instant now, io::ExchangeId id) {
     if (const auto stream = m_streams.find(id); stream != m_streams.end()) {
         flush(stream->second);

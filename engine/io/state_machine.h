@@ -39,6 +39,9 @@ public:
         static_cast<void>(id);
         static_cast<void>(payload);
     }
+    /// Called, possibly repeatedly, when the driver leaves input in the kernel to limit memory. The
+    /// pause ends with data, the end of the stream or a failure, without any action by the peer.
+    virtual void streamPaused(base::Instant /*now*/, ExchangeId /*id*/) {}
     /// Called when the peer has closed its sending side. The stream is still writable.
     virtual void streamEnded(base::Instant now, ExchangeId id) = 0;
     /// Called when connecting, reading or writing failed. The stream no longer exists.

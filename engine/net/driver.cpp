@@ -3,7 +3,6 @@
 #include <utility>
 #include <vector>
 
-#include "engine/io/read_paused.h"
 #include "engine/net/bound_socket.h"
 #include "engine/net/limits.h"
 #include "engine/net/resolver.h"
@@ -107,7 +106,7 @@ void Driver::Impl::onStreamData(io::ExchangeId id, base::BytesView bytes) {
 
 void Driver::Impl::onStreamPaused(io::ExchangeId id) {
     const base::Instant now = loop.now();
-    machine.streamPayload(now, id, std::make_shared<const io::ReadPaused>());
+    machine.streamPaused(now, id);
     drainAndArmTimer(now);
 }
 

@@ -35,7 +35,7 @@ public:
         virtual void onStreamAccepted(io::ExchangeId id, const base::Endpoint& from) = 0;
         /// `bytes` is valid only during the call.
         virtual void onStreamData(io::ExchangeId id, base::BytesView bytes) = 0;
-        /// Called when input waits for the read budget. See io::ReadPaused.
+        /// Called when input waits for the read budget. See io::StateMachine::streamPaused().
         virtual void onStreamPaused(io::ExchangeId id) = 0;
         /// Called when the peer has closed its sending side.
         virtual void onStreamEnded(io::ExchangeId id) = 0;

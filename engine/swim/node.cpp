@@ -340,6 +340,9 @@ void Node::streamData(base::Instant now, io::ExchangeId id, base::BytesView byte
 void Node::streamPayload(base::Instant now, io::ExchangeId id, const io::PayloadRef& payload) {
     m_impl->handleInput(now, [&] { m_impl->exchanges.handlePayload(id, payload); });
 }
+void Node::streamPaused(base::Instant now, io::ExchangeId id) {
+    m_impl->handleInput(now, [&] { m_impl->exchanges.suspendTimeout(id); });
+}
 void Node::streamEnded(base::Instant now, io::ExchangeId id) {
     m_impl->handleInput(now, [&] { m_impl->exchanges.handleStreamEnded(id); });
 }

@@ -107,6 +107,7 @@ public:
     void streamData(base::Instant now, io::ExchangeId id, base::BytesView bytes) override;
     void streamPayload(base::Instant now, io::ExchangeId id,
                        const io::PayloadRef& payload) override;
+    void streamPaused(base::Instant now, io::ExchangeId id) override;
     void streamEnded(base::Instant now, io::ExchangeId id) override;
     void streamFailed(base::Instant now, io::ExchangeId id, const io::NetworkError& error) override;
     void resolved(base::Instant now, io::ResolveId id, std::span<const base::Endpoint> addresses,

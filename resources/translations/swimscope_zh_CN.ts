@@ -10837,7 +10837,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         </message>
         <message>
             <source>%1 · No longer checked · Began %2</source>
-            <translation>%1 · 不再检查 · 开始：%2</translation>
+            <translation>%1 · 不再检查 · 开始于 %2</translation>
         </message>
     </context>
     <context>

@@ -64,6 +64,12 @@ void FaultInjector::streamData(base::Instant now, io::ExchangeId id, base::Bytes
     }
 }
 
+void FaultInjector::streamPaused(base::Instant now, io::ExchangeId id) {
+    if (!m_isFrozen) {
+        m_machine.streamPaused(now, id);
+    }
+}
+
 void FaultInjector::streamEnded(base::Instant now, io::ExchangeId id) {
     if (!m_isFrozen) {
         m_machine.streamEnded(now, id);

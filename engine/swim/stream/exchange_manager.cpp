@@ -6,7 +6,6 @@
 
 #include "engine/base/format.h"
 #include "engine/io/contact_policy.h"
-#include "engine/io/read_paused.h"
 #include "engine/swim/limits.h"
 #include "engine/swim/reply_address.h"
 #include "engine/wire/message_codec.h"
@@ -121,6 +120,9 @@ void ExchangeManager::remove(io::ExchangeId id) {
 }
 
 void ExchangeManager::suspendTimeout(io::ExchangeId id) {
+    if (find(id) == nullptr) {
+        return;
+    }
     m_pausedAt.try_emplace(id, m_core.now);
     m_core.timers.cancel({TimerKind::Exchange, id.value});
 }
@@ -471,10 +473,6 @@ void ExchangeManager::sendTable(io::ExchangeId id, bool join) {
 
 void ExchangeManager::handlePayload(io::ExchangeId id, const io::PayloadRef& payload) {
     Exchange* exchange = find(id);
-    if (exchange != nullptr && dynamic_cast<const io::ReadPaused*>(payload.get()) != nullptr) {
-        suspendTimeout(id);
-        return;
-    }
     const auto* state = dynamic_cast<const TableState*>(payload.get());
     if (exchange == nullptr || state == nullptr) {
         return;

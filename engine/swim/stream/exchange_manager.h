@@ -43,6 +43,9 @@ public:
     void handleOpened(io::ExchangeId id);
     void handleData(io::ExchangeId id, base::BytesView bytes);
     void handlePayload(io::ExchangeId id, const io::PayloadRef& payload);
+    /// The timeout of an inbound stream excludes the driver's pauses. It continues instead of
+    /// restarting, so that a slow sender gains no time from them.
+    void suspendTimeout(io::ExchangeId id);
     void handleStreamEnded(io::ExchangeId id);
     void handleNetworkError(io::ExchangeId id, const io::NetworkError& error);
     void handleTimeout(io::ExchangeId id);
@@ -64,9 +67,6 @@ private:
     void writeState(const Exchange& exchange, bool join);
     void sendTable(io::ExchangeId id, bool join);
     void remove(io::ExchangeId id);
-    /// The timeout of an inbound stream excludes the driver's pauses. It continues instead of
-    /// restarting, so that a slow sender gains no time from them.
-    void suspendTimeout(io::ExchangeId id);
     void resumeTimeout(Exchange& exchange);
 
     void handleDecodeProgress(Exchange& exchange, wire::StreamDecoder::Progress progress);

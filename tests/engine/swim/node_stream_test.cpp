@@ -3,7 +3,6 @@
 
 #include <gtest/gtest.h>
 
-#include "engine/io/read_paused.h"
 #include "engine/swim/limits.h"
 #include "engine/wire/stream_codec.h"
 #include "tests/engine/swim/test_cluster.h"
@@ -205,16 +204,15 @@ TEST(Streams, TimeoutExcludesPausesOfTheDriver) {
     config.options.tcpTimeout = 10s;
     Host& a = network.add(config);
     const base::Bytes request = wire::encodeUserStream(base::Bytes(100));
-    const auto paused = std::make_shared<const io::ReadPaused>();
     const io::ExchangeId complete{1000};
     const io::ExchangeId slow{1002};
     network.run(1min);
     a.node->streamAccepted(network.now(), complete, kExternalAddress);
     a.node->streamAccepted(network.now(), slow, kExternalAddress);
-    a.node->streamPayload(network.now(), complete, paused);
+    a.node->streamPaused(network.now(), complete);
     for (std::size_t i = 0; i < 3; ++i) {
         for (int repeat = 0; repeat < 2; ++repeat) {
-            a.node->streamPayload(network.now(), slow, paused);
+            a.node->streamPaused(network.now(), slow);
             network.run(1min);
         }
         a.node->streamData(network.now(), slow, base::BytesView(request).subspan(i, 1));
