@@ -72,6 +72,14 @@ bool needsOverride(const events::JoinRisk& risk) {
     return risk.needsConsent && !overrideLabel(risk.kind).isEmpty();
 }
 
+/// The session checks an edited payload, and asks again if it has such a risk too.
+bool isAboutReplacedPayload(JoinRiskKind kind, const JoinConsent& edited) {
+    if (kind == JoinRiskKind::MetaFormat || kind == JoinRiskKind::FieldTypes) {
+        return edited.meta.has_value();
+    }
+    return kind == JoinRiskKind::AckFormat && edited.ackPayload;
+}
+
 QString firstSentenceOf(const QString& text) {
     QTextBoundaryFinder sentences(QTextBoundaryFinder::Sentence, text);
     return text.left(sentences.toNextBoundary()).trimmed();
@@ -222,11 +230,19 @@ void JoinDialog::showSelectedPayload() {
     shown->viewBar()->show();
 }
 
-/// The main risk is the first one that needs consent but has no check box.
+/// Shows the risks of a crash without a click, or else the first risk that needs consent but has no
+/// check box.
 void JoinDialog::updateRisks() {
-    QString mainRisk;
+    const events::JoinRiskKinds crashRisks{JoinRiskKind::Crash, JoinRiskKind::MetaFormat,
+                                           JoinRiskKind::FieldTypes, JoinRiskKind::AckFormat};
+    const JoinConsent edited = edits();
+    QStringList mainRisks;
     QStringList others;
     for (const events::JoinRisk& risk : m_plan.risks) {
+        const bool canCrash = crashRisks.contains(risk.kind);
+        if (isAboutReplacedPayload(risk.kind, edited)) {
+            continue;
+        }
         QString text = translatePhrase(risk.text);
         if (m_comparison && risk.kind == JoinRiskKind::MissingFields) {
             const std::vector<std::string>& fields = m_comparison->missingFields();
@@ -236,10 +252,10 @@ void JoinDialog::updateRisks() {
         if (text.isEmpty() || needsOverride(risk)) {
             continue;
         }
-        if (mainRisk.isEmpty() && risk.needsConsent) {
-            mainRisk = firstSentenceOf(text);
+        if (risk.needsConsent && (canCrash || mainRisks.isEmpty())) {
+            mainRisks << firstSentenceOf(text);
         }
-        if (text != mainRisk) {
+        if (!mainRisks.contains(text)) {
             others << text;
         }
     }
@@ -249,7 +265,7 @@ void JoinDialog::updateRisks() {
     for (QString& text : others) {
         text.prepend(QStringLiteral("• "));
     }
-    setTextOrHide(*m_mainRisk, mainRisk);
+    setTextOrHide(*m_mainRisk, mainRisks.join(u'\n'));
     setTextOrHide(*m_otherRisks, others.join(u'\n'));
 }
 

@@ -108,6 +108,16 @@ private Q_SLOTS:
         QCOMPARE(readComparison(dialog), (QStringList{"id|1|3", "role|2|4"}));
     }
 
+    void showsTheLikelyCauseOfACrashUntilItIsEdited() {
+        events::JoinPlan plan = makePlan("{\"port\":1}");
+        plan.risks = {{events::JoinRisk::Kind::Crash, base::verbatim("Crash.")},
+                      {events::JoinRisk::Kind::FieldTypes, base::verbatim("Type.")}};
+        const JoinDialog dialog(plan, "kv", false, nullptr);
+        QCOMPARE(dialog.findChild<QLabel*>("joinMainRisk")->text(), "Crash.\nType.");
+        dialog.findChild<QPlainTextEdit*>("joinMetaText")->setPlainText("{\"port\":2}");
+        QCOMPARE(dialog.findChild<QLabel*>("joinMainRisk")->text(), "Crash.");
+    }
+
     void editsMsgpackAsJsonAndExplainsTheMarker() {
         events::JoinPlan plan = makePlan("");
         plan.meta = base::toBytes("\x81\xa2id\x07");
