@@ -5708,8 +5708,8 @@
             <translation>端口 {0} 已被占用，本地节点改为监听端口 {1}。请检查防火墙是否允许该端口的入站 UDP 和 TCP。</translation>
         </message>
         <message>
-            <source>The tag role={0} makes agents treat the local node as a server. They may count it as a voter and direct clients to it. Confirm the tag to set it anyway (CLI: --allow-server-tags).</source>
-            <translation>标签 role={0} 会使 agent 将本地节点视为服务器，可能将其计为投票者，并将客户端请求发给它。如确有需要，请确认使用该标签。</translation>
+            <source>The tag role={0} makes agents treat the local node as a server. They may count it as a voter and direct clients to it. It must be confirmed before connecting (CLI: --allow-server-tags).</source>
+            <translation>标签 role={0} 会使 agent 将本地节点视为服务器，可能将其计为投票者，并将客户端请求发给它。该标签必须在连接之前确认。</translation>
         </message>
         <message>
             <source>{0} was replaced by {1}</source>

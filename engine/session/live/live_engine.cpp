@@ -139,7 +139,7 @@ SessionState LiveEngine::state() const {
             .tags = settings.tags,
             .meta = settings.meta,
             .ackPayload = settings.ackPayload,
-            .acceptedRisks = settings.acceptedRisks,
+            .acceptedRisks = m_modes.listInheritableRisks(),
             .acceptedFields = settings.acceptedFields,
             .pollInterval = polling.pollInterval,
             .rateLimit = polling.rateLimit,

@@ -86,6 +86,15 @@ AccessMode ModeMachine::selectedMode() const {
     return draining && draining->next ? *draining->next : m_config.settings.mode;
 }
 
+events::JoinRiskKinds ModeMachine::listInheritableRisks() const {
+    events::JoinRiskKinds risks = m_config.settings.acceptedRisks;
+    if (m_crashes.deadline()) {
+        risks.erase(events::JoinRisk::Kind::MetaFormat);
+        risks.erase(events::JoinRisk::Kind::FieldTypes);
+    }
+    return risks;
+}
+
 void ModeMachine::setMode(base::Instant now, swim::CommandId id, AccessMode mode,
                           JoinCommand request) {
     if (std::optional<AccessMode>* next = nextMode(); next && *next) {

@@ -58,6 +58,9 @@ public:
     bool hasEnded() const { return std::holds_alternative<Ended>(m_state); }
     /// Returns the current mode, or the mode that follows a leave in progress.
     AccessMode selectedMode() const;
+    /// Returns the consent that another engine may inherit. During a crash watch it omits the risks
+    /// of unparsable metadata, because that engine would not learn the result.
+    events::JoinRiskKinds listInheritableRisks() const;
     /// Returns null in the Observe modes.
     JoinSupervisor* supervisor() const { return m_join.get(); }
     /// Returns null in the Observe modes, and in Join mode between attempts.

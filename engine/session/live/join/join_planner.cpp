@@ -250,11 +250,15 @@ void addFieldRisks(DetectedRisks& risks, const ProgramRows& peers, base::BytesVi
             }
         }
     }
-    if (const std::vector fields = limitFields(mistyped); !fields.empty()) {
+    if (std::vector fields = limitFields(mistyped); !fields.empty()) {
         const base::Phrase text = base::phrase(
             "The program may fail to parse the local node's metadata, because its own nodes use "
             "another type for {0}.",
             base::formatList(fields, events::kMaxNamedFields));
+        // The consent to a missing field must not cover its type.
+        for (std::string& field : fields) {
+            field.insert(0, "type of ");
+        }
         risks.push_back({RiskKind::FieldTypes, text, /*needsConsent=*/true, fields});
     }
     if (const std::vector fields = limitFields(missing); !fields.empty()) {

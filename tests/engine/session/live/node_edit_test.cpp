@@ -122,6 +122,29 @@ TEST(Rejoin, AsksAboutAFurtherFieldOnly) {
     }
 }
 
+TEST(Rejoin, AsksAboutTheTypeOfAFieldThatWasOnceMissing) {
+    JoinedProgram joined;
+    ASSERT_TRUE(joined.edit(R"({"grpc":"","port":"0","zone":"a"})", /*isConfirmed=*/true).ok);
+    joined.beginOutage();
+    joined.program.meta = base::toBytes(R"({"port":1,"zone":7})");
+    joined.program.submit(joined.laptop.cluster, swim::UpdateNode{});
+    joined.endOutage();
+    EXPECT_EQ(joined.laptop.state().plan->openRisks(), std::set{Risk::FieldTypes});
+}
+
+TEST(Rejoin, OfANewEngineAsksAboutAnEditThatWasStillWatched) {
+    for (const base::Duration delay : {100ms, 23000ms}) {
+        JoinedProgram joined;
+        Laptop& laptop = joined.laptop;
+        laptop.host.submit(SetMetaCommand{base::toBytes("{,}"), /*confirmed=*/true});
+        laptop.cluster.runFor(delay);
+        laptop.host.sessionState().applyTo(laptop.settings);
+        laptop.host.crashAndStart(1s, laptop.settings);
+        laptop.cluster.runFor(1min);
+        EXPECT_EQ(laptop.host.hasLocalNode(), delay > kJoinCrashWindow) << laptop.transcript();
+    }
+}
+
 TEST(ForcedJoin, AsksAboutAnEditThatPrecededTheFirstMemberList) {
     const std::pair<std::string_view, events::JoinRiskKinds> cases[] = {
         {"{,}", {Risk::MetaFormat}},
