@@ -200,7 +200,9 @@ void addServerMetrics(MetricWriter& out, const ClusterStatus& status) {
         }
     }
     if (servers) {
-        out.add({"servers_expected", "Consul or Nomad servers that are expected."}, servers->first);
+        out.add({"servers_expected",
+                 "Consul or Nomad servers that have not left, and at least bootstrap_expect."},
+                servers->first);
         out.add({"servers_alive", "Consul or Nomad servers that are alive."}, servers->second);
     }
 }
@@ -215,7 +217,7 @@ void addIncidentCounts(MetricWriter& out, std::span<const Incident> incidents) {
         ++counts[{incident.lead->code(), incident.severity}];
     }
     for (const auto& [key, count] : counts) {
-        out.add({"findings", "Active incidents by leading cause and severity."}, count,
+        out.add({"findings", "Active incidents by cause and severity."}, count,
                 {{"cause", key.first}, {"severity", diagnosis::severityName(key.second)}});
     }
 }
@@ -229,8 +231,41 @@ std::string formatAdvice(const Incident& incident) {
     return lead.text.english() + ". " + lead.advice.english();
 }
 
-void addIncidentDetails(MetricWriter& out, std::span<const Incident> incidents,
-                        base::WallTime epoch) {
+/// The labels with which alerts are routed and silenced.
+struct CulpritLabels {
+    std::string_view node;
+    std::string_view role;
+};
+
+CulpritLabels labelCulprits(const ClusterStatus& status, const Incident& incident) {
+    using diagnosis::CauseCode;
+    // A silence for a node or for the clients must not hide a fault of the whole cluster.
+    const CauseCode cause = incident.lead->cause;
+    if (diagnosis::isOutage(cause) || cause == CauseCode::Partition ||
+        cause == CauseCode::PartialPartition) {
+        return {};
+    }
+    CulpritLabels labels;
+    if (incident.nodes.size() == 1) {
+        labels.node = incident.nodes.front();
+    }
+    std::size_t clientCount = 0;
+    for (const std::string& name : incident.nodes) {
+        const diagnosis::MemberStatus* member = status.find(name);
+        if (member && member->role()->isServer()) {
+            labels.role = "server";
+        } else if (member && member->role()->isAgent) {
+            ++clientCount;
+        }
+    }
+    if (clientCount > 0 && clientCount == incident.nodes.size()) {
+        labels.role = "client";
+    }
+    return labels;
+}
+
+void addIncidentDetails(MetricWriter& out, const ClusterStatus& status,
+                        std::span<const Incident> incidents, base::WallTime epoch) {
     for (const auto& incident :
          incidents.first(std::min(incidents.size(), kMaxExportedIncidents))) {
         std::string nodes;
@@ -243,12 +278,14 @@ void addIncidentDetails(MetricWriter& out, std::span<const Incident> incidents,
                  {"title", incident.heading.english()},
                  {"nodes", nodes},
                  {"advice", formatAdvice(incident)}});
-        // With honor_labels, an empty label keeps Prometheus from adding the target's own `node`.
-        const std::string onlyNode = incident.nodes.size() == 1 ? incident.nodes.front() : "";
+        // With honor_labels, an empty label keeps Prometheus from adding that of the target.
+        const CulpritLabels culprits = labelCulprits(status, incident);
         out.add({"finding_active", "Active incidents. Always 1."}, 1,
                 {{"id", incident.id},
+                 {"cause", incident.lead->code()},
                  {"severity", diagnosis::severityName(incident.severity)},
-                 {"node", onlyNode}});
+                 {"node", culprits.node},
+                 {"role", culprits.role}});
         out.add({"finding_start_time_seconds", "Start time of an incident's leading finding."},
                 toUnixSeconds(epoch + incident.lead->since.time_since_epoch()),
                 {{"id", incident.id}});
@@ -312,7 +349,7 @@ void addDiagnosisMetrics(MetricWriter& out, const ClusterState& cluster) {
         addPingMetrics(out, cluster);
     }
     // The details come last, so that only they can reach the series limit.
-    addIncidentDetails(out, incidents, cluster.epoch);
+    addIncidentDetails(out, status, incidents, cluster.epoch);
     if (cluster.isUp()) {
         addNodeDetails(out, status);
     }

@@ -5,16 +5,28 @@ groups:
     rules:
       # The active time replaces a `for` clause, which each repetition of a fault would restart. The
       # subquery makes it independent of the scrape interval.
+      # A node's time covers all causes, so that a node that alternates between them alerts.
+      - record: node:swimscope_finding_active:seconds5m
+        expr: 5 * sum_over_time(max by (cluster, severity, node) (swimscope_finding_active{node!=""})[5m:5s])
+
+      # Each repetition of a fault of several nodes is a new incident, so the time is that of the cause.
+      - record: cause:swimscope_finding_active:seconds5m
+        expr: 5 * sum_over_time(max by (cluster, severity, cause) (swimscope_finding_active{node=""})[5m:5s])
+
       - record: id:swimscope_finding_active:seconds5m
-        expr: 5 * sum_over_time(max by (cluster, id, severity, node) (swimscope_finding_active)[5m:5s])
+        expr: |
+          max by (cluster, id, cause, severity, node, role) (
+            swimscope_finding_active{node!=""}
+              * on (cluster, severity, node) group_left () node:swimscope_finding_active:seconds5m
+            or swimscope_finding_active{node=""}
+              * on (cluster, severity, cause) group_left () cause:swimscope_finding_active:seconds5m
+          )
 
       # Fires for an incident, not for each of its findings.
       - alert: SwimscopeFinding
         expr: |
-          (
-            id:swimscope_finding_active:seconds5m{severity="warning"} > 60
-            or id:swimscope_finding_active:seconds5m{severity="critical"} > 15
-          ) and on (cluster, id, severity, node) swimscope_finding_active
+          id:swimscope_finding_active:seconds5m{severity="warning"} > 60
+          or id:swimscope_finding_active:seconds5m{severity="critical"} > 15
         keep_firing_for: 2m
         annotations:
           summary: >-
@@ -23,12 +35,7 @@ groups:
           description: >-
             {{ range printf "topk(1, swimscope_finding_info{cluster=%q, id=%q})" $labels.cluster $labels.id | query -}}
             {{ with .Labels.nodes }}Nodes: {{ . }}. {{ end }}{{ .Labels.advice }}{{ end }}
-          cause: >-
-            {{ range printf "topk(1, swimscope_finding_info{cluster=%q, id=%q})" $labels.cluster $labels.id | query -}}
-            {{ .Labels.cause }}{{ end }}
-          documentation: >-
-            {{ range printf "topk(1, swimscope_finding_info{cluster=%q, id=%q})" $labels.cluster $labels.id | query -}}
-            file:///usr/share/doc/swimscope-node/reference/findings.md#{{ .Labels.cause }}{{ end }}
+          documentation: "file:///usr/share/doc/swimscope-node/reference/findings.md#{{ $labels.cause }}"
 
   - name: swimscope-service
     rules:

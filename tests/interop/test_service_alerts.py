@@ -47,14 +47,13 @@ class ServiceAlertsTest(Case):
         """Omits the alert about the failed servers, which accompanies a lost quorum."""
         return [alert for alert in self.prometheus.firing()
                 if alert["labels"]["severity"] == "critical"
-                and alert["annotations"]["cause"] == cause]
+                and alert["labels"].get("cause") == cause]
 
     def assert_fires(self, cause):
         alert, = wait_until(lambda: self.critical_alerts(cause), "an alert fires", ALERT_TIMEOUT, 1)
-        self.assertEqual(set(alert["labels"]), {"alertname", "cluster", "id", "severity"})
+        self.assertEqual(set(alert["labels"]), {"alertname", "cause", "cluster", "id", "severity"})
         finding, = self.prometheus.query(f'swimscope_finding_info{{id="{alert["labels"]["id"]}"}}')
         self.assertEqual(finding["metric"]["cause"], cause)
-        self.assertEqual(alert["annotations"]["cause"], cause)
         self.assertIn(finding["metric"]["advice"], alert["annotations"]["description"])
         promtool("check", "metrics", text=self.service.get("/metrics")[1])
 

@@ -29,8 +29,12 @@ protected:
         handle(poller::PollerEvent(poller::PollProgress{.answered = answered, .done = true}));
     }
 
-    void addDeadNode(const std::string& name) {
+    void addDeadNode(const std::string& name, const std::string& agentRole = {}) {
+        app_protocols::MemberRole role;
+        role.role = agentRole;
+        role.isAgent = !agentRole.empty();
         diagnosis::NodeEvaluation evaluation;
+        evaluation.role = role;
         evaluation.nodeVerdict.verdict = diagnosis::Verdict::Dead;
         m_status.counts.add(evaluation.nodeVerdict);
         m_status.members.append({wire::Identity::create(name, {}, {}, {}), evaluation});
@@ -40,6 +44,7 @@ protected:
         finding.cause = cause;
         finding.severity = severity;
         finding.id = node;
+        finding.subject = node;
         finding.text = base::verbatim("Title");
         finding.nodes = {node};
         finding.since = base::Instant(std::chrono::seconds(90));
@@ -129,7 +134,8 @@ TEST_F(Metrics, AnIncidentIsExportedUntilItEndsAlsoWithoutAConnection) {
     publish();
     EXPECT_EQ(
         scrape("swimscope_finding_"),
-        (Lines{R"(swimscope_finding_active{cluster="prod",id="db",severity="warning",node="db"} 1)",
+        (Lines{R"(swimscope_finding_active{cluster="prod",id="db",cause="hung",)"
+               R"(severity="warning",node="db",role=""} 1)",
                R"(swimscope_finding_info{cluster="prod",id="db",cause="hung",)"
                R"(title="Title",nodes="db",advice=""} 1)",
                R"(swimscope_finding_start_time_seconds{cluster="prod",id="db"} 1799999990)"}));
@@ -143,14 +149,39 @@ TEST_F(Metrics, NodesThatFailTogetherHaveOneSeriesWithTheFirstId) {
     m_status.findings[0].advice = base::verbatim("Restart db.");
     publish();
     const std::string prefix =
-        R"(swimscope_finding_active{cluster="prod",id="db",severity="warning",)";
-    EXPECT_EQ(scrape("finding_active"), Lines{prefix + R"(node=""} 1)"});
-    EXPECT_TRUE(scrape(R"(cause="dead",severity="warning")").at(0).ends_with(" 1"));
+        R"(swimscope_finding_active{cluster="prod",id="db",cause="dead",severity="warning",)";
+    EXPECT_EQ(scrape("finding_active"), Lines{prefix + R"(node="",role=""} 1)"});
+    EXPECT_TRUE(scrape(R"(cause="dead",severity="warning"})").at(0).ends_with(" 1"));
     EXPECT_TRUE(scrape("2 nodes down")
                     .at(0)
                     .ends_with(R"(nodes="db, web",advice="Title. Restart db."} 1)"));
     resolveFirstFinding();
-    EXPECT_EQ(scrape("finding_active"), Lines{prefix + R"(node="web"} 1)"});
+    EXPECT_EQ(scrape("finding_active"), Lines{prefix + R"(node="web",role=""} 1)"});
+}
+
+TEST_F(Metrics, OneServerAmongTheCulpritsDecidesTheRole) {
+    const auto fail = [this](const std::string& name, const std::string& role) {
+        addDeadNode(name, role);
+        addFinding(CauseCode::Dead, Severity::Warning, name);
+        publish();
+        return scrape("finding_active").at(0);
+    };
+    EXPECT_TRUE(fail("a", "client").ends_with(R"(node="a",role="client"} 1)"));
+    EXPECT_TRUE(fail("b", "").ends_with(R"(node="",role=""} 1)")) << "b may be a server";
+    EXPECT_TRUE(fail("c", "server").ends_with(R"(node="",role="server"} 1)"));
+}
+
+TEST_F(Metrics, OutagesAndPartitionsHaveNoNodeOrRole) {
+    for (const CauseCode cause : products::all().causes()) {
+        const std::string code = diagnosis::causeName(cause);
+        if (code == "no-quorum" || code == "ring-unavailable" || code.ends_with("partition")) {
+            addFinding(cause, Severity::Critical, "a");
+            m_status.findings.back().id = code;
+        }
+    }
+    addDeadNode("a", "client");
+    publish();
+    EXPECT_EQ(scrape(R"(node="",role="")").size(), 4U);
 }
 
 TEST_F(Metrics, AnIncidentIsCountedOnceAndEachFindingIsLogged) {

@@ -4,12 +4,12 @@ rule_files:
 evaluation_interval: 15s
 
 tests:
-  - name: a new leading cause and a service stop of 90 seconds keep one alert and its annotations
+  - name: a new title and a service stop of 90 seconds keep one alert and its annotations
     interval: 15s
     input_series:
-      - series: swimscope_finding_active{instance="host:9946", cluster="prod", id="a", severity="warning"}
+      - series: swimscope_finding_active{instance="host:9946", cluster="prod", id="a", cause="dead", severity="warning", node="n6", role="server"}
         values: 1x11 stale _x5 1x21 stale
-      - series: 'swimscope_finding_info{instance="host:9946", cluster="prod", id="a", cause="unreachable", title="Node unreachable: n6", nodes="n6", advice="Check n6."}'
+      - series: 'swimscope_finding_info{instance="host:9946", cluster="prod", id="a", cause="dead", title="Host down: n6", nodes="n6", advice="Check n6."}'
         values: 1x7 stale
       - series: 'swimscope_finding_info{instance="host:9946", cluster="prod", id="a", cause="dead", title="Node down: n6", nodes="n6", advice="Check n6."}'
         values: _x8 1x3 stale _x5 1x21 stale
@@ -20,11 +20,10 @@ tests:
       - eval_time: 2m
         alertname: SwimscopeFinding
         exp_alerts: &dead
-          - exp_labels: {cluster: prod, id: a, severity: warning}
+          - exp_labels: {cluster: prod, id: a, cause: dead, severity: warning, node: n6, role: server}
             exp_annotations:
               summary: "Node down: n6"
               description: "Nodes: n6. Check n6."
-              cause: dead
               documentation: file:///usr/share/doc/swimscope-node/reference/findings.md#dead
       - {eval_time: 4m15s, alertname: SwimscopeFinding, exp_alerts: *dead}
       - {eval_time: 11m, alertname: SwimscopeFinding, exp_alerts: *dead}
@@ -34,7 +33,7 @@ tests:
       - expr: &firing_samples sum by (id, severity, node) (count_over_time(ALERTS{alertstate="firing"}[15m]))
         eval_time: 15m
         exp_samples:
-          - {labels: '{id="a", severity="warning"}', value: 44}
+          - {labels: '{id="a", severity="warning", node="n6"}', value: 44}
 
   - name: a restart of the service does not reset the active time
     interval: 15s
@@ -56,7 +55,7 @@ tests:
     input_series:
       - series: swimscope_finding_active{instance="host:9946", cluster="prod", id="a", severity="warning"}
         values: 1x60
-      - series: swimscope_finding_active{instance="host:9946", cluster="prod", id="b", severity="warning"}
+      - series: swimscope_finding_active{instance="host:9946", cluster="prod", id="b", cause="hung", severity="warning"}
         values: _x20 1x40
       - series: swimscope_finding_active{instance="host:9946", cluster="prod", id="c", severity="info"}
         values: 1x60
@@ -90,7 +89,7 @@ tests:
     input_series:
       - series: swimscope_finding_active{cluster="prod", id="a", severity="critical"}
         values: 1 stale _x6 1 stale _x6 1 stale _x6 1 stale _x6 1 stale _x6 1 stale _x6 1 stale _x6 1 stale _x6
-      - series: swimscope_finding_active{cluster="prod", id="b", severity="warning"}
+      - series: swimscope_finding_active{cluster="prod", id="b", cause="hung", severity="warning"}
         values: 1 1 stale _x17 1 1 stale _x17 1 1 stale _x17
       - {series: 'swimscope_cluster_up{cluster="prod"}', values: 1x60}
     promql_expr_test:
@@ -98,6 +97,36 @@ tests:
         eval_time: 15m
         exp_samples:
           - {labels: '{id="a", severity="critical"}', value: 53}
+
+  - name: a node that alternates between causes alerts, and another node does not
+    interval: 15s
+    input_series:
+      - series: swimscope_finding_active{cluster="prod", id="a", cause="hung", severity="warning", node="n1"}
+        values: 1x2 stale
+      - series: swimscope_finding_active{cluster="prod", id="b", cause="dead", severity="warning", node="n1"}
+        values: _x4 1x2 stale
+      - series: swimscope_finding_active{cluster="prod", id="c", cause="dead", severity="warning", node="n2"}
+        values: _x4 1x2 stale
+    promql_expr_test:
+      - expr: &fired count by (id, cause) (count_over_time(ALERTS{alertstate="firing"}[15m]))
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{id="b", cause="dead"}', value: 1}
+
+  - name: a repeated failure of several nodes alerts although each has a new ID
+    interval: 15s
+    input_series:
+      - series: swimscope_finding_active{cluster="prod", id="a", cause="dead", severity="warning"}
+        values: 1x2 stale
+      - series: swimscope_finding_active{cluster="prod", id="b", cause="dead", severity="warning"}
+        values: _x8 1x2 stale
+      - series: swimscope_finding_active{cluster="test", id="c", cause="dead", severity="warning"}
+        values: _x8 1x2 stale
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{id="b", cause="dead"}', value: 1}
 
   - name: a fault that spreads loses its node label
     interval: 15s
@@ -147,7 +176,7 @@ tests:
     input_series:
       - series: swimscope_finding_active{cluster="prod", id="a", severity="warning"}
         values: 1x15
-      - series: swimscope_finding_active{cluster="prod", id="b", severity="warning"}
+      - series: swimscope_finding_active{cluster="prod", id="b", cause="hung", severity="warning"}
         values: 1 stale
       - {series: 'swimscope_cluster_up{cluster="prod"}', values: 1x60}
     promql_expr_test:
@@ -161,7 +190,7 @@ tests:
     input_series:
       - series: swimscope_finding_active{instance="host:9946", cluster="prod", id="a", severity="warning"}
         values: 1x7 stale
-      - series: swimscope_finding_active{instance="host:9946", cluster="prod", id="b", severity="warning"}
+      - series: swimscope_finding_active{instance="host:9946", cluster="prod", id="b", cause="hung", severity="warning"}
         values: _x6 1 1 stale
       - series: swimscope_cluster_up{instance="host:9946", cluster="prod"}
         values: 1x7 stale
