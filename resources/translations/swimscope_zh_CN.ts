@@ -3934,12 +3934,6 @@
             </translation>
         </message>
         <message numerus="yes">
-            <source>{0}, {1} of {2} expected servers alive</source>
-            <translation>
-                <numerusform>{0}，预期的 {2} 台服务器中有 {1} 台存活</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
             <source>{0}, last announced leader {1}, {2} elections</source>
             <translation>
                 <numerusform>{0}，最近通告的 leader 为 {1}，已选举 {2} 次</numerusform>
@@ -7018,10 +7012,6 @@
             <translation>{0} 未达到法定人数：有响应的 {1} 服务器过少</translation>
         </message>
         <message>
-            <source>Restart or reconnect {0} with the same address and data directory. If that is impossible, follow {1}&apos;s outage recovery with peers.json.</source>
-            <translation>请重启 {0} 或恢复其网络，并保持地址和数据目录不变。如果无法做到，请按照 {1} 的故障恢复流程使用 peers.json。</translation>
-        </message>
-        <message>
             <source>Check the network between {0}.</source>
             <translation>请检查 {0} 之间的网络。</translation>
         </message>
@@ -9214,6 +9204,60 @@
         <message>
             <source>No longer checked</source>
             <translation>不再检查</translation>
+        </message>
+        <message>
+            <source>Check {0} first, and do not remove a running node. Probable cause: {1}.</source>
+            <translation>请先检查 {0}，不要移除仍在运行的节点。可能的原因：{1}。</translation>
+        </message>
+        <message numerus="yes">
+            <source>{0}, {1} of {2} servers alive</source>
+            <translation>
+                <numerusform>{0}，{2} 台服务器中有 {1} 台存活</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>{0} server down: {1} ({2})</source>
+            <translation>{0} 服务器宕机：{1}（{2}）</translation>
+        </message>
+        <message>
+            <source>Restart {0} with its data directory, or add another server.</source>
+            <translation>请使用原数据目录重启 {0}，或添加另一台服务器。</translation>
+        </message>
+        <message>
+            <source>{0} server hung: {1} (accepts TCP connections, no response)</source>
+            <translation>{0} 服务器挂起：{1}（接受 TCP 连接，但不响应）</translation>
+        </message>
+        <message>
+            <source>{0} is listed as left, after a graceful leave or a removal by autopilot</source>
+            <translation>{0} 被列为已离开，原因是正常离开或被 autopilot 移除</translation>
+        </message>
+        <message>
+            <source>Check the process at {0}, which accepts connections but sends no data.</source>
+            <translation>请检查 {0} 上的进程，该进程接受连接，但不发送数据。</translation>
+        </message>
+        <message>
+            <source>Restore {0} with the same address and data directory. If that is impossible, follow {1}&apos;s outage recovery with peers.json.</source>
+            <translation>请恢复 {0}，并保持地址和数据目录不变。如果无法做到，请按照 {1} 的故障恢复流程使用 peers.json。</translation>
+        </message>
+        <message>
+            <source>Quorum not confirmed in {0}: the HTTP API reports no leader</source>
+            <translation>无法确认 {0} 达到法定人数：HTTP API 报告没有 leader</translation>
+        </message>
+        <message>
+            <source>Too few servers have answered to confirm an outage</source>
+            <translation>应答的服务器太少，无法确认服务中断</translation>
+        </message>
+        <message>
+            <source>Check whether {0} have a leader. On each, run: {1}</source>
+            <translation>请检查 {0} 是否有 leader。在每台服务器上运行：{1}</translation>
+        </message>
+        <message>
+            <source>Servers responding: {0} of {1} known</source>
+            <translation>有响应的服务器：{0} 台，已知 {1} 台</translation>
+        </message>
+        <message>
+            <source>Remaining servers in {0}: {1}</source>
+            <translation>{0} 中剩余的服务器：{1}</translation>
         </message>
     </context>
     <context>

@@ -322,7 +322,7 @@ class Incidents(IncidentCase):
         self.start(client.address)
         second.kill()
         client.wait_status("n2", "left", INCIDENT_TIMEOUT)
-        self.expect("server-lost", "n2")
+        self.expect("dead", "n2")
         self.save()
 
     def test_consul_servers_in_bootstrap_mode(self):
@@ -375,7 +375,7 @@ class Incidents(IncidentCase):
         servers = self.nomad_cluster()
         self.start(servers[0].address)
         self.hosts().unplug(host_of(servers[2]))
-        self.expect("server-lost", "n3.global")
+        self.expect("dead", "n3.global")
         self.observe(15)
         self.save()
 

@@ -19,16 +19,15 @@ class ApplicationIncidentTest(IncidentCase):
         self.wait_reaped(client, "n2", "n3")
         poller = self.watch(client.address)
         self.assert_cause_stays(poller, "no-quorum")
-        self.assert_only_causes(poller, "no-quorum", "server-lost", "dead", may_restart=True)
+        self.assert_only_causes(poller, "no-quorum", "dead", may_restart=True)
 
     def test_consul_server_that_autopilot_removed(self):
         _, second, _, client = self.consul_cluster(clients=1)
         poller = self.watch(client.address)
         second.kill()
         client.wait_status("n2", "left", INCIDENT_TIMEOUT)
-        self.assert_cause_stays(poller, "server-lost", "n2")
-        self.assert_only_causes(poller, "server-lost", "dead", may_restart=True,
-                                may_force_leave=True)
+        self.assert_cause_stays(poller, "dead", "n2")
+        self.assert_only_causes(poller, "dead", may_restart=True, may_force_leave=True)
 
     def test_three_consul_servers_in_bootstrap_mode(self):
         agents = self.consul_cluster(config={"server": True, "bootstrap": True})

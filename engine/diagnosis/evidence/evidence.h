@@ -62,6 +62,8 @@ struct NodeEvidence {
     Facts facts = {};
     /// The node that replaced this one. Set with Fact::HasSuccessor.
     std::string_view successor = {};
+    /// Evidence lines about the effect of the node's failure, such as the remaining servers.
+    std::vector<base::Phrase> impact = {};
 
     std::string_view name() const { return status.name(); }
 };

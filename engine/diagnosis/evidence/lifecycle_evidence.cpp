@@ -38,8 +38,9 @@ void addContactFacts(const ClusterSnapshot& snapshot, const Facts& cluster, Node
         ((node.facts | cluster).hasAny({Fact::PingLoss, Fact::LateAcks, Fact::AllPathsLossy}) &&
          !node.facts.has(Fact::PathSilent));
     // Lost pings confirm a single timeout only if the path has worked before, including UDP.
-    const bool isConfirmed = (reach->lastResponseTime() && !reach->tcpOnlySince()) ||
-                             node.facts.has(Fact::PollsKeepFailing);
+    const bool hasPathWorked = reach->lastResponseTime() && !reach->tcpOnlySince();
+    const bool isConfirmed = hasPathWorked || node.facts.has(Fact::PollsKeepFailing) ||
+                             node.status.verdict() == Verdict::Left;
     const bool isLocalOutage =
         snapshot.reachability().wasLocalOutage(*reach->failedSince(), reach->failure()->lastAt);
     const bool isUnreachable = !answers && node.facts.has(Fact::NoRoute);

@@ -17,6 +17,8 @@ constexpr std::string_view kClusterWideSubject = "whole cluster";
 constexpr std::size_t kMassSuspicionCount = 60;
 /// More failed nodes than a rack has, and well below kMaxFindingsPerCause.
 constexpr std::size_t kMassFailureCount = 64;
+/// Maximum number of titles in the advice of an outage.
+constexpr std::size_t kMaxNamedFaults = 3;
 
 void applyRoutineTime(const FindingContext& context, Match& match) {
     Finding& finding = match.finding;
@@ -207,6 +209,48 @@ void combineMassFailure(std::vector<Match>& matches, const NodeConditions& condi
     }
 }
 
+/// Returns true if the match shows why running nodes fail. The advice of an outage already covers
+/// dead nodes and the product's own conditions.
+bool identifiesFault(const Match& match) {
+    const CauseCode cause = match.finding.cause;
+    if (cause == CauseCode::Dead || cause.productRule()) {
+        return false;
+    }
+    const bool isCause = !isSymptom(cause) && !isConsequence(cause) && !isAccessFault(cause);
+    return isCause && !match.isTentative && match.finding.isAlarm();
+}
+
+/// The faults must account for all culprits of the outage. Without culprits, they must affect half
+/// of its nodes, because a service tolerates the loss of a minority.
+void referToFaults(const std::vector<Match>& matches, Match& outage) {
+    const bool hasCulprits = !outage.finding.nodes.empty();
+    const std::vector<std::string>& nodes = hasCulprits ? outage.finding.nodes : outage.involved;
+    std::set<std::string> unexplained(nodes.begin(), nodes.end());
+    std::vector<std::string> explained;
+    std::vector<Phrase> faults;
+    for (const Match& match : matches) {
+        if (!identifiesFault(match)) {
+            continue;
+        }
+        const std::size_t countBefore = explained.size();
+        for (const std::string& node : match.finding.nodes) {
+            if (unexplained.erase(node) > 0) {
+                explained.push_back(node);
+            }
+        }
+        if (explained.size() > countBefore && faults.size() < kMaxNamedFaults) {
+            faults.push_back(match.finding.text);
+        }
+    }
+    const std::size_t maxUnexplained = hasCulprits ? 0 : explained.size();
+    if (faults.empty() || unexplained.size() > maxUnexplained) {
+        return;
+    }
+    outage.finding.advice =
+        phrase("Check {0} first, and do not remove a running node. Probable cause: {1}.",
+               formatList(explained), formatList(std::move(faults)));
+}
+
 }  // namespace
 
 std::vector<Match> filterMatches(const FindingContext& context, std::vector<Match> matches) {
@@ -216,6 +260,11 @@ std::vector<Match> filterMatches(const FindingContext& context, std::vector<Matc
     }
     for (Match& match : matches) {
         applyRoutineTime(context, match);
+    }
+    for (Match& match : matches) {
+        if (isOutage(match.finding.cause)) {
+            referToFaults(matches, match);
+        }
     }
     if (isTroubleWidespread(matches, context.conditions)) {
         combineWidespreadMatches(matches, context.conditions);

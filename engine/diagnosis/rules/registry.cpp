@@ -348,6 +348,14 @@ void addProbeRequests(const ClusterSnapshot& snapshot, const std::vector<Finding
             if (!status) {
                 continue;
             }
+            // The poller lacks the address of a server that was removed in an earlier run.
+            const bool isUnpolled =
+                status->verdict() == Verdict::Left && !snapshot.reachability().find(node);
+            const bool isFailure =
+                finding.cause == CauseCode::Dead || finding.cause == CauseCode::Hung;
+            if (isUnpolled && isFailure && known.emplace(Probe::AddressPoll, node).second) {
+                requests.push_back({Probe::AddressPoll, node, status->address()});
+            }
             for (const Probe probe : probes) {
                 const bool isNew = known.emplace(probe, node).second;
                 if (isNew) {

@@ -46,12 +46,17 @@ void reportBootstrapConflict(const ClusterSnapshot& snapshot, const Site& site,
                        formatList(site.responding)));
 }
 
-void reportSurplusServers(const Site& site, FindingBuilder& finding) {
+void reportSurplusServers(const ClusterSnapshot& snapshot, const Site& site,
+                          FindingBuilder& finding) {
+    std::vector<std::string> configured = site.responding;
+    std::erase_if(configured, [&](const std::string& name) {
+        return findStatus(snapshot, name)->role()->expect != std::to_string(site.expect);
+    });
     finding.severity(Severity::Info)
         .affected(site.responding)
         .text(phrase("More servers than expected in {0}: {1} instead of {2}", site.name,
                      site.responding.size(), site.expect))
-        .evidence(phrase("{0}: bootstrap_expect is {1}", formatList(site.responding), site.expect))
+        .evidence(phrase("{0}: bootstrap_expect is {1}", formatList(configured), site.expect))
         .evidence(phrase("Either servers were added, or two clusters have merged"))
         .advice(phrase("Check that {0} list the same Raft peers. On each, run: {1}",
                        formatList(site.responding), site.traits().servers->raftPeersCommand));
@@ -62,7 +67,7 @@ void reportBootstrapConflicts(const RuleContext& context, Reporter& out) {
         if (site.hasBootstrapConflict) {
             reportBootstrapConflict(context.snapshot, site, out.add(site.key));
         } else if (site.expect > 0 && site.responding.size() > site.expect) {
-            reportSurplusServers(site, out.add(site.key));
+            reportSurplusServers(context.snapshot, site, out.add(site.key));
         }
     }
 }

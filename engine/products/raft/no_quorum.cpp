@@ -40,7 +40,7 @@ Phrase describeQuorumLoss(const Site& site) {
 Phrase adviseOnQuorumLoss(const RuleContext& context, const Site& site) {
     if (const std::vector<std::string> silent = listSilentServers(site); !silent.empty()) {
         return phrase(
-            "Restart or reconnect {0} with the same address and data directory. If that "
+            "Restore {0} with the same address and data directory. If that "
             "is impossible, follow {1}'s outage recovery with peers.json.",
             formatList(silent, kMaxRaftPeers), site.traits().name);
     }
@@ -80,10 +80,26 @@ void addRaftEvidence(const RaftReport& api, FindingBuilder& finding) {
             : formatLabeledNames(phrase("Raft peers, including any non-voters"), api.peers));
 }
 
+void reportUnconfirmedOutage(const Site& site, FindingBuilder& finding) {
+    finding.severity(Severity::Warning)
+        .affected(site.responding)
+        .since(site.outageSince)
+        .text(phrase("Quorum not confirmed in {0}: the HTTP API reports no leader", site.name))
+        .evidence(phrase("Too few servers have answered to confirm an outage"))
+        .advice(phrase("Check whether {0} have a leader. On each, run: {1}",
+                       formatList(site.responding), site.traits().servers->raftPeersCommand));
+    addRaftEvidence(*site.api, finding);
+    finding.evidence(site.describeServers());
+}
+
 void reportQuorumLoss(const RuleContext& context, Reporter& out) {
     for (const Site& site : SiteTracker::listSites(context)) {
         const bool isBootstrapMismatch = site.hasNeverElected && site.hasBootstrapConflict;
         if (site.outage == Site::Outage::None || isBootstrapMismatch) {
+            continue;
+        }
+        if (site.outage == Site::Outage::Unconfirmed) {
+            reportUnconfirmedOutage(site, out.add(site.key));
             continue;
         }
         std::vector<std::string> culprits = listSilentServers(site);

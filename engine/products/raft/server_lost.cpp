@@ -1,5 +1,6 @@
 #include "engine/diagnosis/rules/application/graceful_restart.h"
 #include "engine/diagnosis/rules/application/outage.h"
+#include "engine/diagnosis/rules/registry.h"
 #include "engine/products/raft/raft_product.h"
 #include "engine/products/raft/site_tracker.h"
 
@@ -7,8 +8,38 @@ namespace swimscope::products {
 
 namespace {
 
-void reportLostServer(const ClusterSnapshot& snapshot, const Site& site, const std::string& name,
+bool isDeadOrHung(const Facts& facts) {
+    return findRule(CauseCode::Dead).node.matches(facts) ||
+           findRule(CauseCode::Hung).node.matches(facts);
+}
+
+/// Returns true while further polls may show that the server is dead or hung, or has returned.
+bool isServerBeingExamined(const RuleContext& context, const MemberStatus& server) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    if (snapshot.isOneShot()) {
+        return false;
+    }
+    if (server.lastResponseTime() > snapshot.now() - kSilenceTestTime) {
+        return true;
+    }
+    const Reachability* reach = snapshot.reachability().find(server.name());
+    if (!reach || !reach->isFetchFailing()) {
+        const bool canPoll = context.store.probingSince || !server.address().ip.empty();
+        return canPoll && context.store.firstResponseAt > snapshot.now() - kFirstResultsTime;
+    }
+    const Facts facts = context.factsOf(server.name());
+    if (facts.hasAny({Fact::RemovedServer, Fact::FailedTogether})) {
+        return false;
+    }
+    // A symptom reports the server in the meantime.
+    return std::ranges::any_of(listCandidates(facts), [](const Candidate& candidate) {
+        return candidate.cause == CauseCode::Dead || candidate.cause == CauseCode::Hung;
+    });
+}
+
+void reportLostServer(const RuleContext& context, const Site& site, const std::string& name,
                       FindingBuilder& finding) {
+    const ClusterSnapshot& snapshot = context.snapshot;
     const MemberStatus& server = *findStatus(snapshot, name);
     finding.culprit(name).evidence(site.describeServers());
     dateOutage(snapshot, {name}, finding);
@@ -23,6 +54,9 @@ void reportLostServer(const ClusterSnapshot& snapshot, const Site& site, const s
             .advice(phrase(
                 "Check why {0} is missing, and restore it unless another server replaces it.",
                 name));
+        if (isServerBeingExamined(context, server)) {
+            finding.markTentative();
+        }
         return;
     }
     finding
@@ -51,7 +85,7 @@ void reportClientsWithoutServer(const ClusterSnapshot& snapshot, const Site& sit
 }
 
 /// Reports the servers that may be running, but do not support the majority.
-void reportUnusedServers(const Site& site, Reporter& out) {
+void reportUnusedServers(const RuleContext& context, const Site& site, Reporter& out) {
     for (const std::string& name : site.listSeparatedServers()) {
         out.add(name)
             .culprit(name)
@@ -71,13 +105,18 @@ void reportUnusedServers(const Site& site, Reporter& out) {
                            site.api->leader, name));
     }
     if (site.responding.size() + site.lost.size() < site.expect) {
-        out.add(site.key)
-            .culprits(site.unjoined)
+        FindingBuilder& finding = out.add(site.key);
+        finding.culprits(site.unjoined)
             .affected(site.responding)
             .text(phrase("Fewer {0} servers than expected in {1}", site.traits().name, site.name))
             .evidence(site.describeServers())
             .advice(phrase("Check that all {0} servers are running and have joined {1}.",
                            site.expect, formatList(site.responding)));
+        // A lookup may still identify the missing servers.
+        if (!site.untagged.empty() &&
+            context.store.isAwaitingFirstContacts(context.snapshot.now())) {
+            finding.markTentative();
+        }
     }
 }
 
@@ -88,10 +127,12 @@ void reportLostServers(const RuleContext& context, Reporter& out) {
             continue;
         }
         for (const std::string& name : site.lost) {
-            reportLostServer(context.snapshot, site, name, out.add(name));
+            if (!isDeadOrHung(context.factsOf(name))) {
+                reportLostServer(context, site, name, out.add(name));
+            }
         }
         if (site.outage != Site::Outage::Confirmed && !site.hasBootstrapConflict) {
-            reportUnusedServers(site, out);
+            reportUnusedServers(context, site, out);
         }
     }
 }

@@ -24,7 +24,7 @@ bool isServerResponding(const ClusterSnapshot& snapshot, const Evidence& evidenc
                         const MemberStatus& server) {
     using enum Fact;
     const Facts facts = evidence.factsOf(snapshot, server.name());
-    if (facts.has(ProcessSilent)) {
+    if (facts.hasAny({ProcessSilent, FailureConfirmed})) {
         return false;
     }
     if (!server.lastResponseTime() && facts.hasAny({ReportedSuspect, ReportedDead})) {
@@ -320,6 +320,13 @@ std::vector<Site> mergeSites(std::vector<Site> parts) {
 
 }  // namespace
 
+Phrase formatServerCount(std::size_t responding, std::size_t total, std::size_t expect) {
+    if (total == expect) {
+        return phrase("Servers responding: {0} of {1} expected", responding, total);
+    }
+    return phrase("Servers responding: {0} of {1} known", responding, total);
+}
+
 std::vector<std::string> Site::listSeparatedServers() const {
     std::vector<std::string> names;
     std::ranges::set_difference(responding, largestGroup, std::back_inserter(names));
@@ -329,8 +336,7 @@ std::vector<std::string> Site::listSeparatedServers() const {
 std::vector<Phrase> Site::describeServers() const {
     std::vector<Phrase> lines;
     if (size() > 0) {
-        lines.push_back(
-            phrase("Servers responding: {0} of {1} expected", responding.size(), size()));
+        lines.push_back(formatServerCount(responding.size(), size(), expect));
     }
     if (largestGroup != responding) {
         lines.push_back(formatLabeledNames(phrase("Largest group of servers"), largestGroup));

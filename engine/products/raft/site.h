@@ -64,7 +64,13 @@ struct Site {
     // SiteTracker sets the remaining fields.
     std::optional<RaftReport> api;
     /// Undecided means that the HTTP API reports no leader, but an election may be running.
-    enum class Outage : std::uint8_t { None, Undecided, Confirmed } outage = Outage::None;
+    /// Unconfirmed means that this has lasted, but too few servers have answered.
+    enum class Outage : std::uint8_t {
+        None,
+        Undecided,
+        Unconfirmed,
+        Confirmed
+    } outage = Outage::None;
     base::Instant outageSince{};
     /// The responding servers that the leader has not listed as peers for a minute.
     std::vector<std::string> outsideRaft;
@@ -82,6 +88,9 @@ struct Site {
     /// Returns the evidence lines about the servers.
     std::vector<Phrase> describeServers() const;
 };
+
+/// Calls `total` expected only if it equals `expect`, the value of bootstrap_expect.
+Phrase formatServerCount(std::size_t responding, std::size_t total, std::size_t expect);
 
 /// Returns at most kMaxRaftSites sites, and adds their servers to the summaries of the pools. A
 /// site that is visible in both a LAN and a WAN pool belongs to the LAN pool. The sites of LAN

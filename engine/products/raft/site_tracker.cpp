@@ -1,5 +1,7 @@
 #include "engine/products/raft/site_tracker.h"
 
+#include <set>
+
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/limits.h"
 
@@ -46,13 +48,65 @@ Site::Outage classifyOutage(const Site& site, std::optional<base::Instant> leade
         return Undecided;
     }
     const bool isMajorityView = 2 * site.api->leaderlessServers.size() > site.responding.size();
-    return isMajorityView || site.api->lacksPeers() ? Confirmed : None;
+    if (isMajorityView || site.api->lacksPeers()) {
+        return Confirmed;
+    }
+    // The minority of a partition has no leader, which shows nothing about the majority.
+    return site.largestGroup == site.responding ? Unconfirmed : None;
+}
+
+NodeEvidence& findServerEvidence(const ClusterSnapshot& snapshot, const std::string& name,
+                                 Evidence& evidence) {
+    return evidence.node(snapshot, *snapshot.matrix().findMember(name));
+}
+
+/// Requests the tags, the address and a first poll of the servers that only Serf lists.
+void requestServerProbes(const Observations& observed, const Site& site, Evidence& evidence) {
+    std::set<std::string> names(site.lost.begin(), site.lost.end());
+    for (std::size_t i = 0; i < std::min(site.untagged.size(), kStatusLookupCount); ++i) {
+        names.insert(site.untagged[i]);
+    }
+    for (const std::string& name : names) {
+        NodeEvidence& node = findServerEvidence(observed.snapshot, name, evidence);
+        const MemberStatus& status = node.status;
+        // A leave from the history may have been graceful, and an earlier run has examined it.
+        const bool isNewLeave = status.verdict() == Verdict::Left &&
+                                status.verdictSince() >= observed.store.firstResponseAt;
+        if (status.role()->product.empty()) {
+            evidence.probeRequests.push_back({Probe::StatusLookup, name, {}});
+            node.facts.add(Fact::AddressUnknown, isNewLeave && status.address().ip.empty());
+        } else if (isNewLeave && !node.reach) {
+            evidence.probeRequests.push_back({Probe::AddressPoll, name, status.address()});
+        }
+    }
+}
+
+/// Returns true if the server failed with a group of nodes that may be running behind a partition.
+bool isPartOfJointFailure(const MemberStatus& server, const Evidence& evidence) {
+    const auto findFailureTime = [](const MemberStatus& node) {
+        return node.history()->failedAt.value_or(node.verdictSince());
+    };
+    return std::ranges::any_of(evidence.nodesWith({Fact::FailedTogether}), [&](const auto* peer) {
+        return std::chrono::abs(findFailureTime(peer->status) - findFailureTime(server)) <=
+               kGroupingWindow;
+    });
+}
+
+/// Peers no longer report on a removed server, so the removal itself confirms a failed poll.
+void addRemovalFacts(const Evidence& evidence, NodeEvidence& server) {
+    using enum Fact;
+    Facts& facts = server.facts;
+    facts.add(RemovedServer);
+    const bool mayBeOutOfReach =
+        facts.has(Forwarded) || isPartOfJointFailure(server.status, evidence);
+    facts.add(FailureConfirmed, facts.has(ProcessExited) || !mayBeOutOfReach);
+    facts.add(ProcessSilent, facts.has(Unresponsive) && !facts.hasAny(kSilenceExclusions));
 }
 
 void addSiteEvidence(const ClusterSnapshot& snapshot, const Site& site, Evidence& evidence) {
     using enum Fact;
     const auto factsOf = [&](const std::string& name) -> Facts& {
-        return evidence.node(snapshot, *snapshot.matrix().findMember(name)).facts;
+        return findServerEvidence(snapshot, name, evidence).facts;
     };
     const auto isFailing = [&](const std::string& name) {
         return evidence.factsOf(snapshot, name)
@@ -63,19 +117,24 @@ void addSiteEvidence(const ClusterSnapshot& snapshot, const Site& site, Evidence
     const bool isStable =
         site.hasLeader() && site.hasMajority() && std::ranges::none_of(site.responding, isFailing);
     for (const std::string& name : site.lost) {
-        const MemberStatus& server = *findStatus(snapshot, name);
+        NodeEvidence& server = findServerEvidence(snapshot, name, evidence);
         // After a restart of the observer, the failure before a removal is no longer known.
         const bool isLeaveUnobserved =
-            server.verdict() == Verdict::Left && server.isStartTimeEstimated();
-        factsOf(name).add(RemovedServer, server.wasRemoved() || isLeaveUnobserved);
-        factsOf(name).add(LeaderConfirmed, isStable);
-        factsOf(name).add(RemovalUnsafe, !isStable);
-    }
-    for (std::size_t i = 0; i < site.untagged.size(); ++i) {
-        factsOf(site.untagged[i]).add(RemovalUnsafe, !isStable);
-        if (i < kStatusLookupCount) {
-            evidence.probeRequests.push_back({Probe::StatusLookup, site.untagged[i], {}});
+            server.status.verdict() == Verdict::Left && server.status.isStartTimeEstimated();
+        if (server.status.wasRemoved() || isLeaveUnobserved) {
+            addRemovalFacts(evidence, server);
         }
+        server.facts.add(LeaderConfirmed, isStable);
+        server.facts.add(RemovalUnsafe, !isStable);
+        server.impact = site.describeServers();
+        if (!site.responding.empty()) {
+            server.impact.insert(
+                server.impact.begin(),
+                phrase("Remaining servers in {0}: {1}", site.name, formatList(site.responding, 6)));
+        }
+    }
+    for (const std::string& name : site.untagged) {
+        factsOf(name).add(RemovalUnsafe, !isStable);
     }
     if (site.api) {
         site.pool->summary.raft.push_back(
@@ -112,6 +171,10 @@ void SiteTracker::update(const Observations& observed, Evidence& evidence,
                                observed.store.isAwaitingFirstContacts(snapshot.now());
     m_areServersCounted = (snapshot.isOneShot() || snapshot.hasCompletedRound()) && !awaitsContact;
     m_sites = findSites(observed, evidence);
+    // A frozen seed delays the first round, so the probes do not wait for its end.
+    for (const Site& site : m_sites) {
+        requestServerProbes(observed, site, evidence);
+    }
     if (!m_areServersCounted) {
         m_sites.clear();
     }
@@ -283,18 +346,19 @@ void SiteTracker::summarize(const ClusterStatus& status, const ObservationStore&
     }
     std::size_t responding = 0;
     std::size_t total = 0;
+    std::size_t expect = 0;
     std::vector<std::string> leaders;
     for (const Site& site : m_sites) {
         responding += site.responding.size();
         total += site.size();
+        expect += site.expect;
         if (site.hasLeader()) {
             leaders.push_back(site.api->leader);
         }
     }
     if (m_areServersCounted) {
-        summary.checks.push_back(
-            {Check::Kind::Servers, Check::State::Checked,
-             phrase("Servers responding: {0} of {1} expected", responding, total)});
+        summary.checks.push_back({Check::Kind::Servers, Check::State::Checked,
+                                  formatServerCount(responding, total, expect)});
     } else {
         summary.checks.push_back(
             {Check::Kind::Servers, Check::State::Pending, phrase("Servers: not polled yet")});

@@ -13,7 +13,7 @@ namespace swimscope::products {
 /// - If the API names none, there is an outage as soon as gossip shows no majority. Otherwise the
 ///   answers must last 15 seconds, and either come from most responding servers or list peers of
 ///   which half do not respond. Such an answer stays valid for a minute, because an error of the
-///   API is no recovery.
+///   API is no recovery. Fewer answers leave the outage unconfirmed.
 /// - Without an answer, there is an outage if no group has a responding majority of Site::size(),
 ///   or if no leader was ever announced. A quorum that was lost through removals goes unseen.
 class SiteTracker final : public ProductTracker {

@@ -22,6 +22,7 @@ struct ConsulPool {
     std::vector<std::string> left = {};
     std::vector<std::string> leaders = {};
     std::vector<RaftQueried> answers = {};
+    std::map<std::string, poller::FetchError> errors = {};
 
     void feed(test::AnalyzerFixture& scenario) const {
         app_protocols::SerfPushPull state;
@@ -43,6 +44,9 @@ struct ConsulPool {
                 view.alive(name).tags(tags);
             }
             scenario.feedView(view.state(app_protocols::encode(state)));
+        }
+        for (const auto& [name, error] : errors) {
+            scenario.feedNoResponse(name, error);
         }
         for (const RaftQueried& answer : answers) {
             scenario.feed(answer);
@@ -148,7 +152,7 @@ TEST(ServerRules, OutageInAPartitionNamesTheServerThatDoesNotRespond) {
         const Finding* outage = scenario.find(findCause("no-quorum"));
         ASSERT_TRUE(outage) << scenario.dump();
         EXPECT_EQ(outage->nodes, std::vector<std::string>{"s2"});
-        EXPECT_TRUE(outage->advice.english().starts_with("Restart or reconnect s2 with"));
+        EXPECT_TRUE(outage->advice.english().starts_with("Restore s2 with"));
     }
 }
 
@@ -172,12 +176,14 @@ TEST(ServerRules, OneAnswerWithALeaderOutweighsTheOthers) {
               "Gossip healthy: all 3 nodes alive, leader s2");
 }
 
-TEST(ServerRules, OneServerWithoutALeaderIsNeitherAnOutageNorHealthy) {
+TEST(ServerRules, OneServerWithoutALeaderIsAWarning) {
     test::AnalyzerFixture scenario;
     ConsulPool pool = makeConsulServers(3);
     pool.answers = {makeRaftAnswer("s3", "")};
     pollConsul(scenario, {pool});
-    EXPECT_EQ(scenario.status().headline.health, Health::Incomplete) << scenario.dump();
+    EXPECT_EQ(scenario.status().headline.health, Health::Warning) << scenario.dump();
+    EXPECT_EQ(scenario.text(findCause("no-quorum")),
+              "Quorum not confirmed in dc1: the HTTP API reports no leader");
 }
 
 TEST(ServerRules, ReportsAnOutageAfter15SecondsWithoutALeader) {
@@ -446,6 +452,117 @@ TEST(ServerRules, FailedServerStaysLostAfterAutopilotRemovesIt) {
     EXPECT_EQ(scenario.count(findCause("server-lost")), 0u) << scenario.dump();
 }
 
+const std::map<poller::FetchError, std::string> kServerFailureTitles{
+    {poller::FetchError::Refused, "Consul server down: s3 (connection refused)"},
+    {poller::FetchError::TimedOut, "Consul server down: s3 (host down or unreachable)"},
+    {poller::FetchError::Unresponsive,
+     "Consul server hung: s3 (accepts TCP connections, no response)"}};
+
+/// Returns the titles of the active and the resolved findings, except for symptoms.
+std::vector<std::string> listCauseTitles(test::AnalyzerFixture& scenario) {
+    std::vector<std::string> titles;
+    for (const std::vector<Finding>& findings :
+         {scenario.findings(), scenario.resolvedFindings()}) {
+        for (const Finding& finding : findings) {
+            if (!isSymptom(finding.cause)) {
+                titles.push_back(finding.text.english());
+            }
+        }
+    }
+    return titles;
+}
+
+bool requestsAddressPoll(test::AnalyzerFixture& scenario, const std::string& name) {
+    return std::ranges::count(scenario.status().probeRequests,
+                              ProbeRequest{Probe::AddressPoll, name, test::addressForName(name)}) >
+           0;
+}
+
+TEST(ServerRules, FailedServerIsOneFindingThroughRemovalRestartAndReturn) {
+    for (const auto& [error, title] : kServerFailureTitles) {
+        for (const int roundsUntilRemoval : {1, 8}) {
+            test::AnalyzerFixture scenario;
+            ConsulPool pool = makeConsulServers(3);
+            pollConsul(scenario, {pool});
+            pool.errors["s3"] = error;
+            pool.depart("s3", pool.failed);
+            pollConsul(scenario, {pool}, roundsUntilRemoval);
+            pool.depart("s3", pool.left);
+            pollConsul(scenario, {pool}, /*rounds=*/30);
+            ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+            const Finding finding = scenario.findings()[0];
+            EXPECT_TRUE(test::hasEvidence(&finding, "Remaining servers in dc1: s1 and s2"));
+            EXPECT_FALSE(finding.advisesRemoval);
+
+            test::AnalyzerFixture restarted;
+            const base::WallTime now(1000h);
+            restarted.feed(WallClockSynced{now}).feed(scenario.saveHistory(now));
+            ConsulPool unpolled = pool;
+            unpolled.errors.clear();
+            pollConsul(restarted, {unpolled}, /*rounds=*/2);
+            EXPECT_TRUE(requestsAddressPoll(restarted, "s3"));
+            pollConsul(restarted, {pool});
+            EXPECT_EQ(listCauseTitles(restarted), std::vector{title});
+            EXPECT_EQ(restarted.findings().at(0).id, finding.id);
+
+            pollConsul(scenario, {makeConsulServers(3)});
+            EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+            EXPECT_EQ(listCauseTitles(scenario), std::vector{title});
+        }
+    }
+}
+
+TEST(ServerRules, LateObserverExaminesARemovedServer) {
+    for (const auto& [error, title] : kServerFailureTitles) {
+        test::AnalyzerFixture scenario;
+        ConsulPool pool = makeConsulServers(3);
+        const base::Bytes meta = app_protocols::encodeTagMap(pool.running["s3"]);
+        pool.depart("s3", pool.left);
+        pool.left.emplace_back("c1");
+        pollConsul(scenario.feed(UdpProbingChanged{true}), {pool}, /*rounds=*/1);
+        scenario.feed(
+            app_protocols::SerfMemberAddress{"s3", test::addressForName("s3"), false, meta});
+        EXPECT_TRUE(requestsAddressPoll(scenario, "s3"));
+        pool.errors["s3"] = error;
+        pollConsul(scenario, {pool});
+        EXPECT_EQ(listCauseTitles(scenario), std::vector{title});
+        EXPECT_FALSE(scenario.findings().at(0).isStartObserved());
+    }
+}
+
+TEST(ServerRules, LostQuorumRefersToAKnownFaultOnlyIfThatCoversItsServers) {
+    using enum poller::FetchError;
+    for (const auto error : {Unresponsive, Refused}) {
+        test::AnalyzerFixture scenario;
+        ConsulPool pool = makeConsulServers(3);
+        pollConsul(scenario, {pool});
+        pool.errors = {{"s2", Unresponsive}, {"s3", error}};
+        pool.depart("s2", pool.failed);
+        pool.depart("s3", pool.failed);
+        pollConsul(scenario, {pool});
+        const Finding* outage = scenario.find(findCause("no-quorum"));
+        ASSERT_TRUE(outage) << scenario.dump();
+        const char* part = error == Refused ? "Restore s2 and s3" : "cause: Consul server hung: s2";
+        EXPECT_NE(outage->advice.english().find(part), std::string::npos) << scenario.dump();
+    }
+}
+
+TEST(ServerRules, OnlyTheSettingMakesAServerCountExpected) {
+    test::AnalyzerFixture scenario;
+    ConsulPool pool = makeConsulServers(5);
+    for (const char* name : {"s2", "s3", "s4"}) {
+        pool.running[name].erase("expect");
+    }
+    pollConsul(scenario, {pool});
+    pool.errors["s5"] = poller::FetchError::Refused;
+    pool.depart("s5", pool.failed);
+    pollConsul(scenario, {pool});
+    EXPECT_TRUE(
+        test::hasEvidence(scenario.find(CauseCode::Dead), "Servers responding: 4 of 5 known"));
+    EXPECT_TRUE(test::hasEvidence(scenario.find(findCause("bootstrap-mismatch")),
+                                  "s1: bootstrap_expect is 3"));
+}
+
 TEST(ServerRules, RemovedServerDoesNotProlongAMassFailure) {
     test::AnalyzerFixture scenario;
     ConsulPool pool = makeConsulServers(3);
@@ -578,7 +695,9 @@ TEST(ServerRules, RemovedServerIsOneLostServerAfterARestart) {
     test::AnalyzerFixture after;
     after.feed(HistoryRestored{before.saveHistory().members}).feed(NodeCountExpected{3});
     pollConsul(after.pollRound({}), {pool});
-    EXPECT_EQ(after.status().headline.text.english(), "Consul server lost in dc1: s3");
+    EXPECT_EQ(after.text(findCause("server-lost")), "Consul server lost in dc1: s3");
+    EXPECT_EQ(after.count(findCause("server-lost")), 1u);
+    EXPECT_FALSE(requestsAddressPoll(after, "s3")) << "a graceful leave must not become a failure";
 }
 
 TEST(ServerRules, NamesTheServerOutsideTheMajority) {
@@ -704,7 +823,7 @@ TEST(ServerRules, HungNomadServerCountsAgainstTheQuorum) {
         scenario.feedNoResponse("s3.eu", poller::FetchError::Unresponsive);
         poll({"s1.eu"}, wire::NodeState::Dead);
     }
-    EXPECT_EQ(scenario.text(CauseCode::Dead), "Node down: s2.eu (connection refused)");
+    EXPECT_EQ(scenario.text(CauseCode::Dead), "Nomad server down: s2.eu (connection refused)");
     EXPECT_EQ(scenario.count(findCause("no-quorum")), 0u) << scenario.dump();
     scenario.feed(test::makeSilentSeries(scenario.now(), "s3.eu"));
     EXPECT_EQ(scenario.count(CauseCode::Hung), 1u) << scenario.dump();
@@ -757,12 +876,12 @@ TEST(ServerRules, LostQuorumIsAFindingBesideThoseOfTheDeadServers) {
     pollWithDeadServers(scenario, {});
     pollWithDeadServers(scenario, {"s3"});
     scenario.wait(1s).feedNoResponse("s2", poller::FetchError::Refused);
-    EXPECT_NE(scenario.find(findCause("server-lost")), nullptr) << scenario.dump();
+    EXPECT_EQ(scenario.count(findCause("server-lost")), 0u) << scenario.dump();
     pollWithDeadServers(scenario, {"s2", "s3"});
     const ClusterStatus& status = scenario.status();
     EXPECT_EQ(status.findings.at(0).cause, findCause("no-quorum"));
     EXPECT_TRUE(status.headline.text.english().starts_with("No quorum"));
-    EXPECT_EQ(listIncidents(status).size(), 2u) << "the failures, and the outage";
+    EXPECT_EQ(listIncidents(status).size(), 3u) << "two failures, and the outage";
 }
 
 TEST(ServerRules, ReportsNoQuorumOnlyAfterContactingServersThatFailedBeforeMonitoring) {

@@ -23,11 +23,18 @@ void reportDeadNode(const RuleContext& context, const NodeEvidence& node, Findin
     const Product& product = findNodeProduct(context, status);
     const bool hasExited = node.facts.has(Fact::ProcessExited);
     const std::string endedPod = findEndedPod(context.store.pods, name);
-    const Phrase reason =
-        hasExited ? phrase("connection refused") : phrase("host down or unreachable");
-    finding.text(phrase("Node down: {0} ({1})", name,
-                        endedPod.empty() ? reason : phrase("pod not running")));
-    if (node.facts.has(Fact::VerdictDead)) {
+    Phrase reason = hasExited ? phrase("connection refused") : phrase("host down or unreachable");
+    if (!endedPod.empty()) {
+        reason = phrase("pod not running");
+    }
+    finding
+        .text(status.role()->isServer()
+                  ? phrase("{0} server down: {1} ({2})", status.role()->product, name, reason)
+                  : phrase("Node down: {0} ({1})", name, reason))
+        .evidence(node.impact);
+    if (node.facts.has(Fact::RemovedServer)) {
+        describeRemovedServer(node, finding);
+    } else if (node.facts.has(Fact::VerdictDead)) {
         finding.sinceVerdict(status);
     }
     // More suspicions would displace the direct evidence from the first lines.
@@ -47,6 +54,8 @@ void reportDeadNode(const RuleContext& context, const NodeEvidence& node, Findin
             phrase("Check that the host of {0} is up and reachable. Swimscope cannot "
                    "distinguish a host failure from a lost network connection.",
                    name));
+    } else if (node.facts.has(Fact::RemovedServer)) {
+        finding.advice(phrase("Restart {0} with its data directory, or add another server.", name));
     } else if (tally.liveCount() > 0 || !node.facts.has(Fact::VerdictDead)) {
         finding.advice(
             phrase("Restart {0} unless it is already starting. Do not remove it yet, "

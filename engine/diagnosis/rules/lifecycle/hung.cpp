@@ -1,3 +1,4 @@
+#include "engine/diagnosis/rules/lifecycle/removal.h"
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
@@ -14,7 +15,13 @@ EndpointMessage describeHungProcess(const CheckedEndpoint& check) {
 }
 
 void reportHungNode(const RuleContext&, const NodeEvidence& node, FindingBuilder& finding) {
-    finding.text(phrase("Node hung: {0} (accepts TCP connections, no response)", node.name()))
+    const app_protocols::MemberRole& role = *node.status.role();
+    finding
+        .text(role.isServer()
+                  ? phrase("{0} server hung: {1} (accepts TCP connections, no response)",
+                           role.product, node.name())
+                  : phrase("Node hung: {0} (accepts TCP connections, no response)", node.name()))
+        .evidence(node.impact)
         .evidence(node.reach->consecutiveLosses() > 0
                       ? phrase("The node responds to neither TCP requests nor UDP pings")
                       : phrase("TCP connections are accepted, but no data is received"))
@@ -22,6 +29,9 @@ void reportHungNode(const RuleContext&, const NodeEvidence& node, FindingBuilder
                        "whether a proxy is accepting connections on its behalf. Do not remove the "
                        "node: it may still be running.",
                        node.name()));
+    if (node.facts.has(Fact::RemovedServer)) {
+        describeRemovedServer(node, finding);
+    }
 }
 
 }  // namespace

@@ -22,4 +22,22 @@ const Product& findNodeProduct(const RuleContext& context, const MemberStatus& n
     return context.productOf(node);
 }
 
+void describeRemovedServer(const NodeEvidence& server, FindingBuilder& finding) {
+    finding.sinceVerdict(server.status);
+    if (server.status.wasRemoved()) {
+        finding.since(*server.status.history()->failedAt)
+            .evidence(phrase("{0} was removed after it failed", server.name()));
+    } else {
+        finding.evidence(
+            phrase("{0} is listed as left, after a graceful leave or a removal by "
+                   "autopilot",
+                   server.name()));
+    }
+    if (const Reachability* reach = server.reach; reach && reach->isFetchFailing()) {
+        finding.setStartTimeIfEarlier(*reach->failedSince())
+            .evidence(phrase("Cannot poll {0} at {1}: {2}", server.name(),
+                             reach->address().toString(), reach->failure()->reason));
+    }
+}
+
 }  // namespace swimscope::diagnosis

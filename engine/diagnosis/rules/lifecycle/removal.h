@@ -18,4 +18,7 @@ bool canAdviseRemoval(const RuleContext& context, std::string_view name);
 /// node is a Swimscope node or its metadata names none.
 const Product& findNodeProduct(const RuleContext& context, const MemberStatus& node);
 
+/// Adds the start and the evidence for a node with Fact::RemovedServer, which has no symptoms.
+void describeRemovedServer(const NodeEvidence& server, FindingBuilder& finding);
+
 }  // namespace swimscope::diagnosis

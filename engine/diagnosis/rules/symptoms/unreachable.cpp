@@ -123,10 +123,20 @@ void reportUnreachableSeeds(const RuleContext& context, Reporter& out) {
         return;
     }
     FindingBuilder& finding = out.add("seeds");
-    finding.text(phrase("No node responds at {0}", formatList(names, 2)))
-        .advice(phrase("Check that a node runs at {0} and that the firewalls allow the gossip "
-                       "port. No member list has a node there.",
-                       formatList(names)));
+    finding.text(phrase("No node responds at {0}", formatList(names, 2)));
+    const auto acceptsConnections = [&snapshot](const std::string& name) {
+        return snapshot.reachability().find(name)->failsWith(poller::FetchError::Unresponsive);
+    };
+    if (std::ranges::all_of(names, acceptsConnections)) {
+        finding.advice(
+            phrase("Check the process at {0}, which accepts connections but sends no data.",
+                   formatList(names)));
+    } else {
+        finding.advice(
+            phrase("Check that a node runs at {0} and that the firewalls allow the gossip "
+                   "port. No member list has a node there.",
+                   formatList(names)));
+    }
     for (const std::string& name : names) {
         const Reachability& reach = *snapshot.reachability().find(name);
         finding.culprit(name)
