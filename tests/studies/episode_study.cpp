@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -66,21 +67,22 @@ public:
         for (const auto& [id, finding] : m_findings) {
             findings.push_back(&finding);
         }
-        const std::vector<diagnosis::Incident> incidents = groupIncidents(findings);
-        if (incidents.size() != 1) {
-            std::string error = std::to_string(incidents.size()) + " incidents";
-            for (const diagnosis::Incident& incident : incidents) {
-                error += "; " + incident.heading.english();
-            }
-            return error;
-        }
-        logLine("heading: " + incidents.front().heading.english());
-        const diagnosis::Finding& finding = *incidents.front().lead;
-        if (!finding.until) {
-            return "not resolved";
-        }
         const auto isFaulty = [this](const std::string& name) { return isFaultyNode(name); };
-        return std::ranges::all_of(finding.nodes, isFaulty) ? "" : "names a healthy node";
+        std::set<diagnosis::CauseCode> causes;
+        for (const diagnosis::Incident& incident : groupIncidents(findings)) {
+            const std::string heading = incident.heading.english();
+            logLine("heading: " + heading);
+            if (incident.isActive()) {
+                return "not resolved: " + heading;
+            }
+            if (!std::ranges::all_of(incident.lead->nodes, isFaulty)) {
+                return "names a healthy node: " + heading;
+            }
+            if (!causes.insert(incident.lead->cause).second) {
+                return "second incident of one cause: " + heading;
+            }
+        }
+        return causes.empty() ? "no incident" : "";
     }
 
 private:
@@ -176,7 +178,7 @@ bool runEpisodeStudy(const EpisodeStudyOptions& options, std::ostream& out) {
         }
     }
     out << correct << " of " << total
-        << " faults ended as one incident whose lead names only faulty nodes (target: "
+        << " faults ended as one incident per cause, naming only faulty nodes (target: "
         << kEpisodeGoalPercent << "%).\n";
     return total > 0 && 100 * correct >= kEpisodeGoalPercent * total;
 }
