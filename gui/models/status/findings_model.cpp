@@ -143,6 +143,10 @@ void FindingsModel::apply(const std::vector<events::EventRecord>& reports) {
     }
 }
 
+base::WallTime FindingsModel::observedAt() const {
+    return m_clock.toWallTime(m_status->connectionLostSince.value_or(m_clock.instant));
+}
+
 void FindingsModel::setHistory(const HistoryModel& history) {
     m_summary = history.summary();
     m_range = history.listedRange();

@@ -54,6 +54,9 @@ public:
     std::optional<base::WallTime> updatedAt() const {
         return m_status ? std::optional(m_clock.wall) : std::nullopt;
     }
+    /// Returns the time of the data in that update, which is earlier while the connection is lost.
+    /// Requires an update.
+    base::WallTime observedAt() const;
     /// Formats an incident for pasting into a ticket: the heading and all findings, in UTC.
     QString toPlainText(int row) const;
     /// Returns one record for each finding of the incidents.

@@ -219,7 +219,8 @@ void FindingsPage::tick(base::WallTime now) {
     if (const auto updatedAt = m_model.updatedAt()) {
         m_now = std::max(now, *updatedAt);
         m_checked->setText(
-            tr("Updated %1 ago").arg(TextFormat::duration(timeBetween(*updatedAt, m_now))));
+            tr("Updated %1 ago")
+                .arg(TextFormat::duration(timeBetween(m_model.observedAt(), m_now))));
     } else {
         m_now = now;
         m_checked->setText({});
