@@ -56,10 +56,16 @@ std::optional<Headline> describeAlarms(const ClusterStatus& status) {
     if (alarms.empty()) {
         return std::nullopt;
     }
+    const Severity severity = alarms.front().severity;
+    // While this host is cut off, the other incidents are not current.
+    if (status.connectionLostSince) {
+        std::stable_partition(alarms.begin(), alarms.end(), [](const Incident& incident) {
+            return isAccessFault(incident.lead->cause);
+        });
+    }
     const auto open = std::ranges::find(alarms, false, &Incident::isAcknowledged);
     Headline headline = describeIncident(status, open == alarms.end() ? alarms.front() : *open);
-    headline.health =
-        alarms.front().severity == Severity::Critical ? Health::Critical : Health::Warning;
+    headline.health = severity == Severity::Critical ? Health::Critical : Health::Warning;
     if (const std::size_t more = alarms.size() - 1; more > 0) {
         headline.text = plural(more, "{0} (and {1} more incident)", "{0} (and {1} more incidents)",
                                headline.text, more);

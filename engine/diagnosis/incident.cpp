@@ -7,6 +7,7 @@
 
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/incident_heading.h"
+#include "engine/diagnosis/rules/registry.h"
 #include "engine/diagnosis/thresholds.h"
 
 namespace swimscope::diagnosis {
@@ -113,7 +114,6 @@ Incident summarizeIncident(const FindingGroup& causes, SymptomsByCause& symptoms
         incident.severity = std::ranges::max(findings, {}, &Finding::severity)->severity;
     }
     incident.findings = std::move(findings);
-    incident.heading = formatHeading(incident);
     return incident;
 }
 
@@ -122,14 +122,18 @@ Incident summarizeIncident(const FindingGroup& causes, SymptomsByCause& symptoms
 std::vector<Incident> groupIncidents(std::vector<const Finding*> findings) {
     SymptomsByCause symptoms = takeExplainedSymptoms(findings);
     sortByStart(findings);
+    FindingGroup crashLoops = findings;
+    std::erase_if(crashLoops,
+                  [](const Finding* each) { return each->cause != CauseCode::CrashLoop; });
     std::vector<Incident> incidents;
     for (const FindingGroup& causes : joinRepetitions(groupByStart(findings))) {
-        incidents.push_back(summarizeIncident(causes, symptoms));
+        Incident& incident = incidents.emplace_back(summarizeIncident(causes, symptoms));
+        incident.heading = formatHeading(incident, crashLoops);
     }
     std::ranges::stable_sort(incidents, std::greater(), [](const Incident& incident) {
         const Finding& lead = *incident.lead;
         return std::tuple(incident.isActive(), incident.severity, isOutage(lead.cause),
-                          !isSymptom(lead.cause), lead.since);
+                          !isSymptom(lead.cause), !isConsequence(lead.cause), lead.since);
     });
     return incidents;
 }

@@ -82,9 +82,23 @@ Phrase describeRepetition(const Incident& incident) {
     return heading;
 }
 
+/// Returns true if the incident has only the first exits of a crash loop, which counts all of them.
+bool isPartOfCrashLoop(const Incident& incident, const Finding& loop) {
+    const base::Instant end = incident.findings.back()->until.value_or(base::Instant::max());
+    const bool overlaps = loop.since <= end && incident.findings.front()->since <=
+                                                   loop.until.value_or(base::Instant::max());
+    return incident.lead->cause == CauseCode::Dead && incident.lead->nodes == loop.nodes &&
+           overlaps;
+}
+
 }  // namespace
 
-Phrase formatHeading(const Incident& incident) {
+Phrase formatHeading(const Incident& incident, const std::vector<const Finding*>& crashLoops) {
+    for (const Finding* loop : crashLoops) {
+        if (incident.nodes.size() == 1 && isPartOfCrashLoop(incident, *loop)) {
+            return incident.lead->text;
+        }
+    }
     for (const auto describe : {describeSharedCause, describeRepetition}) {
         if (Phrase heading = describe(incident); !heading.empty()) {
             return heading;

@@ -6,6 +6,7 @@
 namespace swimscope::diagnosis {
 
 /// Computes Incident::heading from the other fields. Thread-safe.
-base::Phrase formatHeading(const Incident& incident);
+/// `crashLoops` are the findings with that cause in all incidents.
+base::Phrase formatHeading(const Incident& incident, const std::vector<const Finding*>& crashLoops);
 
 }  // namespace swimscope::diagnosis

@@ -7372,6 +7372,10 @@
             <translation>{0}如果密钥正确，请检查 agent 是否有较旧的密钥环文件（Consul：serf/local.keyring）。</translation>
         </message>
         <message>
+            <source>Not current: this evidence is from before the connection was lost</source>
+            <translation>非当前状态：以下证据来自连接丢失之前</translation>
+        </message>
+        <message>
             <source>Check whether {0} is still down.</source>
             <translation>请检查 {0} 是否仍处于宕机状态。</translation>
         </message>

@@ -450,6 +450,11 @@ std::string findingDetailsText(const diagnosis::Finding& finding, const FindingS
 }
 
 std::string incidentHeadingText(const diagnosis::Incident& incident, const TextStyle& style) {
+    if (!incident.isActive() &&
+        std::ranges::any_of(incident.findings, &diagnosis::Finding::isNoLongerChecked)) {
+        return "incident " + printable(incident.id) +
+               " no longer checked: " + printable(incident.heading.english()) + "\n";
+    }
     return severityText(incident.severity, incident.isActive(), style) + " incident " +
            printable(incident.id) + ": " + printable(incident.heading.english()) + "\n";
 }

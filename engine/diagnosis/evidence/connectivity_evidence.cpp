@@ -57,8 +57,8 @@ private:
         return m_evidence.node(m_snapshot, *m_snapshot.matrix().findMember(name));
     }
     void addSymptom(const std::string& name, Phrase text, const std::string& peer = {}) {
-        m_evidence.symptoms.push_back(
-            {Fact::LinkDown, name, peer, std::move(text), m_out.links.since});
+        m_evidence.symptoms.push_back({Fact::LinkDown, name, peer, std::move(text),
+                                       m_out.links.since, m_out.links.lastFailureAt});
     }
 
     /// Returns true if a failed probe to or from the node is evidence about the network.
@@ -209,6 +209,21 @@ private:
         }
     }
 
+    /// Returns when a ping series first showed that a fault of the node's own path had ended, or
+    /// Instant::min(). That fault explains the earlier failures of the node's links.
+    base::Instant findPathRecovery(const std::string& name) const {
+        const PathTracker& paths = m_observed.store.paths;
+        const PathRecord* record = paths.find(name);
+        base::Instant recoveredAt = base::Instant::min();
+        for (std::size_t i = 1; record && i < record->series.size(); ++i) {
+            const SeriesSummary& before = record->series[i - 1];
+            if (!before.rtt || paths.isLate(*before.rtt) || before.loss.rate() > kMaxCleanLoss) {
+                recoveredAt = record->series[i].until;
+            }
+        }
+        return recoveredAt;
+    }
+
     /// Finds the nodes that have most of the links that failed once and then worked again.
     void addPeerLossFacts() {
         const base::Instant from = m_snapshot.now() - kPeerLossWindow;
@@ -232,6 +247,10 @@ private:
             if (!isRecurring || !hasNearlyAllLosses || hasClusterFact(Fact::RecentlyDiverged)) {
                 continue;
             }
+            const base::Instant failedAt = m_observed.store.links.findLastFailure(name);
+            if (failedAt < findPathRecovery(name)) {
+                continue;
+            }
             if (isEvaluated(name) && !node(name).facts.has(Fact::PeerLinksFail)) {
                 // Suspicions mean that TCP pings fail too, as they do in repeated short outages.
                 node(name).facts.add(Fact::PeerLinksLossy,
@@ -241,7 +260,8 @@ private:
                      name,
                      {},
                      phrase("Indirect probes between {0} and its peers fail intermittently", name),
-                     first});
+                     first,
+                     failedAt});
             }
         }
     }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -49,6 +50,8 @@ struct Symptom {
     /// The line shown as evidence in a finding.
     base::Phrase text;
     base::Instant since{};
+    /// See Match::lastSampleAt.
+    std::optional<base::Instant> lastSampleAt = {};
 };
 
 /// The facts about one member.

@@ -168,6 +168,8 @@ void collectHostLinkEvidence(const Observations& observed, Evidence& evidence) {
     if (areMostUnreached) {
         addUntestedHostLinks(snapshot.now(), localName, evidence);
     }
+    // The failed polls are a present condition.
+    evidence.connectivity.links.lastFailureAt = snapshot.now();
     const auto& unreached = evidence.connectivity.links.peersOfFaultyNodes[localName];
     const std::set<std::string_view> explained(unreached.begin(), unreached.end());
     std::erase_if(evidence.symptoms, [&explained](const Symptom& symptom) {

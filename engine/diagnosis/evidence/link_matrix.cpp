@@ -324,6 +324,7 @@ LinkPattern readLinkMatrix(const ClusterSnapshot& snapshot, const LinkTracker& l
     }
     for (const LinkEntry* entry : failing) {
         const auto& [names, link] = *entry;
+        pattern.lastFailureAt = std::max(pattern.lastFailureAt, link.lastFailure());
         for (const auto& [node, peer] : {names, std::pair(names.second, names.first)}) {
             LinkRow& row = rows[node];
             row.addRecoveries(link);

@@ -29,8 +29,9 @@ struct LinkPattern {
     /// The nodes with at least kMinRowLinks of `failedLinks`, each with the peers of those links.
     /// The fault is on such a node, whichever direction of its links fails.
     std::map<std::string, std::vector<std::string>> peersOfFaultyNodes;
-    /// When the failures began.
+    /// When the failures began, and when a probe last failed.
     base::Instant since{};
+    base::Instant lastFailureAt{};
 
     bool touchesFaultyNode(const LinkTracker::Links::value_type& link) const {
         return peersOfFaultyNodes.contains(link.first.first) ||

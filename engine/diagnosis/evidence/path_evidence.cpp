@@ -152,12 +152,14 @@ private:
         std::vector<LossCount> lossy;
         LossCount loss;
         LossCount peerLoss;
+        base::Instant lastLossAt{};
         for (const ReachabilityTracker::Entry* reference : m_references) {
             const SeriesList series = findCurrentSeries(reference->first);
             loss += sumLoss(series);
             peerLoss += sumPeerLoss(series);
             if (!series.empty() && series.back()->loss.lost > 0) {
                 lossy.push_back(sumLoss(series));
+                lastLossAt = std::max(lastLossAt, m_store.paths.find(reference->first)->lastLossAt);
             }
         }
         if (lossy.size() < 2 || static_cast<double>(lossy.size()) <=
@@ -176,6 +178,7 @@ private:
         m_needsReferences = true;
         m_evidence.paths.loss = loss;
         m_evidence.paths.peerLoss = peerLoss;
+        m_evidence.paths.lastLossAt = lastLossAt;
         m_evidence.cluster.add(Fact::AllPathsLossy);
         const bool isSimilar = peerLoss.rate() >= kSimilarLossShare * loss.rate();
         const double expected = loss.rate() * static_cast<double>(peerLoss.sent);
@@ -421,20 +424,21 @@ private:
 
         if (isLossy) {
             addSymptom(node, Fact::PingLoss, phrase("Pings to {0} are lost intermittently", name),
-                       series.front()->from);
+                       series.front()->from, record.lastLossAt);
         }
         if (isSlow || isStalling) {
             addSymptom(node, Fact::LateAcks, phrase("Acks from {0} arrive late", name),
-                       series.front()->from);
+                       series.front()->from, record.lastDelayAt);
         }
         return isDelayed || path.loss.rate() > kMaxUntestedLoss;
     }
 
-    void addSymptom(NodeEvidence& node, Fact kind, Phrase text, base::Instant since) {
+    void addSymptom(NodeEvidence& node, Fact kind, Phrase text, base::Instant since,
+                    base::Instant lastSampleAt) {
         if (!node.facts.has(kind)) {
             node.facts.add(kind);
             m_evidence.symptoms.push_back(
-                {kind, std::string(node.name()), {}, std::move(text), since});
+                {kind, std::string(node.name()), {}, std::move(text), since, lastSampleAt});
         }
     }
 

@@ -30,6 +30,8 @@ struct PathEvidence {
     /// The sums over the reference nodes. Set with AllPathsLossy.
     LossCount loss;
     LossCount peerLoss;
+    /// When a ping to a reference node was last lost. Set with AllPathsLossy.
+    base::Instant lastLossAt{};
     /// The largest IP packet in bytes that reaches each node with a size limit.
     std::map<std::string, std::size_t, std::less<>> maxPacketSizes;
     /// The nodes behind AllPathsLossy, SendsForbidden, NoNodeResponds and UdpUnavailable.

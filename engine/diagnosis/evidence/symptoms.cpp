@@ -304,6 +304,8 @@ private:
             addSymptom(Fact::PingLoss,
                        phrase("Pings to {0} are lost intermittently", status.name()),
                        m_snapshot.now());
+            const PathRecord* path = m_observed.store.paths.find(status.name());
+            m_symptoms.back().lastSampleAt = path ? path->lastLossAt : reach.lastLossAt();
         }
     }
 
@@ -329,6 +331,7 @@ private:
                               status.name(), countRecoveries(status, m_snapshot.now())),
                        recoveries.front(),
                        suspecters.size() == 1 ? *suspecters.begin() : std::string());
+            m_symptoms.back().lastSampleAt = recoveries.back();
         }
     }
 

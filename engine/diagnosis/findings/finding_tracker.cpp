@@ -47,6 +47,16 @@ Finding withoutRemovalAdvice(Finding finding) {
     return finding;
 }
 
+Phrase describeOutdatedEvidence() {
+    return phrase("Not current: this evidence is from before the connection was lost");
+}
+
+void markEvidenceOutdated(Finding& finding) {
+    std::vector<Phrase>& lines = finding.evidence;
+    lines.insert(lines.begin(), describeOutdatedEvidence());
+    lines.resize(std::min(lines.size(), kMaxEvidenceLines));
+}
+
 /// A service can recover without its failed nodes, so an outage does not report on them.
 bool reportsOnNodes(const Finding& finding) {
     return finding.isAlarm() && !isOutage(finding.cause) && !isAccessFault(finding.cause);
@@ -169,9 +179,11 @@ void FindingTracker::update(const FindingContext& context, std::vector<Match> ma
     for (auto entry = m_open.begin(); entry != m_open.end();) {
         OpenFinding& open = entry->second;
         const bool isActive = open.finding.state == FindingState::Active;
-        if (!open.isMatching && recordAbsence(context, open, reported)) {
+        const Ending ending =
+            open.isMatching ? Ending::None : recordAbsence(context, open, reported);
+        if (ending != Ending::None) {
             if (isActive) {
-                resolve(open);
+                resolve(open, ending);
             }
             entry = m_open.erase(entry);
             continue;
@@ -187,25 +199,34 @@ void FindingTracker::update(const FindingContext& context, std::vector<Match> ma
     }
     pruneResolved(context.now);
     m_updatedAt = context.now;
+    m_visibility = context.visibility;
 }
 
 bool FindingTracker::recordMatch(const FindingContext& context, OpenFinding& open,
                                  const Match& match) {
     open.isMatching = true;
-    open.countsEvents = match.lastEventAt.has_value();
+    open.countsEvents = match.countsEvents;
     open.matchedFor += context.now - std::max(m_updatedAt, open.firstMatchedAt);
     open.absentFor = {};
-    open.gapUntil.reset();
-    const base::Instant wasPresentAt = open.presentAt;
-    open.presentAt = std::min(match.lastEventAt.value_or(context.now), context.now);
+    const base::Instant sampledAt = std::min(match.lastSampleAt.value_or(context.now), context.now);
+    const bool isNewSample = sampledAt > open.presentAt;
+    if (isNewSample) {
+        open.presentAt = sampledAt;
+        open.gapUntil.reset();
+    }
 
-    const bool isConfirmed = !match.isTentative || open.matchedFor >= kMaxConvergenceTime;
+    const Rule& rule = findRule(match.finding.cause);
+    // Without periodic polling, no newer sample follows.
+    const bool isCurrent = context.now <= sampledAt + rule.maxSampleAge ||
+                           context.conditions.observations().snapshot.isOneShot();
+    const bool isConfirmed =
+        isCurrent && (!match.isTentative || open.matchedFor >= kMaxConvergenceTime);
     if (open.finding.state == FindingState::Active) {
         if (isConfirmed) {
             revise(context, open, match.finding);
             if (!open.countsEvents) {
                 open.descriptions.addSample(context.now, open.finding);
-            } else if (open.presentAt > wasPresentAt) {
+            } else if (isNewSample) {
                 open.descriptions.addEvent(context.now, open.finding);
             } else {
                 open.descriptions.extend(context.now);
@@ -217,24 +238,26 @@ bool FindingTracker::recordMatch(const FindingContext& context, OpenFinding& ope
     open.finding.startMargin = match.finding.startMargin;
     open.finding = withDescription(open.finding, match.finding);
 
-    // A rule that counts past events keeps matching after the last one.
+    // A rule that reads past samples keeps matching after the last bad one.
     const base::Duration presentFor =
         std::max(open.matchedFor - (context.now - open.presentAt), base::Duration());
-    const bool hasLasted = presentFor >= findRule(match.finding.cause).fireTime;
+    const bool hasLasted = presentFor >= rule.fireTime;
     const bool hasUnknownAge =
         context.periods.isAtBeginning(open.firstMatchedAt) && !mayBelongToKnownFault(open.finding);
     return isConfirmed && (hasLasted || hasUnknownAge);
 }
 
-bool FindingTracker::recordAbsence(const FindingContext& context, OpenFinding& open,
-                                   const ReportedNodes& reported) const {
+FindingTracker::Ending FindingTracker::recordAbsence(const FindingContext& context,
+                                                     OpenFinding& open,
+                                                     const ReportedNodes& reported) const {
     const Finding& finding = open.finding;
+    const Rule& rule = findRule(finding.cause);
     const bool wasPresent = open.absentFor == base::Duration();
     if (!isAbsenceObserved(finding, context.visibility, !reported.involved.empty())) {
         if (wasPresent) {
             open.gapUntil = context.now;
         }
-        return false;
+        return Ending::None;
     }
 
     const auto isExplained = [&](const std::string& node) {
@@ -243,10 +266,10 @@ bool FindingTracker::recordAbsence(const FindingContext& context, OpenFinding& o
     if (isSymptom(finding.cause) && std::ranges::all_of(finding.nodes, isExplained)) {
         if (const Finding* cause = reported.findCause(finding)) {
             open.finding.explainedBy = cause->id;
-            return true;
+            return Ending::Cleared;
         }
         if (!open.countsEvents) {
-            return true;
+            return Ending::Cleared;
         }
     }
     const auto isDownAndUnnamed = [&](const std::string& node) {
@@ -255,21 +278,44 @@ bool FindingTracker::recordAbsence(const FindingContext& context, OpenFinding& o
         return !isNamed && context.conditions.isUnobservable(node, finding.since);
     };
     if (reportsOnNodes(finding) && std::ranges::any_of(finding.nodes, isDownAndUnnamed)) {
-        if (wasPresent && !open.gapUntil) {
+        const bool followsFault = m_updatedAt <= open.presentAt + rule.maxSampleAge;
+        if (wasPresent && followsFault && !open.gapUntil) {
             open.presentAt = context.now;
         }
-        return false;
+        return Ending::None;
     }
 
     open.absentFor += context.now - m_updatedAt;
-    const Rule& rule = findRule(finding.cause);
     base::Duration clearTime = rule.clearTime;
     if (open.gapUntil && rule.kind != RuleKind::Access) {
         // After a gap, the evidence must be collected again.
         const bool isPrompt = rule.detection == Detection::Prompt;
         clearTime = std::max(clearTime, isPrompt ? kPollRoundTime : kSporadicSampleTime);
     }
-    return open.absentFor >= clearTime;
+    if (open.absentFor < clearTime) {
+        return Ending::None;
+    }
+    return finding.state == FindingState::Active ? awaitRetest(context, open) : Ending::Cleared;
+}
+
+FindingTracker::Ending FindingTracker::awaitRetest(const FindingContext& context,
+                                                   OpenFinding& open) {
+    const Rule& rule = findRule(open.finding.cause);
+    const RuleContext observed{context.conditions.observations(), context.conditions.evidence()};
+    Retest retest = rule.retest ? rule.retest(observed, open.finding) : Retest::Done;
+    if (retest == Retest::Done && open.gapUntil && rule.detection == Detection::Sampled) {
+        retest = checkPollRetest(observed, open.finding);
+    }
+    if (retest == Retest::Done) {
+        return Ending::Cleared;
+    }
+    if (retest == Retest::Off || open.absentFor >= kMaxConvergenceTime) {
+        return Ending::NoLongerChecked;
+    }
+    if (open.gapUntil) {
+        open.gapUntil = context.now;
+    }
+    return Ending::None;
 }
 
 void FindingTracker::fire(const FindingContext& context, OpenFinding& open) {
@@ -323,12 +369,15 @@ void FindingTracker::updateAcknowledgment(const FindingContext& context, OpenFin
     }
 }
 
-void FindingTracker::resolve(OpenFinding& open) {
+void FindingTracker::resolve(OpenFinding& open, Ending ending) {
     Finding finding = withDescription(open.finding, open.descriptions.selected());
     const base::Instant end = std::max(open.presentAt, finding.since);
     finding.state = FindingState::Resolved;
     finding.until = end;
     finding.endMargin = std::max(open.gapUntil.value_or(end), end) - end;
+    if (ending == Ending::NoLongerChecked) {
+        finding.endMargin = kUnboundedMargin;
+    }
     m_resolved.emplace_back(std::move(finding));
     m_events.push_back({FindingEvent::Kind::Ended, m_resolved.back(), true});
 }
@@ -416,6 +465,9 @@ void FindingTracker::restore(Finding finding, base::Instant observedUntil) {
     finding.state = FindingState::Active;
     finding.until.reset();
     finding.explainedBy.clear();
+    std::erase_if(finding.evidence, [](const Phrase& line) {
+        return line.english() == describeOutdatedEvidence().english();
+    });
     OpenFinding& open = m_open[key];
     open.finding = finding;
     open.descriptions.addSample(finding.since, finding);
@@ -464,6 +516,9 @@ std::vector<Finding> FindingTracker::findings() const {
     for (const auto& [key, open] : m_open) {
         if (open.finding.state == FindingState::Active) {
             active.push_back(open.finding);
+            if (m_visibility <= Visibility::Returning && !isAccessFault(key.first)) {
+                markEvidenceOutdated(active.back());
+            }
         }
     }
     std::ranges::stable_sort(active, std::greater(), [](const Finding& finding) {
@@ -476,8 +531,10 @@ std::vector<std::string> FindingTracker::pendingNodes(base::Instant now) const {
     std::set<std::string> nodes;
     for (const auto& [key, open] : m_open) {
         const Finding& finding = open.finding;
+        const bool awaitsSample = open.isMatching && !open.countsEvents;
+        const base::Duration maxAge = awaitsSample ? findRule(key.first).maxSampleAge : kSettleTime;
         if (finding.state == FindingState::Pending && finding.severity != Severity::Info &&
-            now <= open.presentAt + kSettleTime) {
+            now <= open.presentAt + maxAge) {
             nodes.insert(finding.nodes.begin(), finding.nodes.end());
         }
     }

@@ -22,9 +22,12 @@ namespace swimscope::diagnosis {
 ///     Pending --(matches for Rule::fireTime)--> Active --(absent for Rule::clearTime)--> Resolved
 ///
 ///  1. A finding is never reopened, merged or given another cause. Its description follows its
-///     match. When it resolves, it keeps the one that DescriptionSelector has selected.
+///     match. When it resolves, it keeps the one that DescriptionSelector has selected. Old samples
+///     neither start nor revise a finding, and its end is its last bad sample.
 ///  2. It does not clear while one of its nodes is down and no other finding names that node.
 ///     A symptom clears at once if other findings explain it, and records a cause that is as old.
+///     Otherwise, it awaits a Retest. If that is turned off or has no result in
+///     kMaxConvergenceTime, the finding ends as no longer checked.
 ///  3. Time without observation counts toward neither duration, and a start or end in such a gap is
 ///     a range. A restart is a gap. A condition that is present when monitoring begins has an
 ///     unknown age, and fires at once unless a known fault may explain it.
@@ -68,7 +71,7 @@ private:
         std::optional<Finding> acknowledged = {};
         /// True if the latest update had a match.
         bool isMatching = false;
-        /// True if the match has a Match::lastEventAt.
+        /// See Match::countsEvents.
         bool countsEvents = false;
         base::Instant firstMatchedAt{};
         /// The last time at which the condition was present.
@@ -79,6 +82,9 @@ private:
         base::Duration matchedFor{};
         base::Duration absentFor{};
     };
+
+    /// How a finding without a match ends in an update.
+    enum class Ending : std::uint8_t { None, Cleared, NoLongerChecked };
 
     /// The nodes of the active findings that match in an update and explain symptoms.
     struct ReportedNodes {
@@ -96,11 +102,13 @@ private:
 
     /// Records a match. Returns true if the finding is now due to fire.
     bool recordMatch(const FindingContext& context, OpenFinding& open, const Match& match);
-    /// Records the absence of a match. Returns true if the finding is now due to clear.
-    bool recordAbsence(const FindingContext& context, OpenFinding& open,
-                       const ReportedNodes& reported) const;
+    /// Records the absence of a match.
+    Ending recordAbsence(const FindingContext& context, OpenFinding& open,
+                         const ReportedNodes& reported) const;
+    /// Decides the end of an active finding whose time to clear has passed.
+    static Ending awaitRetest(const FindingContext& context, OpenFinding& open);
     void fire(const FindingContext& context, OpenFinding& open);
-    void resolve(OpenFinding& open);
+    void resolve(OpenFinding& open, Ending ending);
     /// Replaces the description of an active finding.
     void revise(const FindingContext& context, OpenFinding& open, const Finding& description);
     void updateAcknowledgment(const FindingContext& context, OpenFinding& open);
@@ -120,6 +128,7 @@ private:
     std::vector<base::Shared<Finding>> m_resolved;
     /// The time of the last update or interruption.
     base::Instant m_updatedAt{};
+    Visibility m_visibility = Visibility::Partial;
     std::vector<FindingEvent> m_events;
 };
 

@@ -97,6 +97,7 @@ void combineWidespreadMatches(std::vector<Match>& matches, const NodeConditions&
             confirmed[match.finding.cause] += match.finding.nodes.size();
         }
         summary.setStartTimeIfEarlier(match.finding.since);
+        summary.sampledAt(match.lastSampleAt.value_or(conditions.observations().snapshot.now()));
     }
     std::vector<std::string> nodes;
     std::map<NodeCondition, std::size_t> counts;

@@ -39,6 +39,7 @@ public:
     /// Returns true if the node accepts connections but responds to nothing.
     bool isHung(std::string_view node) const;
     const Observations& observations() const { return m_observed; }
+    const Evidence& evidence() const { return m_evidence; }
     /// See FindingEvent::trace.
     std::vector<std::string> trace(const std::string& node) const;
 

@@ -101,9 +101,14 @@ FindingBuilder& FindingBuilder::markStartUnobserved() {
     return *this;
 }
 
-FindingBuilder& FindingBuilder::eventAt(base::Instant time) {
-    m_match.lastEventAt = std::max(m_match.lastEventAt.value_or(time), time);
+FindingBuilder& FindingBuilder::sampledAt(base::Instant time) {
+    m_match.lastSampleAt = std::max(m_match.lastSampleAt.value_or(time), time);
     return *this;
+}
+
+FindingBuilder& FindingBuilder::eventAt(base::Instant time) {
+    m_match.countsEvents = true;
+    return sampledAt(time);
 }
 
 FindingBuilder& FindingBuilder::events(const std::vector<base::Instant>& times) {

@@ -39,7 +39,9 @@ public:
     FindingBuilder& sinceVerdict(const MemberStatus& node);
     /// States that the condition may be older than its evidence, however long monitoring has run.
     FindingBuilder& markStartUnobserved();
-    /// Sets Match::lastEventAt unless a later time is already set.
+    /// Sets Match::lastSampleAt unless a later time is already set.
+    FindingBuilder& sampledAt(base::Instant time);
+    /// Like sampledAt(), and also sets Match::countsEvents.
     FindingBuilder& eventAt(base::Instant time);
     /// Calls eventAt() for each of the times.
     FindingBuilder& events(const std::vector<base::Instant>& times);

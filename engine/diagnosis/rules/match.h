@@ -24,9 +24,11 @@ struct Match {
     /// Time for which the condition is part of routine operation, such as a graceful shutdown.
     /// Until then, the match is tentative, or only info if its start was not observed.
     base::Duration routineTime = {};
-    /// The time of the latest event, if the rule counts past events such as restarts. Such a rule
+    /// The time of the latest bad sample, if the rule reads a window of past samples. Such a rule
     /// keeps matching for a while after the fault. Not set if the condition is present now.
-    std::optional<base::Instant> lastEventAt = {};
+    std::optional<base::Instant> lastSampleAt = {};
+    /// True if the samples are separate events that the finding counts, such as restarts.
+    bool countsEvents = false;
 };
 
 }  // namespace swimscope::diagnosis

@@ -28,6 +28,20 @@ std::span<const std::string> selectProbedNodes(const Finding& finding,
     return nodes.first(std::min(nodes.size(), limit));
 }
 
+/// Returns the culprits, or a running node for the retest of a fault that all nodes share.
+std::vector<std::string> listRetestedNodes(const ClusterSnapshot& snapshot,
+                                           const Finding& finding) {
+    if (finding.nodes.empty() && findRule(finding.cause).retest) {
+        for (std::size_t responder = 0; responder < snapshot.responderCount(); ++responder) {
+            if (isRunningPeer(snapshot, snapshot.responderName(responder))) {
+                return {snapshot.responderName(responder)};
+            }
+        }
+    }
+    const std::span<const std::string> probed = selectProbedNodes(finding, finding.nodes);
+    return {probed.begin(), probed.end()};
+}
+
 /// One pass over the registry. Tracks which symptoms are explained.
 class RuleRunner {
 public:
@@ -161,9 +175,9 @@ private:
             }
         }
         // Past failures of a node do not explain what happens to its peers later.
-        if (match.lastEventAt && rule.explains.has(Fact::FetchFailed)) {
+        if (match.countsEvents && rule.explains.has(Fact::FetchFailed)) {
             std::erase_if(found, [&](std::size_t i) {
-                return m_symptoms[i].since > *match.lastEventAt + kGroupingWindow &&
+                return m_symptoms[i].since > *match.lastSampleAt + kGroupingWindow &&
                        std::ranges::count(match.involved, m_symptoms[i].node) == 0;
             });
         }
@@ -195,6 +209,7 @@ private:
         for (const std::size_t i : symptoms) {
             match.symptoms.add(m_symptoms[i].kind);
         }
+        const bool isDatedBySymptoms = rule.kind == RuleKind::Symptom && !match.countsEvents;
         FindingBuilder finding(std::move(match));
         for (const std::size_t i : symptoms) {
             if (m_isExplained[i]) {
@@ -203,6 +218,9 @@ private:
             const Symptom& symptom = m_symptoms[i];
             m_isExplained[i] = true;
             finding.evidence(symptom.text).affected(symptom.node);
+            if (isDatedBySymptoms) {
+                finding.sampledAt(symptom.lastSampleAt.value_or(m_context.snapshot.now()));
+            }
             // The other name may have responded at the address long before this node claimed it,
             // and earlier refutations are not due to a fault that shows at once.
             const bool mayPredateFault =
@@ -343,7 +361,7 @@ void addProbeRequests(const ClusterSnapshot& snapshot, const std::vector<Finding
         for (const Candidate& candidate : finding.candidates) {
             std::ranges::copy(findRule(candidate.cause).probes, std::back_inserter(probes));
         }
-        for (const std::string& node : selectProbedNodes(finding, finding.nodes)) {
+        for (const std::string& node : listRetestedNodes(snapshot, finding)) {
             const MemberStatus* status = findStatus(snapshot, node);
             if (!status) {
                 continue;
@@ -356,11 +374,17 @@ void addProbeRequests(const ClusterSnapshot& snapshot, const std::vector<Finding
             if (isUnpolled && isFailure && known.emplace(Probe::AddressPoll, node).second) {
                 requests.push_back({Probe::AddressPoll, node, status->address()});
             }
-            for (const Probe probe : probes) {
+            const auto request = [&](Probe probe) {
                 const bool isNew = known.emplace(probe, node).second;
                 if (isNew) {
                     requests.push_back({probe, node, status->address()});
                 }
+            };
+            std::ranges::for_each(probes, request);
+            // In a large cluster, the rotation reaches a restored culprit too late for its retest.
+            const Reachability* reach = snapshot.reachability().find(node);
+            if (isRunningPeer(snapshot, node) && !(reach && reach->fetchedAt())) {
+                request(Probe::Poll);
             }
         }
     }

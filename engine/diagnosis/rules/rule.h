@@ -14,6 +14,7 @@
 #include "engine/diagnosis/formatting.h"
 #include "engine/diagnosis/probe_request.h"
 #include "engine/diagnosis/rules/finding_builder.h"
+#include "engine/diagnosis/rules/retest.h"
 #include "engine/diagnosis/thresholds.h"
 #include "engine/poller/doctor/endpoint_check_result.h"
 
@@ -170,6 +171,8 @@ struct Rule {
     /// Requested for each node for which the cause is a candidate, and for the culprits of its
     /// findings, so that the evidence stays current.
     std::vector<Probe> probes = {};
+    /// Called before a finding without a match resolves. Null if polls provide all the evidence.
+    Retest (*retest)(const RuleContext&, const Finding&) = nullptr;
 
     Detection detection = Detection::Sampled;
     /// Time for which the rule must match before its finding is active, like `for` in Prometheus.
@@ -179,6 +182,9 @@ struct Rule {
     /// evidence: kPollRoundTime for probes, and kSporadicSampleTime for random samples such as lost
     /// packets.
     base::Duration clearTime = {};
+    /// A match with an older Match::lastSampleAt neither starts nor revises a finding. The default
+    /// allows for a ping series and its late acks.
+    base::Duration maxSampleAge = std::chrono::seconds(15);
     OverloadSign overloadSign = OverloadSign::No;
 
     /// The GUI page that shows the details.

@@ -41,6 +41,7 @@ void GossipLagTracker::handleView(const ViewMatrix& matrix, const poller::Member
         const bool hasArrived = row && row->incarnation >= lag.missing->incarnation;
         if (hasArrived && lag.missing->isLate) {
             lag.lateUpdates.push_back(lag.missing->knownSince);
+            lag.lastArrivalAt = view.requestedAt;
         }
         if (hasArrived || view.requestedAt > lag.missing->knownSince + kMaxConvergenceTime) {
             lag.missing.reset();

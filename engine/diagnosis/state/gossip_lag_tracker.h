@@ -25,6 +25,8 @@ struct GossipLagTracker {
         std::optional<Update> missing;
         /// When the latest updates that arrived late became known, oldest first.
         std::vector<base::Instant> lateUpdates;
+        /// When the node's member list first showed the last of them.
+        base::Instant lastArrivalAt{};
     };
 
     /// Compares `view`, which `matrix` has just stored, with the latest view of another node.

@@ -69,6 +69,16 @@ const PeerLink* LinkTracker::find(const std::string& a, const std::string& b) co
     return known == m_links.end() ? nullptr : &known->second;
 }
 
+base::Instant LinkTracker::findLastFailure(std::string_view node) const {
+    base::Instant last = base::Instant::min();
+    for (const auto& [names, link] : m_links) {
+        if (names.first == node || names.second == node) {
+            last = std::max(last, link.lastFailure());
+        }
+    }
+    return last;
+}
+
 LinkCoverage LinkTracker::coverage(std::size_t possible) const {
     std::size_t tested = 0;
     for (const auto& [names, link] : m_links) {

@@ -5,6 +5,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 
 #include "engine/diagnosis/state/cluster_snapshot.h"
@@ -66,6 +67,8 @@ public:
     const Links& all() const { return m_links; }
     /// Returns the link between two nodes in either order, or null if it has no result.
     const PeerLink* find(const std::string& a, const std::string& b) const;
+    /// Returns when a probe to or from the node last failed, or Instant::min().
+    base::Instant findLastFailure(std::string_view node) const;
     /// Returns the coverage of a cluster that has `possible` directed links.
     LinkCoverage coverage(std::size_t possible) const;
 

@@ -162,8 +162,10 @@ void PathTracker::handlePing(base::Instant now, const poller::PingCompleted& pin
         if (PathRecord* record = findOrAdd(ping.node, ping.address)) {
             if (ping.rtt) {
                 record->lateAt = now;
+                record->lastDelayAt = now;
             } else {
                 record->lostAt = now;
+                record->lastLossAt = now;
             }
         }
     }
@@ -178,6 +180,13 @@ void PathTracker::handleSeries(const poller::PingSeriesCompleted& series) {
         return;
     }
     pushLatest(record->series, summarizeSeries(series), kSeriesHistory);
+    for (const poller::PingSample& ping : series.pings) {
+        if (!ping.rtt) {
+            record->lastLossAt = std::max(record->lastLossAt, ping.sentAt);
+        } else if (*ping.rtt >= kMinStall || isLate(*ping.rtt)) {
+            record->lastDelayAt = std::max(record->lastDelayAt, ping.sentAt + *ping.rtt);
+        }
+    }
     const std::vector<Stall> stalls = findStalls(series.pings);
     if (SeriesSummary& summary = record->series.back(); summary.rtt) {
         // Late acks between long runs of lost pings indicate a full queue instead of an outage.

@@ -57,6 +57,10 @@ struct PathRecord {
     /// When a routine ping was last lost, and when one was last acked late.
     std::optional<base::Instant> lostAt;
     std::optional<base::Instant> lateAt;
+    /// The time of the last lost ping, whether routine or in a series.
+    base::Instant lastLossAt{};
+    /// The time of the last ping with a late ack, whether routine or in a series.
+    base::Instant lastDelayAt{};
     /// The latest conclusive result of padded pings, and its time.
     std::optional<poller::PaddedPingsCompleted> padded;
     base::Instant paddedAt{};

@@ -23,13 +23,17 @@ std::vector<std::string> listSilentServers(const Site& site) {
     return site.failed;
 }
 
+Phrase describeMissingLeader(const Site& site) {
+    return phrase("No quorum in {0}: {1} reports no leader", site.name, site.traits().name);
+}
+
 Phrase describeQuorumLoss(const Site& site) {
     const std::string_view product = site.traits().name;
     if (site.hasNeverElected) {
         return phrase("No quorum in {0}: {1} has never elected a leader", site.name, product);
     }
     if (site.api) {
-        return phrase("No quorum in {0}: {1} reports no leader", site.name, product);
+        return describeMissingLeader(site);
     }
     if (2 * site.responding.size() > site.size()) {
         return phrase("No quorum in {0}: no group has a majority of the servers", site.name);
@@ -131,6 +135,16 @@ void reportQuorumLoss(const RuleContext& context, Reporter& out) {
     }
 }
 
+/// Gossip cannot show the end of an outage that the HTTP API has reported.
+Retest checkQuorumRetest(const RuleContext& context, const Finding& finding) {
+    for (const Site& site : SiteTracker::listSites(context)) {
+        if (!site.api && finding.text.english() == describeMissingLeader(site).english()) {
+            return context.store.raft.querying.isEnabled ? Retest::Pending : Retest::Off;
+        }
+    }
+    return Retest::Done;
+}
+
 }  // namespace
 
 Rule makeNoQuorumRule() {
@@ -140,6 +154,7 @@ Rule makeNoQuorumRule() {
         .kind = RuleKind::Outage,
         .precedes = CauseCode::TooFewNodes,
         .cluster = {.report = reportQuorumLoss},
+        .retest = checkQuorumRetest,
         .detection = Detection::Prompt,
         // Servers that return respond to gossip before their API responds.
         .clearTime = kSettleTime,

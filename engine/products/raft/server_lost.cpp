@@ -137,6 +137,17 @@ void reportLostServers(const RuleContext& context, Reporter& out) {
     }
 }
 
+/// Only the info about a server outside the peer set needs the HTTP API.
+Retest checkPeerSetRetest(const RuleContext& context, const Finding& finding) {
+    for (const Site& site : SiteTracker::listSites(context)) {
+        const bool isPeer = site.api && std::ranges::count(site.api->peers, finding.subject) > 0;
+        if (finding.severity == Severity::Info && site.isResponding(finding.subject) && !isPeer) {
+            return context.store.raft.querying.isEnabled ? Retest::Pending : Retest::Off;
+        }
+    }
+    return Retest::Done;
+}
+
 }  // namespace
 
 Rule makeServerLostRule() {
@@ -147,6 +158,7 @@ Rule makeServerLostRule() {
         .precedes = CauseCode::TooFewNodes,
         .cluster = {.report = reportLostServers},
         .groupTitle = base::Template<2>("{0} servers lost: {1}"),
+        .retest = checkPeerSetRetest,
         .detection = Detection::Prompt,
     };
 }

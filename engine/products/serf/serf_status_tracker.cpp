@@ -217,6 +217,7 @@ void SerfStatusTracker::reviseIntent(const poller::MemberView& view, std::uint64
     const bool isSuperseded = ltime > intent.ltime;
     const bool hasArrivedInTime = isSelf && ltime == intent.ltime && !intent.isMissed;
     if (isSuperseded || hasArrivedInTime || intent.agents.empty()) {
+        member.hasIntentEnded |= intent.isMissed;
         member.intent.reset();
     }
 }
@@ -236,6 +237,9 @@ void SerfStatusTracker::handleLookup(base::Instant now,
         reported.name, reported.address,
         isValidMeta ? base::BytesView(reported.meta) : base::BytesView(), {});
     if (!reported.isLeaving) {
+        if (member.agentsWithoutIntent.size() < kMaxNamedSuspecters) {
+            member.agentsWithoutIntent.insert(reported.agent);
+        }
         if (member.intent) {
             member.intent->agents.erase(reported.agent);
         }
@@ -245,6 +249,7 @@ void SerfStatusTracker::handleLookup(base::Instant now,
         member.intent = std::make_unique<Intent>(Intent{
             .ltime = member.statusTime, .since = now + kGracefulLeaveDuration, .isMissed = true});
     }
+    member.agentsWithoutIntent.erase(reported.agent);
     member.intent->addAgent(reported.agent);
 }
 
@@ -330,6 +335,18 @@ std::vector<std::string_view> SerfStatusTracker::listUncheckedMembers(base::Inst
         }
     }
     return names;
+}
+
+bool SerfStatusTracker::mayListAsLeaving(std::string_view agent, std::string_view node) const {
+    const auto known = m_members.find(node);
+    if (known == m_members.end()) {
+        return true;
+    }
+    const Member& member = known->second;
+    if (member.intent && member.intent->isMissed) {
+        return member.intent->agents.contains(agent);
+    }
+    return !member.hasIntentEnded && !member.agentsWithoutIntent.contains(agent);
 }
 
 const app_protocols::MemberRole* SerfStatusTracker::findRole(std::string_view node) const {

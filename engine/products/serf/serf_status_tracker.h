@@ -89,6 +89,9 @@ public:
     /// kStatusLookupCount with the latest times. A push/pull gives a member the time of a leave
     /// intent that it missed, and only a lookup can then tell that intent from a join.
     std::vector<std::string_view> listUncheckedMembers(base::Instant now) const;
+    /// Returns false if a lookup, or a missed intent that this session has followed, shows that
+    /// `agent` has no leave intent for `node`. Equal status times do not show that.
+    bool mayListAsLeaving(std::string_view agent, std::string_view node) const;
 
 private:
     struct Member {
@@ -98,6 +101,11 @@ private:
         /// Null if the member has not responded.
         Agent* agent = nullptr;
         std::unique_ptr<Intent> intent;
+        /// True if the end of a missed intent was observed.
+        bool hasIntentEnded = false;
+        /// The agents whose last lookup returned another status than leaving. At most
+        /// kMaxNamedSuspecters.
+        std::set<std::string, std::less<>> agentsWithoutIntent;
         /// The latest status time while the member was live, and when that time was first seen.
         std::uint64_t statusTime = 0;
         base::Instant statusSince{};

@@ -48,6 +48,22 @@ void reportStaleLeaveIntents(const RuleContext& context, Reporter& out) {
     }
 }
 
+Retest checkIntentRetest(const RuleContext& context, const Finding& finding) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    const auto* serf = context.store.appStates.find<SerfStatusTracker>();
+    if (!serf || !isRunningPeer(snapshot, finding.subject)) {
+        return Retest::Done;
+    }
+    for (std::size_t member = 0; member < snapshot.memberCount(); ++member) {
+        const std::string_view agent = snapshot.memberName(member);
+        if (agent != finding.subject && isRunningPeer(snapshot, agent) &&
+            serf->mayListAsLeaving(agent, finding.subject)) {
+            return rateUdpRetest(context, /*hasResult=*/false);
+        }
+    }
+    return Retest::Done;
+}
+
 }  // namespace
 
 Rule makeStaleLeaveIntentRule() {
@@ -57,6 +73,7 @@ Rule makeStaleLeaveIntentRule() {
         .severity = Severity::Warning,
         .cluster = {.excludedBy = {PoolPartitioned}, .report = reportStaleLeaveIntents},
         .probes = {Probe::Poll, Probe::StatusLookup},
+        .retest = checkIntentRetest,
     };
 }
 

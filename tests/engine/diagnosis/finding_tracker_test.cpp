@@ -132,8 +132,14 @@ TEST_P(Account, OutageOfThisHostLeavesOtherFindingsAlone) {
     const base::Instant cut = now();
     host().setCutOff(true);
     run(30s);
+    EXPECT_TRUE(status().headline.text.english().starts_with("Connection lost"));
+    for (const Finding& finding : status().findings) {
+        EXPECT_EQ(finding.evidence.at(0).english().starts_with("Not current"),
+                  finding.cause != CauseCode::ConnectionLost);
+    }
     host().setCutOff(false);
     run(40s);
+    EXPECT_FALSE(test::evidenceContains(&status().findings.at(0), "Not current"));
     const std::vector<Finding> after = account();
     ASSERT_EQ(after.size(), 3u);
     for (std::size_t i = 0; i < before.size(); ++i) {
@@ -173,12 +179,13 @@ TEST_P(Account, SimultaneousFailuresAreOneIncidentAndSeverityFollowsImpact) {
     ASSERT_EQ(account().size(), 1u);
     EXPECT_EQ(status().headline.text.english(), "2 nodes down: n-0002 and n-0003");
     EXPECT_EQ(status().headline.health, Health::Warning);
-    const std::string id = incidents().at(0).id;
     const base::Instant third = inject(sim::Kill{4}, 30s);
-    ASSERT_EQ(account().size(), 1u);
-    EXPECT_EQ(status().headline.text.english(), "3 nodes down: n-0002, n-0003 and n-0004");
+    ASSERT_EQ(account().size(), 2u);
+    EXPECT_EQ(status().headline.text.english(),
+              "3 nodes down: n-0002, n-0003 and n-0004 (and 1 more incident)");
     EXPECT_EQ(status().headline.health, Health::Critical);
-    EXPECT_TRUE(isNear(account()[0].since, third));
+    EXPECT_TRUE(isNear(account()[1].since, third));
+    const std::string id = incidents().at(1).id;
     inject(sim::Restart{2}, 20s);
     inject(sim::Restart{3}, 10min);
     host().restart(20s);
@@ -268,13 +275,14 @@ TEST_P(Account, MassFailureEndsNoFindingOfANodeThatIsDown) {
     }
 }
 
-TEST_P(Account, ReturnOfAReapedNodeThatStaysCutOffIsOneIncident) {
+TEST_P(Account, ReturnOfAReapedNodeThatStaysCutOffIsAnIsolation) {
     start(6);
     inject(sim::Pause{4}, 30s);
     inject(sim::Partition{{{4}}}, 60s);
     inject(sim::Resume{4}, 105s);
-    ASSERT_EQ(account().size(), 1u);
-    EXPECT_EQ(account()[0].cause, CauseCode::Isolated);
+    EXPECT_EQ(account().at(0).cause, CauseCode::Hung);
+    ASSERT_EQ(status().findings.size(), 1u);
+    EXPECT_EQ(status().findings[0].cause, CauseCode::Isolated);
 }
 
 TEST_P(Account, CrashDuringAPartitionIsItsOwnFinding) {
@@ -298,7 +306,7 @@ TEST_P(Account, HealedPartitionIsOneResolvedIncident) {
     EXPECT_EQ(status().headline.health, Health::Healthy);
 }
 
-TEST_P(Account, ClusterWideStallIsOneIncident) {
+TEST_P(Account, ClusterWideStallBecomesOneFinding) {
     start(20);
     for (sim::HostId node = 1; node <= 20; ++node) {
         inject(sim::Stall{node, 1500ms + node * 100ms, 600ms});
@@ -306,7 +314,7 @@ TEST_P(Account, ClusterWideStallIsOneIncident) {
     run(70s);
     ASSERT_EQ(status().findings.size(), 1u);
     EXPECT_GE(status().findings[0].nodes.size(), 10u);
-    EXPECT_LE(account().size(), 2u);
+    EXPECT_LE(account().size(), 3u);
 }
 
 TEST_P(Account, PartitionIntoEqualGroupsListsAllNodes) {
@@ -434,8 +442,16 @@ TEST_P(Account, ExpectedCountReportsANodeThatNeverJoined) {
     inject(sim::AddHost{}, 3min);
     EXPECT_EQ(status().headline.health, Health::Healthy);
     inject(sim::Kill{3}, 40s);
-    EXPECT_EQ(status().headline.text.english(), "Node down: n-0003 (connection refused)");
+    EXPECT_EQ(status().headline.text.english(),
+              "Node down: n-0003 (connection refused) (and 1 more incident)");
     EXPECT_NE(m_analysis->find(CauseCode::TooFewNodes), nullptr);
+}
+
+TEST_P(Account, ShortfallIsNoLongerCheckedWithoutAnExpectedCount) {
+    start(5, [](sim::Cluster&, session::LiveSettings& settings) { settings.expectedNodes = 7; });
+    host().apply(NodeCountExpected{0});
+    run(10s);
+    EXPECT_TRUE(account().at(0).isNoLongerChecked());
 }
 
 TEST_P(Account, GivenAddressWithoutANodeIsAWarning) {
@@ -529,8 +545,10 @@ TEST_P(Account, FlappingLinkBlamesNoPeer) {
         inject(sim::JoinHosts{4, {1}}, 30s);
     }
     run(3min);
-    ASSERT_EQ(account().size(), 1u);
-    EXPECT_EQ(account()[0].nodes, std::vector<std::string>{"n-0004"});
+    EXPECT_EQ(listPeriods(CauseCode::Dead).size(), 5u);
+    for (const Finding& lead : account()) {
+        EXPECT_EQ(lead.nodes, std::vector<std::string>{"n-0004"});
+    }
 }
 
 TEST_P(Account, OtherFaultDuringARecoveryIsReported) {
@@ -554,8 +572,13 @@ TEST_P(Account, CrashLoopEndsAtItsLastRestart) {
         restarted = inject(sim::Restart{3}, 20s);
     }
     run(3min);
-    ASSERT_EQ(account().size(), 1u);
-    EXPECT_TRUE(isNear(account()[0].until.value(), restarted));
+    ASSERT_EQ(listPeriods(CauseCode::CrashLoop).size(), 1u);
+    const Finding* loop = listPeriods(CauseCode::CrashLoop).front();
+    EXPECT_TRUE(isNear(loop->until.value(), restarted));
+    EXPECT_TRUE(test::evidenceContains(loop, "4 times"));
+    for (const Incident& incident : incidents()) {
+        EXPECT_EQ(incident.heading, incident.lead->text);
+    }
 }
 
 TEST_P(Account, LaterPartitionExtendsNoEarlierFinding) {
@@ -581,7 +604,6 @@ TEST_P(Account, LaterPartitionExtendsNoEarlierFinding) {
                 inject(sim::JoinHosts{1, {2, 3}}, 25s);
             }
             run(2min);
-            // The incident also contains the partition if that has n-0005 in a minority group.
             std::vector<const Finding*> findings = incidents().at(index).findings;
             std::erase_if(findings,
                           [&](const Finding* each) { return each->since > split - delay; });
@@ -620,7 +642,7 @@ TEST(FindingTracker, OneMemberViewDoesNotShowAnOutage) {
         scenario.pollRound({"a"}, [](test::ViewBuilder& view) { view.dead("b").dead("c"); })
             .status();
     }
-    EXPECT_EQ(scenario.status().headline.text.english(),
+    EXPECT_EQ(scenario.text(CauseCode::Suspected),
               "a cannot reach its peers (only one member view)");
     EXPECT_EQ(scenario.status().headline.health, Health::Warning);
 }

@@ -131,7 +131,7 @@ TEST_F(LifecycleRules, NodeThatPeersReachIsNoCandidateForDead) {
     EXPECT_EQ(countDeadCandidates(), 0);
 }
 
-TEST(JointFailure, IsOneIncidentWhileOnlySomeNodesAreVerified) {
+TEST(JointFailure, NamesTheGroupWhileOnlySomeNodesAreVerified) {
     test::AnalyzerFixture scenario;
     for (int round = 0; round < 6; ++round) {
         scenario.wait(5s).feedNoResponse("x", FetchError::Refused);
@@ -141,7 +141,7 @@ TEST(JointFailure, IsOneIncidentWhileOnlySomeNodesAreVerified) {
             .status();
     }
     EXPECT_EQ(scenario.count(CauseCode::Dead), 1u) << scenario.dump();
-    EXPECT_EQ(scenario.status().headline.text.english(),
+    EXPECT_EQ(scenario.text(CauseCode::Suspected),
               "3 nodes reported down (partly verified): x, y and z");
 }
 

@@ -326,6 +326,16 @@ TEST(ServerRules, OutageSurvivesARestartOfTheObserver) {
     }
 }
 
+TEST(ServerRules, OutageIsNoLongerCheckedAfterARestartWithoutTheApi) {
+    test::AnalyzerFixture before;
+    ConsulPool pool = makeConsulServers(3);
+    pool.answers = {makeRaftAnswer("s1", ""), makeRaftAnswer("s2", "")};
+    pollConsul(before, {pool});
+    test::AnalyzerFixture after;
+    pollConsul(after.feed(before.saveHistory()), {makeConsulServers(3)});
+    EXPECT_TRUE(after.resolvedFindings().at(0).isNoLongerChecked());
+}
+
 TEST(ServerRules, ReportsALiveServerThatStaysOutsideRaft) {
     test::AnalyzerFixture scenario;
     ConsulPool pool = makeConsulServers(3);

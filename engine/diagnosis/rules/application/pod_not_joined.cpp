@@ -92,6 +92,10 @@ void reportUnjoinedPods(const RuleContext& context, Reporter& out) {
     }
 }
 
+Retest checkPodRetest(const RuleContext& context, const Finding&) {
+    return context.store.pods.list.pods.empty() ? Retest::Off : Retest::Done;
+}
+
 }  // namespace
 
 Rule makePodNotJoinedRule() {
@@ -101,6 +105,7 @@ Rule makePodNotJoinedRule() {
         .kind = RuleKind::IndependentCause,
         .explains = {Fact::Missing, Fact::Reaped, Fact::ReportedDead},
         .cluster = {.report = reportUnjoinedPods},
+        .retest = checkPodRetest,
     };
 }
 

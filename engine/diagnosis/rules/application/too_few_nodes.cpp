@@ -77,6 +77,10 @@ void reportTooFewNodes(const RuleContext& context, Reporter& out) {
     }
 }
 
+Retest checkNodeCountRetest(const RuleContext& context, const Finding&) {
+    return context.store.expectedNodeCount > 0 ? Retest::Done : Retest::Off;
+}
+
 }  // namespace
 
 Rule makeTooFewNodesRule() {
@@ -85,6 +89,7 @@ Rule makeTooFewNodesRule() {
         .severity = Severity::Warning,
         .kind = RuleKind::IndependentCause,
         .cluster = {.report = reportTooFewNodes},
+        .retest = checkNodeCountRetest,
         .detection = Detection::Prompt,
         .page = Headline::Page::Nodes,
     };

@@ -71,6 +71,7 @@ Rule makeBehindNatRule() {
         .endpoint = {.requiresAll = {AdvertisedUnreachable, Forwarded},
                      .excludedBy = {NoAck, UnexpectedName},
                      .report = describeForwardedNode},
+        .retest = checkUdpRetest,
         .fireTime = kSettleTime,
     };
 }

@@ -86,6 +86,7 @@ void reportGossipedAddresses(const RuleContext& context, const Facts& excluded, 
         }
         if (isCompetingClaim && !context.factsOf(name).hasAny(excluded)) {
             addNameConflict(out, name, status->address(), alive.address)
+                .sampledAt(alive.at + kRejoinTime)
                 .evidence(phrase("{0}: gossip from {1}", alive.address.toString(), alive.sender));
         }
     }
@@ -98,6 +99,7 @@ void reportDuplicateNames(const RuleContext& context, Reporter& out) {
     const auto& [holder, seenAt] = context.store.nameConflict;
     if (const std::string& self = context.store.self; seenAt > snapshot.now() - kNameConflictTime) {
         out.add(self)
+            .sampledAt(*seenAt)
             .culprit(self)
             .text(
                 phrase("Duplicate node name: {0} is already used by {1}", self, holder.toString()))

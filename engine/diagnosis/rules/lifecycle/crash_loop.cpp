@@ -136,6 +136,8 @@ Rule makeCrashLoopRule() {
                       .requiresAny = {Restarted},
                       .check = phrase("The logs of the node")},
         .clearTime = kSporadicSampleTime,
+        // A crash may count only once the node has been replaced.
+        .maxSampleAge = kReplacementDelay,
     };
 }
 

@@ -43,6 +43,7 @@ Rule makeFdExhaustionRule() {
                       .requiresAny = {Unresponsive},
                       .check = phrase("Ping series and padded pings to the node")},
         .probes = {Probe::Poll, Probe::PingSeries, Probe::PaddedPings},
+        .retest = checkFailedPollRetest,
         .page = Headline::Page::Nodes,
     };
 }

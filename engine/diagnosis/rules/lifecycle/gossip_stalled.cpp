@@ -32,7 +32,7 @@ void reportLateUpdates(const RuleContext& context, Reporter& out) {
             out.add(name)
                 .culprit(name)
                 .since(lag.lateUpdates.front())
-                .events(lag.lateUpdates)
+                .eventAt(lag.lastArrivalAt)
                 .text(phrase("Gossip stalled: {0} (learns updates only by push/pull)", name))
                 .evidence(phrase("The node responds, but received {0} membership updates more than "
                                  "{1} after its peers",
@@ -66,6 +66,7 @@ Rule makeGossipStalledRule() {
                       .requiresAny = {TcpPingsAcked},
                       .check = phrase("Thread dump of the process")},
         .probes = {Probe::Poll, Probe::PingSeries},
+        .retest = checkFailedPollRetest,
         .page = Headline::Page::Nodes,
     };
 }

@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "engine/diagnosis/rules/network/group_text.h"
+#include "engine/diagnosis/state/flapping.h"
 
 namespace swimscope::diagnosis {
 
@@ -29,7 +30,7 @@ void reportUntestedLinks(const RuleContext& context, Reporter& out) {
             phrase("Check routing, firewalls and packet loss between {0}. Do not remove any node.",
                    formatList(targets)));
     for (const std::string& target : targets) {
-        finding.culprit(target);
+        finding.culprit(target).sampledAt(findLastRecovery(*findStatus(context.snapshot, target)));
     }
     addAffectedNodes(context, finding);
 }
@@ -75,7 +76,7 @@ void reportBrokenLinks(const RuleContext& context, Reporter& out) {
     reportUntestedLinks(context, out);
     const LinkPattern& links = context.evidence.connectivity.links;
     for (const auto& [name, peers] : links.peersOfFaultyNodes) {
-        FindingBuilder& finding = out.add(name);
+        FindingBuilder& finding = out.add(name).sampledAt(links.lastFailureAt);
         for (const std::string& peer : peers) {
             finding.link({name, peer});
         }
@@ -97,7 +98,7 @@ void reportBrokenLinks(const RuleContext& context, Reporter& out) {
         }
     }
     if (!broken.empty()) {
-        reportSingleLinks(broken, out.add("links"));
+        reportSingleLinks(broken, out.add("links").sampledAt(links.lastFailureAt));
     }
 }
 
@@ -116,6 +117,7 @@ Rule makeLinkBrokenRule() {
                       .excludedBy = {PeerLinksWork, PeerLinksFail, GroupsDiverged, FetchFailed},
                       .check = phrase("Indirect probes to and from the node")},
         .probes = {Probe::IndirectProbes},
+        .retest = checkLinkRetest,
         .clearTime = kPollRoundTime,
         .overloadSign = OverloadSign::WithOtherCauses,
         .page = Headline::Page::Connectivity,

@@ -15,7 +15,7 @@ void reportOneWayLinks(const RuleContext& context, Reporter& out) {
         const auto [from, to] =
             failed == &link.forward ? names : std::pair(names.second, names.first);
         FindingBuilder& finding = out.add(from + ">" + to).culprit(from).culprit(to);
-        finding.link({from, to, /*isOneWay=*/true});
+        finding.link({from, to, /*isOneWay=*/true}).sampledAt(link.lastFailure());
         if (link.forward.failures > 0 && link.back.failures > 0) {
             finding.text(phrase("One-way link: packets from {0} to {1} are dropped", from, to))
                 .evidence(phrase("One-way tests show that the reverse direction works, but pings "
@@ -47,6 +47,8 @@ Rule makeLinkOneWayRule() {
                       .requiresAny = {LinkDown},
                       .excludedBy = {PeerLinksFail, GroupsDiverged},
                       .check = phrase("One-way tests of the link")},
+        .probes = {Probe::IndirectProbes},
+        .retest = checkLinkRetest,
         .clearTime = kSporadicSampleTime,
         .overloadSign = OverloadSign::WithOtherCauses,
         .page = Headline::Page::Connectivity,

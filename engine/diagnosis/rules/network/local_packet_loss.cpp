@@ -7,6 +7,7 @@ namespace {
 void reportLocalLoss(const RuleContext& context, Reporter& out) {
     const PathEvidence& paths = context.evidence.paths;
     out.add("")
+        .sampledAt(paths.lastLossAt)
         .text(phrase("Packet loss between this host and the cluster"))
         .evidence(phrase("{0} of {1} pings from this host to several nodes were lost",
                          paths.loss.lost, paths.loss.sent))
@@ -32,6 +33,7 @@ Rule makeLocalPacketLossRule() {
                       .excludedBy = {PathClean, PathLossy, PathSilent, PeerPathsLossy},
                       .check = phrase(
                           "Ping series to several nodes, compared with the loss between nodes")},
+        .retest = checkPingRetest,
         .clearTime = kSporadicSampleTime,
     };
 }

@@ -6,6 +6,7 @@ namespace {
 
 void reportNodeMtu(const RuleContext& context, const NodeEvidence& node, FindingBuilder& finding) {
     finding.text(phrase("MTU black hole: large packets to {0} are dropped", node.name()))
+        .sampledAt(context.store.paths.find(node.name())->paddedAt)
         .evidence(
             phrase("Pings of up to {0} bytes (IP packet size) are acked, and larger pings are lost",
                    context.evidence.paths.maxPacketSizes.find(node.name())->second))
@@ -24,6 +25,7 @@ void reportLocalMtu(const RuleContext& context, Reporter& out) {
     for (const auto& [name, size] : context.evidence.paths.maxPacketSizes) {
         finding
             .evidence(phrase("Pings to {0} are lost above {1} bytes (IP packet size)", name, size))
+            .sampledAt(context.store.paths.find(name)->paddedAt)
             .affected(name);
     }
     for (const auto& [member, node] : context.evidence.nodes) {
@@ -39,6 +41,20 @@ EndpointMessage describeMtuLimit(const CheckedEndpoint& check) {
                    check.address.toString(), check.paddedPings->maxPacketSize),
             phrase("Check the MTU of the interfaces, VPNs and tunnels at both ends, and allow ICMP "
                    "for path MTU discovery.")};
+}
+
+Retest checkMtuRetest(const RuleContext& context, const Finding& finding) {
+    const bool isLocal = finding.nodes.empty();
+    if (!isLocal && !isRunningPeer(context.snapshot, finding.subject)) {
+        return checkFailedPollRetest(context, finding);
+    }
+    const auto isTested = [&](const auto& entry) {
+        const auto& [name, path] = entry;
+        const bool isCurrent =
+            path.padded && context.snapshot.now() < path.paddedAt + kPaddedPingsLifetime;
+        return isCurrent && (isLocal || name == finding.subject);
+    };
+    return rateUdpRetest(context, std::ranges::any_of(context.store.paths.all(), isTested));
 }
 
 }  // namespace
@@ -60,6 +76,7 @@ Rule makeMtuRule() {
                       .requiresAny = {Unresponsive, Truncated},
                       .check = phrase("Large pings in both directions")},
         .probes = {Probe::PaddedPings},
+        .retest = checkMtuRetest,
         .page = Headline::Page::Nodes,
     };
 }

@@ -7,6 +7,7 @@ namespace {
 void reportNetworkLoss(const RuleContext& context, Reporter& out) {
     const PathEvidence& paths = context.evidence.paths;
     out.add("")
+        .sampledAt(paths.lastLossAt)
         .text(phrase("Packet loss throughout the cluster network"))
         .evidence(phrase("{0} of {1} pings from this host to several nodes were lost",
                          paths.loss.lost, paths.loss.sent))
@@ -33,6 +34,7 @@ Rule makeNetworkPacketLossRule() {
                       .excludedBy = {PathClean, PathLossy, PathSilent, PeerPathsClean},
                       .check = phrase(
                           "Ping series to several nodes, compared with the loss between nodes")},
+        .retest = checkPingRetest,
         .clearTime = kSporadicSampleTime,
     };
 }

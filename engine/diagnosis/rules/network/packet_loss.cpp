@@ -7,6 +7,7 @@ namespace {
 void reportNodeLoss(const RuleContext& context, const NodeEvidence& node, FindingBuilder& finding) {
     const PathStatistics& path = context.evidence.paths.statistics.find(node.name())->second;
     finding.text(phrase("High UDP packet loss: {0}", node.name()))
+        .sampledAt(context.store.paths.find(node.name())->lastLossAt)
         .evidence(phrase(
             "{0} of {1} pings from this host were lost, compared with {2} of {3} to other nodes",
             path.loss.lost, path.loss.sent, path.referenceLoss.lost, path.referenceLoss.sent))
@@ -32,6 +33,9 @@ void reportPeerLoss(const RuleContext& context, Reporter& out) {
         const std::string sizes = formatGroupSizes(context.evidence.connectivity.groups);
         FindingBuilder& finding = out.add("cluster");
         addGroups(context, finding);
+        for (const std::string& name : context.evidence.connectivity.groups.back()) {
+            finding.sampledAt(context.store.links.findLastFailure(name));
+        }
         finding
             .text(tags.empty() ? phrase("Packet loss between 2 groups ({0} nodes)", sizes)
                                : phrase("Packet loss between groups: {0} ({1} nodes)", tags, sizes))
@@ -43,6 +47,7 @@ void reportPeerLoss(const RuleContext& context, Reporter& out) {
     }
     for (const NodeEvidence* node : context.evidence.nodesWith({Fact::PeerLinksLossy})) {
         out.add(node->name())
+            .sampledAt(context.store.links.findLastFailure(node->name()))
             .text(
                 phrase("High UDP packet loss: {0} (between the node and its peers)", node->name()))
             .advice(phrase("Check the network and rate limits between {0} and its peers.",
@@ -73,6 +78,7 @@ Rule makePacketLossRule() {
                       .excludedBy = {AllPathsLossy, PathSlow, AcksInBursts, Refused},
                       .check = phrase("Loss in a ping series, compared with other nodes")},
         .probes = {Probe::PingSeries},
+        .retest = checkPingRetest,
         .clearTime = kSporadicSampleTime,
         .overloadSign = OverloadSign::WithOtherCauses,
     };

@@ -18,7 +18,8 @@ void reportPartialPartition(const RuleContext& context, Reporter& out) {
         .advice(phrase("Check routing and firewalls between the group of {0} and the other nodes. "
                        "Do not remove any node.",
                        formatList(connectivity.groups.back())))
-        .since(connectivity.links.since);
+        .since(connectivity.links.since)
+        .sampledAt(connectivity.links.lastFailureAt);
     // While a partition recurs, an apparent bridge is usually a link that was not retested yet.
     const base::Instant now = context.snapshot.now();
     if (context.previous.separation.partitionedAt > now - kSeparationEcho &&
@@ -56,6 +57,7 @@ Rule makePartialPartitionRule() {
                       .excludedBy = {PeerLinksWork, PeerLinksFail, FetchFailed},
                       .check = phrase("Indirect probes between all groups")},
         .probes = {Probe::IndirectProbes},
+        .retest = checkUdpRetest,
         .clearTime = kPollRoundTime,
         .page = Headline::Page::Connectivity,
     };

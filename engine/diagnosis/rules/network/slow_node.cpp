@@ -7,6 +7,7 @@ namespace {
 void reportSlowNode(const RuleContext& context, const NodeEvidence& node, FindingBuilder& finding) {
     const PathStatistics& path = context.evidence.paths.statistics.find(node.name())->second;
     finding.text(phrase("Slow node: RTT to {0} exceeds the probe timeout", node.name()))
+        .sampledAt(context.store.paths.find(node.name())->lastDelayAt)
         .evidence(phrase("RTT from this host is {0}, compared with {1} to other nodes",
                          formatDuration(path.rtt), formatDuration(path.referenceRtt)))
         .evidence(phrase("The probe timeout is about {0}",
@@ -45,6 +46,7 @@ Rule makeSlowNodeRule() {
                       .excludedBy = {PathSilent, Refused},
                       .check = phrase("RTT of a ping series, compared with other nodes")},
         .probes = {Probe::PingSeries},
+        .retest = checkPingRetest,
         .overloadSign = OverloadSign::WithOtherCauses,
         .page = Headline::Page::Nodes,
     };

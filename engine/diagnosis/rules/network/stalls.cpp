@@ -44,6 +44,7 @@ Rule makeStallsRule() {
                       .excludedBy = {PathLossy, Refused},
                       .check = phrase("Arrival times of the acks in a ping series")},
         .probes = {Probe::PingSeries},
+        .retest = checkPingRetest,
         // Stalls are detected by chance, so they would not form one group by their start times.
         .overloadSign = OverloadSign::ByItself,
         .page = Headline::Page::Nodes,

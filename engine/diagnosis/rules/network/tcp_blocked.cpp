@@ -50,6 +50,7 @@ Rule makeTcpBlockedRule() {
                       .excludedBy = {ProcessExited},
                       .check = phrase("Ping series to the node")},
         .probes = {Probe::Poll, Probe::PingSeries},
+        .retest = checkFailedPollRetest,
         .page = Headline::Page::Nodes,
     };
 }

@@ -160,6 +160,7 @@ void reportUdpBetweenNodes(const RuleContext& context, Reporter& out) {
     for (const std::string& name : connectivity.links.cutOffNodes) {
         if (context.factsOf(name).has(Fact::KeptAliveByTcp)) {
             out.add(name)
+                .sampledAt(connectivity.links.lastFailureAt)
                 .text(phrase("UDP blocked between {0} and its peers", name))
                 .evidence(fallback)
                 .advice(
@@ -172,7 +173,7 @@ void reportUdpBetweenNodes(const RuleContext& context, Reporter& out) {
     }
     if (context.evidence.cluster.has(Fact::GroupsKeptAliveByTcp)) {
         const std::string tags = findGroupTags(context);
-        FindingBuilder& finding = out.add("cluster");
+        FindingBuilder& finding = out.add("cluster").sampledAt(connectivity.links.lastFailureAt);
         if (connectivity.groups.front().size() == 1) {
             finding.text(phrase("UDP blocked between all nodes"));
         } else if (tags.empty()) {
@@ -218,6 +219,7 @@ Rule makeUdpBlockedRule() {
                       .excludedBy = {CutOffFromPeers, GroupsCutOff},
                       .check = phrase("Ping series, and member lists after a failed probe")},
         .probes = {Probe::PingSeries},
+        .retest = checkPingRetest,
         .page = Headline::Page::Nodes,
     };
 }

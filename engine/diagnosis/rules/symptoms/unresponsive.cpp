@@ -89,6 +89,13 @@ void reportUnresponsiveNodes(const RuleContext& context, Reporter& out) {
     }
 }
 
+Retest checkResponseRetest(const RuleContext& context, const Finding& finding) {
+    const bool concernsPings = std::ranges::any_of(finding.candidates, [](const Candidate& each) {
+        return each.cause == CauseCode::UdpBlocked || each.cause == CauseCode::LocalPacketLoss;
+    });
+    return concernsPings ? checkUdpRetest(context, finding) : Retest::Done;
+}
+
 }  // namespace
 
 Rule makeUnresponsiveRule() {
@@ -101,6 +108,7 @@ Rule makeUnresponsiveRule() {
         .cluster = {.report = reportUnresponsiveNodes},
         .endpoint = {.requiresAny = {Unresponsive, Closed, UnknownProtocol, LateAcks, PingLoss},
                      .report = describeUnexplainedResponse},
+        .retest = checkResponseRetest,
         .fireTime = kPathTestTime,
         .clearTime = kPollRoundTime,
         .overloadSign = OverloadSign::WithOtherCauses,

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/diagnosis/cluster_status.h"
+#include "engine/session/limits.h"
 
 namespace swimscope::session {
 
@@ -53,6 +54,17 @@ ProbePolicy findProbePolicy(Probe probe) {
 /// Returns the name to put in a ping. An unidentified node is tracked under its address.
 std::string pingName(const diagnosis::ProbeRequest& request) {
     return request.node == request.address.toString() ? std::string() : request.node;
+}
+
+/// Returns the number of agents to query for the status of `node`. A finding about a running node
+/// can depend on the entry of any single agent.
+std::size_t countStatusQueries(const diagnosis::ClusterStatus& status, const std::string& node) {
+    const diagnosis::MemberStatus* member = status.find(node);
+    const bool isAlive = member && member->verdict() == diagnosis::Verdict::Alive;
+    if (!isAlive || std::ranges::count(status.findings, node, &diagnosis::Finding::subject) == 0) {
+        return 1;
+    }
+    return std::min(status.matrix.observers().size(), kMaxLookupAgents);
 }
 
 }  // namespace
@@ -119,9 +131,11 @@ void ProbeDispatcher::send(const diagnosis::ProbeRequest& request,
             break;
 
         case Probe::StatusLookup:
-            if (auto query =
-                    m_addressLookup.makeStatusQuery(request.node, status, m_poller.address())) {
-                m_poller.submitInternal(*std::move(query));
+            for (std::size_t left = countStatusQueries(status, request.node); left > 0; --left) {
+                if (auto query =
+                        m_addressLookup.makeStatusQuery(request.node, status, m_poller.address())) {
+                    m_poller.submitInternal(*std::move(query));
+                }
             }
             break;
 

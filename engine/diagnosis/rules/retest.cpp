@@ -1,0 +1,82 @@
+#include "engine/diagnosis/rules/retest.h"
+
+#include <algorithm>
+#include <span>
+
+#include "engine/diagnosis/rules/rule.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+/// Returns true if each culprit that is probed and running has a result.
+template <typename Predicate>
+bool areCulpritsTested(const RuleContext& context, const Finding& finding, Predicate hasResult) {
+    const std::size_t count = std::min(finding.nodes.size(), kMaxProbedCulprits);
+    return std::ranges::all_of(std::span(finding.nodes).first(count), [&](const std::string& node) {
+        return !isRunningPeer(context.snapshot, node) || hasResult(node);
+    });
+}
+
+}  // namespace
+
+Retest rateUdpRetest(const RuleContext& context, bool hasResult) {
+    if (hasResult) {
+        return Retest::Done;
+    }
+    return context.store.probingSince ? Retest::Pending : Retest::Off;
+}
+
+Retest checkPollRetest(const RuleContext& context, const Finding& finding) {
+    const bool isPolled = areCulpritsTested(context, finding, [&context](const std::string& node) {
+        const Reachability* reach = context.snapshot.reachability().find(node);
+        return reach && reach->fetchedAt();
+    });
+    return isPolled ? Retest::Done : Retest::Pending;
+}
+
+Retest checkPingRetest(const RuleContext& context, const Finding& finding) {
+    const base::Instant cutoff = context.snapshot.now() - kSeriesLifetime;
+    if (finding.nodes.empty()) {
+        // Only the routine pings would reveal the fault again.
+        if (!context.store.probingSince) {
+            return Retest::Off;
+        }
+        const auto hasAcked = [cutoff](const ReachabilityTracker::Entry& node) {
+            return node.second.udpAckAt() > cutoff;
+        };
+        return rateUdpRetest(context,
+                             std::ranges::any_of(context.snapshot.reachability().all(), hasAcked));
+    }
+    const auto hasSeries = [&](const std::string& node) {
+        const PathRecord* path = context.store.paths.find(node);
+        return path && !path->series.empty() && path->series.back().from > cutoff;
+    };
+    return rateUdpRetest(context, areCulpritsTested(context, finding, hasSeries));
+}
+
+Retest checkLinkRetest(const RuleContext& context, const Finding& finding) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    const auto isTested = [&](const BrokenLink& broken) {
+        if (!isRunningPeer(snapshot, broken.from) || !isRunningPeer(snapshot, broken.to)) {
+            return true;
+        }
+        const PeerLink* link = context.store.links.find(broken.from, broken.to);
+        return link && (link->failures() == 0 ||
+                        link->lastFailure() > snapshot.now() - kLinkFailureLifetime);
+    };
+    return rateUdpRetest(context, std::ranges::all_of(finding.links, isTested));
+}
+
+Retest checkUdpRetest(const RuleContext& context, const Finding&) {
+    return context.store.probingSince ? Retest::Done : Retest::Off;
+}
+
+Retest checkFailedPollRetest(const RuleContext& context, const Finding& finding) {
+    const bool isFailing = std::ranges::any_of(finding.nodes, [&context](const std::string& node) {
+        return context.factsOf(node).has(Fact::FetchFailed);
+    });
+    return isFailing ? checkUdpRetest(context, finding) : Retest::Done;
+}
+
+}  // namespace swimscope::diagnosis

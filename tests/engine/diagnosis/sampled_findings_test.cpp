@@ -1,0 +1,131 @@
+// Checks that the findings of the rules with a window of samples follow those samples.
+#include <gtest/gtest.h>
+
+#include "engine/app_protocols/serf/serf_state_codec.h"
+#include "tests/support/analyzed_cluster.h"
+#include "tests/support/analyzer_fixture.h"
+
+namespace swimscope::diagnosis {
+namespace {
+
+using namespace std::chrono_literals;
+
+struct SampledFault {
+    const char* name;
+    CauseCode cause;
+    sim::Fault fault;
+    sim::Fault repair = sim::Heal{};
+};
+
+const SampledFault kSampledFaults[] = {
+    {"NodeLoss", CauseCode::PacketLoss, sim::SetLoss{{4}, 0.21}},
+    {"NetworkLoss", CauseCode::NetworkPacketLoss, sim::SetLoss{{}, 0.12}},
+    {"Latency", CauseCode::SlowNode, sim::SetLatency{{4}, sim::Latency::constant(700ms)}},
+    {"Stalls", CauseCode::Stalls, sim::Stall{4, 2s, 3s}, sim::Stall{4}},
+    {"Mtu", CauseCode::Mtu, sim::SetMtu{{4}, 240}},
+    {"Udp", CauseCode::UdpBlocked, sim::Block{{4}, sim::Transport::Datagram}},
+    {"Link", CauseCode::LinkBroken, sim::Block{{4, 6}, sim::Transport::Datagram}},
+};
+
+/// The second parameter is the random seed.
+class SampledFindings : public testing::TestWithParam<std::tuple<SampledFault, unsigned>> {
+protected:
+    void SetUp() override {
+        m_analysis.run(15s);
+        ASSERT_TRUE(m_analysis.polled.cluster.apply(m_fault.fault));
+        m_analysis.run(85s + m_seed * 7s);
+        ASSERT_TRUE(m_analysis.find(m_fault.cause)) << m_analysis.dump();
+        m_id = m_analysis.find(m_fault.cause)->id;
+        m_analysis.findingEvents.clear();
+    }
+    /// Returns the finding of the fault if it has ended, and otherwise null.
+    const Finding* findEnded() const {
+        for (const FindingEvent& event : m_analysis.findingEvents) {
+            if (event.finding->id == m_id && event.finding->until) {
+                return &*event.finding;
+            }
+        }
+        return nullptr;
+    }
+
+    const SampledFault m_fault = std::get<0>(GetParam());
+    const unsigned m_seed = std::get<1>(GetParam());
+    test::AnalyzedCluster m_analysis{test::convergedCluster(7, m_seed)};
+    std::string m_id;
+};
+
+TEST_P(SampledFindings, EndAtTheLastBadSample) {
+    const base::Instant repairedAt = m_analysis.polled.cluster.now();
+    ASSERT_TRUE(m_analysis.polled.cluster.apply(m_fault.repair));
+    m_analysis.run(3min);
+    const Finding* ended = findEnded();
+    ASSERT_TRUE(ended) << m_analysis.dump();
+    EXPECT_TRUE(ended->isEndObserved());
+    EXPECT_LE(base::toSeconds(*ended->until - repairedAt), 10);
+    EXPECT_GE(base::toSeconds(*ended->until - repairedAt), -30);
+    for (const FindingEvent& event : m_analysis.findingEvents) {
+        EXPECT_TRUE(event.finding->until || !event.isNotable) << event.finding->text.english();
+    }
+}
+
+TEST_P(SampledFindings, AreNoLongerCheckedAfterARestartWithoutUdp) {
+    session::SimulatedHost& host = m_analysis.polled.host;
+    host.context.history = saveHistory(host.status(), host.clocksAt(host.status().at).wall);
+    session::LiveSettings settings = host.makeSettings(events::AccessMode::ObserveTcp);
+    settings.seeds = {m_analysis.polled.addressOf(1)};
+    host.crashAndStart(20s, settings);
+    m_analysis.run(3min);
+    ASSERT_TRUE(findEnded()) << m_analysis.dump();
+    EXPECT_TRUE(findEnded()->isNoLongerChecked());
+}
+
+TEST_P(SampledFindings, ResolveIfRepairedDuringARestart) {
+    ASSERT_TRUE(m_analysis.polled.cluster.apply(m_fault.repair));
+    m_analysis.polled.host.restart(50s);
+    m_analysis.run(1min);
+    ASSERT_TRUE(findEnded()) << m_analysis.dump();
+    EXPECT_FALSE(findEnded()->isNoLongerChecked());
+}
+
+INSTANTIATE_TEST_SUITE_P(Faults, SampledFindings,
+                         testing::Combine(testing::ValuesIn(kSampledFaults),
+                                          testing::Values(1u, 2u, 3u)),
+                         [](const auto& each) {
+                             return std::get<0>(each.param).name +
+                                    std::to_string(std::get<1>(each.param));
+                         });
+
+TEST(RestoredFinding, LeaveIntentResolvesOnlyAfterEveryAgentWasQueried) {
+    const auto poll = [](test::AnalyzerFixture& scenario, int rounds) {
+        app_protocols::SerfPushPull state;
+        state.statusLTimes = {{"a", 2}, {"b", 3}, {"c", 7}};
+        for (int round = 0; round < rounds; ++round) {
+            scenario.wait(5s)
+                .pollRound(
+                    {"a", "b", "c"},
+                    [&state](test::ViewBuilder& view) { view.state(app_protocols::encode(state)); })
+                .status();
+        }
+    };
+    const auto makeLookup = [](const char* agent, bool isLeaving) {
+        return app_protocols::SerfMemberAddress{
+            .name = "c", .address = {}, .isLeaving = isLeaving, .agent = agent};
+    };
+    test::AnalyzerFixture first;
+    poll(first, 1);
+    poll(first.feed(makeLookup("b", true)), 3);
+    for (const bool isAnswered : {false, true}) {
+        test::AnalyzerFixture second;
+        poll(second.feed(UdpProbingChanged{true}).feed(first.saveHistory()), 1);
+        poll(second.feed(makeLookup("a", false)), 14);
+        EXPECT_EQ(second.count(test::findCause("stale-leave-intent")), 1u);
+        if (isAnswered) {
+            second.feed(makeLookup("b", false));
+        }
+        poll(second, 14);
+        EXPECT_EQ(second.resolvedFindings().at(0).isNoLongerChecked(), !isAnswered);
+    }
+}
+
+}  // namespace
+}  // namespace swimscope::diagnosis
