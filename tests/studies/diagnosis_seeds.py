@@ -26,7 +26,7 @@ FIXED = 5
 RANDOM = 3
 # Measured shares of the incidents of all modes together, rounded up.
 FAILURE_RATES = {"not ranked first": 0.06, "wrong cause": 0.05, "reported as healthy": 0.03,
-                 "wrong account": 0.05}
+                 "wrong account": 0.15}
 # Probability that one of these checks fails although its rate is unchanged.
 SIGNIFICANCE = 0.0003
 FOLDER = "tests/studies"

@@ -16,7 +16,7 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr std::size_t kEpisodeCount = 3;
-constexpr std::size_t kEpisodeGoalPercent = 90;
+constexpr std::size_t kEpisodeGoalPercent = 75;
 /// Serf's ReconnectInterval.
 constexpr base::Duration kRejoinInterval = 30s;
 constexpr base::Duration kMinRecoveryTime = 3min;

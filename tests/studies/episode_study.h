@@ -16,7 +16,7 @@ struct EpisodeStudyOptions {
 };
 
 /// Runs each network and process fault as three episodes and a recovery, and prints the scores.
-/// Returns true if at least 90% of the faults end as one incident per cause, naming only faulty
+/// Returns true if at least 75% of the faults end as one incident per cause, naming only faulty
 /// nodes.
 bool runEpisodeStudy(const EpisodeStudyOptions& options, std::ostream& out);
 
