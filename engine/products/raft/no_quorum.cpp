@@ -138,7 +138,9 @@ void reportQuorumLoss(const RuleContext& context, Reporter& out) {
 /// Gossip cannot show the end of an outage that the HTTP API has reported.
 Retest checkQuorumRetest(const RuleContext& context, const Finding& finding) {
     for (const Site& site : SiteTracker::listSites(context)) {
-        if (!site.api && finding.text.english() == describeMissingLeader(site).english()) {
+        const bool isFromApi = finding.severity == Severity::Warning ||
+                               finding.text.english() == describeMissingLeader(site).english();
+        if (site.key == finding.subject && isFromApi && !site.api) {
             return context.store.raft.querying.isEnabled ? Retest::Pending : Retest::Off;
         }
     }
