@@ -48,9 +48,10 @@ protected:
         diagnosis::Finding& finding = m_status.findings.emplace_back(makeFinding());
         finding.candidates = {{diagnosis::CauseCode::Hung, base::verbatim("a TCP ping")},
                               {diagnosis::CauseCode::Mtu, base::verbatim("padded pings")}};
-        // A distinct node and start make each finding a separate incident.
+        // A distinct subject and start make each finding a separate incident.
         finding.id = std::to_string(m_status.findings.size());
         finding.nodes = {finding.id};
+        finding.subject = finding.id;
         finding.since += std::chrono::minutes(m_status.findings.size());
         return finding;
     }
@@ -98,7 +99,7 @@ TEST_F(StatusReport, PrintsTheTitleOfTheHeadlineOnce) {
     EXPECT_NE(text.find(": Acknowledged fault\n"), std::string::npos) << text;
 }
 
-TEST_F(StatusReport, AnIncidentShowsItsLeadAndTheTitleOfEachOtherCause) {
+TEST_F(StatusReport, AnIncidentShowsItsLeadAndCountsTheOtherFindings) {
     for (int i = 10; i < 50; ++i) {
         addFault(diagnosis::CauseCode::Dead, i).severity = diagnosis::Severity::Critical;
     }
@@ -107,8 +108,9 @@ TEST_F(StatusReport, AnIncidentShowsItsLeadAndTheTitleOfEachOtherCause) {
     m_status.headline.text = diagnosis::listIncidents(m_status).front().heading;
     const std::string text = report();
     EXPECT_TRUE(text.starts_with("Critical: 40 nodes down")) << text;
-    EXPECT_NE(text.find(": dead n10\n    -> Check n10\nwarning mtu"), text.npos) << text;
-    EXPECT_NE(text.find(": mtu n20\n39 more findings not shown"), text.npos) << text;
+    EXPECT_NE(text.find(": dead n10\n    -> Check n10\n39 more findings not shown"), text.npos)
+        << text;
+    EXPECT_NE(text.find(": mtu n20\n    -> Check n20"), text.npos) << text;
     EXPECT_NE(report(/*showAll=*/true).find(": dead n49\n    -> Check n49\n"), text.npos);
 }
 
