@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "engine/app_protocols/display_tags.h"
 #include "engine/app_protocols/member_role.h"
 #include "engine/events/join_risk_text.h"
 #include "engine/products/products.h"
@@ -80,14 +81,22 @@ base::Status applyConsent(const RiskChange& change, bool isConfirmed, LiveSettin
     return {};
 }
 
+app_protocols::Tags listConfiguredFields(const LiveSettings& settings) {
+    return settings.meta ? app_protocols::readDisplayTags(*settings.meta) : settings.tags;
+}
+
 /// Withdraws the consent to the risks that an unchecked edit of `before` may have gained.
-void withdrawMetadataConsent(const LiveSettings& before, events::JoinRiskKinds& accepted) {
+void withdrawMetadataConsent(const LiveSettings& before, LiveSettings& edited) {
+    events::JoinRiskKinds& accepted = edited.acceptedRisks;
     using enum events::JoinRisk::Kind;
     accepted.erase(MetaFormat);
     accepted.erase(FieldTypes);
-    if (before.meta || !before.tags.empty()) {
-        accepted.erase(MissingFields);
-        accepted.erase(AddressTags);
+    const app_protocols::Tags kept = listConfiguredFields(edited);
+    for (const auto& [field, value] : listConfiguredFields(before)) {
+        if (!kept.contains(field)) {
+            accepted.erase(MissingFields);
+            accepted.erase(AddressTags);
+        }
     }
 }
 
@@ -127,7 +136,7 @@ base::Result<LiveSettings> planMetadataEdit(const SessionConfig& config, const J
     } else {
         status = checkMetadata(edited);
         if (!isConfirmed) {
-            withdrawMetadataConsent(config.settings, edited.acceptedRisks);
+            withdrawMetadataConsent(config.settings, edited);
         }
     }
     if (!status) {
