@@ -82,8 +82,10 @@ private Q_SLOTS:
         QCOMPARE(list(), "gba");
         QVERIFY(
             !model.index(1, 0).data(FindingsModel::SummaryRole).toString().contains("at least"));
-        QVERIFY(
-            model.index(2, 0).data(FindingsModel::SummaryRole).toString().contains("Ended after"));
+        QVERIFY(model.index(2, 0)
+                    .data(FindingsModel::SummaryRole)
+                    .toString()
+                    .contains("No longer checked"));
         history.seek(SummaryBuilder::at(300));
         QCOMPARE(list(), "ga");
         history.goLive();
