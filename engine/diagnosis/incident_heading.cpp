@@ -82,7 +82,15 @@ Phrase describeRepetition(const Incident& incident) {
     return heading;
 }
 
-/// Returns true if the incident has only the first exits of a crash loop, which counts all of them.
+std::size_t countLeadPeriods(const Incident& incident) {
+    return static_cast<std::size_t>(
+        std::ranges::count_if(incident.findings, [&](const Finding* each) {
+            return each->cause == incident.lead->cause && each->subject == incident.lead->subject;
+        }));
+}
+
+/// Returns true if the incident may have only the first exits of a crash loop, which counts all of
+/// them.
 bool isPartOfCrashLoop(const Incident& incident, const Finding& loop) {
     const base::Instant end = incident.findings.back()->until.value_or(base::Instant::max());
     const bool overlaps = loop.since <= end && incident.findings.front()->since <=
@@ -94,15 +102,20 @@ bool isPartOfCrashLoop(const Incident& incident, const Finding& loop) {
 }  // namespace
 
 Phrase formatHeading(const Incident& incident, const std::vector<const Finding*>& crashLoops) {
+    const std::size_t periods = countLeadPeriods(incident);
     for (const Finding* loop : crashLoops) {
-        if (incident.nodes.size() == 1 && isPartOfCrashLoop(incident, *loop)) {
-            return incident.lead->text;
+        if (periods > 1 && incident.nodes.size() == 1 && isPartOfCrashLoop(incident, *loop)) {
+            return phrase("{0} down at least {1} times", incident.nodes.front(), periods);
         }
     }
     for (const auto describe : {describeSharedCause, describeRepetition}) {
         if (Phrase heading = describe(incident); !heading.empty()) {
             return heading;
         }
+    }
+    // The title alone would present the times of one finding as those of the incident.
+    if (periods > 1 && !incident.isActive()) {
+        return phrase("{0}, reported {1} times", incident.lead->text, periods);
     }
     return incident.lead->text;
 }

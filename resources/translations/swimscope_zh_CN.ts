@@ -9224,10 +9224,6 @@
             <translation>{0} 服务器宕机：{1}（{2}）</translation>
         </message>
         <message>
-            <source>Restart {0} with its data directory, or add another server.</source>
-            <translation>请使用原数据目录重启 {0}，或添加另一台服务器。</translation>
-        </message>
-        <message>
             <source>{0} server hung: {1} (accepts TCP connections, no response)</source>
             <translation>{0} 服务器挂起：{1}（接受 TCP 连接，但不响应）</translation>
         </message>
@@ -9262,6 +9258,22 @@
         <message>
             <source>Remaining servers in {0}: {1}</source>
             <translation>{0} 中剩余的服务器：{1}</translation>
+        </message>
+        <message>
+            <source>{0} down at least {1} times</source>
+            <translation>{0} 至少宕机 {1} 次</translation>
+        </message>
+        <message>
+            <source>{0}, reported {1} times</source>
+            <translation>{0}，共报告 {1} 次</translation>
+        </message>
+        <message>
+            <source>Restart {0} with its data directory.</source>
+            <translation>请使用原数据目录重启 {0}。</translation>
+        </message>
+        <message>
+            <source>{0} failed and is now listed as left</source>
+            <translation>{0} 发生故障，现被列为已离开</translation>
         </message>
     </context>
     <context>

@@ -41,6 +41,16 @@ Phrase describeQuorumLoss(const Site& site) {
     return phrase("No quorum in {0}: too few {1} servers respond", site.name, product);
 }
 
+/// Returns true if a server has just returned during the outage, so that an election is expected.
+bool isRecoveringSite(const RuleContext& context, const Site& site) {
+    constexpr std::chrono::seconds kRecoveryTime{30};
+    const base::Instant cutoff = std::max(site.outageSince, context.snapshot.now() - kRecoveryTime);
+    return std::ranges::any_of(site.responding, [&](const std::string& name) {
+        const MemberStatus* server = findStatus(context.snapshot, name);
+        return server && !server->isStartTimeEstimated() && server->verdictSince() > cutoff;
+    });
+}
+
 Phrase adviseOnQuorumLoss(const RuleContext& context, const Site& site) {
     if (const std::vector<std::string> silent = listSilentServers(site); !silent.empty()) {
         return phrase(
@@ -49,6 +59,10 @@ Phrase adviseOnQuorumLoss(const RuleContext& context, const Site& site) {
             formatList(silent, kMaxRaftPeers), site.traits().name);
     }
     const Phrase servers = formatList(site.responding);
+    if (site.hasMajority() && isRecoveringSite(context, site)) {
+        return phrase("Check whether {0} have a leader. On each, run: {1}", servers,
+                      site.traits().servers->raftPeersCommand);
+    }
     if (site.largestGroup != site.responding) {
         return phrase("Check the network between {0}.", servers);
     }
@@ -102,7 +116,7 @@ void reportQuorumLoss(const RuleContext& context, Reporter& out) {
         if (site.outage == Site::Outage::None || isBootstrapMismatch) {
             continue;
         }
-        if (site.outage == Site::Outage::Unconfirmed) {
+        if (site.outage == Site::Outage::Unconfirmed && !isRecoveringSite(context, site)) {
             reportUnconfirmedOutage(site, out.add(site.key));
             continue;
         }

@@ -577,7 +577,9 @@ TEST_P(Account, CrashLoopEndsAtItsLastRestart) {
     EXPECT_TRUE(isNear(loop->until.value(), restarted));
     EXPECT_TRUE(test::evidenceContains(loop, "4 times"));
     for (const Incident& incident : incidents()) {
-        EXPECT_EQ(incident.heading, incident.lead->text);
+        EXPECT_EQ(incident.heading.english().find("down at least") != std::string::npos,
+                  incident.lead->cause == CauseCode::Dead)
+            << incident.heading.english();
     }
 }
 

@@ -95,6 +95,12 @@ TEST_F(Incidents, SymptomBelongsOnlyToTheCauseThatExplainedIt) {
     EXPECT_EQ(group().at(0).id, "0");
 }
 
+TEST_F(Incidents, SeveralPeriodsNeverReadAsOne) {
+    add(CauseCode::PacketLoss, {"a"}, 3s, 70s);
+    add(CauseCode::PacketLoss, {"a"}, 190s, 231s);
+    EXPECT_EQ(headings(), Texts{"packet-loss, reported 2 times"});
+}
+
 TEST_F(Incidents, SharedNodesDoNotConnectCauses) {
     add(CauseCode::SlowNode, {"b"}, 0s, 97s);
     add(CauseCode::Partition, {"a", "b"}, 90s, 200s).severity = Severity::Critical;

@@ -55,7 +55,7 @@ void reportDeadNode(const RuleContext& context, const NodeEvidence& node, Findin
                    "distinguish a host failure from a lost network connection.",
                    name));
     } else if (node.facts.has(Fact::RemovedServer)) {
-        finding.advice(phrase("Restart {0} with its data directory, or add another server.", name));
+        finding.advice(phrase("Restart {0} with its data directory.", name));
     } else if (tally.liveCount() > 0 || !node.facts.has(Fact::VerdictDead)) {
         finding.advice(
             phrase("Restart {0} unless it is already starting. Do not remove it yet, "

@@ -26,7 +26,7 @@ void describeRemovedServer(const NodeEvidence& server, FindingBuilder& finding) 
     finding.sinceVerdict(server.status);
     if (server.status.wasRemoved()) {
         finding.since(*server.status.history()->failedAt)
-            .evidence(phrase("{0} was removed after it failed", server.name()));
+            .evidence(phrase("{0} failed and is now listed as left", server.name()));
     } else {
         finding.evidence(
             phrase("{0} is listed as left, after a graceful leave or a removal by "
