@@ -32,8 +32,7 @@ struct AppMessage {
     bool isSample = false;
     /// Unique message ID, used for deduplication.
     std::string id;
-    /// The name in the envelope. For a raw message, the session sets the name if `from` identifies
-    /// one node.
+    /// The name in the envelope.
     std::string sender;
     std::optional<base::WallTime> sentAt;
     std::string contentType;
@@ -42,14 +41,6 @@ struct AppMessage {
     std::string kind;
     /// Number of payload bytes that were truncated, or withheld because they contain gossip keys.
     std::size_t omitted = 0;
-    /// Equal for the copies of one UDP message, which gossip delivers several times. A live session
-    /// sets it. Zero means that copies are not tracked.
-    std::uint64_t copyGroup = 0;
-    /// The ID of the cluster's product if `bytes` is one of its messages. A live session sets it.
-    base::Shared<std::string> productId = {};
-    /// The node that sent this copy, or empty unless `from` identifies one node. It differs from
-    /// `sender` if an envelope was relayed. A live session sets it.
-    base::Shared<std::string> peer = {};
 };
 
 /// The fields of a product's event envelope other than the name and the payload.
@@ -76,8 +67,6 @@ struct UserEvent {
     std::shared_ptr<const EventEnvelope> envelope{};
     /// See AppMessage::isSample.
     bool isSample = false;
-    /// See AppMessage::copyGroup.
-    std::uint64_t copyGroup = 0;
 };
 
 /// A Serf query received by the local node. The payload of a key query is withheld.
@@ -92,8 +81,6 @@ struct QueryReceived {
     bool isAcked = false;
     /// Number of payload bytes that were truncated or withheld.
     std::size_t omitted = 0;
-    /// See AppMessage::copyGroup.
-    std::uint64_t copyGroup = 0;
 };
 
 /// A member's Serf status changed.

@@ -28,9 +28,18 @@ inline constexpr std::size_t kMaxStreams = 512;
 inline constexpr std::size_t kMaxStreamBytes = 32u << 20;
 /// Maximum number of push/pull entries and of payload values that a description lists.
 inline constexpr std::size_t kMaxListedItems = 1000;
-/// Beyond this number, a spread keeps only the first transmission to each address.
+
+/// Limits of MessageTracker. The window covers the gaps between the copies of a broadcast with the
+/// WAN preset.
+inline constexpr base::Duration kCopyWindow = std::chrono::seconds(10);
+inline constexpr base::Duration kMinMessageUpdateInterval = std::chrono::milliseconds(250);
+inline constexpr base::Duration kMaxMessageUpdateInterval = std::chrono::seconds(10);
+inline constexpr std::size_t kMaxOpenMessages = 16'384;
+inline constexpr std::size_t kMaxCountedSenders = 10'000;
+/// Beyond this number, a message keeps only the first transmission to each address.
 inline constexpr std::size_t kMaxTransmissions = 1000;
-/// Maximum memory of the unfinished spreads. Beyond it, the oldest one ends early.
-inline constexpr std::size_t kMaxSpreadBytes = 64u << 20;
+/// Maximum memory of the open messages of a capture, and of a live session.
+inline constexpr std::size_t kMaxCapturedMessageBytes = 64u << 20;
+inline constexpr std::size_t kMaxLiveMessageBytes = 2u << 20;
 
 }  // namespace swimscope::capture

@@ -12,8 +12,7 @@ base::BytesView Part::messageBody() const {
 
 std::size_t Packet::memoryUsage() const {
     constexpr std::size_t kErrorBytes = 256;
-    std::size_t total =
-        sizeof(Packet) + (sentGroups.size() + copyGroups.size()) * sizeof(std::uint64_t);
+    std::size_t total = sizeof(Packet) + messageIds.size() * sizeof(std::uint64_t);
     for (const Part& part : parts) {
         total += sizeof(Part) + part.bytes.size() + (part.error.empty() ? 0 : kErrorBytes);
     }

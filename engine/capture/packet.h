@@ -61,10 +61,8 @@ struct Packet {
     /// True for the polls and probes of the poller and their responses. A regular node would not
     /// cause this traffic.
     bool isMeasurement = false;
-    /// The messages that the packet carries, as events::MessageSent::group and as
-    /// app_protocols::AppMessage::copyGroup.
-    std::vector<std::uint64_t> sentGroups{};
-    std::vector<std::uint64_t> copyGroups{};
+    /// The messages that the packet carries; see events::MessageRecord::packetTag().
+    std::vector<std::uint64_t> messageIds{};
 
     bool isOutgoing() const { return from.ip.empty(); }
     /// Returns true if the session is neither the sender nor the recipient.

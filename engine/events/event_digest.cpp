@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "engine/events/event_queue.h"
-
 namespace swimscope::events {
 
 namespace {
@@ -21,9 +19,10 @@ bool describesState(const SessionEvent& event) {
 }
 
 bool isRoutineEvent(const SessionEvent& event) {
-    return std::holds_alternative<poller::PollerEvent>(event) ||
-           holdsAnyOf<swim::ProbeAnswered, swim::ProbeFailed, swim::PushPullDone,
-                      swim::PeerInputRejected>(std::get_if<swim::Event>(&event));
+    if (const auto* local = std::get_if<swim::Event>(&event)) {
+        return !std::holds_alternative<swim::CommandResult>(*local);
+    }
+    return holdsAnyOf<poller::PollerEvent, app_protocols::AppEvent, SessionNotice>(&event);
 }
 
 }  // namespace
@@ -39,13 +38,39 @@ void EventDigest::add(const EventRecord& record) {
         }
         return;
     }
-    Log& log = isRoutineEvent(record.event) ? m_routine : m_notable;
-    log.records.push_back({++m_count, record});
-    log.bytes += estimateSize(record);
+    if (std::holds_alternative<JournalEntry>(record.event)) {
+        append(m_journal, record);
+    } else {
+        append(isRoutineEvent(record.event) ? m_routine : m_notable, record);
+    }
+}
+
+void EventDigest::append(Log& log, const EventRecord& record) {
+    if (EventRecord* earlier = findEarlierMessage(record)) {
+        log.bytes -= estimateSize(earlier->event);
+        earlier->event = record.event;
+    } else {
+        log.records.push_back({++m_count, record});
+    }
+    log.bytes += estimateSize(record.event);
     while (log.records.size() > m_capacity || log.bytes > m_maxBytes) {
-        log.bytes -= estimateSize(log.records.front().record);
+        log.bytes -= estimateSize(log.records.front().record.event);
         log.records.pop_front();
     }
+}
+
+EventRecord* EventDigest::findEarlierMessage(const EventRecord& record) {
+    const auto* update = std::get_if<MessageRef>(&record.event);
+    if (!update || !(*update)->isUpdate) {
+        return nullptr;
+    }
+    for (Numbered& kept : m_notable.records) {
+        const auto* message = std::get_if<MessageRef>(&kept.record.event);
+        if (message && (*message)->id == (*update)->id) {
+            return &kept.record;
+        }
+    }
+    return nullptr;
 }
 
 std::vector<EventRecord> EventDigest::records() const {
@@ -53,7 +78,7 @@ std::vector<EventRecord> EventDigest::records() const {
     for (const auto& state : m_states) {
         kept.push_back(&state.second);
     }
-    for (const Log* log : {&m_routine, &m_notable}) {
+    for (const Log* log : {&m_routine, &m_notable, &m_journal}) {
         for (const Numbered& numbered : log->records) {
             kept.push_back(&numbered);
         }

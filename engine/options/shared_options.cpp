@@ -115,7 +115,8 @@ void rejectIfFailed(const base::Status& status) {
 }
 
 void addJson(CLI::App& app, bool& json) {
-    app.add_flag("--json", json, "Print one JSON object per line");
+    app.add_flag("--json", json,
+                 "Print JSON: one object for a single run, or one per line for a stream");
 }
 
 void addPackets(CLI::App& app, bool& printsPackets) {

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "engine/diagnosis/cluster_status.h"
-#include "engine/events/event_queue.h"
 
 namespace swimscope::recording {
 
@@ -13,7 +12,7 @@ namespace {
 template <typename Input>
 std::size_t estimateInputSize(const Input& input) {
     if constexpr (std::is_same_v<Input, poller::FetchSucceeded>) {
-        return input.view ? events::estimateSize({0, {}, {}, poller::PollerEvent(input)}) : 0;
+        return input.view ? events::estimateSize(poller::PollerEvent(input)) : 0;
     } else if constexpr (requires { input.payload.size(); }) {
         return input.payload.size();
     } else if constexpr (requires { input.bytes.size(); }) {
@@ -37,7 +36,7 @@ std::size_t estimateSize(const Entry& entry) {
     if (const auto* input = std::get_if<diagnosis::Input>(&entry.content)) {
         size += std::visit([](const auto& value) { return estimateInputSize(value); }, *input);
     } else if (const auto* event = std::get_if<events::SessionEvent>(&entry.content)) {
-        size += events::estimateSize({0, {}, {}, *event});
+        size += events::estimateSize(*event);
     }
     return size;
 }
@@ -67,8 +66,10 @@ bool canFollowKeyframe(const Entry& entry) {
 
 Keyframe makeKeyframe(const events::EventDigest& digest) {
     Keyframe keyframe{digest.records()};
-    std::erase_if(keyframe.context,
-                  [](const events::EventRecord& record) { return isPastChange(record.event); });
+    std::erase_if(keyframe.context, [](const events::EventRecord& record) {
+        return isPastChange(record.event) ||
+               std::holds_alternative<events::JournalEntry>(record.event);
+    });
     return keyframe;
 }
 

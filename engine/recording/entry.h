@@ -28,12 +28,17 @@ struct Entry {
     std::variant<diagnosis::Input, events::SessionEvent, Keyframe> content;
 };
 
+/// Returns null if the entry has other content.
+inline const events::JournalEntry* findJournalEntry(const Entry& entry) {
+    return std::get_if<events::JournalEntry>(std::get_if<events::SessionEvent>(&entry.content));
+}
+
 /// Returns true for an input or a result of the analyzer. A keyframe precedes only such an entry,
 /// because other events can be late, or can occur before the session observes a cluster.
 bool canFollowKeyframe(const Entry& entry);
 
-/// Returns a keyframe with the events of `digest`, except for the past changes and findings, which
-/// the summary tables have.
+/// Returns a keyframe with the events of `digest`, except for the past changes, findings and
+/// journal entries, which the summary tables have.
 Keyframe makeKeyframe(const events::EventDigest& digest);
 
 /// Returns the events for a consumer that starts at `keyframe`: its context, in which a

@@ -6,7 +6,10 @@
 
 #include "engine/base/format.h"
 #include "engine/diagnosis/cluster_status.h"
-#include "engine/events/event_digest.h"
+#include "engine/events/feed_builder.h"
+#include "engine/events/feed_digest.h"
+#include "engine/events/journal_text.h"
+#include "engine/events/journal_writer.h"
 #include "engine/platform/process.h"
 #include "engine/recording/codec/segment_codec.h"
 #include "engine/recording/store/files.h"
@@ -15,7 +18,7 @@ namespace swimscope::recording {
 
 namespace {
 
-using EventHandler = std::function<void(const events::EventRecord&)>;
+using RecordHandler = std::function<void(const events::FeedRecord&)>;
 
 /// A step into a later segment continues the replay if it is at most this long.
 constexpr auto kMaxContinuedStep = std::chrono::minutes(2);
@@ -49,21 +52,23 @@ struct Replayer::Impl {
     base::WallTime lastEntryTime{};
     diagnosis::ClusterStatusRef status;
     bool isJoined = false;
+    events::FeedBuilder builder;
 
     /// Applies the entries of `info` up to `time`, continuing if it is the current segment.
-    base::Status advance(const SegmentInfo& info, base::WallTime time, const EventHandler& onEvent);
-    base::Status decodeUntil(base::WallTime time, const EventHandler& onEvent);
+    base::Status advance(const SegmentInfo& info, base::WallTime time,
+                         const RecordHandler& onRecord);
+    base::Status decodeUntil(base::WallTime time, const RecordHandler& onRecord);
     /// Fills `next`, unless the segment has ended.
     base::Status decodeNext();
     base::Status checkLimits();
-    void apply(Entry entry, const EventHandler& onEvent);
-    void report(const events::EventRecord& record, const EventHandler& onEvent);
+    void apply(Entry entry, const RecordHandler& onRecord);
+    void report(const events::EventRecord& record, const RecordHandler& onRecord);
     /// Turns the rest of the current segment into a gap.
-    void skipSegment(const base::Phrase& reason, const EventHandler& onEvent);
+    void skipSegment(const base::Phrase& reason, const RecordHandler& onRecord);
 };
 
 base::Status Replayer::Impl::advance(const SegmentInfo& info, base::WallTime time,
-                                     const EventHandler& onEvent) {
+                                     const RecordHandler& onRecord) {
     const bool isCurrent = segment && segment->id == info.id;
     if (!isCurrent) {
         offset = 0;
@@ -89,7 +94,7 @@ base::Status Replayer::Impl::advance(const SegmentInfo& info, base::WallTime tim
         bytes = read ? *std::move(read) : base::Bytes();
     }
     if (result) {
-        result = decodeUntil(time, onEvent);
+        result = decodeUntil(time, onRecord);
     }
     if (result) {
         return {};
@@ -101,11 +106,11 @@ base::Status Replayer::Impl::advance(const SegmentInfo& info, base::WallTime tim
         status = nullptr;
         return storage::makeCanceledError();
     }
-    skipSegment(result.error().phrase(), onEvent);
+    skipSegment(result.error().phrase(), onRecord);
     return {};
 }
 
-void Replayer::Impl::skipSegment(const base::Phrase& reason, const EventHandler& onEvent) {
+void Replayer::Impl::skipSegment(const base::Phrase& reason, const RecordHandler& onRecord) {
     damage = reason;
     const base::Phrase notice =
         base::phrase("The history has a gap of {0}. {1}",
@@ -113,13 +118,13 @@ void Replayer::Impl::skipSegment(const base::Phrase& reason, const EventHandler&
     const auto outdated =
         diagnosis::markOutdated(status ? *status : diagnosis::ClusterStatus(),
                                 base::phrase("No data: this part of the history cannot be read"));
-    report({0, now, lastEntryTime,
-            events::SessionNotice{events::SessionNotice::Severity::Warning, notice}},
-           onEvent);
-    report({0, now, lastEntryTime, events::StatusUpdated{outdated}}, onEvent);
+    events::JournalEntry entry = events::describeNotice({events::JournalSeverity::Warning, notice});
+    events::JournalSequence().stamp(entry, lastEntryTime);
+    report({0, now, lastEntryTime, std::move(entry)}, onRecord);
+    report({0, now, lastEntryTime, events::StatusUpdated{outdated}}, onRecord);
 }
 
-base::Status Replayer::Impl::decodeUntil(base::WallTime time, const EventHandler& onEvent) {
+base::Status Replayer::Impl::decodeUntil(base::WallTime time, const RecordHandler& onRecord) {
     for (auto before = platform::threadCpuTime();;) {
         if (base::Status decoded = next ? base::Status() : decodeNext(); !decoded) {
             return decoded;
@@ -132,7 +137,7 @@ base::Status Replayer::Impl::decodeUntil(base::WallTime time, const EventHandler
         if (!next || std::chrono::floor<std::chrono::milliseconds>(next->wallTime) > time) {
             return {};
         }
-        apply(*std::exchange(next, std::nullopt), onEvent);
+        apply(*std::exchange(next, std::nullopt), onRecord);
     }
 }
 
@@ -171,35 +176,38 @@ base::Status Replayer::Impl::checkLimits() {
     return {};
 }
 
-void Replayer::Impl::report(const events::EventRecord& record, const EventHandler& onEvent) {
+void Replayer::Impl::report(const events::EventRecord& record, const RecordHandler& onRecord) {
     if (const auto* state = std::get_if<events::ConnectionState>(&record.event)) {
         isJoined = state->mode == events::AccessMode::Join;
     } else if (const auto* updated = std::get_if<events::StatusUpdated>(&record.event)) {
         status = updated->status;
     }
-    onEvent(record);
+    std::vector<events::FeedRecord> feed;
+    builder.add(record, feed);
+    std::ranges::for_each(feed, std::cref(onRecord));
 }
 
-void Replayer::Impl::apply(Entry entry, const EventHandler& onEvent) {
+void Replayer::Impl::apply(Entry entry, const RecordHandler& onRecord) {
     now = entry.at;
     lastEntryTime = std::max(lastEntryTime, entry.wallTime);
     if (auto* event = std::get_if<events::SessionEvent>(&entry.content)) {
-        report({0, entry.at, entry.wallTime, std::move(*event)}, onEvent);
+        report({0, entry.at, entry.wallTime, std::move(*event)}, onRecord);
     } else if (auto* input = std::get_if<diagnosis::Input>(&entry.content)) {
         // A joined session does not emit the member lists of its peers.
         const bool isFetch = std::holds_alternative<poller::FetchSucceeded>(*input) ||
                              std::holds_alternative<poller::FetchFailed>(*input);
         if (auto repeated =
                 isFetch && isJoined ? std::nullopt : toSessionEvent(std::move(*input))) {
-            report({0, entry.at, entry.wallTime, *std::move(repeated)}, onEvent);
+            report({0, entry.at, entry.wallTime, *std::move(repeated)}, onRecord);
         }
     } else if (!isContinuous) {
         isContinuous = true;
         status = nullptr;
         isJoined = false;
+        builder = {};
         for (const events::EventRecord& record :
              listStartEvents(std::get<Keyframe>(std::move(entry.content)))) {
-            report(record, onEvent);
+            report(record, onRecord);
         }
     }
 }
@@ -228,15 +236,19 @@ base::Result<ReplayStep> Replayer::seek(base::WallTime time) {
     const bool entersNext =
         isNextInSession && m_impl->damage.empty() && time <= m_impl->position + kMaxContinuedStep;
     ReplayStep step;
+    std::optional<events::JournalHistory> earlier;
     step.isReset = time < m_impl->position || !(isCurrent(*target) || entersNext);
     if (step.isReset) {
         m_impl = std::make_unique<Impl>(m_impl->store, m_impl->limits);
+        // A damaged table does not affect the segments.
+        const auto history = m_impl->store.readJournal(base::WallTime::max(), target->id);
+        earlier = history ? *history : events::JournalHistory();
     }
     // The digest omits suspicions that have ended, which a continuing consumer must still clear.
-    events::EventDigest digest(kStepEvents, kStepBytes);
-    const EventHandler collect = [&](const events::EventRecord& record) {
-        const auto* suspected = std::get_if<diagnosis::SuspectedNode>(&record.event);
-        if (!step.isReset && suspected && suspected->suspicions.empty()) {
+    events::FeedDigest digest(kStepEvents, kStepBytes);
+    const RecordHandler collect = [&](const events::FeedRecord& record) {
+        const auto* suspicion = record.as<events::Suspicion>();
+        if (!step.isReset && suspicion && suspicion->hasEnded()) {
             step.records.push_back(record);
         }
         digest.add(record);
@@ -247,18 +259,21 @@ base::Result<ReplayStep> Replayer::seek(base::WallTime time) {
         }
     }
     std::ranges::move(digest.records(), std::back_inserter(step.records));
+    if (earlier) {
+        step.records.push_back({m_impl->now, m_impl->lastEntryTime, *earlier});
+    }
     step.damage = m_impl->damage;
     return step;
 }
 
-base::Status Replayer::play(base::WallTime time, const EventHandler& onEvent) {
+base::Status Replayer::play(base::WallTime time, const RecordHandler& onRecord) {
     const auto segments = m_impl->store.listSegments();
     if (!segments) {
         return base::Error{segments.error()};
     }
     for (const SegmentInfo& info : *segments) {
         if (info.time.from <= time && (!m_impl->segment || info.id >= m_impl->segment->id)) {
-            if (base::Status advanced = m_impl->advance(info, time, onEvent); !advanced) {
+            if (base::Status advanced = m_impl->advance(info, time, onRecord); !advanced) {
                 return advanced;
             }
         }

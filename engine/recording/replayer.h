@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "engine/base/result.h"
-#include "engine/events/event_record.h"
+#include "engine/events/feed.h"
 #include "engine/recording/store/store_reader.h"
 
 namespace swimscope::recording {
@@ -16,8 +16,9 @@ struct ReplayStep {
     /// True if `records` replaces everything returned earlier. The consumer must then clear its
     /// state first. Otherwise `records` continues the previous step.
     bool isReset = false;
-    /// The events that a live session emitted, with only the last events::StatusUpdated.
-    std::vector<events::EventRecord> records;
+    /// The feed of the live session, without its routine entries and reduced by an
+    /// events::FeedDigest. A reset includes an events::JournalHistory.
+    std::vector<events::FeedRecord> records;
     /// If not empty, the time is in a gap because a segment cannot be read, and this is the reason.
     /// The status is then marked as outdated; see diagnosis::markOutdated().
     base::Phrase damage = {};
@@ -31,7 +32,7 @@ struct ReplayLimits {
     std::chrono::nanoseconds maxCpuTime = std::chrono::seconds(30);
 };
 
-/// Returns the recorded events and statuses. It runs no analyzer, so the findings are those of the
+/// Returns the recorded feed. It runs no analyzer, so the findings are those of the
 /// live session, whichever version reads them.
 ///
 /// The part of a segment that is damaged or exceeds the limits is a gap. It is reported as a
@@ -46,10 +47,10 @@ public:
     /// Moves to `time`. A short step forward continues from the current position, and any other
     /// step starts at the preceding keyframe. In a gap, the result is the state at the gap's start.
     base::Result<ReplayStep> seek(base::WallTime time);
-    /// Moves forward to `time` without skipping to a keyframe, and passes every event to `onEvent`.
-    /// A new replayer starts at the beginning of the recording.
+    /// Moves forward to `time` without skipping to a keyframe, and passes every record to
+    /// `onRecord`. A new replayer starts at the beginning of the recording.
     base::Status play(base::WallTime time,
-                      const std::function<void(const events::EventRecord&)>& onEvent);
+                      const std::function<void(const events::FeedRecord&)>& onRecord);
     /// Returns the cluster status at the current position, or null before the first one.
     diagnosis::ClusterStatusRef status() const;
 

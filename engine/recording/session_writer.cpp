@@ -8,6 +8,7 @@
 #include "engine/recording/store/database.h"
 #include "engine/recording/store/files.h"
 #include "engine/recording/store/history_folder.h"
+#include "engine/recording/store/store_reader.h"
 
 namespace swimscope::recording {
 
@@ -80,12 +81,23 @@ void SessionWriter::interrupt() {
 }
 
 void SessionWriter::add(Entry entry) {
+    const events::JournalEntry* journal = findJournalEntry(entry);
+    if (journal && journal->isRoutine) {
+        return;
+    }
     const base::WallTime time = std::chrono::floor<std::chrono::milliseconds>(entry.wallTime);
     followClock(time);
     entry.wallTime = m_now;
     const auto* event = std::get_if<events::SessionEvent>(&entry.content);
+    if (journal || std::get_if<events::StatusUpdated>(event)) {
+        m_journalStart = m_journalStart.value_or(m_now);
+    }
+    if (journal && !m_encoder && m_waitingEntries.size() < kContextEvents) {
+        m_waitingEntries.push_back(entry);
+    }
+    const bool canStartSegment = canFollowKeyframe(entry) || (journal && m_encoder);
     const bool isKeyframe = std::holds_alternative<Keyframe>(entry.content);
-    const bool startsSegment = isKeyframe || (canFollowKeyframe(entry) && isSegmentDue());
+    const bool startsSegment = isKeyframe || (canStartSegment && isSegmentDue());
     if (m_store && startsSegment) {
         beginSegment(entry.at);
     }
@@ -172,9 +184,9 @@ base::Status SessionWriter::rewindIfAhead(StoreWriter& store, const std::string&
 
 void SessionWriter::encode(const Entry& entry) {
     const std::size_t offset = m_segment.size();
-    const bool hasRoom =
-        canFollowKeyframe(entry) || (offset < kMaxSegmentEventBytes &&
-                                     m_encoder->expansion() < 2 * kMaxWrittenSegmentExpansion);
+    const bool isEssential = canFollowKeyframe(entry) || findJournalEntry(entry);
+    const bool hasRoom = isEssential || (offset < kMaxSegmentEventBytes &&
+                                         m_encoder->expansion() < 2 * kMaxWrittenSegmentExpansion);
     if (hasRoom && m_encoder->encode(entry, m_segment)) {
         m_store->append(base::BytesView(m_segment).subspan(offset));
     } else if (!m_hasDroppedEntry) {
@@ -197,6 +209,7 @@ void SessionWriter::beginSegment(base::Instant at) {
     Keyframe keyframe = makeKeyframe(m_digest);
     std::erase_if(keyframe.context, [this](const events::EventRecord& record) {
         const bool isLogged = std::holds_alternative<app_protocols::AppEvent>(record.event) ||
+                              std::holds_alternative<events::MessageRef>(record.event) ||
                               std::holds_alternative<swim::Event>(record.event);
         return isLogged && record.wallTime + kContextMessageAge < m_now;
     });
@@ -210,6 +223,23 @@ void SessionWriter::beginSegment(base::Instant at) {
         m_encoder->encode({at, m_now, Keyframe{}}, m_segment);
     }
     m_store->append(m_segment);
+    for (const Entry& entry : std::exchange(m_waitingEntries, {})) {
+        encode(entry);
+        m_store->summarize(
+            {0, entry.at, std::min(entry.wallTime, m_now), *findJournalEntry(entry)});
+    }
+}
+
+std::optional<events::JournalHistory> SessionWriter::takeJournalHistory() {
+    const std::pair source(m_state.location, m_state.generation);
+    if (m_state.location.empty() || source == m_journalSource) {
+        return std::nullopt;
+    }
+    m_journalSource = source;
+    const auto reader = StoreReader::open(m_state.location);
+    const auto history = reader ? (*reader)->readJournal(m_journalStart.value_or(m_now))
+                                : base::Error{reader.error()};
+    return history ? *history : events::JournalHistory();
 }
 
 void SessionWriter::handleInput(const diagnosis::Input& input) {
@@ -351,9 +381,15 @@ base::Status SessionWriter::carryOver(StoreWriter& store) {
         if (record.wallTime > m_now) {
             continue;
         }
-        const bool isChange = std::holds_alternative<diagnosis::Change>(record.event) ||
+        const bool isJournal = std::holds_alternative<events::JournalEntry>(record.event);
+        const bool isChange = isJournal ||
+                              std::holds_alternative<diagnosis::Change>(record.event) ||
                               std::holds_alternative<diagnosis::FindingEvent>(record.event);
-        if (overlaps ? record.wallTime > end && isChange : record.wallTime >= m_segmentStart) {
+        // The journal entries that waited for the first segment precede its start.
+        const bool isMissing =
+            record.wallTime > end &&
+            (overlaps ? isChange : isJournal && m_segmentStart - record.wallTime < kMaxSilence);
+        if (isMissing || (!overlaps && record.wallTime >= m_segmentStart)) {
             store.summarize(record);
         }
     }

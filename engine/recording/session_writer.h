@@ -46,6 +46,9 @@ public:
     const RecordingState& state() const { return m_state; }
     /// Returns the warnings since the last call about data that was set aside or not recorded.
     std::vector<base::Phrase> takeWarnings() { return std::exchange(m_warnings, {}); }
+    /// Returns the journal entries from before this session, once for each database that state()
+    /// names. Otherwise returns nullopt.
+    std::optional<events::JournalHistory> takeJournalHistory();
 
 private:
     /// Advances `m_now` to the time of an entry, and handles a jump of the clock.
@@ -101,6 +104,12 @@ private:
     base::WallTime m_lastRetention{};
     /// Earliest time of the next attempt to move from memory to the file.
     base::WallTime m_nextAttempt{};
+    /// The journal entries that wait for the next segment.
+    std::vector<Entry> m_waitingEntries;
+    /// Time of the session's first status or journal entry.
+    std::optional<base::WallTime> m_journalStart;
+    /// The location and generation of the last JournalHistory.
+    std::pair<std::string, std::uint32_t> m_journalSource;
     events::EventDigest m_digest;
     std::vector<base::Phrase> m_warnings;
 };

@@ -62,13 +62,13 @@ ClusterState ClusterRunner::state() const {
 }
 
 void ClusterRunner::handleEvents() {
-    events::EventBatch batch;
-    if (!m_session || !m_session->takeEvents(batch)) {
+    events::FeedBatch batch;
+    if (!m_session || !m_session->takeFeed(batch)) {
         return;
     }
-    for (const events::EventRecord& record : batch.records) {
-        if (const auto* ended = std::get_if<events::SessionEnded>(&record.event)) {
-            handleFailure(ended->reason);
+    for (const events::FeedRecord& record : batch.records) {
+        if (const auto* ended = record.asChangeOf(events::SessionUpdate::Part::End)) {
+            handleFailure(ended->endReason->english());
             return;
         }
         m_state.handle(record, m_log);

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "engine/diagnosis/incident.h"
-#include "engine/events/ping_results.h"
+#include "engine/poller/limits.h"
 #include "engine/service/limits.h"
 
 namespace swimscope::service {
@@ -46,28 +46,37 @@ void handleFinding(ClusterState& state, const diagnosis::FindingEvent& event,
     }
 }
 
-void handleFindingEvents(ClusterState& state, const LogHandler& log) {
+void handleStatus(ClusterState& state, const events::StatusUpdate& update, const LogHandler& log) {
+    state.status = update.status;
     const std::vector<diagnosis::Incident> incidents = diagnosis::listIncidents(*state.status);
-    for (const diagnosis::FindingEvent& event : state.findingEvents) {
+    for (const diagnosis::FindingEvent& event : update.findingEvents) {
         handleFinding(state, event, diagnosis::findIncident(incidents, event.finding->id), log);
     }
-    state.findingEvents.clear();
+    for (const diagnosis::Change& change : update.changes) {
+        state.changes[change.kind] += std::max<std::size_t>(change.newcomers.size(), 1);
+    }
 }
 
-void updatePings(ClusterState& state, const events::EventRecord& record) {
+void updatePings(ClusterState& state, const events::FeedRecord& record) {
     std::deque<diagnosis::PingResult>& pings = state.pings;
-    for (diagnosis::PingResult& result : events::classifyPings(state.pingClassifier, record)) {
+    const auto* ping = record.as<events::Ping>();
+    if (ping && ping->kind == events::Ping::Kind::Result) {
         const auto position =
-            std::ranges::upper_bound(pings, result.at, {}, &diagnosis::PingResult::at);
-        pings.insert(position, std::move(result));
+            std::ranges::upper_bound(pings, ping->result.at, {}, &diagnosis::PingResult::at);
+        pings.insert(position, ping->result);
+    } else if (ping && ping->kind == events::Ping::Kind::Timeout) {
+        state.lastPingTimeout = record.instant;
     }
+    const base::Instant lateAckHorizon = record.instant - poller::kLateAckTime;
+    state.pingsSettledUntil =
+        state.lastPingTimeout >= lateAckHorizon ? lateAckHorizon : record.instant;
     while (!pings.empty() &&
            (pings.size() > kMaxRttSamples || record.instant - pings.front().at > kRttWindow)) {
         pings.pop_front();
     }
 }
 
-void updateEpoch(ClusterState& state, const events::EventRecord& record) {
+void updateEpoch(ClusterState& state, const events::FeedRecord& record) {
     const base::WallTime epoch = record.wallTime - record.instant.time_since_epoch();
     // Following the jitter between the two clocks would change the timestamps in every scrape.
     if (std::chrono::abs(epoch - state.epoch) > std::chrono::seconds(1)) {
@@ -77,11 +86,11 @@ void updateEpoch(ClusterState& state, const events::EventRecord& record) {
 
 }  // namespace
 
-void ClusterState::handle(const events::EventRecord& record, const LogHandler& log) {
+void ClusterState::handle(const events::FeedRecord& record, const LogHandler& log) {
     const bool wasUp = isUp();
     updatePings(*this, record);
-    const events::SessionEvent* event = &record.event;
-    const auto* round = std::get_if<poller::PollProgress>(std::get_if<poller::PollerEvent>(event));
+    const auto* round = record.as<events::PollRound>();
+    const auto* entry = record.as<events::JournalEntry>();
     if (round != nullptr && round->done) {
         if (!lastRound && round->answered == 0) {
             log(Level::Warning, "Cannot reach the cluster: no seed has responded yet");
@@ -90,20 +99,15 @@ void ClusterState::handle(const events::EventRecord& record, const LogHandler& l
         if (round->answered > 0) {
             hasResponded = true;
         }
-    } else if (const auto* update = std::get_if<events::StatusUpdated>(event)) {
+    } else if (const auto* update = record.as<events::StatusUpdate>()) {
         updateEpoch(*this, record);
-        status = update->status;
-        handleFindingEvents(*this, log);
-    } else if (const auto* finding = std::get_if<diagnosis::FindingEvent>(event)) {
-        findingEvents.push_back(*finding);
-    } else if (const auto* change = std::get_if<diagnosis::Change>(event)) {
-        changes[change->kind] += std::max<std::size_t>(change->newcomers.size(), 1);
-    } else if (const auto* metrics = std::get_if<events::PollerMetrics>(event)) {
+        handleStatus(*this, *update, log);
+    } else if (const auto* metrics = record.as<events::PollerMetrics>()) {
         traffic = *metrics;
-    } else if (const auto* notice = std::get_if<events::SessionNotice>(event)) {
-        const bool isInfo = notice->severity == events::SessionNotice::Severity::Info;
-        log(isInfo ? Level::Info : Level::Warning, notice->text);
-    } else if (const auto* diagnosed = std::get_if<events::EndpointDiagnosed>(event)) {
+    } else if (entry && entry->kind == events::JournalKind::Notice) {
+        const bool isInfo = entry->severity < events::JournalSeverity::Warning;
+        log(isInfo ? Level::Info : Level::Warning, entry->text.english());
+    } else if (const auto* diagnosed = record.as<events::EndpointDiagnosed>()) {
         // While the cluster is up, the problem of a seed is a finding.
         if (!diagnosed->finding->isHealthy() && !wasUp) {
             log(Level::Warning, diagnosed->finding->text.english());

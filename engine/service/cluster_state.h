@@ -12,8 +12,7 @@
 
 #include "engine/base/time.h"
 #include "engine/diagnosis/cluster_status.h"
-#include "engine/diagnosis/ping/ping_classifier.h"
-#include "engine/events/event_record.h"
+#include "engine/events/feed.h"
 #include "engine/logging/log.h"
 #include "engine/recording/recording_settings.h"
 
@@ -41,22 +40,22 @@ struct ClusterState {
 
     /// Never null.
     diagnosis::ClusterStatusRef status = std::make_shared<const diagnosis::ClusterStatus>();
-    /// The events that await the next status, which determines their incidents.
-    std::vector<diagnosis::FindingEvent> findingEvents;
     /// Wall-clock time of the session's base::Instant zero.
     base::WallTime epoch;
     std::optional<Round> lastRound;
     /// True after the first poll round in which a node responded.
     bool hasResponded = false;
     events::PollerMetrics traffic;
-    diagnosis::PingClassifier pingClassifier;
     /// The results of the UDP pings within kRttWindow, oldest first.
     std::deque<diagnosis::PingResult> pings;
+    std::optional<base::Instant> lastPingTimeout;
+    /// All pings up to this time have their result.
+    base::Instant pingsSettledUntil{};
 
     /// Returns true if `status` describes the present state of the cluster.
     bool isUp() const { return hasResponded && !status->connectionLostSince && !status->isPaused; }
-    /// Updates the state from an event of the session, and logs findings and notices.
-    void handle(const events::EventRecord& record, const LogHandler& log);
+    /// Updates the state from a record of the session, and logs findings and notices.
+    void handle(const events::FeedRecord& record, const LogHandler& log);
     /// Discards the data of a session that has ended.
     void resetSession();
 };

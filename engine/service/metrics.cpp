@@ -307,14 +307,12 @@ void addNodeDetails(MetricWriter& out, const ClusterStatus& status) {
 }
 
 void addPingMetrics(MetricWriter& out, const ClusterState& cluster) {
-    const base::Instant settledUntil =
-        cluster.pingClassifier.pendingSince().value_or(base::Instant::max());
     diagnosis::PingStatistics all;
     diagnosis::PingStatistics settled;
     for (const diagnosis::PingResult& ping : cluster.pings) {
         all.add(ping.rtt);
         // Later acks would lower the loss, because the timeouts of that period are still pending.
-        if (ping.at <= settledUntil) {
+        if (ping.at <= cluster.pingsSettledUntil) {
             settled.add(ping.rtt);
         }
     }

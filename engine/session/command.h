@@ -68,7 +68,7 @@ struct SendCommand {
     /// `contentType`. Otherwise the payload is sent byte for byte.
     bool envelope = false;
     /// If the message goes to several nodes, the ID of the command for the first node. Zero in that
-    /// first command. See events::MessageSent.
+    /// first command. See events::MessageRecord.
     swim::CommandId group = 0;
     /// Replaces the address that `node` advertises. Applies only without membership.
     std::optional<base::Endpoint> address = std::nullopt;
@@ -88,9 +88,8 @@ struct UserEventCommand {
     /// last one.
     bool coalesce = false;
 };
-/// Sends a Serf query. The session emits an app_protocols::QueryResponse per ack and response, then
-/// app_protocols::QueryFinished and the result. The result is a failure if an expected node did not
-/// reply.
+/// Sends a Serf query. Its events::MessageRecord lists the acks, and each response has its own
+/// record. The result is a failure if an expected node did not reply.
 struct QueryCommand {
     app_protocols::UserQuery query;
 };

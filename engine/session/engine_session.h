@@ -7,7 +7,8 @@
 #include <thread>
 #include <utility>
 
-#include "engine/events/event_queue.h"
+#include "engine/events/feed_builder.h"
+#include "engine/events/feed_queue.h"
 #include "engine/net/loop.h"
 #include "engine/platform/process.h"
 #include "engine/session/descriptors.h"
@@ -19,20 +20,16 @@
 namespace swimscope::session {
 
 /// Session implementation that runs an engine on its own thread, assigns command IDs and queues
-/// events for the caller. `Engine` must provide the same lifecycle, command, history and member
-/// listing methods as LiveDriver.
+/// the feed for the caller. `Engine` must provide the same lifecycle, command and history
+/// methods as LiveDriver.
 template <typename Engine, typename Settings>
 class EngineSession : public Session {
 public:
     EngineSession(Settings settings, std::function<void()> onWake)
-        : m_engine(m_loop, std::move(settings),
-                   [this](events::EventRecord report) {
-                       m_log.logEvent(report);
-                       m_queue.put(std::move(report));
-                   }),
-          m_queue(
-              kEventQueueCapacity, kEventQueueBytes, [this] { return m_engine.memberListing(); },
-              std::move(onWake)) {
+        : m_inspectEvent(settings.context.inspectEvent),
+          m_engine(m_loop, std::move(settings),
+                   [this](events::EventRecord event) { publish(std::move(event)); }),
+          m_queue(kFeedQueueCapacity, kFeedQueueBytes, std::move(onWake)) {
         m_engine.setDroppedEventCounter([this] { return m_queue.droppedCount(); });
     }
 
@@ -61,7 +58,7 @@ public:
         return id;
     }
 
-    bool takeEvents(events::EventBatch& batch) override { return m_queue.take(batch); }
+    bool takeFeed(events::FeedBatch& batch) override { return m_queue.take(batch); }
 
     recording::RecordingState recordingState() const override {
         const Recorder* recorder = m_engine.history();
@@ -112,10 +109,24 @@ private:
         return status;
     }
 
+    void publish(events::EventRecord event) {
+        if (m_inspectEvent) {
+            m_inspectEvent(event);
+        }
+        std::vector<events::FeedRecord> feed;
+        m_builder.add(std::move(event), feed);
+        for (events::FeedRecord& record : feed) {
+            m_log.logRecord(record);
+            m_queue.put(std::move(record));
+        }
+    }
+
+    const std::function<void(const events::EventRecord&)> m_inspectEvent;
+    events::FeedBuilder m_builder;
     SessionLog m_log;
     net::Loop m_loop;
     Engine m_engine;
-    events::EventQueue m_queue;
+    events::FeedQueue m_queue;
     std::atomic<swim::CommandId> m_lastId{0};
     std::thread m_thread;
 };

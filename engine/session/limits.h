@@ -19,10 +19,10 @@ inline constexpr base::Duration kKeyReloadMax = std::chrono::seconds(15);
 inline constexpr std::size_t kMaxQuotedLength = 80;
 /// If the event queue grows beyond this many events, periodic measurement events are merged or
 /// dropped.
-inline constexpr std::size_t kEventQueueCapacity = 65536;
+inline constexpr std::size_t kFeedQueueCapacity = 65536;
 /// Maximum bytes of payloads and member lists in the event queue. A payload larger than half of
 /// this is truncated.
-inline constexpr std::size_t kEventQueueBytes = 128u << 20;
+inline constexpr std::size_t kFeedQueueBytes = 128u << 20;
 
 /// Member joins within kJoinBatchWindow are reported together. A batch of at least kMinJoinBatch
 /// joins is reported as a single event.
@@ -169,8 +169,8 @@ inline constexpr std::size_t kMaxDemoGuests = 32;
 inline constexpr std::size_t kMaxDemoStateBytes = 4096;
 /// Maximum memory of the demo's packets that wait for the session.
 inline constexpr std::size_t kMaxDemoTrafficBytes = 2u << 20;
-/// Interval at which a session takes those packets and reports the changed spreads.
-inline constexpr base::Duration kSpreadUpdateInterval = std::chrono::milliseconds(100);
+/// Interval at which a session takes those packets.
+inline constexpr base::Duration kDemoTrafficInterval = std::chrono::milliseconds(100);
 /// Number of unanswered link tests whose packets a demo session labels as measurements.
 inline constexpr std::size_t kMaxDemoLinkTests = 1024;
 /// Number of raw broadcasts that the demo cluster recognizes as already relayed.
@@ -187,6 +187,8 @@ inline constexpr std::size_t kMaxTaggedMessages = 1024;
 inline constexpr std::size_t kMaxTrackedMessages = 64;
 inline constexpr base::Duration kMaxTrackingTime = std::chrono::minutes(6);
 inline constexpr base::Duration kRecipientUpdateInterval = std::chrono::milliseconds(200);
+/// Size of the table of the payloads that the session has sent or received, in bits.
+inline constexpr std::size_t kKnownPayloadBits = std::size_t{1} << 22;
 /// Time in which copies of a direct message are expected. Gossip adds its retransmission rounds.
 inline constexpr base::Duration kMinSpreadTime = std::chrono::seconds(2);
 /// Maximum number of polls for one user event, and the time that the rate limit may delay them.

@@ -6,6 +6,7 @@
 
 #include "engine/app_protocols/event.h"
 #include "engine/base/result.h"
+#include "engine/events/capabilities.h"
 #include "engine/events/connection_state.h"
 #include "engine/recording/recording_settings.h"
 #include "engine/session/source.h"
@@ -168,5 +169,8 @@ base::Status checkName(const std::string& name);
 /// Returns "swimscope-HOST". Serf, Consul and Nomad default to the bare host name, which must stay
 /// available to an agent on this host.
 std::string defaultNodeName();
+
+/// Returns what a session with `settings` provides. A FileSource counts as a recording.
+events::Capabilities findCapabilities(const LiveSettings& settings);
 
 }  // namespace swimscope::session

@@ -4,36 +4,38 @@
 
 namespace swimscope::session {
 
-std::optional<events::MessageSent> describeSentMessage(swim::CommandId id,
-                                                       const SessionCommand& command) {
+std::optional<events::MessageRecord> describeSentMessage(swim::CommandId id,
+                                                         const SessionCommand& command) {
     using events::Delivery;
-    events::MessageSent sent{.id = id, .group = id};
+    events::MessageRecord sent{.direction = events::MessageDirection::Outgoing, .commandId = id};
+    events::MessageHeader header;
     base::BytesView payload;
     if (const auto* send = std::get_if<SendCommand>(&command)) {
-        sent.group = send->group == 0 ? id : send->group;
+        sent.commandId = send->group == 0 ? id : send->group;
         sent.delivery = send->reliable ? Delivery::Reliable : Delivery::BestEffort;
-        sent.nodes = {send->node};
-        sent.envelope = send->envelope;
+        sent.addressees = {send->node};
+        header.hasEnvelope = send->envelope;
         payload = send->payload;
     } else if (const auto* broadcast = std::get_if<BroadcastCommand>(&command)) {
         sent.delivery = Delivery::Broadcast;
-        sent.envelope = broadcast->envelope;
+        header.hasEnvelope = broadcast->envelope;
         payload = broadcast->payload;
     } else if (const auto* event = std::get_if<UserEventCommand>(&command)) {
         sent.delivery = Delivery::UserEvent;
-        sent.name = event->name;
-        sent.coalesce = event->coalesce;
+        header.name = event->name;
+        header.coalesce = event->coalesce;
         payload = event->payload;
     } else if (const auto* query = std::get_if<QueryCommand>(&command)) {
         sent.delivery = Delivery::Query;
-        sent.name = query->query.name;
-        sent.nodes = query->query.nodes;
-        sent.tags = query->query.tags;
+        header.name = query->query.name;
+        sent.addressees = query->query.nodes;
+        header.tags = query->query.tags;
         payload = query->query.payload;
     } else {
         return std::nullopt;
     }
-    if (sent.group != id || app_protocols::containsKeys(payload)) {
+    sent.header = std::move(header);
+    if (app_protocols::containsKeys(payload)) {
         sent.omitted = payload.size();
     } else {
         sent.payload = base::toBytes(payload);

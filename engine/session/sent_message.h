@@ -2,13 +2,13 @@
 
 #include <optional>
 
-#include "engine/events/event_record.h"
+#include "engine/events/message_record.h"
 #include "engine/session/command.h"
 
 namespace swimscope::session {
 
-/// Returns the event that announces the command `id`, or nullopt if the command sends no message.
-std::optional<events::MessageSent> describeSentMessage(swim::CommandId id,
-                                                       const SessionCommand& command);
+/// Returns the content and the addressees of the command `id`, or nullopt if it sends no message.
+std::optional<events::MessageRecord> describeSentMessage(swim::CommandId id,
+                                                         const SessionCommand& command);
 
 }  // namespace swimscope::session

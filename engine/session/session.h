@@ -7,7 +7,7 @@
 
 #include "engine/base/result.h"
 #include "engine/diagnosis/input.h"
-#include "engine/events/event_batch.h"
+#include "engine/events/feed.h"
 #include "engine/poller/options.h"
 #include "engine/recording/recording_settings.h"
 #include "engine/session/command.h"
@@ -17,6 +17,10 @@
 namespace swimscope::capture {
 class PacketQueue;
 }
+namespace swimscope::events {
+struct EventRecord;
+}
+
 namespace swimscope::recording {
 class EntrySink;
 }
@@ -26,17 +30,18 @@ namespace swimscope::session {
 class DemoTraffic;
 
 /// A connection to a cluster. It runs its own engine thread, accepts commands and produces
-/// events. Any thread may call its methods, but only one thread may use a given session. Only the
+/// a feed. Any thread may call its methods, but only one thread may use a given session. Only the
 /// destructor blocks.
 class Session {
 public:
     virtual ~Session() = default;
 
-    /// Submits a command and returns its ID immediately. The result arrives as an event with that
+    /// Submits a command and returns its ID immediately. The result arrives as a record with that
     /// ID.
     virtual swim::CommandId submit(SessionCommand command) = 0;
-    /// Moves the events reported since the last call into `batch`. Returns false if there are none.
-    virtual bool takeEvents(events::EventBatch& batch) = 0;
+    /// Moves the records published since the last call into `batch`. Returns false if there are
+    /// none.
+    virtual bool takeFeed(events::FeedBatch& batch) = 0;
 
     /// Returns where the session is recorded. The location is empty without
     /// LiveSettings::recording.
@@ -54,7 +59,7 @@ struct SessionContext {
     /// If set, receives the engine's traffic while it is enabled. An attached session has none.
     std::shared_ptr<capture::PacketQueue> packets{};
     /// See DemoCluster::traffic(). If set together with `packets`, the session also captures that
-    /// traffic and emits events::SpreadUpdated.
+    /// traffic and lists the transmissions of each message.
     std::shared_ptr<DemoTraffic> demoTraffic{};
     /// The nodes and findings that a remote engine restores, because that engine has no recording.
     diagnosis::HistoryRestored history{};
@@ -67,12 +72,14 @@ struct SessionContext {
     /// an engine in another process.
     std::function<void(poller::PollerOptions&)> tunePoller{};
     std::function<void(swim::Options&)> tuneNode{};
+    /// Hook with which an engine test receives the internal events, on the engine thread.
+    std::function<void(const events::EventRecord&)> inspectEvent{};
 };
 
 /// Starts a session with a real cluster on its own engine thread. Fails on invalid settings or a
 /// port in use. An unreachable seed is not an error; it is retried and reported through notices.
-/// `onWake` signals that events are available. It is called on the engine thread, at most once
-/// between two calls to takeEvents(), and must only wake the caller's event loop. In Join mode the
+/// `onWake` signals that records are available. It is called on the engine thread, at most once
+/// between two calls to takeFeed(), and must only wake the caller's event loop. In Join mode the
 /// session's destructor leaves gracefully, which takes at most about 6 s.
 base::Result<std::unique_ptr<Session>> startLive(LiveSettings settings,
                                                  std::function<void()> onWake,

@@ -19,11 +19,7 @@ namespace {
 
 constexpr const char* kLogComponent = "session";
 
-using events::EventDescription;
 using logging::Level;
-
-/// Limits repeatable events, so that a flood does not displace the other recent lines.
-constexpr base::Duration kRepeatableLogInterval = std::chrono::seconds(1);
 
 bool isSystemErrorText(const std::string& text) {
     static const std::set<std::string> texts = [] {
@@ -66,21 +62,19 @@ std::string formatAck(const std::optional<base::Duration>& rtt) {
                : "no ack";
 }
 
-/// Formats the measurements that have no EventDescription. Returns "" for other events.
+/// Formats the measurements of polls and probes. Returns "" for the others.
 struct MeasurementFormatter {
     template <typename Event>
     std::string operator()(const Event&) const {
         return {};
     }
-    template <typename... Events>
-    std::string operator()(const std::variant<Events...>& event) const {
-        return std::visit(*this, event);
-    }
-    std::string operator()(const swim::ProbeAnswered& event) const {
-        return "probe " + event.node + ": " + (event.rtt ? formatAck(event.rtt) : "ack");
-    }
-    std::string operator()(const poller::PingCompleted& event) const {
-        return (event.viaTcp ? "TCP ping " : "ping ") + event.node + ": " + formatAck(event.rtt);
+    std::string operator()(const events::Ping& ping) const {
+        if (ping.kind == events::Ping::Kind::Result && !ping.result.rtt) {
+            return {};
+        }
+        const char* kind = ping.kind == events::Ping::Kind::Tcp ? "TCP ping " : "ping ";
+        return kind + ping.result.node + ": " +
+               (ping.hasResponse() && !ping.result.rtt ? "ack" : formatAck(ping.result.rtt));
     }
     std::string operator()(const poller::LinkProbed& event) const {
         const bool isReachable = event.verdict == poller::LinkProbed::Verdict::Reachable;
@@ -103,15 +97,27 @@ struct MeasurementFormatter {
     }
 };
 
-Level logLevelOf(const EventDescription& description) {
-    if (description.category == EventDescription::Category::Traffic ||
-        description.category == EventDescription::Category::Messages) {
+std::string formatTraffic(const events::FeedRecord& record) {
+    if (const auto* measurement = record.as<events::Measurement>()) {
+        return std::visit(MeasurementFormatter(), *measurement);
+    }
+    const auto* message = record.as<events::MessageRecord>();
+    if (!message || message->isUpdate) {
+        return {};
+    }
+    // The recipients and the name are unchecked input, which can be a misplaced payload.
+    return std::string("message ") + messageDirectionName(message->direction) + " " +
+           deliveryName(message->delivery) + ": " + std::to_string(message->size()) + " bytes";
+}
+
+Level logLevelOf(const events::JournalEntry& entry) {
+    if (entry.isRoutine) {
         return Level::Debug;
     }
-    switch (description.severity) {
-        case EventDescription::Severity::Error:
+    switch (entry.severity) {
+        case events::JournalSeverity::Error:
             return Level::Error;
-        case EventDescription::Severity::Warning:
+        case events::JournalSeverity::Warning:
             return Level::Warning;
         default:
             return Level::Info;
@@ -128,8 +134,7 @@ void SessionLog::logCommandType(swim::CommandId id, const std::type_info& type) 
                    "command #" + std::to_string(id) + " " + name.substr(name.rfind(':') + 1));
 }
 
-template <typename Result>
-void SessionLog::logResult(const Result& result) const {
+void SessionLog::logResult(const events::CommandResult& result) const {
     const char* word = " failed: ";
     Level level = Level::Warning;
     if (result.ok) {
@@ -141,60 +146,56 @@ void SessionLog::logResult(const Result& result) const {
                        redact(result.text.phrase(), m_status.get()));
 }
 
-void SessionLog::logEvent(const events::EventRecord& record) {
-    const auto* nodeEvent = std::get_if<swim::Event>(&record.event);
-    const auto* pollerEvent = std::get_if<poller::PollerEvent>(&record.event);
-    if (const auto* update = std::get_if<events::StatusUpdated>(&record.event)) {
+void SessionLog::logRecord(const events::FeedRecord& record) {
+    if (const auto* update = record.as<events::StatusUpdate>()) {
         m_status = update->status;
-    } else if (const auto* result = std::get_if<swim::CommandResult>(nodeEvent)) {
-        logResult(*result);
-    } else if (const auto* pollerResult = std::get_if<poller::PollerResult>(pollerEvent)) {
-        logResult(*pollerResult);
-    } else if (std::holds_alternative<events::MessageSent>(record.event)) {
-        // The recipient and the event name are unchecked input, which can be a misplaced payload.
-        // The command and its result are logged instead.
-        return;
-    } else if (auto description = events::describeEvent(record)) {
-        logDescription(record, *std::move(description));
-    } else if (logging::isEnabled(Level::Debug)) {
-        if (const std::string text = MeasurementFormatter()(record.event); !text.empty()) {
-            logging::write(Level::Debug, kLogComponent, text);
+        for (const diagnosis::FindingEvent& event : update->findingEvents) {
+            for (const std::string& line : event.trace) {
+                logging::write(Level::Debug, kLogComponent,
+                               base::printable("finding " + event.finding->id + ": " + line));
+            }
         }
-    }
-    if (const auto* event = std::get_if<diagnosis::FindingEvent>(&record.event)) {
-        for (const std::string& line : event->trace) {
-            logging::write(Level::Debug, kLogComponent,
-                           base::printable("finding " + event->finding->id + ": " + line));
+    } else if (const auto* result = record.as<events::CommandResult>()) {
+        logResult(*result);
+    } else if (const auto* entry = record.as<events::JournalEntry>()) {
+        logEntry(*entry);
+    } else if (const auto* session = record.as<events::SessionUpdate>()) {
+        logSession(*session);
+    } else if (logging::isEnabled(Level::Debug)) {
+        if (const std::string text = formatTraffic(record); !text.empty()) {
+            logging::write(Level::Debug, kLogComponent, text);
         }
     }
 }
 
-void SessionLog::logDescription(const events::EventRecord& record, EventDescription description) {
-    Level level = logLevelOf(description);
-    if (description.isRepeatable && record.instant < m_nextRepeatable) {
-        level = Level::Debug;
-    } else if (description.isRepeatable && level != Level::Debug) {
-        m_nextRepeatable = record.instant + kRepeatableLogInterval;
-    }
-    if (!logging::isEnabled(level)) {
+void SessionLog::logEntry(const events::JournalEntry& entry) const {
+    const Level level = logLevelOf(entry);
+    // A failed command is logged with its result.
+    if (!logging::isEnabled(level) || entry.kind == events::JournalKind::CommandFailed) {
         return;
     }
-    const auto* change = std::get_if<diagnosis::Change>(&record.event);
-    if (change != nullptr && change->kind == diagnosis::Change::Kind::TagsChanged) {
-        // redact() would keep the tag values that are numbers or addresses.
-        description.message = {};
-    } else if (change != nullptr && !change->newcomers.empty()) {
-        description.summary = base::counted(change->newcomers.size(), "{0} node", "{0} nodes");
-    }
-    const std::string subject = description.subject();
-    std::string line = description.kind.english() + (subject.empty() ? "" : " " + subject);
-    for (const std::string& part :
-         {description.summary.english(), redact(description.message, m_status.get())}) {
-        if (!part.empty()) {
-            line += ": " + part;
-        }
+    const std::string subject = entry.subject();
+    std::string line =
+        describeKind(entry.kind).label.english() + (subject.empty() ? "" : " " + subject);
+    // redact() would keep the tag values that are numbers or addresses.
+    if (entry.kind != events::JournalKind::Updated) {
+        line += ": " + redact(entry.text, m_status.get());
     }
     logging::write(level, kLogComponent, line);
+}
+
+void SessionLog::logSession(const events::SessionUpdate& update) const {
+    using Part = events::SessionUpdate::Part;
+    if (update.changed == Part::Start) {
+        const events::SessionStarted& started = *update.started;
+        logStep(base::printable("started: name=" + started.name +
+                                " address=" + started.address.toString() + " app=" + started.app));
+    } else if (update.changed == Part::Connection) {
+        logStep(std::string("connection: ") + connectionStateName(update.connection.kind) + ": " +
+                redact(update.connection.text, m_status.get()));
+    } else if (update.changed == Part::End) {
+        logStep("ended: " + redact(*update.endReason, m_status.get()));
+    }
 }
 
 void SessionLog::logStartError(const base::Phrase& error) const {

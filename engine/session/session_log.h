@@ -4,16 +4,16 @@
 #include <typeinfo>
 #include <variant>
 
-#include "engine/events/event_description.h"
+#include "engine/events/feed.h"
 #include "engine/session/session.h"
 
 namespace swimscope::session {
 
-/// Writes the commands and events of one session to the diagnostic log. Engine thread only.
+/// Writes the commands and the feed of one session to the diagnostic log. Engine thread only.
 ///
 /// Keys and payloads cannot reach the log, because this class selects what is written instead of
-/// filtering it. Of a command it logs the type. Of an event it logs the kind, subject and summary,
-/// and the message after redact().
+/// filtering it. Of a command it logs the type. Of a journal entry it logs the kind, the subject,
+/// and the text after redact(). It logs no metadata.
 class SessionLog {
 public:
     template <typename... Commands>
@@ -24,21 +24,19 @@ public:
     void logCommand(swim::CommandId id, const Command&) const {
         logCommandType(id, typeid(Command));
     }
-    void logEvent(const events::EventRecord& record);
+    void logRecord(const events::FeedRecord& record);
     void logStartError(const base::Phrase& error) const;
     /// Logs a step of the session's life cycle. Thread-safe.
     void logStep(std::string_view step) const;
 
 private:
     void logCommandType(swim::CommandId id, const std::type_info& type) const;
-    template <typename Result>
-    void logResult(const Result& result) const;
-    void logDescription(const events::EventRecord& record, events::EventDescription description);
+    void logResult(const events::CommandResult& result) const;
+    void logEntry(const events::JournalEntry& entry) const;
+    void logSession(const events::SessionUpdate& update) const;
 
     /// Provides the node names that redact() keeps.
     diagnosis::ClusterStatusRef m_status;
-    /// Earliest time at which the next repeatable event is logged above the debug level.
-    base::Instant m_nextRepeatable{};
 };
 
 /// Renders a phrase in English without the input that it may quote. An argument is kept only if it

@@ -5,7 +5,6 @@
 
 #include "gui/bridge/settings_mapping.h"
 #include "gui/models/common/engine_text.h"
-#include "gui/models/common/event_access.h"
 
 namespace swimscope::gui {
 
@@ -95,44 +94,43 @@ void ConnectionDoctor::cancel() {
     Q_EMIT stateChanged({});
 }
 
-bool ConnectionDoctor::handleRemoteFailure(const events::EventRecord& record) {
+bool ConnectionDoctor::handleRemoteFailure(const events::FeedRecord& record) {
     using Kind = events::ConnectionState::Kind;
-    const auto* ended = eventAs<events::SessionEnded>(record);
-    const auto* state = eventAs<events::ConnectionState>(record);
-    if (ended == nullptr && (state == nullptr || state->kind != Kind::Reconnecting)) {
+    const auto* update = record.as<events::SessionUpdate>();
+    if (!update || (!update->endReason && update->connection.kind != Kind::Reconnecting)) {
         return false;
     }
     cancel();
-    Q_EMIT failed(ended ? translatePhrase(ended->reason) : translatePhrase(state->text));
+    Q_EMIT failed(update->endReason ? translatePhrase(*update->endReason)
+                                    : translatePhrase(update->connection.text));
     return true;
 }
 
 void ConnectionDoctor::processSessionEvents() {
-    if (!m_session || !m_session->takeEvents(m_batch)) {
+    if (!m_session || !m_session->takeFeed(m_batch)) {
         return;
     }
+    using Part = events::SessionUpdate::Part;
     const int before = m_pendingCount;
-    for (const events::EventRecord& record : std::exchange(m_batch.records, {})) {
+    for (const events::FeedRecord& record : std::exchange(m_batch.records, {})) {
         if (handleRemoteFailure(record)) {
             return;
         }
-        if (const auto* state = eventAs<events::ConnectionState>(record)) {
-            Q_EMIT stateChanged(*state);
-        } else if (const auto* started = eventAs<events::SessionStarted>(record);
-                   started != nullptr && m_diagnoses.empty()) {
+        if (const auto* update = record.asChangeOf(Part::Connection)) {
+            Q_EMIT stateChanged(update->connection);
+        } else if (const auto* start = record.asChangeOf(Part::Start);
+                   start != nullptr && m_diagnoses.empty()) {
             // The addresses of pods are known only now.
-            submitChecks(started->seeds);
-        } else if (const auto* found = eventAs<events::EndpointDiagnosed>(record)) {
-            if (const auto entry = m_seedIndexes.find(found->id); entry != m_seedIndexes.end()) {
-                m_diagnoses[entry->second] = *found->finding;
-            }
-        } else if (const auto* result = eventAs<swim::CommandResult>(record)) {
+            submitChecks(start->started->seeds);
+        } else if (const auto* result = record.as<events::CommandResult>()) {
             const auto entry = m_seedIndexes.find(result->id);
             if (!result->final || entry == m_seedIndexes.end()) {
                 continue;
             }
-            if (diagnosis::EndpointDiagnosis& finding = m_diagnoses[entry->second];
-                finding.text.empty()) {
+            diagnosis::EndpointDiagnosis& finding = m_diagnoses[entry->second];
+            if (result->endpoint) {
+                finding = *result->endpoint;
+            } else {
                 finding.text = result->text.phrase();
                 finding.cause = diagnosis::CauseCode::Unreachable;
             }

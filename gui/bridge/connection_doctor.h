@@ -52,14 +52,14 @@ Q_SIGNALS:
 private:
     void submitChecks(const std::vector<std::string>& seeds);
     /// Ends the check and returns true if `record` reports that the remote host is unavailable.
-    bool handleRemoteFailure(const events::EventRecord& record);
+    bool handleRemoteFailure(const events::FeedRecord& record);
 
     SessionFactory m_factory = session::startLive;
     QTimer m_timer;
     std::unique_ptr<session::Session> m_session;
     /// Destroys previous sessions in the background, because a remote one can take a second.
     QThreadPool m_shutdown;
-    events::EventBatch m_batch;
+    events::FeedBatch m_batch;
     /// Maps the ID of each pending command to the index of its seed.
     std::map<swim::CommandId, std::size_t> m_seedIndexes;
     diagnosis::EndpointDiagnoses m_diagnoses;

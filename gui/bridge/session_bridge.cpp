@@ -10,7 +10,6 @@
 #include "gui/bridge/background_task.h"
 #include "gui/bridge/settings_mapping.h"
 #include "gui/models/common/engine_text.h"
-#include "gui/models/common/event_access.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/common/wall_clock.h"
 
@@ -58,25 +57,13 @@ base::Result<std::unique_ptr<session::Session>> createSession(const ConnectionSe
                                .askpassEnvironment = settings.askpassEnvironment});
 }
 
-PacketLogModel::Source findPacketSource(const ConnectionSettings& settings) {
-    if (settings.isCapture) {
-        return PacketLogModel::Source::CaptureFile;
-    }
-    if (settings.file() || settings.attach()) {
-        return PacketLogModel::Source::None;
-    }
-    return settings.isRemote() ? PacketLogModel::Source::Remote : PacketLogModel::Source::Direct;
-}
-
-/// Starts a background capture for a direct session. The packets of a remote session would load its
-/// connection, so it captures only on request.
-std::shared_ptr<capture::PacketQueue> makePacketQueue(PacketLogModel::Source source) {
-    if (source == PacketLogModel::Source::None) {
+std::shared_ptr<capture::PacketQueue> makePacketQueue(events::Capabilities::Packets packets) {
+    if (packets == events::Capabilities::Packets::None) {
         return nullptr;
     }
     auto queue = std::make_shared<capture::PacketQueue>();
     queue->setBackground(true);
-    queue->setEnabled(source == PacketLogModel::Source::Direct);
+    queue->setEnabled(packets == events::Capabilities::Packets::Background);
     return queue;
 }
 
@@ -92,7 +79,7 @@ QString refusalReason(const SessionStatus& status, const session::SessionCommand
         std::holds_alternative<session::WatchCommand>(command)) {
         return {};
     }
-    return isAllowedDuringReplay(command) ? status.remote().commandBlockReason()
+    return isAllowedDuringReplay(command) ? status.sourceBlockReason()
                                           : status.commandBlockReason();
 }
 
@@ -132,8 +119,7 @@ void SessionBridge::connectHistory() {
             [this] { m_historyBridge.open(m_recorder.state().location); });
     const auto showHistory = [this] {
         m_models.findings.setHistory(m_history);
-        m_models.messages.setHistory(m_history);
-        m_models.eventLog.setHistory(m_history);
+        m_models.console.setRange(m_history.listedRange());
     };
     connect(&m_history, &HistoryModel::summaryChanged, this, showHistory);
     connect(&m_history, &HistoryModel::selectionChanged, this, showHistory);
@@ -152,7 +138,7 @@ void SessionBridge::connectHistory() {
     });
     connect(&m_historyBridge, &HistoryBridge::replayed, this,
             [this](const recording::ReplayStep& step) {
-                m_models.applyReplayed(step.records, step.isReset);
+                m_models.show(step.records, step.isReset);
                 Q_EMIT timeChanged();
                 Q_EMIT updated();
             });
@@ -182,6 +168,10 @@ bool SessionBridge::isRunning() const {
     return m_state == State::Running || m_state == State::LeaveSubmitted;
 }
 
+bool SessionBridge::isMonitoring() const {
+    return isRunning() && m_status.hasReachedCluster() && !m_status.isDemo();
+}
+
 QString SessionBridge::start(const ConnectionSettings& settings) {
     // Validate first, so that a typo does not end the running session.
     if (QString error = validateSettings(settings); !error.isEmpty()) {
@@ -201,7 +191,7 @@ QString SessionBridge::startSession(ConnectionSettings settings) {
         openFile(settings);
         return {};
     }
-    settings.packets = makePacketQueue(findPacketSource(settings));
+    settings.packets = makePacketQueue(settings.capabilities().packets);
     std::unique_ptr<session::DemoCluster> demo;
     if (settings.isDemo()) {
         auto cluster = m_demoFactory(settings);
@@ -246,7 +236,7 @@ void SessionBridge::openFile(const ConnectionSettings& settings) {
 
 void SessionBridge::applyCaptureStep(capture::CaptureStep& step) {
     m_status.clock().stopAt(step.summary.until);
-    m_models.applyCaptured(step.records);
+    applyFeed(step.records);
     m_packets.append({std::move(step.packets)}, m_models.findings.status());
     if (step.summary.isFinished) {
         m_packets.markEnded();
@@ -257,10 +247,9 @@ void SessionBridge::applyCaptureStep(capture::CaptureStep& step) {
 
 void SessionBridge::resetModels(const ConnectionSettings& settings) {
     m_captureBridge.close();
-    m_models.setPassive(settings.isCapture);
-    m_models.reset();
+    m_models.reset(settings.capabilities());
     m_packetQueue = settings.packets;
-    m_packets.reset(findPacketSource(settings));
+    m_packets.reset(settings.capabilities().packets);
     m_recorder.reset();
     m_historyBridge.open({});
     m_feed.clear();
@@ -279,14 +268,14 @@ void SessionBridge::stop() {
     if (!isRunning()) {
         return;
     }
-    fetchEvents();
+    fetchFeed();
     if (m_feed.hasEnded()) {
         // The session has already ended by itself.
         shutdownAsync();
         return;
     }
     const bool member = m_status.connectionState().mode == AccessMode::Join &&
-                        m_status.remote().commandBlockReason().isEmpty();
+                        m_status.sourceBlockReason().isEmpty();
     if (m_state == State::Running && member) {
         submit(session::LeaveCommand{});
     }
@@ -376,10 +365,11 @@ void SessionBridge::processSessionEvents() {
     // During a leave, fetch new events even if the feed is not empty yet, so that the session's
     // final event is detected promptly.
     if (m_feed.isEmpty() || m_state == State::Leaving) {
-        fetchEvents();
+        fetchFeed();
     }
     if (!m_feed.isEmpty()) {
-        applyEvents(m_feed.takeBatch());
+        applyFeed(m_feed.takeBatch());
+        Q_EMIT updated();
     }
     fetchPackets();
     const bool isLeaveInterrupted = m_state == State::Leaving && !m_status.remote().isConnected();
@@ -398,9 +388,9 @@ bool SessionBridge::hasPendingWork() const {
     return !m_feed.isEmpty() || isWorkerBusy;
 }
 
-void SessionBridge::fetchEvents() {
+void SessionBridge::fetchFeed() {
     if (m_session) {
-        m_feed.fetchEvents(*m_session);
+        m_feed.fetchFeed(*m_session);
         m_recorder.poll();
     }
 }
@@ -430,10 +420,10 @@ void SessionBridge::updateCapture() {
     }
 }
 
-void SessionBridge::applyEvents(const std::vector<events::EventRecord>& records) {
+void SessionBridge::applyFeed(const std::vector<events::FeedRecord>& records) {
     RemoteStatus remote = m_status.remote();
     std::optional<std::ptrdiff_t> reattachedAt;
-    for (const events::EventRecord& record : records) {
+    for (const events::FeedRecord& record : records) {
         const bool wasReconnecting = remote.state() == RemoteStatus::State::Reconnecting;
         remote.apply(record);
         if (wasReconnecting && remote.isConnected() && remote.isAttached()) {
@@ -442,38 +432,41 @@ void SessionBridge::applyEvents(const std::vector<events::EventRecord>& records)
     }
     if (reattachedAt) {
         // The service may have restarted, and its instants are then unrelated to the earlier ones.
-        // The earlier events remain available in the downloaded history.
         m_history.goLive();
-        m_models.reset();
-        m_models.applyLive({records.begin() + *reattachedAt, records.end()});
+        m_models.receive({records.begin(), records.begin() + *reattachedAt});
+        m_models.resetExceptConsole();
+        m_models.receive({records.begin() + *reattachedAt, records.end()});
     } else {
-        m_models.applyLive(records);
+        m_models.receive(records);
     }
     m_status.apply(records);
-    for (const events::EventRecord& record : records) {
-        handleEvent(record);
+    for (const events::FeedRecord& record : records) {
+        emitSignals(record);
     }
-    Q_EMIT updated();
 }
 
-void SessionBridge::handleEvent(const events::EventRecord& record) {
-    if (const auto* result = eventAs<swim::CommandResult>(record)) {
+void SessionBridge::emitSignals(const events::FeedRecord& record) {
+    if (const auto* result = record.as<events::CommandResult>()) {
         if (result->final) {
             Q_EMIT commandFinished(*result);
         }
-    } else if (eventAs<diagnosis::Change>(record) || eventAs<diagnosis::SuspectedNode>(record)) {
+    } else if (record.as<events::Suspicion>()) {
         m_historyBridge.noteChange(wallTime(record));
-    } else if (const auto* event = eventAs<diagnosis::FindingEvent>(record)) {
-        m_historyBridge.noteChange(wallTime(record));
-        Q_EMIT findingChanged(*event);
-    } else if (const auto* sample = eventAs<events::LocalNodeSample>(record)) {
+    } else if (const auto* update = record.as<events::StatusUpdate>()) {
+        if (!update->changes.empty() || !update->findingEvents.empty()) {
+            m_historyBridge.noteChange(wallTime(record));
+        }
+        for (const diagnosis::FindingEvent& event : update->findingEvents) {
+            Q_EMIT findingChanged(event);
+        }
+    } else if (const auto* sample = record.as<events::LocalNodeSample>()) {
         Q_EMIT localNodeSampled(*sample);
     }
 }
 
 void SessionBridge::shutdownAsync() {
     m_leaveTimer.stop();
-    fetchEvents();
+    fetchFeed();
     m_recorder.detach();
     m_state = State::ShuttingDown;
     const auto notify = [this] {

@@ -14,7 +14,7 @@
 #include "engine/session/demo/demo_cluster.h"
 #include "engine/session/session.h"
 #include "gui/bridge/capture_bridge.h"
-#include "gui/bridge/event_feed.h"
+#include "gui/bridge/feed_buffer.h"
 #include "gui/bridge/history_bridge.h"
 #include "gui/bridge/recording_bridge.h"
 #include "gui/bridge/session_models.h"
@@ -28,7 +28,7 @@
 namespace swimscope::gui {
 
 /// Connects the GUI to a session. It starts and stops the session, delivers
-/// its events to the models in batches, and turns requests from the views into commands. While the
+/// its feed to the models in batches, and turns requests from the views into commands. While the
 /// history has a cursor, the models show that instant, but status() and packets() stay
 /// live. GUI thread only.
 class SessionBridge final : public QObject {
@@ -50,8 +50,7 @@ public:
     void setDemoFactory(DemoFactory factory) { m_demoFactory = std::move(factory); }
 
     NodeTableModel& nodes() { return m_models.nodes; }
-    EventLogModel& events() { return m_models.eventLog; }
-    MessageLogModel& messages() { return m_models.messages; }
+    ConsoleModel& console() { return m_models.console; }
     PacketLogModel& packets() { return m_packets; }
     SessionStatus& status() { return m_status; }
     MemberViewsModel& memberViews() { return m_models.memberViews; }
@@ -69,6 +68,8 @@ public:
     session::DemoCluster* demoCluster() { return m_demoCluster.get(); }
 
     bool isRunning() const;
+    /// Returns true while a session runs that has reached a real cluster.
+    bool isMonitoring() const;
     /// Returns true if no session is running or shutting down.
     bool isIdle() const { return m_state == State::Idle || m_state == State::Draining; }
     /// Validates `settings` and starts a session, or opens a file without checking it. A
@@ -123,7 +124,7 @@ Q_SIGNALS:
     /// SessionStatus::commandBlockReason() applies.
     void commandRefused(const QString& reason);
     /// Emitted for the final result of each command.
-    void commandFinished(const swim::CommandResult& result);
+    void commandFinished(const events::CommandResult& result);
 
 private:
     /// Life cycle of a session, in order. The two leave states can be skipped.
@@ -148,11 +149,12 @@ private:
     void applyCaptureStep(capture::CaptureStep& step);
     /// Clears everything that belongs to the previous session or recording.
     void resetModels(const ConnectionSettings& settings);
-    void fetchEvents();
+    void fetchFeed();
     void fetchPackets();
     void updateCapture();
-    void applyEvents(const std::vector<events::EventRecord>& records);
-    void handleEvent(const events::EventRecord& record);
+    /// Applies the next records of a session or a capture.
+    void applyFeed(const std::vector<events::FeedRecord>& records);
+    void emitSignals(const events::FeedRecord& record);
     /// Destroys the session on a separate thread, because a graceful leave can take seconds.
     void shutdownAsync();
     void onShutdownFinished();
@@ -181,7 +183,7 @@ private:
     /// Outlives the session, so that the local node can leave gracefully.
     std::unique_ptr<session::DemoCluster> m_demoCluster;
     std::unique_ptr<session::Session> m_session;
-    EventFeed m_feed;
+    FeedBuffer m_feed;
     State m_state = State::Idle;
     std::thread m_shutdownThread;
     std::optional<ConnectionSettings> m_pendingSettings;

@@ -1,92 +1,105 @@
 #include "gui/bridge/session_models.h"
 
 #include <algorithm>
-#include <iterator>
 #include <utility>
 
-#include "gui/models/common/event_access.h"
+#include "gui/models/common/saturating.h"
 
 namespace swimscope::gui {
 
 namespace {
 
 /// Limits on each digest. They keep the rebuild of the models within a few hundred milliseconds.
-constexpr std::size_t kDigestEvents = 10'000;
+constexpr std::size_t kDigestRecords = 10'000;
 constexpr std::size_t kDigestLinks = 100'000;
 constexpr std::size_t kDigestBytes = 32'000'000;
-
-template <typename Predicate>
-std::vector<events::EventRecord> selectRecords(const std::vector<events::EventRecord>& records,
-                                               Predicate predicate) {
-    std::vector<events::EventRecord> selected;
-    std::ranges::copy_if(records, std::back_inserter(selected), predicate);
-    return selected;
-}
 
 }  // namespace
 
 SessionModels::SessionModels() : m_digests(makeDigests()) {}
 
 SessionModels::Digests SessionModels::makeDigests() {
-    return {{kDigestEvents, kDigestBytes}, {kDigestLinks, kDigestBytes}};
+    return {{kDigestRecords, kDigestBytes}, {kDigestLinks, kDigestBytes}};
 }
 
-void SessionModels::reset() {
+void SessionModels::reset(const events::Capabilities& capabilities) {
+    m_capabilities = capabilities;
     m_digests = makeDigests();
-    m_liveHeadline = {};
-    m_appliedUntil = m_readUntil = {};
     m_isLive = true;
     m_hasEnded = false;
-    clearNodesAndLogs();
+    console.clear();
+    resetExceptConsole();
+}
+
+void SessionModels::resetExceptConsole() {
+    const Digests previous = std::exchange(m_digests, makeDigests());
+    for (const events::FeedRecord& record : previous.all.records()) {
+        if (record.as<events::JournalEntry>() || record.as<events::JournalHistory>() ||
+            record.as<events::MessageRecord>()) {
+            m_digests.all.add(record);
+        }
+    }
+    m_liveHeadline = {};
+    nodes.reset(m_capabilities);
     findings.clear();
     connectivity.clear();
     memberViews.clear();
 }
 
-void SessionModels::setPassive(bool isPassive) {
-    nodes.setPassive(isPassive);
-    eventLog.setPassive(isPassive);
-}
-
-void SessionModels::applyCaptured(const std::vector<events::EventRecord>& records) {
-    // The map reads the status from the findings when the nodes change.
-    findings.apply(records);
-    nodes.apply(records);
-    eventLog.apply(records);
-    messages.apply(records);
-    messages.markRead();
-}
-
-void SessionModels::clearNodesAndLogs() {
-    nodes.clear();
-    eventLog.clear();
-    messages.clear();
-}
-
-void SessionModels::apply(const std::vector<events::EventRecord>& records) {
-    nodes.apply(records);
-    eventLog.apply(records);
-    memberViews.apply(records);
-    findings.apply(records);
-    connectivity.apply(records);
-}
-
-void SessionModels::applyLive(const std::vector<events::EventRecord>& records) {
-    for (const events::EventRecord& record : records) {
-        const auto* result = eventAs<swim::CommandResult>(record);
-        const bool isLink =
-            eventAs<poller::LinkProbed>(record) || (result && result->id == m_digests.measurement);
-        (isLink ? m_digests.links : m_digests.all).add(record);
-        if (const auto* update = eventAs<events::StatusUpdated>(record)) {
-            m_liveHeadline = {update->status, WallClock::fromEvent(record)};
+void SessionModels::receive(const std::vector<events::FeedRecord>& records) {
+    for (const events::FeedRecord& record : records) {
+        if (m_capabilities.hasHistory) {
+            addToDigests(record);
         }
-        if (m_isLive) {
-            m_appliedUntil = std::max(m_appliedUntil, record.instant);
+        const auto* message = record.as<events::MessageRecord>();
+        if (message && !message->isUpdate && !message->isOutgoing()) {
+            m_liveUnread = addSaturating(m_liveUnread, std::size_t{1});
+        } else if (const auto* update = record.as<events::StatusUpdate>()) {
+            m_liveHeadline = {update->status, WallClock::fromRecord(record)};
         }
     }
     if (m_isLive) {
-        apply(records);
-        messages.apply(records);
+        show(records, /*isReset=*/false);
+    }
+}
+
+void SessionModels::addToDigests(const events::FeedRecord& record) {
+    const auto* result = record.as<events::CommandResult>();
+    const bool isLink =
+        record.as<events::LinkProbe>() || (result && result->id == m_digests.measurement);
+    (isLink ? m_digests.links : m_digests.all).add(record);
+}
+
+void SessionModels::show(const std::vector<events::FeedRecord>& records, bool isReset) {
+    if (isReset) {
+        beginJump(records);
+    }
+    nodes.apply(records);
+    console.apply(records);
+    findings.apply(records);
+    if (m_capabilities.hasDiagnosis) {
+        memberViews.apply(records);
+        connectivity.apply(records);
+    }
+    if (!m_isLive || !m_capabilities.isRealTime) {
+        console.setUnreadCount(0);
+    }
+    if (isReset || !m_isLive) {
+        memberViews.startPendingBuild();
+    }
+}
+
+void SessionModels::beginJump(const std::vector<events::FeedRecord>& records) {
+    nodes.reset(m_capabilities);
+    console.clear();
+    memberViews.beginJump();
+    connectivity.beginJump();
+    if (m_isLive && m_digests.measurement) {
+        connectivity.beginMeasurement(*m_digests.measurement);
+    }
+    // A status replaces the findings and keeps the selection, which clear() would reset.
+    if (std::ranges::none_of(records, &events::FeedRecord::as<events::StatusUpdate>)) {
+        findings.clear();
     }
 }
 
@@ -99,43 +112,16 @@ void SessionModels::beginMeasurement(swim::CommandId id) {
 void SessionModels::markEnded() {
     m_hasEnded = true;
     if (m_isLive) {
-        messages.markPendingAsUnknown();
         connectivity.abortMeasurement();
         findings.markEnded();
     }
 }
 
 void SessionModels::suspendLive() {
-    if (m_isLive && messages.unreadCount() == 0) {
-        m_readUntil = m_appliedUntil;
+    if (m_isLive) {
+        m_liveUnread = console.unreadCount();
+        m_isLive = false;
     }
-    m_isLive = false;
-}
-
-void SessionModels::prepareJump(const std::vector<events::EventRecord>& records) {
-    clearNodesAndLogs();
-    memberViews.beginJump();
-    connectivity.beginJump();
-    // A status replaces the findings and keeps the selection, which clear() would reset.
-    if (std::ranges::none_of(records, [](const events::EventRecord& record) {
-            return eventAs<events::StatusUpdated>(record) != nullptr;
-        })) {
-        findings.clear();
-    }
-    // The only status comes last, but RTT samples are ignored for nodes that are not listed yet.
-    nodes.apply(selectRecords(records, [](const events::EventRecord& record) {
-        return eventAs<events::SessionStarted>(record) || eventAs<events::StatusUpdated>(record);
-    }));
-}
-
-void SessionModels::applyReplayed(const std::vector<events::EventRecord>& records, bool isReset) {
-    if (isReset) {
-        prepareJump(records);
-    }
-    apply(records);
-    messages.apply(records);
-    messages.markRead();
-    memberViews.startPendingBuild();
 }
 
 void SessionModels::resumeLive() {
@@ -143,20 +129,13 @@ void SessionModels::resumeLive() {
         return;
     }
     m_isLive = true;
-    const std::vector<events::EventRecord> records = m_digests.all.records();
-    prepareJump(records);
-    if (m_digests.measurement) {
-        connectivity.beginMeasurement(*m_digests.measurement);
+    // The links come first, because a status marks the results that are outdated.
+    std::vector<events::FeedRecord> records = m_digests.links.records();
+    for (events::FeedRecord& record : m_digests.all.records()) {
+        records.push_back(std::move(record));
     }
-    connectivity.apply(m_digests.links.records());
-    apply(records);
-    const auto isRead = [this](const events::EventRecord& record) {
-        return record.instant <= m_readUntil;
-    };
-    messages.apply(selectRecords(records, isRead));
-    messages.markRead();
-    messages.apply(selectRecords(records, std::not_fn(isRead)));
-    memberViews.startPendingBuild();
+    show(records, /*isReset=*/true);
+    console.setUnreadCount(m_liveUnread);
     if (m_hasEnded) {
         markEnded();
     }

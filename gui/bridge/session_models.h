@@ -3,29 +3,30 @@
 #include <optional>
 #include <vector>
 
-#include "engine/events/event_digest.h"
+#include "engine/events/feed_digest.h"
 #include "gui/models/connectivity/connectivity_model.h"
-#include "gui/models/logs/event_log_model.h"
-#include "gui/models/logs/message_log_model.h"
+#include "gui/models/logs/console_model.h"
 #include "gui/models/member_views/member_views_model.h"
 #include "gui/models/nodes/node_table_model.h"
 #include "gui/models/status/findings_model.h"
 
 namespace swimscope::gui {
 
-/// The models that show the cluster at one instant, either live or replayed. During a replay, the
-/// live events go only to a digest, from which resumeLive() rebuilds the models. GUI thread only.
+/// The models that show the cluster at one instant. Every feed reaches them through show(). During
+/// a replay, the source's own feed goes only to a digest, from which resumeLive() rebuilds the
+/// models. GUI thread only.
 class SessionModels {
 public:
     SessionModels();
 
-    /// Clears the models for a new session.
-    void reset();
-    /// See SessionStatus::isPassive(). Call reset() afterward.
-    void setPassive(bool isPassive);
-    /// Applies the records of a capture::CaptureStep.
-    void applyCaptured(const std::vector<events::EventRecord>& records);
-    void applyLive(const std::vector<events::EventRecord>& records);
+    /// Clears the models for a new source.
+    void reset(const events::Capabilities& capabilities);
+    /// Discards all but the Console's rows, because the source has restarted its monotonic clock.
+    void resetExceptConsole();
+    /// Takes the next records of a session or a capture, and shows them unless a replay is open.
+    void receive(const std::vector<events::FeedRecord>& records);
+    /// Applies `records` to all models. With `isReset`, they replace what the models show.
+    void show(const std::vector<events::FeedRecord>& records, bool isReset);
     /// Starts a connectivity measurement of the live session.
     void beginMeasurement(swim::CommandId id);
     /// Marks the end of the live session.
@@ -33,39 +34,35 @@ public:
     /// Returns the headline of the live session, also during a replay.
     const ClusterHeadline& liveHeadline() const { return m_liveHeadline; }
 
-    /// Stops applying live events to the models.
+    /// Stops showing the received records.
     void suspendLive();
-    /// Applies a recording::ReplayStep. Requires suspendLive().
-    void applyReplayed(const std::vector<events::EventRecord>& records, bool isReset);
     void resumeLive();
 
     NodeTableModel nodes;
-    EventLogModel eventLog;
-    MessageLogModel messages;
+    ConsoleModel console;
     MemberViewsModel memberViews;
     FindingsModel findings;
     ConnectivityModel connectivity;
 
 private:
-    /// The live events that the models can be rebuilt from.
+    /// The received records that the models can be rebuilt from.
     struct Digests {
-        events::EventDigest all;
+        events::FeedDigest all;
         /// The latest connectivity measurement, which pings would displace from `all`.
-        events::EventDigest links;
+        events::FeedDigest links;
         std::optional<swim::CommandId> measurement{};
     };
 
     static Digests makeDigests();
-    void clearNodesAndLogs();
-    /// Clears the models, and lists the nodes that `records` refer to.
-    void prepareJump(const std::vector<events::EventRecord>& records);
-    void apply(const std::vector<events::EventRecord>& records);
+    void addToDigests(const events::FeedRecord& record);
+    /// Clears the models before `records` refill them, and keeps the selections where possible.
+    void beginJump(const std::vector<events::FeedRecord>& records);
 
+    events::Capabilities m_capabilities;
     Digests m_digests;
     ClusterHeadline m_liveHeadline;
-    /// Time of the last live event that the models received, and of the last one that was read.
-    base::Instant m_appliedUntil{};
-    base::Instant m_readUntil{};
+    /// Number of unread live messages while a replay is open.
+    int m_liveUnread = 0;
     bool m_isLive = true;
     bool m_hasEnded = false;
 };

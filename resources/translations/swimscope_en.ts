@@ -177,16 +177,6 @@
         </message>
     </context>
     <context>
-        <name>LoggedMessage</name>
-        <message numerus="yes">
-            <source>%n node(s)</source>
-            <translation>
-                <numerusform>%n node</numerusform>
-                <numerusform>%n nodes</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
         <name>MessageComposer</name>
         <message numerus="yes">
             <source>Send to %n node(s)</source>
@@ -257,6 +247,16 @@
             <translation>
                 <numerusform>%n key</numerusform>
                 <numerusform>%n keys</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>ConsoleRow</name>
+        <message numerus="yes">
+            <source>%n node(s)</source>
+            <translation>
+                <numerusform>%n node</numerusform>
+                <numerusform>%n nodes</numerusform>
             </translation>
         </message>
     </context>

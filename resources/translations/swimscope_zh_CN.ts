@@ -2668,30 +2668,6 @@
             <translation>{0} 已启动。</translation>
         </message>
         <message>
-            <source>Reliable message ({0})</source>
-            <translation>可靠消息（{0}）</translation>
-        </message>
-        <message>
-            <source>Best-effort message ({0})</source>
-            <translation>尽力而为消息（{0}）</translation>
-        </message>
-        <message>
-            <source>Broadcast ({0})</source>
-            <translation>广播（{0}）</translation>
-        </message>
-        <message>
-            <source>User event {0} ({1})</source>
-            <translation>用户事件 {0}（{1}）</translation>
-        </message>
-        <message>
-            <source>Query {0} ({1})</source>
-            <translation>查询 {0}（{1}）</translation>
-        </message>
-        <message>
-            <source>send</source>
-            <translation>发送</translation>
-        </message>
-        <message>
             <source>{0} added {1} to its member list.</source>
             <translation>{0} 已将 {1} 加入成员表。</translation>
         </message>
@@ -2816,8 +2792,80 @@
             <translation>未正常关闭（TCP 对端）</translation>
         </message>
         <message>
-            <source>Relayed a copy</source>
-            <translation>转发了副本</translation>
+            <source>No copy seen</source>
+            <translation>未见副本</translation>
+        </message>
+        <message>
+            <source>Reached only if the program relays broadcasts</source>
+            <translation>仅当程序转发广播时才会收到</translation>
+        </message>
+        <message>
+            <source>Sent over TCP</source>
+            <translation>已通过 TCP 发送</translation>
+        </message>
+        <message>
+            <source>Sent a copy back</source>
+            <translation>发回了副本</translation>
+        </message>
+        <message>
+            <source>Confirmed by {0}</source>
+            <translation>{0} 已确认</translation>
+        </message>
+        <message>
+            <source>1 copy from 1 sender</source>
+            <translation>1 份副本，来自 1 个发送方</translation>
+        </message>
+        <message>
+            <source>(payload not recorded)</source>
+            <translation>（载荷未录制）</translation>
+        </message>
+        <message>
+            <source>Broadcast</source>
+            <translation>广播</translation>
+        </message>
+        <message>
+            <source>Best effort</source>
+            <translation>尽力而为</translation>
+        </message>
+        <message>
+            <source>UDP message</source>
+            <translation>UDP 消息</translation>
+        </message>
+        <message>
+            <source>User event</source>
+            <translation>用户事件</translation>
+        </message>
+        <message>
+            <source>Query</source>
+            <translation>查询</translation>
+        </message>
+        <message>
+            <source>Response</source>
+            <translation>响应</translation>
+        </message>
+        <message>
+            <source>Reliable</source>
+            <translation>可靠</translation>
+        </message>
+        <message>
+            <source>Filters: {0}</source>
+            <translation>筛选条件：{0}</translation>
+        </message>
+        <message>
+            <source>Only {0} of {1} nodes are listed</source>
+            <translation>仅列出 {1} 个节点中的 {0} 个</translation>
+        </message>
+        <message>
+            <source>Only {0} of {1} senders are listed</source>
+            <translation>仅列出 {1} 个发送方中的 {0} 个</translation>
+        </message>
+        <message>
+            <source>Only {0} of {1} transmissions are listed</source>
+            <translation>仅列出 {1} 次传输中的 {0} 次</translation>
+        </message>
+        <message>
+            <source>Response: {0}</source>
+            <translation>响应：{0}</translation>
         </message>
         <message>
             <source>In the polled state</source>
@@ -2870,10 +2918,6 @@
         <message>
             <source>Unknown</source>
             <translation>未知</translation>
-        </message>
-        <message>
-            <source>recipients</source>
-            <translation>接收方</translation>
         </message>
         <message>
             <source>Repeated payload, so a copy cannot confirm receipt</source>
@@ -3500,10 +3544,6 @@
             <translation>本地节点</translation>
         </message>
         <message>
-            <source>session</source>
-            <translation>会话</translation>
-        </message>
-        <message>
             <source>rejected</source>
             <translation>拒绝</translation>
         </message>
@@ -3540,10 +3580,6 @@
             <translation>判定失效</translation>
         </message>
         <message>
-            <source>Declared dead by {0}</source>
-            <translation>被 {0} 判定失效</translation>
-        </message>
-        <message>
             <source>leave</source>
             <translation>离开</translation>
         </message>
@@ -3554,10 +3590,6 @@
         <message>
             <source>update</source>
             <translation>更新</translation>
-        </message>
-        <message>
-            <source>Metadata removed</source>
-            <translation>元数据已移除</translation>
         </message>
         <message>
             <source>Metadata updated</source>
@@ -3594,10 +3626,6 @@
         <message>
             <source>The local node refuted a suspicion raised by {0} (new incarnation: {1})</source>
             <translation>本地节点以 incarnation {1} 反驳了 {0} 的怀疑</translation>
-        </message>
-        <message>
-            <source>suspected</source>
-            <translation>被怀疑</translation>
         </message>
         <message>
             <source>Name conflict resolved</source>
@@ -3656,16 +3684,8 @@
             <translation>消息</translation>
         </message>
         <message>
-            <source>user event</source>
-            <translation>用户事件</translation>
-        </message>
-        <message>
             <source>gossip</source>
             <translation>Gossip</translation>
-        </message>
-        <message>
-            <source>{0} (sent before this session)</source>
-            <translation>{0}（发送于本次会话之前）</translation>
         </message>
         <message>
             <source>query</source>
@@ -3740,40 +3760,8 @@
             <translation>诊断</translation>
         </message>
         <message>
-            <source>Started; listening on {0} (application {1}, encrypted)</source>
-            <translation>已启动，正在监听 {0}（应用 {1}，已加密）</translation>
-        </message>
-        <message>
-            <source>Started; listening on {0} (application {1})</source>
-            <translation>已启动，正在监听 {0}（应用 {1}）</translation>
-        </message>
-        <message>
-            <source>connection</source>
-            <translation>连接</translation>
-        </message>
-        <message>
             <source>notice</source>
             <translation>通知</translation>
-        </message>
-        <message>
-            <source>error</source>
-            <translation>错误</translation>
-        </message>
-        <message>
-            <source>warning</source>
-            <translation>警告</translation>
-        </message>
-        <message>
-            <source>resync</source>
-            <translation>重新同步</translation>
-        </message>
-        <message>
-            <source>Some events were dropped before they could be displayed; the member list was reloaded</source>
-            <translation>部分事件在显示前被丢弃；已重新加载成员表</translation>
-        </message>
-        <message>
-            <source>Session ended</source>
-            <translation>会话已结束</translation>
         </message>
         <message numerus="yes">
             <source>{0} bytes</source>
@@ -5114,10 +5102,6 @@
             <translation>无法发送：进行中的查询过多。</translation>
         </message>
         <message>
-            <source>Response after {0}</source>
-            <translation>{0}后收到响应</translation>
-        </message>
-        <message>
             <source>Cannot read the recording: it requires a newer version of Swimscope</source>
             <translation>无法读取录制数据：需要更新版本的 Swimscope</translation>
         </message>
@@ -5402,18 +5386,6 @@
         <message>
             <source>History is kept in memory only.</source>
             <translation>历史记录仅保留在内存中。</translation>
-        </message>
-        <message>
-            <source>More incoming traffic was rejected (too many distinct errors to list)</source>
-            <translation>还有其他入站流量被拒绝（错误种类过多，无法逐一列出）</translation>
-        </message>
-        <message>
-            <source>multiple addresses</source>
-            <translation>多个地址</translation>
-        </message>
-        <message>
-            <source>Unknown (session ended)</source>
-            <translation>未知（会话已结束）</translation>
         </message>
         <message>
             <source>Sending</source>
@@ -6434,8 +6406,48 @@
             <translation>SRV 名称的格式必须为 _SERVICE._tcp.DOMAIN（或输入不带前缀的 HOST:PORT）</translation>
         </message>
         <message>
-            <source>Joining with the {0} timing preset, which matches the measured probe timeout of the nodes.</source>
-            <translation>正在以 {0} 时间参数预设加入，该预设与测得的节点探测超时相符。</translation>
+            <source>Not available for a capture</source>
+            <translation>不适用于抓包文件</translation>
+        </message>
+        <message>
+            <source>Not available for a recording</source>
+            <translation>不适用于记录文件</translation>
+        </message>
+        <message>
+            <source>Some events were dropped because they were read too slowly</source>
+            <translation>部分事件因读取过慢而被丢弃</translation>
+        </message>
+        <message>
+            <source>Some events were dropped because they were read too slowly (command results: {0})</source>
+            <translation>部分事件因读取过慢而被丢弃（命令结果：{0} 个）</translation>
+        </message>
+        <message>
+            <source>undisputed</source>
+            <translation>分歧消除</translation>
+        </message>
+        <message>
+            <source>dropped</source>
+            <translation>丢弃</translation>
+        </message>
+        <message>
+            <source>{0} (last of {1} similar events)</source>
+            <translation>{0}（{1} 个类似事件中的最后一个）</translation>
+        </message>
+        <message>
+            <source>Internal query {0}</source>
+            <translation>内部查询 {0}</translation>
+        </message>
+        <message>
+            <source>Not available while attached to a service, which is read-only</source>
+            <translation>附加到服务时为只读，此操作不可用</translation>
+        </message>
+        <message>
+            <source>Cannot run this command on a remote host</source>
+            <translation>无法在远程主机上运行此命令</translation>
+        </message>
+        <message>
+            <source>A join will use the {0} timing preset, which matches the measured probe timeout of the nodes.</source>
+            <translation>加入时将使用 {0} 时间参数预设，该预设与测得的节点探测超时相符。</translation>
         </message>
         <message>
             <source>The node at {0} does not use the dskit transport.</source>
@@ -6468,10 +6480,6 @@
         <message>
             <source>Ack sent</source>
             <translation>已发送应答</translation>
-        </message>
-        <message>
-            <source>Copy of the sent broadcast</source>
-            <translation>已发送广播的副本</translation>
         </message>
         <message>
             <source>The fault is outside the ingester ring, which receives the writes</source>
@@ -6732,12 +6740,6 @@
         <message>
             <source>Sample: a node may miss it</source>
             <translation>采样：可能漏收</translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} copies from {1} nodes</source>
-            <translation>
-                <numerusform>{0} 份副本，来自 {1} 个节点</numerusform>
-            </translation>
         </message>
         <message>
             <source>The cluster runs an unknown program.</source>
@@ -7118,14 +7120,6 @@
             <translation>应用“{0}”无效：应为 {1}</translation>
         </message>
         <message>
-            <source>{0} event</source>
-            <translation>{0} 事件</translation>
-        </message>
-        <message>
-            <source>{0} event ({1})</source>
-            <translation>{0} 事件（{1}）</translation>
-        </message>
-        <message>
             <source>Application state differs and keeps changing: no poll in {0} found it equal on all nodes</source>
             <translation>应用状态不一致且持续变化：{0} 内没有一次轮询发现它在所有节点上相同</translation>
         </message>
@@ -7392,18 +7386,6 @@
             <translation>如果本机位于 NAT 之后，请在集群主机上运行 Swimscope；否则请检查防火墙是否允许入站 UDP。</translation>
         </message>
         <message>
-            <source>Checking the cluster before joining at {0}</source>
-            <translation>正在检查集群，随后以地址 {0} 加入</translation>
-        </message>
-        <message>
-            <source>waiting for confirmation</source>
-            <translation>等待确认</translation>
-        </message>
-        <message>
-            <source>not joined</source>
-            <translation>未加入</translation>
-        </message>
-        <message>
             <source>The local node will join with this change</source>
             <translation>本地节点加入时将应用此更改</translation>
         </message>
@@ -7464,9 +7446,9 @@
             <translation>已发送至 {0}</translation>
         </message>
         <message numerus="yes">
-            <source>Sent to {0} of {1} nodes</source>
+            <source>{0} copies from {1} senders</source>
             <translation>
-                <numerusform>已发送至 {1} 个节点中的 {0} 个</numerusform>
+                <numerusform>{0} 份副本，来自 {1} 个发送方</numerusform>
             </translation>
         </message>
         <message>
@@ -8796,22 +8778,6 @@
             <translation>{0} 后收到应答</translation>
         </message>
         <message>
-            <source>{0}; sent to {1} more</source>
-            <translation>{0}；另已发送给 {1} 个节点</translation>
-        </message>
-        <message numerus="yes">
-            <source>Sent to {0} nodes; no copy came back</source>
-            <translation>
-                <numerusform>已发送给 {0} 个节点；未收到副本</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Relayed by {0} of {1} nodes</source>
-            <translation>
-                <numerusform>{1} 个节点中有 {0} 个已转发</numerusform>
-            </translation>
-        </message>
-        <message>
             <source>{0}, incarnation {1}</source>
             <translation>{0}，incarnation {1}</translation>
         </message>
@@ -9822,10 +9788,6 @@
             <translation>常规事件</translation>
         </message>
         <message>
-            <source>Show pings, periodic push/pulls, health scores and repetitions</source>
-            <translation>显示 ping、定期推拉同步、本地健康系数和重复事件</translation>
-        </message>
-        <message>
             <source>Earlier messages need a replay.</source>
             <translation>更早的消息需回放查看。</translation>
         </message>
@@ -9844,6 +9806,10 @@
         <message>
             <source>No events or messages.</source>
             <translation>没有事件或消息。</translation>
+        </message>
+        <message>
+            <source>Show pings, gossip, push/pulls and further evidence for other rows</source>
+            <translation>显示 ping、gossip、推拉同步以及其他行的补充证据</translation>
         </message>
     </context>
     <context>
@@ -12826,17 +12792,6 @@ Samples: %4 (latest %5 ago)</source>
         </message>
     </context>
     <context>
-        <name>EventLine</name>
-        <message>
-            <source>%1 (%2 times, last at %3)</source>
-            <translation>%1（%2 次，最近一次在 %3）</translation>
-        </message>
-        <message>
-            <source>%1: %2</source>
-            <translation>%1：%2</translation>
-        </message>
-    </context>
-    <context>
         <name>MessageDraft</name>
         <message>
             <source>Enter a name for the user event.</source>
@@ -13326,51 +13281,6 @@ Samples: %4 (latest %5 ago)</source>
         </message>
     </context>
     <context>
-        <name>LoggedMessage</name>
-        <message>
-            <source>(payload not recorded)</source>
-            <translation>（载荷未录制）</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n node(s)</source>
-            <translation>
-                <numerusform>%n 个节点</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>Reliable</source>
-            <translation>可靠</translation>
-        </message>
-        <message>
-            <source>Best effort</source>
-            <translation>尽力而为</translation>
-        </message>
-        <message>
-            <source>Broadcast</source>
-            <translation>广播</translation>
-        </message>
-        <message>
-            <source>User event</source>
-            <translation>用户事件</translation>
-        </message>
-        <message>
-            <source>Query</source>
-            <translation>查询</translation>
-        </message>
-        <message>
-            <source>Response</source>
-            <translation>响应</translation>
-        </message>
-        <message>
-            <source>%1: %2</source>
-            <translation>%1：%2</translation>
-        </message>
-        <message>
-            <source>UDP message</source>
-            <translation>UDP 消息</translation>
-        </message>
-    </context>
-    <context>
         <name>MainToolBar</name>
         <message>
             <source>PRODUCTION</source>
@@ -13410,14 +13320,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>%1: %2</source>
             <translation>%1：%2</translation>
-        </message>
-        <message>
-            <source>Response: %1</source>
-            <translation>响应：%1</translation>
-        </message>
-        <message>
-            <source>Reached only if the program relays broadcasts</source>
-            <translation>仅当程序转发广播时才会收到</translation>
         </message>
     </context>
     <context>
@@ -13481,10 +13383,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>未见发往 %1 的副本。</translation>
         </message>
         <message>
-            <source>The table lists %1 of %2 transmissions.</source>
-            <translation>表中列出了 %2 次传输中的 %1 次。</translation>
-        </message>
-        <message>
             <source>%1.</source>
             <translation>%1。</translation>
         </message>
@@ -13535,10 +13433,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Show packets</source>
             <translation>显示数据包</translation>
-        </message>
-        <message>
-            <source>The table lists %1 of %2 nodes.</source>
-            <translation>表中列出了 %2 个节点中的 %1 个。</translation>
         </message>
         <message>
             <source>%1 B</source>
@@ -14105,17 +13999,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Not available while viewing the past</source>
             <translation>查看过去的状态时不可用</translation>
-        </message>
-    </context>
-    <context>
-        <name>RemoteStatus</name>
-        <message>
-            <source>Not available while attached to a service, which is read-only</source>
-            <translation>附加到服务时为只读，此操作不可用</translation>
-        </message>
-        <message>
-            <source>Not connected to the remote host</source>
-            <translation>未连接到远程主机</translation>
         </message>
     </context>
     <context>
@@ -14875,8 +14758,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>%1 只接受自身的状态更新。</translation>
         </message>
         <message>
-            <source>Not available for a capture</source>
-            <translation>不适用于抓包文件</translation>
+            <source>Not connected to the remote host</source>
+            <translation>未连接到远程主机</translation>
         </message>
     </context>
     <context>
@@ -16344,6 +16227,15 @@ links down</source>
         <message>
             <source>The spaces mark a Swimscope node without adding a JSON field.</source>
             <translation>这些空格用于标识 Swimscope 节点，而无需添加 JSON 字段。</translation>
+        </message>
+    </context>
+    <context>
+        <name>ConsoleRow</name>
+        <message numerus="yes">
+            <source>%n node(s)</source>
+            <translation>
+                <numerusform>%n 个节点</numerusform>
+            </translation>
         </message>
     </context>
 </TS>

@@ -34,8 +34,8 @@ public:
         }
     }
     using StateFunction = std::function<wire::NodeState(std::size_t member)>;
-    std::vector<events::EventRecord> makeViewEvents(std::size_t observer,
-                                                    const StateFunction& stateFor) {
+    std::vector<events::FeedRecord> makeViewEvents(std::size_t observer,
+                                                   const StateFunction& stateFor) {
         auto view = std::make_shared<poller::MemberView>();
         view->observer = m_records[observer]->name();
         view->address = m_records[observer]->address();
@@ -44,10 +44,10 @@ public:
         }
         m_now += std::chrono::milliseconds(5);
         view->requestedAt = view->receivedAt = m_now;
-        events::EventRecord record;
+        events::FeedRecord record;
         record.instant = m_now;
         record.wallTime = base::WallTime(m_now.time_since_epoch());
-        record.event = poller::PollerEvent(poller::FetchSucceeded{std::move(view)});
+        record.value = events::Measurement(events::PolledList{std::move(view)});
         return {std::move(record)};
     }
 

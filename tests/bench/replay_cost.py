@@ -16,7 +16,7 @@ def measure(folder, packets):
         subprocess.run([f"{folder}/write_capture", str(packets)], stdout=capture, check=True)
         command = [f"{folder}/swimscope-node", "replay", capture.name, "--key", KEY, "--json"]
         replay = subprocess.Popen(command, stdout=subprocess.PIPE)
-        messages = sum(b'"event":"spread"' in line for line in replay.stdout)
+        messages = sum(b'"update":false' in line for line in replay.stdout)
         _, status, usage = os.wait4(replay.pid, 0)
     if status != 0:
         sys.exit("Cannot measure: replay failed")

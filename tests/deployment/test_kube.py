@@ -32,18 +32,14 @@ def setUpModule():
     UnjoinedPodTest.start_pods()
 
 
-def select_events(events, name):
-    return [event for event in events if event["event"] == name]
-
-
-def alive_nodes(events):
+def alive_nodes(report):
     """Maps each node whose last verdict is "alive" to its pod."""
-    last = {event["node"]: event for event in select_events(events, "verdict")}
+    last = {event["node"]: event for event in report["verdicts"]}
     return {node: event.get("pod") for node, event in last.items() if event["verdict"] == "alive"}
 
 
-def pods_check(events):
-    checks = select_events(events, "status")[-1]["checks"]
+def pods_check(report):
+    checks = report["checks"]
     return next(check["text"] for check in checks if check["name"] == "pods")
 
 
@@ -56,10 +52,10 @@ class KubeCase(SandboxCase):
         return namespace
 
     def status(self, target, *options, expected_status=0):
-        """Returns the events of one run."""
+        """Returns the report of one run."""
         done = try_run(NODE, "status", "--json", "--kube", target, *options)
         self.assertEqual(done.returncode, expected_status, done.stdout[-3000:] + done.stderr)
-        return [json.loads(line) for line in done.stdout.splitlines()]
+        return json.loads(done.stdout)
 
     def assert_shows(self, pods, target, *options):
         self.assertEqual(alive_nodes(self.status(target, *options)),
@@ -90,10 +86,10 @@ class TargetTest(KubeCase):
     def test_a_member_that_is_not_a_selected_pod_is_only_a_check(self):
         namespace = self.make_namespace(["a"])
         namespace.add_pod("outside", app="other")
-        events = self.status(namespace.service, "--upload")
-        self.assertEqual(alive_nodes(events), {"node-a": "a", "node-outside": None})
-        self.assertEqual(select_events(events, "finding"), [])
-        self.assertIn("node-outside", pods_check(events))
+        report = self.status(namespace.service, "--upload")
+        self.assertEqual(alive_nodes(report), {"node-a": "a", "node-outside": None})
+        self.assertEqual(report["findings"], [])
+        self.assertIn("node-outside", pods_check(report))
 
 
 class AccessTest(KubeCase):
@@ -233,9 +229,9 @@ class WatchTest(KubeCase):
         namespace.kubectl("delete", "pod", "a", "--now")
         for pod in namespace.pods().values():
             members = (NODE, "members", "--json", pod["status"]["podIP"])
-            wait_until(lambda: len(select_events(
-                map(json.loads, try_run(*members).stdout.splitlines()), "member")) == 2,
-                "node-a is reaped", 120)
+            wait_until(lambda: [len(view["members"]) for view in
+                                json.loads(try_run(*members).stdout)["memberLists"]] == [2],
+                       "node-a is reaped", 120)
         watch.signal(signal.SIGCONT)
         finding = watch.wait_event("finding", cause="dead")[1]
         self.assertTrue(finding["sinceBefore"], finding)
@@ -308,8 +304,8 @@ class UnjoinedPodTest(KubeCase):
         self.addCleanup(namespace.delete_pods)
         wait_until(lambda: time.monotonic() > self.started + JOIN_SECONDS, "the pods are old enough",
                    2 * JOIN_SECONDS)
-        events = self.status(namespace.service, "--upload", expected_status=EXIT_FINDING)
-        findings = {finding["id"]: finding for finding in select_events(events, "finding")}
+        report = self.status(namespace.service, "--upload", expected_status=EXIT_FINDING)
+        findings = {finding["id"]: finding for finding in report["findings"]}
         self.assertEqual([(finding["cause"], finding["severity"]) for finding in findings.values()],
                          [("pod-not-joined", "warning")])
         self.assertRegex(findings.popitem()[1]["text"], f"^{title}$")
@@ -331,12 +327,12 @@ class UnjoinedPodTest(KubeCase):
         # Without --upload, the engine can run only in the pod that already has it.
         for options, cause, check in (((), "connection-lost", "runs in pod a"),
                                       (("--upload",), "pod-not-joined", "checked from pod b")):
-            events = self.status(self.isolated.service, *options, expected_status=EXIT_FINDING)
-            findings = {finding["id"]: finding for finding in select_events(events, "finding")}
+            report = self.status(self.isolated.service, *options, expected_status=EXIT_FINDING)
+            findings = {finding["id"]: finding for finding in report["findings"]}
             active = [(finding["cause"], finding["nodes"]) for finding in findings.values()
                       if finding["state"] == "active"]
             self.assertEqual(active, [(cause, ["a"])], findings)
-            self.assertIn(check, pods_check(events))
+            self.assertIn(check, pods_check(report))
 
     def test_an_isolated_former_member_does_not_make_its_peers_dead(self):
         namespace = self.make_namespace(["a", "b", "c"])
@@ -344,10 +340,10 @@ class UnjoinedPodTest(KubeCase):
         namespace.isolate("a")
         wait_until(lambda: namespace.kubectl("exec", "a", "--", "serf", "members").count("failed") == 2,
                    "node-a has lost its peers", 120)
-        events = self.status(namespace.service, expected_status=EXIT_FINDING)
-        self.assertEqual({finding["cause"] for finding in select_events(events, "finding")},
+        report = self.status(namespace.service, expected_status=EXIT_FINDING)
+        self.assertEqual({finding["cause"] for finding in report["findings"]},
                          {"connection-lost"})
-        self.assertNotIn("dead", [event["verdict"] for event in select_events(events, "verdict")])
+        self.assertNotIn("dead", [event["verdict"] for event in report["verdicts"]])
 
     def test_new_pods_are_no_warning(self):
         namespace = self.make_namespace(["a", "b"])
@@ -355,5 +351,5 @@ class UnjoinedPodTest(KubeCase):
         self.status(namespace.service, "--upload")
         namespace.add_pod("c", join=False)
         namespace.add_pod("d", join=False, bind="127.0.0.1")
-        events = self.status(namespace.service)
-        self.assertIn("less than a minute ago: c and d", pods_check(events))
+        report = self.status(namespace.service)
+        self.assertIn("less than a minute ago: c and d", pods_check(report))

@@ -42,14 +42,13 @@ void readMemberViews(gui::MemberViewsModel& model) {
 
 }  // namespace
 
-void showInModels(const std::vector<events::EventRecord>& records) {
+void showInModels(const std::vector<events::FeedRecord>& records) {
     createApplication();
     gui::SessionModels models;
-    models.eventLog.setRoutineVisible(true);
-    models.applyLive(records);
+    models.console.setGroupVisible(gui::ConsoleModel::Routine, true);
+    models.receive(records);
     readCells(models.nodes);
-    readCells(models.eventLog);
-    readCells(models.messages);
+    readCells(models.console);
     readCells(models.findings);
     for (int row = 0; row < std::min(models.findings.rowCount(), kMaxReadRows); ++row) {
         models.findings.toPlainText(row);

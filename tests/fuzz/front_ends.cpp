@@ -4,49 +4,38 @@
 #include <iterator>
 #include <utility>
 
-#include "engine/cli/output/event_json.h"
-#include "engine/cli/output/event_text.h"
-#include "engine/cli/output/finding_feed.h"
+#include "engine/cli/output/feed_printer.h"
 #include "engine/cli/output/packet_output.h"
-#include "engine/cli/output/poll_printer.h"
-#include "engine/cli/output/repeat_filter.h"
+#include "engine/cli/output/poll_report.h"
 #include "engine/recording/codec/segment_codec.h"
+#include "tests/support/feed_source.h"
 
 namespace swimscope::fuzz {
 namespace {
 
-using Records = std::vector<events::EventRecord>;
+using Records = std::vector<events::FeedRecord>;
 
-/// Prints the events as a node does.
-void printNodeEvents(const Records& records, bool isJson) {
-    cli::RepeatFilter repeats(isJson);
-    cli::FindingFeed findings(isJson);
-    for (const events::EventRecord& record : records) {
-        repeats.filter(record, isJson ? cli::eventJson(record, "self") : cli::eventText(record),
-                       {});
-        const cli::WallAnchor now{record.instant, record.wallTime};
-        if (const auto* updated = std::get_if<events::StatusUpdated>(&record.event)) {
-            findings.setStatus(updated->status, now);
-            findings.finishRound(now);
-        } else if (const auto* finding = std::get_if<diagnosis::FindingEvent>(&record.event)) {
-            findings.add(*finding, now);
-        }
-    }
-    repeats.takeAll();
-}
-
-void printPollEvents(const Records& records, const cli::PollProgramOptions& options) {
-    cli::PollPrinter printer(options);
-    for (const events::EventRecord& record : records) {
-        printer.handle(record);
-        if (const auto* diagnosed = std::get_if<events::EndpointDiagnosed>(&record.event)) {
-            printer.reportDiagnosis(*diagnosed->finding);
-        } else if (options.interval &&
-                   std::holds_alternative<events::StatusUpdated>(record.event)) {
-            printer.finishRound();
-        }
+void printStream(const Records& records, const cli::FeedPrinterOptions& options) {
+    cli::FeedPrinter printer(options);
+    printer.markReported();
+    for (const events::FeedRecord& record : records) {
+        printer.format(record);
     }
     printer.finish();
+}
+
+void printReport(const Records& records, cli::PollSubcommand subcommand) {
+    cli::PollProgramOptions options;
+    options.subcommand = subcommand;
+    cli::PollReport report(options);
+    for (const events::FeedRecord& record : records) {
+        report.add(record);
+        if (const auto* diagnosed = record.as<events::EndpointDiagnosed>()) {
+            report.reportDiagnosis(*diagnosed->finding);
+        }
+    }
+    report.formatText();
+    report.formatJson(report.isHealthy());
 }
 
 }  // namespace
@@ -54,16 +43,13 @@ void printPollEvents(const Records& records, const cli::PollProgramOptions& opti
 void displayEvents(const Records& records) {
     using enum cli::PollSubcommand;
     for (const bool isJson : {false, true}) {
-        printNodeEvents(records, isJson);
-        cli::PollProgramOptions options;
-        options.json = isJson;
-        options.printGossip = true;
-        for (const cli::PollSubcommand subcommand : {Members, Connectivity, Doctor, Status}) {
-            options.subcommand = subcommand;
-            printPollEvents(records, options);
-        }
-        options.interval = std::chrono::seconds(1);
-        printPollEvents(records, options);
+        printStream(records, {.json = isJson, .hasConsole = true});
+        printStream(
+            records,
+            {.json = isJson, .showAll = true, .printsGossip = true, .startsWithReport = true});
+    }
+    for (const cli::PollSubcommand subcommand : {Members, Connectivity, Status}) {
+        printReport(records, subcommand);
     }
 #ifdef SWIMSCOPE_HAS_MODELS
     showInModels(records);
@@ -81,7 +67,7 @@ void displayPackets(const capture::PacketBatch& batch) {
 
 std::size_t displaySegment(base::BytesView bytes) {
     recording::SegmentDecoder decoder;
-    Records records;
+    std::vector<events::EventRecord> records;
     for (auto next = decoder.decode(bytes); next && *next; next = decoder.decode(bytes)) {
         recording::Entry& entry = **next;
         if (auto* event = std::get_if<events::SessionEvent>(&entry.content)) {
@@ -95,7 +81,7 @@ std::size_t displaySegment(base::BytesView bytes) {
         }
     }
     if (!records.empty()) {
-        displayEvents(records);
+        displayEvents(test::buildFeed(records));
     }
     return records.size();
 }

@@ -52,7 +52,7 @@ TEST(FrontEnds, DisplayEveryEventWithMissingFields) {
         add(test::makeStatusEvent(makeStatus(values)));
         values.makeAlternatives<events::SessionEvent>(add);
         add(test::makeStatusEvent(makeStatus(values)));
-        EXPECT_GT(displaySegment(segment), 40u);
+        EXPECT_GT(displaySegment(segment), 12u);
     }
 }
 

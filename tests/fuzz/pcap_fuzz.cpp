@@ -1,5 +1,6 @@
 #include "engine/capture/file/capture_reader.h"
-#include "engine/cli/output/capture_printer.h"
+#include "engine/cli/output/capture_output.h"
+#include "engine/cli/output/feed_printer.h"
 #include "tests/fuzz/front_ends.h"
 #include "tests/fuzz/fuzz_security.h"
 #include "tests/support/capture_builder.h"
@@ -8,8 +9,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     using namespace swimscope;
     // With a key and without a label, the reader decodes plaintext and every label.
     const wire::Security& security = fuzz::securities()[2];
-    cli::CapturePrinter text({.showsAll = true});
-    cli::CapturePrinter json({.isJson = true});
+    cli::FeedPrinter text({.showAll = true, .printsGossip = true});
+    cli::FeedPrinter json({.json = true, .printsGossip = true});
     bool isFinished = false;
     std::uint64_t lastNumber = 0;
     capture::CaptureReader reader(security, [&](capture::CaptureStep step) {
@@ -22,7 +23,11 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
             fuzz::require(packet.number > lastNumber && packet.isBetweenPeers());
             lastNumber = packet.number;
         }
-        fuzz::touch(text.format(step) + json.format(step));
+        for (const events::FeedRecord& record : step.records) {
+            fuzz::touch(text.format(record) + json.format(record));
+        }
+        fuzz::touch(cli::captureText(step.summary, text.status(), {}) +
+                    cli::captureJson(step.summary, json.status()));
         fuzz::displayPackets({std::move(step.packets)});
         return true;
     });

@@ -3,6 +3,7 @@
 #include "engine/session/sent_message.h"
 #include "engine/session/settings.h"
 #include "tests/fuzz/front_ends.h"
+#include "tests/support/feed_source.h"
 
 namespace {
 
@@ -18,7 +19,7 @@ void follow(base::BytesView block, bool isAttached) {
         (void)follower.applyBlock(block, now);
         follower.endConnection();
     }
-    fuzz::displayEvents(follower.takeEvents());
+    fuzz::displayEvents(test::buildFeed(follower.takeEvents()));
 }
 
 /// Does what a server or a client does with a message before any network access.

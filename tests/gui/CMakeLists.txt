@@ -92,9 +92,10 @@ endif()
 
 if(TARGET gui_app_test)
   set_property(TEST gui.app.wayland_exit APPEND PROPERTY LABELS full)
-  add_dependencies(gui_app_test swimscope)
+  add_dependencies(gui_app_test swimscope swimscope-node)
   target_link_libraries(gui_app_test PRIVATE swimscope_cli gui_test_support)
-  target_compile_definitions(gui_app_test PRIVATE SWIMSCOPE_GUI_PROGRAM="$<TARGET_FILE:swimscope>")
+  target_compile_definitions(gui_app_test PRIVATE SWIMSCOPE_GUI_PROGRAM="$<TARGET_FILE:swimscope>"
+    SWIMSCOPE_NODE="$<TARGET_FILE:swimscope-node>")
 endif()
 if(TARGET gui_app_test AND TARGET swimscope_gopeer)
   add_dependencies(gui_app_test swimscope_gopeer)
@@ -128,7 +129,7 @@ endif()
 
 # The tests that use real sockets or child processes, or wait for a wall-clock timer. WindowFixture
 # refuses real sessions to all other tests.
-set(realtime_tests capture_controller
+set(realtime_tests capture_controller feed_end_to_end
   demo_end_to_end desktop_alerts free_lab go_cluster_end_to_end member_views_model
   observe_end_to_end random_actions remote_prompts remote_session screenshot_tour session_flood
   slow_recording state_page task_dialog wayland_exit)

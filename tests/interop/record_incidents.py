@@ -51,7 +51,7 @@ class Incidents(IncidentCase):
 
     def expect_recovery(self):
         def is_resolved():
-            resolved = {event["id"] for event in self.poller.events("findingResolved")}
+            resolved = {event["id"] for event in self.poller.events("finding", state="resolved")}
             return all(finding["id"] in resolved
                        for finding in active_problems(self.poller.events("finding")))
         wait_until(is_resolved, "all findings are resolved", INCIDENT_TIMEOUT)
@@ -305,7 +305,7 @@ class Incidents(IncidentCase):
             old.kill()
             SerfAgent("new-" + old.name, host_of(old), [agents[0].address], timing="lan")
             self.observe(15)
-        self.poller.wait_event("change", kind="replaced")
+        self.poller.wait_event("replaced")
         self.expect_recovery()
         self.save()
 

@@ -2,7 +2,8 @@
 
 import subprocess
 
-from support.harness import TIMEOUT, Case, built, enter_host
+from support.cli_runs import CliRun
+from support.harness import TIMEOUT, Case, built, enter_host, in_default_suite
 from support.peers import PORT, GoPeer, SwimscopeNode, wait_converged
 
 
@@ -20,6 +21,16 @@ class CliTest(Case):
 
     def test_an_unknown_option_is_one_line_and_status_2(self):
         self.assert_error(2, "--nonsense", "--nonsense")
+
+    @in_default_suite
+    def test_a_check_for_an_absent_line_needs_a_name_that_can_occur(self):
+        local = SwimscopeNode("local", self.network.address())
+        run = CliRun("members", local.address)
+        self.assertEqual(local.events("died") + run.of("link"), [])
+        for check in (lambda: local.events("change"), lambda: local.events("userEvent"),
+                      lambda: local.events("started", kind="died"), lambda: run.of("died"),
+                      lambda: local.seen(lambda e: e["event"] in ("died", "spread"))):
+            self.assertRaises((AssertionError, KeyError), check)
 
     def test_a_bad_key_is_one_line(self):
         self.assert_error(2, "(?i)key", "--bind", self.network.address(), "--key", "dGlueQ==")

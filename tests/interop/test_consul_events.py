@@ -22,8 +22,8 @@ class ConsulEventsTest(Case):
     def test_incoming_event_is_decoded(self):
         consul, local = self.join_consul()
         fired = consul.api("event/fire/deploy?node=serv.*", b"v1.2.3")
-        _, event = local.wait_event("userEvent", name="deploy")
-        self.assertEqual((event["text"], event["id"], event["filters"]),
+        _, event = local.wait_event("message", delivery="userEvent", name="deploy")
+        self.assertEqual((event["text"], event["envelopeId"], event["filters"]),
                          ("v1.2.3", fired["ID"], "-node=serv.*"))
         polled = {
             e["name"]: e.get("text")

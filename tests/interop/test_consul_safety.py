@@ -84,7 +84,8 @@ class ConsulSafetyTest(Case):
         local = self.join(server, self.network.address(), "--name", "monitor", "--tag", "role=node",
                           "--tag", "dc=dc1")
         first = local.seen(
-            lambda e: e["event"] == "pushPull" or "serfHealth" in e.get("text", ""))[0]
+            lambda e: e["event"] in ("pushPull", "clusterJoined") or
+            "serfHealth" in e.get("text", ""))[0]
         self.assertEqual((first["event"], first.get("severity")), ("notice", "warning"))
         wait_until(lambda: server.api("health/node/monitor"), "the catalog has the node")
         local.kill()

@@ -43,7 +43,7 @@ class DiagnosisHostsTest(DiagnosisCase):
         since = local.mark()
         self.hosts().on(host_of(agents[3]), "nft", "flush", "ruleset")
         local.wait_event("findingResolved", "the finding is resolved", since=since,
-                         id=joined["id"])
+                         findingId=joined["id"])
 
     def test_one_connectivity_run_finds_blocked_udp(self):
         agents = self.agents(*"abcd")
@@ -122,9 +122,9 @@ class DiagnosisHostsTest(DiagnosisCase):
             row(f"m{number:03}", f"10.9.0.{number + 2}") for number in range(UNREACHABLE_NODES)]
         # A forwarded port leads to one node of an otherwise unreachable network.
         fake = FakeNode(self, self.network.CONSOLE, ("seed", rows), port=8300)
-        run = CliRun("status", fake.address)
+        run = CliRun("status", fake.address, "--all")
         self.assertEqual(run.status, 1, run.errors)
-        self.assertEqual(len(run.of("member")), len(rows))
+        self.assertEqual(len(run.members()), len(rows))
         found = active_problems(active_findings(run.objects))
         self.assertEqual([f["cause"] for f in found], ["unreachable"], describe(found))
         # The responding node is not reachable at its advertised address either.

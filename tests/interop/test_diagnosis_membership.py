@@ -76,4 +76,4 @@ class DiagnosisMembershipTest(DiagnosisCase):
         self.assertIn("serf join", finding["advice"])
         c.rpc("join", a.address)
         a.wait_status("c", "alive")
-        poller.wait_event("findingResolved", id=finding["id"])
+        poller.wait_event("findingResolved", findingId=finding["id"])

@@ -17,15 +17,8 @@ class DiagnosisNodesTest(DiagnosisCase):
     def wait_reaped(self, poller, observer, node):
         """Waits until the observer's member list no longer contains the node."""
         def is_reaped():
-            rows = poller.seen(lambda e: e["event"] == "memberList" or e["event"] == "member")
-            starts = [i for i, e in enumerate(rows)
-                      if e["event"] == "memberList" and e["observer"] == observer]
-            if len(starts) < 2:
-                return False
-            listed = [
-                e["node"] for e in rows[starts[-2]:starts[-1]]
-                if e["event"] == "member" and e["observer"] == observer]
-            return listed and node not in listed
+            views = poller.events("memberList", observer=observer)
+            return views and node not in [row["node"] for row in views[-1]["members"]]
         wait_until(is_reaped, f"{observer} has reaped {node}", REAP_TIMEOUT)
 
     def test_killed_agent_stays_dead_after_reaping(self):
@@ -117,7 +110,7 @@ class DiagnosisNodesTest(DiagnosisCase):
         address = self.network.address()
         for number in range(5):
             agent = SerfAgent(f"web-{number}", address, [agents[0].address])
-            poller.wait_event("member", node=agent.name, observer="a")
+            poller.wait_listed(agent.name, observer="a")
             agent.kill()
         self.wait_diagnosis(poller, "crash-loop", running_nodes="ab")
 
@@ -132,7 +125,7 @@ class DiagnosisNodesTest(DiagnosisCase):
             address = agent.address.split(":")[0]
             agents[turn] = SerfAgent(agent.name, address, [neighbor.address])
             neighbor.wait_status(agent.name, "alive")
-        poller.wait_event("change", kind="restarted", since=since)
+        poller.wait_event("restarted", since=since)
         self.assert_no_problem_reported(poller, since)
 
     def test_another_swimscope_node_causes_no_finding(self):

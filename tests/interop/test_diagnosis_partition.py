@@ -79,5 +79,5 @@ class DiagnosisPartitionTest(DiagnosisCase):
         for one in (poller, late, single_seed):
             wait_until(lambda w=one: not active_problems(active_findings(w.seen(bool))),
                        "no problem is active")
-            one.wait_event("findingResolved", cause="partition")
+            one.wait_event("finding", state="resolved", cause="partition")
         self.assert_healthy(CliRun("status", cluster.agents[0].address))

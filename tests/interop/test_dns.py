@@ -36,7 +36,7 @@ class DnsTest(Case):
         program = [built("SWIMSCOPE_NODE", "swimscope-node")]
         seed = [f"seed.example:{port}", "--dns-config", config]
         found = JsonProcess("doctor", [*program, "doctor", *seed, "--json"], home)
-        self.assertEqual(found.wait_event("diagnosis")[1]["inboundUdp"], "yes")
+        self.assertEqual(found.wait_event("report")[1]["diagnoses"][0]["inboundUdp"], "yes")
         local = JsonProcess("local", [*program, "--json", "--name", "local", "--force", "--join",
                                       *seed], home)
         local.wait(lambda e: e["event"] == "connection" and e["state"] == "joined", "joined")

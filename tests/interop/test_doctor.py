@@ -23,8 +23,8 @@ class Doctor(JsonProcess):
         super().__init__(f"doctor of {at}", command, at.rsplit(":", 1)[0])
 
     def diagnosis(self):
-        _, entry = self.wait_event("diagnosis", timeout=TIMEOUT)
-        return entry, self.wait_exit()
+        _, report = self.wait_event("report", timeout=TIMEOUT)
+        return report["diagnoses"][0], self.wait_exit()
 
 
 class QuietHandler(http.server.BaseHTTPRequestHandler):

@@ -35,7 +35,7 @@ class DskitTest(Case):
     def test_members_lists_nodes_rings_and_zones(self):
         peers = self.ingesters()
         run = self.run_until("members", peers[0],
-                             lambda r: len(r.of("ringInstance")) == 3 and len(r.of("member")) == 3)
+                             lambda r: len(r.of("ringInstance")) == 3 and len(r.members()) == 3)
         self.assertEqual(run.status, 0, run.errors)
         self.assertTrue(run.of("memberList")[0]["tcpOnly"])
         self.assertEqual(run.of("memberList")[0]["observer"], "ingester-0")
@@ -63,7 +63,7 @@ class DskitTest(Case):
         """dskit sends a configured IPv4 advertise address in 16 bytes."""
         peers = self.ingesters()
         for peer in peers:
-            self.run_until("members", peer, lambda r: len(r.of("member")) == 3)
+            self.run_until("members", peer, lambda r: len(r.members()) == 3)
         poller = Poller("status", *(peer.address for peer in peers))
         for _ in range(5):
             poller.wait_event("poll", since=poller.mark())

@@ -141,8 +141,8 @@ class SerfGenerationsTest(Case):
         for agent, other in ((old, "new"), (new, "old")):
             agent.wait_log(f"user-event: from-local-{word}")
             agent.wait_log(f"user-event: from-{other}-{word}")
-        local.wait_event("userEvent", name=f"from-new-{word}")
-        local.wait_event("userEvent", name=f"from-old-{word}")
+        local.wait_event("message", delivery="userEvent", name=f"from-new-{word}")
+        local.wait_event("message", delivery="userEvent", name=f"from-old-{word}")
 
     def test_events_and_tags_reach_all_implementations(self):
         old, new, local = self.cluster()
@@ -179,8 +179,8 @@ class SerfGenerationsTest(Case):
         # If gossip misses a node, it lists the departed node as failed until the next push/pull.
         new.rpc("leave")
         for node in (local, third):
-            node.wait_event("status", node="new", status="left")
+            node.wait_event("serfStatus", node="new", text="Serf status: left")
         old.wait_status("new", "left")
         old.rpc("leave")
         for node in (local, third):
-            node.wait_event("status", node="old", status="left")
+            node.wait_event("serfStatus", node="old", text="Serf status: left")

@@ -127,8 +127,9 @@ class GoMessagesTest(Case):
         wait_converged([peer, other, local], {"go", "other", "local"})
         started = time.monotonic()
         result = local.execute("broadcast hello to all")
-        self.assertEqual(result["peers"], 2)
-        self.assertIn(result["sentTo"], (1, 2))
+        message = local.wait_sent(result)
+        self.assertEqual([row["node"] for row in message["recipients"]], ["go", "other"])
+        self.assertIn(message["counts"]["sent"], (1, 2))
         took = []
         for each in (peer, other):
             at, _ = each.wait(lambda e: e["event"] == "message" and
@@ -143,5 +144,5 @@ class GoMessagesTest(Case):
         first.execute("send --envelope o2 good morning")
         second.execute("send --best-effort o1 good evening")
         _, event = second.wait_text("good morning")
-        self.assertEqual(event["from"], "o1")
+        self.assertEqual(event["author"], "o1")
         first.wait_text("good evening")

@@ -69,9 +69,9 @@ class HostileTest(Case):
         attacker = self.attacker()
         for _ in range(20000):
             attacker.sendto(b"\xee", (local.address.split(":")[0], PORT))
-        _, last = local.wait(lambda e: "suppressed" in e, "the count of suppressed lines")
+        _, last = local.wait(lambda e: e["event"] == "rejected" and e["count"] > 1, "the summary")
         self.assertLess(len(local.events("rejected")), 5)
-        self.record(f"{last['suppressed']} lines suppressed")
+        self.record(f"{last['count']} rejections in one line")
 
     def test_idle_connections_delay_a_join_only_until_they_time_out(self):
         local = SwimscopeNode("local", self.network.address())
@@ -97,10 +97,9 @@ class HostileTest(Case):
                          for i in range(1000)]
         hostile = FakeNode(self, address, ("hostile", [row("hostile", address), *foreign_nodes]))
         run = CliRun("status", hostile.address)
-        self.assertEqual(run.of("poll")[-1]["skipped"], 1000)
-        self.assertEqual(run.of("poll")[-1]["known"], 1)
+        self.assertEqual(run.of("pollFailed"), [])
         self.assertIn("--any-subnet", run.errors)
-        summary = run.of("status")[-1]
+        summary = run.report
         self.assertEqual((summary["healthy"], summary["skipped"]), (False, 1000))
         self.assertEqual(run.status, 0)
 
@@ -122,7 +121,7 @@ class HostileTest(Case):
                 local.stdout.readline()
                 for incarnation in range(1, 8):
                     send_member_list(address, 20000, incarnation)
-                result = any(b"Events were dropped" in line for line in local.stdout)
+                result = any(b'"event":"recordsDropped"' in line for line in local.stdout)
             finally:
                 local.kill()
         self.assertTrue(result)

@@ -64,7 +64,7 @@ class NetworkIncidentTest(IncidentCase):
         agents = self.serf_cluster(8)
         self.cut(agents[:5], agents[5:])
         for agent in agents[:5]:
-            wait_until(lambda agent=agent: len(CliRun("members", agent.address).of("member")) == 5,
+            wait_until(lambda agent=agent: len(CliRun("members", agent.address).members()) == 5,
                        f"{agent.name} reaps the other group", INCIDENT_TIMEOUT, every=2)
         poller = self.watch(agents[0].address)
         self.assert_cause_stays(poller, "partition")
@@ -94,7 +94,7 @@ class NetworkIncidentTest(IncidentCase):
             poller.wait_event("verdict", node=new.name, verdict="alive")
             wait_until(lambda old=old: agents[0].status(old.name) == "failed",
                        f"{old.name} is marked failed", INCIDENT_TIMEOUT)
-        poller.wait_event("change", kind="replaced")
+        poller.wait_event("replaced")
         self.assertFalse(poller.events("finding", cause="merged"))
         self.assert_only_causes(poller, "dead", may_restart=True, may_force_leave=True)
 

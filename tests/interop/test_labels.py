@@ -36,7 +36,7 @@ class LabelsTest(Case):
         _, rejected = local.wait_event("rejected", since=since)
         self.assertEqual(local.alive(), {"local"})
         self.assertEqual(peer.alive(), {"go"})
-        self.record(f"outbound: '{result['text']}'; inbound: '{rejected['reason']}'")
+        self.record(f"outbound: '{result['text']}'; inbound: '{rejected['text']}'")
 
     def test_matching_labels(self):
         peer = self.peer("blue")

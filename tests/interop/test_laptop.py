@@ -65,7 +65,7 @@ class LaptopTest(Case):
         """Returns the doctor's diagnosis from the host `home`."""
         doctor = JsonProcess("doctor", [
             built("SWIMSCOPE_NODE", "swimscope-node"), "doctor", agent.address, "--json"], home)
-        return doctor.wait_event("diagnosis")[1]
+        return doctor.wait_event("report")[1]["diagnoses"][0]
 
     def test_second_instance_joins_the_first_through_loopback(self):
         home = self.network.address()
@@ -113,6 +113,12 @@ class LaptopTest(Case):
         laptop.write_line("mode join")
         self.wait_state(laptop, "joined", since)
         agents[1].wait_status("laptop", "alive")
+
+    def read_incarnation(self, laptop):
+        since = laptop.mark()
+        laptop.write_line("members")
+        members = laptop.wait_event("result", since=since)[1]["members"]
+        return next(row["incarnation"] for row in members if row["node"] == "laptop")
 
     def isolate(self, agents, home):
         """Silently drops all packets from `home`."""
@@ -198,19 +204,15 @@ class LaptopTest(Case):
         since = laptop.mark()
         self.network.rules(home, "meta l4proto udp drop")
         laptop.wait_event("finding", cause="udp-blocked", subject="", since=since)
-        laptop.write_line("members")
-        incarnation = laptop.wait_event("member", node="laptop", since=since)[1]["incarnation"]
+        incarnation = self.read_incarnation(laptop)
         ip, port = agents[0].address.split(":")
         with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as out:
             out.sendto(b"\x03\x83\xa4From\xa1b\xabIncarnation" + bytes([incarnation]) +
                        b"\xa4Node\xa6laptop", (ip, int(port)))
         assert_stays(lambda: all(agent.status("laptop") == "alive" for agent in agents),
                      "the laptop outlasts the 24 s suspicion timeout", seconds=26)
-        since = laptop.mark()
-        laptop.write_line("members")
-        self.assertGreater(
-            laptop.wait_event("member", node="laptop", since=since)[1]["incarnation"], incarnation)
-        self.assertFalse(laptop.events("connection", wait_state="refused"))
+        self.assertGreater(self.read_incarnation(laptop), incarnation)
+        self.assertFalse(laptop.events("connection", state="refused"))
 
     def test_events_and_tags_arrive_while_udp_is_blocked(self):
         agents, laptop, home = self.joined()

@@ -17,11 +17,10 @@ class LargeClusterTest(Case):
         peer = GoPeer("go", self.network.address(), extra=EXTRA_NODES, state=state, timing="wan")
         started = time.monotonic()
         local = SwimscopeNode("local", self.network.address(), [peer.address], timing="wan")
-        _, exchange = local.wait_event("pushPull", initiated=True, join=True)
-        self.assertGreater(exchange["nodes"], EXTRA_NODES)
-        self.assertEqual(exchange["stateBytes"], state)
+        _, exchange = local.wait_event("clusterJoined")
+        self.assertGreater(exchange["count"], EXTRA_NODES)
         wait_until(lambda: len(local.alive()) == EXTRA_NODES + 2, "the local node lists all nodes")
-        self.record(f"{exchange['nodes']} nodes and {state} bytes of state in one exchange, all "
+        self.record(f"{exchange['count']} nodes and {state} bytes of state in one exchange, all "
                     f"known {time.monotonic() - started:.1f} s after the start")
         return local
 
@@ -36,6 +35,6 @@ class LargeClusterTest(Case):
         newcomer = GoPeer("newcomer", self.network.address(), local.address, state=70000,
                           timing="wan")
         wait_until(lambda: len(newcomer.alive()) == EXTRA_NODES + 3, "the new node lists all nodes")
-        local.wait_event("pushPull", initiated=False, join=True, stateBytes=70000)
+        local.wait_event("pushPull", callback="MergeRemoteState")
         wait_until(lambda: len(local.alive()) == EXTRA_NODES + 3,
                    "the local node lists the new node")

@@ -19,6 +19,6 @@ class LinkLocalTest(Case):
         first.wait_text("via-tcp")
         first.execute("send --best-effort second via-udp")
         second.wait_text("via-udp")
-        run = CliRun("status", seed, home=here)
+        run = CliRun("status", seed, "--all", home=here)
         self.assertEqual(set(run.member_lists()), {"first", "second"}, run.errors)
         self.assertTrue(second.no_problems())

@@ -54,7 +54,7 @@ class LoggingTest(Case):
 
         def receives_query():
             agent.rpc("query", "-timeout=1s", "uptime", self.word())
-            return b"query agent: uptime" in read_log()
+            return b"message in query" in read_log()
 
         # Gossip may miss a node, and no push/pull repairs a query, unlike an event.
         wait_until(receives_query, "a query in the log")
@@ -71,9 +71,9 @@ class LoggingTest(Case):
                      f"ping {self.key()}"):
             self.assertFalse(local.try_command(line)["ok"], line)
 
-        expected = [b"keys=1", b"connection: joined", b"user event: earlier", b"user event: deploy",
-                    b"update agent", b"update other", b"session: message",
-                    b"KeysCommand", b"failed: ", b"poll round", b"probe agent: ack"]
+        expected = [b"keys=1", b"connection: joined", b"message in userEvent", b"message out tcp",
+                    b"update agent", b"update other", b"message in tcp",
+                    b"KeysCommand", b"failed: ", b"poll round", b"ping agent: ack"]
         for text in expected:
             wait_until(lambda text=text: text in read_log(), f"{text} in the log")
         local.write_line("quit")

@@ -77,7 +77,7 @@ class NameConflictTest(Case):
         since = local.mark()
         local.write_line("quit")
         local.wait_exit()
-        self.assertFalse(local.events("pushPull", since))
+        self.assertFalse(local.events("pushPull", since) + local.events("clusterJoined"))
         self.assertFalse(local.seen(lambda e: "notified peers" in e.get("text", ""), since))
 
     def test_the_name_of_an_earlier_swimscope_node_is_reused(self):

@@ -33,7 +33,7 @@ class NatTest(Case):
         node = self.start("join", "--name", "guest")
         node.wait(lambda event: "--via" in str(event), "the advice to use --via")
         run = CliRun("members", self.agents[0].address)
-        self.assertEqual({row["node"] for row in run.of("member")}, {"a", "b", "c"})
+        self.assertEqual({row["node"] for row in run.members()}, {"a", "b", "c"})
 
     def test_join_works_with_via(self):
         sshd = SshServer(self.network.address(), self.scratch)

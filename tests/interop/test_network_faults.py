@@ -46,8 +46,9 @@ class NetworkFaultsTest(Case):
             else:
                 self.assertEqual(peer.events("leave"), [], peer.title)
 
-    def probes(self, nodes, kinds):
-        return sum(len(node.events("ping", kind=kind)) for node in nodes for kind in kinds)
+    def fallback_probes(self, nodes):
+        return sum(len(node.events("ping", outcome="indirect") +
+                       node.events("ping", via="tcp", outcome="acked")) for node in nodes)
 
     def test_random_loss(self):
         all_nodes = self.cluster()
@@ -67,13 +68,12 @@ class NetworkFaultsTest(Case):
         for peer in all_nodes[:3]:
             wait_until(lambda p=peer: p.members()["o2"].get("meta") == "changed",
                        f"the new metadata at {peer.title}", 120)
-        fallback_kinds = ("indirect", "tcp")
-        wait_until(lambda: self.probes([o1, o2], fallback_kinds) >= INDIRECT_ACKS,
+        wait_until(lambda: self.fallback_probes([o1, o2]) >= INDIRECT_ACKS,
                    "indirect or TCP probes", 120)
         suspected = sum(len(o.events("suspected")) for o in (o1, o2))
         self.heal(all_nodes)
         wait_converged([*all_nodes, newcomer], {"g1", "g2", "o1", "o2", "late"}, 120)
-        self.record(f"{self.probes([o1, o2], fallback_kinds)} indirect or TCP probes, {suspected} "
+        self.record(f"{self.fallback_probes([o1, o2])} indirect or TCP probes, {suspected} "
                     "suspicions, all alive")
 
     def test_random_loss_among_agents(self):
@@ -93,7 +93,7 @@ class NetworkFaultsTest(Case):
         for agent in (first, second):
             agent.wait_log("user-event: despite-loss", 120)
         for node in local:
-            node.wait_event("userEvent", name="back-again", timeout=120)
+            node.wait_event("message", delivery="userEvent", name="back-again", timeout=120)
         self.record(f"{LOST_PERCENT} % packet loss at each host: events both ways within "
                     f"{time.monotonic() - started:.1f} s")
         local[1].execute("tag zone=b")
@@ -105,7 +105,7 @@ class NetworkFaultsTest(Case):
 
     def wait_indirect(self, prober, node):
         """Waits for several successful indirect probes."""
-        wait_until(lambda: len(prober.events("ping", node=node, kind="indirect")) >= INDIRECT_ACKS,
+        wait_until(lambda: len(prober.events("ping", node=node, outcome="indirect")) >= INDIRECT_ACKS,
                    f"indirect acks of {node} at {prober.title}", 120)
 
     def test_inbound_drop_from_one_peer(self):
@@ -116,7 +116,7 @@ class NetworkFaultsTest(Case):
         self.assert_no_failure(all_nodes)
         self.heal(all_nodes)
         since = o1.mark()
-        o1.wait_event("ping", node="g1", kind="direct", since=since)
+        o1.wait_event("ping", node="g1", via="udp", outcome="acked", since=since)
         wait_converged(all_nodes, {"g1", "g2", "o1", "o2"})
         self.record(f"{INDIRECT_ACKS} indirect probes, no failure")
 
@@ -128,7 +128,7 @@ class NetworkFaultsTest(Case):
         self.assert_no_failure(all_nodes)
         self.heal(all_nodes)
         since = o1.mark()
-        o1.wait_event("ping", node="g1", kind="direct", since=since)
+        o1.wait_event("ping", node="g1", via="udp", outcome="acked", since=since)
         self.record(f"{INDIRECT_ACKS} indirect probes, no failure")
 
     def test_inbound_udp_blocked(self):
@@ -149,13 +149,13 @@ class NetworkFaultsTest(Case):
         # The rest of this log message differs between memberlist versions.
         peer.wait(lambda e: "Was able to connect to local" in e.get("line", ""),
                   "the warning about blocked UDP")
-        wait_until(lambda: len(local.events("ping", node="go", kind="tcp")) >= INDIRECT_ACKS,
+        wait_until(lambda: len(local.events("ping", node="go", via="tcp", outcome="acked")) >= INDIRECT_ACKS,
                    "acks over TCP")
         self.assert_no_failure([peer, local])
         wait_converged([peer, local], {"go", "local"})
         self.heal([peer, local])
         since = local.mark()
-        local.wait_event("ping", node="go", kind="direct", since=since)
+        local.wait_event("ping", node="go", via="udp", outcome="acked", since=since)
         self.record("both nodes report it, and TCP probes keep both alive")
 
     def test_delay(self):
@@ -166,7 +166,7 @@ class NetworkFaultsTest(Case):
             if done.returncode != 0:
                 raise Unsupported(f"this kernel has no netem: {done.stderr.strip()}")
         o1, since = all_nodes[2], all_nodes[2].mark()
-        _, ping = o1.wait(lambda e: e["event"] == "ping" and e.get("rttMs", 0) >= 60, "a slow ack",
+        _, ping = o1.wait(lambda e: e["event"] == "ping" and (e["rttMs"] or 0) >= 60, "a slow ack",
                           since=since)
         started = time.monotonic()
         o1.execute("meta changed")

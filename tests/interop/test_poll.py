@@ -46,7 +46,7 @@ class PollTest(Case):
         run = run_undisturbed(agents, "members", agents[0].address)
         self.assertEqual(run.status, 0, run.errors)
         self.assertEqual(run.member_lists(), {"a": {"a": "alive", "b": "alive", "c": "alive"}})
-        row = run.of("member", node="b")[0]
+        row = next(row for row in run.members() if row["node"] == "b")
         self.assertEqual(row["address"], agents[1].address)
         self.assertGreaterEqual(row["incarnation"], 1)
         self.assertGreaterEqual(row["ageMs"], 0)
@@ -61,7 +61,7 @@ class PollTest(Case):
 
     def test_status_polls_every_node(self):
         agents = self.agents(5)
-        run = run_undisturbed(agents, "status", agents[3].address)
+        run = run_undisturbed(agents, "status", agents[3].address, "--all")
         self.assertEqual(run.status, 0, run.objects)
         names = {agent.name for agent in agents}
         self.assertEqual({
@@ -95,27 +95,24 @@ class PollTest(Case):
 
     def count(self, poller, position, responses):
         mark = poller.mark()
-        poller.wait(lambda e: e["event"] == "member", "the next member list", since=position)
-        for row in poller.seen(lambda e: e["event"] == "member" and
-                               e["node"] == e["observer"], position):
+        poller.wait_event("memberList", since=position)
+        for row in poller.events("memberList", position):
             responses[row["observer"]] += 1
         return max(mark, position + 1)
 
     def test_suspicion_is_visible_before_serf_reports_the_failure(self):
         agents = self.agents()
         poller = Poller("status", agents[0].address, every="100ms")
-        poller.wait_event("member", observer="b", node="c", state="alive")
+        poller.wait_listed("c", "alive", observer="b")
         killed = agents[2].kill()
-        at, row = poller.wait(lambda e: e["event"] == "member" and e["node"] == "c" and
-                              e["state"] == "suspect", "c is suspect")
+        at, row = poller.wait_listed("c", "suspect")
         reported = agents[0].status("c")
         if reported != "alive":
             # The suspicion ended before the RPC returned, so take the time from the log.
             failed, _ = agents[0].wait(lambda line: "EventMemberFailed: c" in line,
                                        "the failure of c")
             self.assertLess(at, failed)
-        dead, _ = poller.wait(lambda e: e["event"] == "member" and e["node"] == "c" and
-                              e["state"] == "dead", "c is dead")
+        dead, _ = poller.wait_listed("c", "dead")
         poller.wait_finding("dead", "c")
         self.record(f"suspect {at - killed:.1f} s after the kill at {row['observer']}, while its "
                     f"serf members showed alive; dead {dead - killed:.1f} s")
@@ -132,8 +129,6 @@ class PollTest(Case):
             agent.rpc("force-leave", "d")
             agent.wait_status("d", "left")
         run = CliRun("status", agents[0].address)
-        rows = [(row["observer"], row["node"]) for row in run.of("member")]
-        self.assertEqual(len(rows), len(set(rows)), "every row is printed once")
         self.assertEqual((run.status, run.of("finding")), (0, []))
         poller.wait_event("finding", id=finding["id"], state="resolved")
 
@@ -169,7 +164,7 @@ class PollTest(Case):
         one = GoPeer("one", self.network.address(), label="eu", generation="new")
         two = GoPeer("two", self.network.address(), one.address, label="eu", generation="new")
         wait_converged([one, two], {"one", "two"})
-        run = CliRun("status", one.address, more=["--label", "eu"])
+        run = CliRun("status", one.address, "--all", more=["--label", "eu"])
         self.assertEqual(set(run.member_lists()), {"one", "two"}, run.errors)
         other = CliRun("members", one.address, more=["--label", "us"])
         self.assertEqual(other.status, 3)
@@ -222,11 +217,11 @@ class PollTest(Case):
         local = SwimscopeNode("local", self.network.address(), [old.address], meta="m-local")
         names = {"old", "new", "local"}
         wait_converged([old, new, local], names)
-        run = CliRun("status", local.address)
+        run = CliRun("status", local.address, "--all")
         self.assertEqual({
             o: set(t)
             for o, t in run.member_lists().items()}, dict.fromkeys(names, names))
-        self.assertEqual({row["meta"] for row in run.of("member")}, {"m-old", "m-new", "m-local"})
+        self.assertEqual({row["meta"] for row in run.members()}, {"m-old", "m-new", "m-local"})
 
     def test_member_lists_of_all_peer_types_are_unchanged(self):
         network = self.network
@@ -257,7 +252,7 @@ class PollTest(Case):
         """Returns the agent's member list with all fields except the age."""
         return sorted((row["node"], row["address"], row["state"], row["incarnation"],
                        json.dumps(row["tags"]), row.get("meta"))
-                      for row in CliRun("members", agent.address).of("member"))
+                      for row in CliRun("members", agent.address).members())
 
     def without_incarnations(self, suspected, rows):
         """Returns the rows without the incarnation of the given nodes."""

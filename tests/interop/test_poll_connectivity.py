@@ -1,27 +1,14 @@
 """Connectivity between nodes, measured with indirect probes, including the direction of a drop."""
 
-import time
-
-from support.harness import Case, JsonProcess, built, wait_until
+from support.cli_runs import CliRun
+from support.harness import Case
 from support.peers import SerfAgent, wait_converged
 
-REPORTED_WITHIN = 30
 
-
-class Connectivity(JsonProcess):
-    """A `swimscope-node connectivity` process on its own host."""
-
-    def __init__(self, home, at):
-        command = [built("SWIMSCOPE_NODE", "swimscope-node"), "connectivity", at, "--json",
-                   "--bind", f"{home}:7946"]
-        super().__init__("connectivity", command, home)
-
-    def is_delivered(self, sender, receiver):
-        """Returns the last result for that direction, or None if it has not been tested."""
-        tests = [
-            link["oneWayDelivered"] for link in self.events("link")
-            if "oneWayDelivered" in link and (link["from"], link["to"]) == (sender, receiver)]
-        return tests[-1] if tests else None
+def is_delivered(run, sender, receiver):
+    """Returns the result for that direction, or None if it has not been tested."""
+    (link,) = run.of("link", **{"from": sender, "to": receiver})
+    return link.get("oneWayDelivered")
 
 
 class PollConnectivityTest(Case):
@@ -43,10 +30,10 @@ class PollConnectivityTest(Case):
 
     def test_all_pairs_are_reachable(self):
         agents = self.agents()
-        connectivity = Connectivity(self.network.address(), agents[0].address)
-        self.assertEqual(connectivity.wait_exit(), 0)
+        run = CliRun("connectivity", agents[0].address, home=self.network.address())
+        self.assertEqual(run.status, 0)
         reached = {(link["from"], link["to"])
-                   for link in connectivity.events("link", reachable=True)}
+                   for link in run.of("link", reachable=True)}
         self.assertEqual(len(reached), 6)
         for agent in agents:
             self.assertEqual(set(agent.members()), {"a", "b", "c"})
@@ -55,26 +42,16 @@ class PollConnectivityTest(Case):
         agents = self.agents()
         _, b, c = agents
         self.drop_inbound(c, b)
-        since = time.monotonic()
-        connectivity = Connectivity(self.network.address(), agents[0].address)
-        wait_until(
-            lambda: connectivity.is_delivered("b", "c") is False and connectivity.is_delivered(
-                "c", "b") is True, "the direction that fails, and the one that works",
-            REPORTED_WITHIN)
-        took = time.monotonic() - since
-        at, _ = connectivity.wait_event("finding", cause="link-one-way",
-                                        timeout=REPORTED_WITHIN - took)
-        self.record(f"a drop from b to c was seen after {took:.1f} s and a finding after "
-                    f"{at - since:.1f} s")
-        self.assertEqual(connectivity.wait_exit(), 1)
+        run = CliRun("connectivity", agents[0].address, home=self.network.address())
+        self.assertEqual((is_delivered(run, "b", "c"), is_delivered(run, "c", "b")), (False, True))
+        self.assertTrue(run.of("finding", cause="link-one-way"), run.report["findings"])
+        self.assertEqual(run.status, 1)
 
     def test_a_drop_in_both_directions(self):
         agents = self.agents()
         _, b, c = agents
         self.drop_inbound(c, b)
         self.drop_inbound(b, c)
-        connectivity = Connectivity(self.network.address(), agents[0].address)
-        wait_until(
-            lambda: connectivity.is_delivered("b", "c") is False and connectivity.is_delivered(
-                "c", "b") is False, "both directions", REPORTED_WITHIN)
-        self.assertEqual(connectivity.events("finding", cause="link-one-way"), [])
+        run = CliRun("connectivity", agents[0].address, home=self.network.address())
+        self.assertEqual((is_delivered(run, "b", "c"), is_delivered(run, "c", "b")), (False, False))
+        self.assertEqual(run.of("finding", cause="link-one-way"), [])

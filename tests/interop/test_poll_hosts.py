@@ -16,7 +16,7 @@ FALLBACK_POLLS = 40
 
 
 def is_udp_ack(entry):
-    return entry["event"] == "ping" and entry["via"] == "udp" and "rttMs" in entry
+    return entry["event"] == "ping" and entry["via"] == "udp" and entry["outcome"] == "acked"
 
 
 class PollHostsTest(Case):
@@ -40,7 +40,7 @@ class PollHostsTest(Case):
     def test_partition_names_both_groups(self):
         agents = self.agents(5)
         poller = Poller("status", agents[0].address, agents[4].address)
-        poller.wait_event("member", observer="a5", node="a1", state="alive")
+        poller.wait_listed("a1", "alive", observer="a5")
         left, right = agents[:3], agents[3:]
         for one, other in ((left, right), (right, left)):
             for agent in one:
@@ -70,7 +70,7 @@ class PollHostsTest(Case):
         second = Alertmanager("am2", self.network.address(), self.scratch, [first.address])
         first.wait_peers({first.name, second.name})
         poller = Poller("status", first.address, second.address)
-        poller.wait_event("member", observer=second.name)
+        poller.wait_event("memberList", observer=second.name)
         self.drop_inbound(second, first)
         self.drop_inbound(first, second)
         wait_until(lambda: first.silence("single replica"), "Alertmanager accepts a silence")
@@ -134,15 +134,17 @@ class PollHostsTest(Case):
 
     def test_observe_falls_back_to_tcp_while_udp_is_blocked(self):
         agents, poller, home = self.start_in_tcp_fallback()
-        since = poller.mark()
+        marks = []
         for _ in range(FALLBACK_POLLS):
-            poller.wait_event("poll", since=poller.mark(), responded=len(agents))
+            marks.append(poller.mark())
+            poller.wait_event("poll", since=marks[-1], responded=len(agents))
         active = active_problems(active_findings(poller.seen(bool)))
         self.assertEqual([(f["cause"], f["subject"]) for f in active], [("udp-blocked", "")])
-        self.assertEqual(poller.events("findingResolved", cause="udp-blocked", subject=""), [])
+        self.assertEqual(poller.events("finding", state="resolved", cause="udp-blocked", subject=""), [])
         self.assertEqual(poller.notices(RESUME_NOTICE), [])
         # UDP is retried every 5 s. The normal rate is 4 pings per second.
-        retries = poller.events("ping", since, via="udp")
+        # The losses from before the fallback are printed up to 11 s later.
+        retries = poller.events("ping", marks[12], via="udp")
         self.assertTrue(0 < len(retries) < FALLBACK_POLLS, retries)
 
         since, unblocked = poller.mark(), time.monotonic()
@@ -151,7 +153,7 @@ class PollHostsTest(Case):
         for agent in agents:
             poller.wait(lambda e, name=agent.name: is_udp_ack(e) and e["node"] == name,
                         f"an ack from {agent.name}", since=since)
-        resolved, _ = poller.wait_event("findingResolved", since=since, cause="udp-blocked",
+        resolved, _ = poller.wait_event("finding", state="resolved", since=since, cause="udp-blocked",
                                         subject="")
         self.assertEqual(active_problems(poller.events("finding", since)), [])
         self.assertEqual(len(poller.notices(FALLBACK_NOTICE)), 1)
@@ -170,7 +172,7 @@ class PollHostsTest(Case):
             poller.wait_event("poll", since=poller.mark())
         active = active_problems(active_findings(poller.seen(bool)))
         self.assertEqual({f["cause"] for f in active}, {"local-firewall", "udp-blocked"}, active)
-        self.assertEqual(poller.events("findingResolved", cause="local-firewall"), [])
+        self.assertEqual(poller.events("finding", state="resolved", cause="local-firewall"), [])
         self.assertEqual(poller.events("verdict", verdict="dead"), [])
         self.assertEqual(poller.notices(RESUME_NOTICE), [])
         self.record(f"reported after {at - blocked:.1f} s: {found['text']}")

@@ -12,9 +12,7 @@ class RecipientsTest(Case):
 
     def send(self, local, line):
         """Runs a console command and returns the names of the confirmed nodes and all rows."""
-        result = local.execute(line)
-        _, table = local.wait_event("recipients", id=result["id"], final=True)
-        rows = {row["node"]: row for row in table["nodes"]}
+        rows = {row["node"]: row for row in local.wait_sent(local.execute(line))["recipients"]}
         return {name for name, row in rows.items() if row["status"] == "confirmed"}, rows
 
     def test_only_a_relay_of_new_bytes_is_confirmed(self):

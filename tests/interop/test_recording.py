@@ -4,7 +4,6 @@ If SWIMSCOPE_KEEP_RECORDING names a file, the recording of the incidents is copi
 
 import base64
 import copy
-import json
 import os
 import shutil
 import signal
@@ -18,11 +17,12 @@ from support.harness import TIMEOUT, built, wait_until
 from support.partitioned_cluster import LEFT, RIGHT, PartitionedCluster
 from support.peers import wait_converged
 from support.recordings import all_contents
+from support.schema import parse_line
 
 KEY = b"thirty-two bytes of a gossip key"
 KEY_TEXT = base64.b64encode(KEY).decode()
 PAYLOAD = "confidential-payload"
-TIME_KEYS = ("at", "since", "until", "occurredAt")
+TIME_KEYS = ("at", "since", "until")
 
 
 def seconds(text):
@@ -33,7 +33,7 @@ def replay(path, *options):
     done = subprocess.run([built("SWIMSCOPE_NODE", "swimscope-node"), "replay", path, "--json",
                            *options], capture_output=True, text=True, timeout=TIMEOUT, check=False)
     assert done.returncode == 0, done.stderr
-    return [json.loads(line) for line in done.stdout.splitlines()]
+    return [parse_line(line) for line in done.stdout.splitlines()]
 
 
 class RecordingTest(DiagnosisCase):
@@ -85,7 +85,7 @@ class RecordingTest(DiagnosisCase):
         partition = self.wait_cause(poller, "partition", "web-2")
         for observer, others in (("db-1", RIGHT), ("cache-1", LEFT)):
             for node in others:
-                poller.wait_event("member", observer=observer, node=node, state="dead", timeout=120)
+                poller.wait_listed(node, "dead", observer, timeout=120)
         for _ in range(3):
             poller.wait_event("poll", since=poller.mark())
         cluster.heal()
@@ -104,7 +104,7 @@ class RecordingTest(DiagnosisCase):
 
         self.maxDiff = None
         live, replayed = poller.seen(bool), replay(path)
-        for event in ("finding", "findingResolved", "change"):
+        for event in ("finding", "findingBegan", "findingResolved", "suspected", "died"):
             self.assert_same_lines(live, replayed, event)
         self.assertEqual({node: line["verdict"] for node, line in last_verdicts(replayed).items()},
                          {node: line["verdict"] for node, line in last_verdicts(live).items()})

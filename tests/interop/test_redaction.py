@@ -41,12 +41,12 @@ class RedactionTest(Case):
         poller = Poller("status", agent.address,
                         more=[*options, "--record", str(path), "--record-payloads", "-vv",
                               "--log-file", str(log)])
-        poller.wait(lambda e: e.get("node") == "agent", "the first status")
+        poller.wait_event("verdict", node="agent")
         for number, form in enumerate(FORMS):
             agent.rpc("event", form, json.dumps({"payload": form}))
             # The description of the change is truncated within the key.
             agent.rpc("tags", "-set", f"config=step{number}{'-' * 50}{form}")
-            poller.wait(lambda e, n=number: e["event"] == "change" and f"step{n}" in str(e),
+            poller.wait(lambda e, n=number: e["event"] == "updated" and f"step{n}" in str(e),
                         "the changed tag")
         poller.signal(signal.SIGINT)
         poller.wait_exit()

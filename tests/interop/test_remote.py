@@ -53,7 +53,7 @@ class RemoteTest(IncidentCase):
 
         keys = {"SWIMSCOPE_KEYS": KEY}
         poller = self.run_remotely("status", server.address, "--watch", "2s", env=keys)
-        wait_until(lambda: {row["observer"] for row in poller.events("member")} == names,
+        wait_until(lambda: {row["observer"] for row in poller.events("memberList")} == names,
                    "every node's view has arrived")
         self.assertEqual(len(list((self.sshd.cache / "swimscope").iterdir())), 1)
         node = self.run_remotely("--join", server.address, "--name", "monitor", env=keys)
@@ -122,9 +122,9 @@ class RemoteTest(IncidentCase):
         poller.wait_event("connection", since=mark, state="reconnecting")
         self.hosts().rules(self.bastion)
         poller.wait_event("connection", since=mark, state="observing")
-        poller.wait_event("member", since=poller.mark())
+        poller.wait_event("memberList", since=poller.mark())
         assert_stays(lambda: self.find_active(poller, "dead", last.name), "the node stays dead", 10)
-        self.assertFalse(poller.events("findingResolved", since=mark, cause="dead"))
+        self.assertFalse(poller.events("finding", state="resolved", since=mark, cause="dead"))
 
     def test_traffic_for_50_nodes_is_at_most_5_kb_per_second(self):
         agents = self.serf_cluster(50)
@@ -132,7 +132,8 @@ class RemoteTest(IncidentCase):
         wait_until(lambda: len(last_verdicts(poller.seen(bool))) == 50, "all nodes have a verdict")
 
         def run_for(seconds):
-            assert_stays(lambda: not poller.events("connection"), "ssh stays connected", seconds)
+            assert_stays(lambda: not poller.events("connection", state="reconnecting"),
+                         "ssh stays connected", seconds)
 
         run_for(30)
         start, before = time.monotonic(), self.hosts().count_bytes(Hosts.CONSOLE)

@@ -1,6 +1,7 @@
 """Sending without joining, and the consent to a join, directly and through --via."""
 
 import base64
+import json
 import os
 import pathlib
 import pty
@@ -8,7 +9,7 @@ import select
 import signal
 import subprocess
 
-from support.harness import TIMEOUT, Case, JsonProcess, built, wait_until
+from support.harness import TIMEOUT, Case, JsonProcess, built, in_default_suite, wait_until
 from support.peers import GoPeer, SerfAgent, wait_converged
 
 KEY = base64.b64encode(b"sixteen byte key").decode()
@@ -60,6 +61,21 @@ class SendTest(Case):
             done = self.run_program("send", *arguments)
             self.assertEqual(done.returncode, status, done.stderr)
             self.assertIn(reason, done.stderr)
+
+    @in_default_suite
+    def test_json_is_one_object_with_every_recipient(self):
+        peer = GoPeer("a", self.network.address(), extra=6)
+        wait_until(lambda: len(peer.alive()) == 7, "all nodes")
+        all_sent = dict.fromkeys(peer.alive(), "sent")
+        for options, statuses in ((["--all"], all_sent), (["--all", "--udp", *self.via], all_sent),
+                                  (["--to", "a", "--to", "Z"], {"a": "sent", "Z": "failed"})):
+            report = json.loads(self.run_program("send", peer.address, "x", "--json", *options).stdout)
+            self.assertEqual(report["ok"], statuses == all_sent)
+            self.assertEqual({row["node"]: row["status"] for row in report["message"]["recipients"]},
+                             statuses)
+        report = json.loads(self.run_program("send", self.network.address(), "x", "--json").stdout)
+        self.assertFalse(report["ok"])
+        self.assertIn("refused", report["error"])
 
     def test_no_arguments_print_the_usage(self):
         self.assertIn(b"Usage:", self.run_program().stdout)

@@ -164,7 +164,7 @@ class SerfTest(Case):
             self.assertFalse(refusal["ok"], line)
             self.assertIn("event NAME", refusal["text"])
         informed = local.execute("event --coalesce deploy version-8")
-        self.assertEqual((informed["sentTo"], informed["peers"]), (1, 1))
+        self.assertEqual(local.wait_sent(informed)["counts"]["confirmed"], 1)
         self.assertRegex(informed["text"], "^Broadcast")
         agent.wait_log("Received event: user-event: deploy")
         agent.wait_log("version-8")

@@ -64,7 +64,7 @@ class SerfKeysTest(Case):
         watch = Poller("status", agent.address, more=["--key", old, "--gossip", "--rate", "50"])
         agent.rpc("keys", f"-install={new}")
         agent.rpc("event", "-coalesce=false", "rotated")
-        watch.wait(lambda e: b"rotated".hex() in str(e), "the event that follows the key query")
+        watch.wait_event("message", "the event that follows the key query", name="rotated")
         self.assertEqual(watch.seen(lambda e: base64.b64decode(new).hex() in str(e)), [])
 
     def test_node_with_the_old_primary_key_is_reported(self):
@@ -92,7 +92,7 @@ class SerfKeysTest(Case):
                               keys=[old, new])
         known, _ = local.wait_event("notice", severity="warning")
         detected, _ = local.wait_event("started", app="serf")
-        joined, _ = local.wait_event("pushPull")
+        joined, _ = local.wait_event("clusterJoined")
         wait_converged([agent, local], {"agent", "local"})
         self.assertLess(max(known, detected), joined)
         self.record(f"joined {joined - known:.1f} s after the key was known")
@@ -152,8 +152,7 @@ class SerfRefusalTest(Case):
     def messages(self, node, since=0):
         """Returns the user-visible text of the node's events."""
         kinds = ("notice", "rejected", "result")
-        return [str(e.get("text", "")) + " " + str(e.get("reason", ""))
-                for e in node.seen(lambda e: e["event"] in kinds, since)]
+        return [e["text"] for e in node.seen(lambda e: e["event"] in kinds, since)]
 
     def refused(self, case, local_keys, peer_key):
         local_text, peer_text = self.CASES[case]
@@ -173,7 +172,7 @@ class SerfRefusalTest(Case):
         self.assertEqual(agent.alive(), {"agent"})
         self.assertEqual(local.alive(), {"local"})
         self.record(f"outbound: '{message.strip()}'; inbound: "
-                    f"'{local.events('rejected', since)[0].get('reason')}'")
+                    f"'{local.events('rejected', since)[0]['text']}'")
 
     def test_another_key(self):
         self.refused("other key", [new_key()], new_key())

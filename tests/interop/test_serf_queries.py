@@ -20,46 +20,41 @@ class SerfQueryTest(Case):
         return plain, local
 
     def query(self, local, arguments):
-        """Returns the result, the nodes that sent an ack, the responses and the summary."""
-        since = local.mark()
+        """Returns the result, the evidence of each node and the responses."""
         result = local.try_command(f"query {arguments}")
-        acks = {e["node"] for e in local.events("queryAck", since)}
-        responses = {e["node"]: e["text"].strip() for e in local.events("queryResponse", since)}
-        return result, acks, responses, local.events("queryFinished", since)[0]
+        query = local.wait_sent(result)
+        responses = {e["origin"]: e["text"].strip()
+                     for e in local.events("message", queryId=query["id"])}
+        return result, {row["node"]: row["evidence"] for row in query["recipients"]}, responses
 
     def test_acks_and_responses_are_listed_per_node(self):
         _, local = self.cluster()
-        result, acks, responses, summary = self.query(local, "echo hello")
+        result, evidence, responses = self.query(local, "echo hello")
         self.assertTrue(result["ok"], result)
-        self.assertEqual(acks, {"echo", "plain"})
+        self.assertEqual(evidence, {"echo": "responded", "plain": "acknowledged"})
         self.assertEqual(responses, {"echo": "hello"})
-        self.assertEqual((summary["ackOnly"], summary["noReply"]), (["plain"], []))
-        table = local.events("recipients")[-1]
-        self.assertEqual(table["text"], "2 confirmed")
-        self.assertEqual({row["node"]: row["evidence"] for row in table["nodes"]},
-                         {"echo": "responded", "plain": "acknowledged"})
 
     def test_filters_select_agents(self):
         _, local = self.cluster()
         for option in ("--node echo", "--tag version=1.2"):
-            result, acks, responses, _ = self.query(local, f"{option} echo hello")
+            result, evidence, responses = self.query(local, f"{option} echo hello")
             self.assertEqual(result["text"], "1 of 1 node acknowledged, 1 responded")
-            self.assertEqual((acks, responses), ({"echo"}, {"echo": "hello"}))
+            self.assertEqual((evidence, responses), ({"echo": "responded"}, {"echo": "hello"}))
 
     def test_a_frozen_agent_is_listed_after_the_timeout(self):
         plain, local = self.cluster()
         plain.signal(signal.SIGSTOP)
-        result, _, _, summary = self.query(local, "--node plain --timeout 1s echo hello")
+        result, evidence, _ = self.query(local, "--node plain --timeout 1s echo hello")
         plain.signal(signal.SIGCONT)
         self.assertFalse(result["ok"])
-        self.assertEqual(summary["noReply"], ["plain"])
+        self.assertIn(evidence, ({"plain": "none"}, {"plain": "packetSent"}))
 
     def test_an_incoming_query_is_listed_and_acknowledged(self):
         plain, local = self.cluster()
         self.assertIn("Ack from 'local'", plain.rpc("query", "-timeout=3s", "uptime", "now"))
-        local.wait_event("query", name="uptime", text="now", acked=True)
+        local.wait_event("message", delivery="query", name="uptime", text="now", acked=True)
         plain.rpc("query", "-timeout=1s", "-node=echo", "load")
-        local.wait_event("query", name="load", acked=False)
+        local.wait_event("message", delivery="query", name="load", acked=None)
 
     def test_internal_queries_are_refused(self):
         _, local = self.cluster()

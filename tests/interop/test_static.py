@@ -1,7 +1,6 @@
 """The static CLI in a root directory that contains no other file."""
 
 import base64
-import json
 import os
 import shutil
 import subprocess
@@ -11,6 +10,7 @@ from support.harness import TIMEOUT, Case, JsonProcess, built, unavailable
 from support.name_server import NameServer
 from support.networks import Unsupported
 from support.peers import PORT, SerfAgent, wait_converged
+from support.schema import parse_line, select
 
 KEY = base64.b64encode(b"thirty-two bytes of a gossip key").decode()
 
@@ -43,11 +43,10 @@ class StaticTest(Case):
     def read_events(self, event, *arguments):
         done = self.run_node(*arguments, "--json")
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
-        return [line for line in map(json.loads, done.stdout.splitlines())
-                if line["event"] == event]
+        return select([parse_line(line) for line in done.stdout.splitlines()], event)
 
     def assert_reads_members(self, *arguments):
-        rows = self.read_events("member", "members", *arguments)
+        rows = self.read_events("memberList", "members", *arguments)[0]["members"]
         self.assertEqual([(row["node"], row["address"]) for row in rows],
                          [("a", self.agent.address)])
 
@@ -70,7 +69,7 @@ class StaticTest(Case):
 
     def test_reads_a_capture(self):
         shutil.copy(Path(__file__).parent.parent / "vectors/pcap/ipv6_any.pcap", self.root)
-        rows = self.read_events("spread", "replay", "/ipv6_any.pcap")
+        rows = self.read_events("message", "replay", "/ipv6_any.pcap")
         self.assertEqual([row["origin"] for row in rows], ["n2", "n1"])
 
     def test_joins_and_leaves(self):

@@ -57,8 +57,22 @@ VALUE_HEADERS = {"engine/swim/member.h", "engine/swim/event.h", "engine/swim/cou
                "engine/recording/timeline/wall_time_scale.h",
                "engine/recording/recording_settings.h", "engine/session/live_settings.h",
                "engine/session/setting_table.h"}
-STATEFUL_HEADERS = {"engine/events/event_queue.h", "engine/diagnosis/analyzer.h",
+STATEFUL_HEADERS = {"engine/events/feed_queue.h", "engine/diagnosis/analyzer.h",
                     "engine/diagnosis/rules/solver.h"}
+
+# The lab shows simulated nodes, which are no session.
+FRONT_ENDS = re.compile(r"gui/(?!lab/)|engine/(cli|service)/")
+INTERNAL_EVENT_HEADERS = re.compile(
+    r"engine/events/(event_\w+|feed_builder|journal_(limiter|text|writer))\.h")
+INTERNAL_EVENTS = re.compile(
+    r"\b(?:events::(?:EventRecord|SessionEvent|SessionNotice|StatusUpdated)|inspectEvent"
+    r"|swim::(?:Event|CommandResult|Node(?:Join\w+|Suspected|Refuted|Died|Left|Updated|Reaped)"
+    r"|MessageReceived|SuspicionConfirmed|SelfRefuted|NameTaken|NodeNameConflict|UdpBlocked"
+    r"|HealthChanged"
+    r"|Probe(?:Answered|Failed)|PushPullDone|PeerInputRejected)"
+    r"|poller::(?:PollerEvent|PollerResult|GossipReceived|PingCompleted|InputRejected)"
+    r"|app_protocols::(?:AppEvent|AppMessage|StatusChanged|Query(?:Received|Response|Finished))"
+    r"|PingClassifier)\b")
 
 GUI_LAYERS = {
     "models": {"models"},
@@ -104,7 +118,7 @@ THREADED_LAYERS = {"platform", "logging", "session", "service", "cli", "library"
 THREAD_HEADERS = {"thread", "mutex", "shared_mutex", "condition_variable", "future", "semaphore",
                   "latch", "barrier", "stop_token"}
 THREAD_EXCEPTIONS = re.compile(
-    r"engine/(base/redactor|events/event_queue|capture/packet_queue|net/loop)\.(h|cpp)$")
+    r"engine/(base/redactor|events/feed_queue|capture/packet_queue|net/loop)\.(h|cpp)$")
 # Matches any use of a clock that can lead to now(). Naming its time_point type is allowed.
 CLOCK_READ = re.compile(
     r"\b(?:steady|system|high_resolution)_clock\b"
@@ -195,6 +209,18 @@ def product_boundary(tree):
         for number, line in enumerate(source.text.splitlines(), 1):
             if comparison.search(line):
                 yield Violation(source.path, number, "test a trait of the product, not its name")
+
+
+def front_ends_read_the_feed(tree):
+    """The GUI, the CLI and the service receive only the values of engine/events/feed.h."""
+    for source in [*tree.engine(), *tree.gui()]:
+        if not FRONT_ENDS.match(source.path):
+            continue
+        for include in source.includes:
+            if INTERNAL_EVENT_HEADERS.match(include.target):
+                yield Violation(source.path, include.line, "internal header; read the feed")
+        for line, match in source.matches(INTERNAL_EVENTS, source.code):
+            yield Violation(source.path, line, f"{match[0]} is internal; read the feed")
 
 
 def no_causes_in_tracker(tree):
@@ -528,7 +554,7 @@ def _walked_names(source):
         yield line, match[1] or match[2]
 
 
-RULES = [layers, gui_layers, product_boundary, no_causes_in_tracker,
+RULES = [layers, gui_layers, product_boundary, front_ends_read_the_feed, no_causes_in_tracker,
          full_include_paths, libraries, system_headers_in_platform,
          qt_free_engine, no_threads_below_session, no_range_views, one_wall_time_type,
          no_clocks_below_session, ordered_iteration, colors_in_theme,

@@ -66,6 +66,12 @@ class IncludeRules(RuleTest):
         self.assertViolates(rules.no_causes_in_tracker, "engine/diagnosis/findings/finding_a.h", text)
         self.assertPasses(rules.no_causes_in_tracker, "engine/diagnosis/rules/a.cpp", text)
 
+    def test_front_ends_use_no_internal_event(self):
+        for text in ['#include "engine/events/event_record.h"\n', "f<swim::NodeDied>(record);\n"]:
+            for path in ["gui/models/a.cpp", "engine/cli/a.cpp", "engine/service/a.h"]:
+                self.assertViolates(rules.front_ends_read_the_feed, path, text)
+            self.assertPasses(rules.front_ends_read_the_feed, "engine/session/a.cpp", text)
+
     def test_commented_include_is_ignored(self):
         self.assertPasses(rules.layers, "engine/base/a.h",
                           '// #include "engine/wire/b.h"\n/*\n#include "engine/wire/b.h"\n*/\n')
@@ -73,14 +79,14 @@ class IncludeRules(RuleTest):
     def test_forbidden_gui_includes(self):
         for layer, target in [("models", "engine/session/session.h"), ("models", "gui/pages/v.h"),
                              ("models", "engine/swim/node.h"),
-                             ("models", "engine/events/event_queue.h"),
+                             ("models", "engine/events/feed_queue.h"),
                              ("models", "engine/diagnosis/rules/solver.h"),
                              ("pages", "engine/session/session.h"), ("pages", "gui/bridge/b.h"),
                              ("bridge", "gui/pages/v.h"), ("bridge", "engine/cli/printer.h")]:
             self.assertViolates(rules.gui_layers, f"gui/{layer}/a.cpp", f'#include "{target}"\n')
 
     def test_allowed_gui_includes(self):
-        for layer, target in [("models", "engine/events/event_record.h"),
+        for layer, target in [("models", "engine/events/feed.h"),
                              ("models", "engine/swim/event.h"),
                              ("models", "engine/diagnosis/finding.h"),
                              ("pages", "gui/models/m.h"), ("bridge", "engine/session/session.h"),
@@ -133,7 +139,7 @@ class DeterminismRules(RuleTest):
                              f"#include <{header}>\n")
 
     def test_threaded_layers_may_use_threads(self):
-        for path in ["session/a.cpp", "events/event_queue.h", "net/loop.cpp", "cli/main.cpp"]:
+        for path in ["session/a.cpp", "events/feed_queue.h", "net/loop.cpp", "cli/main.cpp"]:
             self.assertPasses(rules.no_threads_below_session, f"engine/{path}",
                               "#include <mutex>\n")
 

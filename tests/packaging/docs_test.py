@@ -86,24 +86,23 @@ class JsonTest(unittest.TestCase):
     def setUpClass(cls):
         cls.page = read("docs/reference/json.md")
         cls.sources = "\n".join(read(path) for path in (ROOT / "engine/cli").rglob("*.cpp")
-                                if path.parent.name in ("commands", "output"))
+                                if path.parent.name in ("commands", "output", "terminal"))
 
     def test_events_match_the_sources(self):
-        # An event name is passed to a function that starts a line, or is added as "event".
-        calls = re.findall(r'\b(?:beginLine|memberLine)\(([^()]*)', self.sources)
+        # An event name is passed to a function that starts a line, or is a journal kind.
+        calls = re.findall(r'\bbeginLine\(([^,]*)', self.sources)
         emitted = set(re.findall(r'"(\w+)"', " ".join(calls)))
-        emitted.update(re.findall(r'"event",\s*"(\w+)"', self.sources))
+        emitted.update(re.findall(r'\{\w+, "(\w+)",', read("engine/events/journal_entry.cpp")))
         # Each table of the state report starts with the event name of its rows.
         reports = [ROOT / "engine/events/state_report.cpp",
                    *(ROOT / "engine/products").rglob("*.cpp")]
-        emitted.update(re.findall(r'(?:StateTable table|tables.push_back\()\{"(\w+)"',
+        emitted.update(re.findall(r'(?:StateTable table|tables.push_back\()\{\s*"(\w+)"',
                                   "\n".join(map(read, reports))))
         tables = re.findall(r"^\| Event \|.*\n(?:\|.*\n)+", self.page, re.MULTILINE)
         self.assertEqual(row_names("".join(tables)), emitted)
 
     def test_every_key_is_documented(self):
-        keys = re.findall(r'\badd(?:Null|Milliseconds|Object|IfNotEmpty)?\((?:json,\s*)?"([\w.]+)"',
-                          self.sources)
+        keys = re.findall(r'\badd(?:Null|Milliseconds|Time|Objects?|If\w+)?\("([\w.]+)"', self.sources)
         self.assertTrue(keys)
         self.assertEqual({key for key in keys if f"`{key}`" not in self.page}, set())
 

@@ -7,6 +7,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/base/format.h"
+#include "engine/events/feed_builder.h"
 #include "engine/products/products.h"
 #include "engine/recording/replayer.h"
 #include "engine/recording/session_writer.h"
@@ -29,7 +30,11 @@ public:
             writer.add({entry.at, entry.wallTime, recording::Keyframe{}});
         }
         if (const auto* event = std::get_if<events::SessionEvent>(&entry.content)) {
-            live.add({0, entry.at, entry.wallTime, *event});
+            std::vector<events::FeedRecord> feed;
+            m_builder.add({0, entry.at, entry.wallTime, *event}, feed);
+            for (const events::FeedRecord& record : feed) {
+                live.add(record);
+            }
         }
         const bool isFirstInput = std::holds_alternative<diagnosis::Input>(entry.content) &&
                                   !std::exchange(m_hasInput, true);
@@ -42,14 +47,20 @@ public:
     }
 
     struct Results {
-        void add(const events::EventRecord& record) {
-            if (const auto* updated = std::get_if<events::StatusUpdated>(&record.event)) {
+        void add(const events::FeedRecord& record) {
+            if (const auto* updated = record.as<events::StatusUpdate>()) {
                 statuses.push_back(updated->status);
                 times.push_back(std::chrono::floor<std::chrono::milliseconds>(record.wallTime));
-            } else if (const auto* change = std::get_if<diagnosis::Change>(&record.event)) {
-                changes.push_back(change->text.english());
-            } else if (const auto* event = std::get_if<diagnosis::FindingEvent>(&record.event)) {
-                changes.push_back(test::dumpFields(std::tuple(event->kind, event->finding)));
+                for (const diagnosis::Change& change : updated->changes) {
+                    changes.push_back(change.text.english());
+                }
+                for (const diagnosis::FindingEvent& event : updated->findingEvents) {
+                    changes.push_back(test::dumpFields(std::tuple(event.kind, event.finding)));
+                }
+            } else if (const auto* entry = record.as<events::JournalEntry>();
+                       entry && !entry->isRoutine) {
+                changes.push_back(
+                    test::dumpFields(std::tuple(entry->id, entry->kind, entry->text)));
             }
         }
 
@@ -60,6 +71,7 @@ public:
     recording::SessionWriter writer{recording::RecordingSettings{}};
 
 private:
+    events::FeedBuilder m_builder;
     bool m_hasInput = false;
     base::Instant m_keyframeAt{};
 };
@@ -81,7 +93,7 @@ void checkReplay(const std::string& scenario, AccessMode mode) {
 
     ComparingSink::Results replayed;
     const base::Status played = recording::Replayer(**store).play(
-        sink.live.times.back(), [&](const events::EventRecord& record) { replayed.add(record); });
+        base::WallTime::max(), [&](const events::FeedRecord& record) { replayed.add(record); });
     ASSERT_TRUE(played) << played.error().text();
     ASSERT_EQ(replayed.statuses.size(), sink.live.statuses.size());
     for (std::size_t i = 0; i < replayed.statuses.size() && !testing::Test::HasFailure(); ++i) {

@@ -14,6 +14,8 @@ const Event* findNestedEvent(const Variant& variant) {
             using Value = std::decay_t<decltype(value)>;
             if constexpr (std::is_same_v<Value, Event>) {
                 return &value;
+            } else if constexpr (std::is_same_v<Value, std::shared_ptr<const Event>>) {
+                return value.get();
             } else if constexpr (std::is_same_v<Value, swim::Event> ||
                                  std::is_same_v<Value, app_protocols::AppEvent> ||
                                  std::is_same_v<Value, poller::PollerEvent>) {

@@ -160,17 +160,6 @@ private:
     }
     /// No decoder returns a null identity.
     void fillField(wire::IdentityRef& identity) { fill(identity); }
-    void fillField(std::shared_ptr<const events::Spread>& spread) { fill(spread); }
-    /// Generates the alternatives that events::Spread::message can have.
-    void fill(app_protocols::AppEvent& message) {
-        if (make<bool>()) {
-            message = make<app_protocols::AppMessage>();
-        } else if (make<bool>()) {
-            message = make<app_protocols::UserEvent>();
-        } else {
-            message = make<app_protocols::QueryReceived>();
-        }
-    }
     /// A view has either its decoded state, its opaque state, or the size and digest of that state.
     void fill(poller::MemberView& view) {
         fill<poller::MemberView>(view);
@@ -245,7 +234,12 @@ private:
     static void repair(diagnosis::FindingEvent& event) { event.trace.clear(); }
     static void repair(diagnosis::NodeEvaluation& evaluation) { evaluation.lossRate = 1.0 / 3; }
     static void repair(swim::CommandResult& result) { result.transmissions.clear(); }
-    static void repair(swim::PushPullDone& event) { event.join = true; }
+    /// A recording has the time in the enclosing entry, and omits the other two fields.
+    static void repair(events::JournalEntry& entry) {
+        entry.time = {};
+        entry.isRoutine = false;
+        entry.joinedNodes.reset();
+    }
 
     base::Random m_random;
     const double m_defaultShare;

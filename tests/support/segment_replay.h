@@ -4,7 +4,6 @@
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/endpoint/endpoint_diagnosis.h"
 #include "engine/diagnosis/formatting.h"
-#include "engine/events/event_description.h"
 #include "engine/products/products.h"
 #include "engine/recording/codec/segment_codec.h"
 
@@ -40,9 +39,8 @@ inline bool replaySegment(base::BytesView bytes) {
                 diagnosis::diagnoseEndpoint(*checked->result, products::all());
             }
         } else if (const auto* event = std::get_if<events::SessionEvent>(&entry.content)) {
-            if (const auto description =
-                    events::describeEvent({0, entry.at, entry.wallTime, *event}, "")) {
-                description->text().english();
+            if (const auto* journal = std::get_if<events::JournalEntry>(event)) {
+                journal->text.english();
             }
             if (const auto* updated = std::get_if<events::StatusUpdated>(event)) {
                 readStatus(*updated->status);

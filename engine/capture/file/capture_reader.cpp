@@ -8,7 +8,8 @@
 #include "engine/capture/file/limits.h"
 #include "engine/capture/file/overheard_members.h"
 #include "engine/capture/limits.h"
-#include "engine/capture/spread_tracker.h"
+#include "engine/capture/message_tracker.h"
+#include "engine/events/journal_writer.h"
 #include "engine/products/products.h"
 
 namespace swimscope::capture {
@@ -17,6 +18,10 @@ namespace {
 
 /// The first packets of any capture can have one host in common, such as a seed.
 constexpr std::uint64_t kMinPacketsForOneHost = 40;
+/// Maximum number of records that wait for an older message.
+constexpr std::ptrdiff_t kMaxHeldRecords = 1000;
+/// Time between the progress reports of an idle pipe.
+constexpr base::Duration kIdleStep = std::chrono::milliseconds(100);
 
 /// Converts the times of packets to instants that never decrease. TCP messages are complete
 /// slightly out of order, and the clock of the capturing host can jump.
@@ -31,6 +36,7 @@ public:
         }
         return m_now;
     }
+    base::Instant now() const { return m_now; }
 
 private:
     base::WallTime m_latest{};
@@ -42,13 +48,11 @@ private:
 class CaptureReader::Impl {
 public:
     Impl(StepHandler handleStep, AbortCheck isAborted)
-        : m_handleStep(std::move(handleStep)),
-          m_isAborted(std::move(isAborted)),
-          m_spreads(m_copies, {std::bind_front(&OverheardMembers::findName, &m_members),
+        : m_handleStep(std::move(handleStep)), m_isAborted(std::move(isAborted)) {
+        m_messages.setCluster({std::bind_front(&OverheardMembers::findNodeName, &m_members),
                                std::bind_front(&OverheardMembers::listLiveNodes, &m_members),
-                               [this]() -> const diagnosis::Product& {
-                                   return products::all().find(m_members.productId());
-                               }}) {}
+                               [this] { return findCaveat(); }});
+    }
 
     void setSecurity(wire::Security security);
     void handlePayload(const TransportPayload& payload);
@@ -59,9 +63,12 @@ private:
     bool isAborted() const { return m_isAborted && m_isAborted(); }
     void recordCutPayload(const TransportPayload& payload);
     void addGossip(Packet& packet, TransportPayload::Kind kind);
-    void addSpreads(const std::function<std::optional<events::Spread>()>& takeNext);
-    void addSpread(events::Spread spread);
-    void addEvent(base::WallTime time, events::SessionEvent event);
+    /// While input is available, capture time passes too fast to need periodic updates.
+    void addDueMessages(base::Instant now, base::Duration maxInterval = base::Duration::max());
+    base::Phrase findCaveat() const;
+    /// Sorts the step's records, and removes and returns those that follow an unreported message.
+    std::vector<events::FeedRecord> takeLaterRecords();
+    void addEvent(base::WallTime time, events::FeedValue event);
     void deliverStep();
     std::optional<std::string> findOnlyHost() const;
     std::optional<CaptureNotice> makeNotice() const;
@@ -70,9 +77,11 @@ private:
     const AbortCheck m_isAborted;
     GossipDecoder m_decoder;
     OverheardMembers m_members;
-    CopyDetector m_copies;
-    SpreadTracker m_spreads;
+    MessageTracker m_messages{kMaxCapturedMessageBytes};
     CaptureClock m_clock;
+    events::JournalSequence m_journal;
+    /// Time for which a pipe has had no frame.
+    base::Duration m_idleTime{};
 
     CaptureStep m_step;
     std::size_t m_stepBytes = 0;
@@ -150,7 +159,8 @@ void CaptureReader::Impl::recordCutPayload(const TransportPayload& payload) {
 
 void CaptureReader::Impl::addGossip(Packet& packet, TransportPayload::Kind kind) {
     const base::Instant now = m_clock.advance(packet.time);
-    addSpreads([this, now] { return m_spreads.takeFinished(now); });
+    m_messages.expire(now);
+    addDueMessages(now - kCopyWindow);
     if (m_summary.packetCount == 0) {
         m_summary.from = packet.time;
     }
@@ -164,53 +174,78 @@ void CaptureReader::Impl::addGossip(Packet& packet, TransportPayload::Kind kind)
             return host != packet.from.ip && host != packet.to.ip;
         });
     }
-    for (events::SessionEvent& event : m_members.add(packet, kind)) {
+    for (events::FeedValue& event : m_members.add(packet, kind)) {
+        if (auto* entry = std::get_if<events::JournalEntry>(&event)) {
+            m_journal.stamp(*entry, packet.time);
+        }
         addEvent(packet.time, std::move(event));
     }
-    m_spreads.add(now, packet);
+    packet.messageIds = m_messages.addPacket(now, packet);
 }
 
-void CaptureReader::Impl::addSpreads(
-    const std::function<std::optional<events::Spread>()>& takeNext) {
-    while (!isAborted()) {
-        std::optional<events::Spread> spread = takeNext();
-        if (!spread) {
+void CaptureReader::Impl::addDueMessages(base::Instant now, base::Duration maxInterval) {
+    while (m_messages.deadline().value_or(base::Instant::max()) <= now && !isAborted()) {
+        m_messages.setProduct(products::all().find(m_members.productId()));
+        events::MessageRef message = m_messages.takeRecord(now, maxInterval);
+        if (!message) {
             return;
         }
-        addSpread(*std::move(spread));
+        const base::WallTime time = message->isUpdate ? m_summary.until : message->time;
+        m_stepBytes += message->memoryUsage();
+        m_step.records.push_back({toCaptureInstant(time), time, std::move(message)});
+        if (m_stepBytes >= kMaxStepBytes) {
+            deliverStep();
+        }
     }
 }
 
-void CaptureReader::Impl::addSpread(events::Spread spread) {
+base::Phrase CaptureReader::Impl::findCaveat() const {
     if (const std::optional<std::string> host = findOnlyHost()) {
-        spread.caveat = base::phrase("The capture has only the traffic of {0}", *host);
-    } else if (m_cutAt || m_lacksFragments || m_undecryptedSender) {
-        spread.caveat = base::phrase("Some packets of the capture could not be decoded");
+        return base::phrase("The capture has only the traffic of {0}", *host);
     }
-    m_stepBytes += events::estimateSize(spread);
-    const base::WallTime time = spread.time;
-    addEvent(time, events::SpreadUpdated{std::make_shared<events::Spread>(std::move(spread))});
-    if (m_stepBytes >= kMaxStepBytes) {
-        deliverStep();
+    if (m_cutAt || m_lacksFragments || m_undecryptedSender) {
+        return base::phrase("Some packets of the capture could not be decoded");
     }
+    return {};
 }
 
-void CaptureReader::Impl::addEvent(base::WallTime time, events::SessionEvent event) {
-    m_stepBytes += sizeof(events::EventRecord);
-    m_step.records.push_back({0, toCaptureInstant(time), time, std::move(event)});
+std::vector<events::FeedRecord> CaptureReader::Impl::takeLaterRecords() {
+    std::vector<events::FeedRecord>& records = m_step.records;
+    std::ranges::stable_sort(records, {}, &events::FeedRecord::wallTime);
+    if (!m_step.openSince) {
+        return {};
+    }
+    const auto earliest = records.end() - std::min(std::ssize(records), kMaxHeldRecords);
+    const auto first = std::ranges::upper_bound(earliest, records.end(), *m_step.openSince, {},
+                                                &events::FeedRecord::wallTime);
+    std::vector<events::FeedRecord> later(std::make_move_iterator(first),
+                                          std::make_move_iterator(records.end()));
+    records.erase(first, records.end());
+    return later;
+}
+
+void CaptureReader::Impl::addEvent(base::WallTime time, events::FeedValue event) {
+    m_stepBytes += sizeof(events::FeedRecord);
+    m_step.records.push_back({toCaptureInstant(time), time, std::move(event)});
+    m_stepBytes += events::estimateSize(m_step.records.back());
 }
 
 bool CaptureReader::Impl::handleProgress(const ReadProgress& progress) {
+    const bool isIdle = progress.isWaiting && progress.frameCount == m_summary.frameCount;
+    m_idleTime = isIdle ? m_idleTime + kIdleStep : base::Duration();
     m_summary.frameCount = progress.frameCount;
     m_summary.fraction = progress.fraction;
     m_lacksFragments = progress.lacksFragments;
-    addSpreads([this] { return m_spreads.takeChanged(); });
+    if (progress.isWaiting) {
+        addDueMessages(m_clock.now() + m_idleTime, kMaxMessageUpdateInterval);
+    }
     deliverStep();
     return !m_isStopped;
 }
 
 void CaptureReader::Impl::finish(const base::Status& result) {
-    addSpreads([this] { return m_spreads.takeFinished(base::Instant::max()); });
+    m_messages.expire(base::Instant::max());
+    addDueMessages(m_clock.now());
     m_result = result;
     m_summary.isFinished = true;
     deliverStep();
@@ -221,16 +256,17 @@ void CaptureReader::Impl::deliverStep() {
         m_isStopped = true;
         return;
     }
+    m_step.openSince = m_messages.findUnpublishedTime();
+    CaptureStep next{.records = takeLaterRecords()};
     if (diagnosis::ClusterStatusRef status = m_members.takeStatus(m_summary.until)) {
         m_step.records.insert(m_step.records.begin(),
-                              events::EventRecord{0, toCaptureInstant(m_summary.until),
-                                                  m_summary.until, events::StatusUpdated{status}});
+                              events::FeedRecord{toCaptureInstant(m_summary.until), m_summary.until,
+                                                 events::StatusUpdate{status}});
     }
-    m_step.openSince = m_spreads.oldestTime();
     m_step.summary = m_summary;
     m_step.summary.notice = makeNotice();
     m_stepBytes = 0;
-    const bool continues = m_handleStep(std::exchange(m_step, {}));
+    const bool continues = m_handleStep(std::exchange(m_step, std::move(next)));
     if (!continues) {
         m_isStopped = true;
     }

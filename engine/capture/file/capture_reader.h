@@ -12,6 +12,9 @@ namespace swimscope::capture {
 
 /// Finds the gossip in a capture, and reports its packets, nodes and messages in steps. Sends
 /// nothing, runs no timers and uses bounded memory. Use one object for one capture, on one thread.
+///
+/// A message from a pipe is reported as soon as the pipe is empty. A message from a file is
+/// reported kCopyWindow after its first copy, when it is usually complete.
 class CaptureReader final : public PayloadSink {
 public:
     /// Returns false to stop. May block, which pauses the reading. While a pipe is idle, it

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "engine/capture/packet.h"
-#include "engine/events/event_record.h"
+#include "engine/events/feed.h"
 
 namespace swimscope::capture {
 
@@ -54,11 +54,10 @@ struct CaptureStep {
     /// Numbered from 1, with both addresses. The port of a node that has dialed is its gossip port
     /// if the node is known.
     std::vector<Packet> packets{};
-    /// StatusUpdated comes first if a node has changed. The status has only `at`, `members`,
-    /// `counts` and `productId`. Then follow poller::GossipReceived and diagnosis::Change for
-    /// membership changes, and SpreadUpdated. The times are those of the capture.
-    std::vector<events::EventRecord> records{};
-    /// Set while messages are still spreading: the time of the oldest one.
+    /// The status comes first if a node has changed; see events::Capabilities::hasDiagnosis. Then
+    /// follow journal entries, suspicions and messages. The times are those of the capture.
+    std::vector<events::FeedRecord> records{};
+    /// Set while a later step can have older records: the time of the oldest one.
     std::optional<base::WallTime> openSince{};
     CaptureSummary summary{};
 };

@@ -6,6 +6,7 @@
 #include "engine/capture/file/limits.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/tag_changes.h"
+#include "engine/events/journal_text.h"
 #include "engine/poller/probe/reverse_probe_name.h"
 #include "engine/products/products.h"
 #include "engine/wire/push_pull_reader.h"
@@ -36,6 +37,10 @@ bool isReaped(const OverheardNode& node, base::WallTime time) {
 
 /// Returns true if `entry`, which is from the node's own member list, must be from a new process.
 bool showsRestart(const OverheardNode& node, const wire::PushNodeState& entry, bool isAlone) {
+    // Swimscope announces its leave in one push/pull per peer.
+    if (wire::parseNodeState(entry.state) != NodeState::Alive) {
+        return false;
+    }
     if (entry.incarnation != node.incarnation) {
         return entry.incarnation < node.incarnation;
     }
@@ -75,21 +80,32 @@ bool addReport(OverheardNode& node, std::uint32_t incarnation, NodeState state,
     return !isOldest;
 }
 
-diagnosis::Change describeListedFailure(const std::string& node, NodeState state,
-                                        const std::string& sender, base::WallTime time) {
-    using diagnosis::Change;
-    using diagnosis::Severity;
-    const base::Instant at = toCaptureInstant(time);
+base::Phrase formatListedFailure(const std::string& node, NodeState state,
+                                 const std::string& sender) {
     if (state == NodeState::Suspect) {
-        return {Change::Kind::Suspected, at, node, Severity::Warning,
-                base::phrase("{0} is suspect in the member list of {1}", node, sender)};
+        return base::phrase("{0} is suspect in the member list of {1}", node, sender);
     }
     if (state == NodeState::Dead) {
-        return {Change::Kind::Died, at, node, Severity::Warning,
-                base::phrase("{0} is dead in the member list of {1}", node, sender)};
+        return base::phrase("{0} is dead in the member list of {1}", node, sender);
     }
-    return {Change::Kind::Left, at, node, Severity::Info,
-            base::phrase("{0} has left in the member list of {1}", node, sender)};
+    return base::phrase("{0} has left in the member list of {1}", node, sender);
+}
+
+/// Turns routine gossip into the entry for a change from the state `before`.
+void markAsTransition(events::JournalEntry& entry, NodeState before) {
+    using events::JournalKind;
+    entry.isRoutine = false;
+    if (entry.state == NodeState::Suspect) {
+        entry.kind = JournalKind::Suspected;
+    } else if (entry.state == NodeState::Dead) {
+        entry.kind = JournalKind::Died;
+    } else if (entry.state == NodeState::Left) {
+        entry.kind = JournalKind::Left;
+    } else if (before == NodeState::Suspect) {
+        entry.kind = JournalKind::Refuted;
+    } else {
+        entry.kind = before == NodeState::Unknown ? JournalKind::Joined : JournalKind::Recovered;
+    }
 }
 
 diagnosis::MemberStatus makeMemberStatus(const std::string& name, const OverheardNode& node) {
@@ -117,8 +133,7 @@ diagnosis::MemberStatus makeMemberStatus(const std::string& name, const Overhear
 
 }  // namespace
 
-std::vector<events::SessionEvent> OverheardMembers::add(Packet& packet,
-                                                        TransportPayload::Kind kind) {
+std::vector<events::FeedValue> OverheardMembers::add(Packet& packet, TransportPayload::Kind kind) {
     if (!packet.isTcp) {
         NodeDirectory::connect(m_nodes.addAddress(packet.from), m_nodes.addAddress(packet.to));
         for (const Part& part : packet.parts) {
@@ -126,7 +141,7 @@ std::vector<events::SessionEvent> OverheardMembers::add(Packet& packet,
                 readPacketMessage(packet, part);
             }
         }
-        return std::exchange(m_events, {});
+        return std::exchange(m_values, {});
     }
 
     const bool isRequest = kind == TransportPayload::Kind::TcpRequest;
@@ -144,7 +159,7 @@ std::vector<events::SessionEvent> OverheardMembers::add(Packet& packet,
     if (isPushPull) {
         readPushPullStates(packet);
     }
-    return std::exchange(m_events, {});
+    return std::exchange(m_values, {});
 }
 
 void OverheardMembers::discardStates() {
@@ -184,18 +199,22 @@ void OverheardMembers::readFailure(const Packet& packet, NodeState state, const 
     if (node == nullptr) {
         return;
     }
-    if (isNewerState(*node, state, message.incarnation)) {
+    const NodeState before = node->state;
+    const bool isNewer = isNewerState(*node, state, message.incarnation);
+    if (isNewer) {
         setState(*node, state, message.incarnation, packet.time);
     }
     if (!addReport(*node, message.incarnation, state, message.from)) {
         return;
     }
     node->isDisputed = false;
-    const auto kind =
-        state == NodeState::Suspect ? poller::GossipKind::Suspect : poller::GossipKind::Dead;
-    poller::GossipReceived gossip = makeGossip(packet, kind, *node, message.incarnation);
-    gossip.from = state == NodeState::Left ? gossip.node : std::string(message.from);
-    m_events.emplace_back(poller::PollerEvent(std::move(gossip)));
+    events::JournalEntry entry =
+        describeReport(packet, *node, state, message.incarnation, message.from);
+    if (isNewer) {
+        markAsTransition(entry, before);
+    }
+    m_values.emplace_back(std::move(entry));
+    reportSuspicions(*node, packet.time);
     m_reportedVersion.reset();
 }
 
@@ -280,7 +299,12 @@ void OverheardMembers::readPushPullStates(const Packet& packet) {
         if (isOwnEntry && showsRestart(*node, *entry, isAlone)) {
             resetForRestart(*node);
         }
-        applyEntry(packet, *node, *entry);
+        // The response to a join still has the entry of the node's previous process.
+        const bool isJoining = reader.header().join && node->state == NodeState::Alive &&
+                               packet.time < node->since + std::chrono::seconds(1);
+        if (isOwnEntry || !isJoining || wire::parseNodeState(entry->state) == NodeState::Alive) {
+            applyEntry(packet, *node, *entry);
+        }
     }
     if (m_productId.empty() && reader.isUserStateComplete()) {
         poller::MemberView view;
@@ -297,19 +321,26 @@ void OverheardMembers::applyEntry(const Packet& packet, OverheardNode& node,
     const bool isNewer =
         state != NodeState::Unknown && isNewerState(node, state, entry.incarnation);
     if (isNewer) {
+        const NodeState before = node.state;
         setState(node, state, entry.incarnation, packet.time);
-    }
-    if (isNewer && state == NodeState::Alive) {
-        poller::GossipReceived gossip =
-            makeGossip(packet, poller::GossipKind::Alive, node, entry.incarnation);
-        gossip.bytes = base::toBytes(entry.meta);
-        m_events.emplace_back(poller::PollerEvent(std::move(gossip)));
-    } else if (isNewer) {
-        m_events.emplace_back(describeListedFailure(m_nodes.displayName(node), state,
-                                                    findName(packet.from), packet.time));
+        events::JournalEntry report = describeReport(packet, node, state, entry.incarnation, {});
+        if (state != NodeState::Alive) {
+            report.text = formatListedFailure(report.node(), state, findName(packet.from));
+        }
+        // Only its own push/pull shows that a node is new, because a newcomer gossips every node.
+        const bool isFirstReport = before == NodeState::Unknown && !node.meta;
+        const bool isNewNode = packet.isTcp && node.joinedAt == packet.time;
+        const bool wasAlive = before == NodeState::Alive || (isFirstReport && !isNewNode);
+        if (state != NodeState::Alive || !wasAlive) {
+            markAsTransition(report, before);
+        }
+        m_values.emplace_back(std::move(report));
+        if (!wasAlive && !isFirstReport) {
+            reportSuspicions(node, packet.time);
+        }
     }
     if (isNewer || !node.meta) {
-        setMetadata(node, entry, packet.time);
+        setMetadata(node, entry);
     }
 }
 
@@ -324,17 +355,18 @@ void OverheardMembers::setState(OverheardNode& node, NodeState state, std::uint3
     m_reportedVersion.reset();
 }
 
-void OverheardMembers::setMetadata(OverheardNode& node, const wire::PushNodeState& entry,
-                                   base::WallTime time) {
+void OverheardMembers::setMetadata(OverheardNode& node, const wire::PushNodeState& entry) {
     const base::BytesView meta =
         entry.meta.first(std::min(entry.meta.size(), kMaxCaptureMetaBytes));
     if (node.meta && !diagnosis::isSameMetadata(*node.meta, meta)) {
         const std::string name = m_nodes.displayName(node);
-        m_events.emplace_back(
-            diagnosis::Change{diagnosis::Change::Kind::TagsChanged, toCaptureInstant(time), name,
-                              diagnosis::Severity::Info,
-                              base::phrase("Tags updated on {0}: {1}", name,
-                                           diagnosis::formatTagChanges(*node.meta, meta))});
+        m_values.emplace_back(events::JournalEntry{
+            .kind = events::JournalKind::Updated,
+            .nodes = {name},
+            .text = base::phrase("Tags updated on {0}: {1}", name,
+                                 diagnosis::formatTagChanges(*node.meta, meta)),
+            .source = base::phrase("gossip"),
+            .incarnation = entry.incarnation});
     }
     node.meta = base::toBytes(meta);
     node.versions = base::toBytes(
@@ -346,22 +378,37 @@ void OverheardMembers::setMetadata(OverheardNode& node, const wire::PushNodeStat
     m_reportedVersion.reset();
 }
 
-poller::GossipReceived OverheardMembers::makeGossip(const Packet& packet, poller::GossipKind kind,
-                                                    const OverheardNode& node,
-                                                    std::uint32_t incarnation) const {
-    poller::GossipReceived gossip;
-    gossip.kind = kind;
-    gossip.sender = findName(packet.from);
-    gossip.senderAddress = packet.from;
-    gossip.node = m_nodes.displayName(node);
-    gossip.incarnation = incarnation;
-    gossip.address = node.address;
-    return gossip;
+events::JournalEntry OverheardMembers::describeReport(const Packet& packet,
+                                                      const OverheardNode& node, NodeState state,
+                                                      std::uint32_t incarnation,
+                                                      std::string_view author) const {
+    events::JournalEntry entry = events::describeGossip(
+        {m_nodes.displayName(node), state, incarnation,
+         std::string(author.substr(0, kMaxCaptureNameBytes)), node.address, findName(packet.from)});
+    entry.peer = packet.from;
+    return entry;
+}
+
+void OverheardMembers::reportSuspicions(const OverheardNode& node, base::WallTime time) {
+    events::Suspicion suspicion{m_nodes.displayName(node)};
+    for (const auto& [incarnation, state, author] : node.reports) {
+        if (incarnation == node.incarnation && state == NodeState::Suspect) {
+            suspicion.suspicions.push_back({author, incarnation,
+                                            diagnosis::SuspicionSource::Relayed, /*dead=*/false,
+                                            /*sender=*/{}, toCaptureInstant(time)});
+        }
+    }
+    m_values.emplace_back(std::move(suspicion));
 }
 
 std::string OverheardMembers::findName(const base::Endpoint& address) const {
     const OverheardNode* node = m_nodes.find(address);
     return node != nullptr ? m_nodes.displayName(*node) : address.toString();
+}
+
+std::string OverheardMembers::findNodeName(const base::Endpoint& address) const {
+    const OverheardNode* node = m_nodes.find(address);
+    return node != nullptr && !node->name.empty() ? m_nodes.displayName(*node) : std::string();
 }
 
 std::vector<std::string_view> OverheardMembers::listLiveNodes(const base::Endpoint& peer,
@@ -394,20 +441,26 @@ diagnosis::ClusterStatusRef OverheardMembers::takeStatus(base::WallTime now) {
     m_reportedVersion = m_nodes.version();
     std::map<std::string, const OverheardNode*> sorted;
     for (const auto& [name, node] : m_nodes.list()) {
-        // Without a state, a mere name would only count one of the addresses twice.
-        if (m_hasStates || !node->address.ip.empty()) {
+        // A mere address can be a client. Without states, the names are incomplete, and a mere name
+        // would only count one of the addresses twice.
+        const bool isMember = m_hasStates ? !node->name.empty() : !node->address.ip.empty();
+        if (isMember) {
             sorted.emplace_hint(sorted.end(), name, node);
         }
     }
     auto status = std::make_shared<diagnosis::ClusterStatus>();
     status->at = toCaptureInstant(now);
     status->productId = m_productId;
+    std::vector<wire::IdentityRef> identities;
     for (const auto& [name, node] : sorted) {
         const OverheardNode withoutState{.address = node->address};
         diagnosis::MemberStatus member = makeMemberStatus(name, m_hasStates ? *node : withoutState);
         status->counts.add(member.nodeVerdict());
+        identities.push_back(member.identity());
         status->members.append(std::move(member));
     }
+    // The matrix has a row for each member, but no observer.
+    status->matrix.addMembers(identities);
     return status;
 }
 

@@ -8,7 +8,7 @@
 #include "engine/capture/file/node_directory.h"
 #include "engine/capture/packet.h"
 #include "engine/capture/pcap/pcap_reader.h"
-#include "engine/events/event_record.h"
+#include "engine/events/feed.h"
 
 namespace swimscope::capture {
 
@@ -27,15 +27,17 @@ inline base::Instant toCaptureInstant(base::WallTime time) {
 /// own alive message can be stale, because a refutation does not replace it in the broadcast queue.
 class OverheardMembers {
 public:
-    /// Reads the messages of `packet`, and returns an event for each new piece of gossip. Replaces
+    /// Reads the messages of `packet`, and returns the new journal entries and suspicions. Replaces
     /// the ephemeral port of a TCP connection with the dialer's gossip port, if that is known.
-    std::vector<events::SessionEvent> add(Packet& packet, TransportPayload::Kind kind);
+    std::vector<events::FeedValue> add(Packet& packet, TransportPayload::Kind kind);
     /// Makes the status show every state as unknown. A short snapshot length keeps suspect and dead
     /// messages but cuts the longer alive messages, so recovered nodes would stay dead.
     void discardStates();
 
-    /// See SpreadTracker::Cluster.
+    /// Returns the name of the node at `address`, or else the address.
     std::string findName(const base::Endpoint& address) const;
+    /// See CapturedCluster.
+    std::string findNodeName(const base::Endpoint& address) const;
     std::vector<std::string_view> listLiveNodes(const base::Endpoint& peer,
                                                 base::WallTime time) const;
 
@@ -58,12 +60,15 @@ private:
     void applyEntry(const Packet& packet, OverheardNode& node, const wire::PushNodeState& entry);
     void setState(OverheardNode& node, wire::NodeState state, std::uint32_t incarnation,
                   base::WallTime time);
-    void setMetadata(OverheardNode& node, const wire::PushNodeState& entry, base::WallTime time);
-    poller::GossipReceived makeGossip(const Packet& packet, poller::GossipKind kind,
-                                      const OverheardNode& node, std::uint32_t incarnation) const;
+    void setMetadata(OverheardNode& node, const wire::PushNodeState& entry);
+    /// Returns a routine entry for a report that `node` has `state`.
+    events::JournalEntry describeReport(const Packet& packet, const OverheardNode& node,
+                                        wire::NodeState state, std::uint32_t incarnation,
+                                        std::string_view author) const;
+    void reportSuspicions(const OverheardNode& node, base::WallTime time);
 
     NodeDirectory m_nodes;
-    std::vector<events::SessionEvent> m_events;
+    std::vector<events::FeedValue> m_values;
     std::string m_productId;
     bool m_hasStates = true;
     /// The NodeDirectory::version() of the last status. Unset if a node has changed since.

@@ -23,7 +23,7 @@ public:
     using PollCommand::PollCommand;
 
 private:
-    void onPollFinished(const poller::PollProgress& progress) override {
+    void onPollFinished(const events::PollRound& progress) override {
         m_pairs = progress.known * (progress.known - 1);
         if (progress.answered > 0 && !m_isMeasuring) {
             m_isMeasuring = true;
@@ -31,8 +31,8 @@ private:
         }
     }
 
-    void onPollerEvent(const poller::PollerEvent& event) override {
-        const auto* link = std::get_if<poller::LinkProbed>(&event);
+    void onMeasurement(const events::FeedRecord& record) override {
+        const auto* link = record.as<events::LinkProbe>();
         if (link != nullptr && !link->isAutomatic && m_probed < m_pairs) {
             ++m_probed;
             m_progress.show(double(m_probed) / double(m_pairs),
@@ -40,7 +40,7 @@ private:
         }
     }
 
-    void onResult(const swim::CommandResult& result) override {
+    void onResult(const events::CommandResult& result) override {
         m_refused = !result.ok;
         if (m_refused) {
             printError(m_stdio.errors, result.text.phrase().english());
@@ -50,9 +50,9 @@ private:
 
     /// Ends the run after the probes that determine the cause of a symptom or of a failed link.
     void awaitCause() {
-        const PollResults& results = m_printer.results();
+        const PollResults& results = m_report.results();
         const bool hasFailedLink = std::ranges::any_of(results.links, [](const auto& entry) {
-            return entry.second.verdict != poller::LinkProbed::Verdict::Reachable;
+            return entry.second.verdict != events::LinkProbe::Verdict::Reachable;
         });
         const bool isFindingDue = hasFailedLink && results.status->findings.empty();
         const base::Duration elapsed = m_loop.now() - m_start;

@@ -36,7 +36,7 @@ private:
         }
     }
 
-    void onResult(const swim::CommandResult&) override {
+    void onResult(const events::CommandResult&) override {
         --m_pending;
         if (m_pending == 0) {
             finish();

@@ -26,9 +26,9 @@ private:
         }
     }
 
-    void onPollerEvent(const poller::PollerEvent& event) override {
+    void onMeasurement(const events::FeedRecord& record) override {
         // Start checking a silent address now, although its response may still arrive late.
-        const auto* failure = std::get_if<poller::FetchFailed>(&event);
+        const auto* failure = record.as<events::PollFailure>();
         for (const auto& [id, address] : m_fetches) {
             if (failure != nullptr && isSeedAt(address, failure->address)) {
                 diagnose(address);
@@ -53,7 +53,7 @@ private:
         }
     }
 
-    void onResult(const swim::CommandResult& result) override {
+    void onResult(const events::CommandResult& result) override {
         if (const auto fetch = m_fetches.extract(result.id)) {
             if (!result.ok) {
                 diagnose(fetch.mapped());
@@ -64,7 +64,7 @@ private:
         if (!m_fetches.empty() || !m_checks.empty()) {
             return;
         }
-        m_isReachable = !m_printer.results().views.empty();
+        m_isReachable = !m_report.results().views.empty();
         finish();
     }
 

@@ -9,10 +9,8 @@
 
 #include "engine/cli/commands/script_gate.h"
 #include "engine/cli/commands/subcommands.h"
-#include "engine/cli/output/console_text.h"
-#include "engine/cli/output/event_json.h"
-#include "engine/cli/output/event_text.h"
-#include "engine/cli/output/finding_feed.h"
+#include "engine/cli/output/feed_printer.h"
+#include "engine/cli/output/shown_notices.h"
 #include "engine/cli/terminal/approval_prompt.h"
 #include "engine/cli/terminal/event_loop.h"
 #include "engine/cli/terminal/join_prompt.h"
@@ -59,18 +57,6 @@ public:
     options::reject(formatCommandError(argument));
 }
 
-/// Returns true if the event reports that the local node itself joined or left. Text output omits
-/// such an event, because it reflects only the local member list and could suggest that peers have
-/// accepted the node. The ConnectionState event reports whether they have.
-bool isLocalNodeEvent(const events::EventRecord& report, const std::string& name) {
-    const auto* event = std::get_if<swim::Event>(&report.event);
-    if (const auto* joined = std::get_if<swim::NodeJoined>(event)) {
-        return joined->member.name() == name;
-    }
-    const auto* left = std::get_if<swim::NodeLeft>(event);
-    return left != nullptr && left->member.name() == name;
-}
-
 /// Runs the local node with a terminal or pipes as its console.
 class NodeProgram {
 public:
@@ -79,7 +65,7 @@ public:
           m_stdio(stdio),
           m_loop(stdio, m_json),
           m_packets(m_loop, options.printsPackets, m_json),
-          m_findings(m_json, detectTextStyle(stdio.output)),
+          m_printer({.json = m_json, .style = detectTextStyle(stdio.output), .hasConsole = true}),
           m_approvals(m_loop, stdio, [this](const std::string& error) { abandon(error); }),
           m_joinPrompt(m_loop, stdio) {
         if (!m_json && m_loop.isInteractive() && platform::isTerminal(stdio.output)) {
@@ -102,25 +88,21 @@ private:
     void quit();
     /// Ends a run whose session could not start.
     void abandon(const std::string& error);
-    void handleEvent(const events::EventRecord& record);
-    void printEvent(const events::EventRecord& record);
-    /// Prints a warning about lost output, even if the output is backlogged.
-    void printLossWarning(const events::EventRecord& at, const std::string& message);
-    std::string format(const events::EventRecord& record) const {
-        return m_json ? eventJson(record, m_name) : eventText(record);
-    }
+    void handle(const events::FeedRecord& record);
+    void handleConnection(const events::FeedRecord& record, const events::ConnectionState& state);
+    void handleEnd(const events::FeedRecord& record, const base::Phrase& reason);
+    void print(const events::FeedRecord& record);
 
     const bool m_json;
     const Stdio m_stdio;
     EventLoop m_loop;
     PacketPrinter m_packets;
     std::unique_ptr<session::Session> m_session;
-    FindingFeed m_findings;
+    FeedPrinter m_printer;
     ApprovalPrompt m_approvals;
     JoinPrompt m_joinPrompt;
-    /// Empty for scripts and logs, which get one line per event.
-    std::optional<ConsoleText> m_console;
-    std::string m_name;
+    /// Empty for scripts and logs.
+    std::optional<ShownNotices> m_console;
     ScriptGate m_gate;
     /// The command that waits for the gate, and the time at which it runs regardless.
     std::optional<session::ConsoleLine> m_waiting;
@@ -144,7 +126,7 @@ int NodeProgram::run(const session::LiveSettings& settings) {
     m_loop.enablePrompt([this] { return listNodeNames(); });
     yieldTerminal(settings.hasExternalEngine());
     const int error =
-        m_loop.run(*m_session, {[this](const auto& record) { handleEvent(record); },
+        m_loop.run(*m_session, {[this](const auto& record) { handle(record); },
                                 [this](const auto& line) { handleLine(line); }, [this] { quit(); },
                                 [this] { return m_waiting.has_value(); }});
     return exitCodeAfterWrite(error, m_stdio.errors, m_exitCode);
@@ -172,7 +154,7 @@ void NodeProgram::handleLine(const std::string& text) {
 
 std::vector<std::string> NodeProgram::listNodeNames() const {
     std::vector<std::string> names;
-    for (const diagnosis::MemberStatus& member : m_findings.status().members) {
+    for (const diagnosis::MemberStatus& member : m_printer.status().members) {
         names.emplace_back(member.name());
     }
     return names;
@@ -218,99 +200,87 @@ void NodeProgram::abandon(const std::string& error) {
     m_loop.stop();
 }
 
-void NodeProgram::handleEvent(const events::EventRecord& record) {
+void NodeProgram::handle(const events::FeedRecord& record) {
+    using Part = events::SessionUpdate::Part;
     m_packets.handle(record);
-    if (m_console) {
-        m_console->handle(record);
-    }
-    const auto* result = std::get_if<swim::CommandResult>(std::get_if<swim::Event>(&record.event));
-    if (result != nullptr && result->id == m_quitId && !m_mustLeave) {
+    const auto* result = record.as<events::CommandResult>();
+    if (result && result->id == m_quitId && !m_mustLeave) {
         // There was nothing to leave, and all earlier commands have been executed.
         m_loop.stop();
         return;
     }
-    if (const auto* ended = std::get_if<events::SessionEnded>(&record.event);
-        ended && !m_hasStarted) {
-        abandon(ended->reason.phrase().english());
-        return;
+    if (const auto* update = record.asChangeOf(Part::Connection)) {
+        handleConnection(record, update->connection);
+    } else if (const auto* ended = record.asChangeOf(Part::End)) {
+        handleEnd(record, *ended->endReason);
+    } else {
+        print(record);
     }
-    if (m_approvals.handle(record.event, *m_session)) {
-        return;
-    }
-    const auto* state = std::get_if<events::ConnectionState>(&record.event);
-    if (state && state->kind == events::ConnectionState::Kind::Reconnecting) {
-        yieldTerminal(true);
-    }
-    const bool isAsking = state && m_joinPrompt.handleState(*state, *m_session);
-    if (!isAsking || m_json) {
-        printEvent(record);
-    } else if (m_console) {
-        m_console->markRisksShown(state->plan);
-    }
-    if (result != nullptr && result->final && !result->ok) {
+    if (result && result->final && !result->ok) {
         m_hasFailedCommand = true;
     }
-    if (state && state->mode != session::AccessMode::Join) {
-        m_mustLeave = false;
-    } else if (const auto* started = std::get_if<events::SessionStarted>(&record.event)) {
-        m_name = started->name;
+    if (record.asChangeOf(Part::Start)) {
         m_hasStarted = true;
         m_mustLeave = true;
         yieldTerminal(false);
-    } else if (std::holds_alternative<events::SessionEnded>(record.event)) {
-        m_mustLeave = false;
-        yieldTerminal(false);
-        if (m_quitId) {
-            m_loop.stop();
-        }
     }
-    m_gate.handle(record.event);
+    m_gate.handle(record);
     resumeScript();
 }
 
-void NodeProgram::printEvent(const events::EventRecord& record) {
-    const WallAnchor now{record.instant, record.wallTime};
-    if (std::holds_alternative<events::SessionEnded>(record.event)) {
-        m_loop.printSuppressed();
-        if (m_loop.droppedLineCount() > 0) {
-            printLossWarning(record,
-                             std::to_string(m_loop.droppedLineCount()) +
-                                 " lines were dropped because the output was not read before exit");
-        }
-        m_loop.printImportant(format(record));
+void NodeProgram::handleConnection(const events::FeedRecord& record,
+                                   const events::ConnectionState& state) {
+    const bool needsApproval = m_approvals.handle(state, *m_session);
+    if (needsApproval) {
         return;
     }
-    if (const auto* listing = std::get_if<events::MemberListing>(&record.event);
-        listing && listing->lost) {
-        printLossWarning(record,
-                         "Events were dropped because the output was read too slowly. The full "
-                         "member list follows.");
+    if (state.kind == events::ConnectionState::Kind::Reconnecting) {
+        yieldTerminal(true);
     }
-    const auto* round =
-        std::get_if<poller::PollProgress>(std::get_if<poller::PollerEvent>(&record.event));
-    if (const auto* update = std::get_if<events::StatusUpdated>(&record.event)) {
-        m_loop.print(m_findings.setStatus(update->status, now));
-    } else if (std::holds_alternative<diagnosis::Change>(record.event)) {
-        m_findings.noteChange();
-    } else if (const auto* finding = std::get_if<diagnosis::FindingEvent>(&record.event)) {
-        m_findings.add(*finding, now);
-    } else if (round != nullptr && round->done) {
-        m_loop.print(m_findings.finishRound(now));
-    } else if (m_json) {
-        m_loop.printEvent(record, format(record));
-    } else if (!isLocalNodeEvent(record, m_name)) {
-        std::string text = m_findings.abbreviate(format(record));
-        if (m_console && !text.empty()) {
-            text = m_console->format(record, text, detectTextStyle(m_stdio.output));
-        }
-        m_loop.printEvent(record, std::move(text));
+    const bool isAsking = m_joinPrompt.handleState(state, *m_session);
+    if (!isAsking || m_json) {
+        print(record);
+    } else if (m_console) {
+        m_console->markRisksShown(state.plan);
+    }
+    if (state.mode != session::AccessMode::Join) {
+        m_mustLeave = false;
     }
 }
 
-void NodeProgram::printLossWarning(const events::EventRecord& at, const std::string& message) {
-    m_loop.printImportant(format({0, at.instant, at.wallTime,
-                                  events::SessionNotice{events::SessionNotice::Severity::Warning,
-                                                        base::verbatim(message)}}));
+void NodeProgram::handleEnd(const events::FeedRecord& record, const base::Phrase& reason) {
+    if (!m_hasStarted) {
+        m_waiting.reset();
+        abandon(reason.english());
+        return;
+    }
+    if (m_loop.droppedLineCount() > 0) {
+        const events::JournalEntry loss{
+            .time = record.wallTime,
+            .kind = events::JournalKind::RecordsDropped,
+            .severity = events::JournalSeverity::Warning,
+            .text =
+                base::verbatim(std::to_string(m_loop.droppedLineCount()) +
+                               " lines were dropped because the output was not read before exit")};
+        m_loop.printImportant(m_printer.format({record.instant, record.wallTime, loss}));
+    }
+    m_loop.printImportant(m_printer.format(record));
+    m_mustLeave = false;
+    yieldTerminal(false);
+    if (m_quitId) {
+        m_loop.stop();
+    }
+}
+
+void NodeProgram::print(const events::FeedRecord& record) {
+    if (m_console) {
+        const bool isNew = m_console->admit(record);
+        if (!isNew) {
+            return;
+        }
+        m_printer.setWidth(detectTextStyle(m_stdio.output).width);
+    }
+    m_loop.print(m_printer.format(record));
 }
 
 void addNodeOptions(CLI::App& app, NodeProgramOptions& options, options::GivenSettings& given) {

@@ -5,10 +5,12 @@
 #include <utility>
 
 #include "engine/base/format.h"
+#include "engine/base/redactor.h"
 #include "engine/cli/commands/subcommands.h"
-#include "engine/cli/output/event_json.h"
-#include "engine/cli/output/event_text.h"
+#include "engine/cli/output/feed_text.h"
 #include "engine/cli/output/listener_output.h"
+#include "engine/cli/output/poll_json.h"
+#include "engine/cli/output/poll_text.h"
 #include "engine/platform/terminal.h"
 #include "engine/session/settings.h"
 
@@ -57,11 +59,25 @@ void configurePollSession(PollProgramOptions& options) {
 
 }  // namespace
 
+int failBeforeRun(const PollProgramOptions& options, const Stdio& stdio, const std::string& error) {
+    printError(stdio.errors, error);
+    if (options.hasJsonReport()) {
+        writeText(stdio.output,
+                  PollReport(options).formatJson(/*isOk=*/false, base::maskPossibleKeys(error)));
+    }
+    return kExitUnreachable;
+}
+
 PollCommand::PollCommand(const PollProgramOptions& options, const Stdio& stdio)
     : m_options(options),
       m_stdio(stdio),
       m_loop(stdio, options.json),
-      m_printer(options, detectTextStyle(stdio.output)),
+      m_report(options, detectTextStyle(stdio.output)),
+      m_printer({.json = options.json,
+                 .style = detectTextStyle(stdio.output),
+                 .showAll = options.showAll,
+                 .printsGossip = options.printGossip,
+                 .startsWithReport = true}),
       m_progress(stdio.errors),
       m_packets(m_loop, options.printsPackets, options.json),
       m_approvals(m_loop, stdio, [this](const std::string& error) { abandon(error); }) {}
@@ -70,8 +86,7 @@ int PollCommand::run() {
     auto session =
         session::startLive(m_options.settings, [this] { m_loop.wake(); }, m_packets.makeContext());
     if (!session) {
-        printError(m_stdio.errors, session.error().phrase().english());
-        return kExitUnreachable;
+        return failBeforeRun(m_options, m_stdio, session.error());
     }
     m_session = *std::move(session);
     if (m_options.duration) {
@@ -83,11 +98,15 @@ int PollCommand::run() {
                               m_isConnectionLost ? kExitUnreachable : exitCode(), kExitUnreachable);
 }
 
-void PollCommand::handle(const events::EventRecord& record) {
+void PollCommand::handle(const events::FeedRecord& record) {
     m_packets.handle(record);
-    m_loop.printEvent(record, m_printer.handle(record));
-    const auto* result = std::get_if<swim::CommandResult>(std::get_if<swim::Event>(&record.event));
-    if (handleConnectionEvent(record)) {
+    m_report.add(record);
+    if (isPrinted(record)) {
+        m_loop.print(m_printer.format(record));
+    }
+    const auto* result = record.as<events::CommandResult>();
+    if (const auto* update = record.as<events::SessionUpdate>()) {
+        handleSession(*update);
         return;
     }
     if (m_stopId) {
@@ -97,71 +116,80 @@ void PollCommand::handle(const events::EventRecord& record) {
         }
         return;
     }
-    if (const auto* event = std::get_if<poller::PollerEvent>(&record.event)) {
-        handlePollerEvent(*event);
-    } else if (const auto* diagnosed = std::get_if<events::EndpointDiagnosed>(&record.event)) {
-        if (m_options.json) {
-            m_loop.print(eventJson(record, {}));
-        }
+    if (const auto* diagnosed = record.as<events::EndpointDiagnosed>()) {
         // The seed has recovered, so the next poll of `status` succeeds.
         if (m_options.subcommand == PollSubcommand::Status && diagnosed->finding->isHealthy()) {
             return;
         }
         ++m_diagnosedSeeds;
         onDiagnosis(*diagnosed);
-    } else if (const auto* notice = std::get_if<events::SessionNotice>(&record.event)) {
+    } else if (record.as<events::Measurement>()) {
+        handleMeasurement(record);
+    } else if (const events::JournalEntry* notice = findNotice(record)) {
         m_progress.finish();
-        printError(m_stdio.errors, notice->text.phrase().english());
-        m_loop.print(m_options.json ? eventJson(record, {}) : "");
-    } else if (const auto* update = std::get_if<events::StatusUpdated>(&record.event)) {
+        printError(m_stdio.errors, notice->text.english());
+    } else if (const auto* update = record.as<events::StatusUpdate>()) {
         reportSkippedNodes(update->status->skippedNodeCount);
     } else if (result != nullptr && result->final && m_hasStarted) {
         onResult(*result);
     }
 }
 
-bool PollCommand::handleConnectionEvent(const events::EventRecord& record) {
-    using Kind = events::ConnectionState::Kind;
-    if (const auto* started = std::get_if<events::SessionStarted>(&record.event)) {
-        m_seeds = started->seeds;
+bool PollCommand::isPrinted(const events::FeedRecord& record) const {
+    if (!m_options.isStream()) {
+        return false;
+    }
+    if (record.as<events::MessageRecord>()) {
+        return m_options.printGossip;
+    }
+    if (findNotice(record)) {
+        // The text goes to the error stream.
+        return m_options.json;
+    }
+    if (record.as<events::SessionUpdate>()) {
+        // Ctrl+C also terminates the --via command, which is no lost connection.
+        return !m_stopId;
+    }
+    // The commands of this program are not the user's.
+    const auto* entry = record.as<events::JournalEntry>();
+    return !entry || entry->kind != events::JournalKind::CommandFailed;
+}
+
+void PollCommand::handleSession(const events::SessionUpdate& update) {
+    using Part = events::SessionUpdate::Part;
+    if (update.changed == Part::Start) {
+        m_seeds = update.started->seeds;
         // Time limits start here, because a remote engine can take long to start.
         if (!m_hasStarted) {
             m_hasStarted = true;
             start();
             showWaiting(m_loop.now());
         }
-        return true;
+    } else if (update.changed == Part::End) {
+        abandon(update.endReason->english());
+    } else if (update.changed == Part::Connection && !m_stopId) {
+        handleConnection(update.connection);
     }
-    if (const auto* ended = std::get_if<events::SessionEnded>(&record.event)) {
-        abandon(ended->reason.phrase().english());
-        return true;
+}
+
+void PollCommand::handleConnection(const events::ConnectionState& state) {
+    using Kind = events::ConnectionState::Kind;
+    const bool needsApproval = m_approvals.handle(state, *m_session);
+    if (needsApproval) {
+        return;
     }
-    const auto* state = std::get_if<events::ConnectionState>(&record.event);
-    if (!state || m_stopId) {
-        return false;
-    }
-    if (m_approvals.handle(record.event, *m_session)) {
-        return true;
-    }
-    if (state->kind == Kind::Connecting && platform::isTerminal(m_stdio.errors)) {
-        writeText(m_stdio.errors, base::printable(state->text.english()) + "\n");
-    }
-    const bool isLost = state->kind == Kind::Reconnecting;
+    m_isConnectionLost = state.kind == Kind::Reconnecting;
     // The session moves the engine out of an isolated pod, and the run continues there.
-    const bool isMoving = m_printer.results().status->isEnginePodIsolated;
-    if (isLost && !m_options.interval && !isMoving) {
+    const bool isMoving = m_report.results().status->isEnginePodIsolated;
+    if (m_isConnectionLost && !m_options.interval && !isMoving) {
         abandon("Cannot complete the run: the remote connection was lost");
-    } else if (const bool wasLost = std::exchange(m_isConnectionLost, isLost); wasLost || isLost) {
-        m_progress.finish();
-        const char* prefix = wasLost ? "Reconnecting: " : "Remote connection lost: ";
-        const std::string text =
-            isLost ? prefix + state->text.english() : "Remote connection restored";
-        m_loop.print(m_options.json
-                         ? eventJson(record, {})
-                         : base::formatTime(record.wallTime, base::TimeStyle::Millisecond) + " " +
-                               text + "\n");
+        return;
     }
-    return true;
+    const bool isProgress = state.kind == Kind::Connecting && platform::isTerminal(m_stdio.errors);
+    if (isProgress || (m_isConnectionLost && !m_options.isStream())) {
+        m_progress.finish();
+        writeText(m_stdio.errors, base::printable(state.text.english()) + "\n");
+    }
 }
 
 void PollCommand::showWaiting(base::Instant since) {
@@ -177,27 +205,30 @@ void PollCommand::showWaiting(base::Instant since) {
 void PollCommand::abandon(const std::string& error) {
     m_progress.finish();
     printError(m_stdio.errors, error);
+    if (m_options.hasJsonReport()) {
+        m_loop.printImportant(m_report.formatJson(/*isOk=*/false, base::maskPossibleKeys(error)));
+    }
     m_isConnectionLost = true;
     m_loop.stop();
 }
 
-void PollCommand::handlePollerEvent(const poller::PollerEvent& event) {
-    if (std::holds_alternative<poller::FetchSucceeded>(event)) {
+void PollCommand::handleMeasurement(const events::FeedRecord& record) {
+    if (record.as<events::PolledList>()) {
         m_isReachable = m_hasResponded = true;
     }
-    const auto* progress = std::get_if<poller::PollProgress>(&event);
+    const auto* progress = record.as<events::PollRound>();
     if (progress == nullptr) {
-        onPollerEvent(event);
+        onMeasurement(record);
     } else if (progress->done) {
         m_hasPolled = true;
         // A sampled round may consist only of nodes that are down.
         const bool isSample = progress->scope != poller::PollScope::Full;
         const bool staysReachable =
-            isSample && m_isReachable && !m_printer.results().status->connectionLostSince;
+            isSample && m_isReachable && !m_report.results().status->connectionLostSince;
         m_isReachable = progress->answered > 0 || staysReachable;
         onPollFinished(*progress);
         finishIfUnreachable();
-    } else if (!m_printer.hasReported()) {
+    } else if (!m_options.interval || m_printer.awaitsReport()) {
         const std::size_t done = progress->answered + progress->failed;
         m_progress.show(double(done) / double(std::max<std::size_t>(progress->known, 1)),
                         std::to_string(done) + " of " + std::to_string(progress->known) + " nodes");
@@ -217,7 +248,7 @@ void PollCommand::reportSkippedNodes(std::size_t count) {
 
 void PollCommand::onDiagnosis(const events::EndpointDiagnosed& diagnosed) {
     m_progress.finish();
-    writeText(m_stdio.errors, m_printer.reportDiagnosis(*diagnosed.finding));
+    writeText(m_stdio.errors, m_report.reportDiagnosis(*diagnosed.finding));
     finishIfUnreachable();
 }
 
@@ -248,7 +279,8 @@ void PollCommand::after(base::Duration delay, std::function<void()> work) {
 
 void PollCommand::printReport() {
     m_progress.finish();
-    m_loop.print(m_printer.finishRound());
+    m_loop.print(m_report.formatText());
+    m_printer.markReported();
 }
 
 void PollCommand::finish() {
@@ -272,8 +304,18 @@ void PollCommand::handleStop(bool isConfirmed) {
 
 void PollCommand::printFinalOutput() {
     m_progress.finish();
-    m_loop.printSuppressed();
-    m_loop.print(m_printer.finish());
+    const events::PollerMetrics& traffic = m_report.results().traffic;
+    const base::WallTime now = std::chrono::system_clock::now();
+    if (m_options.hasJsonReport()) {
+        m_loop.printImportant(m_report.formatJson(exitCode() == 0 && !m_isConnectionLost));
+    } else if (m_options.json) {
+        m_loop.print(m_printer.finish() + trafficJson(traffic, now).finish());
+    } else {
+        m_loop.print(m_printer.awaitsReport() ? m_report.formatText() : m_printer.finish());
+        if (m_options.printGossip) {
+            m_loop.print(formatLogLine(now, "traffic", trafficText(traffic)));
+        }
+    }
     if (exitCode() == kExitUnreachable && m_diagnosedSeeds == 0) {
         printError(m_stdio.errors,
                    "Cannot reach the cluster: the run ended before a node responded");
@@ -285,7 +327,7 @@ int PollCommand::exitCode() const {
     if (!m_hasResponded) {
         return kExitUnreachable;
     }
-    return m_isReachable && m_printer.isHealthy() ? 0 : kExitFindings;
+    return m_isReachable && m_report.isHealthy() ? 0 : kExitFindings;
 }
 
 ParsedPollOptions parsePollOptions(PollSubcommand subcommand, options::Arguments arguments,

@@ -5,7 +5,8 @@
 #include <string>
 
 #include "engine/cli/commands/poll_program.h"
-#include "engine/cli/output/poll_printer.h"
+#include "engine/cli/output/feed_printer.h"
+#include "engine/cli/output/poll_report.h"
 #include "engine/cli/terminal/approval_prompt.h"
 #include "engine/cli/terminal/event_loop.h"
 #include "engine/cli/terminal/packet_printer.h"
@@ -16,6 +17,9 @@ namespace swimscope::cli {
 
 /// Maximum value of --rate, in requests per second.
 inline constexpr int kMaxRequestRate = 50;
+
+/// Reports an error that prevents the session from starting, and returns the exit code.
+int failBeforeRun(const PollProgramOptions& options, const Stdio& stdio, const std::string& error);
 
 /// Base class of the commands that inspect a cluster without joining it. It runs the session,
 /// prints its events and ends the run. A subclass decides when the run is complete.
@@ -31,10 +35,10 @@ protected:
     /// Submits the first requests, unless the session polls automatically.
     virtual void start() {}
     /// Called when the session has finished polling all nodes.
-    virtual void onPollFinished(const poller::PollProgress&) {}
-    virtual void onPollerEvent(const poller::PollerEvent&) {}
+    virtual void onPollFinished(const events::PollRound&) {}
+    virtual void onMeasurement(const events::FeedRecord&) {}
     /// Called with the final result of a submitted command.
-    virtual void onResult(const swim::CommandResult&) {}
+    virtual void onResult(const events::CommandResult&) {}
     /// Prints the diagnosis to the error stream, to explain a failure.
     virtual void onDiagnosis(const events::EndpointDiagnosed& diagnosed);
     virtual int exitCode() const;
@@ -49,7 +53,8 @@ protected:
     const PollProgramOptions& m_options;
     const Stdio m_stdio;
     EventLoop m_loop;
-    PollPrinter m_printer;
+    PollReport m_report;
+    FeedPrinter m_printer;
     ProgressBar m_progress;
     /// True if a node has responded since the start of the last finished round.
     bool m_isReachable = false;
@@ -61,13 +66,13 @@ protected:
 private:
     /// Shows the progress until a node has responded or a seed has been diagnosed.
     void showWaiting(base::Instant since);
-    void handle(const events::EventRecord& record);
-    /// Handles the start and the end of the session and the state of a remote connection. Returns
-    /// false for other events.
-    bool handleConnectionEvent(const events::EventRecord& record);
-    /// Prints `error` and ends the run without a report.
+    void handle(const events::FeedRecord& record);
+    bool isPrinted(const events::FeedRecord& record) const;
+    void handleSession(const events::SessionUpdate& update);
+    void handleConnection(const events::ConnectionState& state);
+    /// Prints `error` and ends the run. Only a single run with JSON output still has a report.
     void abandon(const std::string& error);
-    void handlePollerEvent(const poller::PollerEvent& event);
+    void handleMeasurement(const events::FeedRecord& record);
     void reportSkippedNodes(std::size_t count);
     void finishIfUnreachable();
     /// Ends the run. `isConfirmed` is true if the engine has executed the stop command.

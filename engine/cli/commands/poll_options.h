@@ -32,6 +32,13 @@ struct PollProgramOptions {
     /// measurement, it is the rate per node that is asked to probe. Zero selects the default.
     double perSecond = 0;
 
+    /// Returns true if the command prints the feed as it arrives.
+    bool isStream() const {
+        const bool hasJsonPackets = json && printsPackets;
+        return interval || printGossip || hasJsonPackets;
+    }
+    /// Returns true if the output ends with a `report` object.
+    bool hasJsonReport() const { return json && !interval; }
     /// Returns true if the command pings the nodes in addition to polling them.
     bool sendsPings() const {
         return subcommand == PollSubcommand::Status &&

@@ -10,8 +10,10 @@
 #include "engine/capture/pcap/pcap_reader.h"
 #include "engine/cli/commands/capture_program.h"
 #include "engine/cli/commands/subcommands.h"
-#include "engine/cli/output/event_text.h"
-#include "engine/cli/output/replay_printer.h"
+#include "engine/cli/output/feed_printer.h"
+#include "engine/cli/output/feed_text.h"
+#include "engine/cli/output/poll_json.h"
+#include "engine/cli/output/poll_report.h"
 #include "engine/options/shared_options.h"
 #include "engine/platform/terminal.h"
 #include "engine/recording/replayer.h"
@@ -107,6 +109,119 @@ struct OutputWriter {
     }
 };
 
+PollProgramOptions makeStatusOptions(const ReplayOptions& replay) {
+    PollProgramOptions options;
+    options.subcommand = PollSubcommand::Status;
+    options.showAll = replay.showAll;
+    // The text of a single run would advise --watch.
+    if (!replay.json || !replay.at) {
+        options.interval = base::Duration{};
+    }
+    return options;
+}
+
+std::string formatDateLine(base::WallTime time) {
+    return "Date: " + base::formatTime(time, base::TimeStyle::ZonedDate) + "\n";
+}
+
+/// Adds the gaps to the feed of a recording and, in text, the dates and a report for each session.
+class RecordingPlayback {
+public:
+    RecordingPlayback(const OpenRecording& source, const ReplayOptions& options,
+                      const TextStyle& style)
+        : m_options(options),
+          m_style(style),
+          m_start(source.info.extent.value_or(TimeRange{}).from),
+          m_periods(source.observed) {}
+
+    std::string format(const events::FeedRecord& record) {
+        const base::WallTime time = std::chrono::floor<std::chrono::milliseconds>(record.wallTime);
+        std::string text = formatGapsBefore(time);
+        const std::string lines = formatInSession(record);
+        // The first keyframe of an exported range repeats records from before that range.
+        if (lines.empty() || time < m_start) {
+            return text;
+        }
+        if (!m_options.json && formatDateLine(time) != m_date) {
+            m_date = formatDateLine(time);
+            text += m_date;
+        }
+        return text + lines;
+    }
+
+    /// Returns the final output of a session. The next record starts a new session.
+    std::string finishSession() {
+        if (!m_session) {
+            return {};
+        }
+        std::string text = m_session->printer.awaitsReport() ? m_session->report.formatText()
+                                                             : m_session->printer.finish();
+        if (m_options.json) {
+            text += trafficJson(m_session->report.results().traffic, m_session->end).finish();
+        }
+        m_session.reset();
+        return text;
+    }
+
+private:
+    struct PlayedSession {
+        FeedPrinter printer;
+        PollReport report;
+        base::WallTime end{};
+        bool hasFinishedRound = false;
+    };
+
+    std::string formatGapsBefore(base::WallTime time) {
+        std::string text;
+        for (; m_periods.size() > 1 && time > m_periods[0].until;
+             m_periods = m_periods.subspan(1)) {
+            const TimeRange gap{m_periods[0].until, m_periods[1].from};
+            if (m_options.json) {
+                text += beginLine("gap", gap.from).addTime("until", gap.until).finish();
+            } else {
+                text += formatLogLine(
+                    gap.from, "gap",
+                    "Not observed until " + base::formatTime(gap.until, base::TimeStyle::Zoned));
+            }
+        }
+        return text;
+    }
+
+    std::string formatInSession(const events::FeedRecord& record) {
+        if (!m_session) {
+            m_session.emplace(PlayedSession{FeedPrinter({.json = m_options.json,
+                                                         .style = m_style,
+                                                         .showAll = m_options.showAll,
+                                                         .startsWithReport = true}),
+                                            PollReport(makeStatusOptions(m_options), m_style)});
+        }
+        auto& [printer, report, end, hasFinishedRound] = *m_session;
+        end = record.wallTime;
+        report.add(record);
+        std::string text = printer.format(record);
+        if (!printer.awaitsReport()) {
+            report.startRound();
+        } else if (const auto* round = record.as<events::PollRound>(); round && round->done) {
+            hasFinishedRound = true;
+        } else if (const auto* diagnosed = record.as<events::EndpointDiagnosed>()) {
+            text += report.reportDiagnosis(*diagnosed->finding);
+        } else if (record.as<events::StatusUpdate>() && hasFinishedRound &&
+                   !printer.status().members.empty()) {
+            text += report.formatText();
+            printer.markReported();
+        }
+        return text;
+    }
+
+    const ReplayOptions& m_options;
+    const TextStyle m_style;
+    const base::WallTime m_start;
+    /// The observed period that is being replayed, followed by the periods after it.
+    std::span<const TimeRange> m_periods;
+    std::optional<PlayedSession> m_session;
+    std::string m_date;
+};
+
 base::Status printStatusAt(const OpenRecording& source, const ReplayOptions& options,
                            const Stdio& stdio, OutputWriter& output) {
     const auto time = findObservedTime(source, options.at->resolve(source.extent()));
@@ -123,13 +238,15 @@ base::Status printStatusAt(const OpenRecording& source, const ReplayOptions& opt
                          base::formatTime(*time, base::TimeStyle::Zoned) +
                          ": no node had responded yet");
     }
-    for (const events::EventRecord& record : step->records) {
-        if (std::holds_alternative<events::SessionNotice>(record.event)) {
-            writeText(stdio.errors, eventText(record));
+    PollReport report(makeStatusOptions(options), detectTextStyle(stdio.output));
+    for (const events::FeedRecord& record : step->records) {
+        report.add(record);
+        if (const events::JournalEntry* notice = findNotice(record)) {
+            writeText(stdio.errors, entryText(*notice));
         }
     }
-    output.write(formatReplayedStatus(step->records, *time, options.json,
-                                      detectTextStyle(stdio.output), options.showAll));
+    output.write(options.json ? report.formatJson(/*isOk=*/true)
+                              : formatDateLine(*time) + report.formatText());
     return {};
 }
 
@@ -140,9 +257,8 @@ base::Status printWholeRecording(const OpenRecording& source, const ReplayOption
         return base::Error{segments.error()};
     }
     recording::Replayer replayer(*source.store);
-    ReplayPrinter printer(source.info.extent.value_or(TimeRange{}).from, source.observed,
-                          options.json, detectTextStyle(output.descriptor), options.showAll);
-    const auto print = [&](const auto& record) { output.write(printer.handle(record)); };
+    RecordingPlayback playback(source, options, detectTextStyle(output.descriptor));
+    const auto print = [&](const auto& record) { output.write(playback.format(record)); };
     for (auto segment = segments->begin(); segment != segments->end() && output.error == 0;) {
         const base::WallTime until = segment->time.until;
         const bool isLast = ++segment == segments->end();
@@ -152,7 +268,7 @@ base::Status printWholeRecording(const OpenRecording& source, const ReplayOption
             return played;
         }
         if (isLast || segment->startsSession) {
-            output.write(printer.finishSession());
+            output.write(playback.finishSession());
         }
     }
     return {};

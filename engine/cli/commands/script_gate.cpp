@@ -73,19 +73,18 @@ void ScriptGate::recordSubmission(swim::CommandId id, const session::SessionComm
     }
 }
 
-void ScriptGate::handle(const events::SessionEvent& event) {
-    const auto* result = std::get_if<swim::CommandResult>(std::get_if<swim::Event>(&event));
-    const auto* sent = std::get_if<events::MessageSent>(&event);
-    const auto* recipients = std::get_if<events::RecipientsUpdated>(&event);
-    if (const auto* state = std::get_if<events::ConnectionState>(&event)) {
-        m_kind = state->kind;
+void ScriptGate::handle(const events::FeedRecord& record) {
+    const auto* result = record.as<events::CommandResult>();
+    const auto* message = record.as<events::MessageRecord>();
+    if (const auto* update = record.asChangeOf(events::SessionUpdate::Part::Connection)) {
+        m_kind = update->connection.kind;
         if (!isJoining(m_kind)) {
             m_isStarting = false;
         }
         if (m_kind == ConnectionKind::Observing) {
             m_isLeaving = false;
         }
-    } else if (std::holds_alternative<events::SessionEnded>(event)) {
+    } else if (record.asChangeOf(events::SessionUpdate::Part::End)) {
         m_kind = ConnectionKind::Left;
         m_isStarting = false;
         m_isLeaving = false;
@@ -98,13 +97,12 @@ void ScriptGate::handle(const events::SessionEvent& event) {
         m_isStarting = (m_isStarting || result->ok) && isJoining(m_kind);
     } else if (result != nullptr && result->final) {
         m_pending.erase(result->id);
-        if (!result->ok) {
-            m_trackedEvents.erase(result->id);
+    } else if (message && message->delivery == events::Delivery::UserEvent) {
+        if (message->isPending) {
+            m_trackedEvents.insert(message->commandId);
+        } else {
+            m_trackedEvents.erase(message->commandId);
         }
-    } else if (sent && sent->delivery == events::Delivery::UserEvent) {
-        m_trackedEvents.insert(sent->id);
-    } else if (recipients && recipients->isFinal) {
-        m_trackedEvents.erase(recipients->group);
     }
 }
 

@@ -3,7 +3,7 @@
 #include <optional>
 #include <set>
 
-#include "engine/events/event_record.h"
+#include "engine/events/feed.h"
 #include "engine/session/console.h"
 
 namespace swimscope::cli {
@@ -24,7 +24,7 @@ public:
     void giveUp();
 
     void recordSubmission(swim::CommandId id, const session::SessionCommand& command);
-    void handle(const events::SessionEvent& event);
+    void handle(const events::FeedRecord& record);
 
 private:
     events::ConnectionState::Kind m_kind = events::ConnectionState::Kind::Connecting;

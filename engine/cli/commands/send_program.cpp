@@ -1,15 +1,15 @@
 #include "engine/cli/commands/send_program.h"
 
 #include <cstdlib>
-#include <map>
 #include <set>
 #include <utility>
 
 #include "engine/app_protocols/payload_source.h"
+#include "engine/base/redactor.h"
 #include "engine/cli/commands/poll_program.h"
 #include "engine/cli/commands/subcommands.h"
 #include "engine/cli/output/json_line.h"
-#include "engine/cli/output/recipient_output.h"
+#include "engine/cli/output/message_output.h"
 #include "engine/cli/terminal/approval_prompt.h"
 #include "engine/options/shared_options.h"
 #include "engine/platform/file.h"
@@ -22,6 +22,17 @@ namespace {
 
 /// Each message in flight has a connection and a copy of the payload.
 constexpr std::size_t kMaxConcurrentSends = 4;
+
+std::string sendReportJson(bool isOk, const std::string& error,
+                           const events::MessageRef& message = {}) {
+    const base::WallTime now = std::chrono::system_clock::now();
+    JsonLine json = beginLine("sendReport", now);
+    json.add("ok", isOk).addIfNotEmpty("error", base::maskPossibleKeys(error));
+    if (message) {
+        json.addObject("message", messageJson(*message, now));
+    }
+    return json.finish();
+}
 
 class SendProgram {
 public:
@@ -38,10 +49,12 @@ public:
     int run();
 
 private:
-    void handleEvent(const events::EventRecord& record);
-    void handleResult(const events::EventRecord& record, const swim::CommandResult& result);
+    void handle(const events::FeedRecord& record);
+    void handleSession(const events::SessionUpdate& update);
+    void handleResult(const events::CommandResult& result);
     void selectRecipients();
     void sendNext();
+    void finishIfSent();
     void abandon(const std::string& error, int exitCode);
 
     const SendProgramOptions& m_options;
@@ -54,9 +67,11 @@ private:
     std::optional<swim::CommandId> m_fetchId;
     base::Phrase m_fetchError;
     poller::MemberViewRef m_view;
-    /// The recipients that have no command yet, and those whose command has no result.
+    /// The recipients that have no command yet, and the commands that have no result.
     std::set<std::string> m_remaining;
-    std::map<swim::CommandId, std::string> m_pending;
+    std::set<swim::CommandId> m_pending;
+    std::size_t m_recipientCount = 0;
+    events::MessageRef m_record;
     int m_exitCode = EXIT_SUCCESS;
 };
 
@@ -64,71 +79,63 @@ int SendProgram::run() {
     auto session = session::startLive(m_options.settings, [this] { m_loop.wake(); });
     if (!session) {
         printError(m_stdio.errors, session.error().phrase().english());
+        if (m_options.json) {
+            writeText(m_stdio.output, sendReportJson(/*isOk=*/false, session.error()));
+        }
         return kExitUnreachable;
     }
     m_session = *std::move(session);
     const int error = m_loop.run(
-        *m_session, {[this](const auto& record) { handleEvent(record); },
+        *m_session, {[this](const auto& record) { handle(record); },
                      {},
                      [this] { abandon("Cannot finish sending: interrupted", EXIT_FAILURE); }});
     return exitCodeAfterWrite(error, m_stdio.errors, m_exitCode);
 }
 
-void SendProgram::handleEvent(const events::EventRecord& record) {
-    if (m_approvals.handle(record.event, *m_session)) {
-        return;
-    }
-    const auto* started = std::get_if<events::SessionStarted>(&record.event);
-    const auto* state = std::get_if<events::ConnectionState>(&record.event);
-    const auto* polled = std::get_if<poller::PollerEvent>(&record.event);
-    const auto* result = std::get_if<swim::CommandResult>(std::get_if<swim::Event>(&record.event));
-    if (started && !m_fetchId && !started->seeds.empty()) {
-        m_seed = started->seeds.front();
-        m_fetchId = m_session->submit(poller::FetchMembers{m_seed});
-    } else if (const auto* fetched = std::get_if<poller::FetchSucceeded>(polled)) {
-        m_view = fetched->view;
-    } else if (result && result->final) {
-        handleResult(record, *result);
-    } else if (const auto* checked = std::get_if<events::EndpointDiagnosed>(&record.event)) {
-        if (!checked->finding->isHealthy()) {
-            m_fetchError =
-                base::phrase("{0} {1}", checked->finding->text, checked->finding->advice);
-        }
-    } else if (const auto* ended = std::get_if<events::SessionEnded>(&record.event)) {
-        abandon(ended->reason.phrase().english(), kExitUnreachable);
-    } else if (state && state->kind == events::ConnectionState::Kind::Reconnecting) {
-        abandon("Cannot finish sending: the remote connection was lost", kExitUnreachable);
+void SendProgram::handle(const events::FeedRecord& record) {
+    if (const auto* update = record.as<events::SessionUpdate>()) {
+        handleSession(*update);
+    } else if (const auto* list = record.as<events::PolledList>()) {
+        m_view = list->view;
+    } else if (const auto* result = record.as<events::CommandResult>(); result && result->final) {
+        handleResult(*result);
+    } else if (const auto* message = record.as<events::MessageRef>();
+               message && (*message)->isOutgoing()) {
+        m_record = *message;
+        finishIfSent();
     }
 }
 
-void SendProgram::handleResult(const events::EventRecord& record,
-                               const swim::CommandResult& result) {
-    if (const auto sent = m_pending.extract(result.id)) {
-        const std::string text = result.text.phrase().english();
-        const events::RecipientResult recipient{
-            sent.mapped(), events::findSendEvidence(result, m_message.reliable)};
-        if (m_options.json) {
-            JsonLine line = beginLine("result", record.wallTime);
-            line.add("id", result.id)
-                .add("node", recipient.node)
-                .add("final", true)
-                .add("ok", result.ok)
-                .add("text", text);
-            addRecipientEvidence(line, recipient);
-            m_loop.print(line.finish());
-        } else if (recipient.evidence == events::DeliveryEvidence::TcpClosed) {
-            m_loop.printWrapped(base::printable(text) + ". " +
-                                events::formatDeliveryEvidence(recipient).english() + ".\n");
-        } else if (result.ok) {
-            m_loop.printWrapped(base::printable(text) + "\n");
-        } else {
-            printError(m_stdio.errors, text);
+void SendProgram::handleSession(const events::SessionUpdate& update) {
+    using Part = events::SessionUpdate::Part;
+    if (update.changed == Part::Start && !m_fetchId && !update.started->seeds.empty()) {
+        m_seed = update.started->seeds.front();
+        m_fetchId = m_session->submit(poller::FetchMembers{m_seed});
+    } else if (update.changed == Part::End) {
+        abandon(update.endReason->english(), kExitUnreachable);
+    } else if (update.changed == Part::Connection) {
+        const bool needsApproval = m_approvals.handle(update.connection, *m_session);
+        if (!needsApproval &&
+            update.connection.kind == events::ConnectionState::Kind::Reconnecting) {
+            abandon("Cannot finish sending: the remote connection was lost", kExitUnreachable);
         }
+    }
+}
+
+void SendProgram::handleResult(const events::CommandResult& result) {
+    if (m_pending.contains(result.id)) {
+        m_pending.erase(result.id);
         if (!result.ok) {
+            printError(m_stdio.errors, result.text);
             m_exitCode = EXIT_FAILURE;
+        } else if (!m_options.json) {
+            m_loop.printWrapped(base::printable(result.text) + "\n");
         }
         sendNext();
     } else if (result.id != m_fetchId) {
+        if (result.endpoint && !result.endpoint->isHealthy()) {
+            m_fetchError = base::phrase("{0} {1}", result.endpoint->text, result.endpoint->advice);
+        }
         if (!m_fetchError.empty()) {
             abandon("Cannot send: " + m_fetchError.english(), kExitUnreachable);
         }
@@ -157,21 +164,42 @@ void SendProgram::selectRecipients() {
         m_remaining.insert(diagnosis::observerKey(*m_view));
         m_message.address = m_view->address;
     }
+    m_recipientCount = m_remaining.size();
     sendNext();
 }
 
 void SendProgram::sendNext() {
     while (!m_remaining.empty() && m_pending.size() < kMaxConcurrentSends) {
         m_message.node = std::move(m_remaining.extract(m_remaining.begin()).value());
-        m_pending.emplace(m_session->submit(m_message), m_message.node);
+        const swim::CommandId id = m_session->submit(m_message);
+        m_pending.insert(id);
+        if (m_message.group == 0) {
+            m_message.group = id;
+        }
     }
-    if (m_pending.empty()) {
-        m_loop.stop();
+    finishIfSent();
+}
+
+void SendProgram::finishIfSent() {
+    if (!m_pending.empty()) {
+        return;
     }
+    if (m_options.json) {
+        // The updates of the record are rate limited, so the last one can follow the last result.
+        if (m_record && m_record->isPending &&
+            m_record->counts.total() - m_record->counts.unknown < m_recipientCount) {
+            return;
+        }
+        m_loop.print(sendReportJson(m_exitCode == EXIT_SUCCESS, {}, m_record));
+    }
+    m_loop.stop();
 }
 
 void SendProgram::abandon(const std::string& error, int exitCode) {
     printError(m_stdio.errors, error);
+    if (m_options.json) {
+        m_loop.print(sendReportJson(/*isOk=*/false, error, m_record));
+    }
     m_exitCode = exitCode;
     m_loop.stop();
 }

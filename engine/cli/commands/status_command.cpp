@@ -73,7 +73,7 @@ public:
 
 private:
     void start() override;
-    void onPollFinished(const poller::PollProgress& progress) override;
+    void onPollFinished(const events::PollRound& progress) override;
     int exitCode() const override;
     void awaitReport();
     void awaitNextEngine();
@@ -92,29 +92,29 @@ void StatusCommand::start() {
     }
 }
 
-void StatusCommand::onPollFinished(const poller::PollProgress& progress) {
+void StatusCommand::onPollFinished(const events::PollRound& progress) {
     if (progress.answered > 0 && !m_firstPoll) {
         m_firstPoll = m_loop.now();
         if (!m_options.interval && m_options.sendsPings() && m_options.perSecond == 0) {
             submit(poller::SampleGossip{kOneShotPingRate * double(progress.known)});
         }
     }
-    if (m_options.interval && (m_options.json || m_printer.hasReported())) {
-        printReport();
+    if (m_options.interval && !m_printer.awaitsReport()) {
+        m_report.startRound();
     }
 }
 
 int StatusCommand::exitCode() const {
     const int code = PollCommand::exitCode();
     const bool isCutShort =
-        !m_options.interval && !m_hasConcluded && !m_printer.results().status->headline.isHealthy();
+        !m_options.interval && !m_hasConcluded && !m_report.results().status->headline.isHealthy();
     return code == 0 && isCutShort ? kExitFindings : code;
 }
 
 /// Ends a one-shot run, or prints the first report of a watch, once the status is conclusive or the
 /// time is up.
 void StatusCommand::awaitReport() {
-    const diagnosis::ClusterStatus& status = *m_printer.results().status;
+    const diagnosis::ClusterStatus& status = *m_report.results().status;
     if (status.isPaused) {
         awaitNextEngine();
         return;
@@ -145,7 +145,7 @@ void StatusCommand::awaitReport() {
 
 /// Starts the checks again once the engine has moved to another pod.
 void StatusCommand::awaitNextEngine() {
-    if (!m_printer.results().status->isPaused) {
+    if (!m_report.results().status->isPaused) {
         m_firstPoll.reset();
         start();
     } else if (!m_options.interval && m_loop.now() > m_start + kMaxMoveWait) {
@@ -161,8 +161,7 @@ int runStatus(const PollProgramOptions& options, const Stdio& stdio) {
         const auto store = recording::StoreWriter::open(target->file, target->clusterName,
                                                         target->includePayloads);
         if (!store) {
-            printError(stdio.errors, store.error().phrase().english());
-            return kExitUnreachable;
+            return failBeforeRun(options, stdio, store.error());
         }
     }
     return runPollCommand<StatusCommand>(options, stdio);

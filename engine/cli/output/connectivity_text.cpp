@@ -6,7 +6,7 @@
 
 #include "engine/base/format.h"
 #include "engine/base/natural_order.h"
-#include "engine/cli/output/event_text.h"
+#include "engine/cli/output/feed_text.h"
 #include "engine/cli/output/text_table.h"
 
 namespace swimscope::cli {
@@ -17,9 +17,9 @@ namespace {
 constexpr std::size_t kMaxMatrix = 16;
 constexpr std::size_t kMaxPairs = 100;
 
-using Verdict = poller::LinkProbed::Verdict;
+using Verdict = events::LinkProbe::Verdict;
 
-TableCell linkCell(const poller::LinkProbed* link) {
+TableCell linkCell(const events::LinkProbe* link) {
     if (link == nullptr || link->verdict == Verdict::HelperUnresponsive) {
         return {"?", Color::Yellow};
     }
@@ -29,8 +29,8 @@ TableCell linkCell(const poller::LinkProbed* link) {
     return link->rtt ? base::formatFixed(base::toMilliseconds(*link->rtt), 1) : "ok";
 }
 
-const poller::LinkProbed* findLink(const LinkMap& links, const std::string& from,
-                                   const std::string& to) {
+const events::LinkProbe* findLink(const LinkMap& links, const std::string& from,
+                                  const std::string& to) {
     const auto found = links.find({from, to});
     return found == links.end() ? nullptr : &found->second;
 }
@@ -54,7 +54,7 @@ std::string matrixText(const LinkMap& links, std::vector<std::string> names,
     return formatTable(rows, style);
 }
 
-std::string failedLinkText(const poller::LinkProbed& link) {
+std::string failedLinkText(const events::LinkProbe& link) {
     const std::string pair = printableName(link.from) + " -> " + printableName(link.to);
     if (link.verdict == Verdict::HelperUnresponsive) {
         return pair + ": " + printableName(link.from) + " did not respond to the probe request";

@@ -5,12 +5,12 @@
 #include <utility>
 
 #include "engine/cli/output/text_style.h"
-#include "engine/poller/event.h"
+#include "engine/events/measurement.h"
 
 namespace swimscope::cli {
 
 /// Latest probe result for each pair of source and target node names.
-using LinkMap = std::map<std::pair<std::string, std::string>, poller::LinkProbed>;
+using LinkMap = std::map<std::pair<std::string, std::string>, events::LinkProbe>;
 
 /// Formats a connectivity measurement: the number of working links, a round-trip time matrix if it
 /// fits a terminal, and the failed links.

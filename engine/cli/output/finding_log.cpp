@@ -10,32 +10,29 @@ namespace swimscope::cli {
 
 constexpr std::size_t kMaxFindingsPerBurst = 3;
 
-void FindingLog::add(const diagnosis::FindingEvent& event, const WallAnchor& at) {
-    if (m_json || event.isNotable || event.kind != diagnosis::FindingEvent::Kind::Changed) {
-        m_entries.push_back({event.finding, at});
-    }
-}
-
-std::string FindingLog::flush(const diagnosis::ClusterStatus& status) {
-    if (m_entries.empty()) {
+std::string FindingLog::format(const events::StatusUpdate& update, const WallAnchor& at) {
+    if (update.findingEvents.empty()) {
         return {};
     }
-    const std::vector<diagnosis::Incident> incidents = diagnosis::listIncidents(status);
+    const std::vector<diagnosis::Incident> incidents = diagnosis::listIncidents(*update.status);
     std::string text;
-    for (const Entry& entry : m_entries) {
+    for (const diagnosis::FindingEvent& event : update.findingEvents) {
         // A status that was recorded by version 0.4.0 has no resolved findings.
-        const diagnosis::Incident* incident = diagnosis::findIncident(incidents, entry.finding->id);
-        const std::string& id = incident ? incident->id : entry.finding->id;
-        text += m_json ? findingJson(*entry.finding, id, entry.at) : formatText(entry, id);
+        const diagnosis::Incident* incident = diagnosis::findIncident(incidents, event.finding->id);
+        const std::string& id = incident ? incident->id : event.finding->id;
+        if (m_json) {
+            text += findingJson(*event.finding, id, at).finish();
+        } else if (event.isNotable || event.kind != diagnosis::FindingEvent::Kind::Changed) {
+            text += formatText(*event.finding, id, at);
+        }
     }
-    m_entries.clear();
     return text;
 }
 
-std::string FindingLog::formatText(const Entry& entry, const std::string& incidentId) {
-    const diagnosis::Finding& finding = *entry.finding;
+std::string FindingLog::formatText(const diagnosis::Finding& finding, const std::string& incidentId,
+                                   const WallAnchor& at) {
     std::size_t& omitted = m_omitted[incidentId];
-    Burst& burst = m_bursts.try_emplace(incidentId, Burst{entry.at.instant}).first->second;
+    Burst& burst = m_bursts.try_emplace(incidentId, Burst{at.instant}).first->second;
     std::vector<std::string>& printed = burst.printed[{finding.cause, finding.state}];
     if (std::ranges::count(printed, finding.id) == 0) {
         if (printed.size() >= kMaxFindingsPerBurst && !m_style.showAll) {
@@ -44,8 +41,8 @@ std::string FindingLog::formatText(const Entry& entry, const std::string& incide
         }
         printed.push_back(finding.id);
     }
-    std::string text = base::formatTime(entry.at.wall, base::TimeStyle::Millisecond) + " " +
-                       findingTitleText(finding, entry.at, m_style.text);
+    std::string text = base::formatTime(at.wall, base::TimeStyle::Millisecond) + " " +
+                       findingTitleText(finding, at, m_style.text);
     if (!finding.until && (m_style.showAll || printed.front() == finding.id)) {
         text += findingDetailsText(finding, m_style);
     }

@@ -8,7 +8,7 @@ namespace swimscope::cli {
 namespace {
 
 /// Increment the version when an event or key is removed or changes its meaning.
-constexpr std::uint32_t kJsonSchemaVersion = 3;
+constexpr std::uint32_t kJsonSchemaVersion = 4;
 /// Size in bytes that is sufficient for most lines about a node.
 constexpr std::size_t kTypicalLineSize = 384;
 
@@ -78,6 +78,18 @@ JsonLine& JsonLine::add(std::string_view key, const std::vector<std::string>& va
     }
     m_fields += ']';
     return *this;
+}
+
+JsonLine& JsonLine::addIfNotEmpty(std::string_view key, std::string_view value) {
+    return value.empty() ? *this : add(key, value);
+}
+
+JsonLine& JsonLine::addIfTrue(std::string_view key, bool value) {
+    return value ? add(key, true) : *this;
+}
+
+JsonLine& JsonLine::addTime(std::string_view key, base::WallTime time) {
+    return add(key, base::formatTime(time, base::TimeStyle::Iso));
 }
 
 JsonLine& JsonLine::addMilliseconds(std::string_view key, std::optional<base::Duration> time) {

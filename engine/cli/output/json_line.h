@@ -32,6 +32,9 @@ public:
     JsonLine& add(std::string_view key, double value);
     JsonLine& add(std::string_view key, const std::map<std::string, std::string>& values);
     JsonLine& add(std::string_view key, const std::vector<std::string>& values);
+    JsonLine& addIfNotEmpty(std::string_view key, std::string_view value);
+    JsonLine& addIfTrue(std::string_view key, bool value);
+    JsonLine& addTime(std::string_view key, base::WallTime time);
     /// Adds a duration in milliseconds, or null if there is none.
     JsonLine& addMilliseconds(std::string_view key, std::optional<base::Duration> time);
     JsonLine& addObject(std::string_view key, const JsonLine& object);

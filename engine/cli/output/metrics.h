@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "engine/events/event_record.h"
+#include "engine/events/feed.h"
 
 namespace swimscope::cli {
 

@@ -2,8 +2,7 @@
 
 #include <algorithm>
 
-#include "engine/app_protocols/app_protocol.h"
-#include "engine/cli/output/json_line.h"
+#include "engine/cli/output/feed_json.h"
 #include "engine/cli/output/status_json.h"
 #include "engine/cli/output/wall_time.h"
 #include "engine/products/products.h"
@@ -12,35 +11,18 @@ namespace swimscope::cli {
 
 namespace {
 
-std::string memberJson(const poller::MemberView& view, const poller::ViewRow& row,
-                       base::Duration age, base::WallTime wall) {
-    app_protocols::Tags tags =
-        products::all().findProduct(view.state).decodeTags(row.identity->meta());
-    tags.merge(app_protocols::readTags(row.identity->meta()));
-    JsonLine json = beginLine("member", wall);
-    json.add("observer", view.observer)
-        .add("node", row.name())
-        .add("address", row.identity->address().toString())
-        .add("state", wire::stateName(row.state))
-        .add("incarnation", row.incarnation)
-        .addBytes(app_protocols::displayableMeta(row.identity->meta()), "meta", "metaHex")
-        .add("tags", tags)
-        .add("ageMs", base::toMilliseconds(age));
-    return json.finish();
-}
-
-const char* gossipKindName(poller::GossipKind kind) {
-    switch (kind) {
-        case poller::GossipKind::Alive:
-            return "alive";
-        case poller::GossipKind::Suspect:
-            return "suspect";
-        case poller::GossipKind::Dead:
-            return "dead";
-        case poller::GossipKind::User:
-            return "user";
+const char* pingOutcomeName(diagnosis::PingOutcome outcome) {
+    switch (outcome) {
+        case diagnosis::PingOutcome::Acked:
+            return "acked";
+        case diagnosis::PingOutcome::Late:
+            return "late";
+        case diagnosis::PingOutcome::Indirect:
+            return "indirect";
+        case diagnosis::PingOutcome::Lost:
+            break;
     }
-    return "user";
+    return "lost";
 }
 
 std::string_view inboundStatusName(diagnosis::InboundStatus inbound) {
@@ -57,113 +39,16 @@ std::string_view inboundStatusName(diagnosis::InboundStatus inbound) {
     return "no";
 }
 
-/// Visitor that formats one line per event. Events that are formatted elsewhere yield an empty
-/// string.
-struct PollerEventJsonWriter {
-    base::WallTime wall;
-
-    std::string operator()(const poller::FetchSucceeded&) const { return {}; }
-    std::string operator()(const poller::EndpointChecked&) const { return {}; }
-    std::string operator()(const poller::PollerResult&) const { return {}; }
-    std::string operator()(const poller::PingSeriesCompleted&) const { return {}; }
-    std::string operator()(const poller::PaddedPingsCompleted&) const { return {}; }
-    std::string operator()(const poller::FetchFailed& e) const {
-        return beginLine("pollFailed", wall)
-            .add("address", e.address.toString())
-            .add("node", e.name)
-            .add("reason", e.reason)
-            .add("error", poller::fetchErrorName(e.error))
-            .add("presumedDown", e.presumedDown)
-            .finish();
-    }
-    std::string operator()(const poller::PollProgress& e) const {
-        if (!e.done) {
-            return {};
-        }
-        return beginLine("poll", wall)
-            .add("round", e.round)
-            .add("known", std::uint64_t{e.known})
-            .add("responded", std::uint64_t{e.answered})
-            .add("failed", std::uint64_t{e.failed})
-            .add("skipped", std::uint64_t{e.skipped})
-            .add("tookMs", base::toMilliseconds(e.elapsed))
-            .finish();
-    }
-    std::string operator()(const poller::GossipReceived& e) const {
-        JsonLine json = beginLine("gossip", wall);
-        json.add("kind", gossipKindName(e.kind)).add("sender", e.sender);
-        if (e.kind != poller::GossipKind::User) {
-            json.add("node", e.node).add("incarnation", e.incarnation);
-        }
-        if (!e.from.empty()) {
-            json.add("from", e.from);
-        }
-        if (!e.bytes.empty()) {
-            json.addBytes(e.bytes);
-        }
-        return json.add("first", e.isFirst).add("senders", std::uint64_t{e.senderCount}).finish();
-    }
-    std::string operator()(const poller::PingCompleted& e) const {
-        JsonLine json = beginLine("ping", wall);
-        json.add("node", e.node).add("address", e.address.toString());
-        json.add("via", e.viaTcp ? "tcp" : "udp");
-        if (e.isLate) {
-            json.add("late", true);
-        }
-        return json.addMilliseconds("rttMs", e.rtt).finish();
-    }
-    std::string operator()(const poller::LinkProbed& e) const {
-        JsonLine json = beginLine("link", wall);
-        json.add("from", e.from).add("to", e.to);
-        if (e.verdict == poller::LinkProbed::Verdict::HelperUnresponsive) {
-            json.addNull("reachable");
-        } else {
-            json.add("reachable", e.verdict == poller::LinkProbed::Verdict::Reachable);
-        }
-        json.addMilliseconds("rttMs", e.rtt);
-        if (e.oneWayDelivered) {
-            json.add("oneWayDelivered", *e.oneWayDelivered);
-        }
-        if (e.probeTimeout) {
-            json.addMilliseconds("probeTimeoutMs", e.probeTimeout);
-        }
-        return json.finish();
-    }
-    std::string operator()(const poller::ReverseProbeReceived& e) const {
-        JsonLine json = beginLine("reverseProbe", wall);
-        json.add("node", e.node)
-            .add("advertisedName", e.advertisedName)
-            .add("advertisedAddress", e.advertisedAddress.toString())
-            .add("source", e.source.toString())
-            .add("seqNo", e.seqNo)
-            .add("restarted", e.restarted);
-        if (e.probeCount) {
-            json.add("probesPerSecond", e.probeCount->perSecond());
-        }
-        if (e.probeTimeout) {
-            json.addMilliseconds("probeTimeoutMs", e.probeTimeout);
-        }
-        return json.finish();
-    }
-    std::string operator()(const poller::InputRejected& e) const {
-        return beginLine("rejected", wall)
-            .add("address", e.from.toString())
-            .add("reason", e.reason)
-            .finish();
-    }
-};
-
 }  // namespace
 
-std::string memberViewJson(const poller::MemberView& view, const diagnosis::ViewMatrix& views,
-                           base::Instant now, base::WallTime wall) {
-    JsonLine answer = beginLine("memberList", wall);
+JsonLine memberListJson(const poller::MemberView& view, const diagnosis::ViewMatrix& views,
+                        const WallAnchor& now) {
+    JsonLine answer = beginLine("memberList", now.wall);
     answer.add("observer", view.observer)
         .add("address", view.address.toString())
         .add("expectedName", view.expectedName)
         .add("nameBefore", view.nameBefore)
         .add("nameAfter", view.nameAfter)
-        .add("members", std::uint64_t{view.rows.size()})
         .add("bytes", std::uint64_t{view.wireBytes})
         .add("tookMs", base::toMilliseconds(view.elapsed()))
         .add("encrypted", view.encrypted)
@@ -173,7 +58,8 @@ std::string memberViewJson(const poller::MemberView& view, const diagnosis::View
     if (!view.reason.empty()) {
         answer.add("reason", view.reason);
     }
-    std::string lines = answer.finish();
+    std::vector<JsonLine> members;
+    const diagnosis::Product& product = products::all().findProduct(view.state);
     const auto observer = views.findObserver(diagnosis::observerKey(view));
     for (const poller::ViewRow& row : view.rows) {
         const auto member = observer ? views.findMember(row.name()) : std::nullopt;
@@ -182,12 +68,80 @@ std::string memberViewJson(const poller::MemberView& view, const diagnosis::View
         const bool same =
             before.listed && before.state == row.state && before.incarnation == row.incarnation;
         const base::Instant since = same ? before.since : view.receivedAt;
-        lines += memberJson(view, row, std::max(now - since, base::Duration{}), wall);
+        JsonLine& json = members.emplace_back();
+        json.add("node", row.name())
+            .add("state", wire::stateName(row.state))
+            .add("incarnation", row.incarnation);
+        addIdentityFields(json, *row.identity, product.decodeTags(row.identity->meta()));
+        json.addMilliseconds("ageMs", std::max(now.instant - since, base::Duration{}));
     }
-    return lines;
+    answer.addObjects("members", members);
+    return answer;
 }
 
-std::string diagnosisJson(const diagnosis::EndpointDiagnosis& finding, base::WallTime wall) {
+JsonLine pollFailureJson(const events::PollFailure& failure, base::WallTime wall) {
+    return beginLine("pollFailed", wall)
+        .add("address", failure.address.toString())
+        .add("node", failure.name)
+        .add("reason", failure.reason)
+        .add("error", poller::fetchErrorName(failure.error))
+        .add("presumedDown", failure.presumedDown);
+}
+
+JsonLine pollRoundJson(const events::PollRound& round, base::WallTime wall) {
+    return beginLine("poll", wall)
+        .add("round", round.round)
+        .add("known", std::uint64_t{round.known})
+        .add("responded", std::uint64_t{round.answered})
+        .add("failed", std::uint64_t{round.failed})
+        .add("skipped", std::uint64_t{round.skipped})
+        .add("tookMs", base::toMilliseconds(round.elapsed));
+}
+
+JsonLine linkJson(const events::LinkProbe& link, base::WallTime wall) {
+    JsonLine json = beginLine("link", wall);
+    json.add("from", link.from).add("to", link.to);
+    if (link.verdict == events::LinkProbe::Verdict::HelperUnresponsive) {
+        json.addNull("reachable");
+    } else {
+        json.add("reachable", link.verdict == events::LinkProbe::Verdict::Reachable);
+    }
+    json.addMilliseconds("rttMs", link.rtt);
+    if (link.oneWayDelivered) {
+        json.add("oneWayDelivered", *link.oneWayDelivered);
+    }
+    if (link.probeTimeout) {
+        json.addMilliseconds("probeTimeoutMs", link.probeTimeout);
+    }
+    return json;
+}
+
+JsonLine reverseProbeJson(const events::ReverseProbe& probe, base::WallTime wall) {
+    JsonLine json = beginLine("reverseProbe", wall);
+    json.add("node", probe.node)
+        .add("advertisedName", probe.advertisedName)
+        .add("advertisedAddress", probe.advertisedAddress.toString())
+        .add("source", probe.source.toString())
+        .add("seqNo", probe.seqNo)
+        .add("restarted", probe.restarted);
+    if (probe.probeCount) {
+        json.add("probesPerSecond", probe.probeCount->perSecond());
+    }
+    if (probe.probeTimeout) {
+        json.addMilliseconds("probeTimeoutMs", probe.probeTimeout);
+    }
+    return json;
+}
+
+JsonLine pingJson(const events::Ping& ping, base::WallTime wall) {
+    return beginLine("ping", wall)
+        .add("node", ping.result.node)
+        .add("via", ping.kind == events::Ping::Kind::Tcp ? "tcp" : "udp")
+        .add("outcome", pingOutcomeName(ping.result.outcome))
+        .addMilliseconds("rttMs", ping.result.rtt);
+}
+
+JsonLine diagnosisJson(const diagnosis::EndpointDiagnosis& finding, base::WallTime wall) {
     std::string evidence;
     for (const std::string& item : base::english(finding.evidence)) {
         evidence += item + '\n';
@@ -203,11 +157,10 @@ std::string diagnosisJson(const diagnosis::EndpointDiagnosis& finding, base::Wal
         .add("bytes", base::toHex(finding.bytes))
         .add("advice", finding.advice.english())
         .add("inboundUdp", inboundStatusName(finding.inbound))
-        .add("joinAdvice", finding.joinAdvice.english())
-        .finish();
+        .add("joinAdvice", finding.joinAdvice.english());
 }
 
-std::string trafficJson(const events::PollerMetrics& cost, base::WallTime wall) {
+JsonLine trafficJson(const events::PollerMetrics& cost, base::WallTime wall) {
     return beginLine("traffic", wall)
         .add("polls", cost.fetches)
         .add("failed", cost.failed)
@@ -217,12 +170,7 @@ std::string trafficJson(const events::PollerMetrics& cost, base::WallTime wall) 
         .add("packetsSent", cost.datagramsSent)
         .add("bytesSent", cost.bytesSent)
         .add("bytesReceived", cost.bytesReceived)
-        .add("rejected", cost.rejected)
-        .finish();
-}
-
-std::string pollerEventJson(const poller::PollerEvent& event, base::WallTime wall) {
-    return std::visit(PollerEventJsonWriter{wall}, event);
+        .add("rejected", cost.rejected);
 }
 
 }  // namespace swimscope::cli

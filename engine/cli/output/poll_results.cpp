@@ -1,48 +1,41 @@
 #include "engine/cli/output/poll_results.h"
 
-#include "engine/events/ping_results.h"
-
 namespace swimscope::cli {
 
-namespace {
-
-void updatePings(PollResults& results, const events::EventRecord& record) {
-    // A short run can end before the first timeout of a silent node is final.
-    if (const auto report = events::readPing(record.instant, record.event)) {
-        results.pings.try_emplace(report->node, *report);
+void updatePings(PingResults& pings, const events::FeedRecord& record) {
+    const auto* update = record.as<events::StatusUpdate>();
+    if (update && pings.size() > 2 * update->status->members.size()) {
+        std::erase_if(pings,
+                      [update](const auto& entry) { return !update->status->find(entry.first); });
     }
-    for (const diagnosis::PingResult& ping :
-         events::classifyPings(results.pingClassifier, record)) {
-        diagnosis::PingResult& latest = results.pings[ping.node];
-        if (ping.at >= latest.at) {
-            latest = ping;
-        }
+    const auto* ping = record.as<events::Ping>();
+    if (!ping || ping->kind == events::Ping::Kind::Tcp) {
+        return;
+    }
+    // A short run can end before the first timeout of a silent node has a result.
+    diagnosis::PingResult& latest =
+        pings.try_emplace(ping->result.node, ping->result).first->second;
+    if (ping->kind == events::Ping::Kind::Result && ping->result.at >= latest.at) {
+        latest = ping->result;
     }
 }
 
-}  // namespace
-
-void PollResults::add(const events::EventRecord& record) {
-    updatePings(*this, record);
-    const events::SessionEvent& event = record.event;
-    const auto* polled = std::get_if<poller::PollerEvent>(&event);
-    if (const auto* update = std::get_if<events::StatusUpdated>(&event)) {
+void PollResults::add(const events::FeedRecord& record) {
+    updatePings(pings, record);
+    if (const auto* update = record.as<events::StatusUpdate>()) {
         status = update->status;
-        if (pings.size() > 2 * status->members.size()) {
-            std::erase_if(pings, [this](const auto& entry) { return !status->find(entry.first); });
-        }
-    } else if (const auto* checked = std::get_if<events::EndpointDiagnosed>(&event)) {
+    } else if (const auto* checked = record.as<events::EndpointDiagnosed>()) {
         diagnosed.insert(checked->finding->address);
-    } else if (const auto* metrics = std::get_if<events::PollerMetrics>(&event)) {
+    } else if (const auto* metrics = record.as<events::PollerMetrics>()) {
         traffic = *metrics;
-    } else if (const auto* fetched = std::get_if<poller::FetchSucceeded>(polled)) {
+    } else if (const auto* fetched = record.as<events::PolledList>()) {
         hasResponded = true;
         views[fetched->view->address] = fetched->view;
         failures.erase(fetched->view->address);
         diagnosed.erase(fetched->view->address);
-    } else if (const auto* failure = std::get_if<poller::FetchFailed>(polled)) {
+    } else if (const auto* failure = record.as<events::PollFailure>()) {
         failures[failure->address] = *failure;
-    } else if (const auto* link = std::get_if<poller::LinkProbed>(polled);
+    } else if (const auto* link = record.as<events::LinkProbe>();
                link != nullptr && !link->isAutomatic) {
         links[{link->from, link->to}] = *link;
     }

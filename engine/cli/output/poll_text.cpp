@@ -9,7 +9,7 @@
 #include "engine/app_protocols/tags.h"
 #include "engine/base/natural_order.h"
 #include "engine/base/text_list.h"
-#include "engine/cli/output/event_text.h"
+#include "engine/cli/output/feed_text.h"
 #include "engine/cli/output/status_text.h"
 #include "engine/products/products.h"
 
@@ -17,7 +17,6 @@ namespace swimscope::cli {
 
 namespace {
 
-constexpr std::size_t kMaxNamesListed = 10;
 constexpr std::size_t kMaxMetadataChars = 60;
 
 std::string pluralize(std::size_t count, const std::string& noun) {
@@ -104,16 +103,16 @@ std::vector<std::string> metadataTexts(const std::vector<NodeMetadata>& nodes,
     return texts;
 }
 
-std::string namesText(const std::vector<std::string>& names) {
+std::string namesText(const std::vector<std::string>& names, std::size_t limit) {
     std::string text;
-    for (std::size_t i = 0; i < names.size() && i < kMaxNamesListed; ++i) {
+    for (std::size_t i = 0; i < names.size() && i < limit; ++i) {
         if (i > 0) {
             text += ", ";
         }
         text += printableName(names[i]);
     }
-    if (names.size() > kMaxNamesListed) {
-        text += " and " + std::to_string(names.size() - kMaxNamesListed) + " more";
+    if (names.size() > limit) {
+        text += " and " + std::to_string(names.size() - limit) + " more";
     }
     return text;
 }
@@ -167,8 +166,8 @@ std::string diagnosisText(const diagnosis::EndpointDiagnosis& finding, const Tex
 }
 
 std::string trafficText(const events::PollerMetrics& cost) {
-    return "traffic    " + pluralize(cost.fetches, "poll") + ", " + pluralize(cost.pings, "ping") +
-           ", " + pluralize(cost.indirectProbes, "indirect probe") + "; " +
+    return pluralize(cost.fetches, "poll") + ", " + pluralize(cost.pings, "ping") + ", " +
+           pluralize(cost.indirectProbes, "indirect probe") + "; " +
            pluralize(cost.gossip, "gossip retransmission") + " consumed; " +
            pluralize(cost.bytesSent, "byte") + " sent, " + std::to_string(cost.bytesReceived) +
            " received";

@@ -4,11 +4,11 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/app_protocols/event.h"
 #include "engine/app_protocols/member_role.h"
+#include "engine/app_protocols/tags.h"
 #include "engine/cli/output/text_table.h"
-#include "engine/events/event_record.h"
-#include "engine/poller/event.h"
+#include "engine/events/feed.h"
+#include "engine/events/measurement.h"
 
 /// Functions that format poller output as human-readable text. All text from peers is escaped.
 namespace swimscope::cli {
@@ -33,6 +33,6 @@ struct NodeMetadata {
 std::vector<std::string> metadataTexts(const std::vector<NodeMetadata>& nodes,
                                        const TextStyle& style);
 /// Joins names into text such as "a, b and 3 more".
-std::string namesText(const std::vector<std::string>& names);
+std::string namesText(const std::vector<std::string>& names, std::size_t limit = 10);
 
 }  // namespace swimscope::cli

@@ -127,8 +127,8 @@ std::string stateReportText(const diagnosis::StateReport& report, const TextStyl
     return text;
 }
 
-std::string stateReportJson(const diagnosis::StateReport& report, base::WallTime wall) {
-    std::string lines;
+std::vector<JsonLine> stateReportJson(const diagnosis::StateReport& report, base::WallTime wall) {
+    std::vector<JsonLine> objects;
     for (const diagnosis::StateTable& table : report.tables) {
         for (const diagnosis::StateRow& row : table.rows) {
             JsonLine line = beginLine(table.event, wall);
@@ -141,13 +141,13 @@ std::string stateReportJson(const diagnosis::StateReport& report, base::WallTime
                     line.add("json", *json);
                 }
             }
-            lines += line.finish();
+            objects.push_back(std::move(line));
         }
     }
     for (const base::Phrase& note : report.notes) {
-        lines += beginLine("stateNote", wall).add("text", note.english()).finish();
+        objects.push_back(beginLine("stateNote", wall).add("text", note.english()));
     }
-    return lines;
+    return objects;
 }
 
 }  // namespace swimscope::cli

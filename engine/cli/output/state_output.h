@@ -2,6 +2,7 @@
 
 #include <string>
 
+#include "engine/cli/output/json_line.h"
 #include "engine/cli/output/text_style.h"
 #include "engine/events/state_report.h"
 
@@ -9,7 +10,7 @@ namespace swimscope::cli {
 
 /// Formats each table below a blank line and its summary. Long tables and payloads are truncated.
 std::string stateReportText(const diagnosis::StateReport& report, const TextStyle& style);
-/// Returns one line per row, with its complete payload.
-std::string stateReportJson(const diagnosis::StateReport& report, base::WallTime wall);
+/// Returns one object per row, with its complete payload.
+std::vector<JsonLine> stateReportJson(const diagnosis::StateReport& report, base::WallTime wall);
 
 }  // namespace swimscope::cli

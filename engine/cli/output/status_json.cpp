@@ -9,51 +9,6 @@ namespace swimscope::cli {
 
 namespace {
 
-/// Adds the field only if the value is not empty.
-void addIfNotEmpty(JsonLine& json, std::string_view key, const std::string& value) {
-    if (!value.empty()) {
-        json.add(key, value);
-    }
-}
-
-std::string verdictJson(const diagnosis::ClusterStatus& status,
-                        const diagnosis::MemberStatus& member, const WallAnchor& now) {
-    const diagnosis::NodeVerdict& verdict = member.nodeVerdict();
-    const char* const state = diagnosis::verdictName(verdict.verdict);
-    JsonLine json = beginLine("verdict", now.wall);
-    json.add("node", member.name())
-        .add("address", member.address().ip.empty() ? "" : member.address().toString())
-        .add("verdict", diagnosis::memberStateName(verdict.state()))
-        .add("state", state)
-        .add("unread", verdict.indirect)
-        .add("since", base::formatTime(now.toWallTime(member.verdictSince()), base::TimeStyle::Iso))
-        .add("sinceBefore", member.isStartTimeEstimated())
-        .add("agree", member.agreeingObserverCount())
-        .add("of", member.observerCount())
-        .add("accusers", member.suspectedBy());
-    if (member.lossRate()) {
-        json.add("lossRate", *member.lossRate());
-    }
-    if (member.wasRemoved()) {
-        json.add("removed", true);
-    }
-    if (member.isOnlyInHistory()) {
-        json.add("onlyInHistory", true);
-    }
-    if (member.isAcknowledged()) {
-        json.add("acknowledged", true);
-    }
-    if (const auto pod = status.podNames.find(member.name()); pod != status.podNames.end()) {
-        json.add("pod", pod->second);
-    }
-    addIfNotEmpty(json, "product", member.role()->product);
-    addIfNotEmpty(json, "role", member.role()->role);
-    addIfNotEmpty(json, "version", member.role()->version);
-    addIfNotEmpty(json, "datacenter", member.role()->datacenter);
-    addIfNotEmpty(json, "segment", member.role()->segment);
-    return json.finish();
-}
-
 std::vector<JsonLine> activeIncidentsJson(const diagnosis::ClusterStatus& status) {
     std::vector<JsonLine> objects;
     for (const diagnosis::Incident& incident : diagnosis::listIncidents(status)) {
@@ -78,6 +33,44 @@ std::vector<JsonLine> activeIncidentsJson(const diagnosis::ClusterStatus& status
 
 }  // namespace
 
+JsonLine verdictJson(const diagnosis::ClusterStatus& status, const diagnosis::MemberStatus& member,
+                     const WallAnchor& now) {
+    const diagnosis::NodeVerdict& verdict = member.nodeVerdict();
+    const char* const state = diagnosis::verdictName(verdict.verdict);
+    JsonLine json = beginLine("verdict", now.wall);
+    json.add("node", member.name())
+        .add("address", member.address().ip.empty() ? "" : member.address().toString())
+        .add("verdict", diagnosis::memberStateName(verdict.state()))
+        .add("state", state)
+        .add("unread", verdict.indirect)
+        .addTime("since", now.toWallTime(member.verdictSince()))
+        .add("sinceBefore", member.isStartTimeEstimated())
+        .add("agree", member.agreeingObserverCount())
+        .add("of", member.observerCount())
+        .add("accusers", member.suspectedBy());
+    if (member.lossRate()) {
+        json.add("lossRate", *member.lossRate());
+    }
+    if (member.wasRemoved()) {
+        json.add("removed", true);
+    }
+    if (member.isOnlyInHistory()) {
+        json.add("onlyInHistory", true);
+    }
+    if (member.isAcknowledged()) {
+        json.add("acknowledged", true);
+    }
+    if (const auto pod = status.podNames.find(member.name()); pod != status.podNames.end()) {
+        json.add("pod", pod->second);
+    }
+    json.addIfNotEmpty("product", member.role()->product);
+    json.addIfNotEmpty("role", member.role()->role);
+    json.addIfNotEmpty("version", member.role()->version);
+    json.addIfNotEmpty("datacenter", member.role()->datacenter);
+    json.addIfNotEmpty("segment", member.role()->segment);
+    return json;
+}
+
 std::string verdictsJson(const diagnosis::ClusterStatus& status, const WallAnchor& now,
                          const diagnosis::MemberStatuses& previous) {
     std::string lines;
@@ -88,7 +81,7 @@ std::string verdictsJson(const diagnosis::ClusterStatus& status, const WallAncho
             ++before;
         }
         if (before == previous.end() || *before != member) {
-            lines += verdictJson(status, member, now);
+            lines += verdictJson(status, member, now).finish();
         }
     }
     return lines;
@@ -104,14 +97,13 @@ std::vector<JsonLine> candidatesJson(const std::vector<diagnosis::Candidate>& ca
     return objects;
 }
 
-std::string findingJson(const diagnosis::Finding& finding, const std::string& incidentId,
-                        const WallAnchor& now) {
-    const char* const cause = finding.code();
+JsonLine findingJson(const diagnosis::Finding& finding, const std::string& incidentId,
+                     const WallAnchor& now) {
     JsonLine json = beginLine("finding", now.wall);
     json.add("id", finding.id)
         .add("incident", incidentId)
         .add("state", diagnosis::findingStateName(finding.state))
-        .add("cause", cause)
+        .add("cause", finding.code())
         .add("severity", diagnosis::severityName(finding.severity))
         .add("subject", finding.subject)
         .add("text", finding.text.english())
@@ -119,42 +111,33 @@ std::string findingJson(const diagnosis::Finding& finding, const std::string& in
         .addObjects("candidates", candidatesJson(finding.candidates))
         .add("advice", finding.advice.english())
         .add("nodes", finding.nodes)
-        .add("since", base::formatTime(now.toWallTime(finding.since), base::TimeStyle::Iso))
+        .addTime("since", now.toWallTime(finding.since))
         .add("sinceBefore", !finding.isStartObserved())
         .add("ageMs", base::toMilliseconds(now.instant - finding.since));
     const auto earliest =
         diagnosis::findEarliestStart(now.toWallTime(finding.since), finding.startMargin);
     if (earliest && !finding.isStartObserved()) {
-        json.add("sinceEarliest", base::formatTime(*earliest, base::TimeStyle::Iso));
+        json.addTime("sinceEarliest", *earliest);
     }
     if (finding.isAcknowledged) {
         json.add("acknowledged", true);
     }
     if (!finding.until) {
-        return json.finish();
+        return json;
     }
-    const std::string until =
-        base::formatTime(now.toWallTime(*finding.until), base::TimeStyle::Iso);
-    JsonLine resolved = beginLine("findingResolved", now.wall);
-    resolved.add("id", finding.id)
-        .add("incident", incidentId)
-        .add("cause", cause)
-        .add("subject", finding.subject)
-        .add("text", finding.text.english())
-        .add("until", until);
-    json.add("until", until).add("untilAfter", !finding.isEndObserved());
+    json.addTime("until", now.toWallTime(*finding.until))
+        .add("untilAfter", !finding.isEndObserved());
     if (finding.isNoLongerChecked()) {
         json.add("noLongerChecked", true);
-        resolved.add("noLongerChecked", true);
     } else if (!finding.isEndObserved()) {
         const base::WallTime latest =
             diagnosis::findLatestEnd(now.toWallTime(*finding.until), finding.endMargin);
-        json.add("untilLatest", base::formatTime(latest, base::TimeStyle::Iso));
+        json.addTime("untilLatest", latest);
     }
-    return json.finish() + resolved.finish();
+    return json;
 }
 
-std::string statusJson(const diagnosis::ClusterStatus& status, const WallAnchor& now) {
+void addStatusFields(JsonLine& json, const diagnosis::ClusterStatus& status) {
     std::vector<JsonLine> checks;
     for (const diagnosis::Check& check : status.checks) {
         checks.emplace_back()
@@ -182,31 +165,19 @@ std::string statusJson(const diagnosis::ClusterStatus& status, const WallAnchor&
             .add("elections", std::uint64_t{pool.elections})
             .addObjects("raft", sites);
     }
-    return beginLine("status", now.wall)
-        .add("status", diagnosis::healthName(status.headline.health))
+    json.add("status", diagnosis::healthName(status.headline.health))
         .add("healthy", status.headline.isHealthy())
         .add("text", status.headline.text.english())
         .add("skipped", std::uint64_t{status.skippedNodeCount})
         .addObjects("incidents", activeIncidentsJson(status))
         .addObjects("checks", checks)
-        .addObjects("pools", pools)
-        .finish();
+        .addObjects("pools", pools);
 }
 
-std::string changeJson(const diagnosis::Change& change, const WallAnchor& now) {
-    if (!change.newcomers.empty()) {
-        std::string lines;
-        for (const wire::IdentityRef& newcomer : change.newcomers) {
-            lines += changeJson(diagnosis::makeJoinChange(*newcomer, change.at), now);
-        }
-        return lines;
-    }
-    JsonLine json = beginLine("change", now.wall);
-    json.add("kind", diagnosis::changeName(change.kind))
-        .add("occurredAt", base::formatTime(now.toWallTime(change.at), base::TimeStyle::Iso))
-        .add("severity", diagnosis::severityName(change.severity));
-    addIfNotEmpty(json, "node", change.node);
-    return json.add("text", change.text.english()).finish();
+JsonLine statusJson(const diagnosis::ClusterStatus& status, base::WallTime time) {
+    JsonLine json = beginLine("status", time);
+    addStatusFields(json, status);
+    return json;
 }
 
 }  // namespace swimscope::cli

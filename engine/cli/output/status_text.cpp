@@ -9,7 +9,7 @@
 #include "engine/base/format.h"
 #include "engine/base/natural_order.h"
 #include "engine/base/text_list.h"
-#include "engine/cli/output/event_text.h"
+#include "engine/cli/output/feed_text.h"
 #include "engine/cli/output/poll_text.h"
 #include "engine/cli/output/text_table.h"
 #include "engine/diagnosis/formatting.h"
@@ -372,18 +372,6 @@ std::string membersText(const diagnosis::ClusterStatus& status, const WallAnchor
     }
     return text + (disagreements.empty() ? "" : "\n") +
            limitLines(disagreements, showAll ? kNoLineLimit : kMaxDisagreements);
-}
-
-std::string changeText(const diagnosis::Change& change, const WallAnchor& now,
-                       const TextStyle& style) {
-    std::string text;
-    if (change.newcomers.empty()) {
-        text = printable(change.text.english());
-    } else {
-        text = std::to_string(change.newcomers.size()) + " nodes joined";
-    }
-    return base::formatTime(now.wall, base::TimeStyle::Millisecond) + " " +
-           style.colored(text, severityColor(change.severity)) + "\n";
 }
 
 std::string poolsText(std::span<const diagnosis::PoolSummary> pools) {

@@ -9,10 +9,9 @@
 
 #include "engine/cli/output/text_style.h"
 #include "engine/cli/output/wall_time.h"
-#include "engine/diagnosis/change.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/incident.h"
-#include "engine/diagnosis/ping/ping_classifier.h"
+#include "engine/events/feed.h"
 
 /// Functions that format the cluster status as human-readable text. All text from peers is
 /// escaped.
@@ -70,8 +69,5 @@ std::string incidentHeadingText(const diagnosis::Incident& incident, const TextS
 std::string incidentsText(const diagnosis::Headline& headline,
                           std::vector<diagnosis::Incident> incidents, const WallAnchor& now,
                           const FindingStyle& style = {}, std::size_t maxLines = kNoLineLimit);
-/// Formats a change as a line with its time.
-std::string changeText(const diagnosis::Change& change, const WallAnchor& now,
-                       const TextStyle& style);
 
 }  // namespace swimscope::cli

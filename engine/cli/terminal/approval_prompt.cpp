@@ -6,14 +6,9 @@
 
 namespace swimscope::cli {
 
-bool ApprovalPrompt::handle(const events::SessionEvent& event, session::Session& session) {
+bool ApprovalPrompt::handle(const events::ConnectionState& state, session::Session& session) {
     using State = events::ConnectionState;
-    const auto* state = std::get_if<State>(&event);
-    if (!state) {
-        return false;
-    }
-    const std::string request =
-        state->approval == State::Approval::None ? "" : state->text.english();
+    const std::string request = state.approval == State::Approval::None ? "" : state.text.english();
     if (request == m_request) {
         return !request.empty();
     }
@@ -22,8 +17,8 @@ bool ApprovalPrompt::handle(const events::SessionEvent& event, session::Session&
         m_loop.cancelQuestion();
         return false;
     }
-    const auto deny = [this, isFirst = state->kind ==
-                                       State::Kind::Connecting](const std::string& reason) {
+    const auto deny = [this,
+                       isFirst = state.kind == State::Kind::Connecting](const std::string& reason) {
         if (isFirst) {
             m_onDenied("Cannot connect: " + reason);
         } else {
@@ -33,7 +28,7 @@ bool ApprovalPrompt::handle(const events::SessionEvent& event, session::Session&
     };
     if (!m_loop.isInteractive() || !platform::isTerminal(m_stdio.errors)) {
         const std::string option =
-            state->approval == State::Approval::Upload ? "--upload" : "--kube-debug";
+            state.approval == State::Approval::Upload ? "--upload" : "--kube-debug";
         deny("approval required. " + request + " To allow that once, run the command again with " +
              option + ".");
         return true;

@@ -16,8 +16,8 @@ public:
                    std::function<void(const std::string&)> onDenied)
         : m_loop(loop), m_stdio(stdio), m_onDenied(std::move(onDenied)) {}
 
-    /// Returns true if `event` requests an approval.
-    bool handle(const events::SessionEvent& event, session::Session& session);
+    /// Returns true if `state` requests an approval.
+    bool handle(const events::ConnectionState& state, session::Session& session);
 
 private:
     EventLoop& m_loop;

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "engine/base/redactor.h"
-#include "engine/cli/output/event_json.h"
+#include "engine/cli/output/feed_json.h"
 #include "engine/cli/output/text_wrap.h"
 #include "engine/platform/process.h"
 #include "engine/platform/terminal.h"
@@ -33,8 +33,7 @@ EventLoop::EventLoop(const Stdio& stdio, bool json)
       m_isInteractive(platform::isTerminal(stdio.input)),
       m_signals(m_loop.context()),
       m_input(m_loop, stdio.input, [this] { dispatch(); }),
-      m_output(m_loop, stdio.output, [this] { dispatch(); }),
-      m_repeats(json) {
+      m_output(m_loop, stdio.output, [this] { dispatch(); }) {
     // A closed output must lead to a graceful leave instead of killing the process.
     std::signal(SIGPIPE, SIG_IGN);
     for (const int signal : platform::terminationSignals()) {
@@ -172,7 +171,6 @@ void EventLoop::stop() {
         return;
     }
     m_stopped = true;
-    printSuppressed();
     if (m_interrupted) {
         giveUpIfStuck();
     }
@@ -206,7 +204,7 @@ void EventLoop::dispatch() {
 void EventLoop::dispatchEvents() {
     const auto canDispatch = [this] { return !m_stopped && (m_interrupted || !isBacklogged()); };
     if (m_events.empty() && canDispatch()) {
-        if (events::EventBatch batch; m_session->takeEvents(batch)) {
+        if (events::FeedBatch batch; m_session->takeFeed(batch)) {
             std::ranges::move(batch.records, std::back_inserter(m_events));
         }
     }
@@ -297,27 +295,12 @@ void EventLoop::printError(std::string_view message) {
     }
 }
 
-void EventLoop::printEvent(const events::EventRecord& record, std::string text) {
-    const bool isScheduled = m_repeats.nextDue().has_value();
-    print(m_repeats.filter(record, std::move(text), RepeatFilter::Clock::now()));
-    if (!isScheduled) {
-        scheduleSummaries();
-    }
-}
-
-void EventLoop::scheduleSummaries() {
-    if (const auto due = m_repeats.nextDue()) {
-        after(*due - RepeatFilter::Clock::now(), [this] {
-            print(m_repeats.takeDue(RepeatFilter::Clock::now()));
-            scheduleSummaries();
-        });
-    }
-}
-
 void EventLoop::printInputError(const std::string& reason) {
     const std::string masked = base::maskPossibleKeys(reason);
     if (m_json) {
-        print(inputErrorJson(masked, std::chrono::system_clock::now()));
+        print(resultJson({.ok = false, .text = base::verbatim(masked)},
+                         std::chrono::system_clock::now())
+                  .finish());
     } else {
         printWrapped("failed     " + base::printable(masked) + "\n");
     }
@@ -325,7 +308,9 @@ void EventLoop::printInputError(const std::string& reason) {
 
 void EventLoop::printConsoleHelp() {
     if (m_json) {
-        print(helpJson());
+        print(beginLine("help", std::chrono::system_clock::now())
+                  .add("text", session::helpText())
+                  .finish());
     } else {
         printWrapped(session::helpText());
     }

@@ -9,7 +9,6 @@
 #include <asio/signal_set.hpp>
 #include <asio/steady_timer.hpp>
 
-#include "engine/cli/output/repeat_filter.h"
 #include "engine/cli/terminal/async_stream.h"
 #include "engine/cli/terminal/console_prompt.h"
 #include "engine/cli/terminal/line_reader.h"
@@ -27,7 +26,7 @@ namespace swimscope::cli {
 class EventLoop {
 public:
     struct Handlers {
-        std::function<void(const events::EventRecord&)> onEvent;
+        std::function<void(const events::FeedRecord&)> onEvent;
         /// Receives each input line that is not blank. If empty, the input is not read.
         std::function<void(const std::string&)> onLine;
         /// Called once, by the first interrupt(). It must lead to stop().
@@ -70,10 +69,6 @@ public:
     void stop();
 
     void print(std::string_view text);
-    /// Prints the text of an event, subject to the rate limit of RepeatFilter.
-    void printEvent(const events::EventRecord& record, std::string text);
-    /// Prints the summaries of the lines that the rate limit has suppressed so far.
-    void printSuppressed() { print(m_repeats.takeAll()); }
     /// Prints `text` even if the output is backlogged after interrupt().
     void printImportant(std::string_view text);
     /// Like cli::printError(), but keeps the input line intact.
@@ -97,7 +92,6 @@ private:
     bool isPromptInBackground() const;
     void updatePrompt();
     void awaitPromptSignal();
-    void scheduleSummaries();
     void giveUpIfStuck();
 
     const Stdio m_stdio;
@@ -111,12 +105,11 @@ private:
     asio::signal_set m_promptSignals{m_loop.context()};
     asio::steady_timer m_foregroundTimer{m_loop.context()};
     LineReader m_lines;
-    RepeatFilter m_repeats;
     session::Session* m_session = nullptr;
     Handlers m_handlers;
     std::function<void(bool)> m_onAnswer;
     /// Events that were taken from the session but not dispatched yet.
-    std::deque<events::EventRecord> m_events;
+    std::deque<events::FeedRecord> m_events;
     std::size_t m_droppedLines = 0;
     bool m_inputPaused = false;
     bool m_interrupted = false;

@@ -21,8 +21,8 @@ PacketPrinter::PacketPrinter(EventLoop& loop, bool isEnabled, bool isJson)
     }
 }
 
-void PacketPrinter::handle(const events::EventRecord& record) {
-    if (const auto* update = std::get_if<events::StatusUpdated>(&record.event)) {
+void PacketPrinter::handle(const events::FeedRecord& record) {
+    if (const auto* update = record.as<events::StatusUpdate>()) {
         m_productId = update->status->productId;
     }
     printPackets();

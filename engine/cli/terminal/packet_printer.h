@@ -16,7 +16,7 @@ public:
     /// Returns the context with which the session must start.
     session::SessionContext makeContext() const { return {.packets = m_queue}; }
     /// Prints the packets that precede `record`, and learns the cluster's product from it.
-    void handle(const events::EventRecord& record);
+    void handle(const events::FeedRecord& record);
 
 private:
     void printPackets();

@@ -220,12 +220,14 @@ std::optional<pb::ProbeKind> toWire(swim::ProbeKind value) {
     return std::nullopt;
 }
 
-std::optional<pb::Transport> toWire(swim::MessageTransport value) {
+std::optional<pb::MessageDirection> toWire(events::MessageDirection value) {
     switch (value) {
-        case swim::MessageTransport::Packet:
-            return pb::TRANSPORT_PACKET;
-        case swim::MessageTransport::Stream:
-            return pb::TRANSPORT_STREAM;
+        case events::MessageDirection::Outgoing:
+            return pb::MESSAGE_DIRECTION_OUTGOING;
+        case events::MessageDirection::Incoming:
+            return pb::MESSAGE_DIRECTION_INCOMING;
+        case events::MessageDirection::BetweenPeers:
+            return pb::MESSAGE_DIRECTION_BETWEEN_PEERS;
     }
     return std::nullopt;
 }
@@ -438,14 +440,16 @@ std::optional<pb::InboundStatus> toWire(diagnosis::InboundStatus value) {
     return std::nullopt;
 }
 
-std::optional<pb::NoticeSeverity> toWire(events::SessionNotice::Severity value) {
+std::optional<pb::JournalSeverity> toWire(events::JournalSeverity value) {
     switch (value) {
-        case events::SessionNotice::Severity::Info:
-            return pb::NOTICE_SEVERITY_INFO;
-        case events::SessionNotice::Severity::Warning:
-            return pb::NOTICE_SEVERITY_WARNING;
-        case events::SessionNotice::Severity::Error:
-            return pb::NOTICE_SEVERITY_ERROR;
+        case events::JournalSeverity::Info:
+            return pb::JOURNAL_SEVERITY_INFO;
+        case events::JournalSeverity::Notice:
+            return pb::JOURNAL_SEVERITY_NOTICE;
+        case events::JournalSeverity::Warning:
+            return pb::JOURNAL_SEVERITY_WARNING;
+        case events::JournalSeverity::Error:
+            return pb::JOURNAL_SEVERITY_ERROR;
     }
     return std::nullopt;
 }
@@ -462,6 +466,8 @@ std::optional<pb::Delivery> toWire(events::Delivery value) {
             return pb::DELIVERY_USER_EVENT;
         case events::Delivery::Query:
             return pb::DELIVERY_QUERY;
+        case events::Delivery::Response:
+            return pb::DELIVERY_RESPONSE;
     }
     return std::nullopt;
 }
@@ -474,6 +480,8 @@ std::optional<pb::DeliveryEvidence> toWire(events::DeliveryEvidence value) {
             return pb::DELIVERY_EVIDENCE_SEND_FAILED;
         case events::DeliveryEvidence::PacketSent:
             return pb::DELIVERY_EVIDENCE_PACKET_SENT;
+        case events::DeliveryEvidence::TcpSeen:
+            return pb::DELIVERY_EVIDENCE_TCP_SEEN;
         case events::DeliveryEvidence::TcpWritten:
             return pb::DELIVERY_EVIDENCE_TCP_WRITTEN;
         case events::DeliveryEvidence::TcpClosed:

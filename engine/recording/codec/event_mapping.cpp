@@ -1,24 +1,11 @@
 #include <algorithm>
 
-#include "engine/base/redactor.h"
+#include "engine/events/journal_text.h"
 #include "engine/recording/codec/mapping.h"
 
 namespace swimscope::recording::codec {
 
 namespace {
-
-base::Phrase maskKeys(const base::Phrase& phrase) {
-    std::vector<base::Argument> arguments = phrase.arguments();
-    for (base::Argument& argument : arguments) {
-        argument.text = base::maskPossibleKeys(argument.text);
-        argument.nested = maskKeys(argument.nested);
-    }
-    if (arguments == phrase.arguments()) {
-        return phrase;
-    }
-    return base::Phrase::restore(phrase.singular(), phrase.key(), phrase.count(), arguments)
-        .value_or(base::Phrase());
-}
 
 void map(Mapper& mapper, pb::PayloadLimits& pb, swim::PayloadLimits& value) {
     PB_FIELD(best_effort, bestEffort);
@@ -40,12 +27,6 @@ void map(Mapper& mapper, pb::SessionStarted& pb, events::SessionStarted& value) 
     PB_FIELD(encrypted, encrypted);
     PB_MESSAGE(payload_limits, payloadLimits);
     PB_REPEATED(seeds, seeds);
-}
-
-void map(Mapper& mapper, pb::SessionNotice& pb, events::SessionNotice& value) {
-    PB_FIELD(severity, severity);
-    PB_FIELD(text, text);
-    PB_FIELD(persistent, persistent);
 }
 
 void map(Mapper& mapper, pb::SessionEnded& pb, events::SessionEnded& value) {
@@ -221,169 +202,6 @@ void map(Mapper& mapper, pb::EndpointDiagnosed& pb, events::EndpointDiagnosed& v
     value.finding.modify([&](auto& finding) { map(mapper, *pb.mutable_finding(), finding); });
 }
 
-void map(Mapper& mapper, pb::AppMessage& pb, app_protocols::AppMessage& value) {
-    value.omitted += mapper.redact(value.bytes);
-    PB_FIELD(from, from);
-    PB_FIELD(via, via);
-    PB_FIELD(enveloped, hasEnvelope);
-    PB_FIELD(id, id);
-    PB_FIELD(sender, sender);
-    PB_OPTIONAL(sent_at, sentAt);
-    PB_FIELD(content_type, contentType);
-    PB_FIELD(bytes, bytes);
-    PB_FIELD(kind, kind);
-    PB_FIELD(omitted, omitted);
-    PB_FIELD(copy_group, copyGroup);
-    std::string productId = *value.productId;
-    pb.set_product_id(convert(mapper, pb.product_id(), productId));
-    if (!productId.empty()) {
-        value.productId = std::move(productId);
-    }
-    value.peer.modify([&](std::string& peer) { pb.set_peer(convert(mapper, pb.peer(), peer)); });
-    PB_FIELD(is_sample, isSample);
-}
-
-void map(Mapper& mapper, pb::EventEnvelope& pb, app_protocols::EventEnvelope& value) {
-    PB_FIELD(product, product);
-    PB_FIELD(id, id);
-    PB_FIELD(filters, filters);
-}
-
-void map(Mapper& mapper, pb::UserEvent& pb, app_protocols::UserEvent& value) {
-    value.omitted += mapper.redact(value.payload);
-    PB_FIELD(name, name);
-    PB_FIELD(payload, payload);
-    PB_FIELD(lamport, lamport);
-    PB_FIELD(coalesce, coalesce);
-    PB_FIELD(omitted, omitted);
-    PB_FIELD(historical, historical);
-    PB_FIELD(copy_group, copyGroup);
-    PB_FIELD(is_sample, isSample);
-    if (pb.has_envelope() || value.envelope) {
-        auto envelope = copyOrDefault(value.envelope);
-        map(mapper, *pb.mutable_envelope(), *envelope);
-        value.envelope = std::move(envelope);
-    }
-}
-
-void map(Mapper& mapper, pb::QueryReceived& pb, app_protocols::QueryReceived& value) {
-    value.omitted += mapper.redact(value.payload);
-    PB_FIELD(name, name);
-    PB_FIELD(from, from);
-    PB_FIELD(payload, payload);
-    PB_FIELD(acked, isAcked);
-    PB_FIELD(omitted, omitted);
-    PB_OPTIONAL(conflicts_with, conflictsWith);
-    PB_FIELD(copy_group, copyGroup);
-}
-
-void map(Mapper& mapper, pb::CopyReceived& pb, events::CopyReceived& value) {
-    PB_FIELD(copy_group, copyGroup);
-    PB_FIELD(from, from);
-    PB_FIELD(peer, peer);
-}
-
-void map(Mapper& mapper, pb::SpreadTransmission& pb, events::Transmission& value) {
-    PB_FIELD(elapsed, elapsed);
-    PB_FIELD(from, from);
-    PB_FIELD(to, to);
-    PB_FIELD(is_tcp, isTcp);
-    PB_FIELD(is_first_copy, isFirstCopy);
-}
-
-bool mapSpreadContent(Mapper& mapper, pb::Spread& pb, app_protocols::AppEvent& value) {
-    PB_ALTERNATIVE(app_message, app_protocols::AppMessage);
-    PB_ALTERNATIVE(user_event, app_protocols::UserEvent);
-    PB_ALTERNATIVE(query_received, app_protocols::QueryReceived);
-    return false;
-}
-
-void map(Mapper& mapper, pb::Spread& pb, events::SpreadUpdated& update) {
-    auto spread = copyOrDefault(update.spread);
-    events::Spread& value = *spread;
-    PB_FIELD(copy_group, copyGroup);
-    PB_FIELD(sent_group, sentGroup);
-    PB_FIELD(time, time);
-    mapSpreadContent(mapper, pb, value.message);
-    PB_FIELD(origin, origin);
-    PB_REPEATED_MESSAGE(transmissions, transmissions);
-    PB_FIELD(transmission_count, transmissionCount);
-    PB_REPEATED(reached, reached);
-    PB_REPEATED(missed, missed);
-    PB_FIELD(missed_count, missedCount);
-    PB_FIELD(caveat, caveat);
-    PB_FIELD(is_final, isFinal);
-    update.spread = std::move(spread);
-}
-
-void map(Mapper& mapper, pb::MessageSent& pb, events::MessageSent& value) {
-    value.omitted += mapper.redact(value.payload);
-    PB_FIELD(id, id);
-    PB_FIELD(group_id, group);
-    PB_FIELD(delivery, delivery);
-    PB_REPEATED(nodes, nodes);
-    mapTags(mapper, *pb.mutable_tags(), value.tags);
-    PB_FIELD(name, name);
-    PB_FIELD(payload, payload);
-    PB_FIELD(omitted, omitted);
-    PB_FIELD(enveloped, envelope);
-    PB_FIELD(coalesce, coalesce);
-}
-
-void map(Mapper& mapper, pb::RecipientResult& pb, events::RecipientResult& value) {
-    if (!mapper.isStream()) {
-        value.reason = maskKeys(value.reason);
-    }
-    PB_FIELD(node, node);
-    PB_FIELD(evidence, evidence);
-    PB_OPTIONAL(elapsed, elapsed);
-    PB_FIELD(reason, reason);
-}
-
-void map(Mapper& mapper, pb::RecipientCounts& pb, events::RecipientCounts& value) {
-    PB_FIELD(confirmed, confirmed);
-    PB_FIELD(sent, sent);
-    PB_FIELD(failed, failed);
-    PB_FIELD(unknown, unknown);
-    PB_FIELD(checked, checked);
-    PB_FIELD(checked_confirmed, checkedConfirmed);
-}
-
-void map(Mapper& mapper, pb::RecipientsUpdated& pb, events::RecipientsUpdated& value) {
-    PB_FIELD(group_id, group);
-    PB_FIELD(delivery, delivery);
-    PB_MESSAGE(counts, counts);
-    PB_REPEATED_MESSAGE(nodes, nodes);
-    PB_FIELD(is_final, isFinal);
-}
-
-void map(Mapper& mapper, pb::QueryResponse& pb, app_protocols::QueryResponse& value) {
-    value.omitted += mapper.redact(value.payload);
-    PB_FIELD(id, id);
-    PB_FIELD(node, node);
-    PB_FIELD(ack, isAck);
-    PB_FIELD(elapsed, elapsed);
-    PB_FIELD(payload, payload);
-    PB_FIELD(omitted, omitted);
-}
-
-void map(Mapper& mapper, pb::QueryFinished& pb, app_protocols::QueryFinished& value) {
-    PB_FIELD(id, id);
-    PB_FIELD(responses, responses);
-    PB_REPEATED(ack_only, ackOnly);
-    PB_REPEATED(no_reply, noReply);
-}
-
-void map(Mapper& mapper, pb::StatusChanged& pb, app_protocols::StatusChanged& value) {
-    PB_FIELD(node, node);
-    std::optional<app_protocols::SerfStatus> status = value.status;
-    pb.set_status(convert(mapper, pb.status(), status));
-    mapper.require(status.has_value());
-    if (status) {
-        value.status = *status;
-    }
-}
-
 void map(Mapper& mapper, pb::BroadcastCoverage& pb, swim::BroadcastCoverage& value) {
     PB_FIELD(sent_to, sentTo);
     PB_FIELD(peers, peers);
@@ -393,7 +211,7 @@ void map(Mapper& mapper, pb::CommandResult& pb, swim::CommandResult& value) {
     // The result of a mistyped key command can quote its arguments. A stream is not stored, and
     // its client masks its own recording.
     if (!mapper.isStream()) {
-        value.text = maskKeys(value.text.phrase());
+        value.text = events::maskKeys(value.text.phrase());
     }
     PB_FIELD(id, id);
     PB_FIELD(final, final);
@@ -404,54 +222,41 @@ void map(Mapper& mapper, pb::CommandResult& pb, swim::CommandResult& value) {
     PB_FIELD(is_close_timeout, isCloseTimeout);
 }
 
-void map(Mapper& mapper, pb::NodeLeft& pb, swim::NodeLeft& value) {
-    PB_MESSAGE(member, member);
-}
-
-void map(Mapper& mapper, pb::NodeUpdated& pb, swim::NodeUpdated& value) {
-    PB_MESSAGE(member, member);
-    PB_FIELD(before, before);
-}
-
-void map(Mapper& mapper, pb::NodeNameConflict& pb, swim::NodeNameConflict& value) {
-    PB_MESSAGE(existing, existing);
-    PB_FIELD(other, other);
-}
-
-void map(Mapper& mapper, pb::NodeReaped& pb, swim::NodeReaped& value) {
-    PB_FIELD(name, name);
-    PB_FIELD(address, address);
-}
-
-void map(Mapper& mapper, pb::SelfRefuted& pb, swim::SelfRefuted& value) {
-    PB_FIELD(incarnation, incarnation);
-    PB_FIELD(suspected_by, suspectedBy);
-}
-
-void map(Mapper& mapper, pb::UdpBlocked& pb, swim::UdpBlocked& value) {
-    PB_FIELD(node, node);
-}
-
-void map(Mapper& mapper, pb::HealthChanged& pb, swim::HealthChanged& value) {
-    PB_FIELD(score, score);
-}
-
-void map(Mapper& mapper, pb::PushPullDone& pb, swim::PushPullDone& value) {
+void map(Mapper& mapper, pb::JournalEntry& pb, events::JournalEntry& value) {
+    std::string kind = events::describeKind(value.kind).name;
+    pb.set_kind(convert(mapper, pb.kind(), kind));
+    value.kind = events::parseJournalKind(kind);
+    PB_DELTA(id, id);
+    PB_FIELD(severity, severity);
+    PB_FIELD(is_routine, isRoutine);
+    PB_FIELD(is_persistent, isPersistent);
+    PB_OPTIONAL(state, state);
+    PB_REPEATED(nodes, nodes);
+    PB_FIELD(text, text);
+    PB_FIELD(source, source);
+    PB_FIELD(callback, callback);
+    PB_FIELD(from, from);
     PB_FIELD(peer, peer);
-    PB_FIELD(initiated, initiated);
-    PB_FIELD(join, join);
-    PB_FIELD(nodes, nodes);
-    PB_FIELD(user_state_bytes, userStateBytes);
+    PB_FIELD(count, count);
+    PB_OPTIONAL(incarnation, incarnation);
+    PB_FIELD(finding_id, findingId);
+    if (value.identity || pb.identity() != 0) {
+        PB_FIELD(identity, identity);
+    }
+    if (pb.joined_nodes_size() > 0 || (mapper.isStream() && value.joinedNodes)) {
+        auto members = copyOrDefault(value.joinedNodes);
+        mapper.mapEach(
+            *pb.mutable_joined_nodes(), *members,
+            [&](pb::Member& stored, swim::Member& member) { codec::map(mapper, stored, member); });
+        value.joinedNodes = std::move(members);
+    }
 }
 
-void map(Mapper& mapper, pb::PeerInputRejected& pb, swim::PeerInputRejected& value) {
-    PB_FIELD(from, from);
-    PB_FIELD(reason, reason);
-}
-
-void map(Mapper& mapper, pb::InputRejected& pb, poller::InputRejected& value) {
-    PB_FIELD(from, from);
-    PB_FIELD(reason, reason);
+/// Returns true for a frequent event that a remote client needs only as a journal entry.
+bool isOnlyForJournal(const diagnosis::Input& input) {
+    return std::holds_alternative<swim::NodeJoined>(input) ||
+           std::holds_alternative<swim::NodeJoinBatch>(input) ||
+           std::holds_alternative<poller::GossipReceived>(input);
 }
 
 /// Maps an event that has the type of an input. Returns false for any other event.
@@ -473,41 +278,22 @@ bool mapInputEvent(Mapper& mapper, pb::SessionEvent& pb, events::SessionEvent& v
     } else if (const auto* local = std::get_if<swim::Event>(&value)) {
         input = diagnosis::toInput(*local);
     }
-    return input && map(mapper, *pb.mutable_input_event(), *input);
+    return input && !isOnlyForJournal(*input) && map(mapper, *pb.mutable_input_event(), *input);
 }
 
 }  // namespace
 
 bool map(Mapper& mapper, pb::SessionEvent& pb, events::SessionEvent& value) {
     PB_ALTERNATIVE(session_started, events::SessionStarted);
-    PB_ALTERNATIVE(session_notice, events::SessionNotice);
     PB_ALTERNATIVE(session_ended, events::SessionEnded);
     PB_ALTERNATIVE(connection_state, events::ConnectionState);
     PB_ALTERNATIVE(polling_state, events::PollingState);
     PB_ALTERNATIVE(poller_metrics, events::PollerMetrics);
     PB_ALTERNATIVE(node_metrics, events::NodeMetrics);
     PB_ALTERNATIVE(endpoint_diagnosed, events::EndpointDiagnosed);
-    PB_ALTERNATIVE(app_message, app_protocols::AppMessage);
-    PB_ALTERNATIVE(user_event, app_protocols::UserEvent);
-    PB_ALTERNATIVE(query_received, app_protocols::QueryReceived);
-    PB_ALTERNATIVE(status_changed, app_protocols::StatusChanged);
     PB_ALTERNATIVE(command_result, swim::CommandResult);
-    PB_ALTERNATIVE(node_left, swim::NodeLeft);
-    PB_ALTERNATIVE(node_updated, swim::NodeUpdated);
-    PB_ALTERNATIVE(node_name_conflict, swim::NodeNameConflict);
-    PB_ALTERNATIVE(node_reaped, swim::NodeReaped);
-    PB_ALTERNATIVE(self_refuted, swim::SelfRefuted);
-    PB_ALTERNATIVE(udp_blocked, swim::UdpBlocked);
-    PB_ALTERNATIVE(health_changed, swim::HealthChanged);
-    PB_ALTERNATIVE(push_pull_done, swim::PushPullDone);
-    PB_ALTERNATIVE(peer_input_rejected, swim::PeerInputRejected);
-    PB_ALTERNATIVE(input_rejected, poller::InputRejected);
-    PB_ALTERNATIVE(message_sent, events::MessageSent);
-    PB_ALTERNATIVE(recipients_updated, events::RecipientsUpdated);
-    PB_ALTERNATIVE(copy_received, events::CopyReceived);
-    PB_ALTERNATIVE(spread_updated, events::SpreadUpdated);
-    PB_ALTERNATIVE(query_response, app_protocols::QueryResponse);
-    PB_ALTERNATIVE(query_finished, app_protocols::QueryFinished);
+    PB_ALTERNATIVE(message, events::MessageRef);
+    PB_ALTERNATIVE(journal_entry, events::JournalEntry);
     PB_ALTERNATIVE(status, events::StatusUpdated);
     PB_ALTERNATIVE(change, diagnosis::Change);
     PB_ALTERNATIVE(finding_event, diagnosis::FindingEvent);

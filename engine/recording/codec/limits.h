@@ -35,8 +35,6 @@ inline constexpr std::size_t kMaxSkippedRecords = 100'000;
 inline constexpr std::size_t kRecentLists = 8;
 /// Number of table positions in a decoded state that have their own recent lists.
 inline constexpr std::size_t kRecordListSlots = 16;
-/// Maximum number of recorded reports of rejected input per minute. The metrics count all of them.
-inline constexpr std::size_t kMaxRejectionsPerMinute = 20;
 
 /// Ranges of stored times, chosen so that sums and differences cannot overflow. The encoder clamps
 /// times to them. A duration is at most 417 days, an instant is within 36 years of its epoch, and a

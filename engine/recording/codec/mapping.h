@@ -67,6 +67,7 @@ void map(Mapper& mapper, pb::StatusDelta& pb, events::StatusUpdated& value);
 void map(Mapper& mapper, pb::Change& pb, diagnosis::Change& value);
 void map(Mapper& mapper, pb::FindingEvent& pb, diagnosis::FindingEvent& value);
 void map(Mapper& mapper, pb::SuspectedNode& pb, diagnosis::SuspectedNode& value);
+void map(Mapper& mapper, pb::MessageRecord& pb, events::MessageRef& message);
 /// Maps the application state of a view.
 void map(Mapper& mapper, pb::UserState& pb, poller::MemberView& value);
 /// Return false if the type of the alternative is unknown or not on the allow-list.

@@ -85,21 +85,10 @@ void mapTimes(Mapper& mapper, pb::Entry& pb, Entry& value) {
     }
 }
 
-template <typename Event, typename Group>
-const Event* findEvent(const Entry& entry) {
-    return std::get_if<Event>(
-        std::get_if<Group>(std::get_if<events::SessionEvent>(&entry.content)));
-}
-
-bool isRejection(const Entry& entry) {
-    return findEvent<swim::PeerInputRejected, swim::Event>(entry) ||
-           findEvent<poller::InputRejected, poller::PollerEvent>(entry);
-}
-
 /// Returns true for an entry that has an allowed type but no lasting value.
 bool isRoutine(const Entry& entry, bool isStream) {
-    if (const auto* pushPull = findEvent<swim::PushPullDone, swim::Event>(entry)) {
-        return !pushPull->join && !isStream;
+    if (const auto* journal = findJournalEntry(entry)) {
+        return journal->isRoutine && !isStream;
     }
     const auto* fetch =
         std::get_if<poller::FetchSucceeded>(std::get_if<diagnosis::Input>(&entry.content));
@@ -120,17 +109,6 @@ void rememberView(Mapper& mapper, const Entry& entry) {
 
 struct SegmentEncoder::Impl {
     codec::Mapper mapper;
-    /// Start of the current minute of the rate limit, and the number of rejections in it.
-    base::Instant rejectionsSince{};
-    std::size_t rejectionCount = 0;
-
-    bool admitRejection(base::Instant now) {
-        if (rejectionCount == 0 || now >= rejectionsSince + std::chrono::minutes(1)) {
-            rejectionsSince = now;
-            rejectionCount = 0;
-        }
-        return ++rejectionCount <= codec::kMaxRejectionsPerMinute;
-    }
 };
 
 SegmentEncoder::SegmentEncoder(bool includePayloads, Purpose purpose)
@@ -142,8 +120,7 @@ SegmentEncoder::SegmentEncoder(bool includePayloads, Purpose purpose)
 SegmentEncoder::~SegmentEncoder() = default;
 
 bool SegmentEncoder::encode(const Entry& entry, base::Bytes& out) {
-    if (codec::isRoutine(entry, m_impl->mapper.isStream()) ||
-        (codec::isRejection(entry) && !m_impl->admitRejection(entry.at))) {
+    if (codec::isRoutine(entry, m_impl->mapper.isStream())) {
         return true;
     }
     codec::Mapper& mapper = m_impl->mapper;

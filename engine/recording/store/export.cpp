@@ -5,6 +5,7 @@
 
 #include "engine/recording/codec/text_codec.h"
 #include "engine/recording/store/files.h"
+#include "engine/recording/store/journal_table.h"
 #include "engine/recording/store/schema.h"
 #include "engine/recording/store/segments.h"
 
@@ -108,6 +109,12 @@ void copyRange(Database& source, Database& target, TimeRange range, std::atomic<
     for (std::size_t i = 0; i < segments.size(); ++i) {
         percent = static_cast<int>(100 * i / segments.size());
         copySegment(source, target, segments[i].id);
+    }
+    if (hasJournalTable(source)) {
+        ensureJournalTable(target);
+        copyRows(source, target, "journal",
+                 "SELECT * FROM journal WHERE segment_id BETWEEN ? AND ?",
+                 {segments.front().id, segments.back().id});
     }
     copySummary(source, target, {segments.front().time.from, segments.back().time.until});
     removeLaterEvidence(source, target, segments.back().time.until);

@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/events/ping_results.h"
-
 namespace swimscope::recording::storage {
 
 namespace {
@@ -16,6 +14,15 @@ base::Instant toClassifierTime(base::WallTime time) {
 
 base::WallTime fromClassifierTime(base::Instant time) {
     return base::WallTime(time.time_since_epoch());
+}
+
+std::optional<diagnosis::PingResult> readPingEvent(base::Instant now,
+                                                   const events::SessionEvent& event) {
+    if (const auto* local = std::get_if<swim::Event>(&event)) {
+        return diagnosis::readPing(now, *local);
+    }
+    const auto* ping = std::get_if<poller::PingCompleted>(std::get_if<poller::PollerEvent>(&event));
+    return ping ? diagnosis::readPing(now, *ping) : std::nullopt;
 }
 
 /// Returns about two seconds per node, which limits a day to 43,200 rows for up to 150 nodes.
@@ -56,7 +63,7 @@ RttSummarizer::RttSummarizer(Batch& batch, base::WallTime start)
 
 void RttSummarizer::add(base::WallTime now, const events::SessionEvent& event,
                         std::size_t nodeCount) {
-    if (auto report = events::readPing(toClassifierTime(now), event)) {
+    if (auto report = readPingEvent(toClassifierTime(now), event)) {
         m_nodeCount = nodeCount;
         m_classifier.add(*std::move(report));
         advance(now);

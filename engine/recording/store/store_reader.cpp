@@ -7,6 +7,7 @@
 #include "engine/recording/store/database.h"
 #include "engine/recording/store/export.h"
 #include "engine/recording/store/files.h"
+#include "engine/recording/store/journal_table.h"
 #include "engine/recording/store/schema.h"
 #include "engine/recording/store/segments.h"
 #include "engine/recording/store/summary_queries.h"
@@ -152,6 +153,13 @@ base::Result<diagnosis::HistoryRestored> StoreReader::readLastState() {
 
 base::Result<StoredConnection> StoreReader::readConnection() {
     return m_impl->read(storage::queryConnection);
+}
+
+base::Result<events::JournalHistory> StoreReader::readJournal(base::WallTime end,
+                                                              std::int64_t endSegmentId) {
+    return m_impl->read([&](storage::Database& database) {
+        return storage::queryJournal(database, end, endSegmentId);
+    });
 }
 
 base::Result<std::vector<SegmentInfo>> StoreReader::listSegments() {

@@ -11,6 +11,7 @@
 #include "engine/base/bytes.h"
 #include "engine/base/result.h"
 #include "engine/diagnosis/input.h"
+#include "engine/events/feed.h"
 #include "engine/recording/store/stored_connection.h"
 #include "engine/recording/summary.h"
 
@@ -63,6 +64,9 @@ public:
     /// Returns the last address of each recorded node by name. An unknown address is empty.
     base::Result<std::map<std::string, std::string>> listNodes();
 
+    /// Returns the last journal entries before `end`, of the segments before `endSegmentId`.
+    base::Result<events::JournalHistory> readJournal(base::WallTime end,
+                                                     std::int64_t endSegmentId = INT64_MAX);
     /// Returns all segments, oldest first.
     base::Result<std::vector<SegmentInfo>> listSegments();
     /// Returns the input for a SegmentDecoder. The result for the current segment grows with each

@@ -10,6 +10,7 @@
 #include "engine/recording/store/database.h"
 #include "engine/recording/store/export.h"
 #include "engine/recording/store/files.h"
+#include "engine/recording/store/journal_table.h"
 #include "engine/recording/store/schema.h"
 #include "engine/recording/store/segments.h"
 #include "engine/recording/store/summarizer.h"
@@ -54,6 +55,7 @@ std::uint64_t queryUsedBytes(Database& database) {
 /// because readers clip node states to the recording, and a finding keeps its start.
 void deleteBefore(Database& database, const SegmentInfo& first) {
     database.run("DELETE FROM segments WHERE id < ?", {first.id});
+    database.run("DELETE FROM journal WHERE segment_id < ?", {first.id});
     for (const char* sql :
          {"DELETE FROM periods WHERE until_ms < ?",
           "UPDATE periods SET from_ms = ?1 WHERE from_ms < ?1",
@@ -72,8 +74,8 @@ void deleteAfter(Database& database, base::WallTime time) {
         database.run("UPDATE " + table + " SET until_ms = ?1 WHERE until_ms > ?1", {time});
     }
     for (const char* sql :
-         {"DELETE FROM events WHERE at_ms > ?", "DELETE FROM suspicions WHERE at_ms > ?",
-          "DELETE FROM cluster_rtt WHERE until_ms >= ?",
+         {"DELETE FROM journal WHERE from_ms > ?", "DELETE FROM events WHERE at_ms > ?",
+          "DELETE FROM suspicions WHERE at_ms > ?", "DELETE FROM cluster_rtt WHERE until_ms >= ?",
           "DELETE FROM node_rtt WHERE until_ms >= ?"}) {
         database.run(sql, {time});
     }
@@ -136,6 +138,7 @@ struct StoreWriter::Impl {
     /// The size of the current segment. Unset until the session's first segment.
     std::optional<std::size_t> segmentBytes;
     base::Bytes block;
+    std::vector<events::JournalEntry> journal;
     std::uint64_t sizeBytes = 0;
     /// Modification time of the file after the last change by this writer.
     std::filesystem::file_time_type modifiedAt{};
@@ -167,6 +170,7 @@ base::Status StoreWriter::Impl::open(const std::string& location, const std::str
             storage::createSchema(*database);
         }
         storage::ensureConnectionTable(*database);
+        storage::ensureJournalTable(*database);
         database->run("INSERT OR REPLACE INTO recording VALUES (1, ?, ?)",
                       {clusterName, SWIMSCOPE_VERSION});
         latest = storage::queryExtent(*database).value_or(TimeRange{}).until;
@@ -222,6 +226,7 @@ base::WallTime StoreWriter::Impl::advance(base::WallTime time) {
 }
 
 void StoreWriter::Impl::flushSegment() {
+    storage::insertJournalRows(batch, lastSegmentId, std::exchange(journal, {}));
     if (!segmentBytes) {
         return;
     }
@@ -299,6 +304,10 @@ void StoreWriter::append(base::BytesView entries) {
 void StoreWriter::summarize(const events::EventRecord& record) {
     const base::WallTime now = m_impl->advance(record.wallTime);
     m_impl->summarizer.add(now, record);
+    if (const auto* entry = std::get_if<events::JournalEntry>(&record.event)) {
+        m_impl->journal.push_back(*entry);
+        m_impl->journal.back().time = record.wallTime;
+    }
 }
 
 void StoreWriter::beginGap(base::WallTime at) {

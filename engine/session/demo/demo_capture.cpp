@@ -34,15 +34,12 @@ bool isDeadOrLeftMember(const diagnosis::MemberStatus& member) {
 
 DemoCapture::DemoCapture(const SessionConfig& config, ClusterMonitor& monitor, ModeMachine& modes,
                          EventOutbox& outbox)
-    : m_config(config),
-      m_monitor(monitor),
-      m_modes(modes),
-      m_outbox(outbox),
-      m_spreads(
-          outbox.copies(),
-          {[this](const base::Endpoint& address) { return findName(address); },
-           [this](const base::Endpoint&, base::WallTime time) { return listNodes(time); },
-           [this]() -> const diagnosis::Product& { return m_monitor.analyzer().product(); }}) {}
+    : m_config(config), m_monitor(monitor), m_modes(modes), m_outbox(outbox) {
+    outbox.messages().setCluster(
+        {[this](const base::Endpoint& address) { return findName(address); },
+         [this](const base::Endpoint&, base::WallTime time) { return listNodes(time); },
+         [this] { return findCaveat(); }});
+}
 
 bool DemoCapture::inspectOwnPacket(base::Instant now, capture::Packet& packet) {
     // The waiting packets are older, and can include the cause of this one.
@@ -59,7 +56,7 @@ bool DemoCapture::inspectOwnPacket(base::Instant now, capture::Packet& packet) {
         recordLinkTest(packet);
     }
     if (packet.isOutgoing() || m_modes.localNode()) {
-        addToSpreads(now, packet);
+        m_outbox.messages().addPacket(now, packet);
     }
     return true;
 }
@@ -81,7 +78,7 @@ void DemoCapture::takeTraffic(base::Instant now) {
         const bool isLinkTest = matchLinkTest(packet);
         packet.isMeasurement = isLinkTest && capture::isRoutine(packet);
         m_outbox.tagger().tag(now, packet);
-        addToSpreads(now, packet);
+        m_outbox.messages().addPacket(now, packet);
         if (queue.isEnabled() && queue.admit(now)) {
             queue.add(std::move(packet));
         }
@@ -94,16 +91,6 @@ void DemoCapture::takeTraffic(base::Instant now) {
 bool DemoCapture::isOwnAddress(const base::Endpoint& address) {
     return address.isSameAddress(m_localAddress) ||
            address.isSameAddress(m_monitor.poller().address());
-}
-
-void DemoCapture::addToSpreads(base::Instant now, capture::Packet& packet) {
-    if (packet.copyGroups.empty()) {
-        return;
-    }
-    // The tracker appends the groups that the tagger has already set.
-    const std::size_t count = packet.copyGroups.size();
-    m_spreads.add(now, packet);
-    packet.copyGroups.resize(count);
 }
 
 void DemoCapture::recordLinkTest(const capture::Packet& packet) {
@@ -144,16 +131,11 @@ bool DemoCapture::matchLinkTest(const capture::Packet& packet) {
 }
 
 void DemoCapture::expire(base::Instant now) {
-    m_nextUpdate = now + kSpreadUpdateInterval;
+    m_nextUpdate = now + kDemoTrafficInterval;
     takeTraffic(now);
-    while (auto finished = m_spreads.takeFinished(now)) {
-        report(*std::move(finished));
+    while (m_liveNodes.size() > kMaxTaggedMessages) {
+        m_liveNodes.erase(m_liveNodes.begin());
     }
-    while (auto changed = m_spreads.takeChanged()) {
-        report(*std::move(changed));
-    }
-    const base::WallTime oldest = m_spreads.oldestTime().value_or(base::WallTime::max());
-    m_liveNodes.erase(m_liveNodes.begin(), m_liveNodes.lower_bound(oldest));
 }
 
 std::string DemoCapture::findName(const base::Endpoint& address) const {
@@ -168,7 +150,7 @@ std::string DemoCapture::findName(const base::Endpoint& address) const {
             name = member.name();
         }
     }
-    return name.empty() ? address.toString() : name;
+    return name;
 }
 
 std::vector<std::string_view> DemoCapture::listNodes(base::WallTime time) {
@@ -184,18 +166,20 @@ std::vector<std::string_view> DemoCapture::listNodes(base::WallTime time) {
     return {names.begin(), names.end()};
 }
 
-void DemoCapture::report(events::Spread spread) {
-    spread.sentGroup = m_outbox.tagger().findSentGroup(spread.copyGroup);
-    const auto isOtherProgram = [this](std::string_view name) {
-        return name != m_config.settings.name &&
-               std::ranges::none_of(kDemoIdentities, [&name](const DemoIdentity& node) {
-                   return name == node.name;
-               });
-    };
-    if (std::ranges::count_if(listNodes(spread.time), isOtherProgram) > 1) {
-        spread.caveat = base::phrase("Packets between programs outside the demo are not visible");
+base::Phrase DemoCapture::findCaveat() const {
+    std::size_t otherPrograms = 0;
+    for (const diagnosis::MemberStatus& member : m_monitor.status().members) {
+        const bool isDemoNode = std::ranges::any_of(
+            kDemoIdentities,
+            [&member](const DemoIdentity& node) { return member.name() == node.name; });
+        if (!isDemoNode && member.name() != m_config.settings.name && !isDeadOrLeftMember(member)) {
+            ++otherPrograms;
+        }
     }
-    m_outbox.report(events::SpreadUpdated{std::make_shared<events::Spread>(std::move(spread))});
+    if (otherPrograms < 2) {
+        return {};
+    }
+    return base::phrase("Packets between programs outside the demo are not visible");
 }
 
 }  // namespace swimscope::session

@@ -88,11 +88,13 @@ poller::MemberViewRef findNearestView(const diagnosis::ClusterStatus& status,
 void CommandRunner::run(base::Instant now, swim::CommandId id, SessionCommand command) {
     m_now = now;
     m_id = id;
-    std::optional<events::MessageSent> sent = describeSentMessage(id, command);
+    std::optional<events::MessageRecord> sent = describeSentMessage(id, command);
     const bool sendsMessage = sent.has_value();
     if (sendsMessage) {
-        m_outbox.tagger().beginSend(m_environment.clocksAt(now).wall, *sent);
-        m_outbox.report(*std::move(sent));
+        sent->time = m_environment.clocksAt(now).wall;
+        sent->hasCallback = m_modes.isAdmitted();
+        m_outbox.recipients().beginSend(now, id, *std::move(sent));
+        m_outbox.flush();
     }
     const bool isGossip = sendsMessage && !std::holds_alternative<SendCommand>(command);
     if (!m_modes.supervisor() && (isGossip || needsJoinMode(command))) {
@@ -258,7 +260,6 @@ void CommandRunner::operator()(const SendCommand& send) {
             return;
         }
         m_outbox.recipients().recordBytes(m_id, message->payload);
-        m_outbox.tagger().recordBytes(message->payload);
         m_monitor.submit(m_id, *std::move(message));
         return;
     }
@@ -276,7 +277,6 @@ void CommandRunner::operator()(const SendCommand& send) {
         return;
     }
     m_outbox.recipients().recordBytes(m_id, *bytes);
-    m_outbox.tagger().recordBytes(*bytes);
     if (send.reliable) {
         sendToNode(swim::SendReliable{send.node, *std::move(bytes)});
     } else {
@@ -360,8 +360,7 @@ void CommandRunner::sendBroadcast(events::Delivery delivery,
         return;
     }
     m_outbox.recipients().trackGossip(
-        m_now, describeGossipedMessage(node(), m_id, delivery, broadcast->bytes));
-    m_outbox.tagger().recordBytes(broadcast->bytes);
+        describeGossipedMessage(node(), m_id, delivery, broadcast->bytes));
     if (m_modes.supervisor()->isUdpBlocked()) {
         sendBroadcastOverTcp(*std::move(broadcast), node().members());
         return;

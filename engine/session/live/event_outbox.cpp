@@ -2,6 +2,7 @@
 
 #include <iterator>
 
+#include "engine/capture/message_content.h"
 #include "engine/session/limits.h"
 
 namespace swimscope::session {
@@ -10,13 +11,26 @@ events::EventRecord EventOutbox::makeRecord(events::SessionEvent event) const {
     return {0, m_now, m_environment.clocksAt(m_now).wall, std::move(event)};
 }
 
-void EventOutbox::report(events::SessionEvent event) {
+bool EventOutbox::accept(const events::SessionEvent& event) {
     const auto* result = std::get_if<swim::CommandResult>(std::get_if<swim::Event>(&event));
     if (result != nullptr && result->id >= kInternalIds) {
-        return;
+        return false;
     }
     if (const auto* state = std::get_if<events::ConnectionState>(&event)) {
         m_connection = *state;
+    }
+    return true;
+}
+
+void EventOutbox::forward(events::SessionEvent event) {
+    if (accept(event)) {
+        publish(makeRecord(std::move(event)));
+    }
+}
+
+void EventOutbox::report(events::SessionEvent event) {
+    if (!accept(event)) {
+        return;
     }
     m_recipients.handleEvent(m_now, event);
     flush();
@@ -26,60 +40,90 @@ void EventOutbox::report(events::SessionEvent event) {
 void EventOutbox::reportUserMessage(const swim::MessageReceived& received,
                                     std::vector<app_protocols::AppEvent> decoded,
                                     const std::function<std::string()>& findPeer) {
-    bool isSourceReported = false;
+    std::optional<events::MessageRecord> content;
     for (app_protocols::AppEvent& event : decoded) {
-        if (auto* message = std::get_if<app_protocols::AppMessage>(&event)) {
-            message->copyGroup = findCopyGroup(received);
-            reportAppMessage(std::move(*message), findPeer());
-            isSourceReported = true;
-            continue;
-        }
-        if (auto* userEvent = std::get_if<app_protocols::UserEvent>(&event)) {
-            userEvent->copyGroup = findCopyGroup(received);
-        } else if (auto* query = std::get_if<app_protocols::QueryReceived>(&event)) {
-            query->copyGroup = findCopyGroup(received);
-        }
-        reportAppEvent(std::move(event));
-    }
-    if (isSourceReported) {
-        return;
-    }
-    const std::optional<std::uint64_t> group = m_copies.countCopy(received.bytes);
-    if (group) {
-        report(events::CopyReceived{*group, received.from, findPeer()});
-    }
-}
-
-std::uint64_t EventOutbox::findCopyGroup(const swim::MessageReceived& received) {
-    if (received.via != swim::MessageTransport::Packet) {
-        return m_tagger.takeTcpGroup(received.from);
-    }
-    return m_copies.findOrAddGroup(m_now, m_environment.clocksAt(m_now).wall, received.bytes);
-}
-
-void EventOutbox::reportAppMessage(app_protocols::AppMessage message, std::string peer) {
-    if (!message.hasEnvelope) {
-        message.sender = peer;
-        if (const auto description = m_product->describeMessage(message.bytes)) {
-            message.kind = description->format;
-            message.productId = std::string(m_product->traits().id);
+        if (auto message = handleAppEvent(std::move(event))) {
+            message->hasCallback = !message->isSample;
+            content = std::move(message);
         }
     }
-    message.peer = std::move(peer);
-    report(app_protocols::AppEvent(std::move(message)));
+    const base::WallTime time = m_environment.clocksAt(m_now).wall;
+    if (received.via == swim::MessageTransport::Packet) {
+        m_messages.addReceived(m_now, {time, received.from, received.bytes}, std::move(content),
+                               findPeer);
+    } else if (content) {
+        content->id = m_tagger.takeTcpId(received.from, time);
+        content->time = time;
+        content->copyCount = 1;
+        content->senderCount = 1;
+        content->senders = {{received.from, findPeer()}};
+        m_messages.addComplete(*std::move(content));
+    }
+    if (deadline() == m_now) {
+        flush();
+    }
 }
 
 void EventOutbox::reportAppEvent(app_protocols::AppEvent event) {
-    auto* userEvent = std::get_if<app_protocols::UserEvent>(&event);
-    if (userEvent != nullptr) {
-        m_product->unwrapEvent(*userEvent);
-    }
-    if (userEvent == nullptr || userEvents().add(*userEvent)) {
-        report(std::move(event));
+    if (auto message = handleAppEvent(std::move(event))) {
+        addMessageWithoutCopies(*std::move(message));
     }
 }
 
+std::optional<events::MessageRecord> EventOutbox::handleAppEvent(app_protocols::AppEvent event) {
+    if (auto* userEvent = std::get_if<app_protocols::UserEvent>(&event)) {
+        m_product->unwrapEvent(*userEvent);
+        const bool isNew = m_userEvents.add(*userEvent);
+        if (!isNew) {
+            return std::nullopt;
+        }
+    }
+    const auto* reply = std::get_if<app_protocols::QueryResponse>(&event);
+    const events::MessageId queryId = reply ? m_recipients.handleQueryReply(*reply) : 0;
+    std::optional<events::MessageRecord> message = capture::takeMessageContent(event);
+    if (!message) {
+        // The record of a query shows its acks and its end.
+        if (!reply && !std::holds_alternative<app_protocols::QueryFinished>(event)) {
+            report(std::move(event));
+        }
+        return std::nullopt;
+    }
+    if (message->isHistorical) {
+        addMessageWithoutCopies(*std::move(message));
+        return std::nullopt;
+    }
+    message->queryId = queryId;
+    return message;
+}
+
+void EventOutbox::addMessageWithoutCopies(events::MessageRecord message) {
+    message.time = m_environment.clocksAt(m_now).wall;
+    message.id = m_messages.makeId(message.time);
+    m_messages.addComplete(std::move(message));
+    flush();
+}
+
+std::optional<base::Instant> EventOutbox::deadline() const {
+    const std::optional<base::Instant> due = m_messages.deadline();
+    if (!due) {
+        return m_batchDeadline;
+    }
+    return std::max(m_now, std::min(*due, m_batchDeadline.value_or(*due)));
+}
+
 void EventOutbox::release(events::EventRecord record) {
+    m_journal.add(record.instant, record.event);
+    publishJournal(record.instant, record.wallTime);
+    publish(std::move(record));
+}
+
+void EventOutbox::publishJournal(base::Instant instant, base::WallTime time) {
+    for (events::JournalEntry& entry : m_journal.take(time)) {
+        publish({0, instant, time, std::move(entry)});
+    }
+}
+
+void EventOutbox::publish(events::EventRecord record) {
     if (recording::EntrySink* recorder = m_environment.recorder()) {
         recorder->add({record.instant, record.wallTime, record.event});
     }
@@ -107,17 +151,22 @@ void EventOutbox::flush() {
     for (events::EventRecord& record : std::exchange(m_deferred, {})) {
         release(std::move(record));
     }
-    for (events::RecipientsUpdated& update : m_recipients.takeUpdates()) {
-        release(makeRecord(std::move(update)));
+    m_journal.tick(m_now);
+    if (m_journal.hasEntries()) {
+        publishJournal(m_now, m_environment.clocksAt(m_now).wall);
     }
     m_batchDeadline.reset();
     std::vector<swim::Member> members = std::exchange(m_joins, {});
     if (members.size() >= kMinJoinBatch) {
         release(makeRecord(swim::Event(swim::NodeJoinBatch{std::move(members)})));
-        return;
+    } else {
+        for (swim::Member& member : members) {
+            release(makeRecord(swim::Event(swim::NodeJoined{std::move(member)})));
+        }
     }
-    for (swim::Member& member : members) {
-        release(makeRecord(swim::Event(swim::NodeJoined{std::move(member)})));
+    m_messages.expire(m_now);
+    while (events::MessageRef message = m_messages.takeRecord(m_now)) {
+        release(makeRecord(std::move(message)));
     }
 }
 

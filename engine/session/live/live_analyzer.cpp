@@ -106,10 +106,13 @@ void LiveAnalyzer::evaluate(base::Instant now) {
     const bool idle = m_changed && changes.empty();
     m_changed = false;
     m_delay = idle ? std::min(2 * m_delay, kTickInterval) : kEvaluateDelay;
+    if (!changes.empty()) {
+        m_outbox.flushJournal().setNextStatus(status);
+    }
     for (events::SessionEvent& change : changes) {
         m_outbox.report(std::move(change));
     }
-    if (status != m_status) {
+    if (status != m_status || !changes.empty()) {
         m_status = std::move(status);
         m_outbox.report(events::StatusUpdated{m_status});
     }
@@ -173,6 +176,27 @@ base::Instant LiveAnalyzer::syncClocks(base::Instant now) {
         recordAndApply(m_now, diagnosis::WallClockSynced{reading.wall});
     }
     return m_now;
+}
+
+void LiveAnalyzer::markLocalNodeAsLeft(base::Instant now, std::string_view name) {
+    const std::optional<std::size_t> row = m_status->matrix.findMember(name);
+    if (!isClosed() || !row || !m_status->members[*row].isSwimscopeNode()) {
+        return;
+    }
+    auto status = std::make_shared<diagnosis::ClusterStatus>(*m_status);
+    diagnosis::MemberStatus& local = status->members.edit(*row);
+    diagnosis::NodeEvaluation evaluation = *local.evaluation();
+    evaluation.nodeVerdict = {diagnosis::Verdict::Left};
+    evaluation.since = now;
+    evaluation.isStartTimeEstimated = false;
+    evaluation.suspectedBy.clear();
+    local = {local.identity(), std::move(evaluation)};
+    status->counts = {};
+    for (const diagnosis::MemberStatus& member : status->members) {
+        status->counts.add(member.nodeVerdict());
+    }
+    m_status = std::move(status);
+    m_outbox.report(events::StatusUpdated{m_status});
 }
 
 void LiveAnalyzer::close(base::Instant now) {

@@ -69,6 +69,8 @@ public:
     void setHeld(base::Instant now, bool isHeld);
     /// Runs a final evaluation and stops evaluating.
     void close(base::Instant now);
+    /// Reports the leave of the local node in the final status. Does nothing before close().
+    void markLocalNodeAsLeft(base::Instant now, std::string_view name);
     bool isClosed() const { return m_phase == Phase::Closed; }
 
 private:

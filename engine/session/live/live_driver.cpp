@@ -138,6 +138,9 @@ void LiveDriver::run(const std::function<void(base::Instant)>& input) {
     }
     m_isInEngine = true;
     input(m_loop.now());
+    if (auto notice = m_recorder ? m_recorder->takeNotice() : std::nullopt) {
+        m_engine.notify(*std::move(notice));
+    }
     m_isInEngine = false;
     for (events::EventRecord& record : m_engine.takeEvents()) {
         if (auto* metrics = std::get_if<events::NodeMetrics>(&record.event)) {
@@ -145,9 +148,9 @@ void LiveDriver::run(const std::function<void(base::Instant)>& input) {
         }
         m_sink(std::move(record));
     }
-    if (auto notice = m_recorder ? m_recorder->takeNotice() : std::nullopt) {
+    if (auto history = m_recorder ? m_recorder->takeJournalHistory() : std::nullopt) {
         const base::Instant now = m_loop.now();
-        m_sink({0, now, clocksAt(now).wall, *std::move(notice)});
+        m_sink({0, now, clocksAt(now).wall, *std::move(history)});
     }
     if (const base::Instant deadline = m_engine.deadline(); deadline != m_armed) {
         m_armed = deadline;

@@ -25,7 +25,6 @@ public:
     void setPods(const diagnosis::PodsListed& pods);
     /// Ends the session (see LiveEngine::finish()) and then calls `done` once.
     void finish(std::function<void()> done);
-    events::MemberListing memberListing() const { return m_engine.memberListing(); }
     SessionState state() const { return m_engine.state(); }
     /// Sets the source of events::NodeMetrics::dropped.
     void setDroppedEventCounter(std::function<std::uint64_t()> dropped) {

@@ -32,6 +32,8 @@ public:
     void restore(base::Instant now, const diagnosis::HistoryRestored& history);
     /// Replaces SessionContext::pods.
     void setPods(base::Instant now, const diagnosis::PodsListed& pods);
+    /// Reports a notice of the driver.
+    void notify(events::SessionNotice notice) { m_outbox.report(std::move(notice)); }
     /// Leaves the cluster if necessary and waits briefly for open TCP connections; see hasEnded().
     void finish(base::Instant now);
     /// Handles the events of the poller and the local node; see Transport.
@@ -46,7 +48,6 @@ public:
     bool inspectsAllDatagrams() const { return m_demoCapture.has_value(); }
 
     bool hasEnded() const { return m_modes.hasEnded(); }
-    events::MemberListing memberListing() const { return m_modes.memberListing(); }
     SessionState state() const;
     LiveAnalyzer& analyzer() { return m_monitor.analyzer(); }
 

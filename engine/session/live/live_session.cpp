@@ -22,6 +22,22 @@ public:
 
 }  // namespace
 
+events::Capabilities findCapabilities(const LiveSettings& settings) {
+    using Packets = events::Capabilities::Packets;
+    if (settings.file()) {
+        return events::makeRecordingCapabilities();
+    }
+    if (settings.attach()) {
+        return {.canConfigureRecording = false,
+                .packets = Packets::None,
+                .commandBlockReason =
+                    base::phrase("Not available while attached to a service, which is read-only")};
+    }
+    return {.hasPeerTraffic = settings.isDemo(),
+            .canAlert = !settings.isDemo(),
+            .packets = settings.isRemote() ? Packets::OnRequest : Packets::Background};
+}
+
 base::Result<std::unique_ptr<Session>> startLive(LiveSettings settings,
                                                  std::function<void()> onWake,
                                                  SessionContext context) {

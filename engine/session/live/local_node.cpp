@@ -146,6 +146,8 @@ void LocalNode::start(base::Instant now) {
 void LocalNode::stop(base::Instant now) {
     cancelCommands();
     syncKeys();
+    m_outbox.flushJournal().setDialing(false);
+    m_outbox.flushJournal().setMember(false);
     m_monitor.detachLocalNode(now);
 }
 
@@ -173,6 +175,7 @@ void LocalNode::setAdmitted(base::Instant now, bool isAdmitted) {
     if (isAdmitted == m_monitor.hasLocalNode()) {
         return;
     }
+    m_outbox.flushJournal().setMember(isAdmitted);
     if (!isAdmitted) {
         m_monitor.detachLocalNode(now);
         m_monitor.ignoreLocalNode(m_setup.name, advertised);
@@ -207,6 +210,10 @@ void LocalNode::submit(base::Instant now, swim::CommandId id, swim::Command comm
     if (id < kInternalIds) {
         m_pendingCommands.insert(id);
     }
+    if (std::holds_alternative<swim::Join>(command)) {
+        m_dialId = id;
+        m_outbox.flushJournal().setDialing(true);
+    }
     m_node->submitCommand(now, id, std::move(command));
     m_transport->flush();
 }
@@ -219,9 +226,7 @@ base::Status LocalNode::sendQuery(base::Instant now, swim::CommandId id,
     if (!broadcast) {
         return base::Error{broadcast.error()};
     }
-    m_outbox.recipients().trackGossip(now,
-                                      {id, events::Delivery::Query, broadcast->bytes, recipients});
-    m_outbox.tagger().recordBytes(broadcast->bytes);
+    m_outbox.recipients().trackGossip({id, events::Delivery::Query, broadcast->bytes, recipients});
     m_gossipedQueries.insert(id);
     submit(now, id, *std::move(broadcast));
     return {};
@@ -325,7 +330,6 @@ void LocalNode::finishQuery(const app_protocols::QueryFinished& query) {
 
 void LocalNode::handleAppEvent(app_protocols::AppEvent event) {
     if (const auto* finished = std::get_if<app_protocols::QueryFinished>(&event)) {
-        m_outbox.report(event);
         finishQuery(*finished);
         return;
     }
@@ -358,11 +362,18 @@ void LocalNode::handleNodeEvent(base::Instant now, swim::Event event, bool isDef
         return;
     }
     if (const auto* result = std::get_if<swim::CommandResult>(&event)) {
+        if (result->final && result->id == m_dialId) {
+            m_outbox.flushJournal().setDialing(false);
+        }
         if (!m_pendingCommands.contains(result->id)) {
             return;
         }
         if (result->final) {
             m_pendingCommands.erase(result->id);
+        }
+    } else if (const auto* left = std::get_if<swim::NodeLeft>(&event)) {
+        if (left->member.name() == m_setup.name) {
+            m_monitor.analyzer().markLocalNodeAsLeft(now, m_setup.name);
         }
     } else if (const auto* exchange = std::get_if<swim::PushPullDone>(&event)) {
         if (m_monitor.poller().transport().hasOutboundStream(exchange->peer)) {

@@ -109,6 +109,8 @@ private:
     SetupWarningDetector m_warnings{{}};
     /// The user's commands that the node has not finished.
     std::set<swim::CommandId> m_pendingCommands;
+    /// The last swim::Join command.
+    std::optional<swim::CommandId> m_dialId;
     /// The queries that are still being gossiped. The end of the gossip is not their result.
     std::set<swim::CommandId> m_gossipedQueries;
     events::NodeMetrics m_lastMetrics;

@@ -369,7 +369,7 @@ base::Status ModeMachine::enterJoinMode(base::Instant now,
     if (!settings.timing && measured != swim::Timing::Lan) {
         settings.timing = measured;
         m_outbox.notify(SessionNotice::Severity::Info,
-                        base::phrase("Joining with the {0} timing preset, which matches the "
+                        base::phrase("A join will use the {0} timing preset, which matches the "
                                      "measured probe timeout of the nodes.",
                                      base::verbatim(timingName(measured))));
     }

@@ -19,16 +19,18 @@ std::size_t hashMessageStart(base::BytesView bytes) {
 }
 
 template <typename Value>
-void storeForGroup(std::map<std::uint64_t, Value>& table, std::uint64_t group, const Value& value) {
-    table[group] = value;
+void storeForMessage(std::map<events::MessageId, Value>& table, events::MessageId id,
+                     const Value& value) {
+    table[id] = value;
     if (table.size() > kMaxTaggedMessages) {
         table.erase(table.begin());
     }
 }
 
-/// Returns 0 if no group has the value.
+/// Returns 0 if no message has the value.
 template <typename Value>
-std::uint64_t findNewestGroup(const std::map<std::uint64_t, Value>& table, const Value& value) {
+events::MessageId findNewestMessage(const std::map<events::MessageId, Value>& table,
+                                    const Value& value) {
     const auto found = std::find_if(table.rbegin(), table.rend(),
                                     [&value](const auto& entry) { return entry.second == value; });
     return found == table.rend() ? 0 : found->first;
@@ -36,102 +38,67 @@ std::uint64_t findNewestGroup(const std::map<std::uint64_t, Value>& table, const
 
 }  // namespace
 
-void PacketTagger::beginSend(base::WallTime time, const events::MessageSent& sent) {
-    m_running = {sent.group, time, sent.delivery == events::Delivery::Reliable};
-}
-
-void PacketTagger::recordBytes(base::BytesView bytes) {
-    m_running.hash = hashMessageStart(bytes);
-    const bool isFurtherRecipient = !m_sends.empty() && m_sends.back().group == m_running.group &&
-                                    m_sends.back().hash == m_running.hash;
+void PacketTagger::recordSend(const events::MessageRecord& message, base::BytesView bytes) {
+    const Send send{message.id, message.time, hashMessageStart(bytes)};
+    const bool isFurtherRecipient = !m_sends.empty() && m_sends.back() == send;
     if (isFurtherRecipient) {
         return;
     }
-    m_sends.push_back(m_running);
+    m_sends.push_back(send);
     if (m_sends.size() > kMaxTaggedMessages) {
         m_sends.pop_front();
     }
 }
 
 void PacketTagger::tag(base::Instant now, capture::Packet& packet) {
-    const std::vector<base::BytesView> payloads = capture::listUserPayloads(packet);
-    if (!packet.isTcp) {
-        for (const base::BytesView bytes : payloads) {
-            const std::uint64_t copyGroup = findUdpGroup(now, packet, bytes);
-            if (copyGroup != 0) {
-                packet.copyGroups.push_back(copyGroup);
-            }
-            if (const swim::CommandId sentGroup = findSentGroup(copyGroup); sentGroup != 0) {
-                packet.sentGroups.push_back(sentGroup);
-            }
+    for (const base::BytesView bytes : capture::listUserPayloads(packet)) {
+        const events::MessageId id =
+            packet.isTcp ? findTcpId(packet, bytes) : findUdpId(now, packet.time, bytes);
+        if (id != 0) {
+            packet.messageIds.push_back(id);
         }
-        return;
-    }
-    if (payloads.empty()) {
-        return;
-    }
-    if (!packet.isOutgoing()) {
-        packet.copyGroups.push_back(m_copies.makeGroup(packet.time));
-        storeForGroup(m_tcpSources, packet.copyGroups.back(), packet.from);
-    } else if (const Send* send = findSend(packet, payloads.front())) {
-        packet.sentGroups.push_back(send->group);
     }
 }
 
-PacketTagger::Send* PacketTagger::findSend(const capture::Packet& packet, base::BytesView bytes) {
+events::MessageId PacketTagger::findTcpId(const capture::Packet& packet, base::BytesView bytes) {
+    if (!packet.isOutgoing()) {
+        const events::MessageId id = m_messages.makeId(packet.time);
+        storeForMessage(m_tcpSources, id, packet.from);
+        return id;
+    }
     const std::size_t hash = hashMessageStart(bytes);
     const auto found = std::find_if(m_sends.rbegin(), m_sends.rend(), [&](const Send& send) {
         // A TCP message is captured when its connection ends, which can follow later commands.
-        const bool isPossible = packet.isTcp ? send.time <= packet.time : !send.isReliable;
-        return isPossible && send.hash == hash;
+        return send.time <= packet.time && send.hash == hash;
     });
-    return found == m_sends.rend() ? nullptr : &*found;
+    return found == m_sends.rend() ? 0 : found->id;
 }
 
-std::uint64_t PacketTagger::findUdpGroup(base::Instant now, const capture::Packet& packet,
-                                         base::BytesView bytes) {
+events::MessageId PacketTagger::findUdpId(base::Instant now, base::WallTime time,
+                                          base::BytesView bytes) {
     using app_protocols::SerfType;
     if (!app_protocols::looksLikeSerfMessage(bytes) ||
         app_protocols::hasSerfType(bytes, SerfType::UserEvent)) {
-        return findContentGroup(now, packet, bytes);
+        return m_messages.reserveId(now, time, bytes);
     }
     if (app_protocols::hasSerfType(bytes, SerfType::Query)) {
-        const std::uint64_t group = findContentGroup(now, packet, bytes);
+        const events::MessageId id = m_messages.reserveId(now, time, bytes);
         if (const auto query = app_protocols::decodeSerfQuery(bytes.subspan(1))) {
-            storeForGroup(m_queryIds, group, query->id);
+            storeForMessage(m_queryIds, id, query->id);
         }
-        return group;
+        return id;
     }
     if (app_protocols::hasSerfType(bytes, SerfType::QueryResponse)) {
         const auto reply = app_protocols::decodeSerfQueryResponse(bytes.subspan(1));
-        return reply ? findNewestGroup(m_queryIds, reply->id) : 0;
+        return reply ? findNewestMessage(m_queryIds, reply->id) : 0;
     }
     return 0;
 }
 
-std::uint64_t PacketTagger::findContentGroup(base::Instant now, const capture::Packet& packet,
-                                             base::BytesView bytes) {
-    Send* send = packet.isOutgoing() ? findSend(packet, bytes) : nullptr;
-    if (send != nullptr && !send->hasCopyGroup) {
-        send->hasCopyGroup = true;
-        m_copies.endGroup(bytes);
-    }
-    const std::uint64_t group = m_copies.findOrAddGroup(now, packet.time, bytes);
-    if (send != nullptr) {
-        storeForGroup(m_sentGroups, group, send->group);
-    }
-    return group;
-}
-
-swim::CommandId PacketTagger::findSentGroup(std::uint64_t copyGroup) const {
-    const auto found = m_sentGroups.find(copyGroup);
-    return found == m_sentGroups.end() ? 0 : found->second;
-}
-
-std::uint64_t PacketTagger::takeTcpGroup(const base::Endpoint& source) {
-    const std::uint64_t group = findNewestGroup(m_tcpSources, source);
-    m_tcpSources.erase(group);
-    return group;
+events::MessageId PacketTagger::takeTcpId(const base::Endpoint& source, base::WallTime time) {
+    const events::MessageId id = findNewestMessage(m_tcpSources, source);
+    m_tcpSources.erase(id);
+    return id != 0 ? id : m_messages.makeId(time);
 }
 
 }  // namespace swimscope::session

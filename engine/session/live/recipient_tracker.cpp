@@ -2,10 +2,12 @@
 
 #include <algorithm>
 
+#include "engine/app_protocols/message_kind.h"
 #include "engine/app_protocols/serf/serf_codec.h"
 #include "engine/app_protocols/serf/serf_state_codec.h"
 #include "engine/base/format.h"
 #include "engine/base/natural_order.h"
+#include "engine/base/redactor.h"
 #include "engine/poller/limits.h"
 #include "engine/session/limits.h"
 
@@ -40,21 +42,17 @@ bool containsUserEvent(const app_protocols::SerfPushPull& state,
     });
 }
 
-void countRecipient(events::RecipientStatus status, events::RecipientCounts& counts) {
-    switch (status) {
-        case events::RecipientStatus::Unknown:
-            ++counts.unknown;
-            break;
-        case events::RecipientStatus::Failed:
-            ++counts.failed;
-            break;
-        case events::RecipientStatus::Sent:
-            ++counts.sent;
-            break;
-        case events::RecipientStatus::Confirmed:
-            ++counts.confirmed;
-            break;
+std::size_t hashUserMessage(base::BytesView bytes) {
+    return std::hash<std::string_view>()(base::asText(bytes));
+}
+
+/// Returns the evidence in the final result of a command that sent a message to one node.
+events::DeliveryEvidence findSendEvidence(const swim::CommandResult& result, bool isTcp) {
+    using Evidence = events::DeliveryEvidence;
+    if (result.ok) {
+        return isTcp ? Evidence::TcpClosed : Evidence::PacketSent;
     }
+    return result.isCloseTimeout ? Evidence::TcpWritten : Evidence::SendFailed;
 }
 
 }  // namespace
@@ -89,7 +87,6 @@ void RecipientTracker::Message::setReason(Recipient& recipient, base::Phrase rea
 
 void RecipientTracker::Message::markChanged(Recipient& recipient) {
     recipient.isListed = true;
-    recipient.hasChanged = true;
     hasChanged = true;
 }
 
@@ -122,7 +119,8 @@ void RecipientTracker::Message::startChecks(base::Instant now) {
     std::vector<std::pair<std::size_t, std::string>> candidates;
     for (const auto& [node, recipient] : recipients) {
         if (!isConfirmedRecipient(recipient.result) && !swimscopeNodes.contains(node)) {
-            candidates.emplace_back(std::hash<std::string>()(std::to_string(group) + node), node);
+            candidates.emplace_back(
+                std::hash<std::string>()(std::to_string(record.commandId) + node), node);
         }
     }
     std::ranges::sort(candidates);
@@ -148,65 +146,66 @@ bool RecipientTracker::Message::isConfirmedByAll() const {
         recipients, [](const auto& entry) { return isConfirmedRecipient(entry.second.result); });
 }
 
-events::RecipientsUpdated RecipientTracker::Message::makeUpdate(bool isFinal) {
-    events::RecipientsUpdated update{.group = group, .delivery = delivery, .isFinal = isFinal};
-    const bool needsCopy = isDirectMessage(delivery) || delivery == events::Delivery::Broadcast;
+events::MessageRecord RecipientTracker::Message::makeRecord() {
+    events::MessageRecord update = record;
+    const bool needsCopy =
+        isDirectMessage(record.delivery) || record.delivery == events::Delivery::Broadcast;
     const bool isUnconfirmable = isAmbiguous && needsCopy;
     for (auto& [node, recipient] : recipients) {
         if (isUnconfirmable && recipient.isListed && recipient.result.reason.empty()) {
             setReason(recipient,
                       base::phrase("Repeated payload, so a copy cannot confirm receipt"));
         }
-        countRecipient(recipient.result.status(), update.counts);
+        update.counts.add(recipient.result.status());
         // The successful polls end first, so an intermediate count would be too optimistic.
-        if (isFinal && recipient.isChecked) {
+        if (!record.isPending && recipient.isChecked) {
             ++update.counts.checked;
             if (isConfirmedRecipient(recipient.result)) {
                 ++update.counts.checkedConfirmed;
             }
         }
-        if (recipient.hasChanged || (isFinal && recipient.isListed)) {
-            update.nodes.push_back(recipient.result);
+        if (recipient.isListed) {
+            update.recipients.push_back(recipient.result);
         }
-        recipient.hasChanged = false;
     }
-    std::ranges::sort(update.nodes, [](const auto& a, const auto& b) {
+    std::ranges::sort(update.recipients, [](const auto& a, const auto& b) {
         return base::compareNatural(a.node, b.node) < 0;
     });
     hasChanged = false;
-    wasReported = true;
+    record.isUpdate = true;
     return update;
 }
 
 void RecipientTracker::handleEvent(base::Instant now, const events::SessionEvent& event) {
-    const auto* sent = std::get_if<events::MessageSent>(&event);
     const auto* result = std::get_if<swim::CommandResult>(std::get_if<swim::Event>(&event));
-    const auto* appEvent = std::get_if<app_protocols::AppEvent>(&event);
-    if (sent && isDirectMessage(sent->delivery)) {
-        trackDirect(now, *sent);
-    } else if (result && result->final) {
+    if (result && result->final) {
         handleResult(now, *result);
-    } else if (const auto* reply = std::get_if<app_protocols::QueryResponse>(appEvent)) {
-        handleQueryReply(*reply);
     } else if (std::holds_alternative<events::SessionEnded>(event)) {
         while (!m_messages.empty()) {
-            finish(m_messages.begin());
+            finish(now, m_messages.begin());
         }
+        m_records.expire(base::Instant::max());
     }
 }
 
-RecipientTracker::Message& RecipientTracker::addMessage(base::Instant now, swim::CommandId group,
-                                                        events::Delivery delivery) {
+RecipientTracker::Message& RecipientTracker::addMessage(base::Instant now,
+                                                        events::MessageRecord sent) {
     if (m_messages.empty()) {
         m_nextUpdate = now + kRecipientUpdateInterval;
     } else if (m_messages.size() >= kMaxTrackedMessages) {
         const auto oldestSent = std::ranges::find_if(
             m_messages, [](const auto& entry) { return entry.second.pendingCommands.empty(); });
-        finish(oldestSent == m_messages.end() ? m_messages.begin() : oldestSent);
+        finish(now, oldestSent == m_messages.end() ? m_messages.begin() : oldestSent);
     }
-    Message& message = m_messages[group];
-    message.group = group;
-    message.delivery = delivery;
+    Message& message = m_messages[sent.commandId];
+    if (m_lastDirect && m_lastDirect->record.commandId == sent.commandId) {
+        message = *std::exchange(m_lastDirect, std::nullopt);
+        // Another message may have had the same bytes in the meantime.
+        message.isAmbiguous = true;
+        return message;
+    }
+    message.record = std::move(sent);
+    message.record.id = m_records.makeId(message.record.time);
     message.sentAt = now;
     message.spreadTime = kMinSpreadTime;
     return message;
@@ -217,25 +216,29 @@ RecipientTracker::Messages::iterator RecipientTracker::findByCommand(swim::Comma
         m_messages, [id](const auto& entry) { return entry.second.pendingCommands.contains(id); });
 }
 
-void RecipientTracker::trackDirect(base::Instant now, const events::MessageSent& sent) {
-    if (!m_messages.contains(sent.group)) {
-        Message& added = addMessage(now, sent.group, sent.delivery);
-        if (m_lastDirect && m_lastDirect->group == sent.group) {
-            added = *std::exchange(m_lastDirect, std::nullopt);
-            // Another message may have had the same bytes in the meantime.
-            added.isAmbiguous = true;
-        }
+void RecipientTracker::beginSend(base::Instant now, swim::CommandId id,
+                                 events::MessageRecord sent) {
+    std::optional<std::string> node;
+    if (isDirectMessage(sent.delivery)) {
+        node = std::exchange(sent.addressees, {}).front();
     }
-    Message& message = m_messages.at(sent.group);
-    message.addRecipient(sent.nodes.front());
-    message.pendingCommands[sent.id] = sent.nodes.front();
+    const auto group = m_messages.find(sent.commandId);
+    Message& message = group != m_messages.end() ? group->second : addMessage(now, std::move(sent));
+    message.pendingCommands[id] = node;
+    if (node) {
+        message.record.addressees.push_back(*node);
+        message.addRecipient(*node);
+    }
+    if (!message.record.isPending) {
+        message.record.isPending = true;
+        m_records.updateSent(now, message.makeRecord(), /*isUrgent=*/true);
+    }
 }
 
-void RecipientTracker::trackGossip(base::Instant now, const GossipedMessage& gossip) {
-    Message& message = addMessage(now, gossip.id, gossip.delivery);
+void RecipientTracker::trackGossip(const GossipedMessage& gossip) {
+    Message& message = m_messages.at(gossip.id);
     message.spreadTime = gossip.spreadTime;
     message.swimscopeNodes = gossip.swimscopeNodes;
-    message.pendingCommands[gossip.id] = std::nullopt;
     for (const std::string& node : gossip.recipients) {
         message.addRecipient(node);
     }
@@ -248,22 +251,35 @@ void RecipientTracker::trackGossip(base::Instant now, const GossipedMessage& gos
 }
 
 void RecipientTracker::recordBytes(swim::CommandId id, base::BytesView bytes) {
-    // An ID is part of the bytes and makes them new, so messages with an ID need no special case.
-    const capture::CopyDetector::Content content = m_copies.recordContent(bytes);
     const auto sending = findByCommand(id);
-    if (sending == m_messages.end() || sending->second.hashes.contains(content.hash)) {
+    if (sending == m_messages.end()) {
         return;
     }
-    sending->second.hashes.insert(content.hash);
-    if (content.isNew) {
+    const events::MessageRecord& record = sending->second.record;
+    m_tagger.recordSend(record, bytes);
+    if (record.delivery != events::Delivery::Reliable) {
+        m_records.addSentBytes(record.id, bytes);
+    }
+    // An ID is part of the bytes and makes them new, so messages with an ID need no special case.
+    const std::size_t hash = hashUserMessage(bytes);
+    const bool isNew = addPayload(hash);
+    const bool isFurtherRecipient = !sending->second.hashes.insert(hash).second;
+    if (isNew || isFurtherRecipient) {
         return;
     }
     for (auto& [group, message] : m_messages) {
-        if (message.hashes.contains(content.hash)) {
+        if (message.hashes.contains(hash)) {
             message.isAmbiguous = true;
             message.hasChanged = true;
         }
     }
+}
+
+bool RecipientTracker::addPayload(std::size_t hash) {
+    m_knownPayloads.resize(kKnownPayloadBits);
+    const bool isNew = !m_knownPayloads[hash % kKnownPayloadBits];
+    m_knownPayloads[hash % kKnownPayloadBits] = true;
+    return isNew;
 }
 
 void RecipientTracker::recordTcpRelay(swim::CommandId id, const std::string& node) {
@@ -280,7 +296,7 @@ void RecipientTracker::recordTransmissions(const swim::CommandResult& result) {
     Message& message = entry->second;
     for (const swim::Transmission& transmission : result.transmissions) {
         // The node may have joined after the command. A query also goes to nodes that only relay.
-        if (message.delivery != events::Delivery::Query) {
+        if (message.record.delivery != events::Delivery::Query) {
             message.addRecipient(transmission.node);
         }
         message.addEvidence(transmission.node, events::DeliveryEvidence::PacketSent,
@@ -299,32 +315,55 @@ void RecipientTracker::handleResult(base::Instant now, const swim::CommandResult
     message.pendingCommands.erase(result.id);
     message.phaseEnd = now + message.spreadTime;
     if (node) {
-        const bool isTcp = message.delivery != events::Delivery::BestEffort;
-        message.addEvidence(*node, events::findSendEvidence(result, isTcp), now - message.sentAt,
+        const bool isTcp = message.record.delivery != events::Delivery::BestEffort;
+        message.addEvidence(*node, findSendEvidence(result, isTcp), now - message.sentAt,
                             result.ok ? base::Phrase() : result.text.phrase());
-    } else if (message.delivery == events::Delivery::Query) {
-        finish(entry);
-    } else if (!result.ok && result.transmissions.empty() && !message.wasReported) {
-        // The node has refused the broadcast, which only the command's result reports.
-        m_messages.erase(entry);
+        if (message.recipients.size() == 1) {
+            m_records.updateSent(now, message.makeRecord(), /*isUrgent=*/true);
+        }
+        return;
+    }
+    // The result of a sent query is also an error if a node has not replied.
+    const bool isSentQuery =
+        message.record.delivery == events::Delivery::Query && !message.hashes.empty();
+    if (isSentQuery) {
+        finish(now, entry);
+    } else if (!result.ok) {
+        message.record.error = result.text.phrase();
+        message.hasChanged = true;
+        if (result.transmissions.empty()) {
+            std::erase_if(message.recipients, [](const auto& recipient) {
+                return recipient.second.result.evidence == events::DeliveryEvidence::None;
+            });
+            finish(now, entry);
+        }
     }
 }
 
-void RecipientTracker::handleQueryReply(const app_protocols::QueryResponse& reply) {
+events::MessageId RecipientTracker::handleQueryReply(const app_protocols::QueryResponse& reply) {
     const auto entry = findByCommand(reply.id);
     if (entry == m_messages.end()) {
-        return;
+        return 0;
     }
     using Evidence = events::DeliveryEvidence;
+    Message& message = entry->second;
     // SerfQueryTracker limits the number of unexpected responders.
-    entry->second.addRecipient(reply.node);
-    entry->second.addEvidence(
-        reply.node, reply.isAck ? Evidence::Acknowledged : Evidence::Responded, reply.elapsed);
+    Recipient& recipient = message.addRecipient(reply.node);
+    message.addEvidence(reply.node, reply.isAck ? Evidence::Acknowledged : Evidence::Responded,
+                        reply.elapsed);
+    if (!reply.isAck && !app_protocols::containsKeys(reply.payload)) {
+        // A known key could no longer be masked after the cut.
+        const std::string masked = base::maskKnownKeys(base::asText(reply.payload));
+        recipient.result.response =
+            base::toBytes(std::string_view(masked).substr(0, events::kMaxResponsePreviewBytes));
+    }
+    return message.record.id;
 }
 
 void RecipientTracker::handleUserMessage(base::Instant now, base::BytesView bytes,
                                          const std::function<std::string()>& findSender) {
-    const std::size_t hash = m_copies.recordContent(bytes).hash;
+    const std::size_t hash = hashUserMessage(bytes);
+    addPayload(hash);
     for (auto& [group, message] : m_messages) {
         if (message.isAmbiguous || !message.hashes.contains(hash)) {
             continue;
@@ -382,7 +421,7 @@ bool RecipientTracker::advance(base::Instant now, Message& message, bool canPoll
     if (!message.pendingCommands.empty()) {
         return true;
     }
-    if (!isDirectMessage(message.delivery) && message.isConfirmedByAll()) {
+    if (!isDirectMessage(message.record.delivery) && message.isConfirmedByAll()) {
         return false;
     }
     if (!message.isChecking) {
@@ -405,12 +444,12 @@ std::vector<std::string> RecipientTracker::expire(base::Instant now, bool canPol
         Message& message = entry->second;
         const bool isActive = advance(now, message, canPoll);
         if (!isActive) {
-            finish(entry);
+            finish(now, entry);
             continue;
         }
         message.takeDueChecks(now, nodesToPoll);
         if (message.hasChanged) {
-            m_updates.push_back(message.makeUpdate(/*isFinal=*/false));
+            m_records.updateSent(now, message.makeRecord(), /*isUrgent=*/false);
         }
     }
     return nodesToPoll;
@@ -420,9 +459,10 @@ std::optional<base::Instant> RecipientTracker::deadline() const {
     return m_messages.empty() ? std::nullopt : std::optional(m_nextUpdate);
 }
 
-void RecipientTracker::finish(Messages::iterator entry) {
-    m_updates.push_back(entry->second.makeUpdate(/*isFinal=*/true));
-    if (isDirectMessage(entry->second.delivery)) {
+void RecipientTracker::finish(base::Instant now, Messages::iterator entry) {
+    entry->second.record.isPending = false;
+    m_records.updateSent(now, entry->second.makeRecord(), /*isUrgent=*/true);
+    if (isDirectMessage(entry->second.record.delivery)) {
         m_lastDirect = std::move(entry->second);
     }
     m_messages.erase(entry);

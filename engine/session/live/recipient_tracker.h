@@ -9,8 +9,9 @@
 #include <vector>
 
 #include "engine/app_protocols/serf/serf_message.h"
-#include "engine/capture/copy_detector.h"
+#include "engine/capture/message_tracker.h"
 #include "engine/events/event_record.h"
+#include "engine/session/live/packet_tagger.h"
 
 namespace swimscope::session {
 
@@ -27,7 +28,8 @@ struct GossipedMessage {
     base::Duration spreadTime{};
 };
 
-/// Collects, for each sent message, the strongest evidence that each recipient has received it.
+/// Collects, for each sent message, the strongest evidence that each recipient has received it, and
+/// passes it to the record in capture::MessageTracker.
 ///
 /// A missing confirmation is harmless and a false one is not, so only these inputs confirm a node:
 ///  - An ack or a response to a query.
@@ -48,15 +50,20 @@ struct GossipedMessage {
 /// kRecipientUpdateInterval. Evidence never becomes weaker. Performs no I/O.
 class RecipientTracker {
 public:
-    /// `copies` must outlive the tracker.
-    explicit RecipientTracker(capture::CopyDetector& copies) : m_copies(copies) {}
+    /// `records` and `tagger` must outlive the tracker.
+    RecipientTracker(capture::MessageTracker& records, PacketTagger& tagger)
+        : m_records(records), m_tagger(tagger) {}
 
-    /// Handles an event that the session is about to report. MessageSent starts the tracking of a
-    /// direct message.
+    /// Starts the record of the command `id`, or adds a node to the record of its group. `sent` is
+    /// the result of describeSentMessage() with its time.
+    void beginSend(base::Instant now, swim::CommandId id, events::MessageRecord sent);
+    /// Handles an event that the session is about to report.
     void handleEvent(base::Instant now, const events::SessionEvent& event);
+    /// Returns the ID of the query's record, or 0 if its tracking has ended.
+    events::MessageId handleQueryReply(const app_protocols::QueryResponse& reply);
     /// Sets the bytes that the pending command `id` sends.
     void recordBytes(swim::CommandId id, base::BytesView bytes);
-    void trackGossip(base::Instant now, const GossipedMessage& gossip);
+    void trackGossip(const GossipedMessage& gossip);
     /// Records that the gossip of the command `id` goes over TCP to `node` only.
     void recordTcpRelay(swim::CommandId id, const std::string& node);
     void recordTransmissions(const swim::CommandResult& result);
@@ -70,14 +77,12 @@ public:
     /// Returns the nodes that the caller must poll. Unless `canPoll`, the checks are skipped.
     std::vector<std::string> expire(base::Instant now, bool canPoll);
     std::optional<base::Instant> deadline() const;
-    std::vector<events::RecipientsUpdated> takeUpdates() { return std::exchange(m_updates, {}); }
 
 private:
     struct Recipient {
         events::RecipientResult result;
-        /// True if the updates name the node; see events::kMaxListedUnknownRecipients.
+        /// True if the record lists the node; see events::kMaxListedUnknownRecipients.
         bool isListed = false;
-        bool hasChanged = false;
         /// True if a poll during the checks has succeeded or failed.
         bool isChecked = false;
         std::optional<base::Instant> polledAt{};
@@ -96,10 +101,10 @@ private:
         void startChecks(base::Instant now);
         void takeDueChecks(base::Instant now, std::vector<std::string>& nodes);
         bool isConfirmedByAll() const;
-        events::RecipientsUpdated makeUpdate(bool isFinal);
+        events::MessageRecord makeRecord();
 
-        swim::CommandId group = 0;
-        events::Delivery delivery{};
+        /// Lacks the recipients and their counts.
+        events::MessageRecord record;
         base::Instant sentAt{};
         base::Duration spreadTime{};
         /// End of the spreading or the checking phase.
@@ -112,7 +117,6 @@ private:
         /// True if a copy can belong to another message.
         bool isAmbiguous = false;
         bool hasChanged = true;
-        bool wasReported = false;
 
         std::optional<app_protocols::SerfUserEvent> userEvent;
         std::set<std::string> swimscopeNodes;
@@ -122,21 +126,24 @@ private:
     };
     using Messages = std::map<swim::CommandId, Message>;
 
-    Message& addMessage(base::Instant now, swim::CommandId group, events::Delivery delivery);
+    Message& addMessage(base::Instant now, events::MessageRecord sent);
     Messages::iterator findByCommand(swim::CommandId id);
-    void trackDirect(base::Instant now, const events::MessageSent& sent);
+    /// Returns true only if the session has never sent or received a payload with this hash. The
+    /// memory is fixed, so a new payload is occasionally mistaken for a known one.
+    bool addPayload(std::size_t hash);
     void handleResult(base::Instant now, const swim::CommandResult& result);
-    void handleQueryReply(const app_protocols::QueryResponse& reply);
     void handleView(base::Instant now, const poller::MemberView& view);
     /// Moves the message to its next phase if that is due. Returns false after the last phase.
     static bool advance(base::Instant now, Message& message, bool canPoll);
-    void finish(Messages::iterator entry);
+    void finish(base::Instant now, Messages::iterator entry);
 
-    capture::CopyDetector& m_copies;
+    capture::MessageTracker& m_records;
+    PacketTagger& m_tagger;
+    /// One bit per payload hash. Empty until the first message.
+    std::vector<bool> m_knownPayloads;
     Messages m_messages;
     /// The last finished direct message. A slow remote connection can still add to its group.
     std::optional<Message> m_lastDirect;
-    std::vector<events::RecipientsUpdated> m_updates;
     base::Instant m_nextUpdate{};
 };
 

@@ -20,6 +20,9 @@ Recorder::~Recorder() {
 }
 
 void Recorder::add(recording::Entry entry) {
+    if (const auto* journal = recording::findJournalEntry(entry); journal && journal->isRoutine) {
+        return;
+    }
     const std::lock_guard lock(m_mutex);
     if (std::get_if<diagnosis::Change>(std::get_if<events::SessionEvent>(&entry.content))) {
         m_hasChange = true;
@@ -57,6 +60,11 @@ std::optional<events::SessionNotice> Recorder::takeNotice() {
     return notice;
 }
 
+std::optional<events::JournalHistory> Recorder::takeJournalHistory() {
+    const std::lock_guard lock(m_mutex);
+    return std::exchange(m_journalHistory, std::nullopt);
+}
+
 void Recorder::publish(recording::SessionWriter& writer) {
     using Severity = events::SessionNotice::Severity;
     for (base::Phrase& warning : writer.takeWarnings()) {
@@ -91,7 +99,11 @@ void Recorder::run(recording::RecordingSettings settings) {
     // The first commit comes early, so that the history appears together with the first status.
     base::Duration delay = kCommitInterval / 8;
     for (bool isLast = false; !isLast; delay = std::min(2 * delay, kCommitInterval)) {
+        std::optional<events::JournalHistory> history = writer.takeJournalHistory();
         std::unique_lock lock(m_mutex);
+        if (history) {
+            m_journalHistory = std::move(history);
+        }
         publish(writer);
         if (hasChange) {
             ++m_changeCommits;

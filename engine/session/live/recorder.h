@@ -28,6 +28,8 @@ public:
     /// Returns the next notice about the recording. It is persistent if a storage error has
     /// occurred or ended.
     std::optional<events::SessionNotice> takeNotice();
+    /// See recording::SessionWriter::takeJournalHistory().
+    std::optional<events::JournalHistory> takeJournalHistory();
 
 private:
     void run(recording::RecordingSettings settings);
@@ -44,6 +46,7 @@ private:
     std::uint32_t m_changeCommits = 0;
     recording::RecordingState m_state;
     std::deque<events::SessionNotice> m_notices;
+    std::optional<events::JournalHistory> m_journalHistory;
     std::thread m_thread;
 };
 

@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "engine/events/journal_text.h"
+#include "engine/events/journal_writer.h"
 #include "engine/session/entry_queue.h"
 #include "engine/session/limits.h"
 
@@ -79,9 +81,10 @@ void EntrySender::flush() {
             if (std::holds_alternative<recording::Keyframe>(entry.content)) {
                 m_encoder.encode({entry.at, entry.wallTime, recording::Keyframe{}}, block);
             }
-            const events::SessionNotice notice{
-                events::SessionNotice::Severity::Warning,
-                base::phrase("The remote host omitted data that exceeds the size limits.")};
+            events::JournalEntry notice = events::describeNotice(
+                {events::SessionNotice::Severity::Warning,
+                 base::phrase("The remote host omitted data that exceeds the size limits.")});
+            events::JournalSequence().stamp(notice, entry.wallTime);
             m_encoder.encode({entry.at, entry.wallTime, notice}, block);
         }
         const bool isFull = block.size() >= kHistoryChunkBytes ||

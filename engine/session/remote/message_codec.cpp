@@ -256,30 +256,8 @@ void map(Mapper& mapper, pb::PollCluster& pb, poller::PollCluster& value) {
     MAP_FIELD(coverage, coverage);
 }
 
-void map(Mapper& mapper, pb::PollMembers& pb, poller::PollMembers& value) {
-    MAP_NESTED(names, names);
-    MAP_FIELD(widen, widen);
-}
-
 void map(Mapper& mapper, pb::SampleGossip& pb, poller::SampleGossip& value) {
     MAP_FIELD(per_second, perSecond);
-}
-
-void map(Mapper& mapper, pb::MeasureConnectivity& pb, poller::MeasureConnectivity& value) {
-    MAP_NESTED(node_names, nodeNames);
-}
-
-void map(Mapper& mapper, pb::SampleLinks& pb, poller::SampleLinks& value) {
-    MAP_FIELD(is_enabled, isEnabled);
-}
-
-void map(Mapper& mapper, pb::Target& pb, poller::ScanLinks& value) {
-    MAP_FIELD(node, node);
-}
-
-void map(Mapper& mapper, pb::RunReverseProbes& pb, poller::RunReverseProbes& value) {
-    MAP_FIELD(interval, interval);
-    MAP_FIELD(spacing, spacing);
 }
 
 void map(Mapper& mapper, pb::CheckEndpoint& pb, poller::CheckEndpoint& value) {
@@ -290,56 +268,13 @@ void map(Mapper& mapper, pb::CheckEndpoint& pb, poller::CheckEndpoint& value) {
     MAP_FIELD(scope, scope);
 }
 
-void map(Mapper& mapper, pb::SendAppQuery& pb, poller::SendAppQuery& value) {
-    MAP_NESTED(address, address);
-    MAP_FIELD(response_type, responseType);
-    mapData(mapper, value.payload);
-}
-
-void map(Mapper& mapper, pb::Target& pb, poller::AddFormerMember& value) {
-    MAP_FIELD(node, name);
-    MAP_NESTED(address, address);
-}
-
-void map(Mapper& mapper, pb::Target& pb, poller::SendPingSeries& value) {
-    MAP_FIELD(node, node);
-    MAP_NESTED(address, address);
-}
-
-void map(Mapper& mapper, pb::Target& pb, poller::SendPaddedPings& value) {
-    MAP_FIELD(node, node);
-    MAP_NESTED(address, address);
-}
-
-void map(Mapper& mapper, pb::Target& pb, poller::PingMember& value) {
-    MAP_FIELD(node, name);
-}
-
-void map(Mapper& mapper, pb::SendMessage& pb, poller::SendMessage& value) {
-    MAP_FIELD(node, node);
-    MAP_NESTED(address, address);
-    MAP_FIELD(is_reliable, isReliable);
-    mapData(mapper, value.payload);
-}
-
 void map(Mapper& mapper, pb::PollerCommand& pb, poller::PollerCommand& value) {
-    static_assert(std::variant_size_v<poller::PollerCommand> == 16, "Map the new command");
+    // RemoteDriver refuses the other commands.
     MAP_ALTERNATIVE(fetch_members, poller::FetchMembers);
     MAP_ALTERNATIVE(poll_cluster, poller::PollCluster);
-    MAP_ALTERNATIVE(poll_members, poller::PollMembers);
     MAP_ALTERNATIVE(sample_gossip, poller::SampleGossip);
-    MAP_ALTERNATIVE(measure_connectivity, poller::MeasureConnectivity);
-    MAP_ALTERNATIVE(sample_links, poller::SampleLinks);
-    MAP_ALTERNATIVE(scan_links, poller::ScanLinks);
-    MAP_ALTERNATIVE(run_reverse_probes, poller::RunReverseProbes);
     MAP_ALTERNATIVE(check_endpoint, poller::CheckEndpoint);
-    MAP_ALTERNATIVE(send_app_query, poller::SendAppQuery);
-    MAP_ALTERNATIVE(add_former_member, poller::AddFormerMember);
-    MAP_ALTERNATIVE(send_ping_series, poller::SendPingSeries);
-    MAP_ALTERNATIVE(send_padded_pings, poller::SendPaddedPings);
     MAP_ALTERNATIVE(stop_polling, poller::StopPolling);
-    MAP_ALTERNATIVE(ping_member, poller::PingMember);
-    MAP_ALTERNATIVE(send_message, poller::SendMessage);
     mapper.require(false);
 }
 
@@ -570,8 +505,7 @@ void mapPacket(Mapper& mapper, pb::Packet& pb, capture::Packet& value) {
     const auto mapId = [](Mapper& inner, std::uint64_t& stored, std::uint64_t& id) {
         stored = convert(inner, stored, id);
     };
-    mapEach(mapper, *pb.mutable_sent_groups(), value.sentGroups, mapId);
-    mapEach(mapper, *pb.mutable_copy_groups(), value.copyGroups, mapId);
+    mapEach(mapper, *pb.mutable_message_ids(), value.messageIds, mapId);
     mapEach(mapper, *pb.mutable_parts(), value.parts, mapPart);
     mapper.require(value.memoryUsage() <= capture::kMaxQueuedBytes);
 }

@@ -7,7 +7,6 @@
 #include "engine/capture/packet_queue.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/session/key_sources.h"
-#include "engine/session/sent_message.h"
 
 namespace swimscope::session::remote {
 
@@ -17,6 +16,17 @@ using StateKind = events::ConnectionState::Kind;
 
 base::WallTime readWallClock() {
     return std::chrono::system_clock::now();
+}
+
+/// The protocol has only the poller commands that a front end sends.
+bool canRunRemotely(const SessionCommand& command) {
+    const auto* polling = std::get_if<poller::PollerCommand>(&command);
+    const bool isPoll = std::get_if<poller::FetchMembers>(polling) ||
+                        std::get_if<poller::PollCluster>(polling) ||
+                        std::get_if<poller::StopPolling>(polling);
+    const bool isProbe =
+        std::get_if<poller::SampleGossip>(polling) || std::get_if<poller::CheckEndpoint>(polling);
+    return !polling || isPoll || isProbe;
 }
 
 std::unique_ptr<Recorder> makeRecorder(const LiveSettings& settings) {
@@ -350,7 +360,7 @@ void RemoteDriver::end(const base::Phrase& reason) {
 }
 
 void RemoteDriver::failPendingCommands(const base::Phrase& reason) {
-    for (events::MessageSent& sent : m_pending.listUnannouncedMessages()) {
+    for (events::MessageRef& sent : m_pending.abandonMessages(readWallClock(), reason)) {
         m_follower.report(std::move(sent), readWallClock());
     }
     for (const auto& pending : m_pending.all()) {
@@ -380,6 +390,11 @@ void RemoteDriver::execute(swim::CommandId id, SessionCommand command) {
         }
         return;
     }
+    if (!canRunRemotely(command)) {
+        reply(id, false, base::phrase("Cannot run this command on a remote host"));
+        deliverEvents();
+        return;
+    }
     const bool isStarting = m_phase == Phase::Launching && !m_hasConnected;
     if (!isConnected && m_phase != Phase::Ended && std::holds_alternative<LeaveCommand>(command)) {
         endByLeave(id);
@@ -392,12 +407,13 @@ void RemoteDriver::execute(swim::CommandId id, SessionCommand command) {
         }
         return;
     }
-    if (auto sent = describeSentMessage(id, command)) {
-        m_follower.report(*std::move(sent), readWallClock());
+    const base::Phrase reason =
+        settings().attach() ? base::phrase("A session that is attached to a service is read-only")
+                            : base::phrase("The remote host is not connected");
+    if (events::MessageRef sent = m_pending.failMessage(readWallClock(), id, command, reason)) {
+        m_follower.report(std::move(sent), readWallClock());
     }
-    reply(id, false,
-          settings().attach() ? base::phrase("A session that is attached to a service is read-only")
-                              : base::phrase("The remote host is not connected"));
+    reply(id, false, reason);
     deliverEvents();
 }
 
@@ -440,6 +456,10 @@ void RemoteDriver::deliverEvents() {
     adoptHistory();
     if (auto notice = m_recorder ? m_recorder->takeNotice() : std::nullopt) {
         m_follower.report(*std::move(notice), readWallClock());
+    }
+    if (auto history = m_recorder ? m_recorder->takeJournalHistory() : std::nullopt) {
+        const base::WallTime now = readWallClock();
+        m_sink({0, m_follower.timeAt(now), now, *std::move(history)});
     }
     for (events::EventRecord& record : m_follower.takeEvents()) {
         m_pending.handleEvent(record.event);

@@ -30,7 +30,6 @@ public:
     void execute(swim::CommandId id, SessionCommand command);
     /// Closes the connection, waits until the remote engine has exited and then calls `done`.
     void finish(std::function<void()> done);
-    events::MemberListing memberListing() const { return m_follower.memberListing(); }
     void setDroppedEventCounter(const std::function<std::uint64_t()>&) {}
     /// Returns null if the session is not recorded. Thread-safe.
     Recorder* history() const { return m_recorder.get(); }

@@ -5,7 +5,6 @@
 
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/limits.h"
-#include "engine/diagnosis/member_conversion.h"
 #include "engine/diagnosis/saved_history.h"
 #include "engine/platform/process.h"
 #include "engine/recording/history_lookup.h"
@@ -149,7 +148,7 @@ void StreamFollower::applyEvent(events::SessionEvent event) {
             m_suspectedNodes.insert(suspected->node);
         }
     }
-    m_outbox.report(std::move(event));
+    m_outbox.forward(std::move(event));
 }
 
 void StreamFollower::reportStatus(diagnosis::ClusterStatusRef status) {
@@ -177,14 +176,6 @@ void StreamFollower::report(events::SessionEvent event, base::WallTime now) {
 
 base::Instant StreamFollower::timeAt(base::WallTime now) const {
     return std::max(m_now, base::Instant(now - m_epoch));
-}
-
-events::MemberListing StreamFollower::memberListing() const {
-    events::MemberListing listing;
-    for (const diagnosis::MemberStatus& member : m_status->members) {
-        listing.members.push_back(diagnosis::toMember(member));
-    }
-    return listing;
 }
 
 ClockReading StreamFollower::clocksAt(base::Instant now) const {

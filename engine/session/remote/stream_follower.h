@@ -54,7 +54,6 @@ public:
     base::Instant entryTime() const { return m_now; }
     /// Returns the time that corresponds to `now`. It never precedes the last entry.
     base::Instant timeAt(base::WallTime now) const;
-    events::MemberListing memberListing() const;
 
 private:
     ClockReading clocksAt(base::Instant now) const override;

@@ -103,8 +103,7 @@ const diagnosis::EndpointDiagnosis* BannerController::findFailure() const {
 }
 
 bool BannerController::canReconnect() const {
-    return m_status.phase() == SessionStatus::Phase::Ended &&
-           m_bridge.history().source() != HistoryModel::Source::File;
+    return m_status.phase() == SessionStatus::Phase::Ended && m_status.capabilities().isRealTime;
 }
 
 Banner::Message BannerController::describeConnection() const {
@@ -205,7 +204,7 @@ void BannerController::refresh() {
     showEditor(isBlocked ? std::optional(findFaultyField(*failure, edited)) : std::nullopt);
     const QString inputError = m_editor->isModified() ? applyEditor(edited) : QString();
     setStyleProperty(*m_editor, "validity", QLatin1String(inputError.isEmpty() ? "" : "wrong"));
-    const QString blockReason = m_status.remote().commandBlockReason();
+    const QString blockReason = m_status.sourceBlockReason();
     m_retry->setText(m_editor->isModified() ? tr("Connect") : tr("Retry"));
     setDisabledReason(*m_retry, inputError.isEmpty() ? blockReason : inputError);
     setDisabledReason(*m_join, blockReason);

@@ -127,9 +127,8 @@ WindowChoice chooseWindow(const QString& currentCluster, QWidget* window) {
 }
 
 bool confirmEndMonitoring(SessionBridge& bridge, QWidget* window) {
-    const SessionStatus& status = bridge.status();
-    const bool isMonitoring = bridge.isRunning() && status.hasReachedCluster() && !status.isDemo();
-    if (!isMonitoring || status.remote().isAttached()) {
+    // A read-only window can disconnect without ending the monitoring.
+    if (!bridge.isMonitoring() || !bridge.status().capabilities().acceptsCommands()) {
         return true;
     }
     return ConfirmDialog::confirm(

@@ -131,11 +131,8 @@ QString ConnectionController::clusterName() const {
 }
 
 bool ConnectionController::wouldEndMonitoring(const ClusterProfile& cluster) const {
-    const SessionStatus& status = m_bridge.status();
     const bool isSameProfile = !cluster.id.isEmpty() && cluster.id == m_cluster.id;
-    const bool isMonitoring =
-        m_bridge.isRunning() && status.hasReachedCluster() && !status.isDemo();
-    return isMonitoring && !isSameProfile &&
+    return m_bridge.isMonitoring() && !isSameProfile &&
            describeTarget(cluster.settings) != describeTarget(m_cluster.settings);
 }
 
@@ -328,8 +325,7 @@ void ConnectionController::openDialog() {
 }
 
 bool ConnectionController::isShowingFile() const {
-    return m_bridge.status().isPassive() ||
-           m_bridge.history().source() == HistoryModel::Source::File;
+    return m_bridge.history().source() == HistoryModel::Source::File;
 }
 
 void ConnectionController::editCurrentConnection() {

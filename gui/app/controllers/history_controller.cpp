@@ -141,7 +141,8 @@ void HistoryController::togglePlayback() {
 QString HistoryController::unavailableReason() const {
     return firstReason(
         {reasonIf(!m_layout.isSessionVisible(), tr("Connect to a cluster or open a recording")),
-         reasonIf(m_bridge.status().isPassive(), m_bridge.status().commandBlockReason()),
+         reasonIf(!m_bridge.status().capabilities().hasHistory,
+                  m_bridge.status().commandBlockReason()),
          reasonIf(!m_bridge.history().isAvailable(), tr("Nothing has been recorded yet"))});
 }
 

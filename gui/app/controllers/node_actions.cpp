@@ -208,7 +208,7 @@ void NodeActions::addToRowMenu(QMenu& menu) {
     const int page = m_widgets.pages->currentIndex();
     const bool isNodeTable = m_widgets.pages->currentTablePage() == &m_widgets.pages->nodes();
     menu.addAction(isNodeTable ? m_showDetails : m_showInNodes);
-    if (m_bridge.status().isPassive()) {
+    if (!m_bridge.status().capabilities().hasDiagnosis) {
         menu.addAction(m_copyAddress);
         return;
     }
@@ -229,7 +229,7 @@ void NodeActions::addAcknowledgeActions(QMenu& menu, const NodeNames& names) {
                 node != nullptr && node->status.verdict() == diagnosis::Verdict::Dead;
             return !isDead || node->status.isAcknowledged() == acknowledge;
         });
-        if (nodes.isEmpty() || m_bridge.status().isPassive()) {
+        if (nodes.isEmpty() || !m_bridge.status().capabilities().hasDiagnosis) {
             continue;
         }
         const bool isOnlyInHistory = std::ranges::all_of(nodes, [this](const NodeName& name) {
@@ -275,7 +275,7 @@ void NodeActions::changeKeys() {
     connect(dialog, &KeysDialog::useRequested, this, submitAs(Action::Use));
     connect(dialog, &KeysDialog::removeRequested, this, submitAs(Action::Remove));
     connect(&m_bridge, &SessionBridge::commandFinished, dialog,
-            [this, dialog](const swim::CommandResult& result) {
+            [this, dialog](const events::CommandResult& result) {
                 if (result.id == m_keysCommand) {
                     dialog->showResult(translateCapitalized(result.text.phrase()), !result.ok);
                 }
@@ -308,7 +308,7 @@ void NodeActions::applyMetadata(const base::Bytes& meta, bool isConfirmed) {
     }
 }
 
-void NodeActions::handleResult(const swim::CommandResult& result) {
+void NodeActions::handleResult(const events::CommandResult& result) {
     if (result.id == 0) {
         return;
     }
@@ -326,7 +326,7 @@ void NodeActions::handleResult(const swim::CommandResult& result) {
     }
 }
 
-void NodeActions::showPingResult(const swim::CommandResult& result) {
+void NodeActions::showPingResult(const events::CommandResult& result) {
     const QString time = TextFormat::timeOfDay(m_bridge.status().clock().liveTime());
     const QString text =
         result.ok && result.elapsed

@@ -53,9 +53,9 @@ private:
     void changeKeys();
     void editMetadata();
     void applyMetadata(const base::Bytes& meta, bool isConfirmed);
-    void handleResult(const swim::CommandResult& result);
+    void handleResult(const events::CommandResult& result);
     /// Shows the result in the node details or, if they do not show the node, in a tooltip.
-    void showPingResult(const swim::CommandResult& result);
+    void showPingResult(const events::CommandResult& result);
 
     SessionBridge& m_bridge;
     const WindowWidgets& m_widgets;

@@ -30,7 +30,17 @@ namespace swimscope::gui {
 namespace {
 
 bool hasPageData(const SessionStatus& status, int page) {
-    return !status.isPassive() || page == SideBar::Cluster || page == SideBar::Packets;
+    switch (page) {
+        case SideBar::Cluster:
+        case SideBar::Packets:
+            return true;
+        case SideBar::Timeline:
+            return status.capabilities().hasHistory;
+        case SideBar::Connectivity:
+            return status.capabilities().hasMeasurements;
+        default:
+            return status.capabilities().hasDiagnosis;
+    }
 }
 
 }  // namespace
@@ -107,7 +117,7 @@ void PageNavigator::connectPages() {
     connect(&pages.messages(), &ConsolePane::findingsRequested, this,
             [this] { showPage(SideBar::Findings); });
     connect(&pages.messages().inspector(), &MessageInspector::packetsRequested, this,
-            [this](const LoggedMessage& message) {
+            [this](const events::MessageRecord& message) {
                 showPage(SideBar::Packets);
                 m_widgets.pages->packets().showPacketsOf(message);
             });
@@ -148,7 +158,7 @@ void PageNavigator::connectSession() {
         for (int page = 0; page < SideBar::ViewCount; ++page) {
             m_widgets.sideBar->setViewVisible(page, hasPageData(m_bridge.status(), page));
         }
-        m_widgets.pages->cluster().setPassive(m_bridge.status().isPassive());
+        m_widgets.pages->cluster().setCapabilities(m_bridge.status().capabilities());
     });
     NodeTableModel& nodes = m_bridge.nodes();
     // The selected node's row returns after a filter, a reconnection or a jump in the history has

@@ -55,7 +55,7 @@ void PollingController::addActions(WindowMenus& menus) {
     const auto section = WindowMenus::Section::Polling;
     const SessionStatus& status = m_bridge.status();
     const auto notPolling = [&status] {
-        return firstReason({status.remote().commandBlockReason(),
+        return firstReason({status.sourceBlockReason(),
                             reasonIf(!status.metrics().pollingState(),
                                      tr("Available only while connected to a real cluster"))});
     };
@@ -134,8 +134,8 @@ void PollingController::refreshBanner() {
     }
     m_resume->setVisible(isPaused);
     m_includeSkipped->setVisible(!isPaused);
-    setDisabledReason(*m_resume, status.remote().commandBlockReason());
-    setDisabledReason(*m_includeSkipped, status.remote().commandBlockReason());
+    setDisabledReason(*m_resume, status.sourceBlockReason());
+    setDisabledReason(*m_includeSkipped, status.sourceBlockReason());
     m_banner->setMessage({.severity = Banner::Severity::Warning, .text = text});
 }
 

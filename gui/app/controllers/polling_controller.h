@@ -3,7 +3,7 @@
 #include <QObject>
 #include <QTimer>
 
-#include "engine/events/event_record.h"
+#include "engine/events/feed.h"
 
 class QAction;
 

@@ -296,11 +296,11 @@ void RecordingController::listHistories(QObject& context,
 void RecordingController::refreshStatusItem() {
     const RecordingBridge& recorder = m_bridge.recorder();
     const recording::RecordingState& state = recorder.state();
-    const bool isAttached = m_bridge.status().remote().isAttached();
+    const bool isCopy = !m_bridge.status().capabilities().canConfigureRecording;
     QString reason = tr("The history is saved once a node has responded.");
     if (!state.error.empty()) {
         reason = translatePhrase(state.error);
-    } else if (isAttached) {
+    } else if (isCopy) {
         reason = tr("The service saves the history. This window shows a temporary copy.");
     } else if (m_bridge.status().isDemo()) {
         reason = tr("The history of a demo cluster stays in memory.");
@@ -310,9 +310,9 @@ void RecordingController::refreshStatusItem() {
     const QString size = TextFormat::byteSize(static_cast<qint64>(state.sizeBytes));
     const QString saved =
         state.isPersistent ? tr("Recording, %1").arg(size) : tr("History not saved");
-    m_statusItem->setText(isAttached ? tr("Service history") : saved);
+    m_statusItem->setText(isCopy ? tr("Service history") : saved);
     m_statusItem->setToolTip(TextFormat::toolTip(
-        state.isPersistent && !isAttached ? QFile::decodeName(state.location.c_str()) : reason));
+        state.isPersistent && !isCopy ? QFile::decodeName(state.location.c_str()) : reason));
     m_statusItem->setAccessibleName(m_statusItem->text());
     setStyleProperty(*m_statusItem, "tone",
                      state.error.empty() ? QStringLiteral("secondary") : QStringLiteral("warning"));

@@ -50,7 +50,7 @@ DesktopAlerts::DesktopAlerts(const ClusterHeadline& headline, const SessionStatu
 
 void DesktopAlerts::resetForSession() {
     m_policy.reset();
-    if (m_status.isDemo()) {
+    if (!m_status.capabilities().canAlert) {
         m_timer.stop();
     } else {
         m_timer.start();
@@ -100,7 +100,7 @@ void DesktopAlerts::evaluateAlerts() {
 }
 
 void DesktopAlerts::updateTray() {
-    if (m_status.isDemo() || !QSystemTrayIcon::isSystemTrayAvailable()) {
+    if (!m_status.capabilities().canAlert || !QSystemTrayIcon::isSystemTrayAvailable()) {
         delete std::exchange(m_tray, nullptr);
         return;
     }

@@ -2,7 +2,7 @@
 
 #include <QString>
 
-#include "engine/events/event_record.h"
+#include "engine/events/feed.h"
 #include "gui/models/connection/connection_settings.h"
 
 namespace swimscope::gui {

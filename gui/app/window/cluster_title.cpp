@@ -60,7 +60,7 @@ ClusterTitle::ClusterTitle(SessionBridge& bridge, const WindowWidgets& parts,
 
 QString ClusterTitle::name() const {
     if (const auto* file = m_bridge.captureBridge().settings().file();
-        file && m_bridge.status().isPassive()) {
+        file && m_bridge.captureBridge().state() != CaptureBridge::State::Closed) {
         const QString fileName = QFileInfo(QFile::decodeName(file->path.c_str())).fileName();
         return file->path == "-" ? tr("Standard input") : fileName;
     }
@@ -78,8 +78,7 @@ void ClusterTitle::refresh() {
     refreshButton();
     const SessionStatus& status = m_bridge.status();
     const ClusterProfile& cluster = m_connections.clusterProfile();
-    const bool production =
-        cluster.production && m_bridge.history().source() != HistoryModel::Source::File;
+    const bool production = cluster.production && status.capabilities().isRealTime;
     m_widgets.toolBar->setProduction(production);
     const QString title = production ? tr("%1 (production)").arg(name()) : name();
     const QString fullTitle = m_bridge.findings().headline().makeTitle(title);

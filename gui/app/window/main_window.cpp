@@ -111,7 +111,7 @@ MainWindow::MainWindow(SessionBridge& bridge, Translator& translator, ProfileSto
 void MainWindow::connectSession() {
     connect(&m_bridge, &SessionBridge::started, this, [this] {
         m_layout.setSessionVisible(true);
-        if (m_bridge.history().source() == HistoryModel::Source::File) {
+        if (!m_bridge.status().capabilities().isRealTime) {
             m_navigator.selectNode(std::nullopt);
             m_navigator.showPage(SideBar::Timeline);
         }
@@ -225,10 +225,9 @@ void MainWindow::addSessionActions() {
         Section::Mode, {"actionAlwaysPing", tr("Al&ways ping")},
         [this, alwaysPings] { m_connections.setAlwaysPing(!alwaysPings()); },
         [this, &status] {
-            const bool isConnected =
-                m_bridge.isRunning() && status.hasReachedCluster() && !status.isDemo();
             return firstReason(
-                {reasonIf(!isConnected, tr("Available only while connected to a real cluster")),
+                {reasonIf(!m_bridge.isMonitoring(),
+                          tr("Available only while connected to a real cluster")),
                  status.commandBlockReason(),
                  reasonIf(!status.isObserving(), tr("Available only in Observe mode"))});
         },
@@ -362,7 +361,8 @@ void MainWindow::goToStartPage() {
     const bool joined = m_bridge.status().connectionState().mode == AccessMode::Join;
     if (m_bridge.isRunning()) {
         // Detaching does not affect the cluster or its history.
-        if (m_bridge.status().hasReachedCluster() && !m_bridge.status().remote().isAttached() &&
+        if (m_bridge.status().hasReachedCluster() &&
+            m_bridge.status().capabilities().acceptsCommands() &&
             !confirmLeave(m_title.name(), joined, this)) {
             return;
         }

@@ -221,9 +221,8 @@ QString ScreenshotTour::summary(SessionBridge& bridge) {
     }
     text += formatField(QStringLiteral("states"), states.join(QStringLiteral(", ")));
     text += QStringLiteral("\nmembers\n") + formatMembers(nodes);
-    text += QStringLiteral("\nevents (most recent, %1 total)\n").arg(bridge.events().totalCount()) +
-            formatLastRows(bridge.events(), kEventLines);
-    text += QStringLiteral("\nmessages\n") + formatLastRows(bridge.messages(), kEventLines);
+    text += QStringLiteral("\nconsole (most recent, %1 total)\n").arg(bridge.console().rowCount()) +
+            formatLastRows(bridge.console(), kEventLines);
     return text;
 }
 

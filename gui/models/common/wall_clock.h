@@ -3,7 +3,7 @@
 #include <QDateTime>
 #include <chrono>
 
-#include "engine/events/event_record.h"
+#include "engine/events/feed.h"
 #include "gui/models/common/saturating.h"
 
 namespace swimscope::gui {
@@ -22,7 +22,7 @@ inline base::WallTime currentWallTime() {
 
 /// Returns the wall-clock time of an event. It is rounded down to milliseconds, the resolution of
 /// the history, so that live and recorded times compare equal.
-inline base::WallTime wallTime(const events::EventRecord& report) {
+inline base::WallTime wallTime(const events::FeedRecord& report) {
     return base::fromUnixMilliseconds(base::toUnixMilliseconds(report.wallTime));
 }
 
@@ -31,7 +31,7 @@ struct WallClock {
     base::Instant instant{};
     base::WallTime wall{};
 
-    static WallClock fromEvent(const events::EventRecord& report) {
+    static WallClock fromRecord(const events::FeedRecord& report) {
         return {report.instant, wallTime(report)};
     }
     base::WallTime toWallTime(base::Instant time) const {

@@ -4,6 +4,13 @@
 
 namespace swimscope::gui {
 
+events::Capabilities ConnectionSettings::capabilities() const {
+    if (!file()) {
+        return session::findCapabilities(*this);
+    }
+    return isCapture ? events::makeCaptureCapabilities() : events::makeRecordingCapabilities();
+}
+
 std::string ConnectionSettings::remoteCommand() const {
     // A command of --via cannot contain a line break, so it never has this form.
     return kube() ? "kubectl\n" + kube()->context + "\n" + kube()->target : via();

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "engine/events/capabilities.h"
 #include "engine/session/live_settings.h"
 
 namespace swimscope::capture {
@@ -70,6 +71,7 @@ struct ConnectionSettings : session::LiveSettings {
     std::shared_ptr<capture::PacketQueue> packets;
     std::shared_ptr<session::DemoTraffic> demoTraffic;
 
+    events::Capabilities capabilities() const;
     bool hasSeeds() const { return !seeds.empty() || kube(); }
     /// Identifies what the session runs with the user's credentials: via(), or kubectl with its
     /// context and target. Returns an empty string if the session runs no command.

@@ -118,6 +118,7 @@ int MessageDraft::sizeLimit() const {
         case events::Delivery::UserEvent:
             return static_cast<int>(app_protocols::kUserEventLimit);
         case events::Delivery::Query:
+        case events::Delivery::Response:
             return static_cast<int>(app_protocols::kQueryLimit);
         case events::Delivery::BestEffort:
             return limits.bestEffort;
@@ -136,6 +137,7 @@ QString MessageDraft::tooLongError() const {
         case events::Delivery::UserEvent:
             return tr("The user event exceeds Serf's size limit. Shorten the name or payload.");
         case events::Delivery::Query:
+        case events::Delivery::Response:
             return tr(
                 "The query exceeds Serf's size limit. Shorten the payload or select fewer nodes.");
         case events::Delivery::BestEffort:

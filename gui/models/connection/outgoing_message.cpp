@@ -4,6 +4,18 @@
 
 namespace swimscope::gui {
 
+OutgoingMessage OutgoingMessage::fromRecord(const events::MessageRecord& record) {
+    const bool isResponse = record.delivery == events::Delivery::Response;
+    return {.nodes = toNodeNames(record.addressees),
+            .payload = toByteArray(*record.payload),
+            .delivery = isResponse ? events::Delivery::Query : record.delivery,
+            .isText = base::isPrintableUtf8(*record.payload),
+            .name = QString::fromStdString(record.header->name),
+            .coalesce = record.header->coalesce,
+            .envelope = record.header->hasEnvelope,
+            .tags = record.header->tags};
+}
+
 app_protocols::UserQuery OutgoingMessage::toQuery() const {
     app_protocols::UserQuery query{
         name.toStdString(), base::toBytes(toBytesView(payload)), {}, tags, timeout};

@@ -2,7 +2,8 @@
 
 #include <QByteArray>
 
-#include "engine/events/event_record.h"
+#include "engine/app_protocols/event.h"
+#include "engine/events/message_record.h"
 #include "gui/models/common/node_name.h"
 
 namespace swimscope::gui {
@@ -32,6 +33,8 @@ struct OutgoingMessage {
     app_protocols::Tags tags{};
     base::Duration timeout = app_protocols::UserQuery().timeout;
 
+    /// Returns a message with the content and the addressees of `record`.
+    static OutgoingMessage fromRecord(const events::MessageRecord& record);
     app_protocols::UserQuery toQuery() const;
 };
 

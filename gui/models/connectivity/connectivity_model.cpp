@@ -7,7 +7,6 @@
 
 #include "engine/base/natural_order.h"
 #include "engine/diagnosis/cluster_status.h"
-#include "gui/models/common/event_access.h"
 #include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 
@@ -15,7 +14,7 @@ namespace swimscope::gui {
 
 namespace {
 
-using Verdict = poller::LinkProbed::Verdict;
+using Verdict = events::LinkProbe::Verdict;
 
 /// The results of a reaped node stay visible for this long, as evidence about its failure.
 constexpr std::chrono::minutes kDepartedRetention{10};
@@ -57,8 +56,8 @@ std::uint32_t ConnectivityModel::internName(const std::string& name) {
     return id;
 }
 
-void ConnectivityModel::addMeasurement(const events::EventRecord& report,
-                                       const poller::LinkProbed& probed) {
+void ConnectivityModel::addMeasurement(const events::FeedRecord& report,
+                                       const events::LinkProbe& probed) {
     LinkMeasurement link;
     link.verdict = probed.verdict;
     link.rtt = probed.rtt;
@@ -90,18 +89,18 @@ void ConnectivityModel::addMeasurement(const events::EventRecord& report,
     }
 }
 
-void ConnectivityModel::apply(const std::vector<events::EventRecord>& reports) {
+void ConnectivityModel::apply(const std::vector<events::FeedRecord>& reports) {
     bool modified = std::exchange(m_isJumping, false);
-    for (const events::EventRecord& report : reports) {
-        if (const auto* update = eventAs<events::StatusUpdated>(report)) {
-            const WallClock clock = WallClock::fromEvent(report);
+    for (const events::FeedRecord& report : reports) {
+        if (const auto* update = report.as<events::StatusUpdate>()) {
+            const WallClock clock = WallClock::fromRecord(report);
             removeDepartedNodes(clock.wall, *update->status);
             modified |= updateAvailability(clock, *update->status);
             modified |= updateGroups(*update->status);
-        } else if (const auto* probed = eventAs<poller::LinkProbed>(report)) {
+        } else if (const auto* probed = report.as<events::LinkProbe>()) {
             addMeasurement(report, *probed);
             modified = true;
-        } else if (const auto* result = eventAs<swim::CommandResult>(report)) {
+        } else if (const auto* result = report.as<events::CommandResult>()) {
             modified |= handleResult(*result);
         }
     }
@@ -208,7 +207,7 @@ LinkFreshness ConnectivityModel::freshness(int from, int to) const {
                      *link(from, to));
 }
 
-bool ConnectivityModel::handleResult(const swim::CommandResult& result) {
+bool ConnectivityModel::handleResult(const events::CommandResult& result) {
     if (result.id != m_commandId || !result.final) {
         return false;
     }

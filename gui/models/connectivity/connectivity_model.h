@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "engine/events/event_record.h"
+#include "engine/events/feed.h"
 #include "gui/models/common/matrix_model.h"
 #include "gui/models/common/node_name.h"
 #include "gui/models/common/wall_clock.h"
@@ -19,7 +19,7 @@ namespace swimscope::gui {
 
 /// Result of probing the link from one node to another.
 struct LinkMeasurement {
-    poller::LinkProbed::Verdict verdict = poller::LinkProbed::Verdict::HelperUnresponsive;
+    events::LinkProbe::Verdict verdict = events::LinkProbe::Verdict::HelperUnresponsive;
     /// Round-trip time, if measured.
     std::optional<base::Duration> rtt;
     std::optional<base::Duration> probeTimeout;
@@ -63,7 +63,7 @@ class ConnectivityModel final : public MatrixModel {
 public:
     explicit ConnectivityModel(QObject* parent = nullptr);
 
-    void apply(const std::vector<events::EventRecord>& reports);
+    void apply(const std::vector<events::FeedRecord>& reports);
     void clear();
     /// Like clear(), but keeps the rows and columns, and with them the selection, until apply().
     void beginJump();
@@ -116,8 +116,8 @@ public:
 
 private:
     std::uint32_t internName(const std::string& name);
-    void addMeasurement(const events::EventRecord& report, const poller::LinkProbed& probed);
-    bool handleResult(const swim::CommandResult& result);
+    void addMeasurement(const events::FeedRecord& report, const events::LinkProbe& probed);
+    bool handleResult(const events::CommandResult& result);
     void clearLinks();
     void removeDepartedNodes(base::WallTime now, const diagnosis::ClusterStatus& status);
     /// Updates node availability from `status`. Returns false if nothing changed.

@@ -40,7 +40,7 @@ NodeExportRow makeNodeExportRow(const NodeRecord& node, base::WallTime now) {
     }
     return {node.status,
             node.addressText(),
-            node.verdict,
+            node.verdict(),
             node.since,
             node.suspecterNames(),
             displayedRtt(node),

@@ -1,63 +1,74 @@
 #include "gui/models/logs/console_model.h"
 
 #include <algorithm>
-#include <iterator>
+#include <utility>
 
+#include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
-#include "gui/models/logs/event_line.h"
+#include "gui/models/connection/message_draft.h"
 
 namespace swimscope::gui {
+namespace {
 
-ConsoleModel::ConsoleModel(const EventLogModel& eventLog, const MessageLogModel& messageLog,
-                           QObject* parent)
-    : KeyedModel(parent), m_events(eventLog), m_messages(messageLog) {
-    follow(eventLog, Log::Events);
-    follow(messageLog, Log::Messages);
-    rebuild();
+constexpr double kMinClockStepSeconds = 1;
+
+ConsoleModel::Group findConsoleGroup(const ConsoleRow& row) {
+    if (!row.entry()) {
+        return ConsoleModel::Messages;
+    }
+    if (row.entry()->isRoutine) {
+        return ConsoleModel::Routine;
+    }
+    const bool isFinding = row.entry()->category() == events::JournalCategory::Findings;
+    return isFinding ? ConsoleModel::Findings : ConsoleModel::Nodes;
 }
 
-void ConsoleModel::follow(const QAbstractItemModel& model, Log log) {
-    connect(
-        &model, &QAbstractItemModel::rowsInserted, this,
-        [this, log](const QModelIndex&, int first, int last) { add(makeRows(log, first, last)); });
-    connect(&model, &QAbstractItemModel::rowsAboutToBeRemoved, this,
-            [this, log](const QModelIndex&, int first, int last) {
-                remove(makeRows(log, first, last));
-            });
-    connect(&model, &QAbstractItemModel::dataChanged, this,
-            [this, log](const QModelIndex& first, const QModelIndex& last) {
-                const std::vector<Row> rows = makeRows(log, first.row(), last.row());
-                Q_EMIT dataChanged(index(findRow(rows.front()), 0),
-                                   index(findRow(rows.back()), ColumnCount - 1));
-            });
-    connect(&model, &QAbstractItemModel::layoutChanged, this,
-            [this] { rearrange([this] { rebuild(); }); });
-    connect(&model, &QAbstractItemModel::modelReset, this, [this] {
-        beginResetModel();
-        rebuild();
-        endResetModel();
-    });
+/// Adds the note to the details, because the Console shows no separate column for it.
+QString describeConsoleCell(const ConsoleRow& row, int column) {
+    if (column == ConsoleRow::Time) {
+        return TextFormat::dateAndTime(row.time());
+    }
+    QStringList lines{row.text(column)};
+    if (column == ConsoleRow::Detail) {
+        lines << row.text(ConsoleRow::Note);
+    }
+    lines.removeAll(QString());
+    return lines.join(u'\n');
 }
+
+events::MessageRef limitPayload(const events::MessageRef& message) {
+    if (message->payload->size() <= ConsoleModel::kMaxPayloadBytes) {
+        return message;
+    }
+    auto truncated = std::make_shared<events::MessageRecord>(*message);
+    truncated->truncatePayload(ConsoleModel::kMaxPayloadBytes);
+    return truncated;
+}
+
+}  // namespace
 
 int ConsoleModel::rowCount(const QModelIndex& parent) const {
     return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
 }
 
 int ConsoleModel::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : ColumnCount;
+    return parent.isValid() ? 0 : ConsoleRow::ColumnCount;
 }
 
 QVariant ConsoleModel::data(const QModelIndex& index, int role) const {
-    const QModelIndex cell = mapToLog(index.row(), index.column());
-    const bool isFullText = role == Qt::ToolTipRole || role == Qt::AccessibleTextRole;
-    if (index.column() != Detail || !isFullText) {
-        return cell.data(role);
+    if (!index.isValid() || index.row() >= rowCount()) {
+        return {};
     }
-    // The Console shows no separate column for the note.
-    QStringList lines{cell.data().toString(), cell.siblingAtColumn(Note).data().toString()};
-    lines.removeAll(TextFormat::placeholder());
-    const QString text = lines.join(u'\n');
-    return role == Qt::ToolTipRole ? TextFormat::toolTip(text) : text;
+    switch (role) {
+        case Qt::DisplayRole:
+            return at(index.row()).text(index.column());
+        case Qt::AccessibleTextRole:
+            return describeConsoleCell(at(index.row()), index.column());
+        case Qt::ToolTipRole:
+            return TextFormat::toolTip(describeConsoleCell(at(index.row()), index.column()));
+        default:
+            return {};
+    }
 }
 
 QVariant ConsoleModel::headerData(int section, Qt::Orientation orientation, int role) const {
@@ -69,114 +80,301 @@ QVariant ConsoleModel::headerData(int section, Qt::Orientation orientation, int 
         .value(section);
 }
 
-const LoggedMessage* ConsoleModel::message(int row) const {
-    const QModelIndex cell = mapToLog(row, 0);
-    return cell.model() == &m_messages ? &m_messages.message(cell.row()) : nullptr;
+events::MessageRef ConsoleModel::message(int row) const {
+    return row >= 0 && row < rowCount() ? at(row).message() : nullptr;
 }
 
-int ConsoleModel::findMessage(int logRow) const {
-    return findRow(makeRow(Log::Messages, logRow));
+std::optional<OutgoingMessage> ConsoleModel::makeFollowUp(
+    const events::MessageRecord& broadcast) const {
+    if (broadcast.delivery != events::Delivery::Broadcast || !broadcast.isOutgoing()) {
+        return std::nullopt;
+    }
+    if (broadcast.isPending || broadcast.omitted > 0) {
+        return std::nullopt;
+    }
+    NodeNames nodes = listUnknownRecipients(broadcast);
+    for (auto line = m_messages.lines.rbegin(); line != m_messages.lines.rend(); ++line) {
+        const events::MessageRef later = line->content.message();
+        if (later->id == broadcast.id) {
+            break;
+        }
+        if (later->delivery == events::Delivery::Reliable &&
+            *later->payload == *broadcast.payload) {
+            for (const std::string& node : later->addressees) {
+                nodes.removeOne(NodeName(node));
+            }
+        }
+    }
+    if (nodes.isEmpty()) {
+        return std::nullopt;
+    }
+    OutgoingMessage followUp = OutgoingMessage::fromRecord(broadcast);
+    followUp.delivery = events::Delivery::Reliable;
+    followUp.nodes = nodes.mid(0, MessageDraft::kMaxRecipients);
+    return followUp;
 }
 
 ExportTable ConsoleModel::exportRows(const QList<int>& rows) const {
-    QList<int> eventRows;
-    QList<int> messageRows;
-    QList<std::pair<Log, qsizetype>> positions;
+    std::vector<ConsoleRow> copies;
+    copies.reserve(static_cast<std::size_t>(rows.size()));
     for (const int row : rows) {
-        const Log log = m_rows[static_cast<std::size_t>(row)].log;
-        QList<int>& logRows = log == Log::Events ? eventRows : messageRows;
-        positions.emplaceBack(log, logRows.size());
-        logRows << mapToLog(row, 0).row();
+        copies.push_back(at(row));
     }
-    const ExportTable eventTable = m_events.exportRows(eventRows);
-    const ExportTable messageTable = m_messages.exportRows(messageRows);
-    QStringList fields = eventTable.fields + messageTable.fields;
-    fields.removeDuplicates();
-    const auto makeCells = [positions, eventTable, messageTable, fields](qsizetype row) {
-        const auto [log, position] = positions[row];
-        const ExportTable& table = log == Log::Events ? eventTable : messageTable;
-        const QVariantList values = table.row(position);
-        QVariantList cells;
-        for (const QString& field : fields) {
-            cells << values.value(table.fields.indexOf(field));
+    return ConsoleRow::makeTable(std::move(copies));
+}
+
+void ConsoleModel::apply(const std::vector<events::FeedRecord>& records) {
+    Lines added;
+    Lines updated;
+    const events::JournalHistory* history = nullptr;
+    bool hasMessages = false;
+    for (const events::FeedRecord& record : records) {
+        if (record.as<events::JournalEntry>()) {
+            addEntry(record, added);
+        } else if (record.as<events::MessageRecord>()) {
+            storeMessage(record, added, updated);
+            hasMessages = true;
+        } else if (const auto* latest = record.as<events::JournalHistory>()) {
+            history = latest;
         }
-        return cells;
-    };
-    return {QStringLiteral("console"), fields, rows.size(), makeCells};
-}
-
-ConsoleModel::Row ConsoleModel::makeRow(Log log, int logRow) const {
-    if (log == Log::Events) {
-        return {m_events.lines().at(logRow).instant, log, m_events.lines().lineNumberAt(logRow)};
     }
-    return {m_messages.lines().at(logRow).instant, log, m_messages.lines().lineNumberAt(logRow)};
-}
-
-std::vector<ConsoleModel::Row> ConsoleModel::makeRows(Log log, int first, int last) const {
-    std::vector<Row> rows;
-    for (int row = first; row <= last; ++row) {
-        rows.push_back(makeRow(log, row));
+    showLines(added);
+    for (const Line* line : updated) {
+        updateRow(*line);
     }
-    std::ranges::sort(rows);
-    return rows;
-}
-
-int ConsoleModel::lowerBound(const Row& row) const {
-    return static_cast<int>(std::ranges::lower_bound(m_rows, row) - m_rows.begin());
-}
-
-int ConsoleModel::findRow(const Row& row) const {
-    return std::ranges::binary_search(m_rows, row) ? lowerBound(row) : -1;
-}
-
-QModelIndex ConsoleModel::mapToLog(int row, int column) const {
-    if (row < 0 || row >= rowCount()) {
-        return {};
+    if (history) {
+        setHistory(*history);
     }
-    const Row& key = m_rows[static_cast<std::size_t>(row)];
-    if (key.log == Log::Events) {
-        return m_events.index(m_events.lines().findRow(key.lineNumber), column);
+    announceMessages(added);
+    discardOldest(m_entries, kMaxEntries, kMaxEntryBytes);
+    discardOldest(m_routine, kMaxRoutineEntries, kMaxEntryBytes);
+    discardOldest(m_messages, kMaxMessages, kMaxMessageBytes);
+    if (hasMessages) {
+        Q_EMIT messagesChanged();
     }
-    return m_messages.index(m_messages.lines().findRow(key.lineNumber), column);
 }
 
-void ConsoleModel::add(const std::vector<Row>& rows) {
-    const int first = lowerBound(rows.front());
-    if (first == lowerBound(rows.back())) {
-        beginInsertRows({}, first, first + static_cast<int>(rows.size()) - 1);
-        m_rows.insert(m_rows.begin() + first, rows.begin(), rows.end());
+ConsoleModel::Line& ConsoleModel::append(Log& log, const events::FeedRecord& record,
+                                         ConsoleRow content, std::size_t bytes) {
+    const double offset = base::toSeconds(record.wallTime.time_since_epoch()) -
+                          base::toSeconds(record.instant.time_since_epoch());
+    if (m_clockOffsetSeconds && offset < *m_clockOffsetSeconds - kMinClockStepSeconds) {
+        ++m_lastPosition.clockSteps;
+    }
+    m_clockOffsetSeconds = offset;
+    m_lastPosition.unixMilliseconds = base::toUnixMilliseconds(content.time());
+    ++m_lastPosition.number;
+    log.bytes += bytes;
+    log.lines.push_back({m_lastPosition, std::move(content), bytes});
+    return log.lines.back();
+}
+
+void ConsoleModel::addEntry(const events::FeedRecord& record, Lines& added) {
+    const events::JournalEntry& entry = *record.as<events::JournalEntry>();
+    Log& log = entry.isRoutine ? m_routine : m_entries;
+    added.push_back(&append(log, record, ConsoleRow(entry), events::estimateSize(record)));
+    const auto joins = std::min<std::size_t>(entry.singleJoinCount(), kMaxRoutineEntries);
+    for (std::size_t i = 0; i < joins; ++i) {
+        added.push_back(
+            &append(m_routine, record, ConsoleRow(entry.makeSingleJoin(i)), sizeof(Line)));
+    }
+}
+
+void ConsoleModel::storeMessage(const events::FeedRecord& record, Lines& added, Lines& updated) {
+    const events::MessageRef latest = limitPayload(std::get<events::MessageRef>(record.value));
+    const std::size_t bytes = latest->memoryUsage();
+    Line*& line = m_messageLines[latest->id];
+    if (line == nullptr) {
+        line = &append(m_messages, record, ConsoleRow(latest), bytes);
+        added.push_back(line);
+        return;
+    }
+    m_messages.bytes = m_messages.bytes - line->bytes + bytes;
+    line->bytes = bytes;
+    line->content = ConsoleRow(latest);
+    updated.push_back(line);
+}
+
+void ConsoleModel::setHistory(const events::JournalHistory& history) {
+    rearrange([&] {
+        m_history.clear();
+        std::int64_t number = -std::ssize(*history.entries);
+        for (const events::JournalEntry& entry : *history.entries) {
+            m_history.push_back(
+                {{0, base::toUnixMilliseconds(entry.time), number}, ConsoleRow(entry)});
+            ++number;
+        }
+        rebuildRows();
+    });
+}
+
+void ConsoleModel::announceMessages(const Lines& added) {
+    std::size_t received = 0;
+    for (const Line* line : added) {
+        const events::MessageRef record = line->content.message();
+        if (!record) {
+            continue;
+        }
+        if (!record->isOutgoing()) {
+            ++received;
+        } else if (const int row = findRow(line->position); row >= 0) {
+            Q_EMIT sentMessageAdded(row);
+        }
+    }
+    setUnreadCount(addSaturating(m_unread, received));
+}
+
+void ConsoleModel::discardOldest(Log& log, int maxLines, std::size_t maxBytes) {
+    Lines oldest;
+    for (const Line& line : log.lines) {
+        if (std::ssize(log.lines) - std::ssize(oldest) <= maxLines && log.bytes <= maxBytes) {
+            break;
+        }
+        oldest.push_back(&line);
+        log.bytes -= line.bytes;
+        if (const events::MessageRef record = line.content.message()) {
+            m_messageLines.erase(record->id);
+        }
+    }
+    log.discarded += oldest.size();
+    hideLines(oldest);
+    log.lines.erase(log.lines.begin(), log.lines.begin() + std::ssize(oldest));
+}
+
+void ConsoleModel::clear() {
+    beginResetModel();
+    m_rows.clear();
+    m_history.clear();
+    m_entries = {};
+    m_routine = {};
+    m_messages = {};
+    m_messageLines.clear();
+    m_lastPosition = {};
+    m_clockOffsetSeconds.reset();
+    endResetModel();
+    setUnreadCount(0);
+}
+
+FilterError ConsoleModel::setFilter(const QString& text) {
+    m_filter = Filter(text, ConsoleRow::filterFields());
+    rearrange([this] { rebuildRows(); });
+    return m_filter.error();
+}
+
+void ConsoleModel::setGroupVisible(Group group, bool isVisible) {
+    if (isVisible) {
+        m_hiddenGroups.erase(group);
+    } else {
+        m_hiddenGroups.insert(group);
+    }
+    rearrange([this] { rebuildRows(); });
+}
+
+void ConsoleModel::setRange(const recording::TimeRange& range) {
+    if (m_range != range) {
+        m_range = range;
+        rearrange([this] { rebuildRows(); });
+    }
+}
+
+int ConsoleModel::totalCount() const {
+    return static_cast<int>(m_history.size() + m_entries.lines.size() + m_routine.lines.size() +
+                            m_messages.lines.size());
+}
+
+void ConsoleModel::setUnreadCount(int count) {
+    if (m_unread != count) {
+        m_unread = count;
+        Q_EMIT unreadChanged();
+    }
+}
+
+bool ConsoleModel::isShown(const Line& line) const {
+    const ConsoleRow& row = line.content;
+    const events::JournalEntry* entry = row.entry();
+    const bool isUrgent =
+        entry && !entry->isRoutine && entry->severity >= events::JournalSeverity::Warning;
+    if (!isUrgent && m_hiddenGroups.contains(findConsoleGroup(row))) {
+        return false;
+    }
+    return m_range.contains(row.time()) &&
+           m_filter.matches([&row](const FilterTerm& term) { return row.matches(term); });
+}
+
+int ConsoleModel::lowerBound(const Position& position) const {
+    return static_cast<int>(std::ranges::lower_bound(m_rows, position, {}, &Line::position) -
+                            m_rows.begin());
+}
+
+int ConsoleModel::findRow(const Position& position) const {
+    const int row = lowerBound(position);
+    return row < rowCount() && m_rows[static_cast<std::size_t>(row)]->position == position ? row
+                                                                                           : -1;
+}
+
+void ConsoleModel::showLines(Lines lines) {
+    std::erase_if(lines, [this](const Line* line) { return !isShown(*line); });
+    if (lines.empty()) {
+        return;
+    }
+    std::ranges::sort(lines, {}, &Line::position);
+    const int first = lowerBound(lines.front()->position);
+    if (first == lowerBound(lines.back()->position)) {
+        beginInsertRows({}, first, first + static_cast<int>(lines.size()) - 1);
+        m_rows.insert(m_rows.begin() + first, lines.begin(), lines.end());
         endInsertRows();
         return;
     }
     rearrange([&] {
-        const auto added = m_rows.insert(m_rows.end(), rows.begin(), rows.end());
-        std::inplace_merge(m_rows.begin() + first, added, m_rows.end());
+        m_rows.insert(m_rows.end(), lines.begin(), lines.end());
+        std::ranges::sort(m_rows.begin() + first, m_rows.end(), {}, &Line::position);
     });
 }
 
-void ConsoleModel::remove(const std::vector<Row>& rows) {
+void ConsoleModel::hideLines(Lines lines) {
+    std::erase_if(lines, [this](const Line* line) { return findRow(line->position) < 0; });
+    if (lines.empty()) {
+        return;
+    }
+    std::ranges::sort(lines, {}, &Line::position);
     rearrange([&] {
-        const auto begin = std::ranges::lower_bound(m_rows, rows.front());
-        const auto end = std::ranges::upper_bound(m_rows, rows.back());
-        const auto isRemoved = [&](const Row& row) {
-            return std::ranges::binary_search(rows, row);
+        const auto begin = m_rows.begin() + findRow(lines.front()->position);
+        const auto end = m_rows.begin() + findRow(lines.back()->position) + 1;
+        const auto isHidden = [&lines](const Line* line) {
+            return std::ranges::binary_search(lines, line->position, {}, &Line::position);
         };
-        m_rows.erase(std::remove_if(begin, end, isRemoved), end);
+        m_rows.erase(std::remove_if(begin, end, isHidden), end);
     });
 }
 
-void ConsoleModel::rebuild() {
-    m_rows.clear();
-    std::ranges::merge(makeRows(Log::Events, 0, m_events.rowCount() - 1),
-                       makeRows(Log::Messages, 0, m_messages.rowCount() - 1),
-                       std::back_inserter(m_rows));
+void ConsoleModel::updateRow(const Line& line) {
+    const int row = findRow(line.position);
+    if (row < 0) {
+        showLines({&line});
+    } else if (isShown(line)) {
+        Q_EMIT dataChanged(index(row, 0), index(row, ConsoleRow::ColumnCount - 1));
+    } else {
+        hideLines({&line});
+    }
 }
 
-/// Applies a change of rows that may be interleaved with those of the other log.
+void ConsoleModel::rebuildRows() {
+    Lines shown;
+    for (const auto* lines : {&m_history, &m_entries.lines, &m_routine.lines, &m_messages.lines}) {
+        for (const Line& line : *lines) {
+            if (isShown(line)) {
+                shown.push_back(&line);
+            }
+        }
+    }
+    std::ranges::sort(shown, {}, &Line::position);
+    m_rows.assign(shown.begin(), shown.end());
+}
+
 void ConsoleModel::rearrange(const std::function<void()>& change) {
     changeRows(
-        change, [this](int row) { return m_rows[static_cast<std::size_t>(row)]; },
-        [this](const Row& row) { return findRow(row); });
+        change, [this](int row) { return m_rows[static_cast<std::size_t>(row)]->position; },
+        [this](const Position& position) { return findRow(position); });
 }
 
 }  // namespace swimscope::gui

@@ -12,8 +12,7 @@ namespace swimscope::gui {
 
 /// Filterable log storage, limited by line count and by bytes. The oldest line comes first. Each
 /// line has a permanent number, whereas its row is its current position in the filtered view.
-/// Numbers increase along the log and leave gaps, so that lines that arrive late can be inserted in
-/// between. `Line` must provide `std::size_t memoryUsage() const`.
+/// `Line` must provide `std::size_t memoryUsage() const`.
 template <typename Line>
 class FilteredLog {
 public:
@@ -34,13 +33,6 @@ public:
     /// Returns the number of stored lines, including those hidden by the filter.
     std::size_t size() const { return m_lines.size(); }
     std::size_t memoryUsage() const { return m_bytes; }
-    /// Returns the number of old lines that were dropped to stay within the limits.
-    std::uint64_t droppedCount() const { return m_droppedCount; }
-    bool hasDroppedLines() const { return m_droppedCount > 0; }
-    /// Returns the number that the line at `index` of the next appended batch will get.
-    std::uint64_t nextLineNumber(std::size_t index = 0) const {
-        return m_nextNumber + index * kStep;
-    }
     std::uint64_t lineNumberAt(int row) const {
         const auto index = static_cast<std::size_t>(row);
         return m_filter ? m_matching[index] : m_lines[index].number;
@@ -48,12 +40,6 @@ public:
     const Line& at(int row) const {
         const auto index = static_cast<std::size_t>(row);
         return m_lines[m_filter ? lowerBound(m_matching[index]) : index].line;
-    }
-    /// Returns the line with this number, or null if it was dropped. If the caller changes the
-    /// line's size through the pointer, the log's byte total is not updated.
-    Line* find(std::uint64_t number) {
-        const std::size_t index = lowerBound(number);
-        return hasLineNumberAt(index, number) ? &m_lines[index].line : nullptr;
     }
     /// Returns the nearest line after or before `row` that satisfies `predicate`, including the
     /// lines that the filter hides. Returns null if there is none within `maxDistance` lines.
@@ -77,37 +63,6 @@ public:
             visit(entry.line);
         }
     }
-    /// Applies `update` to the line with this number, if it exists, and adjusts the total size.
-    template <typename Update>
-    void updateLine(std::uint64_t number, const Update& update) {
-        if (Line* line = find(number)) {
-            m_bytes -= line->memoryUsage();
-            update(*line);
-            m_bytes += line->memoryUsage();
-        }
-    }
-    /// Shows or hides a line whose update has changed the result of the filter.
-    void refilterLine(std::uint64_t number) {
-        const Line* line = find(number);
-        if (!m_filter || line == nullptr) {
-            return;
-        }
-        const auto position = std::lower_bound(m_matching.begin(), m_matching.end(), number);
-        const auto row = static_cast<int>(position - m_matching.begin());
-        const bool isShown = position != m_matching.end() && *position == number;
-        if (isShown == m_filter(*line)) {
-            return;
-        }
-        if (isShown) {
-            m_hooks.beginRemove(row, row);
-            m_matching.erase(position);
-            m_hooks.endRemove();
-        } else {
-            m_hooks.beginInsert(row, row);
-            m_matching.insert(position, number);
-            m_hooks.endInsert();
-        }
-    }
     /// Returns the row of a line, or -1 if it is filtered out or was dropped.
     int findRow(std::uint64_t number) const {
         if (!m_filter) {
@@ -124,30 +79,24 @@ public:
     void append(std::vector<Line> lines) {
         dropOldest(countLinesToEvict(lines));
         trimOversizedBatch(lines);
-        const std::uint64_t first = m_nextNumber;
-        m_nextNumber = nextLineNumber(lines.size());
-        insertNumberedLines(m_lines.size(), first, kStep, lines.begin(), lines.end());
-    }
-
-    /// Inserts a sorted batch of lines that arrived late. Starting at the end of the log, each new
-    /// line moves back past the existing lines for which `isLater(existing, incoming)` is true.
-    template <typename IsLater>
-    void insert(std::vector<Line> lines, IsLater isLater) {
-        dropOldest(countLinesToEvict(lines));
-        std::size_t index = m_lines.size();
-        for (auto end = lines.end(); end != lines.begin();) {
-            const auto belongsEarlier = [&](const Line& line) {
-                return index > 0 && isLater(m_lines[index - 1].line, line);
-            };
-            while (belongsEarlier(*std::prev(end))) {
-                --index;
+        std::vector<Entry> incoming;
+        std::vector<std::uint64_t> visible;
+        for (Line& line : lines) {
+            if (m_filter && m_filter(line)) {
+                visible.push_back(m_nextNumber);
             }
-            auto begin = std::prev(end);
-            while (begin != lines.begin() && !belongsEarlier(*std::prev(begin))) {
-                --begin;
-            }
-            insertIntoGap(index, begin, end);
-            end = begin;
+            m_bytes += line.memoryUsage();
+            incoming.push_back({m_nextNumber, std::move(line)});
+            ++m_nextNumber;
+        }
+        const auto count = static_cast<int>(m_filter ? visible.size() : incoming.size());
+        if (count > 0) {
+            m_hooks.beginInsert(rowCount(), rowCount() + count - 1);
+        }
+        std::ranges::move(incoming, std::back_inserter(m_lines));
+        m_matching.insert(m_matching.end(), visible.begin(), visible.end());
+        if (count > 0) {
+            m_hooks.endInsert();
         }
     }
 
@@ -158,7 +107,9 @@ public:
             m_bytes -= shouldDrop(entry.line) ? entry.line.memoryUsage() : 0;
         }
         std::erase_if(m_lines, [&](const Entry& entry) { return shouldDrop(entry.line); });
-        std::erase_if(m_matching, [this](std::uint64_t number) { return find(number) == nullptr; });
+        std::erase_if(m_matching, [this](std::uint64_t number) {
+            return !hasLineNumberAt(lowerBound(number), number);
+        });
     }
 
     /// Sets the filter; an empty function shows all lines. The caller must wrap this call in a
@@ -179,7 +130,6 @@ public:
         m_lines.clear();
         m_matching.clear();
         m_bytes = 0;
-        m_droppedCount = 0;
     }
 
 private:
@@ -187,13 +137,6 @@ private:
         std::uint64_t number = 0;
         Line line;
     };
-    using LineIterator = typename std::vector<Line>::iterator;
-    /// Gap between the numbers of consecutively appended lines.
-    static constexpr std::uint64_t kStep = std::uint64_t(1) << 32;
-    /// Gap between the numbers of lines that arrive late and are inserted between existing lines.
-    /// It is much smaller than kStep, which leaves numbers free for more insertions at the same
-    /// position.
-    static constexpr std::uint64_t kLateStep = std::uint64_t(1) << 16;
 
     /// Returns the index of the first line whose number is at least `number`.
     std::size_t lowerBound(std::uint64_t number) const {
@@ -204,54 +147,6 @@ private:
     }
     bool hasLineNumberAt(std::size_t index, std::uint64_t number) const {
         return index < m_lines.size() && m_lines[index].number == number;
-    }
-
-    /// Inserts lines at `index`. If too few line numbers are free between the neighboring lines,
-    /// uses the next position that has enough.
-    void insertIntoGap(std::size_t index, LineIterator begin, LineIterator end) {
-        const auto parts = static_cast<std::uint64_t>(end - begin) + 1;
-        for (; index < m_lines.size(); ++index) {
-            const std::uint64_t after = m_lines[index].number;
-            const std::uint64_t before =
-                index > 0 ? m_lines[index - 1].number : after - std::min(after, kStep);
-            if (const std::uint64_t step = std::min(kLateStep, (after - before) / parts);
-                step > 0) {
-                insertNumberedLines(index, before + step, step, begin, end);
-                return;
-            }
-        }
-        const std::uint64_t first = m_nextNumber;
-        m_nextNumber = nextLineNumber(static_cast<std::size_t>(end - begin));
-        insertNumberedLines(index, first, kStep, begin, end);
-    }
-
-    void insertNumberedLines(std::size_t index, std::uint64_t first, std::uint64_t step,
-                             LineIterator begin, LineIterator end) {
-        std::vector<Entry> incoming;
-        std::vector<std::uint64_t> visible;
-        for (auto line = begin; line != end; ++line, first += step) {
-            if (m_filter && m_filter(*line)) {
-                visible.push_back(first);
-            }
-            m_bytes += line->memoryUsage();
-            incoming.push_back({first, std::move(*line)});
-        }
-        const auto position = visible.empty() ? m_matching.end()
-                                              : std::lower_bound(m_matching.begin(),
-                                                                 m_matching.end(), visible.front());
-        const auto count = static_cast<int>(m_filter ? visible.size() : incoming.size());
-        const auto row = static_cast<int>(m_filter ? position - m_matching.begin()
-                                                   : static_cast<std::ptrdiff_t>(index));
-        if (count > 0) {
-            m_hooks.beginInsert(row, row + count - 1);
-        }
-        m_lines.insert(m_lines.begin() + static_cast<std::ptrdiff_t>(index),
-                       std::make_move_iterator(incoming.begin()),
-                       std::make_move_iterator(incoming.end()));
-        m_matching.insert(position, visible.begin(), visible.end());
-        if (count > 0) {
-            m_hooks.endInsert();
-        }
     }
 
     /// Returns how many existing lines must be dropped to make space for `incoming`.
@@ -283,13 +178,10 @@ private:
             ++retained;
         }
         const std::size_t skipped = lines.size() - retained;
-        m_droppedCount += skipped;
-        m_nextNumber = nextLineNumber(skipped);
         lines.erase(lines.begin(), lines.begin() + static_cast<std::ptrdiff_t>(skipped));
     }
 
     void dropOldest(std::size_t count) {
-        m_droppedCount += count;
         const auto retained =
             std::lower_bound(m_matching.begin(), m_matching.end(),
                              count < m_lines.size() ? m_lines[count].number : m_nextNumber);
@@ -315,10 +207,8 @@ private:
     Predicate m_filter;
     /// Numbers of the lines that match the filter. Unused while no filter is set.
     std::deque<std::uint64_t> m_matching;
-    /// Starts at kStep, so that late lines can be inserted before the first line.
-    std::uint64_t m_nextNumber = kStep;
+    std::uint64_t m_nextNumber = 0;
     std::size_t m_bytes = 0;
-    std::uint64_t m_droppedCount = 0;
 };
 
 }  // namespace swimscope::gui

@@ -10,7 +10,7 @@
 #include "engine/events/payload_decoder.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
-#include "gui/models/logs/logged_message.h"
+#include "gui/models/logs/console_row.h"
 
 namespace swimscope::gui {
 
@@ -232,8 +232,7 @@ bool PacketLogModel::MessageScope::contains(const LoggedPacket& logged) const {
     if (responder && logged.fromName != responder) {
         return false;
     }
-    return std::ranges::count(logged.packet.sentGroups, sentGroup) > 0 ||
-           std::ranges::count(logged.packet.copyGroups, copyGroup) > 0;
+    return std::ranges::count(logged.packet.messageIds, tag) > 0;
 }
 
 PacketLogModel::PacketLogModel(QObject* parent)
@@ -417,7 +416,7 @@ bool PacketLogModel::addNames(LoggedPacket& logged) {
         if (name || address.ip.empty()) {
             return false;
         }
-        name = m_peerNames.findCurrentOrFormer(address);
+        name = m_peerNames.find(address);
         return name.has_value();
     };
     const bool hasNewSender = addName(logged.packet.from, logged.fromName);
@@ -442,12 +441,12 @@ std::vector<PacketLogModel::Row> PacketLogModel::makeRows(std::vector<capture::P
     return rows;
 }
 
-void PacketLogModel::reset(Source source) {
+void PacketLogModel::reset(Availability availability) {
     beginResetModel();
     m_log.clear();
-    m_capture = source == Source::CaptureFile ? Capture::Running : Capture::NotRequested;
-    m_source = source;
-    m_isLive = source != Source::None;
+    m_capture = availability == Availability::Inherent ? Capture::Running : Capture::NotRequested;
+    m_availability = availability;
+    m_isLive = availability != Availability::None;
     m_droppedCount = 0;
     m_lastAnnounced = 0;
     m_message.reset();
@@ -474,9 +473,10 @@ void PacketLogModel::setJoinMode(bool isJoinMode) {
     }
 }
 
-void PacketLogModel::setMessage(const LoggedMessage& message) {
-    m_message = MessageScope{message.at, message.sentGroup, message.copyGroup,
-                             message.isResponse ? firstNode(message.content.nodes) : std::nullopt};
+void PacketLogModel::setMessage(const events::MessageRecord& message) {
+    const bool isResponse = message.delivery == events::Delivery::Response;
+    m_message = MessageScope{message.time, message.packetTag(),
+                             isResponse ? findSenderNode(message) : std::nullopt};
     applyFilters();
 }
 

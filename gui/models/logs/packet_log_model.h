@@ -5,6 +5,8 @@
 
 #include "engine/capture/packet_description.h"
 #include "engine/diagnosis/cluster_status_ref.h"
+#include "engine/events/capabilities.h"
+#include "engine/events/message_record.h"
 #include "gui/models/common/keyed_model.h"
 #include "gui/models/common/node_name.h"
 #include "gui/models/export/export_table.h"
@@ -13,8 +15,6 @@
 #include "gui/models/logs/peer_names.h"
 
 namespace swimscope::gui {
-
-struct LoggedMessage;
 
 struct LoggedPacket {
     capture::Packet packet;
@@ -44,8 +44,7 @@ public:
         Running,
         Paused,
     };
-    /// The origin of the packets. A recording and a service have none.
-    enum class Source { None, Direct, Remote, CaptureFile };
+    using Availability = events::Capabilities::Packets;
     static constexpr std::size_t kMaxRows = 50'000;
     static constexpr std::size_t kMaxBytes = 64u << 20;
 
@@ -66,7 +65,7 @@ public:
 
     Capture capture() const { return m_capture; }
     void setCapture(Capture capture);
-    Source source() const { return m_source; }
+    Availability availability() const { return m_availability; }
     /// Returns true while a session runs that can capture.
     bool isLive() const { return m_isLive; }
     void markEnded();
@@ -81,7 +80,7 @@ public:
     std::uint64_t lastAnnounced() const { return m_lastAnnounced; }
     /// Removes all packets and restores the defaults for a new session. Keeps the filter
     /// expression.
-    void reset(Source source);
+    void reset(Availability availability);
     int totalCount() const { return static_cast<int>(m_log.size()); }
     /// Returns the number of packets that arrived too fast to be captured.
     std::uint64_t droppedCount() const { return m_droppedCount; }
@@ -95,7 +94,7 @@ public:
     void setMeasurementsShown(bool areShown);
     void setJoinMode(bool isJoinMode);
     /// Limits the rows to the packets of `message`, in addition to the filter expression.
-    void setMessage(const LoggedMessage& message);
+    void setMessage(const events::MessageRecord& message);
     void clearMessage();
     /// Returns the time of the message that is set.
     std::optional<base::WallTime> messageTime() const;
@@ -128,9 +127,8 @@ private:
         bool contains(const LoggedPacket& logged) const;
 
         base::WallTime time;
-        std::uint64_t sentGroup = 0;
-        std::uint64_t copyGroup = 0;
-        /// Set for a response, which has the group of its query.
+        events::MessageId tag = 0;
+        /// Set for a response, which has the tag of its query.
         std::optional<NodeName> responder;
     };
 
@@ -146,7 +144,7 @@ private:
 
     FilteredLog<Row> m_log;
     Capture m_capture = Capture::NotRequested;
-    Source m_source = Source::None;
+    Availability m_availability = Availability::None;
     bool m_isLive = false;
     std::uint64_t m_droppedCount = 0;
     std::uint64_t m_lastAnnounced = 0;

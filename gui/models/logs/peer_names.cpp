@@ -16,20 +16,9 @@ std::optional<NodeName> PeerNames::find(const base::Endpoint& address) {
     if (m_status && m_names.empty() && m_formerNames.empty()) {
         buildIndex();
     }
-    const auto name = m_names.find(address);
-    if (name == m_names.end() || name->second.empty()) {
-        return std::nullopt;
-    }
-    return NodeName(name->second);
-}
-
-std::optional<NodeName> PeerNames::findCurrentOrFormer(const base::Endpoint& address) {
-    std::optional<NodeName> current = find(address);
-    const auto former = m_formerNames.find(address);
-    if (former == m_formerNames.end() || m_names.contains(address)) {
-        return current;
-    }
-    return NodeName::fromOptionalField(former->second);
+    const auto& names = m_names.contains(address) ? m_names : m_formerNames;
+    const auto name = names.find(address);
+    return name == names.end() ? std::nullopt : NodeName::fromOptionalField(name->second);
 }
 
 void PeerNames::buildIndex() {

@@ -10,15 +10,13 @@
 
 namespace swimscope::gui {
 
-/// Maps addresses to the nodes of a cluster status, except those that left or were replaced.
+/// Maps addresses to the nodes of a cluster status.
 class PeerNames {
 public:
     /// `status` may be null.
     void setStatus(const diagnosis::ClusterStatusRef& status);
-    /// Returns nullopt unless exactly one node has the address.
+    /// Returns the only node that has the address, or else the only one that has left it.
     std::optional<NodeName> find(const base::Endpoint& address);
-    /// Like find(), but falls back to a node that has left the address.
-    std::optional<NodeName> findCurrentOrFormer(const base::Endpoint& address);
 
 private:
     void buildIndex();

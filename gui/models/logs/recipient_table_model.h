@@ -2,8 +2,8 @@
 
 #include <QAbstractTableModel>
 
+#include "engine/events/message_record.h"
 #include "gui/models/common/keyed_model.h"
-#include "gui/models/logs/logged_message.h"
 
 namespace swimscope::gui {
 
@@ -25,7 +25,7 @@ public:
     QVariant data(const QModelIndex& index, int role) const override;
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
-    void setMessage(const LoggedMessage& message);
+    void setMessage(const events::MessageRef& message);
     /// Returns the node and the evidence of a valid row.
     QString describeRow(int row) const;
 
@@ -33,8 +33,7 @@ private:
     QString displayText(int row, int column) const;
 
     QList<events::RecipientResult> m_results;
-    bool m_isBroadcast = false;
-    QMap<NodeName, QString> m_responses;
+    events::MessageRef m_message;
 };
 
 }  // namespace swimscope::gui

@@ -33,26 +33,26 @@ QVariant SenderTableModel::data(const QModelIndex& index, int role) const {
     }
 }
 
-void SenderTableModel::setSenders(const QList<CopySender>& senders) {
+void SenderTableModel::setSenders(const std::vector<events::CopySender>& senders) {
     if (senders == m_senders) {
         return;
     }
-    changeRows([&] { m_senders = senders; }, [this](int row) { return m_senders.at(row).address; },
+    changeRows([&] { m_senders = senders; },
+               [this](int row) { return m_senders.at(static_cast<std::size_t>(row)).address; },
                [this](const base::Endpoint& address) {
-                   return findRowOf(m_senders, address, &CopySender::address);
+                   return findRowOf(m_senders, address, &events::CopySender::address);
                });
 }
 
 QString SenderTableModel::displayText(int row, int column) const {
-    const CopySender& sender = m_senders.at(row);
+    const events::CopySender& sender = m_senders.at(static_cast<std::size_t>(row));
     switch (column) {
         case Node:
-            return sender.node ? sender.node->escaped()
-                               : QString::fromStdString(sender.address.toString());
+            return TextFormat::escapeName(sender.displayName());
         case Copies:
             return TextFormat::number(static_cast<qint64>(sender.copies));
         case Delay:
-            return row == 0 ? TextFormat::placeholder() : TextFormat::rtt(sender.delay);
+            return row == 0 ? TextFormat::placeholder() : TextFormat::rtt(sender.elapsed);
     }
     return {};
 }

@@ -2,8 +2,8 @@
 
 #include <QAbstractTableModel>
 
+#include "engine/events/message_record.h"
 #include "gui/models/common/keyed_model.h"
-#include "gui/models/logs/logged_message.h"
 
 namespace swimscope::gui {
 
@@ -20,12 +20,12 @@ public:
     QVariant data(const QModelIndex& index, int role) const override;
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
-    void setSenders(const QList<CopySender>& senders);
+    void setSenders(const std::vector<events::CopySender>& senders);
 
 private:
     QString displayText(int row, int column) const;
 
-    QList<CopySender> m_senders;
+    std::vector<events::CopySender> m_senders;
 };
 
 }  // namespace swimscope::gui

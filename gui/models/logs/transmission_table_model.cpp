@@ -1,15 +1,15 @@
 #include "gui/models/logs/transmission_table_model.h"
 
-#include "gui/models/common/node_name.h"
 #include "gui/models/common/text_format.h"
+#include "gui/models/logs/console_row.h"
 
 namespace swimscope::gui {
 
 int TransmissionTableModel::rowCount(const QModelIndex& parent) const {
-    if (parent.isValid() || !m_spread) {
+    if (parent.isValid() || !m_message) {
         return 0;
     }
-    return static_cast<int>(m_spread->transmissions.size() + m_spread->missed.size());
+    return static_cast<int>(std::ssize(m_message->transmissions) + m_unknown.size());
 }
 
 int TransmissionTableModel::columnCount(const QModelIndex& parent) const {
@@ -35,19 +35,24 @@ QVariant TransmissionTableModel::data(const QModelIndex& index, int role) const 
     return role == Qt::ToolTipRole ? TextFormat::toolTip(text) : text;
 }
 
-void TransmissionTableModel::setSpread(const std::shared_ptr<const events::Spread>& spread) {
-    if (spread != m_spread) {
-        changeRows([&] { m_spread = spread; }, [](int row) { return row; }, std::identity());
+void TransmissionTableModel::setMessage(const events::MessageRef& message) {
+    if (message != m_message) {
+        changeRows(
+            [&] {
+                m_message = message;
+                m_unknown = listUnknownRecipients(*message);
+            },
+            [](int row) { return row; }, std::identity());
     }
 }
 
 QStringList TransmissionTableModel::formatRow(std::size_t row) const {
-    const std::size_t count = m_spread->transmissions.size();
+    const std::size_t count = m_message->transmissions.size();
     if (row >= count) {
         return {TextFormat::placeholder(), TextFormat::placeholder(),
-                NodeName(m_spread->missed[row - count]).escaped(), tr("None seen")};
+                m_unknown[static_cast<qsizetype>(row - count)].escaped(), tr("None seen")};
     }
-    const events::Transmission& copy = m_spread->transmissions[row];
+    const events::Transmission& copy = m_message->transmissions[row];
     const QString order = copy.isFirstCopy ? tr("First") : tr("Duplicate");
     return {formatElapsed(copy), NodeName(copy.from).escaped(), NodeName(copy.to).escaped(),
             copy.isTcp ? TextFormat::joinList({order, QStringLiteral("TCP")}) : order};

@@ -1,10 +1,10 @@
 #pragma once
 
 #include <QAbstractTableModel>
-#include <memory>
 
-#include "engine/events/spread.h"
+#include "engine/events/message_record.h"
 #include "gui/models/common/keyed_model.h"
+#include "gui/models/common/node_name.h"
 
 namespace swimscope::gui {
 
@@ -21,13 +21,13 @@ public:
     QVariant data(const QModelIndex& index, int role) const override;
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
-    /// Null empties the table.
-    void setSpread(const std::shared_ptr<const events::Spread>& spread);
+    void setMessage(const events::MessageRef& message);
 
 private:
     QStringList formatRow(std::size_t row) const;
 
-    std::shared_ptr<const events::Spread> m_spread;
+    events::MessageRef m_message;
+    NodeNames m_unknown;
 };
 
 /// Returns the time since the first transmission, such as "+210 ms".

@@ -71,15 +71,25 @@ bool isDepartedLocalNode(const NodeRecord* record) {
     return hasDeparted && !record->isLocal;
 }
 
+bool hasTransmission(const events::MessageRef& message, std::string_view node) {
+    return message &&
+           std::ranges::any_of(message->transmissions, [node](const events::Transmission& copy) {
+               return copy.from == node || copy.to == node;
+           });
+}
+
 class MapSnapshotBuilder {
 public:
-    MapSnapshotBuilder(const NodeTableModel& model, const std::string& groupTag)
+    MapSnapshotBuilder(const NodeTableModel& model, const std::string& groupTag,
+                       const events::MessageRef& message)
         : m_model(model), m_groupTag(groupTag), m_records(model.totalCount()) {
         const NodeStore& store = model.store();
         for (int i = 0; i < store.size(); ++i) {
             m_records[store.nameRanks()[static_cast<std::size_t>(i)]] = &store.at(i);
         }
-        m_records.removeIf(&isDepartedLocalNode);
+        m_records.removeIf([&message](const NodeRecord* record) {
+            return isDepartedLocalNode(record) && !hasTransmission(message, record->status.name());
+        });
     }
 
     MapSnapshot build(const ConnectivityModel& connectivity,
@@ -239,8 +249,8 @@ std::optional<int> MapSnapshot::find(const NodeName& name) const {
 
 MapSnapshot takeMapSnapshot(const NodeTableModel& nodes, const ConnectivityModel& connectivity,
                             const diagnosis::ClusterStatusRef& status, const std::string& groupTag,
-                            base::WallTime now) {
-    return MapSnapshotBuilder(nodes, groupTag).build(connectivity, status, now);
+                            base::WallTime now, const events::MessageRef& message) {
+    return MapSnapshotBuilder(nodes, groupTag, message).build(connectivity, status, now);
 }
 
 QStringList shortenNodeNames(QStringList names) {

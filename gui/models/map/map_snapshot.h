@@ -12,6 +12,7 @@
 #include "engine/base/time.h"
 #include "engine/diagnosis/cluster_status_ref.h"
 #include "engine/diagnosis/finding.h"
+#include "engine/events/message_record.h"
 #include "gui/models/common/member_state.h"
 #include "gui/models/common/node_name.h"
 
@@ -92,7 +93,7 @@ struct MapPartition {
 
 /// The cluster as the map shows it at one instant. An `int` that denotes a node indexes `nodes`.
 struct MapSnapshot {
-    /// All nodes of the table except a former local node, in natural name order.
+    /// In natural name order.
     QList<MapNode> nodes;
     /// The local node is in no group. Every other node is in exactly one.
     std::optional<int> localNode;
@@ -111,9 +112,10 @@ struct MapSnapshot {
 };
 
 /// `status` may be null. An empty `groupTag` gives one group. A partition replaces the groups.
+/// A former local node appears only if it has sent or received a copy of `message`.
 MapSnapshot takeMapSnapshot(const NodeTableModel& nodes, const ConnectivityModel& connectivity,
                             const diagnosis::ClusterStatusRef& status, const std::string& groupTag,
-                            base::WallTime now);
+                            base::WallTime now, const events::MessageRef& message = nullptr);
 
 /// Removes the domain and then the leading words that all `names` share, if a name is too long for
 /// a label. The last shared word remains, as in "…worker-1". Distinct names stay distinct.

@@ -72,24 +72,24 @@ MemberViewsModel::MemberViewsModel(QObject* parent)
     connect(&m_timer, &QTimer::timeout, this, &MemberViewsModel::startPendingBuild);
 }
 
-void MemberViewsModel::apply(const std::vector<events::EventRecord>& reports) {
+void MemberViewsModel::apply(const std::vector<events::FeedRecord>& reports) {
     bool progressChanged = false;
     bool polling = m_polling;
-    for (const events::EventRecord& report : reports) {
-        if (const auto* update = std::get_if<events::StatusUpdated>(&report.event)) {
-            scheduleBuild([status = update->status, clock = WallClock::fromEvent(report),
+    for (const events::FeedRecord& report : reports) {
+        if (const auto* update = report.as<events::StatusUpdate>()) {
+            scheduleBuild([status = update->status, clock = WallClock::fromRecord(report),
                            order = m_snapshot->nodesByName] {
                 return buildMemberViewsSnapshot(status, clock, order);
             });
-        } else if (const auto* suspected = std::get_if<diagnosis::SuspectedNode>(&report.event)) {
+        } else if (const auto* suspected = report.as<events::Suspicion>()) {
             if (suspected->suspicions.empty()) {
                 m_suspicions.erase(suspected->node);
             } else {
                 m_suspicions[suspected->node] = suspected->suspicions;
             }
-        } else if (const auto* event = std::get_if<poller::PollerEvent>(&report.event)) {
+        } else if (report.as<events::Measurement>()) {
             polling = true;
-            if (const auto* progress = std::get_if<poller::PollProgress>(event)) {
+            if (const auto* progress = report.as<events::PollRound>()) {
                 m_pollProgress = *progress;
                 progressChanged = true;
             }

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "engine/diagnosis/headline.h"
-#include "engine/events/event_record.h"
+#include "engine/events/feed.h"
 #include "gui/models/common/matrix_model.h"
 #include "gui/models/common/node_name.h"
 #include "gui/models/common/task_executor.h"
@@ -61,7 +61,7 @@ public:
 
     /// Sets the executor that builds snapshots. By default they are built synchronously.
     void setTaskExecutor(TaskExecutor executor) { m_runTask = std::move(executor); }
-    void apply(const std::vector<events::EventRecord>& reports);
+    void apply(const std::vector<events::FeedRecord>& reports);
     void clear();
     /// Like clear(), but shows the current cells until the next build, so that the page does not
     /// flicker.
@@ -92,7 +92,7 @@ public:
     /// counts.
     diagnosis::ResponseCount responseCounts() const { return m_snapshot->responses; }
     /// Returns the progress of the latest poll round.
-    const poller::PollProgress& pollProgress() const { return m_pollProgress; }
+    const events::PollRound& pollProgress() const { return m_pollProgress; }
     /// Returns true if the session polls the cluster and can therefore start a poll on request.
     /// This is known once the first poller event has arrived.
     bool isPolling() const { return m_polling; }
@@ -123,7 +123,7 @@ private:
     int m_session = 0;
     bool m_building = false;
     bool m_disagreementsOnly = false;
-    poller::PollProgress m_pollProgress;
+    events::PollRound m_pollProgress;
     bool m_polling = false;
 };
 

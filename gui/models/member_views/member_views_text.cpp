@@ -76,7 +76,7 @@ QString MemberViewsText::describeFirstReport(const ViewCellDetails& details) {
 }
 
 QString MemberViewsText::pollSummary(const diagnosis::ResponseCount& responses,
-                                     const poller::PollProgress& progress) {
+                                     const events::PollRound& progress) {
     const QString answered = tr("%1/%2 responding")
                                  .arg(TextFormat::number(static_cast<qint64>(responses.responding)),
                                       TextFormat::number(static_cast<qint64>(responses.expected)));

@@ -23,7 +23,7 @@ public:
     static QString describeFirstReport(const ViewCellDetails& details);
     /// Returns how many observers responded and how long the poll round took.
     static QString pollSummary(const diagnosis::ResponseCount& responses,
-                               const poller::PollProgress& progress);
+                               const events::PollRound& progress);
     /// Formats an age to fit above a narrow column: "1.8", "45", "12m", "3h".
     static QString formatShortAge(base::Duration age);
     /// Dates a member view that does not count toward the verdicts.

@@ -70,7 +70,7 @@ QString agreementToolTip(const Node& node, base::WallTime) {
     }
     return NodeColumns::tr("Reported as %3 by %1 of %2 nodes")
         .arg(TextFormat::number(node.agreeingCount()), TextFormat::number(node.observerCount()),
-             TextFormat::stateLabel(toMemberState(toNodeState(node.verdict.verdict))));
+             TextFormat::stateLabel(toMemberState(toNodeState(node.verdict().verdict))));
 }
 
 QString suspectedByToolTip(const Node& node, base::WallTime) {

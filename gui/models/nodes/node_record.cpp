@@ -36,8 +36,7 @@ bool hasKnownAddress(const diagnosis::MemberStatus& status) {
     return status.wasEverListed() || !status.address().ip.empty();
 }
 
-NodeRecord::NodeRecord(diagnosis::MemberStatus initialStatus)
-    : status(std::move(initialStatus)), verdict(status.nodeVerdict()) {
+NodeRecord::NodeRecord(diagnosis::MemberStatus initialStatus) : status(std::move(initialStatus)) {
     updateTags();
 }
 
@@ -55,11 +54,6 @@ QString NodeRecord::serfStatusText() const {
 
 bool NodeRecord::isLeaving() const {
     return status.serfStatus() == app_protocols::SerfStatus::Leaving;
-}
-
-bool NodeRecord::hasCurrentVerdict() const {
-    const bool hasLocalNodeLeft = isLocal && state() == MemberState::Left;
-    return !hasLocalNodeLeft || status.verdict() == diagnosis::Verdict::Left;
 }
 
 std::optional<base::Duration> NodeRecord::lastRtt() const {

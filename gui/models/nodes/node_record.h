@@ -72,9 +72,7 @@ struct NodeRecord {
     explicit NodeRecord(diagnosis::MemberStatus initialStatus);
 
     diagnosis::MemberStatus status;
-    /// The displayed verdict. When the local node leaves or rejoins, it changes ahead of `status`.
-    diagnosis::NodeVerdict verdict;
-    /// Start of `verdict`. If status.isStartTimeEstimated(), the actual start may be earlier.
+    /// Start of verdict(). If status.isStartTimeEstimated(), the actual start may be earlier.
     base::WallTime since{};
     bool isLocal = false;
     /// True if the node was the local node before a change of the mode.
@@ -101,8 +99,8 @@ struct NodeRecord {
     diagnosis::RaftRole raftRole = diagnosis::RaftRole::None;
     /// True if the record comes from a session in Observe mode.
     bool isPolled = false;
-    /// True if the record comes from a capture; see SessionStatus::isPassive().
-    bool isPassive = false;
+    /// False if the state is known only from overheard gossip, without any ping or poll.
+    bool isMeasured = true;
     /// Time since which no member list contains the node.
     std::optional<base::WallTime> reapedAt;
     /// True if the node is no longer known. Its row is removed when the model applies the change.
@@ -128,16 +126,12 @@ struct NodeRecord {
     /// Returns true if Serf reports a graceful leave in progress.
     bool isLeaving() const;
 
-    MemberState state() const { return verdict.state(); }
+    diagnosis::NodeVerdict verdict() const { return status.nodeVerdict(); }
+    MemberState state() const { return verdict().state(); }
     /// agreeingCount() returns the number of responding observers that agree with the verdict.
-    /// observerCount() returns the number of all responding observers. Both return 0 if there are
-    /// no observers, or if the local node has just left and no poll has confirmed the leave yet.
-    int agreeingCount() const {
-        return hasCurrentVerdict() ? static_cast<int>(status.agreeingObserverCount()) : 0;
-    }
-    int observerCount() const {
-        return hasCurrentVerdict() ? static_cast<int>(status.observerCount()) : 0;
-    }
+    /// observerCount() returns the number of all responding observers.
+    int agreeingCount() const { return static_cast<int>(status.agreeingObserverCount()); }
+    int observerCount() const { return static_cast<int>(status.observerCount()); }
     /// Returns true if some observers disagree with the verdict.
     bool hasDisagreement() const { return agreeingCount() < observerCount(); }
     /// Returns the percentage of observers (0-100) that report the displayed state, or nullopt if
@@ -147,9 +141,6 @@ struct NodeRecord {
     /// Returns true if the node appears only in the application's own membership data and has no
     /// memberlist entry.
     bool isListedOnlyByApp() const { return !status.wasEverListed(); }
-    /// Returns true if `status` describes the displayed state. Just after the local node
-    /// leaves, `status` is out of date until a poll confirms the leave.
-    bool hasCurrentVerdict() const;
     /// Returns the round-trip time of the last successful ping.
     std::optional<base::Duration> lastRtt() const;
     /// Returns lastRtt(), or nullopt if the last three pings all timed out.

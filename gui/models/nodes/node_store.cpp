@@ -2,12 +2,9 @@
 
 #include <algorithm>
 #include <numeric>
-#include <span>
 #include <utility>
 
 #include "engine/diagnosis/cluster_status.h"
-#include "engine/events/ping_results.h"
-#include "gui/models/common/event_access.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/nodes/node_order.h"
 
@@ -87,31 +84,23 @@ bool isOnlyNewResponse(const NodeRecord& record, const diagnosis::MemberStatus& 
 
 }  // namespace
 
-void NodeStore::apply(const events::EventRecord& report) {
-    m_clock = WallClock::fromEvent(report);
+void NodeStore::apply(const events::FeedRecord& report) {
+    m_clock = WallClock::fromRecord(report);
     m_now = std::max(m_now, m_clock.wall);
-    for (const diagnosis::PingResult& ping : events::classifyPings(m_pings, report)) {
-        addSample(ping);
-    }
-    if (const auto* update = eventAs<events::StatusUpdated>(report)) {
+    if (const auto* update = report.as<events::StatusUpdate>()) {
         applyStatus(*update);
-    } else if (const auto* suspected = eventAs<diagnosis::SuspectedNode>(report)) {
+    } else if (const auto* suspected = report.as<events::Suspicion>()) {
         applySuspicions(*suspected);
-    } else if (const auto* started = eventAs<events::SessionStarted>(report)) {
-        setLocalName(started->name);
-        m_hasLeft = false;
-    } else if (const auto* state = eventAs<events::ConnectionState>(report)) {
-        m_isRefused = state->kind == events::ConnectionState::Kind::Refused;
+    } else if (const auto* start = report.asChangeOf(events::SessionUpdate::Part::Start)) {
+        setLocalName(start->started->name);
+    } else if (const auto* state = report.asChangeOf(events::SessionUpdate::Part::Connection)) {
+        m_isRefused = state->connection.kind == events::ConnectionState::Kind::Refused;
         if (const std::optional<int> index = indexOfLocalName()) {
             mutableAt(*index).isLocal = isLocalNode(at(*index));
             markTouched(*index);
         }
-    } else if (const auto* pinged = eventAs<poller::PingCompleted>(report)) {
-        if (pinged->rtt) {
-            recordAck(pinged->node, pinged->viaTcp ? nullptr : &pinged->payload);
-        }
-    } else if (std::holds_alternative<swim::Event>(report.event)) {
-        applyNodeEvent(report);
+    } else if (const auto* ping = report.as<events::Ping>()) {
+        applyPing(*ping);
     }
 }
 
@@ -197,56 +186,12 @@ std::vector<std::optional<int>> NodeStore::remove(const std::vector<bool>& marke
     return moved;
 }
 
-void NodeStore::clear() {
-    NodeStore empty;
-    empty.m_isPassive = m_isPassive;
-    *this = std::move(empty);
-}
-
-void NodeStore::applyNodeEvent(const events::EventRecord& report) {
-    const auto setDeadline = [this](const swim::Member& member,
-                                    std::optional<base::WallTime> deadline) {
-        if (NodeRecord* record = findForUpdate(member.name())) {
-            record->suspicionDeadline = deadline;
-        }
-    };
-    // A local node that has only started may still wait for the consent to join.
-    const auto handleJoins = [this](std::span<const swim::Member> members) {
-        const auto isLocal = [this](const swim::Member& member) {
-            return NodeName(member.name()) == m_localName;
-        };
-        if (std::ranges::any_of(members, isLocal)) {
-            setLocalNodeLeft(false);
-        }
-    };
-    if (const auto* answered = eventAs<swim::ProbeAnswered>(report)) {
-        recordAck(answered->node, answered->rtt ? &answered->payload : nullptr);
-    } else if (const auto* suspected = eventAs<swim::NodeSuspected>(report)) {
-        setDeadline(suspected->member, toWallTime(suspected->deadline));
-    } else if (const auto* confirmed = eventAs<swim::SuspicionConfirmed>(report)) {
-        setDeadline(confirmed->member, toWallTime(confirmed->deadline));
-    } else if (const auto* refuted = eventAs<swim::NodeRefuted>(report)) {
-        setDeadline(refuted->member, std::nullopt);
-    } else if (const auto* died = eventAs<swim::NodeDied>(report)) {
-        setDeadline(died->member, std::nullopt);
-    } else if (const auto* joined = eventAs<swim::NodeJoined>(report)) {
-        handleJoins({&joined->member, 1});
-    } else if (const auto* batch = eventAs<swim::NodeJoinBatch>(report)) {
-        handleJoins(batch->members);
-    } else if (const auto* left = eventAs<swim::NodeLeft>(report)) {
-        setDeadline(left->member, std::nullopt);
-        if (NodeName(left->member.name()) == m_localName) {
-            setLocalNodeLeft(true);
-        }
-    }
-}
-
 static bool hasRaftAnswers(const diagnosis::ClusterStatus* status) {
     return status &&
            std::ranges::any_of(status->pools, [](const auto& pool) { return !pool.raft.empty(); });
 }
 
-void NodeStore::applyStatus(const events::StatusUpdated& event) {
+void NodeStore::applyStatus(const events::StatusUpdate& event) {
     const diagnosis::ClusterStatusRef before = std::exchange(m_status, event.status);
     updateRecords(before.get());
     updateSuccessors(before.get());
@@ -328,12 +273,7 @@ int NodeStore::updateRecord(const diagnosis::MemberStatus& status) {
     NodeRecord& record = mutableAt(*index);
     record.pendingRemoval = false;
     markTouched(*index);
-    // Only the local node's own events decide whether it is shown as left, because peers may still
-    // list it as left after it has rejoined.
-    const bool isLeft = m_hasLeft || status.verdict() == diagnosis::Verdict::Left;
-    if (!record.isLocal || !isLeft) {
-        applyMemberStatus(record, status);
-    }
+    applyMemberStatus(record, status);
     return *index;
 }
 
@@ -436,16 +376,21 @@ void NodeStore::applyMemberStatus(NodeRecord& record, const diagnosis::MemberSta
     if (countDissentingObservers(before) != countDissentingObservers(status)) {
         markChanged(record, Agreement);
     }
-    setVerdict(record, status.nodeVerdict(), toWallTime(status.verdictSince()));
+    if (before.nodeVerdict().state() != record.state()) {
+        markChanged(record, State);
+    }
     record.since = toWallTime(status.verdictSince());
+    updateStateHistory(record);
     updateSuspecters(record);
 }
 
-void NodeStore::applySuspicions(const diagnosis::SuspectedNode& event) {
-    if (event.suspicions.empty()) {
+void NodeStore::applySuspicions(const events::Suspicion& event) {
+    if (event.hasEnded()) {
         m_suspicions.erase(event.node);
     } else {
-        m_suspicions[event.node] = event.suspicions;
+        m_suspicions[event.node] = {
+            event.suspicions,
+            event.deadline ? std::optional(toWallTime(*event.deadline)) : std::nullopt};
     }
     if (NodeRecord* record = findForUpdate(event.node)) {
         updateSuspecters(*record);
@@ -458,23 +403,8 @@ void NodeStore::setLocalName(const std::string& name) {
         if (record.isLocal) {
             record.wasLocal = true;
         }
+        record.isPolled = !m_localName;
         record.isLocal = isLocalNode(record);
-    }
-}
-
-void NodeStore::setLocalNodeLeft(bool left) {
-    m_hasLeft = left;
-    const std::optional<int> index = indexOfLocalName();
-    if (!index) {
-        return;
-    }
-    NodeRecord& record = mutableAt(*index);
-    const bool isShownAsLeft = record.state() == MemberState::Left;
-    if (record.isLocal && isShownAsLeft != left) {
-        record.clearSuspecters();
-        setVerdict(record, {left ? diagnosis::Verdict::Left : diagnosis::Verdict::Alive},
-                   m_clock.wall);
-        markTouched(*index);
     }
 }
 
@@ -497,11 +427,13 @@ void NodeStore::updateSuspecters(NodeRecord& record) {
     const diagnosis::MemberStatus& status = record.status;
     const int before = record.suspecterCount;
     record.clearSuspecters();
+    record.suspicionDeadline.reset();
     if (status.verdict() == diagnosis::Verdict::Left) {
         return;
     }
     if (const auto found = m_suspicions.find(status.name()); found != m_suspicions.end()) {
-        for (const diagnosis::SuspicionRecord& suspicion : found->second) {
+        record.suspicionDeadline = found->second.deadline;
+        for (const diagnosis::SuspicionRecord& suspicion : found->second.suspicions) {
             if (suspicion.incarnation >= status.incarnation()) {
                 record.addSuspecter({NodeName(suspicion.suspecter),
                                      toSuspecterSource(suspicion.source), suspicion.dead});
@@ -511,8 +443,7 @@ void NodeStore::updateSuspecters(NodeRecord& record) {
     const diagnosis::ViewMatrix& matrix = m_status->matrix;
     const auto member = matrix.findMember(status.name());
     for (const std::string& suspecter : status.suspectedBy()) {
-        record.addSuspecter(m_isPassive ? Suspecter{NodeName(suspecter), Suspecter::Source::Gossip}
-                                        : makePolledSuspecter(matrix, member, suspecter));
+        record.addSuspecter(makePolledSuspecter(matrix, member, suspecter));
     }
     if (member && !status.suspectedBy().empty()) {
         const diagnosis::Tally tally = matrix.tally(*member);
@@ -526,46 +457,37 @@ void NodeStore::updateSuspecters(NodeRecord& record) {
 
 /// Does not mark the record as touched. An idle cluster produces several samples per second, so the
 /// table shows them on its next tick instead of repainting a row for each one.
-void NodeStore::addSample(const diagnosis::PingResult& ping) {
-    if (const std::optional<int> index = indexOf(NodeName(ping.node))) {
-        mutableAt(*index).addSample({m_clock.toWallTime(ping.at), ping.rtt});
-        mutableAt(*index).isRttOld = m_status->arePingsStopped;
-        m_changes.rttsChanged = true;
-    }
-}
-
-void NodeStore::recordAck(const std::string& node, const base::Bytes* payload) {
-    const std::optional<int> index = indexOf(NodeName(node));
+void NodeStore::applyPing(const events::Ping& ping) {
+    const std::optional<int> index = indexOf(NodeName(ping.result.node));
     if (!index) {
         return;
     }
     NodeRecord& record = mutableAt(*index);
-    updateLastSeen(record, m_clock.wall);
-    if (payload) {
-        record.ackPayload = *payload;
+    const base::WallTime time = toWallTime(ping.result.at);
+    if (ping.kind == events::Ping::Kind::Result) {
+        record.addSample({time, ping.result.rtt});
+        record.isRttOld = m_status->arePingsStopped;
+    }
+    if (ping.hasResponse()) {
+        updateLastSeen(record, time);
+    }
+    if (ping.ackPayload) {
+        record.ackPayload = *ping.ackPayload;
     }
     m_changes.rttsChanged = true;
 }
 
-void NodeStore::setVerdict(NodeRecord& record, const diagnosis::NodeVerdict& verdict,
-                           base::WallTime at) {
-    const MemberState state = verdict.state();
-    if (record.history.empty() || record.history.back().state() != state) {
-        record.addStateSpan({at, verdict, record.status.incarnation()});
-        record.since = at;
+void NodeStore::updateStateHistory(NodeRecord& record) {
+    if (record.history.empty() || record.history.back().state() != record.state()) {
+        record.addStateSpan({record.since, record.verdict(), record.status.incarnation()});
         m_changes.statesChanged = true;
     }
-    if (record.state() != state) {
-        markChanged(record, State);
-        m_changes.statesChanged = true;
-    }
-    record.verdict = verdict;
 }
 
 int NodeStore::addRecord(const diagnosis::MemberStatus& status) {
     const int index = size();
     NodeRecord& record = m_records.emplace_back(status);
-    record.isPassive = m_isPassive;
+    record.isMeasured = m_capabilities.hasMeasurements;
     m_touchedFlags.push_back(false);
     m_index.insert(record.name(), index);
     m_changes.statesChanged = true;

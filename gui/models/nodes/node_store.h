@@ -7,8 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/diagnosis/ping/ping_classifier.h"
-#include "engine/events/event_record.h"
+#include "engine/events/feed.h"
 #include "gui/models/common/node_name.h"
 #include "gui/models/common/wall_clock.h"
 #include "gui/models/nodes/node_record.h"
@@ -16,9 +15,8 @@
 
 namespace swimscope::gui {
 
-/// Stores the records behind the node table, applies events to them and tracks what changed. Nodes
-/// and their states come from the engine's status updates. Round-trip times and suspicion deadlines
-/// come from the events of the local node.
+/// Stores the records behind the node table, applies the feed to them and tracks what changed.
+/// Nodes and their states come only from the cluster status.
 class NodeStore {
 public:
     /// Flags for the fields whose changes are highlighted in the table.
@@ -45,7 +43,11 @@ public:
         QHash<int, unsigned> changedFields;
     };
 
-    void apply(const events::EventRecord& report);
+    explicit NodeStore(events::Capabilities capabilities = {})
+        : m_capabilities(std::move(capabilities)) {}
+
+    const events::Capabilities& capabilities() const { return m_capabilities; }
+    void apply(const events::FeedRecord& report);
     /// Returns the changes since the last call and resets them.
     Changes takeChanges();
 
@@ -72,14 +74,15 @@ public:
     /// Removes the marked records. Returns the new index for each old index, or nullopt for a
     /// removed record.
     std::vector<std::optional<int>> remove(const std::vector<bool>& marked);
-    void clear();
-    /// See SessionStatus::isPassive(). Applies to later records, also after clear().
-    void setPassive(bool isPassive) { m_isPassive = isPassive; }
-    bool isPassive() const { return m_isPassive; }
 
 private:
-    void applyNodeEvent(const events::EventRecord& report);
-    void applyStatus(const events::StatusUpdated& event);
+    /// An events::Suspicion, which can precede the status that lists its node.
+    struct OpenSuspicion {
+        std::vector<diagnosis::SuspicionRecord> suspicions;
+        std::optional<base::WallTime> deadline;
+    };
+
+    void applyStatus(const events::StatusUpdate& event);
     /// In these three functions, `before` is the previous status, or null.
     void updateRecords(const diagnosis::ClusterStatus* before);
     void updateSuccessors(const diagnosis::ClusterStatus* before);
@@ -91,16 +94,12 @@ private:
     /// Creates or updates the member's record, and returns its index.
     int updateRecord(const diagnosis::MemberStatus& status);
     void applyMemberStatus(NodeRecord& record, const diagnosis::MemberStatus& status);
-    void applySuspicions(const diagnosis::SuspectedNode& event);
+    void applySuspicions(const events::Suspicion& event);
     void setLocalName(const std::string& name);
-    /// Sets the state of the local node ahead of the cluster status.
-    void setLocalNodeLeft(bool left);
     bool isLocalNode(const NodeRecord& record) const;
     void updateSuspecters(NodeRecord& record);
-    void addSample(const diagnosis::PingResult& ping);
-    /// Records a response to a ping or probe. `payload` is null unless it was a direct UDP ack.
-    void recordAck(const std::string& node, const base::Bytes* payload);
-    void setVerdict(NodeRecord& record, const diagnosis::NodeVerdict& verdict, base::WallTime at);
+    void applyPing(const events::Ping& ping);
+    void updateStateHistory(NodeRecord& record);
 
     NodeRecord& mutableAt(int index) { return m_records[static_cast<std::size_t>(index)]; }
     /// Returns the index of the record that has the local node's name.
@@ -115,6 +114,7 @@ private:
     /// Adds `fields`, a set of Field bits, to the record's highlighted fields.
     void markChanged(const NodeRecord& record, unsigned fields);
 
+    events::Capabilities m_capabilities;
     std::vector<NodeRecord> m_records;
     /// Record index by node name.
     QHash<NodeName, int> m_index;
@@ -123,9 +123,6 @@ private:
     Changes m_changes;
     std::optional<NodeName> m_localName;
     bool m_isRefused = false;
-    bool m_isPassive = false;
-    /// True after the local node has left gracefully.
-    bool m_hasLeft = false;
     /// Latest cluster status. To detect changes, its member objects are compared by pointer with
     /// those of the next status.
     diagnosis::ClusterStatusRef m_status;
@@ -133,9 +130,8 @@ private:
     /// the record was removed.
     std::vector<std::optional<int>> m_recordIndices;
     std::optional<base::WallTime> m_connectionLostSince;
-    /// Suspicions received through gossip, by suspected node.
-    std::map<std::string, std::vector<diagnosis::SuspicionRecord>, std::less<>> m_suspicions;
-    diagnosis::PingClassifier m_pings;
+    /// By suspected node.
+    std::map<std::string, OpenSuspicion, std::less<>> m_suspicions;
     WallClock m_clock;
     base::WallTime m_now{};
 };

@@ -75,17 +75,17 @@ void NodeTableModel::sort(int column, Qt::SortOrder order) {
     setRows(sortRecords(m_order));
 }
 
-void NodeTableModel::apply(const std::vector<events::EventRecord>& reports) {
-    for (const events::EventRecord& report : reports) {
+void NodeTableModel::apply(const std::vector<events::FeedRecord>& reports) {
+    for (const events::FeedRecord& report : reports) {
         m_store.apply(report);
     }
     m_now = std::max(m_now, m_store.now());
     applyStoreChanges();
 }
 
-void NodeTableModel::clear() {
+void NodeTableModel::reset(const events::Capabilities& capabilities) {
     beginResetModel();
-    m_store.clear();
+    m_store = NodeStore(capabilities);
     m_order.clear();
     m_rows.clear();
     m_highlighted.clear();

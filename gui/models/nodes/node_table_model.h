@@ -7,7 +7,7 @@
 #include <optional>
 #include <vector>
 
-#include "engine/events/event_record.h"
+#include "engine/events/feed.h"
 #include "gui/models/common/keyed_model.h"
 #include "gui/models/common/node_name.h"
 #include "gui/models/filter/node_filter.h"
@@ -72,11 +72,10 @@ public:
     void setTagColumnShown(const QString& key, bool shown);
 
     /// Applies a batch of events and emits one change signal per contiguous range of affected rows.
-    void apply(const std::vector<events::EventRecord>& reports);
-    void clear();
-    /// See SessionStatus::isPassive(). Call clear() afterward.
-    void setPassive(bool isPassive) { m_store.setPassive(isPassive); }
-    bool isPassive() const { return m_store.isPassive(); }
+    void apply(const std::vector<events::FeedRecord>& reports);
+    /// Removes all nodes. `capabilities` describes the source of the next records.
+    void reset(const events::Capabilities& capabilities);
+    const events::Capabilities& capabilities() const { return m_store.capabilities(); }
     /// Sets the filter expression; see NodeFilter. An invalid expression shows all rows.
     FilterError setFilter(const QString& text);
     /// Returns a bounded sample of node names, tags and tag values for filter completion.

@@ -86,7 +86,7 @@ std::optional<base::Duration> displayedRtt(const NodeRecord& record) {
 }
 
 std::optional<double> displayedLoss(const NodeRecord& record) {
-    if (record.isLocal || record.isPassive || hasLeftOrBeenReaped(record)) {
+    if (record.isLocal || !record.isMeasured || hasLeftOrBeenReaped(record)) {
         return std::nullopt;
     }
     return record.state() == MemberState::Dead ? std::optional<double>(100) : record.lossPercent();
@@ -108,7 +108,7 @@ QString accessibleSummary(const NodeRecord& record, base::WallTime now) {
                     .arg(record.agreeingCount())
                     .arg(record.observerCount());
     }
-    if (record.verdict.indirect) {
+    if (record.verdict().indirect) {
         text += NodeRow::tr(", reported by peers only");
     }
     if (record.reapedAt) {

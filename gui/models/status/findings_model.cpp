@@ -127,12 +127,12 @@ Acknowledgment FindingsModel::acknowledgmentAt(int row) const {
     return {incident.lead->finding, incident.nodes, *m_status};
 }
 
-void FindingsModel::apply(const std::vector<events::EventRecord>& reports) {
+void FindingsModel::apply(const std::vector<events::FeedRecord>& reports) {
     bool hasChanged = false;
-    for (const events::EventRecord& report : reports) {
-        if (const auto* update = std::get_if<events::StatusUpdated>(&report.event)) {
+    for (const events::FeedRecord& report : reports) {
+        if (const auto* update = report.as<events::StatusUpdate>()) {
             m_status = update->status;
-            m_clock = WallClock::fromEvent(report);
+            m_clock = WallClock::fromRecord(report);
             m_headline = {m_status, m_clock};
             hasChanged = true;
         }

@@ -3,7 +3,7 @@
 #include <QAbstractListModel>
 #include <vector>
 
-#include "engine/events/event_record.h"
+#include "engine/events/feed.h"
 #include "engine/recording/timeline/recorded_incident.h"
 #include "gui/models/common/keyed_model.h"
 #include "gui/models/export/export_table.h"
@@ -33,7 +33,7 @@ public:
     }
     Acknowledgment acknowledgmentAt(int row) const;
 
-    void apply(const std::vector<events::EventRecord>& reports);
+    void apply(const std::vector<events::FeedRecord>& reports);
     /// Takes the resolved findings, the range and the cursor from `history`.
     void setHistory(const HistoryModel& history);
     void clear();

@@ -1,9 +1,8 @@
 #pragma once
 
-#include <QCoreApplication>
 #include <QString>
 
-#include "engine/events/event_record.h"
+#include "engine/events/feed.h"
 #include "gui/models/connection/connection_settings.h"
 
 namespace swimscope::gui {
@@ -11,8 +10,6 @@ namespace swimscope::gui {
 /// State of the connection to an engine on another host or in a service. A session whose engine
 /// runs in this process is always connected.
 class RemoteStatus {
-    Q_DECLARE_TR_FUNCTIONS(RemoteStatus)
-
 public:
     enum class State {
         /// The first connection is not established yet. Also the final state if it failed.
@@ -32,10 +29,8 @@ public:
     const QString& command() const { return m_command; }
     /// Returns when the connection broke, or nullopt if it never did.
     std::optional<base::WallTime> lostSince() const { return m_lostSince; }
-    /// Returns why the session cannot execute commands, or an empty string if it can.
-    QString commandBlockReason() const;
 
-    void apply(const events::EventRecord& record);
+    void apply(const events::FeedRecord& record);
 
 private:
     State m_state = State::Connected;

@@ -4,7 +4,6 @@
 #include <tuple>
 
 #include "engine/diagnosis/cluster_status.h"
-#include "gui/models/common/event_access.h"
 #include "gui/models/common/saturating.h"
 #include "gui/models/common/wall_clock.h"
 
@@ -32,20 +31,18 @@ SessionMetrics::TrafficRate SessionMetrics::trafficRate(base::WallTime now) cons
             static_cast<double>(last.out - first.out) / seconds};
 }
 
-bool SessionMetrics::apply(const events::EventRecord& report) {
-    if (const auto* node = eventAs<events::NodeMetrics>(report)) {
+bool SessionMetrics::apply(const events::FeedRecord& report) {
+    if (const auto* node = report.as<events::NodeMetrics>()) {
         m_droppedEventCount = node->dropped;
         m_rejectedByNode = node->counters->rejected;
         m_health = node->counters->health;
-    } else if (const auto* polls = eventAs<events::PollerMetrics>(report)) {
+    } else if (const auto* polls = report.as<events::PollerMetrics>()) {
         addTrafficSample({wallTime(report), polls->totalBytesReceived, polls->totalBytesSent});
         m_rejectedByPoller = polls->rejected;
-    } else if (const auto* polling = eventAs<events::PollingState>(report)) {
-        m_pollingState = *polling;
-    } else if (const auto* health = eventAs<swim::HealthChanged>(report)) {
-        m_health = health->score;
+    } else if (const auto* state = report.asChangeOf(events::SessionUpdate::Part::Polling)) {
+        m_pollingState = state->polling;
     } else {
-        const auto* update = eventAs<events::StatusUpdated>(report);
+        const auto* update = report.as<events::StatusUpdate>();
         return update != nullptr && applyStatus(report, *update->status);
     }
     return true;
@@ -56,10 +53,10 @@ void SessionMetrics::markEnded() {
     m_pollingState.reset();
 }
 
-bool SessionMetrics::applyStatus(const events::EventRecord& report,
+bool SessionMetrics::applyStatus(const events::FeedRecord& report,
                                  const diagnosis::ClusterStatus& status) {
     const auto before = std::tuple(m_observerCount, m_connectionLostSince);
-    const WallClock clock = WallClock::fromEvent(report);
+    const WallClock clock = WallClock::fromRecord(report);
     for (std::size_t i = 0; i < status.matrix.observers().size(); ++i) {
         const base::WallTime received = clock.toWallTime(status.matrix.view(i)->receivedAt);
         m_lastPollTime = std::max(m_lastPollTime.value_or(received), received);

@@ -5,7 +5,7 @@
 #include <deque>
 #include <optional>
 
-#include "engine/events/event_record.h"
+#include "engine/events/feed.h"
 
 namespace swimscope::gui {
 
@@ -34,7 +34,7 @@ public:
     std::optional<base::WallTime> connectionLostSince() const { return m_connectionLostSince; }
 
     /// Returns true if the event has changed a metric.
-    bool apply(const events::EventRecord& report);
+    bool apply(const events::FeedRecord& report);
     /// Discards the traffic samples and the polling state.
     void markEnded();
 
@@ -45,7 +45,7 @@ private:
         std::uint64_t out = 0;
     };
 
-    bool applyStatus(const events::EventRecord& report, const diagnosis::ClusterStatus& status);
+    bool applyStatus(const events::FeedRecord& report, const diagnosis::ClusterStatus& status);
     void addTrafficSample(TrafficSample point);
 
     std::deque<TrafficSample> m_traffic;

@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "gui/models/common/engine_text.h"
-#include "gui/models/common/event_access.h"
 #include "gui/models/common/text_format.h"
 
 namespace swimscope::gui {
@@ -36,17 +35,18 @@ void SessionNotices::clearFailures() {
     Q_EMIT failuresChanged();
 }
 
-bool SessionNotices::apply(const events::EventRecord& report) {
-    if (const auto* notice = eventAs<events::SessionNotice>(report)) {
-        applyNotice(*notice);
-    } else if (const auto* conflict = eventAs<swim::NameTaken>(report)) {
-        applyNameConflict(*conflict);
-    } else if (const auto* state = eventAs<events::ConnectionState>(report)) {
-        m_isJoined = state->kind == events::ConnectionState::Kind::Joined;
+bool SessionNotices::apply(const events::FeedRecord& report) {
+    using Part = events::SessionUpdate::Part;
+    if (const auto* entry = report.as<events::JournalEntry>()) {
+        return applyEntry(*entry);
+    }
+    if (const auto* update = report.asChangeOf(Part::Connection)) {
+        m_isJoined = update->connection.kind == events::ConnectionState::Kind::Joined;
         if (m_isJoined) {
             setNotice();
         }
-        const bool wasJoinMode = std::exchange(m_mode, state->mode) == events::AccessMode::Join;
+        const bool wasJoinMode =
+            std::exchange(m_mode, update->connection.mode) == events::AccessMode::Join;
         const bool isJoinMode = m_mode == events::AccessMode::Join;
         if (wasJoinMode && !isJoinMode) {
             // The warnings about the local node's name and tags end with that node.
@@ -54,16 +54,9 @@ bool SessionNotices::apply(const events::EventRecord& report) {
         } else if (isJoinMode && !wasJoinMode) {
             m_abortReason = {};
         }
-    } else if (eventAs<events::SessionEnded>(report) && m_mode == events::AccessMode::Join) {
+    } else if (report.asChangeOf(Part::End) && m_mode == events::AccessMode::Join) {
         m_persistent = {};
-    } else if (const auto* exchange = eventAs<swim::PushPullDone>(report);
-               exchange != nullptr && exchange->join) {
-        if (m_text.isEmpty() && m_failures.empty()) {
-            return false;
-        }
-        m_failures.clear();
-        clearWarning();
-    } else if (const auto* fetched = eventAs<poller::FetchSucceeded>(report)) {
+    } else if (const auto* fetched = report.as<events::PolledList>()) {
         m_failures.erase(fetched->view->address);
         m_failures.erase(base::Endpoint{});
         // While other nodes respond, a finding reports a failed seed. A join still needs its seeds.
@@ -71,7 +64,7 @@ bool SessionNotices::apply(const events::EventRecord& report) {
             m_failures.clear();
         }
         clearWarning();
-    } else if (const auto* diagnosed = eventAs<events::EndpointDiagnosed>(report);
+    } else if (const auto* diagnosed = report.as<events::EndpointDiagnosed>();
                diagnosed != nullptr && !diagnosed->finding->isHealthy()) {
         m_failures[diagnosed->finding->address] = *diagnosed->finding;
     } else {
@@ -89,31 +82,47 @@ void SessionNotices::clear() {
     m_mode = events::AccessMode::Observe;
 }
 
-void SessionNotices::applyNotice(const events::SessionNotice& notice) {
-    if (notice.persistent && notice.severity == events::SessionNotice::Severity::Error) {
-        m_abortReason = notice.text;
-        setNotice();
-        Q_EMIT joinAborted();
-    } else if (notice.persistent) {
-        // A persistent Info notice reports that the condition of the warning has ended.
-        const bool hasEnded = notice.severity == events::SessionNotice::Severity::Info;
-        m_persistent = hasEnded ? base::LocalizedText() : notice.text;
-    } else if (notice.severity == events::SessionNotice::Severity::Info) {
-        clearWarning();
-    } else {
-        setNotice(translatePhrase(notice.text),
-                  notice.severity == events::SessionNotice::Severity::Error);
+bool SessionNotices::applyEntry(const events::JournalEntry& entry) {
+    switch (entry.kind) {
+        case events::JournalKind::Notice:
+            applyNotice(entry);
+            return true;
+        case events::JournalKind::LocalNameConflict:
+            applyNameConflict(entry.peer);
+            return true;
+        case events::JournalKind::ClusterJoined:
+            m_failures.clear();
+            clearWarning();
+            return true;
+        default:
+            return false;
     }
 }
 
-void SessionNotices::applyNameConflict(const swim::NameTaken& conflict) {
-    if (conflict.holder == base::Endpoint{}) {
+void SessionNotices::applyNotice(const events::JournalEntry& notice) {
+    if (notice.isPersistent && notice.severity == events::JournalSeverity::Error) {
+        m_abortReason = notice.text;
+        setNotice();
+        Q_EMIT joinAborted();
+    } else if (notice.isPersistent) {
+        // A persistent Info notice reports that the condition of the warning has ended.
+        const bool hasEnded = notice.severity == events::JournalSeverity::Info;
+        m_persistent = hasEnded ? base::Phrase() : notice.text;
+    } else if (notice.severity == events::JournalSeverity::Info) {
+        clearWarning();
+    } else {
+        setNotice(translatePhrase(notice.text), notice.severity == events::JournalSeverity::Error);
+    }
+}
+
+void SessionNotices::applyNameConflict(const base::Endpoint& holder) {
+    if (holder == base::Endpoint{}) {
         setNotice();
         return;
     }
     setNotice(tr("Peers still list the local node's name with a different address (%1). The "
                  "join cannot complete until that entry is reaped.")
-                  .arg(TextFormat::escapeForDisplay(conflict.holder.toString())));
+                  .arg(TextFormat::escapeForDisplay(holder.toString())));
 }
 
 void SessionNotices::clearWarning() {

@@ -4,7 +4,7 @@
 #include <QString>
 #include <map>
 
-#include "engine/events/event_record.h"
+#include "engine/events/feed.h"
 
 namespace swimscope::gui {
 
@@ -26,7 +26,7 @@ public:
     void clearFailures();
 
     /// Returns true if the event may have changed the notice or the failure.
-    bool apply(const events::EventRecord& report);
+    bool apply(const events::FeedRecord& report);
     void clear();
 
 Q_SIGNALS:
@@ -36,8 +36,9 @@ Q_SIGNALS:
     void joinAborted();
 
 private:
-    void applyNotice(const events::SessionNotice& notice);
-    void applyNameConflict(const swim::NameTaken& conflict);
+    bool applyEntry(const events::JournalEntry& entry);
+    void applyNotice(const events::JournalEntry& notice);
+    void applyNameConflict(const base::Endpoint& holder);
     /// Clears the notice unless it is an error, which remains until the local node joins or a new
     /// session starts.
     void clearWarning();
@@ -46,9 +47,9 @@ private:
     bool m_isError = false;
     /// The most recent warning that was flagged as persistent. It is shown whenever `m_text` is
     /// empty.
-    base::LocalizedText m_persistent;
+    base::Phrase m_persistent;
     /// Why the session has aborted Join mode. It replaces `m_persistent` until the next join.
-    base::LocalizedText m_abortReason;
+    base::Phrase m_abortReason;
     /// Keyed by address. A host name that cannot be resolved has an empty address.
     std::map<base::Endpoint, diagnosis::EndpointDiagnosis> m_failures;
     bool m_isJoined = false;

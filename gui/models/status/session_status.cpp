@@ -3,7 +3,6 @@
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/products/products.h"
 #include "gui/models/common/engine_text.h"
-#include "gui/models/common/event_access.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/common/wall_clock.h"
 
@@ -87,11 +86,15 @@ bool SessionStatus::isJoinRefused() const {
            m_connectionState.kind == events::ConnectionState::Kind::Refused;
 }
 
-QString SessionStatus::commandBlockReason() const {
-    if (m_isPassive) {
-        return tr("Not available for a capture");
+QString SessionStatus::sourceBlockReason() const {
+    if (!m_capabilities.acceptsCommands()) {
+        return translatePhrase(m_capabilities.commandBlockReason);
     }
-    return m_clock.isReplaying() ? m_clock.replayReason() : m_remote.commandBlockReason();
+    return m_remote.isConnected() ? QString() : tr("Not connected to the remote host");
+}
+
+QString SessionStatus::commandBlockReason() const {
+    return m_clock.isReplaying() ? m_clock.replayReason() : sourceBlockReason();
 }
 
 QString SessionStatus::nonMemberSendReason() const {
@@ -127,9 +130,8 @@ void SessionStatus::setStarting(const ConnectionSettings& settings) {
     m_clock.start();
     m_phase = isFile ? Phase::Offline : Phase::Starting;
     m_hasReachedCluster = isFile;
-    m_isPassive = settings.isCapture;
-    if (m_isPassive) {
-        // The time advances only with the packets.
+    m_capabilities = settings.capabilities();
+    if (!m_capabilities.isRealTime) {
         m_clock.stopAt({});
     }
     m_name = NodeName::fromOptionalField(settings.name);
@@ -151,11 +153,11 @@ void SessionStatus::setEnded(const QString& reason) {
     Q_EMIT changed();
 }
 
-void SessionStatus::apply(const std::vector<events::EventRecord>& reports) {
+void SessionStatus::apply(const std::vector<events::FeedRecord>& reports) {
     bool hasChanged = false;
-    for (const events::EventRecord& report : reports) {
+    for (const events::FeedRecord& report : reports) {
         m_remote.apply(report);
-        hasChanged |= applyEvent(report);
+        hasChanged |= applyRecord(report);
         hasChanged |= m_metrics.apply(report);
         hasChanged |= m_notices.apply(report);
     }
@@ -164,20 +166,23 @@ void SessionStatus::apply(const std::vector<events::EventRecord>& reports) {
     }
 }
 
-bool SessionStatus::applyEvent(const events::EventRecord& report) {
-    if (const auto* started = eventAs<events::SessionStarted>(report)) {
+bool SessionStatus::applyRecord(const events::FeedRecord& report) {
+    using Part = events::SessionUpdate::Part;
+    if (const auto* start = report.asChangeOf(Part::Start)) {
+        const events::SessionStarted& started = *start->started;
         // In Observe mode, the session counts as connected only after a node has responded.
         advancePhase(isObserving() ? Phase::Starting : Phase::Joined);
-        m_name = NodeName::fromOptionalField(started->name);
-        m_address = TextFormat::escapeForDisplay(started->address.toString());
-        m_payloadLimits = started->payloadLimits;
-        updateFromStart(m_cluster, *started);
+        m_name = NodeName::fromOptionalField(started.name);
+        m_address = TextFormat::escapeForDisplay(started.address.toString());
+        m_payloadLimits = started.payloadLimits;
+        updateFromStart(m_cluster, started);
         m_hasReachedCluster |= m_remote.isAttached();
-    } else if (const auto* state = eventAs<events::ConnectionState>(report)) {
-        m_connectionStateStartTime = WallClock::fromEvent(report).toWallTime(state->since);
-        applyConnectionState(*state);
+    } else if (const auto* state = report.asChangeOf(Part::Connection)) {
+        m_connectionStateStartTime =
+            WallClock::fromRecord(report).toWallTime(state->connection.since);
+        applyConnectionState(state->connection);
         m_hasReachedCluster |= isMember();
-    } else if (const auto* fetched = eventAs<poller::FetchSucceeded>(report)) {
+    } else if (const auto* fetched = report.as<events::PolledList>()) {
         // Only in Observe mode does a successful poll mean that the session is connected. Polls
         // also run after a refused join, and must not change the phase then.
         if (isObserving()) {
@@ -186,16 +191,16 @@ bool SessionStatus::applyEvent(const events::EventRecord& report) {
         updateFromView(m_cluster, *fetched->view);
         m_hasReachedCluster |=
             isObserving() || NodeName::fromOptionalField(fetched->view->observer) != m_name;
-    } else if (const auto* update = eventAs<events::StatusUpdated>(report)) {
+    } else if (const auto* update = report.as<events::StatusUpdate>()) {
         return updateFromStatus(m_cluster, *update->status);
-    } else if (const auto* metrics = eventAs<events::NodeMetrics>(report)) {
+    } else if (const auto* metrics = report.as<events::NodeMetrics>()) {
         m_cluster.isEncrypted = metrics->encrypted;
         m_payloadLimits = metrics->payloadLimits;
-    } else if (const auto* ended = eventAs<events::SessionEnded>(report);
+    } else if (const auto* ended = report.asChangeOf(Part::End);
                ended != nullptr && m_phase != Phase::Leaving) {
         // After a leave that the user requested, the bridge calls setEnded() without a notice.
         markEnded();
-        m_notices.setNotice(translatePhrase(ended->reason));
+        m_notices.setNotice(translatePhrase(*ended->endReason));
     } else {
         return false;
     }

@@ -7,7 +7,7 @@
 
 #include "engine/diagnosis/pool_summary.h"
 #include "engine/diagnosis/product/product.h"
-#include "engine/events/event_record.h"
+#include "engine/events/feed.h"
 #include "gui/models/common/node_name.h"
 #include "gui/models/connection/connection_settings.h"
 #include "gui/models/connection/message_size_limits.h"
@@ -69,14 +69,11 @@ public:
     const std::optional<NodeName>& nodeName() const { return m_name; }
     QString address() const { return m_address; }
     const ClusterProperties& cluster() const { return m_cluster; }
-    /// Returns true if the only data is the traffic in a capture. Nothing is polled, measured,
-    /// diagnosed, recorded or sent, so the window omits everything that depends on that.
-    bool isPassive() const { return m_isPassive; }
+    /// Returns what the source provides. The window omits everything else.
+    const events::Capabilities& capabilities() const { return m_capabilities; }
     /// Returns true for the demo cluster, whose session is not saved in the history folder or as a
-    /// recent connection, and causes no alerts.
+    /// recent connection.
     bool isDemo() const { return m_isDemo; }
-    /// Returns true if the packets between other nodes are visible.
-    bool seesAllNodes() const { return m_isDemo || m_isPassive; }
     /// Payload size limits for an outgoing message, without and with the envelope (Swimscope's
     /// optional message wrapper).
     MessageSizeLimits rawPayloadLimits() const;
@@ -86,8 +83,9 @@ public:
         return m_phase == Phase::Starting && !m_remote.isConnected() &&
                m_connectionState.approval != events::ConnectionState::Approval::None;
     }
-    /// Returns why commands that act on the cluster are disabled in a running session: a replay, an
-    /// attached service or a broken connection. Returns an empty string otherwise.
+    /// Returns why the source rejects all commands now, or an empty string.
+    QString sourceBlockReason() const;
+    /// Like sourceBlockReason(), but a replay also disables the commands that act on the cluster.
     QString commandBlockReason() const;
     /// Returns why the cluster accepts no direct message from a non-member, or an empty string.
     QString nonMemberSendReason() const;
@@ -100,14 +98,14 @@ public:
     void setStarting(const ConnectionSettings& settings);
     void setLeaving();
     void setEnded(const QString& reason);
-    void apply(const std::vector<events::EventRecord>& reports);
+    void apply(const std::vector<events::FeedRecord>& reports);
 
 Q_SIGNALS:
     void changed();
 
 private:
-    /// Returns true if the event may have changed the status.
-    bool applyEvent(const events::EventRecord& report);
+    /// Returns true if the record may have changed the status.
+    bool applyRecord(const events::FeedRecord& report);
     void applyConnectionState(const events::ConnectionState& state);
     /// Sets the phase unless the session is leaving or has ended. Otherwise a late event could make
     /// an ended session appear active again.
@@ -122,7 +120,7 @@ private:
     ClusterProperties m_cluster;
     bool m_isDemo = false;
     bool m_hasReachedCluster = false;
-    bool m_isPassive = false;
+    events::Capabilities m_capabilities;
     RemoteStatus m_remote;
     SessionClock m_clock;
     events::PayloadLimitsByKind m_payloadLimits;

@@ -8,7 +8,7 @@
 #include <QToolButton>
 #include <algorithm>
 
-#include "gui/models/logs/message_log_model.h"
+#include "gui/models/logs/console_model.h"
 #include "gui/models/nodes/node_table_model.h"
 #include "gui/pages/console/console_pane.h"
 #include "gui/pages/nodes/node_details_view.h"
@@ -46,9 +46,8 @@ void labelPaneButton(QAbstractButton& button, const QString& text) {
 
 }  // namespace
 
-ClusterPage::ClusterPage(NodeTableModel& nodeModel, EventLogModel& eventModel,
-                         MessageLogModel& messageModel, QWidget* parent)
-    : Page(parent), m_messageModel(messageModel) {
+ClusterPage::ClusterPage(NodeTableModel& nodeModel, ConsoleModel& consoleModel, QWidget* parent)
+    : Page(parent), m_consoleModel(consoleModel) {
     setObjectName(QStringLiteral("clusterView"));
     setAccessibleName(tr("Cluster"));
     m_tabLine = makePanel(this, QStringLiteral("paneTabLine"), "bar");
@@ -78,7 +77,7 @@ ClusterPage::ClusterPage(NodeTableModel& nodeModel, EventLogModel& eventModel,
 
     QWidget* map = makeMapPane();
     m_nodes = new NodesPane(nodeModel, m_columns);
-    m_messages = new ConsolePane(eventModel, messageModel, m_rows);
+    m_messages = new ConsolePane(consoleModel, m_rows);
     addPane(ClusterPane::Map, map, map, *m_mapHeader);
     addPane(ClusterPane::Nodes, m_nodes, m_nodes->traits().mainView,
             m_nodes->traits().filterBar->row());
@@ -94,7 +93,7 @@ ClusterPage::ClusterPage(NodeTableModel& nodeModel, EventLogModel& eventModel,
     connect(m_nodes, &NodesPane::showingDetailsChanged, this, &ClusterPage::followNodesView);
     connect(qApp, &QApplication::focusChanged, this,
             [this](const QWidget*, const QWidget* focused) { trackFocus(focused); });
-    connect(&messageModel, &MessageLogModel::unreadChanged, this, &ClusterPage::updateUnreadCount);
+    connect(&consoleModel, &ConsoleModel::unreadChanged, this, &ClusterPage::updateUnreadCount);
     const auto updateCount = [this, &nodeModel] { updateFilteredCount(nodeModel); };
     connect(&nodeModel, &NodeTableModel::countsChanged, this, updateCount);
     connect(&nodeModel, &NodeTableModel::layoutChanged, this, updateCount);
@@ -230,9 +229,9 @@ void ClusterPage::setCompact(bool isCompact) {
     updateTabbed();
 }
 
-void ClusterPage::setPassive(bool isPassive) {
-    m_statisticsSlot->setVisible(!isPassive);
-    m_messages->setPassive(isPassive);
+void ClusterPage::setCapabilities(const events::Capabilities& capabilities) {
+    m_statisticsSlot->setVisible(capabilities.hasMeasurements);
+    m_messages->setCapabilities(capabilities);
     m_panes.at(ClusterPane::Console).mainView = m_messages->traits().mainView;
 }
 
@@ -313,7 +312,7 @@ void ClusterPage::applyLayout() {
 
 void ClusterPage::updateUnreadCount() {
     const PaneWidgets& pane = m_panes.at(ClusterPane::Console);
-    const int unread = m_messageModel.unreadCount();
+    const int unread = m_consoleModel.unreadCount();
     const QString text = unread > 0 ? tr("Console (%1 unread)").arg(unread) : pane.title->text();
     setPaneCaption(ClusterPane::Console, text);
 }

@@ -3,6 +3,7 @@
 #include <QVariantMap>
 #include <map>
 
+#include "engine/events/capabilities.h"
 #include "gui/pages/cluster/pane_layout.h"
 #include "gui/pages/page.h"
 
@@ -15,8 +16,7 @@ class QToolButton;
 
 namespace swimscope::gui {
 
-class EventLogModel;
-class MessageLogModel;
+class ConsoleModel;
 class ConsolePane;
 class NodesPane;
 class NodeTableModel;
@@ -29,8 +29,7 @@ class ClusterPage final : public Page {
     Q_OBJECT
 
 public:
-    ClusterPage(NodeTableModel& nodeModel, EventLogModel& eventModel, MessageLogModel& messageModel,
-                QWidget* parent = nullptr);
+    ClusterPage(NodeTableModel& nodeModel, ConsoleModel& consoleModel, QWidget* parent = nullptr);
     ~ClusterPage() override;
 
     NodesPane& nodes() const { return *m_nodes; }
@@ -53,8 +52,8 @@ public:
     void setCompact(bool isCompact);
     /// Expands the Console without moving the focus or changing the tab.
     void openConsole();
-    /// Hides the statistics and the composer; see SessionStatus::isPassive().
-    void setPassive(bool isPassive);
+    /// Hides what the source does not provide.
+    void setCapabilities(const events::Capabilities& capabilities);
     QVariantMap saveLayout() const;
     void restoreLayout(const QVariantMap& state);
 
@@ -85,7 +84,7 @@ private:
     /// Sets the text of the tab and of the button that represent a hidden pane.
     void setPaneCaption(ClusterPane pane, const QString& text);
 
-    const MessageLogModel& m_messageModel;
+    const ConsoleModel& m_consoleModel;
     PaneLayout m_layout;
     std::map<ClusterPane, PaneWidgets> m_panes;
     NodesPane* m_nodes;

@@ -10,7 +10,7 @@
 
 namespace swimscope::gui {
 
-using Verdict = poller::LinkProbed::Verdict;
+using Verdict = events::LinkProbe::Verdict;
 
 namespace {
 

@@ -13,7 +13,6 @@
 
 #include "gui/models/common/text_format.h"
 #include "gui/models/logs/console_model.h"
-#include "gui/models/logs/event_line.h"
 #include "gui/pages/console/message_composer.h"
 #include "gui/pages/console/message_inspector.h"
 #include "gui/widgets/style/state_glyph.h"
@@ -43,17 +42,16 @@ constexpr int kRowGlyphWidth = kRowGlyphSize + 6;
 /// The height of the log's filter and two rows.
 constexpr int kMinLogHeight = 100;
 
-Glyph findEventGlyph(const QModelIndex& index) {
-    const QVariant state = index.data(EventLogModel::StateRole);
-    if (state.isValid()) {
-        return severityGlyph(static_cast<swim::State>(state.toInt()));
+Glyph findEntryGlyph(const events::JournalEntry& entry) {
+    if (entry.state) {
+        return severityGlyph(*entry.state);
     }
-    switch (static_cast<EventLogModel::Severity>(index.data(EventLogModel::SeverityRole).toInt())) {
-        case EventLogModel::Severity::Error:
+    switch (entry.severity) {
+        case events::JournalSeverity::Error:
             return Glyph::Error;
-        case EventLogModel::Severity::Warning:
+        case events::JournalSeverity::Warning:
             return Glyph::Warning;
-        case EventLogModel::Severity::Notice:
+        case events::JournalSeverity::Notice:
             return Glyph::Info;
         default:
             return Glyph::Notice;
@@ -68,7 +66,7 @@ public:
         : RowDelegate(parent), m_model(model) {}
 
     QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override {
-        if (index.column() == ConsoleModel::Detail) {
+        if (index.column() == ConsoleRow::Detail) {
             // The column takes the remaining width, so its texts need not be measured.
             return {scaled(kMinDetailsWidth), kRowHeight};
         }
@@ -77,10 +75,10 @@ public:
         // A new row should not move the columns, so they start wide enough for most texts.
         const bool hasRoom = option.widget->width() >= scaled(kSpaciousLogWidth);
         const QSize reserved(hasRoom ? scaled(kReservedColumnWidth) : 0, 0);
-        if (index.column() == ConsoleModel::Node) {
+        if (index.column() == ConsoleRow::Node) {
             return limitNameWidth(size.expandedTo(reserved));
         }
-        if (index.column() == ConsoleModel::Kind) {
+        if (index.column() == ConsoleRow::Kind) {
             return (size + QSize(kRowGlyphWidth, 0)).expandedTo(reserved);
         }
         return size;
@@ -89,7 +87,7 @@ public:
 protected:
     void paintContent(QPainter& painter, const QRect& content,
                       const QModelIndex& index) const override {
-        if (index.column() == ConsoleModel::Kind) {
+        if (index.column() == ConsoleRow::Kind) {
             paintSymbol(painter, content, index);
             paintRuns(painter, content.adjusted(kRowGlyphWidth, 0, 0, 0), {makeRun(index)});
         } else if (const std::optional<MessageCell> cell = layOutMessage(content, index)) {
@@ -117,18 +115,17 @@ private:
 
     TextRun makeRun(const QModelIndex& index) const {
         const QString text = index.data().toString();
-        const LoggedMessage* message = m_model.message(index.row());
+        const events::MessageRef message = m_model.message(index.row());
         switch (index.column()) {
-            case ConsoleModel::Node:
+            case ConsoleRow::Node:
                 return {text, theme().text, fontForRole(FontRole::BodyStrong)};
-            case ConsoleModel::Detail:
+            case ConsoleRow::Detail:
                 return {text, theme().text, fontForRole(message ? FontRole::Mono : FontRole::Body)};
-            case ConsoleModel::Note:
-                return makeResultRun(text == TextFormat::placeholder() ? QString() : text,
-                                     index.data(MessageLogModel::FailedRole).toBool());
-            case ConsoleModel::Call:
+            case ConsoleRow::Note:
+                return makeResultRun(text, message && message->hasFailed());
+            case ConsoleRow::Call:
                 return {text, theme().text2, fontForRole(FontRole::Mono)};
-            case ConsoleModel::Kind:
+            case ConsoleRow::Kind:
                 return {text.left(1).toUpper() + text.mid(1), theme().text2,
                         fontForRole(FontRole::Body)};
             default:
@@ -137,15 +134,15 @@ private:
     }
 
     void paintSymbol(QPainter& painter, const QRect& content, const QModelIndex& index) const {
-        const QVariant isOutgoing = index.data(MessageLogModel::OutgoingRole);
+        const ConsoleRow& row = m_model.at(index.row());
         const QFont font = fontForRole(FontRole::Body);
-        if (!isOutgoing.isValid()) {
+        if (row.entry()) {
             const double top = content.center().y() - kRowGlyphSize / 2.0 + 1;
             paintGlyph(painter, QRectF(content.left(), top, kRowGlyphSize, kRowGlyphSize),
-                       findEventGlyph(index));
-        } else if (m_model.message(index.row())->isBetweenPeers()) {
+                       findEntryGlyph(*row.entry()));
+        } else if (row.message()->direction == events::MessageDirection::BetweenPeers) {
             paintRuns(painter, content, {{QStringLiteral("⇄"), theme().series3, font}});
-        } else if (isOutgoing.toBool()) {
+        } else if (row.message()->isOutgoing()) {
             paintRuns(painter, content, {{QStringLiteral("→"), theme().series2, font}});
         } else {
             paintRuns(painter, content, {{QStringLiteral("←"), theme().series3, font}});
@@ -155,11 +152,11 @@ private:
     /// Returns nullopt unless `index` is the details of a message. A long payload is shortened
     /// first, but keeps a third of the cell.
     std::optional<MessageCell> layOutMessage(const QRect& content, const QModelIndex& index) const {
-        const LoggedMessage* message = m_model.message(index.row());
-        if (message == nullptr || index.column() != ConsoleModel::Detail) {
+        const events::MessageRef message = m_model.message(index.row());
+        if (message == nullptr || index.column() != ConsoleRow::Detail) {
             return std::nullopt;
         }
-        MessageCell cell{{makeRun(index)}, {makeRun(index.siblingAtColumn(ConsoleModel::Note))}};
+        MessageCell cell{{makeRun(index)}, {makeRun(index.siblingAtColumn(ConsoleRow::Note))}};
         const auto measure = [](const TextRun& run) {
             return run.text.isEmpty() ? 0 : textCellSize(run.text, run.font).width();
         };
@@ -179,13 +176,12 @@ private:
 
 }  // namespace
 
-ConsolePane::ConsolePane(EventLogModel& eventLog, MessageLogModel& messageLog, QWidget* parent)
-    : TablePage(parent), m_events(eventLog), m_messages(messageLog) {
+ConsolePane::ConsolePane(ConsoleModel& model, QWidget* parent) : TablePage(parent), m_model(model) {
     setObjectName(QStringLiteral("messagesView"));
     m_splitter = makeWidget<QSplitter>(this, QStringLiteral("messagesSplitter"));
     m_composer = new MessageComposer(this);
     m_splitter->addWidget(makeLogPane());
-    m_inspector = new MessageInspector(*m_composer, m_splitter);
+    m_inspector = new MessageInspector(model, *m_composer, m_splitter);
     connect(m_inspector, &MessageInspector::closeRequested, m_table, &QTableView::clearSelection);
     m_splitter->setHandleWidth(1);
     m_splitter->setChildrenCollapsible(false);
@@ -196,18 +192,11 @@ ConsolePane::ConsolePane(EventLogModel& eventLog, MessageLogModel& messageLog, Q
     makeColumnLayout(this, {{m_splitter, 1}, m_composer});
 
     followNewRows();
-    connect(&messageLog, &QAbstractItemModel::rowsInserted, this,
-            [this](const QModelIndex&, int first, int last) { selectSentMessage(first, last); });
-    connect(m_model, &QAbstractItemModel::modelReset, this, &ConsolePane::refresh);
-    connect(m_model, &QAbstractItemModel::rowsInserted, this, &ConsolePane::refresh);
-    connect(m_model, &QAbstractItemModel::layoutChanged, this, &ConsolePane::refresh);
-    connect(m_model, &QAbstractItemModel::dataChanged, this,
-            [this](const QModelIndex& first, const QModelIndex& last) {
-                const QItemSelection selection = m_table->selectionModel()->selection();
-                if (selection.size() == 1 && selection[0].intersects({first, last})) {
-                    inspectCurrentRow();
-                }
-            });
+    connect(&m_model, &ConsoleModel::sentMessageAdded, this, &ConsolePane::selectSentMessage);
+    connect(&m_model, &QAbstractItemModel::modelReset, this, &ConsolePane::refresh);
+    connect(&m_model, &QAbstractItemModel::rowsInserted, this, &ConsolePane::refresh);
+    connect(&m_model, &QAbstractItemModel::layoutChanged, this, &ConsolePane::refresh);
+    connect(&m_model, &ConsoleModel::messagesChanged, this, &ConsolePane::refresh);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &ConsolePane::inspectCurrentRow);
     connect(m_table, &QTableView::pressed, this, [this] {
@@ -219,10 +208,10 @@ ConsolePane::ConsolePane(EventLogModel& eventLog, MessageLogModel& messageLog, Q
             [this] { m_isAwaitingSentRow = true; });
     const auto markRead = [this] {
         if (isVisible()) {
-            m_messages.markRead();
+            m_model.setUnreadCount(0);
         }
     };
-    connect(&messageLog, &MessageLogModel::unreadChanged, this, markRead);
+    connect(&m_model, &ConsoleModel::unreadChanged, this, markRead);
     onWidgetEvents(*this, {QEvent::Show}, markRead);
     setAccessibleName(tr("Console"));
     refresh();
@@ -239,7 +228,7 @@ QWidget* ConsolePane::makeLogPane() {
     m_filter = new FilterBar(pane);
     m_filter->setObjectName(QStringLiteral("messageFilterBar"));
     m_filter->setPlaceholder(tr("Filter, e.g. node:db-1"));
-    m_filter->setFields(&ConsoleModel::filterFields);
+    m_filter->setFields(&ConsoleRow::filterFields);
     connect(m_filter, &FilterBar::filterChanged, this, &ConsolePane::applyFilter);
     m_note = makeLabel(m_filter, QStringLiteral("historyOlder"), FontRole::Small, "secondary");
     m_note->setMinimumWidth(1);
@@ -248,20 +237,19 @@ QWidget* ConsolePane::makeLogPane() {
     m_table = new QTableView(pane);
     m_table->setAccessibleName(tr("Events and messages, oldest first"));
     setUpTable(*m_table, QStringLiteral("messageTable"));
-    m_model = new ConsoleModel(m_events, m_messages, m_table);
-    m_table->setModel(m_model);
+    m_table->setModel(&m_model);
     m_table->horizontalHeader()->hide();
     const auto applyRowHeight = [this] {
         m_table->verticalHeader()->setDefaultSectionSize(scaled(kConsoleRowHeight));
     };
     connect(&Zoom::instance(), &Zoom::changed, this, applyRowHeight);
     applyRowHeight();
-    m_table->setItemDelegate(new ConsoleDelegate(*m_model, m_table));
+    m_table->setItemDelegate(new ConsoleDelegate(m_model, m_table));
     m_table->setSelectionMode(QAbstractItemView::ExtendedSelection);
-    m_table->hideColumn(ConsoleModel::Note);
+    m_table->hideColumn(ConsoleRow::Note);
     auto* fitter =
-        new ColumnFitter(*m_table, [](int column) { return column == ConsoleModel::Detail; });
-    fitter->setOptionalColumns({ConsoleModel::Call, ConsoleModel::Time});
+        new ColumnFitter(*m_table, [](int column) { return column == ConsoleRow::Detail; });
+    fitter->setOptionalColumns({ConsoleRow::Call, ConsoleRow::Time});
     // Qt would put the focus on the first row, which has usually scrolled out of view.
     onWidgetEvents(*m_table, {QEvent::FocusIn}, [this] {
         if (!m_table->currentIndex().isValid()) {
@@ -277,8 +265,7 @@ QWidget* ConsolePane::makeLogPane() {
 }
 
 void ConsolePane::addToggles() {
-    const auto add = [this](const char* name, const QString& text, bool isChecked,
-                            const std::function<void(bool)>& apply) {
+    const auto add = [this](const char* name, const QString& text, ConsoleModel::Group group) {
         auto* toggle = makeWidget<QToolButton>(m_filter, QLatin1String(name));
         toggle->setProperty("kind", QStringLiteral("chip"));
         toggle->setFont(fontForRole(FontRole::Small));
@@ -286,30 +273,25 @@ void ConsolePane::addToggles() {
         toggle->setText(text);
         toggle->setToolTip(tr("Show or hide these rows. Warnings are always shown."));
         toggle->setCheckable(true);
-        toggle->setChecked(isChecked);
-        connect(toggle, &QToolButton::toggled, this, apply);
+        toggle->setChecked(group != ConsoleModel::Routine);
+        connect(toggle, &QToolButton::toggled, this,
+                [this, group](bool isOn) { m_model.setGroupVisible(group, isOn); });
         m_filter->addTrailingWidget(toggle);
         m_toggles << toggle;
         return toggle;
     };
-    add("showNodes", tr("Nodes"), /*isChecked=*/true,
-        [this](bool on) { m_events.setGroupVisible(EventLogModel::Members, on); });
-    add("showMessages", tr("Messages"), /*isChecked=*/true, [this](bool on) {
-        m_events.setGroupVisible(EventLogModel::Messages, on);
-        m_messages.setVisible(on);
-    });
-    QToolButton* findings =
-        add("showFindings", tr("Findings"), /*isChecked=*/true,
-            [this](bool on) { m_events.setGroupVisible(EventLogModel::Findings, on); });
-    QToolButton* routine = add("showRoutine", tr("Routine"), /*isChecked=*/false,
-                               [this](bool on) { m_events.setRoutineVisible(on); });
-    routine->setToolTip(tr("Show pings, periodic push/pulls, health scores and repetitions"));
-    m_sessionToggles = {findings, routine};
+    add("showNodes", tr("Nodes"), ConsoleModel::Nodes);
+    add("showMessages", tr("Messages"), ConsoleModel::Messages);
+    m_findingsToggle = add("showFindings", tr("Findings"), ConsoleModel::Findings);
+    QToolButton* routine = add("showRoutine", tr("Routine"), ConsoleModel::Routine);
+    routine->setToolTip(tr("Show pings, gossip, push/pulls and further evidence for other rows"));
 }
 
-void ConsolePane::setPassive(bool isPassive) {
-    m_composer->setVisible(!isPassive);
-    QWidget* view = isPassive ? static_cast<QWidget*>(m_table) : m_composer;
+void ConsolePane::setCapabilities(const events::Capabilities& capabilities) {
+    m_capabilities = capabilities;
+    // A source that has contacted the cluster keeps the composer, which shows why sending is off.
+    m_composer->setVisible(capabilities.hasMeasurements);
+    QWidget* view = m_composer->isHidden() ? static_cast<QWidget*>(m_table) : m_composer;
     setTraits({.mainView = view, .filterBar = m_filter});
     refresh();
 }
@@ -323,49 +305,43 @@ void ConsolePane::followNewRows() {
             bar->setValue(maximum);
         }
     });
-    connect(m_model, &QAbstractItemModel::modelReset, this, [this] { m_isAtEnd = true; });
+    connect(&m_model, &QAbstractItemModel::modelReset, this, [this] { m_isAtEnd = true; });
 }
 
 ExportTable ConsolePane::exportRows(RowScope which) const {
-    return m_model->exportRows(rowIndexes(*m_table, which));
+    return m_model.exportRows(rowIndexes(*m_table, which));
 }
 
 TablePage::RowContext ConsolePane::rowContext() const {
     const QModelIndex cell = m_table->currentIndex();
-    const LoggedMessage* message = m_model->message(cell.row());
-    if (message == nullptr) {
-        return {cell.data(EventLogModel::MembersRole).value<NodeNames>(),
-                cell.data(EventLogModel::FilterRole).toString()};
+    if (!cell.isValid()) {
+        return {};
     }
-    NodeNames members = message->content.nodes.size() == 1 ? message->content.nodes : NodeNames();
-    members.removeAll(NodeName());
-    if (cell.column() == ConsoleModel::Node && !members.isEmpty()) {
-        return {members,
-                makeFilterTerm(QStringLiteral("node"), QStringLiteral(":"), members[0].escaped())};
-    }
-    const QString text = cell.data().toString();
-    return {members, text == TextFormat::placeholder() ? QString() : makeFilterTerm({}, {}, text)};
+    const ConsoleRow& row = m_model.at(cell.row());
+    return {row.nodes(), row.makeCellTerm(cell.column())};
 }
 
-void ConsolePane::selectSentMessage(int first, int last) {
-    for (int row = first; row <= last && m_isAwaitingSentRow; ++row) {
-        if (m_messages.message(row).outgoing) {
-            m_isAwaitingSentRow = false;
-            const QModelIndex cell =
-                m_model->index(m_model->findMessage(row), ConsoleModel::Detail);
-            m_sentRow = cell;
-            // Avoid selectRow(), which behaves differently while Ctrl is still pressed.
-            m_table->selectionModel()->setCurrentIndex(
-                cell, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
-            m_inspector->showRecipients();
-            m_table->scrollToBottom();
-        }
+void ConsolePane::selectSentMessage(int row) {
+    if (!m_isAwaitingSentRow) {
+        return;
     }
+    m_isAwaitingSentRow = false;
+    const QModelIndex cell = m_model.index(row, ConsoleRow::Detail);
+    m_sentRow = cell;
+    // Avoid selectRow(), which behaves differently while Ctrl is still pressed.
+    m_table->selectionModel()->setCurrentIndex(
+        cell, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+    m_inspector->showRecipients();
+    m_table->scrollToBottom();
 }
 
 void ConsolePane::activateCurrentRow() {
     const QModelIndex cell = m_table->currentIndex();
-    if (m_model->message(cell.row()) != nullptr) {
+    if (!cell.isValid()) {
+        return;
+    }
+    const ConsoleRow row = m_model.at(cell.row());
+    if (row.message()) {
         m_sentRow = QModelIndex();
         inspectCurrentRow();
         if (!m_composer->isHidden()) {
@@ -373,18 +349,16 @@ void ConsolePane::activateCurrentRow() {
         }
         return;
     }
-    const auto time = cell.data(EventLogModel::ReportedAtRole).value<base::WallTime>();
-    if (cell.data(EventLogModel::GroupRole).toInt() == EventLogModel::Findings) {
+    if (row.entry()->category() == events::JournalCategory::Findings) {
         Q_EMIT findingsRequested();
     } else {
-        Q_EMIT nodeActivated(firstNode(cell.data(EventLogModel::MembersRole).value<NodeNames>()));
+        Q_EMIT nodeActivated(firstNode(row.nodes()));
     }
-    Q_EMIT timeRequested(time);
+    Q_EMIT timeRequested(row.time());
 }
 
 void ConsolePane::applyFilter() {
-    m_events.setFilter(m_filter->text());
-    m_filter->setError(m_messages.setFilter(m_filter->text()));
+    m_filter->setError(m_model.setFilter(m_filter->text()));
     if (m_table->currentIndex().isValid()) {
         m_table->scrollTo(m_table->currentIndex());
     }
@@ -396,9 +370,8 @@ void ConsolePane::inspectCurrentRow() {
     if (row != m_sentRow.row()) {
         m_sentRow = QModelIndex();
     }
-    const LoggedMessage* message = m_model->message(row);
-    m_inspector->setMessage(m_sentRow.isValid() ? nullptr : message,
-                            m_model->index(row, ConsoleModel::Time).data().toString());
+    const events::MessageRef message = m_model.message(row);
+    m_inspector->setMessage(m_sentRow.isValid() ? nullptr : message);
     fitToWidth();
     Q_EMIT messageSelected(message);
 }
@@ -406,22 +379,22 @@ void ConsolePane::inspectCurrentRow() {
 void ConsolePane::refresh() {
     inspectCurrentRow();
     QStringList notes;
-    if (m_events.recordedUntil()) {
+    if (m_model.historyCount() > 0) {
         notes << tr("Earlier messages need a replay.");
     }
-    const auto dropped = m_events.lines().droppedCount() + m_messages.lines().droppedCount();
+    const auto dropped = m_model.discardedCount();
     if (dropped > 0) {
         notes
             << tr("Older rows discarded: %1").arg(TextFormat::number(static_cast<qint64>(dropped)));
-    } else if (m_events.hasDroppedLines()) {
+    } else if (m_model.historyCount() >= events::JournalHistory::kMaxEntries) {
         notes << tr("Older rows were discarded.");
     }
     setTextOrHide(*m_note, notes.join(u' '));
     m_note->setToolTip(m_note->text());
-    const bool hasRows = m_events.totalCount() > 0 || m_messages.lines().size() > 0;
+    const bool hasRows = m_model.totalCount() > 0;
     m_empty->setText(hasRows ? tr("No rows match the current filters.")
                              : tr("No events or messages."));
-    m_empty->setVisible(m_model->rowCount() == 0);
+    m_empty->setVisible(m_model.rowCount() == 0);
 }
 
 /// A QShortcut would conflict with the one that ends the projector mode.
@@ -444,12 +417,11 @@ void ConsolePane::fitToWidth() {
     m_splitter->setOrientation(isStacked ? Qt::Vertical : Qt::Horizontal);
     const bool isCrowded = isNarrow && !isStacked && !m_inspector->isHidden();
     for (QWidget* toggle : std::as_const(m_toggles)) {
-        const bool isUnused = m_composer->isHidden() && m_sessionToggles.contains(toggle);
+        const bool isUnused = toggle == m_findingsToggle && !m_capabilities.hasDiagnosis;
         toggle->setVisible(!isCrowded && !isUnused);
     }
 }
 
 }  // namespace swimscope::gui
 
-#include "gui/models/logs/event_line.h"
 #include "moc_console_pane.cpp"

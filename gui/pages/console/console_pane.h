@@ -2,6 +2,8 @@
 
 #include <QPersistentModelIndex>
 
+#include "engine/events/capabilities.h"
+#include "engine/events/message_record.h"
 #include "gui/pages/table_page.h"
 
 class QLabel;
@@ -11,11 +13,8 @@ class QTableView;
 namespace swimscope::gui {
 
 class ConsoleModel;
-class EventLogModel;
 class MessageComposer;
 class MessageInspector;
-class MessageLogModel;
-struct LoggedMessage;
 
 /// The Console: the list of events and messages and the inspector of a message, above the composer.
 /// The list follows new rows until the user scrolls up.
@@ -23,20 +22,20 @@ class ConsolePane final : public TablePage {
     Q_OBJECT
 
 public:
-    ConsolePane(EventLogModel& eventLog, MessageLogModel& messageLog, QWidget* parent = nullptr);
+    explicit ConsolePane(ConsoleModel& model, QWidget* parent = nullptr);
     ~ConsolePane() override;
     MessageComposer& composer() { return *m_composer; }
     MessageInspector& inspector() { return *m_inspector; }
     QTableView& table() { return *m_table; }
-    /// Hides the composer and the toggles without rows; see SessionStatus::isPassive().
-    void setPassive(bool isPassive);
+    /// Hides what the source does not provide.
+    void setCapabilities(const events::Capabilities& capabilities);
     ExportTable exportRows(RowScope which) const override;
     RowContext rowContext() const override;
 
 Q_SIGNALS:
     /// Emitted when the selection or the selected message may have changed. `message` is null
-    /// without a selection, and is valid only during the call.
-    void messageSelected(const swimscope::gui::LoggedMessage* message);
+    /// without a selection.
+    void messageSelected(const swimscope::events::MessageRef& message);
     void nodeActivated(const std::optional<NodeName>& name);
     void findingsRequested();
     /// Emitted to go to the time of an activated event.
@@ -50,23 +49,20 @@ private:
     QWidget* makeLogPane();
     void addToggles();
     void followNewRows();
-    /// The arguments are new rows of the message log.
-    void selectSentMessage(int first, int last);
+    void selectSentMessage(int row);
     void activateCurrentRow();
     void applyFilter();
     void inspectCurrentRow();
     void fitToWidth();
     void refresh();
 
-    EventLogModel& m_events;
-    MessageLogModel& m_messages;
-    ConsoleModel* m_model;
+    ConsoleModel& m_model;
+    events::Capabilities m_capabilities;
     MessageComposer* m_composer;
     MessageInspector* m_inspector;
     QSplitter* m_splitter;
     QList<QWidget*> m_toggles;
-    /// The toggles of the rows that a capture does not have.
-    QList<QWidget*> m_sessionToggles;
+    QWidget* m_findingsToggle;
     FilterBar* m_filter;
     /// Explains why older rows are missing.
     QLabel* m_note;

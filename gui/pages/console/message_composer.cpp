@@ -428,6 +428,7 @@ QString MessageComposer::deliveryName(events::Delivery method) {
         case events::Delivery::UserEvent:
             return tr("User event");
         case events::Delivery::Query:
+        case events::Delivery::Response:
             return tr("Query");
     }
     return {};
@@ -444,6 +445,7 @@ QString MessageComposer::describeDelivery(events::Delivery method) {
         case events::Delivery::UserEvent:
             return tr("Uses gossip. Relayed by all agents.");
         case events::Delivery::Query:
+        case events::Delivery::Response:
             return tr("Uses gossip. Agents send acks and responses over UDP.");
     }
     return {};

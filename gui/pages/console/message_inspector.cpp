@@ -12,6 +12,7 @@
 
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
+#include "gui/models/logs/console_model.h"
 #include "gui/models/logs/recipient_table_model.h"
 #include "gui/models/logs/sender_table_model.h"
 #include "gui/models/logs/transmission_table_model.h"
@@ -58,37 +59,26 @@ QTableView* makeInspectorTable(QWidget* parent, const QString& name, QAbstractIt
 }
 
 /// Returns true if the senders of the copies add anything to the sender in the log.
-bool isRepeatedOrRelayed(const LoggedMessage& message) {
-    if (message.copies != 1) {
-        return message.copies > 1;
+bool isRepeatedOrRelayed(const events::MessageRecord& message) {
+    if (message.senders.empty()) {
+        return false;
     }
-    const std::optional<NodeName>& peer = message.senders.first().node;
-    return peer && peer != firstNode(message.content.nodes);
+    const std::string& peer = message.senders.front().node;
+    return message.copyCount > 1 || (!peer.empty() && peer != message.origin());
 }
 
-bool hasKnownRecipients(const LoggedMessage& message) {
-    return message.outgoing || message.spread;
+bool hasKnownRecipients(const events::MessageRecord& message) {
+    return message.isOutgoing() || hasSpread(message);
 }
 
-QString describeSpreadGaps(const events::Spread& spread) {
+QString describeSpreadGaps(const events::MessageRecord& message) {
     constexpr std::size_t kMaxNamedNodes = 5;
-    QStringList lines;
-    if (spread.missedCount > kMaxNamedNodes) {
-        lines << MessageInspector::tr("No copy seen to %1 nodes; see the end of Transmissions.")
-                     .arg(spread.missedCount);
-    } else if (spread.missedCount > 0) {
-        lines << MessageInspector::tr("No copy seen to %1.")
-                     .arg(TextFormat::joinList(escapeAll(toNodeNames(spread.missed))));
+    if (message.counts.unknown > kMaxNamedNodes) {
+        return MessageInspector::tr("No copy seen to %1 nodes; see the end of Transmissions.")
+            .arg(message.counts.unknown);
     }
-    if (spread.transmissions.size() < spread.transmissionCount) {
-        lines << MessageInspector::tr("The table lists %1 of %2 transmissions.")
-                     .arg(spread.transmissions.size())
-                     .arg(spread.transmissionCount);
-    }
-    if (!spread.caveat.empty()) {
-        lines << MessageInspector::tr("%1.").arg(translatePhrase(spread.caveat));
-    }
-    return lines.join(u' ');
+    return MessageInspector::tr("No copy seen to %1.")
+        .arg(TextFormat::joinList(escapeAll(listUnknownRecipients(message))));
 }
 
 }  // namespace
@@ -102,8 +92,9 @@ TextRun makeResultRun(const QString& text, bool hasFailed) {
     return {text, hasFailed ? theme().error : theme().text2, fontForRole(FontRole::Body)};
 }
 
-MessageInspector::MessageInspector(MessageComposer& composer, QWidget* parent)
-    : QFrame(parent), m_composer(composer) {
+MessageInspector::MessageInspector(const ConsoleModel& console, MessageComposer& composer,
+                                   QWidget* parent)
+    : QFrame(parent), m_console(console), m_composer(composer) {
     setObjectName(QStringLiteral("messageInspector"));
     setProperty("panel", QStringLiteral("surface"));
     QWidget* header = makeHeader();
@@ -129,18 +120,19 @@ MessageInspector::MessageInspector(MessageComposer& composer, QWidget* parent)
     makeColumnLayout(this,
                      {header, {makeScrollArea(this, QStringLiteral("inspectorScroll"), body), 1}});
     connect(m_resendToUnknown, &QPushButton::clicked, this, [this] {
-        if (const auto followUp = m_message->makeFollowUp()) {
+        if (const auto followUp = m_console.makeFollowUp(*m_message)) {
             m_composer.send(*followUp);
         }
     });
     connect(m_edit, &QPushButton::clicked, this, [this] {
-        m_composer.setMessage(m_message->content);
+        OutgoingMessage draft = OutgoingMessage::fromRecord(*m_message);
+        draft.nodes = ConsoleRow(m_message).nodes();
+        m_composer.setMessage(draft);
         m_composer.setFocus();
     });
     connect(m_send, &QPushButton::clicked, this, [this] {
-        // Pass a copy, because the selection can change while the confirmation dialog is open.
-        if (m_message->outgoing) {
-            m_composer.send(OutgoingMessage(m_message->content));
+        if (m_message->isOutgoing()) {
+            m_composer.send(OutgoingMessage::fromRecord(*m_message));
         } else {
             reply();
         }
@@ -178,7 +170,7 @@ QWidget* MessageInspector::makeHeader() {
     m_packets = makeButton(header, QStringLiteral("showPacketsButton"), "link");
     m_packets->setText(tr("Show packets"));
     connect(m_packets, &QPushButton::clicked, this,
-            [this] { Q_EMIT packetsRequested(LoggedMessage(*m_message)); });
+            [this] { Q_EMIT packetsRequested(events::MessageRecord(*m_message)); });
     QToolButton* closeButton =
         makeIconButton(header, QStringLiteral("closeInspectorButton"), QStringLiteral("close"));
     closeButton->setAccessibleName(tr("Close message details"));
@@ -221,14 +213,13 @@ void MessageInspector::makeNodeTables() {
                      [](int column) { return column == TransmissionTableModel::Copy; });
 }
 
-void MessageInspector::setMessage(const LoggedMessage* message, const QString& time) {
-    m_message = message ? std::optional(*message) : std::nullopt;
-    m_time = time;
-    m_payload->setPayload(message ? message->content.payload : QByteArray(),
-                          message && message->size > 0
+void MessageInspector::setMessage(const events::MessageRef& message) {
+    m_message = message;
+    m_payload->setPayload(message ? toByteArray(*message->payload) : QByteArray(),
+                          message && message->size() > 0
                               ? tr("The payload was not recorded. Only its size is known.")
                               : tr("The payload is empty."),
-                          {}, message ? message->productId : "");
+                          {}, message ? message->header->productId : "");
     refresh();
 }
 
@@ -238,73 +229,73 @@ void MessageInspector::showRecipients() {
 }
 
 QString MessageInspector::replyError() const {
-    const OutgoingMessage& content = m_message->content;
-    if (!isDirectDelivery(content.delivery)) {
+    if (!isDirectDelivery(m_message->delivery)) {
         return tr("Only direct messages can be replied to");
     }
-    if (content.nodes.isEmpty()) {
+    if (!findSenderNode(*m_message)) {
         return tr("The source address does not identify one node");
     }
     return {};
 }
 
 void MessageInspector::reply() {
-    if (m_message && !m_message->outgoing && replyError().isEmpty()) {
-        m_composer.setTarget(m_message->content.nodes.first());
+    if (m_message && !m_message->isOutgoing() && replyError().isEmpty()) {
+        m_composer.setTarget(*findSenderNode(*m_message));
         m_composer.setFocus();
     }
 }
 
 QString MessageInspector::describeOrigin() const {
-    const LoggedMessage& message = *m_message;
-    const bool isTcp = message.content.delivery == events::Delivery::Reliable;
-    QString origin = message.deliveryText();
-    if (message.spread && !message.outgoing) {
-        origin = tr("First seen from %1").arg(message.nodeText());
-    } else if (!message.address.isEmpty()) {
-        origin = (isTcp ? tr("TCP from %1") : tr("UDP from %1")).arg(message.address);
+    const events::MessageRecord& message = *m_message;
+    const events::MessageHeader& header = *message.header;
+    const ConsoleRow row(m_message);
+    const bool isFromPeer = !message.isOutgoing() && !message.senders.empty();
+    QString origin = row.text(ConsoleRow::Kind);
+    if (isFromPeer && hasSpread(message)) {
+        origin = tr("First seen from %1")
+                     .arg(TextFormat::escapeName(message.senders.front().displayName()));
+    } else if (isFromPeer && isDirectDelivery(message.delivery)) {
+        const bool isTcp = message.delivery == events::Delivery::Reliable;
+        origin = (isTcp ? tr("TCP from %1") : tr("UDP from %1"))
+                     .arg(QString::fromStdString(message.senders.front().address.toString()));
     }
-    QStringList parts{m_time, origin,
-                      QString::fromStdString(base::printable(message.content.name.toStdString())),
-                      tr("%1 B").arg(TextFormat::number(message.size))};
-    if (message.isTruncated() && !message.content.payload.isEmpty()) {
-        parts << tr("truncated to %1 B").arg(TextFormat::number(message.content.payload.size()));
+    QStringList parts{row.text(ConsoleRow::Time), origin, TextFormat::escapeName(header.name),
+                      tr("%1 B").arg(TextFormat::number(static_cast<qint64>(message.size())))};
+    if (message.omitted > 0 && !message.payload->empty()) {
+        parts << tr("truncated to %1 B").arg(TextFormat::number(std::ssize(*message.payload)));
     }
-    parts << (message.content.envelope ? tr("Swimscope envelope") : QString())
-          << (m_payload->formatName().isEmpty() ? message.kind : m_payload->formatName());
+    parts << (header.hasEnvelope ? tr("Swimscope envelope") : QString())
+          << (m_payload->formatName().isEmpty() ? TextFormat::escapeName(header.format)
+                                                : m_payload->formatName());
     parts.removeAll(QString());
     return parts.join(QStringLiteral(" · "));
 }
 
 QString MessageInspector::describeResult() const {
-    const LoggedMessage& message = *m_message;
-    if (message.spread) {
-        return describeSpreadGaps(*message.spread);
+    const events::MessageRecord& message = *m_message;
+    QStringList sentences;
+    if (hasSpread(message) && message.counts.unknown > 0) {
+        sentences << describeSpreadGaps(message);
     }
-    QStringList lines;
-    const auto total = static_cast<qsizetype>(message.counts ? message.counts->total() : 0);
-    if (message.recipients.isEmpty()) {
-        lines << translatePhrase(message.describeResult());
+    for (const base::Phrase& caveat : events::listMessageCaveats(message)) {
+        sentences << tr("%1.").arg(translatePhrase(caveat));
     }
-    if (message.hasCommandFailed && !message.hasFailed()) {
-        // The failure concerns no particular node, so the table does not show it.
-        lines << translatePhrase(message.remark);
-    }
-    if (message.recipients.size() < total) {
-        lines << tr("The table lists %1 of %2 nodes.")
-                     .arg(TextFormat::number(message.recipients.size()), TextFormat::number(total));
-    }
+    // The table of the recipients shows the result, except for an error that concerns no node.
+    const base::Phrase result =
+        message.recipients.empty() ? events::formatMessageResult(message) : message.error;
+    QStringList lines{translatePhrase(result), sentences.join(u' ')};
+    lines.removeAll(QString());
     return lines.join(u'\n');
 }
 
 void MessageInspector::refresh() {
-    setVisible(m_message.has_value());
+    setVisible(m_message != nullptr);
     if (!m_message) {
         return;
     }
-    m_recipients->setMessage(*m_message);
+    m_recipients->setMessage(m_message);
     m_senders->setSenders(m_message->senders);
-    m_transmissions->setSpread(m_message->spread);
+    m_transmissions->setMessage(m_message);
     refreshTabs();
     refreshEvidence();
     refreshButtons();
@@ -317,10 +308,10 @@ void MessageInspector::refresh() {
 void MessageInspector::refreshTabs() {
     const QTableView* table = nullptr;
     QString title;
-    if (m_message->spread) {
+    if (hasSpread(*m_message)) {
         table = m_transmissionTable;
         title = tr("Transmissions");
-    } else if (!m_message->recipients.isEmpty()) {
+    } else if (!m_message->recipients.empty()) {
         table = m_recipientTable;
         title = tr("Recipients");
     } else if (isRepeatedOrRelayed(*m_message)) {
@@ -354,7 +345,7 @@ void MessageInspector::refreshButtons() {
     if (!m_message) {
         return;
     }
-    const std::optional<OutgoingMessage> followUp = m_message->makeFollowUp();
+    const std::optional<OutgoingMessage> followUp = m_console.makeFollowUp(*m_message);
     const bool canFollowUp = followUp && m_composer.checkMessage(*followUp).isEmpty();
     if (canFollowUp) {
         m_resendToUnknown->setText(tr("Send to %1 more").arg(followUp->nodes.size()));
@@ -362,14 +353,14 @@ void MessageInspector::refreshButtons() {
     m_resendToUnknown->setVisible(canFollowUp && m_tabs->currentIndex() == NodesTab);
     const bool hasComposer = !m_composer.isHidden();
     m_send->setVisible(hasComposer);
-    m_send->setText(m_message->outgoing ? tr("Resend") : tr("Reply"));
-    const OutgoingMessage& content = m_message->content;
+    m_send->setText(m_message->isOutgoing() ? tr("Resend") : tr("Reply"));
+    const OutgoingMessage content = OutgoingMessage::fromRecord(*m_message);
     const QString incomplete =
-        m_message->isTruncated() ? tr("The complete payload is not available") : QString();
+        m_message->omitted > 0 ? tr("The complete payload is not available") : QString();
     // The composer has no field for the tag filter of a query from the CLI.
     m_edit->setVisible(hasComposer && content.tags.empty() && m_resendToUnknown->isHidden());
     setDisabledReason(*m_edit, incomplete);
-    if (!m_message->outgoing) {
+    if (!m_message->isOutgoing()) {
         setDisabledReason(*m_send, replyError());
     } else if (!incomplete.isEmpty()) {
         setDisabledReason(*m_send, incomplete);

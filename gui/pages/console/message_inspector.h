@@ -1,9 +1,8 @@
 #pragma once
 
 #include <QFrame>
-#include <optional>
 
-#include "gui/models/logs/logged_message.h"
+#include "engine/events/message_record.h"
 
 class QLabel;
 class QPushButton;
@@ -12,6 +11,7 @@ class QTableView;
 
 namespace swimscope::gui {
 
+class ConsoleModel;
 class MessageComposer;
 class PayloadView;
 class RecipientTableModel;
@@ -29,11 +29,11 @@ class MessageInspector final : public QFrame {
     Q_OBJECT
 
 public:
-    /// Replies and resends go through `composer`, which must outlive the inspector.
-    MessageInspector(MessageComposer& composer, QWidget* parent);
-    /// Shows `message`, or hides the inspector for null. `time` is its formatted time. The format
+    /// Replies and resends go through `composer`. Both arguments must outlive the inspector.
+    MessageInspector(const ConsoleModel& console, MessageComposer& composer, QWidget* parent);
+    /// Shows `message`, or hides the inspector for null. The format
     /// and the scroll position are kept if the payload is unchanged.
-    void setMessage(const LoggedMessage* message, const QString& time);
+    void setMessage(const events::MessageRef& message);
     /// Addresses the draft to the sender and keeps its payload. Does nothing unless the message was
     /// received from a known node.
     void reply();
@@ -43,7 +43,7 @@ public:
 
 Q_SIGNALS:
     void closeRequested();
-    void packetsRequested(const LoggedMessage& message);
+    void packetsRequested(const events::MessageRecord& message);
 
 private:
     enum Tab { NodesTab, PayloadTab };
@@ -58,6 +58,7 @@ private:
     void refreshEvidence();
     void refreshButtons();
 
+    const ConsoleModel& m_console;
     MessageComposer& m_composer;
     QTabBar* m_tabs;
     /// The tabs that the user last selected for a message with known recipients and for any other.
@@ -80,8 +81,7 @@ private:
     QTableView* m_senderTable;
     TransmissionTableModel* m_transmissions;
     QTableView* m_transmissionTable;
-    std::optional<LoggedMessage> m_message;
-    QString m_time;
+    events::MessageRef m_message;
 };
 
 }  // namespace swimscope::gui

@@ -51,7 +51,7 @@ void ModeSwitch::refresh() {
             button->setToolTip(blockReason);
         }
     }
-    setVisible(!m_status.remote().isAttached() &&
+    setVisible(m_status.capabilities().acceptsCommands() &&
                m_status.phase() != SessionStatus::Phase::Offline &&
                m_status.phase() != SessionStatus::Phase::Ended);
 }

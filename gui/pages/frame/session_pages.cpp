@@ -4,8 +4,7 @@
 #include <QStackedWidget>
 #include <QTableView>
 
-#include "gui/models/logs/event_log_model.h"
-#include "gui/models/logs/message_log_model.h"
+#include "gui/models/logs/console_model.h"
 #include "gui/models/nodes/node_table_model.h"
 #include "gui/models/status/session_status.h"
 #include "gui/pages/cluster/cluster_page.h"
@@ -39,7 +38,7 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(
     m_stack = makeWidget<QStackedWidget>(this, QStringLiteral("viewStack"));
     m_stack->setAccessibleName(tr("Pages"));
     m_stack->setMinimumHeight(kMinPageHeight);
-    m_cluster = new ClusterPage(models.nodes, models.events, models.messages, m_stack);
+    m_cluster = new ClusterPage(models.nodes, models.console, m_stack);
     m_memberViews = new MemberViewsPage(models.memberViews, m_stack);
     m_connectivity = new ConnectivityPage(models.connectivity, m_stack);
     m_state = new StatePage(models.findings, models.status.clock(), m_stack);

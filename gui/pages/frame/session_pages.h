@@ -9,13 +9,12 @@ namespace swimscope::gui {
 class ClusterPage;
 class MemberViewsModel;
 class MemberViewsPage;
-class EventLogModel;
 class FindingsModel;
 class FindingsPage;
 class HistoryModel;
 class ConnectivityModel;
 class ConnectivityPage;
-class MessageLogModel;
+class ConsoleModel;
 class ConsolePane;
 class NodesPane;
 class NodeTableModel;
@@ -35,8 +34,7 @@ struct PageModels {
     MemberViewsModel& memberViews;
     ConnectivityModel& connectivity;
     FindingsModel& findings;
-    EventLogModel& events;
-    MessageLogModel& messages;
+    ConsoleModel& console;
     PacketLogModel& packets;
     const SessionStatus& status;
     HistoryModel& history;

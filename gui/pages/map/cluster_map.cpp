@@ -9,7 +9,7 @@
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/connectivity/connectivity_model.h"
-#include "gui/models/logs/logged_message.h"
+#include "gui/models/logs/console_row.h"
 #include "gui/models/logs/packet_log_model.h"
 #include "gui/models/logs/transmission_table_model.h"
 #include "gui/models/nodes/node_table_model.h"
@@ -30,15 +30,19 @@ constexpr std::chrono::milliseconds kMapCountdownInterval{200};
 constexpr std::chrono::milliseconds kMapRefreshDelay{1000};
 
 /// Returns an empty string if the message does not concern the node.
-QString describeFirstCopy(const events::Spread& spread, const NodeName& name) {
-    for (const events::Transmission& copy : spread.transmissions) {
-        if (copy.isFirstCopy && copy.to == name.wireBytes()) {
+QString describeReceipt(const events::MessageRecord& message, const NodeName& name) {
+    for (const events::Transmission& copy : message.transmissions) {
+        if (copy.isFirstCopy && copy.to == name.wireBytes() && hasSpread(message)) {
             return MapText::tr("first copy from %1 at %2")
                 .arg(NodeName(copy.from).escaped(), formatElapsed(copy));
         }
     }
-    return std::ranges::count(spread.missed, name.wireBytes()) > 0 ? MapText::tr("no copy seen")
-                                                                   : QString();
+    const events::RecipientResult* result = message.findRecipient(name.wireBytes());
+    if (result == nullptr) {
+        return {};
+    }
+    return translatePhrase(hasSpread(message) ? events::formatDeliveryEvidence(message, *result)
+                                              : events::formatRecipientStatus(result->status()));
 }
 
 }  // namespace
@@ -186,8 +190,8 @@ void ClusterMap::refresh() {
     m_groupButton->setText(tag.empty() ? tr("No groups") : tr("By %1").arg(tagText));
     MapSnapshot map =
         takeMapSnapshot(m_models.nodes, m_models.connectivity, m_models.findings.status(), tag,
-                        m_models.status.clock().now());
-    map.hasCenter = !m_models.status.seesAllNodes();
+                        m_models.status.clock().now(), scene().message);
+    map.hasCenter = !m_models.status.capabilities().hasPeerTraffic;
     const bool hasTimer =
         std::ranges::any_of(map.nodes, [](const MapNode& node) { return node.timer.has_value(); });
     const bool hasChanged = map != scene().map;
@@ -235,12 +239,7 @@ QString ClusterMap::describeNode(const NodeName& name) const {
             lines << translatePhrase(finding.text);
         }
     }
-    QString result;
-    if (scene().spread) {
-        result = describeFirstCopy(*scene().spread, name);
-    } else if (scene().recipients.contains(name)) {
-        result = translatePhrase(events::formatRecipientStatus(scene().recipients[name].status()));
-    }
+    const QString result = scene().message ? describeReceipt(*scene().message, name) : QString();
     if (!result.isEmpty()) {
         lines << tr("Selected message: %1").arg(result);
     }
@@ -263,13 +262,12 @@ void ClusterMap::updateSelection() {
     }
 }
 
-void ClusterMap::markRecipients(const LoggedMessage* message) {
-    if (message && message->spread) {
-        setMessage({}, message->spread);
-    } else {
-        setMessage(message ? message->recipients : MapRecipients(), nullptr);
+void ClusterMap::markRecipients(const events::MessageRef& message) {
+    if (scene().message != message) {
+        setMessage(message);
+        // The message can involve a node that the map otherwise omits.
+        followStates();
     }
-    updatePacketSource();
 }
 
 QString ClusterMap::explainMissingPackets() const {
@@ -279,13 +277,14 @@ QString ClusterMap::explainMissingPackets() const {
         return tr("No packets in a replay");
     }
     if (!packets.isLive()) {
-        return m_models.status.isPassive() ? tr("Select a message to follow it")
-                                           : tr("No packet capture");
+        return packets.availability() == PacketLogModel::Availability::Inherent
+                   ? tr("Select a message to follow it")
+                   : tr("No packet capture");
     }
     if (scene().layout.form != MapLayout::Form::Ring) {
         return tr("No packets at this size");
     }
-    if (packets.source() == PacketLogModel::Source::Remote &&
+    if (packets.availability() == PacketLogModel::Availability::OnRequest &&
         packets.capture() == Capture::NotRequested) {
         return tr("No packets until you open Packets");
     }
@@ -294,14 +293,14 @@ QString ClusterMap::explainMissingPackets() const {
 
 QString ClusterMap::describeTraffic() const {
     const MapLayout::Form form = scene().layout.form;
-    if (scene().spread && form != MapLayout::Form::Summary) {
+    if (scene().message && hasSpread(*scene().message) && form != MapLayout::Form::Summary) {
         return form == MapLayout::Form::Ring ? tr("First copy to each node")
                                              : tr("Dash: no copy seen");
     }
     if (QString reason = explainMissingPackets(); !reason.isEmpty()) {
         return reason;
     }
-    if (m_models.status.seesAllNodes()) {
+    if (m_models.status.capabilities().hasPeerTraffic) {
         return tr("Packets between the nodes");
     }
     return m_models.status.isObserving() ? tr("Swimscope’s measurements only")

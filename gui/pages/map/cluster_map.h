@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 
+#include "engine/events/message_record.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/map/map_view.h"
 
@@ -15,7 +16,6 @@ class QPushButton;
 namespace swimscope::gui {
 
 class NodesPane;
-struct LoggedMessage;
 
 /// The map of the Cluster page. It shares the selection and the filter of the node table. While
 /// hidden, it runs no timer and reads neither nodes nor packets.
@@ -28,7 +28,7 @@ public:
     /// Returns the controls for the pane's header. They must live as long as the map.
     QWidget* controls() const { return m_controls; }
     /// Marks the recipients or the spread of `message`. Null removes the marks.
-    void markRecipients(const LoggedMessage* message);
+    void markRecipients(const events::MessageRef& message);
     /// Reads the models now. Their changes are otherwise collected for a moment.
     void refresh();
 

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "gui/models/common/text_format.h"
+#include "gui/models/logs/console_row.h"
 #include "gui/models/logs/transmission_table_model.h"
 #include "gui/models/nodes/node_order.h"
 #include "gui/widgets/network_paint.h"
@@ -65,8 +66,8 @@ class MapPainter {
 public:
     MapPainter(QPainter& painter, const MapScene& scene)
         : m_painter(painter), m_scene(scene), m_map(scene.map), m_layout(scene.layout) {
-        if (scene.spread) {
-            readSpread(*scene.spread);
+        if (scene.message) {
+            readMessage(*scene.message);
         }
     }
 
@@ -162,11 +163,17 @@ private:
         }
     }
 
-    void readSpread(const events::Spread& spread) {
-        for (const std::string& node : spread.missed) {
-            m_missed << NodeName(node);
+    void readMessage(const events::MessageRecord& message) {
+        if (!hasSpread(message)) {
+            for (const events::RecipientResult& result : message.recipients) {
+                m_receipts.insert(NodeName(result.node), result.status());
+            }
+            return;
         }
-        for (const events::Transmission& copy : spread.transmissions) {
+        for (const NodeName& node : listUnknownRecipients(message)) {
+            m_missed << node;
+        }
+        for (const events::Transmission& copy : message.transmissions) {
             if (copy.isFirstCopy && isRing()) {
                 m_firstCopies.insert(NodeName(copy.to), copy);
             }
@@ -254,9 +261,9 @@ private:
             paintGlyph(m_painter, makeRectAround(body.topLeft(), kBadge),
                        severityGlyph(node.findingSeverity));
         }
-        if (m_scene.recipients.contains(node.name) && !node.hasEnded()) {
+        if (m_receipts.contains(node.name) && !node.hasEnded()) {
             paintReceiptGlyph(m_painter, makeRectAround(body.topRight(), kBadge),
-                              m_scene.recipients[node.name].status());
+                              m_receipts[node.name]);
         } else if (m_missed.contains(node.name)) {
             paintReceiptGlyph(m_painter, makeRectAround(body.topRight(), kBadge), Status::Unknown);
         }
@@ -348,7 +355,7 @@ private:
             paintBox(body, radius,
                      withOpacity(m_map.isStale ? colors.outline : colors.fill, kAliveOpacity));
         }
-        const Status receipt = m_scene.recipients.value(node.name).status();
+        const Status receipt = m_receipts.value(node.name, Status::Unknown);
         const bool isMarked = receipt != Status::Unknown || m_missed.contains(node.name);
         if (isMarked && !node.isUnhealthy() && !node.hasEnded()) {
             paintReceiptGlyph(m_painter, mark, receipt);
@@ -450,6 +457,8 @@ private:
     const QFont m_nameFont = mapNameFont();
     const QFont m_detailFont = mapDetailFont();
     const QColor m_messageColor = packetColor(capture::PacketKind::User);
+    /// For a selected message without a spread.
+    QMap<NodeName, Status> m_receipts;
     /// For the selected spread: the nodes without a copy, and the first copy to each other node.
     QSet<NodeName> m_missed;
     QMap<NodeName, events::Transmission> m_firstCopies;

@@ -5,16 +5,13 @@
 #include <memory>
 #include <vector>
 
-#include "engine/events/recipients.h"
-#include "engine/events/spread.h"
+#include "engine/events/message_record.h"
 #include "gui/models/map/map_layout.h"
 #include "gui/models/map/packet_schedule.h"
 
 class QPainter;
 
 namespace swimscope::gui {
-
-using MapRecipients = QMap<NodeName, events::RecipientResult>;
 
 /// The text in the center of the map.
 struct MapCenter {
@@ -30,9 +27,8 @@ struct MapScene {
     MapCenter center;
     MapLayout layout;
     QSet<NodeName> selection;
-    /// The recipients of the selected message, or else its spread.
-    MapRecipients recipients;
-    std::shared_ptr<const events::Spread> spread;
+    /// The selected message, or null.
+    events::MessageRef message;
     /// Color indexes by group title. See assignGroupColors().
     QMap<QString, std::size_t> groupColors;
     /// Below 1 while the nodes move to new groups.

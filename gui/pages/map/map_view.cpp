@@ -126,10 +126,9 @@ void MapView::setSelection(QSet<NodeName> selection, std::optional<NodeName> cur
     }
 }
 
-void MapView::setMessage(MapRecipients recipients, std::shared_ptr<const events::Spread> spread) {
-    if (m_scene.recipients != recipients || m_scene.spread != spread) {
-        m_scene.spread = std::move(spread);
-        m_scene.recipients = std::move(recipients);
+void MapView::setMessage(const events::MessageRef& message) {
+    if (m_scene.message != message) {
+        m_scene.message = message;
         invalidate();
     }
 }

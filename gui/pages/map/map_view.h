@@ -24,7 +24,7 @@ public:
     const MapScene& scene() const { return m_scene; }
     void setSnapshot(MapSnapshot map, MapCenter center);
     void setSelection(QSet<NodeName> selection, std::optional<NodeName> current);
-    void setMessage(MapRecipients recipients, std::shared_ptr<const events::Spread> spread);
+    void setMessage(const events::MessageRef& message);
 
     /// Ignores a packet with an end that is not shown, or whose peers are all filtered out.
     void addPacket(const MapPacket& packet);

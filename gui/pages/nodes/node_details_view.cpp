@@ -138,7 +138,7 @@ void NodeDetailsView::tick(base::WallTime now) {
     m_name->setToolTip(TextFormat::toolTip(m_name->text()));
     m_glyph->setVisible(record != nullptr);
     for (QToolButton* button : {m_ping, m_message}) {
-        button->setVisible(record != nullptr && !record->isLocal && !record->isPassive);
+        button->setVisible(record != nullptr && !record->isLocal && record->isMeasured);
     }
     if (record != nullptr) {
         m_body->showNode(m_model, *record,

@@ -102,7 +102,7 @@ void NodeReportView::showNode(const NodeTableModel& model, const NodeRecord& rec
     m_summary->parentWidget()->setVisible(!record.isLocal || !m_statusText->text().isEmpty());
     m_roundTrip->showNode(record, recorded, now);
     // A step of a capture has only the last of several states.
-    m_historyBar->parentWidget()->setVisible(!record.isPassive);
+    m_historyBar->parentWidget()->setVisible(model.capabilities().hasHistory);
     if (recorded) {
         m_historyBar->setRecording(*recorded);
     } else {

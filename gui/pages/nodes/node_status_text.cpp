@@ -48,7 +48,7 @@ QString describeDisputedNode(const NodeRecord& record, base::WallTime now) {
     const QString age =
         TextFormat::age(timeBetween(record.since, now), record.status.isStartTimeEstimated());
     const bool answers =
-        record.verdict.verdict == diagnosis::Verdict::Alive && !record.verdict.indirect;
+        record.verdict().verdict == diagnosis::Verdict::Alive && !record.verdict().indirect;
     const QString title = bold(NodeStatusText::tr("Disputed for %1.").arg(age));
     if (answers) {
         return title + NodeStatusText::tr(
@@ -61,7 +61,7 @@ QString describeDisputedNode(const NodeRecord& record, base::WallTime now) {
            NodeStatusText::tr("Reported as %3 by %1 of %2 nodes.")
                .arg(record.agreeingCount())
                .arg(record.observerCount())
-               .arg(TextFormat::stateLabel(toMemberState(toNodeState(record.verdict.verdict))));
+               .arg(TextFormat::stateLabel(toMemberState(toNodeState(record.verdict().verdict))));
 }
 
 QString describeDeadNode(const NodeRecord& record) {
@@ -119,7 +119,7 @@ QString describeState(const NodeRecord& record, base::WallTime now) {
         case MemberState::Alive:
             break;
     }
-    if (record.verdict.indirect) {
+    if (record.verdict().indirect) {
         return bold(NodeStatusText::tr("State not verified.")) +
                NodeStatusText::tr(
                    "Other nodes report this node as alive, but Swimscope "
@@ -131,7 +131,7 @@ QString describeState(const NodeRecord& record, base::WallTime now) {
 }  // namespace
 
 QString nodeStatusText(const NodeRecord& record, base::WallTime now) {
-    if (record.isPassive) {
+    if (!record.isMeasured) {
         return describeCapturedState(record);
     }
     QString text = describeState(record, now);

@@ -82,7 +82,7 @@ void NodeTableView::setNodeModel(NodeTableModel* model) {
 }
 
 bool NodeTableView::isColumnOffered(int column) const {
-    return !m_model->isPassive() || !nodeColumn(column).isMeasured;
+    return m_model->capabilities().hasMeasurements || !nodeColumn(column).isMeasured;
 }
 
 void NodeTableView::resetColumns() {
@@ -105,7 +105,7 @@ QString NodeTableView::ColumnLayoutId::key() const {
         .arg(NodeTableModel::ColumnCount)
         .arg(product ? QStringLiteral("-product") : QString(),
              pods ? QStringLiteral("-pods") : QString(),
-             passive ? QStringLiteral("-capture") : QString());
+             unmeasured ? QStringLiteral("-capture") : QString());
 }
 
 QString NodeTableView::ColumnLayoutId::pinnedKey() const {
@@ -114,7 +114,8 @@ QString NodeTableView::ColumnLayoutId::pinnedKey() const {
 
 void NodeTableView::updateAppSpecificColumns() {
     const ColumnLayoutId id{m_model->hasColumnData(NodeTableModel::Type),
-                            m_model->hasColumnData(NodeTableModel::Pod), m_model->isPassive()};
+                            m_model->hasColumnData(NodeTableModel::Pod),
+                            !m_model->capabilities().hasMeasurements};
     if (id != m_columnLayoutId) {
         m_columnStates = columnStates();
         m_columnLayoutId = id;

@@ -66,8 +66,8 @@ private:
         bool product = false;
         /// True if the name of some node differs from that of its pod.
         bool pods = false;
-        /// See NodeTableModel::isPassive().
-        bool passive = false;
+        /// True if the source has no measurements.
+        bool unmeasured = false;
 
         bool operator==(const ColumnLayoutId&) const = default;
         QString key() const;

@@ -173,7 +173,7 @@ void NodesPane::refresh() {
                             ? tr("Disputed or not alive (%1)").arg(notAlive)
                             : tr("Not alive (%1)").arg(notAlive));
     m_suspects->setText(tr("Suspect (%1)").arg(suspects));
-    const QString noNodes = m_model.isPassive()
+    const QString noNodes = !m_model.capabilities().hasMeasurements
                                 ? tr("No nodes were found in the capture.")
                                 : tr("No nodes yet. Waiting for a response from the cluster.");
     m_emptyText->setText(total == 0 ? noNodes

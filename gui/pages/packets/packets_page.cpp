@@ -213,7 +213,7 @@ TablePage::RowContext PacketsPage::rowContext() const {
     return {members, cell.data(PacketLogModel::FilterRole).toString()};
 }
 
-void PacketsPage::showPacketsOf(const LoggedMessage& message) {
+void PacketsPage::showPacketsOf(const events::MessageRecord& message) {
     m_filter->setText({});
     m_model.setMessage(message);
     m_table->selectRow(0);
@@ -272,10 +272,10 @@ QString PacketsPage::describeEmptyList() const {
                    ? tr("No packets match the filter.")
                    : tr("No packets match the filter. Measurements are hidden.");
     }
-    if (m_model.messageTime() && m_model.source() == PacketLogModel::Source::CaptureFile) {
+    if (m_model.messageTime() && m_model.availability() == PacketLogModel::Availability::Inherent) {
         return tr("The packets of this message were discarded to make room for newer ones.");
     }
-    if (m_model.messageTime() && m_model.source() != PacketLogModel::Source::None) {
+    if (m_model.messageTime() && m_model.availability() != PacketLogModel::Availability::None) {
         return tr(
             "No captured packet carries this message. The message may be older than the capture, "
             "too large, or part of a push/pull.");
@@ -283,7 +283,7 @@ QString PacketsPage::describeEmptyList() const {
     if (m_model.totalCount() > 0) {
         return tr("All packets are measurements, which are hidden.");
     }
-    if (m_model.source() == PacketLogModel::Source::CaptureFile) {
+    if (m_model.availability() == PacketLogModel::Availability::Inherent) {
         return tr("No gossip packets were decoded.");
     }
     if (!m_model.isLive()) {
@@ -305,7 +305,7 @@ QString PacketsPage::describeScope() const {
         lines << tr("Older packets discarded to limit the memory use: %1. Routine traffic is "
                     "discarded first.")
                      .arg(TextFormat::number(static_cast<qint64>(m_model.discardedCount())));
-    } else if (m_model.source() == PacketLogModel::Source::Remote) {
+    } else if (m_model.availability() == PacketLogModel::Availability::OnRequest) {
         lines << tr("A remote session captures packets only after this page is opened.");
     }
     return lines.join(u' ');
@@ -322,9 +322,9 @@ void PacketsPage::refresh() {
     }
     const bool hasMessage = m_model.messageTime().has_value();
     m_measurements->setChecked(m_model.areMeasurementsShown());
-    const bool isFile = m_model.source() == PacketLogModel::Source::CaptureFile;
-    m_pause->setVisible(!isFile);
-    m_measurements->setVisible(!hasMessage && !isFile);
+    const bool canControl = m_model.availability() != PacketLogModel::Availability::Inherent;
+    m_pause->setVisible(canControl);
+    m_measurements->setVisible(!hasMessage && canControl);
     m_showAll->setVisible(hasMessage);
     m_scope->setText(describeScope());
     m_scopeBar->setVisible(!m_scope->text().isEmpty());

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 
+#include "engine/events/message_record.h"
 #include "gui/pages/table_page.h"
 
 class QCheckBox;
@@ -13,7 +14,6 @@ namespace swimscope::gui {
 
 class PacketInspector;
 class PacketLogModel;
-struct LoggedMessage;
 
 /// The Packets page: the captured gossip traffic, with the tree and the bytes of the selected
 /// packet. Opening the page requests the full capture. The list follows the newest packet until the
@@ -29,7 +29,7 @@ public:
     RowContext rowContext() const override;
     /// Lists only the packets that carry `message`, and selects the first. The page must be
     /// visible.
-    void showPacketsOf(const LoggedMessage& message);
+    void showPacketsOf(const events::MessageRecord& message);
 
 protected:
     void showEvent(QShowEvent* event) override;

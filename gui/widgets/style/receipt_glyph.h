@@ -2,7 +2,7 @@
 
 #include <QRectF>
 
-#include "engine/events/recipients.h"
+#include "engine/events/message_record.h"
 
 class QPainter;
 

@@ -9,6 +9,7 @@
 #include <cstdio>
 #include <ctime>
 
+#include "engine/events/feed_builder.h"
 #include "engine/platform/process.h"
 #include "gui/widgets/style/theme.h"
 #include "tests/gui/support/window_fixture.h"
@@ -64,7 +65,7 @@ public:
 
     swim::CommandId submit(session::SessionCommand) override { return 1; }
     recording::RecordingState recordingState() const override { return m_writer.state(); }
-    bool takeEvents(events::EventBatch& batch) override {
+    bool takeFeed(events::FeedBatch& batch) override {
         const auto before = platform::threadCpuTime();
         const base::Instant now(kWarmUp + (std::chrono::steady_clock::now() - m_start));
         while (m_entry < m_capture.entries.size() && m_capture.entries[m_entry].at <= now) {
@@ -76,7 +77,7 @@ public:
         }
         batch.records.clear();
         while (m_record < m_capture.records.size() && m_capture.records[m_record].instant <= now) {
-            batch.records.push_back(m_capture.records[m_record++]);
+            m_feed.add(m_capture.records[m_record++], batch.records);
         }
         m_cost += platform::threadCpuTime() - before;
         return !batch.records.empty();
@@ -87,6 +88,7 @@ private:
     base::Duration& m_cost;
     const std::chrono::steady_clock::time_point m_start = std::chrono::steady_clock::now();
     recording::SessionWriter m_writer{recording::RecordingSettings()};
+    events::FeedBuilder m_feed;
     base::Instant m_nextCommit{};
     std::size_t m_entry = 0;
     std::size_t m_record = 0;

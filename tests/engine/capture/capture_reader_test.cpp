@@ -4,6 +4,8 @@
 
 #include "engine/capture/file/limits.h"
 #include "engine/capture/file/node_directory.h"
+#include "engine/capture/limits.h"
+#include "engine/diagnosis/cluster_status.h"
 #include "tests/support/gossip_capture.h"
 
 namespace swimscope::capture::capture_reader_test {
@@ -41,17 +43,28 @@ class CaptureReading : public testing::Test, public test::GossipCapture {
 protected:
     enum class Ending { Complete, Stop, Abort };
 
+    void collect(const CaptureStep& step) {
+        ++stepCount;
+        for (const events::FeedRecord& record : step.records) {
+            if (const auto* message = record.as<events::MessageRecord>()) {
+                messages.push_back(*message);
+            } else if (const auto* update = record.as<events::StatusUpdate>()) {
+                nodeCount = update->status->members.size();
+            } else if (const auto* entry = record.as<events::JournalEntry>();
+                       entry && !entry->isRoutine) {
+                journal += std::string(describeKind(entry->kind).name) + " ";
+            }
+        }
+    }
+    std::string lastResult() const {
+        return messages.empty() ? "" : events::formatMessageResult(messages.back()).english();
+    }
     /// A stop or an abort follows the first step.
     void read(Ending ending) {
-        spreads.clear();
+        messages.clear();
         stepCount = 0;
         const auto handleStep = [&](const CaptureStep& step) {
-            ++stepCount;
-            for (const events::EventRecord& record : step.records) {
-                if (const auto* update = std::get_if<events::SpreadUpdated>(&record.event)) {
-                    spreads.push_back(*update->spread);
-                }
-            }
+            collect(step);
             return ending != Ending::Stop;
         };
         CaptureReader reader({}, handleStep,
@@ -59,8 +72,10 @@ protected:
         reader.read(test::TemporaryCapture(file.bytes()).path());
     }
 
-    std::vector<events::Spread> spreads;
+    std::vector<events::MessageRecord> messages;
+    std::string journal;
     int stepCount = 0;
+    std::size_t nodeCount = 0;
 };
 
 TEST_F(CaptureReading, AStopFinishesTheOpenMessagesAndAnAbortDiscardsThem) {
@@ -68,9 +83,9 @@ TEST_F(CaptureReading, AStopFinishesTheOpenMessagesAndAnAbortDiscardsThem) {
         send(1, 2, user(std::to_string(i)));
     }
     read(Ending::Stop);
-    EXPECT_EQ(std::ranges::count_if(spreads, &events::Spread::isFinal), 1000);
+    EXPECT_EQ(messages.size(), 1000u);
     read(Ending::Abort);
-    EXPECT_EQ(std::ranges::count_if(spreads, &events::Spread::isFinal), 0);
+    EXPECT_TRUE(messages.empty());
     EXPECT_EQ(stepCount, 1);
 }
 
@@ -78,16 +93,106 @@ TEST_F(CaptureReading, UpdatesOfAMessageAreLinearInItsRecipients) {
     constexpr std::size_t kRecipients = 20'000;
     const std::string packet = encodePacket({user("a")});
     for (std::size_t i = 1; i <= kRecipients; ++i) {
+        file.time += std::chrono::seconds(9);
         file.addUdp({address(1), makeAddress(i)}, packet);
     }
     read(Ending::Complete);
-    ASSERT_FALSE(spreads.empty());
-    EXPECT_EQ(spreads.back().reached.size(), kRecipients);
+    ASSERT_FALSE(messages.empty());
+    EXPECT_EQ(messages.back().transmissions.size(), kRecipients);
     std::size_t reported = 0;
-    for (const events::Spread& spread : spreads) {
-        reported += spread.transmissions.size();
+    for (const events::MessageRecord& message : messages) {
+        reported += message.transmissions.size();
     }
     EXPECT_LT(reported, 4 * kRecipients);
+}
+
+TEST_F(CaptureReading, EachChangeOfANodeIsOneEntry) {
+    pingAround(3);
+    send(1, 2, alive(4, 1));
+    for (const std::uint32_t incarnation : {1u, 2u}) {
+        send(1, 2, alive(4, incarnation));
+        send(1, 2, wire::encoded(wire::Suspect{incarnation, "n4", "n1"}));
+        send(3, 2, wire::encoded(wire::Suspect{incarnation, "n4", "n3"}));
+    }
+    send(1, 2, wire::encoded(wire::Dead{2, "n4", "n1"}));
+    send(3, 2, wire::encoded(wire::Dead{2, "n4", "n3"}));
+    read(Ending::Complete);
+    EXPECT_EQ(journal, "suspected refuted suspected died ");
+}
+
+TEST_F(CaptureReading, EachReliableMessageHasItsOwnRecord) {
+    pingAround(3);
+    send(3, 1, user("hello"));
+    for (const int sender : {1, 2, 2}) {
+        dial(sender, sender + 1, wire::encodeUserStream(base::asBytes("hello")));
+    }
+    read(Ending::Complete);
+    std::string origins;
+    for (const events::MessageRecord& message : messages) {
+        origins += message.origin() + " ";
+        EXPECT_EQ(message.copyCount, 1u);
+    }
+    EXPECT_EQ(origins, "n3 n1 n2 n2 ");
+    EXPECT_EQ(lastResult(), "Sent to n3");
+}
+
+TEST_F(CaptureReading, CopiesShareARecordUntilTheyPause) {
+    pingAround(3);
+    for (int round = 0; round < 2; ++round) {
+        for (int i = 0; i < 200; ++i) {
+            send(i % 3 + 1, (i + 1) % 3 + 1, user("loop"));
+            file.time += std::chrono::milliseconds(200);
+        }
+        file.time += kCopyWindow;
+    }
+    read(Ending::Complete);
+    EXPECT_EQ(std::ranges::count(messages, false, &events::MessageRecord::isUpdate), 2);
+    EXPECT_EQ(lastResult(), "2 nodes: 2 sent; 200 copies from 3 senders");
+}
+
+TEST_F(CaptureReading, SendersDeadNodesAndClientsAreNotRecipients) {
+    constexpr int kClient = 9;
+    pingAround(5);
+    send(1, 2, wire::encoded(wire::Dead{1, "n4", "n1"}));
+    for (const int recipient : {2, 4, kClient}) {
+        send(1, recipient, user("a"));
+    }
+    send(3, 2, user("a"));
+    read(Ending::Complete);
+    ASSERT_EQ(lastResult(), "2 nodes: 1 sent, 1 unknown; 4 copies from 2 senders");
+    EXPECT_EQ(messages.back().recipients.at(1).node, "n5");
+    EXPECT_EQ(nodeCount, 5u);
+}
+
+TEST_F(CaptureReading, AnIdlePipeReportsTheFirstCopyAtOnceAndThenTheRest) {
+    CaptureReader reader({}, [this](const CaptureStep& step) {
+        collect(step);
+        return true;
+    });
+    ReadProgress progress{.isWaiting = true};
+    const auto pipe = [&](const base::Bytes& message) {
+        const std::string packet = encodePacket({message});
+        reader.handlePayload({.time = file.time,
+                              .from = address(1),
+                              .to = address(2),
+                              .bytes = base::asBytes(packet)});
+        ++progress.frameCount;
+        reader.handleProgress(progress);
+    };
+    for (int i = 0; i < 50; ++i) {
+        pipe(user("a"));
+        ASSERT_EQ(messages.size(), 1u);
+    }
+    for (int i = 0; i < 5; ++i) {
+        reader.handleProgress(progress);
+    }
+    ASSERT_EQ(messages.size(), 2u);
+    EXPECT_EQ(messages.back().copyCount, 50u);
+
+    pipe(ping(1, 2));
+    reader.finish({});
+    EXPECT_EQ(messages.back().origin(), "n1");
+    EXPECT_EQ(messages.back().id, messages.front().id);
 }
 
 }  // namespace

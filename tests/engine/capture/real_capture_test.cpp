@@ -19,18 +19,17 @@ struct Contents {
     CaptureSummary summary;
     /// By name and address.
     std::map<std::string, Verdict> nodes;
-    std::vector<events::Spread> spreads;
+    std::vector<events::MessageRecord> messages;
 
-    void add(const events::SessionEvent& event) {
-        if (const auto* update = std::get_if<events::StatusUpdated>(&event)) {
+    void add(const events::FeedRecord& record) {
+        if (const auto* update = record.as<events::StatusUpdate>()) {
             nodes.clear();
             for (const diagnosis::MemberStatus& node : update->status->members) {
                 nodes[std::string(node.name()) + " " + node.address().toString()] = node.verdict();
             }
         }
-        const auto* update = std::get_if<events::SpreadUpdated>(&event);
-        if (update && update->spread->isFinal) {
-            spreads.push_back(*update->spread);
+        if (const auto* message = record.as<events::MessageRecord>()) {
+            messages.push_back(*message);
         }
     }
 };
@@ -41,8 +40,8 @@ Contents readContents(const std::string& name, wire::Security security = {}) {
     Contents contents;
     CaptureReader reader(std::move(security), [&](const CaptureStep& step) {
         contents.summary = step.summary;
-        for (const events::EventRecord& record : step.records) {
-            contents.add(record.event);
+        for (const events::FeedRecord& record : step.records) {
+            contents.add(record);
         }
         return true;
     });
@@ -55,10 +54,6 @@ wire::Security makeSecurity(std::string label, std::string_view key = "012345678
     return {*wire::Keyring::create(keys, keys.front()), std::move(label)};
 }
 
-base::BytesView payloadOf(const events::Spread& spread) {
-    return std::get<app_protocols::AppMessage>(spread.message).bytes;
-}
-
 TEST(RealCapture, FollowsEncryptedBroadcastsWithOrWithoutTheLabel) {
     for (const char* label : {"lab", ""}) {
         const Contents contents = readContents("encrypted.pcap", makeSecurity(label));
@@ -68,13 +63,13 @@ TEST(RealCapture, FollowsEncryptedBroadcastsWithOrWithoutTheLabel) {
         EXPECT_THAT(contents.nodes, ElementsAre(Pair("n1 10.4.0.1:7946", Verdict::Alive),
                                                 Pair("n2 10.4.0.2:7946", Verdict::Alive),
                                                 Pair("n3 10.4.0.3:7946", Verdict::Left)));
-        ASSERT_EQ(contents.spreads.size(), 2u);
-        EXPECT_EQ(base::asText(payloadOf(contents.spreads[0])), "color 1 red\n");
-        EXPECT_EQ(contents.spreads[0].origin, "n2");
-        EXPECT_THAT(contents.spreads[0].reached, ElementsAre("n3", "n1"));
-        EXPECT_EQ(contents.spreads[0].transmissionCount, 60u);
-        EXPECT_EQ(contents.spreads[1].origin, "n3");
-        EXPECT_EQ(contents.spreads[1].transmissionCount, 60u);
+        ASSERT_EQ(contents.messages.size(), 2u);
+        EXPECT_EQ(base::asText(*contents.messages[0].payload), "color 1 red\n");
+        EXPECT_EQ(contents.messages[0].origin(), "n2");
+        EXPECT_EQ(contents.messages[0].counts, events::RecipientCounts{.sent = 2});
+        EXPECT_EQ(contents.messages[0].copyCount, 60u);
+        EXPECT_EQ(contents.messages[1].origin(), "n3");
+        EXPECT_EQ(contents.messages[1].copyCount, 60u);
     }
 }
 
@@ -93,12 +88,12 @@ TEST(RealCapture, CountsIpv6TrafficOnTwoInterfacesOnce) {
     EXPECT_EQ(contents.summary.packetCount, 13u + 3);
     EXPECT_THAT(contents.nodes, ElementsAre(Pair("n1 [fd00::1]:7946", Verdict::Alive),
                                             Pair("n2 [fd00::2]:7946", Verdict::Alive)));
-    ASSERT_EQ(contents.spreads.size(), 2u);
-    EXPECT_EQ(test::sha256Hex(payloadOf(contents.spreads[0])).substr(0, 16), "64b16cca477b7344");
-    EXPECT_THAT(contents.spreads[0].transmissions,
+    ASSERT_EQ(contents.messages.size(), 2u);
+    EXPECT_EQ(test::sha256Hex(*contents.messages[0].payload).substr(0, 16), "64b16cca477b7344");
+    EXPECT_THAT(contents.messages[0].transmissions,
                 ElementsAre(events::Transmission{.from = "n2", .to = "n1", .isFirstCopy = true}));
-    EXPECT_EQ(base::asText(payloadOf(contents.spreads[1])), "hello");
-    EXPECT_THAT(contents.spreads[1].transmissions,
+    EXPECT_EQ(base::asText(*contents.messages[1].payload), "hello");
+    EXPECT_THAT(contents.messages[1].transmissions,
                 ElementsAre(events::Transmission{
                     .from = "n1", .to = "n2", .isTcp = true, .isFirstCopy = true}));
 }

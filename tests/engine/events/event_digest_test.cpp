@@ -33,12 +33,21 @@ TEST(EventDigest, PingsDoNotDisplaceChanges) {
     EXPECT_TRUE(std::holds_alternative<diagnosis::Change>(records[0].event));
 }
 
+TEST(EventDigest, UpdatesAMessageInPlace) {
+    EventDigest digest(10, 10'000);
+    for (const MessageRecord& message :
+         {MessageRecord{.id = 1}, {.id = 2}, {.id = 1, .isUpdate = true, .copyCount = 5}}) {
+        digest.add(recordOf(std::make_shared<const MessageRecord>(message)));
+    }
+    ASSERT_EQ(digest.records().size(), 2u);
+    EXPECT_EQ(std::get<MessageRef>(digest.records()[0].event)->copyCount, 5u);
+}
+
 TEST(EventDigest, DropsTheOldestMessagesBeyondTheByteLimit) {
-    EventDigest digest(10, 1000);
-    for (const std::size_t size : {600u, 300u, 400u}) {
-        app_protocols::AppMessage message;
-        message.bytes.resize(size);
-        digest.add(recordOf(app_protocols::AppEvent(message)));
+    EventDigest digest(10, 10'000);
+    for (const std::size_t size : {6000u, 3000u, 4000u}) {
+        digest.add(recordOf(
+            std::make_shared<const MessageRecord>(MessageRecord{.payload = base::Bytes(size)})));
     }
 
     EXPECT_EQ(digest.records().size(), 2u);

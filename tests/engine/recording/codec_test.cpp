@@ -75,9 +75,12 @@ const Type& getInput(const Entry& entry) {
     return std::get<Type>(std::get<Input>(entry.content));
 }
 
-template <typename Type>
-const Type& getAppEvent(const Entry& entry) {
-    return std::get<Type>(std::get<app_protocols::AppEvent>(std::get<SessionEvent>(entry.content)));
+SessionEvent makeMessageEvent(events::MessageRecord message) {
+    return std::make_shared<const events::MessageRecord>(std::move(message));
+}
+
+const events::MessageRecord& getMessage(const Entry& entry) {
+    return *std::get<events::MessageRef>(std::get<SessionEvent>(entry.content));
 }
 
 bool containsText(base::BytesView bytes, std::string_view text) {
@@ -98,8 +101,14 @@ std::size_t measureGrowth(Entries entries, Entry next) {
 }
 
 /// The session events that are deliberately not recorded, in addition to those that are inputs.
-using OmittedEvents = std::tuple<swim::MessageReceived, poller::PollerResult, events::MemberListing,
-                                 events::LocalNodeSample>;
+using OmittedEvents =
+    std::tuple<swim::MessageReceived, app_protocols::AppMessage, app_protocols::UserEvent,
+               app_protocols::QueryReceived, app_protocols::QueryResponse,
+               app_protocols::QueryFinished, poller::PollerResult, events::MemberListing,
+               events::LocalNodeSample, events::JournalHistory, events::SessionNotice,
+               app_protocols::StatusChanged, poller::InputRejected, swim::NodeLeft,
+               swim::NodeUpdated, swim::NodeNameConflict, swim::NodeReaped, swim::SelfRefuted,
+               swim::UdpBlocked, swim::HealthChanged, swim::PushPullDone, swim::PeerInputRejected>;
 
 template <typename Event, typename... Omitted>
 constexpr bool isOmitted(std::tuple<Omitted...>*) {
@@ -285,37 +294,29 @@ TEST(SegmentCodec, KeepsCoordinatesWithThePrecisionOfTheAnalyzer) {
 
 /// Returns an entry for each place in which `payload` can occur.
 Entries makePayloadEntries(const base::Bytes& payload) {
-    app_protocols::AppMessage message;
-    message.bytes = payload;
+    const SessionEvent message = makeMessageEvent({.payload = payload});
     poller::GossipReceived gossip;
     gossip.kind = poller::GossipKind::User;
     gossip.bytes = payload;
-    events::MessageSent sent;
-    sent.payload = payload;
     app_protocols::SerfPushPull state;
     state.events = {app_protocols::SerfEventSlot{1, {{"deploy", payload}}}};
-    return {makeEntry(SessionEvent(message)),
-            makeEntry(SessionEvent(app_protocols::UserEvent{"deploy", payload})),
+    return {makeEntry(message),
+            makeEntry(makeMessageEvent({.recipients = {{.node = "a", .response = payload}}})),
             makeEntry(Input(gossip)),
             makeEntry(Input(poller::PingCompleted{"a", {}, 1ms, payload})),
             makeEntry(Input(swim::ProbeAnswered{"a", {}, 1ms, payload})),
             makeFetch(ViewBuilder("a").state(payload)),
             makeFetch(ViewBuilder("a").state(app_protocols::encode(state))),
-            makeEntry(SessionEvent(sent)),
-            makeEntry(SessionEvent(app_protocols::QueryResponse{.payload = payload})),
             makeEntry(Keyframe{{{0, {}, {}, message}}})};
 }
 
 TEST(SegmentCodec, KeepsOnlyTheSizeOfPayloadsByDefault) {
     Entries entries = makePayloadEntries(base::toBytes(kSecret));
-    entries.push_back(
-        makeEntry(SessionEvent(app_protocols::QueryReceived{"q", "a", base::toBytes(kSecret)})));
     const base::Bytes bytes = encodeAll(entries, false);
     EXPECT_FALSE(containsText(bytes, kSecret));
     const Entries decoded = decodeAll(bytes);
     ASSERT_EQ(decoded.size(), entries.size());
-    EXPECT_EQ(getAppEvent<app_protocols::AppMessage>(decoded[0]).omitted, kSecret.size());
-    EXPECT_EQ(getAppEvent<app_protocols::UserEvent>(decoded[1]).omitted, kSecret.size());
+    EXPECT_EQ(getMessage(decoded[0]).omitted, kSecret.size());
     EXPECT_EQ(getInput<poller::GossipReceived>(decoded[2]).omitted, kSecret.size());
     const poller::MemberView& view = *getInput<poller::FetchSucceeded>(decoded[5]).view;
     EXPECT_TRUE(view.userState.empty());
@@ -372,20 +373,36 @@ TEST(SegmentCodec, MasksKnownKeysInEveryPayloadAndStaysReadable) {
     }
 }
 
-TEST(SegmentCodec, OmitsRoutineEventsAndLimitsRejections) {
-    Entries entries(500, makeEntry(SessionEvent(poller::InputRejected{})));
-    entries.push_back(makeEntry(SessionEvent(swim::PushPullDone{}), 30s));
-    entries.push_back(makeEntry(SessionEvent(swim::PeerInputRejected{}), 61s));
-    const Entries decoded = decodeAll(encodeAll(entries));
-    ASSERT_EQ(decoded.size(), 21u);
-    EXPECT_EQ(dumpFields(decoded.back()), dumpFields(entries.back()));
+TEST(SegmentCodec, OmitsRoutineEntriesAndKeepsAnEntryOfAnUnknownKind) {
+    const events::JournalEntry entry{.kind = events::JournalKind::Restarted,
+                                     .text = base::verbatim("text")};
+    base::Bytes bytes = encodeAll({makeEntry(SessionEvent(events::JournalEntry{.isRoutine = true})),
+                                   makeEntry(SessionEvent(entry))});
+    bytes.at(base::asText(bytes).find("restarted")) = 'x';
+    const Entries decoded = decodeAll(bytes);
+    ASSERT_EQ(decoded.size(), 1u);
+    EXPECT_EQ(findJournalEntry(decoded[0])->kind, events::JournalKind::Unknown);
+    EXPECT_EQ(findJournalEntry(decoded[0])->text, entry.text);
+}
+
+TEST(SegmentCodec, MessageUpdateRefersToThePayloadAndTheUnchangedEvidence) {
+    events::MessageRecord message{.id = 1, .payload = base::Bytes(50'000, 'x')};
+    for (int i = 0; i < 100; ++i) {
+        const std::string node = "order-service-" + std::to_string(i);
+        message.recipients.push_back({node, events::DeliveryEvidence::PacketSent, i * 1ms});
+        message.transmissions.push_back({i * 1ms, "gateway", node});
+    }
+    const Entry first = makeEntry(makeMessageEvent(message));
+    message.recipients[7].evidence = events::DeliveryEvidence::CopyReceived;
+    const Entry update = makeEntry(makeMessageEvent(message));
+    EXPECT_LT(measureGrowth({first}, update), 500u);
+    expectRoundTrip({first, update});
 }
 
 TEST(SegmentCodec, StartsOverWhenTheDefinitionsGrowTooLarge) {
     const Entry fetch = makeFetch(ViewBuilder("a").alive("a").state(makeSerfState()));
-    app_protocols::AppMessage large;
-    large.bytes.resize(65 << 20);
-    const Entries decoded = decodeAll(encodeAll({fetch, makeEntry(SessionEvent(large)), fetch}));
+    const SessionEvent large = makeMessageEvent({.payload = base::Bytes(65 << 20)});
+    const Entries decoded = decodeAll(encodeAll({fetch, makeEntry(large), fetch}));
     ASSERT_EQ(decoded.size(), 3u);
     EXPECT_EQ(dumpFields(decoded[2]), dumpFields(fetch));
 }

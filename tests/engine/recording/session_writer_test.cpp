@@ -22,10 +22,10 @@ protected:
     ~RecordedSession() override { std::filesystem::remove_all(folder); }
 
     Summary readAll() const { return *openReader()->readSummary({base::WallTime{}, now()}); }
-    static bool hasChange(const ReplayStep& step, diagnosis::Change::Kind kind) {
-        return std::ranges::any_of(step.records, [kind](const events::EventRecord& record) {
-            const auto* change = std::get_if<diagnosis::Change>(&record.event);
-            return change && change->kind == kind;
+    static bool hasEntry(const ReplayStep& step, events::JournalKind kind) {
+        return std::ranges::any_of(step.records, [kind](const events::FeedRecord& record) {
+            const auto* entry = record.as<events::JournalEntry>();
+            return entry && entry->kind == kind;
         });
     }
     /// Kills a node, and expects that the file has this death and all earlier ones, and ends now.
@@ -39,6 +39,9 @@ protected:
         EXPECT_LE(std::chrono::abs(extent.until - end), 6s);
         EXPECT_EQ(std::ranges::count(store->readSummary(extent)->events,
                                      diagnosis::Change::Kind::Died, &SummaryEvent::kind),
+                  static_cast<std::ptrdiff_t>(deaths));
+        EXPECT_EQ(std::ranges::count(*store->readJournal(base::WallTime::max())->entries,
+                                     events::JournalKind::Died, &events::JournalEntry::kind),
                   static_cast<std::ptrdiff_t>(deaths));
         Replayer replayer(*store);
         ASSERT_TRUE(replayer.seek(extent.until));
@@ -166,9 +169,9 @@ TEST_F(RecordedSession, SavingResumesAfterAFullDisk) {
     const auto store = openReader();
     Replayer replayer(*store);
     int deaths = 0;
-    ASSERT_TRUE(replayer.play(now(), [&](const events::EventRecord& record) {
-        const auto* change = std::get_if<diagnosis::Change>(&record.event);
-        deaths += change && change->kind == Kind::Died;
+    ASSERT_TRUE(replayer.play(now(), [&](const events::FeedRecord& record) {
+        const auto* entry = record.as<events::JournalEntry>();
+        deaths += entry && entry->kind == events::JournalKind::Died;
     }));
     EXPECT_LE(deaths, 2) << "no time is replayed twice";
     EXPECT_EQ(replayer.status()->counts.dead, 2u);
@@ -391,23 +394,17 @@ TEST_F(RecordedSession, SeekAfterAKeyframeKeepsDeadNodesAndFindings) {
     const auto late = replayer.seek(now());
     EXPECT_EQ(replayer.status()->counts.dead, 1u);
 
-    std::vector<std::string> restored;
-    for (const events::EventRecord& record : late->records) {
-        const auto* event = std::get_if<diagnosis::FindingEvent>(&record.event);
-        if (event && event->kind == diagnosis::FindingEvent::Kind::Restored) {
-            restored.push_back(event->finding->id);
-        }
-    }
-    EXPECT_EQ(restored, std::vector{hosts.back()->status().findings.at(0).id});
+    EXPECT_EQ(late->records.front().as<events::StatusUpdate>()->status->findings.at(0).id,
+              hosts.back()->status().findings.at(0).id);
 
     const auto early = replayer.seek(healthyAt);
     EXPECT_TRUE(early->isReset);
     EXPECT_EQ(replayer.status()->counts.alive, 5u);
-    EXPECT_FALSE(hasChange(*early, diagnosis::Change::Kind::Died));
+    EXPECT_FALSE(hasEntry(*early, events::JournalKind::Died));
 
     const auto forward = replayer.seek(healthyAt + 60s);
     EXPECT_FALSE(forward->isReset);
-    EXPECT_TRUE(hasChange(*forward, diagnosis::Change::Kind::Died));
+    EXPECT_TRUE(hasEntry(*forward, events::JournalKind::Died));
 }
 
 TEST_F(RecordedSession, RestartKeepsFindingsAcknowledgmentsAndTags) {

@@ -198,9 +198,10 @@ TEST(Replayer, DamagedSegmentIsAGap) {
 
     std::vector<std::string> notices;
     Replayer player(*store);
-    EXPECT_TRUE(player.play(recorded.now(), [&](const events::EventRecord& record) {
-        if (const auto* notice = std::get_if<events::SessionNotice>(&record.event)) {
-            notices.push_back(notice->text.phrase().english());
+    EXPECT_TRUE(player.play(recorded.now(), [&](const events::FeedRecord& record) {
+        if (const auto* notice = record.as<events::JournalEntry>();
+            notice && notice->kind == events::JournalKind::Notice) {
+            notices.push_back(notice->text.english());
         }
     }));
     ASSERT_EQ(notices.size(), 1u);

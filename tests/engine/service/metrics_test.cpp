@@ -19,14 +19,18 @@ class Metrics : public testing::Test {
 protected:
     Metrics() { m_state.name = "prod"; }
 
-    void handle(events::SessionEvent event) {
+    void handle(const diagnosis::FindingEvent& event) { m_findingEvents.push_back(event); }
+    void handle(events::FeedValue value) {
         const base::WallTime wallTime(std::chrono::seconds(1'800'000'000));
-        m_state.handle({0, m_now, wallTime, std::move(event)},
+        m_state.handle({m_now, wallTime, std::move(value)},
                        [this](logging::Level, const std::string& text) { m_log.push_back(text); });
     }
-    void publish() { handle(events::StatusUpdated{std::make_shared<ClusterStatus>(m_status)}); }
+    void publish() {
+        handle(events::StatusUpdate{std::make_shared<ClusterStatus>(m_status),
+                                    std::exchange(m_findingEvents, {})});
+    }
     void finishRound(std::size_t answered) {
-        handle(poller::PollerEvent(poller::PollProgress{.answered = answered, .done = true}));
+        handle(events::Measurement(poller::PollProgress{.answered = answered, .done = true}));
     }
 
     void addDeadNode(const std::string& name, const std::string& agentRole = {}) {
@@ -76,6 +80,7 @@ protected:
     base::Instant m_now{std::chrono::seconds(100)};
     ClusterState m_state;
     ClusterStatus m_status;
+    std::vector<diagnosis::FindingEvent> m_findingEvents;
     std::vector<std::string> m_log;
 };
 using Lines = std::vector<std::string>;
@@ -202,9 +207,22 @@ TEST_F(Metrics, AnIncidentIsCountedOnceAndEachFindingIsLogged) {
                             "finding db resolved: warning hung: Title (incident db)"}));
 }
 
+TEST_F(Metrics, AcksDoNotLowerTheLossWhileTimeoutsOfTheirPeriodArePending) {
+    using enum events::Ping::Kind;
+    for (const auto kind : {Result, Timeout}) {
+        m_now += std::chrono::seconds(20);
+        handle(events::Measurement(events::Ping{kind, {"a", m_now}}));
+        handle(events::Measurement(events::Ping{
+            Result, {"b", m_now, diagnosis::PingOutcome::Acked, std::chrono::seconds(1)}}));
+        finishRound(1);
+        EXPECT_EQ(scrape("ping_loss"), Lines{R"(swimscope_ping_loss_ratio{cluster="prod"} 0.5)"});
+    }
+}
+
 TEST_F(Metrics, RttPercentilesCoverTheLastMinute) {
     for (int i = 100; i > 0; --i) {
-        handle(poller::PollerEvent(poller::PingCompleted{"a", {}, std::chrono::seconds(i), {}}));
+        handle(events::Measurement(events::Ping{
+            .result = {"a", m_now, diagnosis::PingOutcome::Acked, std::chrono::seconds(i)}}));
     }
     finishRound(1);
     EXPECT_EQ(scrape("rtt"),

@@ -238,7 +238,7 @@ private Q_SLOTS:
         const int total = countRows("type:user dir:out deploy");
         showPacketsOfMessage(0);
         const int first = countRows("dir:out");
-        showPacketsOfMessage(m_fixture->bridge->messages().rowCount() - 1);
+        showPacketsOfMessage(m_fixture->bridge->console().rowCount() - 1);
         const int second = countRows("dir:out");
         QVERIFY(first > 0 && second > 0);
         QCOMPARE(first + second, total);

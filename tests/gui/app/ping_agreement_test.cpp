@@ -4,9 +4,9 @@
 #include <deque>
 #include <set>
 
-#include "engine/cli/output/event_json.h"
-#include "engine/cli/output/poll_json.h"
+#include "engine/cli/output/feed_printer.h"
 #include "engine/cli/output/status_json.h"
+#include "engine/events/feed_builder.h"
 #include "engine/service/metrics.h"
 #include "engine/sim/cluster/host.h"
 #include "gui/models/nodes/node_store.h"
@@ -112,7 +112,11 @@ public:
             settings.seeds = {"10.8.0.1"};
         });
         m_world.hosts.back()->onRecord = [this](const events::EventRecord& record) {
-            handle(record);
+            std::vector<events::FeedRecord> feed;
+            m_feed.add(record, feed);
+            for (const events::FeedRecord& item : feed) {
+                handle(item);
+            }
         };
         m_world.run(20s);
     }
@@ -152,7 +156,7 @@ public:
 private:
     static constexpr base::Duration kMeasuredTime = 2min;
 
-    void handle(const events::EventRecord& record) {
+    void handle(const events::FeedRecord& record) {
         m_table.apply(record);
         m_service.handle(record, [](logging::Level, const std::string&) {});
         healths.insert(m_service.status->headline.health);
@@ -161,10 +165,9 @@ private:
                 udpChecks.insert(check.text.english());
             }
         }
-        const auto* polled = std::get_if<poller::PollerEvent>(&record.event);
-        const QString line = QString::fromStdString(polled ? cli::pollerEventJson(*polled, {})
-                                                           : cli::eventJson(record, "swimscope"));
-        if (line.contains(R"("event":"ping")") && !line.contains("null")) {
+        const QString line = QString::fromStdString(m_printer.format(record));
+        if (line.contains(R"("event":"ping")") && line.contains(R"("via":"udp")") &&
+            !line.contains("null")) {
             m_pingJson += line.toStdString();
         }
     }
@@ -195,6 +198,8 @@ private:
     /// Precedes `m_world`, because attached nodes must outlive the simulated network.
     std::deque<SlowPeer> m_peers;
     swimscope::test::RecordedCluster m_world{1};
+    events::FeedBuilder m_feed;
+    cli::FeedPrinter m_printer{{.json = true}};
     NodeStore m_table;
     service::ClusterState m_service;
     std::string m_pingJson;

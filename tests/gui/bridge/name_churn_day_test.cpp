@@ -7,11 +7,11 @@ class NameChurnDayTest : public QObject {
     Q_OBJECT
 
     struct Result {
-        /// In MB. `models` excludes `eventLog`. That log and the digests in `models` take most of
+        /// In MB. `models` excludes `console`. That log and the digests in `models` take most of
         /// a day to reach their maximum lengths, so only the engine is compared with half a day.
         double engine = 0;
         double models = 0;
-        double eventLog = 0;
+        double console = 0;
         std::string miscountedChange;
     };
 
@@ -27,16 +27,16 @@ class NameChurnDayTest : public QObject {
         churn.run(duration);
         Result result;
         result.miscountedChange = churn.findMiscountedChange();
-        const int lines = churn.models->eventLog.totalCount();
-        result.eventLog = measureFreedMegabytes([&] { churn.models->eventLog.clear(); });
+        const int lines = churn.models->console.totalCount();
+        result.console = measureFreedMegabytes([&] { churn.models->console.clear(); });
         result.models = measureFreedMegabytes([&] { churn.models.reset(); });
         result.engine = measureFreedMegabytes([&] {
             churn.recorded.kill();
             churn.recorded.hosts.clear();
         });
-        qInfo("After %.1f h: engine %.1f MB, GUI models %.1f MB, event log %.1f MB (%d lines)",
+        qInfo("After %.1f h: engine %.1f MB, GUI models %.1f MB, Console %.1f MB (%d lines)",
               static_cast<double>(duration.count()) / 3600, result.engine, result.models,
-              result.eventLog, lines);
+              result.console, lines);
         return result;
     }
 
@@ -50,7 +50,7 @@ private Q_SLOTS:
         const Result whole = simulate(duration);
         QCOMPARE(QString::fromStdString(whole.miscountedChange), QString());
         QVERIFY(whole.engine < 100);
-        QVERIFY(whole.models + whole.eventLog < 300);
+        QVERIFY(whole.models + whole.console < 300);
         QVERIFY(whole.engine < half.engine + 2);
     }
 };

@@ -3,6 +3,7 @@
 #include <QSignalSpy>
 #include <QtTest>
 
+#include "tests/gui/support/console_rows.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/scripted_session.h"
 #include "tests/gui/support/simulated_cluster.h"
@@ -41,16 +42,8 @@ class SessionBridgeTest : public QObject {
         }
         return {};
     }
-    /// Returns the rows of the sent messages. The log also contains received messages.
-    QModelIndexList sentMessages() {
-        const auto& log = m_bridge->messages();
-        return log.match(log.index(0, MessageLogModel::Note), MessageLogModel::OutgoingRole, true,
-                         /*hits=*/-1, Qt::MatchExactly);
-    }
-    QString lastResult() {
-        const QModelIndexList sent = sentMessages();
-        return sent.isEmpty() ? QString() : sent.last().data().toString();
-    }
+    QStringList results() { return listMessages(m_bridge->console(), ConsoleRow::Note); }
+    QString lastResult() { return results().value(results().size() - 1); }
 
 private Q_SLOTS:
     void init() {
@@ -72,7 +65,7 @@ private Q_SLOTS:
         QCOMPARE(m_bridge->status().phase(), SessionStatus::Phase::Joined);
         QCOMPARE(m_bridge->status().nodeName(), NodeName("scope"));
         QVERIFY(m_bridge->nodes().record("scope")->isLocal);
-        QVERIFY(m_bridge->events().totalCount() >= 4);
+        QVERIFY(m_bridge->console().totalCount() >= 4);
     }
 
     void tracksMessageResults() {
@@ -81,15 +74,12 @@ private Q_SLOTS:
         QCOMPARE(aliveCount(), kDemoMembers);
         m_bridge->send({{peer()}, "hello"});
         m_cluster->advance();
-        QCOMPARE(lastResult(), "1 sent");
+        QCOMPARE(lastResult(), "Sent to " + peer().escaped());
         m_bridge->send({{}, "to all nodes", swimscope::events::Delivery::Broadcast});
         m_bridge->send({{peer(), "no-such-node"}, "hello"});
         m_cluster->advance();
-        QCOMPARE(lastResult(), "1 sent, 1 failed");
-        const QModelIndexList sent = sentMessages();
-        QCOMPARE(sent.size(), 3);
-        QVERIFY(sent[2].data(MessageLogModel::FailedRole).toBool());
-        QVERIFY(!sent[0].data(MessageLogModel::FailedRole).toBool());
+        QCOMPARE(lastResult(), "2 nodes: 1 sent, 1 failed");
+        QCOMPARE(results().size(), 3);
         // With local timing, a peer that has missed the gossip learns of the join by push/pull.
         QVERIFY(m_cluster->advanceUntil([this] {
             return static_cast<int>(m_bridge->status().connectionState().listedBy) ==
@@ -97,7 +87,7 @@ private Q_SLOTS:
         }));
         m_cluster->send(peer().escaped(), "scope", "reply");
         m_cluster->advance();
-        QVERIFY(rows(m_bridge->messages(), {MessageLogModel::Detail}).contains("reply"));
+        QVERIFY(listMessages(m_bridge->console()).contains("reply"));
     }
 
     void measuresPing() {
@@ -116,7 +106,7 @@ private Q_SLOTS:
         m_bridge->send({{"a"}, "x"});
         m_bridge->ping("a");
         m_bridge->stop();
-        QCOMPARE(m_bridge->messages().rowCount(), 0);
+        QCOMPARE(listMessages(m_bridge->console()).size(), 0);
         QVERIFY(!m_bridge->isRunning());
     }
 
@@ -133,11 +123,11 @@ private Q_SLOTS:
         m_bridge->stop();
         m_cluster->advance();
         QCOMPARE(stopped.count(), 1);
-        const QStringList events =
-            rows(m_bridge->events(), {EventLogModel::Kind, EventLogModel::Node});
+        m_bridge->console().setGroupVisible(ConsoleModel::Routine, true);
+        const QStringList events = rows(m_bridge->console(), {ConsoleRow::Kind, ConsoleRow::Node});
         QVERIFY2(events.contains("leave scope"), qPrintable(events.join('\n')));
         QCOMPARE(m_bridge->nodes().record("scope")->state(), MemberState::Left);
-        QCOMPARE(sentMessages().size(), 1);
+        QCOMPARE(results().size(), 1);
         QVERIFY2(!lastResult().contains("Sending"), qPrintable(lastResult()));
     }
 
@@ -178,15 +168,12 @@ private Q_SLOTS:
                         .delivery = swimscope::events::Delivery::BestEffort,
                         .envelope = true});
         m_cluster->advance();
-        QCOMPARE(lastResult(), "1 sent");
-        const auto& log = m_bridge->messages();
+        QCOMPARE(lastResult(), "Sent to other");
         m_bridge->send({.payload = "v42",
                         .delivery = swimscope::events::Delivery::UserEvent,
                         .name = "deploy"});
         m_cluster->advance();
-        QCOMPARE(log.rowCount(), 2);
-        QCOMPARE(log.index(1, MessageLogModel::Detail).data().toString(),
-                 QStringLiteral("deploy: v42"));
+        QCOMPARE(listMessages(m_bridge->console()).mid(1), QStringList{"deploy: v42"});
     }
 
     void leavesInTheBackground() {

@@ -26,7 +26,7 @@ class SessionFloodTest : public QObject {
     Script m_script;
     std::unique_ptr<SessionBridge> m_bridge;
 
-    int messageCount() const { return m_bridge->messages().rowCount(); }
+    int messageCount() const { return m_bridge->console().unreadCount(); }
 
 private Q_SLOTS:
     void init() {
@@ -56,7 +56,7 @@ private Q_SLOTS:
 
     void yieldsToEventLoopAfterEachSlice() {
         QSignalSpy updated(m_bridge.get(), &SessionBridge::updated);
-        QSignalSpy messageInserts(&m_bridge->messages(), &QAbstractItemModel::rowsInserted);
+        QSignalSpy messageInserts(&m_bridge->console(), &QAbstractItemModel::rowsInserted);
         QSignalSpy memberInserts(&m_bridge->nodes(), &QAbstractItemModel::layoutChanged);
         int turns = 0;
         connect(m_bridge.get(), &SessionBridge::updated, this, [&] {
@@ -68,7 +68,7 @@ private Q_SLOTS:
         });
         QTRY_COMPARE_WITH_TIMEOUT(messageCount(), kMessages, kTimeoutMs);
         QCoreApplication::processEvents();
-        const int slices = (kMessages + kMembers) / static_cast<int>(EventFeed::kBatchSize) + 1;
+        const int slices = (kMessages + kMembers) / static_cast<int>(FeedBuffer::kBatchSize) + 1;
         QCOMPARE(updated.count(), slices);
         QCOMPARE(turns, slices);
         QVERIFY(messageInserts.count() <= slices);

@@ -8,8 +8,7 @@
 
 #include "gui/models/connectivity/connectivity_model.h"
 #include "gui/models/history/history_model.h"
-#include "gui/models/logs/event_log_model.h"
-#include "gui/models/logs/message_log_model.h"
+#include "gui/models/logs/console_model.h"
 #include "gui/models/logs/packet_log_model.h"
 #include "gui/models/member_views/member_views_model.h"
 #include "gui/models/nodes/node_table_model.h"
@@ -36,13 +35,12 @@ class RowMenuTest : public QObject {
         MemberViewsModel memberViews;
         ConnectivityModel links;
         FindingsModel findings;
-        EventLogModel events;
-        MessageLogModel messages;
+        ConsoleModel console;
         PacketLogModel packets;
         SessionStatus status;
         HistoryModel history;
         SessionPages pages{
-            {nodes, memberViews, links, findings, events, messages, packets, status, history}};
+            {nodes, memberViews, links, findings, console, packets, status, history}};
     };
     std::unique_ptr<Window> m_window;
     EventBuilder m_builder;
@@ -52,7 +50,7 @@ class RowMenuTest : public QObject {
         m_window->memberViews.apply(reports);
         m_window->memberViews.startPendingBuild();
         m_window->findings.apply(reports);
-        m_window->events.apply(reports);
+        m_window->console.apply(reports);
     }
 
 private Q_SLOTS:
@@ -104,9 +102,10 @@ private Q_SLOTS:
     }
 
     void disablesFilterForEmptyCell() {
-        m_window->messages.apply(m_builder.userEvent("a", "hello").take());
+        m_window->console.clear();
+        m_window->console.apply(m_builder.userEvent("a", "hello").take());
         QTableView& table = m_window->pages.messages().table();
-        table.setCurrentIndex(table.model()->index(0, MessageLogModel::Node));
+        table.setCurrentIndex(table.model()->index(0, ConsoleRow::Node));
         QVERIFY(withMenu(rightClick(table), [](QMenu& menu) {
             const QAction* filter = findAction(menu, "Filter by this value");
             QCOMPARE(filter->text(), QStringLiteral("&Filter by this value"));

@@ -33,7 +33,7 @@ public:
         }
         return m_inner->submit(std::move(command));
     }
-    bool takeEvents(events::EventBatch& batch) override { return m_inner->takeEvents(batch); }
+    bool takeFeed(events::FeedBatch& batch) override { return m_inner->takeFeed(batch); }
 
 private:
     const std::unique_ptr<Session> m_inner;

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "engine/events/feed_builder.h"
 #include "gui/bridge/session_models.h"
 #include "tests/support/recorded_cluster.h"
 
@@ -23,7 +24,7 @@ struct ChurningCluster {
     ChurningCluster() : recorded(makeOptions()) {
         recorded.connect({.file = folder.filePath("churn.swimscope").toStdString()});
         session::SimulatedHost& host = *recorded.hosts.back();
-        host.onRecord = [this](const events::EventRecord& record) { m_batch.push_back(record); };
+        host.onRecord = [this](const events::EventRecord& record) { handle(record); };
         // Expensive evaluations are less frequent, which shortens the test.
         host.readCpuTime = [time = base::Duration()]() mutable {
             return time += std::chrono::milliseconds(10);
@@ -89,20 +90,22 @@ private:
             apply(sim::Restart{.host = hostOf(number), .nodeName = workerName(number)});
         }
     }
+    void handle(const events::EventRecord& record) {
+        m_feed.add(record, m_batch);
+        if (const auto* change = std::get_if<diagnosis::Change>(&record.event)) {
+            ++m_changeCounts[{change->node, change->kind}];
+        }
+    }
     void advance() {
         recorded.cluster.runFor(kStep);
         recorded.writer->commit();
-        for (const events::EventRecord& record : m_batch) {
-            if (const auto* change = std::get_if<diagnosis::Change>(&record.event)) {
-                ++m_changeCounts[{change->node, change->kind}];
-            }
-        }
-        models->applyLive(std::exchange(m_batch, {}));
+        models->receive(std::exchange(m_batch, {}));
         QCoreApplication::processEvents();
     }
 
     std::size_t m_startedCount = 0;
-    std::vector<events::EventRecord> m_batch;
+    events::FeedBuilder m_feed;
+    std::vector<events::FeedRecord> m_batch;
     std::map<std::pair<std::string, diagnosis::Change::Kind>, int> m_changeCounts;
 };
 

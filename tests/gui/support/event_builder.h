@@ -3,6 +3,7 @@
 #include <QAbstractItemModel>
 #include <QStringList>
 #include <chrono>
+#include <map>
 #include <memory>
 #include <string>
 #include <utility>
@@ -11,6 +12,7 @@
 #include "engine/base/time.h"
 #include "engine/events/event_record.h"
 #include "tests/gui/support/member_list_status.h"
+#include "tests/support/feed_source.h"
 
 namespace swimscope::gui::test {
 
@@ -28,7 +30,7 @@ inline swim::Member member(const std::string& name, swim::State state = swim::St
     return row;
 }
 
-/// Fluent builder for a sequence of event records, for example
+/// Fluent builder for the feed of scripted events, for example
 /// builder.joined("web-1").after(500).suspected("web-1", "db-1").
 /// Membership events are followed by matching status updates, until a test adds its own status.
 class EventBuilder {
@@ -96,39 +98,52 @@ public:
     EventBuilder& status(const std::string& node, app_protocols::SerfStatus serfStatus) {
         return addAppEvent(app_protocols::StatusChanged{node, serfStatus});
     }
-    EventBuilder& message(const std::string& sender, const std::string& text,
-                          swim::MessageTransport via = swim::MessageTransport::Stream) {
-        app_protocols::AppMessage event;
-        event.from = {base::IpAddress::v4(10, 0, 0, 7), 7946};
-        event.via = via;
-        event.hasEnvelope = !sender.empty();
-        event.sender = sender;
-        event.bytes = base::toBytes(std::string_view(text));
-        return addAppEvent(std::move(event));
+    /// Adds a received TCP message. An empty `sender` is known only by its address.
+    EventBuilder& message(const std::string& sender, const std::string& text) {
+        return addMessage({.id = ++m_lastReceivedId,
+                           .time = now(),
+                           .payload = base::toBytes(std::string_view(text)),
+                           .hasCallback = true,
+                           .copyCount = 1,
+                           .senderCount = 1,
+                           .senders = {{{base::IpAddress::v4(10, 0, 0, 7), 7946}, sender}}});
     }
-    /// Adds a sent message. An empty `node` stands for all nodes. A `group` of 0 starts a group.
-    EventBuilder& sent(swim::CommandId id, const std::string& node, const std::string& text,
+    /// Adds a pending outgoing message. An empty `node` stands for all nodes.
+    EventBuilder& sent(events::MessageId id, const std::string& node, const std::string& text,
                        events::Delivery delivery = events::Delivery::Reliable,
-                       const std::string& name = {}, swim::CommandId group = 0) {
-        return add(events::MessageSent{
-            .id = id,
-            .group = group == 0 ? id : group,
-            .delivery = delivery,
-            .nodes = node.empty() ? std::vector<std::string>() : std::vector{node},
-            .name = name,
-            .payload = base::toBytes(std::string_view(text))});
+                       const std::string& name = {}) {
+        m_sent[id] = {.id = id,
+                      .time = now(),
+                      .direction = events::MessageDirection::Outgoing,
+                      .delivery = delivery,
+                      .header = events::MessageHeader{name},
+                      .payload = base::toBytes(std::string_view(text)),
+                      .hasCallback = true,
+                      .addressees = node.empty() ? std::vector<std::string>() : std::vector{node},
+                      .isPending = true};
+        return addMessage(m_sent[id]);
     }
-    /// Adds evidence for the recipients of the message `group`.
-    EventBuilder& recipients(swim::CommandId group, const events::RecipientCounts& counts,
+    /// Completes a message from sent().
+    EventBuilder& recipients(events::MessageId id, const events::RecipientCounts& counts,
                              std::vector<events::RecipientResult> nodes = {}) {
-        return add(
-            events::RecipientsUpdated{.group = group, .counts = counts, .nodes = std::move(nodes)});
+        events::MessageRecord record = m_sent.at(id);
+        record.isUpdate = true;
+        record.isPending = false;
+        record.counts = counts;
+        record.recipients = std::move(nodes);
+        return addMessage(std::move(record));
     }
     EventBuilder& userEvent(const std::string& name, const std::string& payload) {
-        return addAppEvent(
-            app_protocols::UserEvent{name, base::toBytes(std::string_view(payload)), 1, false});
+        return addMessage({.id = ++m_lastReceivedId,
+                           .time = now(),
+                           .delivery = events::Delivery::UserEvent,
+                           .header = events::MessageHeader{name},
+                           .payload = base::toBytes(std::string_view(payload))});
     }
 
+    EventBuilder& addMessage(events::MessageRecord record) {
+        return add(std::make_shared<const events::MessageRecord>(std::move(record)));
+    }
     EventBuilder& addSwimEvent(swim::Event event) { return add(std::move(event)); }
     EventBuilder& addAppEvent(app_protocols::AppEvent event) { return add(std::move(event)); }
     EventBuilder& add(events::SessionEvent event) {
@@ -159,9 +174,9 @@ public:
     diagnosis::ClusterStatusRef lastStatus = std::make_shared<const diagnosis::ClusterStatus>();
 
     /// Returns and clears the records added so far. The builder's clock is not reset.
-    std::vector<events::EventRecord> take() {
+    std::vector<events::FeedRecord> take() {
         appendStatus();
-        return std::exchange(m_records, {});
+        return m_source.convert(std::exchange(m_records, {}));
     }
 
 private:
@@ -174,6 +189,10 @@ private:
         }
     }
 
+    swimscope::test::FeedSource m_source;
+    std::map<events::MessageId, events::MessageRecord> m_sent;
+    /// Above the IDs that tests pass to sent().
+    events::MessageId m_lastReceivedId = 1000;
     MemberListStatus m_members;
     bool m_hasOwnStatus = false;
     std::string m_localName;

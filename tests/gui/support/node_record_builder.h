@@ -14,4 +14,10 @@ inline NodeRecord makeNodeRecord(const wire::IdentityView& identity = {},
         diagnosis::MemberStatus(wire::Identity::create(identity), std::move(evaluation)));
 }
 
+inline void setVerdict(NodeRecord& record, diagnosis::NodeVerdict verdict) {
+    diagnosis::NodeEvaluation evaluation = *record.status.evaluation();
+    evaluation.nodeVerdict = verdict;
+    record.status = {record.status.identity(), std::move(evaluation)};
+}
+
 }  // namespace swimscope::gui::test

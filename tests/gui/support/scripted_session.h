@@ -9,15 +9,15 @@
 
 namespace swimscope::gui::test {
 
-/// The events that a ScriptedSession emits, and the commands that it has received.
+/// The records that a ScriptedSession emits, and the commands that it has received.
 struct Script {
-    std::vector<events::EventRecord> records;
-    std::vector<events::EventRecord> finalRecords;
+    std::vector<events::FeedRecord> records;
+    std::vector<events::FeedRecord> finalRecords;
     bool left = false;
     std::vector<session::SessionCommand> commands = {};
 };
 
-/// A fake session that emits the scripted events, and the final ones after a leave command.
+/// A fake session that emits the scripted records, and the final ones after a leave command.
 class ScriptedSession final : public session::Session {
 public:
     explicit ScriptedSession(Script& script) : m_script(script) {}
@@ -30,7 +30,7 @@ public:
         m_script.commands.push_back(std::move(command));
         return ++m_lastId;
     }
-    bool takeEvents(events::EventBatch& batch) override {
+    bool takeFeed(events::FeedBatch& batch) override {
         batch.records = std::exchange(m_script.records, {});
         return !batch.records.empty();
     }

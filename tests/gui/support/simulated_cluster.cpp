@@ -14,6 +14,7 @@
 
 #include "engine/app_protocols/tags.h"
 #include "engine/base/check.h"
+#include "engine/events/feed_builder.h"
 #include "engine/recording/session_writer.h"
 #include "engine/session/demo/example_programs.h"
 #include "engine/session/limits.h"
@@ -131,10 +132,15 @@ public:
         const std::lock_guard lock(m_network->mutex);
         return m_host.submit(std::move(command));
     }
-    bool takeEvents(events::EventBatch& batch) override {
+    bool takeFeed(events::FeedBatch& batch) override {
         const std::lock_guard lock(m_network->mutex);
-        batch.records.assign(std::make_move_iterator(m_host.records.begin()),
-                             std::make_move_iterator(m_host.records.end()));
+        batch.records.clear();
+        if (auto history = m_writer ? m_writer->takeJournalHistory() : std::nullopt) {
+            batch.records.push_back({m_network->cluster.now(), m_network->wallTime(), *history});
+        }
+        for (events::EventRecord& record : m_host.records) {
+            m_feed.add(std::move(record), batch.records);
+        }
         m_host.records.clear();
         return !batch.records.empty();
     }
@@ -153,6 +159,7 @@ private:
     const std::shared_ptr<Network> m_network;
     session::SimulatedHost& m_host;
     std::optional<recording::SessionWriter>& m_writer;
+    events::FeedBuilder m_feed;
 };
 
 class SimulatedCluster::Demo final : public session::DemoCluster {

@@ -14,7 +14,7 @@
 #include <QTextDocumentFragment>
 #include <QToolTip>
 
-#include "gui/models/logs/message_log_model.h"
+#include "gui/models/logs/console_model.h"
 #include "gui/models/logs/recipient_table_model.h"
 #include "gui/models/nodes/node_table_model.h"
 #include "tests/gui/support/painted_text.h"
@@ -141,7 +141,7 @@ enum class Tooltips { Allowed, NotAllowed, AllowedForShortText };
 /// gets only the width that the other columns leave.
 inline bool isInStretchColumn(const QWidget& widget, const PaintedText& line) {
     static const QHash<QString, QList<int>> columns{
-        {"messageTable", {MessageLogModel::Node, MessageLogModel::Note, MessageLogModel::Detail}},
+        {"messageTable", {ConsoleRow::Node, ConsoleRow::Note, ConsoleRow::Detail}},
         {"recipientTable", {RecipientTableModel::Evidence}},
         {"nodeTable", {NodeTableModel::SuspectedBy, NodeTableModel::Tags}}};
     const auto* table = qobject_cast<const QTableView*>(widget.parentWidget());

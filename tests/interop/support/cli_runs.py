@@ -7,6 +7,7 @@ import subprocess
 from support.harness import TIMEOUT, JsonProcess, built, enter_host, wait_until
 from support.networks import Hosts, place
 from support.peers import SwimscopeNode
+from support.schema import has_fields, parse_line, select
 
 
 def poller_host():
@@ -31,6 +32,14 @@ class Poller(JsonProcess):
         return self.wait(lambda e: e["event"] == "finding" and e["cause"] == cause and
                          about in json.dumps(e), f"a finding {cause} about {about}", timeout, since)
 
+    def wait_listed(self, node, state=None, observer=None, timeout=TIMEOUT):
+        """Waits for a member list that contains the node."""
+        def lists_node(entry):
+            return (entry["event"] == "memberList" and observer in (None, entry["observer"]) and
+                    any(row["node"] == node and state in (None, row["state"])
+                        for row in entry["members"]))
+        return self.wait(lists_node, f"{observer or 'a node'} lists {node} {state or ''}", timeout)
+
     def notices(self, text):
         """Returns the notice events that contain `text`."""
         return self.seen(lambda e: e["event"] == "notice" and text in e["text"])
@@ -53,18 +62,25 @@ class CliRun:
                               preexec_fn=enter_host(home or poller_host()))
         self.status = done.returncode
         self.errors = done.stderr
-        self.objects = [json.loads(line) for line in done.stdout.splitlines()]
+        self.objects = [parse_line(line) for line in done.stdout.splitlines()]
+
+    @property
+    def report(self):
+        """The only object of a single run."""
+        (report,) = self.objects
+        return report
 
     def of(self, event, **fields):
-        return [o for o in self.objects if o.get("event") == event and
-                all(o.get(k) == v for k, v in fields.items())]
+        return [o for o in select(self.objects, event) if has_fields(o, fields)]
+
+    def members(self):
+        """Returns the rows of all member lists. `status` needs --all for them."""
+        return [row for view in self.of("memberList") for row in view["members"]]
 
     def member_lists(self):
         """Returns polled node -> {node: state}."""
-        member_lists = {}
-        for row in self.of("member"):
-            member_lists.setdefault(row["observer"], {})[row["node"]] = row["state"]
-        return member_lists
+        return {view["observer"]: {row["node"]: row["state"] for row in view["members"]}
+                for view in self.of("memberList")}
 
 
 def suspects(process):
@@ -76,7 +92,7 @@ def suspects(process):
 
 
 def is_healthy(run):
-    return run.status == 0 and all(row["state"] == "alive" for row in run.of("member"))
+    return run.status == 0 and all(row["verdict"] == "alive" for row in run.of("verdict"))
 
 
 def run_undisturbed(members, subcommand, *addresses, **more):

@@ -6,6 +6,7 @@ import re
 from support.cli_runs import CliRun, Poller
 from support.harness import TIMEOUT, Case, wait_until
 from support.peers import SerfAgent, wait_converged
+from support.schema import select
 
 # Advice that removes a node. It must never name a running node.
 _REMOVAL = r"(?:force-leave(?: -prune)?|remove-peer|[Rr]emove|[Rr]eap|[Ee]vict) '?{}\b"
@@ -47,13 +48,13 @@ def describe(findings):
 
 def active_findings(objects):
     """Returns the findings that are active after these JSON lines, in output order."""
-    latest = {o["id"]: o for o in objects if o["event"] == "finding"}
+    latest = {o["id"]: o for o in select(objects, "finding")}
     return [finding for finding in latest.values() if finding["state"] == "active"]
 
 
 def last_verdicts(objects):
     """Returns the latest verdict line of each node."""
-    return {o["node"]: o for o in objects if o["event"] == "verdict"}
+    return {o["node"]: o for o in select(objects, "verdict")}
 
 
 class DiagnosisCase(Case):
@@ -109,12 +110,12 @@ class DiagnosisCase(Case):
     def assert_not_blamed(self, objects, running_nodes):
         """Asserts that no advice removes a running node and that no verdict marks it dead or
         left."""
-        for o in objects:
-            if o["event"] == "finding":
-                for name in running_nodes:
-                    self.assertNotRegex(o["advice"], _REMOVAL.format(re.escape(name)))
-            elif o["event"] == "verdict" and o["node"] in running_nodes:
-                self.assertNotIn(o["verdict"], ("dead", "left"), o)
+        for finding in select(objects, "finding"):
+            for name in running_nodes:
+                self.assertNotRegex(finding["advice"], _REMOVAL.format(re.escape(name)))
+        for verdict in select(objects, "verdict"):
+            if verdict["node"] in running_nodes:
+                self.assertNotIn(verdict["verdict"], ("dead", "left"), verdict)
 
     def assert_verdicts(self, source, **wanted):
         """Checks the verdicts of a single run, or waits for those of a poller. An underscore in a

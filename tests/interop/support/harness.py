@@ -2,7 +2,6 @@
 
 import contextlib
 import ctypes
-import json
 import os
 import re
 import shlex
@@ -15,6 +14,7 @@ import time
 import unittest
 
 from support.networks import Unsupported, make_network, place
+from support.schema import has_fields, parse_line
 
 # Responses normally take a second or two. This timeout only ends a broken run.
 TIMEOUT = 60.0
@@ -203,7 +203,7 @@ class JsonProcess(Process):
 
     def parse(self, line):
         try:
-            value = json.loads(line)
+            value = parse_line(line)
             if isinstance(value, dict) and "event" in value:
                 return value
         except ValueError:
@@ -213,12 +213,11 @@ class JsonProcess(Process):
     def wait_event(self, event, description="", timeout=TIMEOUT, since=0, **fields):
         """Waits for the first event of this type whose fields have the given values."""
         def matches(entry):
-            return entry["event"] == event and all(entry.get(k) == v for k, v in fields.items())
+            return entry["event"] == event and has_fields(entry, fields)
         return self.wait(matches, description or f"{event} {fields}", timeout, since)
 
     def events(self, event, since=0, **fields):
-        return self.seen(lambda e: e["event"] == event and
-                         all(e.get(k) == v for k, v in fields.items()), since)
+        return self.seen(lambda e: e["event"] == event and has_fields(e, fields), since)
 
 
 @contextlib.contextmanager

@@ -44,7 +44,7 @@ class IncidentCase(DiagnosisCase):
     def wait_reaped(self, peer, *names):
         """Waits until memberlist at `peer` no longer lists the names."""
         wait_until(lambda: not any(row["node"] in names
-                                   for row in CliRun("members", peer.address).of("member")),
+                                   for row in CliRun("members", peer.address).members()),
                    f"{peer.name} reaps {names}", INCIDENT_TIMEOUT, every=2)
 
     def watch(self, *addresses, more=()):

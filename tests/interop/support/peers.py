@@ -62,9 +62,7 @@ class SwimscopeNode(JsonProcess):
 
     def members(self):
         """Returns name -> member object, from the members command."""
-        since = self.mark()
-        self.execute("members")
-        return {m["node"]: m for m in self.events("member", since)}
+        return {m["node"]: m for m in self.execute("members")["members"]}
 
     def alive(self):
         return {n for n, m in self.members().items() if m["state"] == "alive"}
@@ -76,8 +74,13 @@ class SwimscopeNode(JsonProcess):
         return entry.get("text", "")
 
     def wait_text(self, text, timeout=TIMEOUT, since=0):
-        return self.wait(lambda e: e["event"] == "message" and text in self.text_of(e),
+        return self.wait(lambda e: e["event"] == "message" and e["direction"] == "in" and
+                         text in self.text_of(e),
                          f"a message with {len(text)} bytes '{text[:40]}'", timeout, since)
+
+    def wait_sent(self, result):
+        """Returns the message of a command once its evidence is complete."""
+        return self.wait_event("message", commandId=result["id"], pending=False)[1]
 
     def no_problems(self, names=None, since=0):
         """Returns whether none of these nodes was suspected or declared dead."""

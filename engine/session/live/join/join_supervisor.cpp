@@ -247,7 +247,7 @@ io::Task<> JoinSupervisor::dialAndReport(std::vector<std::string> targets) {
     } else {
         m_diagnoser.reset();
         m_refused.reset();
-        m_outbox.notify(NoticeSeverity::Info, dialed.text);
+        m_outbox.report(events::SessionNotice{.text = dialed.text, .isRoutine = true});
     }
 }
 

@@ -9,6 +9,7 @@
 
 #include "engine/app_protocols/serf/serf_codec.h"
 #include "engine/base/text_file.h"
+#include "tests/engine/cli/json_lines.h"
 #include "tests/support/gossip_capture.h"
 
 namespace swimscope::cli {
@@ -44,15 +45,10 @@ protected:
         arguments.emplace_back("--json");
         return replayBytes(file.bytes(), arguments);
     }
-    /// Returns the values of `keys` in each line of an event, without quotes.
-    Texts select(const std::string& event, const Texts& keys) const {
+    /// Returns the values of `keys` in each object, without quotes.
+    static Texts listValues(const nlohmann::json& objects, const Texts& keys) {
         Texts rows;
-        std::istringstream in(output);
-        for (std::string line; std::getline(in, line);) {
-            const auto json = nlohmann::json::parse(line);
-            if (json["event"] != event) {
-                continue;
-            }
+        for (const nlohmann::json& json : objects) {
             std::string row;
             for (const std::string& key : keys) {
                 row += " " + (json.contains(key) ? json[key].dump() : "-");
@@ -62,8 +58,34 @@ protected:
         }
         return rows;
     }
-    Texts spreads() const { return select("spread", {"text", "origin", "reached", "missed"}); }
-    Texts nodes() const { return select("overheardNode", {"node", "state"}); }
+    Texts select(const std::string& event, const Texts& keys) const {
+        return listValues(selectLines(output, event), keys);
+    }
+    Texts entries(const Texts& keys) const {
+        nlohmann::json objects;
+        std::istringstream in(output);
+        for (std::string line; std::getline(in, line);) {
+            if (const auto json = nlohmann::json::parse(line); json.contains("category")) {
+                objects.push_back(json);
+            }
+        }
+        return listValues(objects, keys);
+    }
+    /// Returns the text, the origin, and the nodes with and without a copy.
+    Texts spreads() const {
+        nlohmann::json messages = selectLines(output, "message");
+        for (nlohmann::json& message : messages) {
+            message["sent"] = message["unknown"] = nlohmann::json::array();
+            for (const nlohmann::json& recipient : message.at("recipients")) {
+                message.at(recipient.at("status").get<std::string>())
+                    .push_back(recipient.at("node"));
+            }
+        }
+        return listValues(messages, {"text", "origin", "sent", "unknown"});
+    }
+    Texts nodes(const Texts& keys = {"node", "state"}) const {
+        return listValues(selectLines(output, "capture").at(0).at("members"), keys);
+    }
     bool hasError(const std::string& text) const { return errors.find(text) != std::string::npos; }
 
     base::Bytes listOne(int node, wire::NodeState state, bool isJoin = false) const {
@@ -78,18 +100,18 @@ protected:
     std::string errors;
 };
 
-TEST_F(CaptureProgram, EqualMessagesWithinTenSecondsAreOneSpread) {
+TEST_F(CaptureProgram, EqualUdpMessagesShareARecordWhileCopiesKeepComing) {
     send(2, 1, user("a"));
     send(2, 4, user("b"));
     send(1, 2, user("a"));
     pingAround(4);
     file.time += 9s;
     send(1, 3, user("a"));
-    file.time += 1s;
+    file.time += 11s;
     send(3, 4, user("a"));
     ASSERT_EQ(replay(), 0);
     EXPECT_EQ(spreads(), (Texts{"a n2 [n1,n3] [n4]", "b n2 [n4] [n1,n3]", "a n3 [n4] [n1,n2]"}));
-    EXPECT_EQ(select("spread", {"transmissionCount", "caveat"}), (Texts{"3 -", "1 -", "1 -"}));
+    EXPECT_EQ(select("message", {"copyCount", "caveats"}), (Texts{"3 []", "1 []", "1 []"}));
     EXPECT_EQ(errors, "");
 }
 
@@ -124,7 +146,7 @@ TEST_F(CaptureProgram, DecryptsBothDirectionsWithTheLabelOfThePackets) {
     ASSERT_EQ(replay({"--key", kKey}), 0);
     EXPECT_EQ(spreads(), Texts{"reliable n3 [n1] []"});
     EXPECT_EQ(nodes(), (Texts{"n1 alive", "n2 unknown", "n3 suspect"}));
-    EXPECT_EQ(select("change", {"text"}), Texts{"n3 is suspect in the member list of n2"});
+    EXPECT_EQ(select("suspected", {"text"}), Texts{"n3 is suspect in the member list of n2"});
 
     EXPECT_EQ(replay({"--key", kKey, "--label", "prod"}), 0);
     EXPECT_EQ(replay({"--key", kKey, "--label", "test"}), 1);
@@ -142,8 +164,8 @@ TEST_F(CaptureProgram, NamesAHostWithAnotherKey) {
     send(3, 1, ping(3, 1));
     EXPECT_EQ(replay({"--key", kKey}), 0);
     EXPECT_TRUE(hasError("the first from 10.0.0.3")) << errors;
-    EXPECT_EQ(select("spread", {"caveat"}),
-              Texts{"Some packets of the capture could not be decoded"});
+    EXPECT_EQ(select("message", {"caveats"}),
+              Texts{"[Some packets of the capture could not be decoded]"});
 }
 
 TEST_F(CaptureProgram, ReportsEachSuspicionOnceAndIgnoresStaleGossip) {
@@ -158,11 +180,10 @@ TEST_F(CaptureProgram, ReportsEachSuspicionOnceAndIgnoresStaleGossip) {
     file.time += 1h;
     pingAround(3);
     replay();
-    EXPECT_EQ(
-        select("gossip", {"kind", "node", "from"}),
-        (Texts{"alive n3 -", "suspect n3 n1", "alive n3 -", "suspect n3 n2", "suspect n2 n1"}));
-    EXPECT_EQ(select("overheardNode", {"state", "meta"}),
-              (Texts{"unknown -", "suspect -", "alive new"}));
+    EXPECT_EQ(entries({"event", "node", "from"}),
+              (Texts{"gossip n3 -", "suspected n3 n1", "refuted n3 -", "updated n3 -",
+                     "gossip n3 n2", "suspected n2 n1"}));
+    EXPECT_EQ(nodes({"state", "meta"}), (Texts{"unknown -", "suspect -", "alive new"}));
 }
 
 TEST_F(CaptureProgram, ALowerIncarnationAppliesOnlyAfterTheReap) {
@@ -174,7 +195,7 @@ TEST_F(CaptureProgram, ALowerIncarnationAppliesOnlyAfterTheReap) {
     file.time += 31s;
     send(2, 1, alive(3, 1));
     replay();
-    EXPECT_EQ(select("gossip", {"kind", "incarnation"}), (Texts{"alive 7", "dead 7", "alive 1"}));
+    EXPECT_EQ(entries({"state", "incarnation"}), (Texts{"alive 7", "left 7", "alive 1"}));
 }
 
 TEST_F(CaptureProgram, ADuplicateNameIsASecondNode) {
@@ -192,7 +213,7 @@ TEST_F(CaptureProgram, ANodeBehindNatIsOneNode) {
     send(101, 2, user("a"));
     replay();
     EXPECT_EQ(spreads(), Texts{"a n1 [n2] []"});
-    EXPECT_EQ(select("overheardNode", {"address"}), (Texts{"10.0.0.1:7946", "10.0.0.2:7946"}));
+    EXPECT_EQ(nodes({"address"}), (Texts{"10.0.0.1:7946", "10.0.0.2:7946"}));
 }
 
 TEST_F(CaptureProgram, GossipAboutAFormerNodeDoesNotRenameItsAddress) {
@@ -202,7 +223,7 @@ TEST_F(CaptureProgram, GossipAboutAFormerNodeDoesNotRenameItsAddress) {
     send(2, 1, alive(1, 1));
     send(1, 2, user("a"));
     replay();
-    EXPECT_EQ(select("spread", {"origin"}), Texts{"successor"});
+    EXPECT_EQ(select("message", {"origin"}), Texts{"successor"});
 }
 
 TEST_F(CaptureProgram, AnObservingSwimscopeAddsNoMembers) {
@@ -236,8 +257,8 @@ TEST_F(CaptureProgram, ShowsSerfEventsButNoIntentsOrKeys) {
         send(1, 2, user(base::asText(message)));
     }
     replay({"--packets"});
-    EXPECT_EQ(select("spread", {"kind", "name", "origin"}),
-              Texts{"user event deploy 10.0.0.1:7946"});
+    EXPECT_EQ(select("message", {"delivery", "name", "origin"}),
+              Texts{"userEvent deploy 10.0.0.1:7946"});
     EXPECT_EQ(select("packet", {"from", "to"}), Texts(3, "10.0.0.1:7946 10.0.0.2:7946"));
     EXPECT_EQ(output.find(base::toHex(query.payload)), std::string::npos);
 }
@@ -247,7 +268,8 @@ TEST_F(CaptureProgram, StatesThatItHasOnlyOneHost) {
         send(peer, 1, user("a"));
     }
     EXPECT_EQ(replay(), 0);
-    EXPECT_EQ(select("spread", {"caveat"}), Texts{"The capture has only the traffic of 10.0.0.1"});
+    EXPECT_EQ(select("message", {"caveats"}),
+              Texts{"[The capture has only the traffic of 10.0.0.1]"});
     EXPECT_TRUE(hasError("only the traffic of 10.0.0.1")) << errors;
 }
 
@@ -283,7 +305,7 @@ TEST_F(CaptureProgram, ACutRefutationLeavesNoNodeDead) {
     send(1, 2, wire::encoded(wire::Dead{1, "n3", "n1"}));
     send(3, 2, alive(3, 2, "role=web"));
     replay();
-    EXPECT_EQ(select("gossip", {"kind"}), Texts{"dead"});
+    EXPECT_EQ(entries({"state"}), Texts{"dead"});
     EXPECT_EQ(nodes(), (Texts{"10.0.0.1:7946 unknown", "10.0.0.2:7946 unknown"}));
 }
 
@@ -294,7 +316,16 @@ TEST_F(CaptureProgram, ARestartOfAllNodesResetsTheirIncarnations) {
          listOne(1, wire::NodeState::Alive));
     send(1, 2, wire::encoded(wire::Dead{1, "n2", "n1"}));
     replay();
-    EXPECT_EQ(select("overheardNode", {"state", "meta"}), (Texts{"alive ", "dead "}));
+    EXPECT_EQ(nodes({"state", "meta"}), (Texts{"alive ", "dead "}));
+}
+
+TEST_F(CaptureProgram, ALeaveThatIsPushedToSeveralPeersIsOneEntry) {
+    pingAround(4);
+    for (const int peer : {1, 2, 3}) {
+        dial(4, peer, listOne(4, wire::NodeState::Left));
+    }
+    replay();
+    EXPECT_EQ(entries({"state"}), Texts{"left"});
 }
 
 TEST_F(CaptureProgram, ADeadNodeThatStillPingsIsDisputedAndCanMissMessages) {
@@ -317,7 +348,7 @@ TEST_F(CaptureProgram, AFailureAppliesToOneAddressOfAName) {
     send(1, 3, wire::encoded(wire::Dead{1, "n2", "n1"}));
     send(3, 1, wire::encoded(wire::Dead{2, "n2", "n2"}));
     replay();
-    EXPECT_EQ(select("gossip", {"node"}), (Texts{"n2", "n2 (10.0.0.3:7946)"}));
+    EXPECT_EQ(entries({"node"}), (Texts{"n2", "n2 (10.0.0.3:7946)"}));
     EXPECT_EQ(nodes(), (Texts{"n1 unknown", "n2 dead", "n2 (10.0.0.3:7946) left"}));
 }
 
@@ -328,14 +359,15 @@ TEST_F(CaptureProgram, TheAliasOfASeedIsNoNode) {
     EXPECT_EQ(nodes(), (Texts{"n1 alive", "n2 alive"}));
 }
 
-TEST_F(CaptureProgram, LargeMessagesAreComparedInFull) {
+TEST_F(CaptureProgram, EachTcpMessageHasItsOwnLine) {
     pingAround(4);
     const std::string start(100'000, 'x');
     dial(1, 2, wire::encodeUserStream(base::asBytes(start + "a")));
     dial(1, 3, wire::encodeUserStream(base::asBytes(start + "b")));
     dial(1, 4, wire::encodeUserStream(base::asBytes(start + "a")));
     replay();
-    EXPECT_EQ(select("spread", {"reached", "omitted"}), (Texts{"[n2,n4] 34465", "[n3] 34465"}));
+    EXPECT_EQ(select("message", {"result", "omitted"}),
+              (Texts{"Sent to n2 34465", "Sent to n3 34465", "Sent to n4 34465"}));
 }
 
 TEST_F(CaptureProgram, NeitherRandomPacketsNorAnUnfinishedStreamNeedAKey) {
@@ -368,7 +400,7 @@ TEST_F(CaptureProgram, TextIsEscapedAndInTheOrderOfTime) {
     }
     ASSERT_EQ(replayBytes(file.bytes(), {"--all"}), 0);
     ASSERT_NE(output.find("Suspected by n1"), std::string::npos);
-    EXPECT_LT(output.find("First seen from n1; sent to n2"), output.find("Suspected by n1"));
+    EXPECT_LT(output.find("first seen from n1"), output.find("Suspected by n1"));
     EXPECT_NE(output.find("UDP from n1 to n2"), std::string::npos);
     EXPECT_EQ(output.find('\x1b'), std::string::npos);
     EXPECT_EQ(replay({"--at", "+1s"}), 2);

@@ -86,7 +86,7 @@ public:
         while (const auto line = nextLine()) {
             const Json object = Json::parse(*line, nullptr, /*allow_exceptions=*/false);
             EXPECT_TRUE(!object.is_object() || object.contains("at")) << *line;
-            EXPECT_TRUE(!object.is_object() || line->starts_with(R"({"schema":3,)")) << *line;
+            EXPECT_TRUE(!object.is_object() || line->starts_with(R"({"schema":4,)")) << *line;
             if (object.is_object() && object["event"] == event) {
                 return object;
             }
@@ -153,8 +153,7 @@ TEST(NodeProgram, AnswersCommandsAndLeavesOnQuit) {
     EXPECT_EQ(program.await("started")["node"], "solo");
     EXPECT_EQ(program.await("joined")["node"], "solo");
     program.input.write("members\n");
-    EXPECT_EQ(program.await("member")["state"], "alive");
-    EXPECT_EQ(program.await("result")["id"], 1);
+    EXPECT_EQ(program.await("result")["members"][0]["state"], "alive");
     program.input.write("frobnicate\n\nhealth\n");
     EXPECT_EQ(program.await("result")["ok"], false);
     EXPECT_EQ(program.await("result")["id"], 2);

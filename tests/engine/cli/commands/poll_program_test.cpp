@@ -4,7 +4,6 @@
 #include <chrono>
 #include <csignal>
 #include <memory>
-#include <sstream>
 #include <thread>
 
 #include <fcntl.h>
@@ -15,6 +14,7 @@
 
 #include "engine/platform/descriptor.h"
 #include "engine/session/session.h"
+#include "tests/engine/cli/json_lines.h"
 #include "tests/support/loopback_address.h"
 
 namespace swimscope::cli {
@@ -35,12 +35,12 @@ public:
         settings.label = label;
         settings.keys = std::move(keys);
         m_session = *session::startLive(std::move(settings), [] {});
-        events::EventBatch batch;
+        events::FeedBatch batch;
         while (address.empty()) {
-            m_session->takeEvents(batch);
-            for (const events::EventRecord& report : batch.records) {
-                if (const auto* started = std::get_if<events::SessionStarted>(&report.event)) {
-                    address = started->address.toString();
+            m_session->takeFeed(batch);
+            for (const events::FeedRecord& report : batch.records) {
+                if (const auto* update = report.asChangeOf(events::SessionUpdate::Part::Start)) {
+                    address = update->started->address.toString();
                 }
             }
             std::this_thread::yield();
@@ -59,17 +59,10 @@ struct PollOutput {
     std::string errors;
 
     std::vector<Json> eventsNamed(const std::string& event) const {
-        std::vector<Json> all;
-        std::istringstream in(output);
-        for (std::string line; std::getline(in, line);) {
-            EXPECT_TRUE(line.starts_with(R"({"schema":3,)")) << line;
-            const Json object = Json::parse(line);
-            if (object["event"] == event) {
-                all.push_back(object);
-            }
-        }
-        return all;
+        return selectLines(output, event);
     }
+    /// Returns a value of the report. Throws unless the output is one object with that key.
+    Json report(const std::string& key) const { return Json::parse(output).at(key); }
 };
 
 std::string readFile(std::FILE* file) {
@@ -117,6 +110,7 @@ TEST(PollProgram, FailsIfTheRemoteEngineStopsRespondingBeforeTheEnd) {
     const PollOutput result =
         run(makeOptions(PollSubcommand::Status, node.address, {"--via", via}));
     EXPECT_EQ(result.code, kExitUnreachable);
+    EXPECT_EQ(result.report("healthy"), false);
     EXPECT_NE(result.errors.find("stopped responding"), std::string::npos) << result.errors;
 }
 
@@ -124,9 +118,9 @@ TEST(PollProgram, FetchesOnceAndExits) {
     SingleNode member;
     const PollOutput result = run(makeOptions(PollSubcommand::Members, member.address));
     EXPECT_EQ(result.code, 0) << result.errors;
-    ASSERT_EQ(result.eventsNamed("member").size(), 1u);
-    EXPECT_EQ(result.eventsNamed("member").front()["observer"], "alone");
-    EXPECT_EQ(result.eventsNamed("traffic").front()["polls"], 1);
+    ASSERT_EQ(result.report("memberLists").size(), 1u);
+    EXPECT_EQ(result.report("memberLists").front()["observer"], "alone");
+    EXPECT_EQ(result.report("traffic")["polls"], 1);
 }
 
 TEST(PollProgram, UsesTheKeyThatTheNodeAccepts) {
@@ -138,7 +132,7 @@ TEST(PollProgram, UsesTheKeyThatTheNodeAccepts) {
         options.settings.keys = {wrongKey, right};
         const PollOutput result = run(options);
         EXPECT_EQ(result.code, 0) << result.errors;
-        EXPECT_EQ(result.eventsNamed("memberList").size(), 1u);
+        EXPECT_EQ(result.report("verdicts").size(), 1u);
     }
 }
 
@@ -152,8 +146,10 @@ TEST(PollProgram, DiagnosesUnreachableAddress) {
         const PollSubcommand subcommand = options.subcommand;
         const PollOutput result = run(options);
         EXPECT_EQ(result.code, 3) << static_cast<int>(subcommand);
-        ASSERT_EQ(result.eventsNamed("diagnosis").size(), 1u) << static_cast<int>(subcommand);
-        EXPECT_EQ(result.eventsNamed("diagnosis").front()["verdict"], "nothing-listens");
+        EXPECT_EQ(result.report("healthy"), false);
+        EXPECT_EQ(result.report("ok"), false);
+        ASSERT_EQ(result.report("diagnoses").size(), 1u) << static_cast<int>(subcommand);
+        EXPECT_EQ(result.report("diagnoses").front()["verdict"], "nothing-listens");
         EXPECT_EQ(result.errors.find("Connection refused at") != std::string::npos,
                   subcommand != PollSubcommand::Doctor);
     }
@@ -165,8 +161,26 @@ TEST(PollProgram, SingleStatusRunReportsALoneNode) {
                                          {node.address, "--json", "--bind", test::anyPort()}, {});
     const PollOutput result = run(parsed.options.value());
     EXPECT_EQ(result.code, kExitFindings);
-    ASSERT_FALSE(result.eventsNamed("finding").empty()) << result.output;
-    EXPECT_EQ(result.eventsNamed("finding").back()["text"], "Too few nodes: 1 node without a peer");
+    ASSERT_FALSE(result.report("findings").empty()) << result.output;
+    EXPECT_EQ(result.report("findings").back()["text"], "Too few nodes: 1 node without a peer");
+}
+
+TEST(PollProgram, ASessionThatCannotStartHasAReport) {
+    const SingleNode node;
+    PollProgramOptions options = parseStatus(node.address, {"--json"});
+    options.settings.bind = node.address;
+    const PollOutput result = run(options);
+    EXPECT_EQ(result.report("healthy"), false);
+    EXPECT_NE(result.report("error").dump().find("in use"), std::string::npos);
+}
+
+TEST(PollProgram, PacketsAndGossipAreStreamsWithAReport) {
+    const SingleNode node;
+    for (const char* option : {"--packets", "--gossip"}) {
+        const PollOutput result = run(parseStatus(node.address, {"--json", option}));
+        EXPECT_FALSE(result.eventsNamed("memberList").empty());
+        EXPECT_EQ(result.eventsNamed("report").size(), 1u);
+    }
 }
 
 TEST(PollProgram, PrintsTextTable) {
@@ -242,13 +256,13 @@ TEST(PollProgram, StatusJsonIncludesPings) {
     SingleNode member;
     const PollOutput result = run(parseStatus(member.address, {"--json"}));
     EXPECT_EQ(result.code, 0) << result.errors;
-    const std::vector<Json> pings = result.eventsNamed("ping");
+    const Json pings = result.report("pings");
     ASSERT_FALSE(pings.empty()) << result.output;
     EXPECT_EQ(pings.front().at("node"), "alone");
     EXPECT_EQ(pings.front().at("via"), "udp");
-    EXPECT_GE(result.eventsNamed("traffic").at(0).at("packetsSent"), pings.size());
-    EXPECT_TRUE(result.eventsNamed("gossip").empty()) << result.output;
-    EXPECT_EQ(result.eventsNamed("verdict").size(), 1u) << result.output;
+    EXPECT_GE(result.report("traffic").at("packetsSent"), pings.size());
+    EXPECT_EQ(result.report("healthy"), true) << result.output;
+    EXPECT_EQ(result.report("verdicts").size(), 1u) << result.output;
 }
 
 TEST(PollProgram, TcpOnlyStatusSendsNoPings) {
@@ -292,8 +306,8 @@ TEST(PollProgram, DoctorReportsNodeWithoutPeers) {
     SingleNode member;
     const PollOutput result = run(makeOptions(PollSubcommand::Doctor, member.address));
     EXPECT_EQ(result.code, 1) << result.errors;
-    EXPECT_EQ(result.eventsNamed("diagnosis").front()["verdict"], "isolated");
-    EXPECT_EQ(result.eventsNamed("diagnosis").front()["inboundUdp"], "yes");
+    EXPECT_EQ(result.report("diagnoses").front()["verdict"], "isolated");
+    EXPECT_EQ(result.report("diagnoses").front()["inboundUdp"], "yes");
 }
 
 TEST(PollProgram, DoctorPrintsNoBytesOfAValidResponse) {

@@ -5,7 +5,6 @@
 #include <map>
 #include <random>
 #include <set>
-#include <sstream>
 
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
@@ -13,6 +12,7 @@
 #include "engine/base/text_file.h"
 #include "engine/cli/commands/poll_program.h"
 #include "engine/recording/store/store_writer.h"
+#include "tests/engine/cli/json_lines.h"
 #include "tests/support/recorded_cluster.h"
 
 namespace swimscope::cli {
@@ -48,14 +48,7 @@ protected:
         return capture(parseReportOptions(arguments), runReport);
     }
     std::vector<nlohmann::json> linesOf(const std::string& event) const {
-        std::vector<nlohmann::json> lines;
-        std::istringstream in(output);
-        for (std::string line; std::getline(in, line);) {
-            if (line.find(R"("event":")" + event + '"') != std::string::npos) {
-                lines.push_back(nlohmann::json::parse(line));
-            }
-        }
-        return lines;
+        return selectLines(output, event);
     }
     static bool has(const std::string& text, const std::string& part) {
         return text.find(part) != std::string::npos;
@@ -91,6 +84,8 @@ TEST_F(RecordingProgram, ReplayStatesGapsAndTheExtent) {
         EXPECT_EQ(replay({file, "--at", time}), 0) << time << errors;
     }
     EXPECT_TRUE(has(output, "3 nodes: 3 alive")) << output;
+    ASSERT_EQ(replay({file, "--at", "+5s", "--json"}), 0);
+    EXPECT_EQ(nlohmann::json::parse(output).at("verdicts").size(), 3u);
     EXPECT_EQ(replay({file, "--at", "+40s"}), 1);
     EXPECT_TRUE(has(errors, "the cluster was not observed from 1970-01-01 00:00:")) << errors;
     EXPECT_EQ(replay({file, "--at", "+1h"}), 1);

@@ -13,7 +13,7 @@ TEST(JsonLine, WritesFieldsInOrderOnOneLine) {
 }
 
 TEST(JsonLine, RecordStartsWithSchemaVersion) {
-    EXPECT_EQ(JsonLine::record().add("a", "x").finish(), "{\"schema\":3,\"a\":\"x\"}\n");
+    EXPECT_EQ(JsonLine::record().add("a", "x").finish(), "{\"schema\":4,\"a\":\"x\"}\n");
 }
 
 TEST(JsonLine, WritesTagsAsAnObject) {

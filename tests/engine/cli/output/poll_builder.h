@@ -7,7 +7,7 @@
 #include "engine/cli/output/wall_time.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/headline.h"
-#include "engine/events/event_record.h"
+#include "engine/events/feed.h"
 #include "engine/poller/event.h"
 
 namespace swimscope::cli {
@@ -30,8 +30,8 @@ inline poller::MemberViewRef makeView(const std::string& observer, wire::NodeSta
     return view;
 }
 
-inline events::EventRecord recordAt(std::chrono::seconds at, events::SessionEvent event) {
-    return {0, base::Instant(at), base::WallTime(at), std::move(event)};
+inline events::FeedRecord recordAt(std::chrono::seconds at, events::FeedValue value) {
+    return {base::Instant(at), base::WallTime(at), std::move(value)};
 }
 
 inline diagnosis::Finding makeFinding(diagnosis::Severity severity = diagnosis::Severity::Warning) {
@@ -83,11 +83,11 @@ inline diagnosis::ClusterStatus makeStatus(const std::vector<diagnosis::MemberSt
     return status;
 }
 
-inline events::StatusUpdated statusUpdate(diagnosis::ClusterStatus status) {
+inline events::StatusUpdate statusUpdate(diagnosis::ClusterStatus status) {
     return {std::make_shared<const diagnosis::ClusterStatus>(std::move(status))};
 }
 /// Returns a status update with these findings and no members.
-inline events::StatusUpdated statusUpdate(std::vector<diagnosis::Finding> findings) {
+inline events::StatusUpdate statusUpdate(std::vector<diagnosis::Finding> findings) {
     diagnosis::ClusterStatus status = makeStatus({});
     status.at = base::Instant(std::chrono::seconds(3));
     status.findings = std::move(findings);

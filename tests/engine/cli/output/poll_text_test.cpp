@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "engine/cli/output/event_text.h"
+#include "engine/cli/output/feed_text.h"
 #include "poll_builder.h"
 #include "tests/support/captured_response.h"
 #include "tests/support/diagnosis_builder.h"
@@ -54,25 +54,6 @@ TEST(PollText, DiagnosisHasSummaryEvidenceAndAdvice) {
     EXPECT_EQ(diagnosisText(finding, {.isVerbose = true}),
               "Connection refused.\n    TCP: sent\n    TCP: received\n    Received bytes: 0a00\n"
               "    -> Check the port.\n");
-}
-
-TEST(PollText, PrintsEachGossipMessageOnce) {
-    poller::GossipReceived gossip;
-    gossip.kind = poller::GossipKind::Dead;
-    gossip.node = "c";
-    gossip.from = "a";
-    gossip.sender = "b";
-    EXPECT_EQ(gossipText(gossip),
-              "dead       c: Declared dead by a (incarnation 0) (gossip from b)");
-    gossip.from = "c";
-    EXPECT_EQ(gossipText(gossip), "leave      c: Left gracefully (incarnation 0) (gossip from b)");
-    gossip.kind = poller::GossipKind::Suspect;
-    gossip.from = "a";
-    EXPECT_EQ(gossipText(gossip), "suspect    c: Suspected by a (incarnation 0) (gossip from b)");
-    gossip.kind = poller::GossipKind::User;
-    EXPECT_EQ(gossipText(gossip), "message    0 bytes: \"\" (gossip from b)");
-    gossip.isFirst = false;
-    EXPECT_EQ(gossipText(gossip), "");
 }
 
 TEST(PollText, TrafficIncludesRetransmissions) {

@@ -20,7 +20,7 @@ std::vector<Json> lines(const std::string& text) {
     std::vector<Json> all;
     std::istringstream in(text);
     for (std::string line; std::getline(in, line);) {
-        EXPECT_TRUE(line.starts_with(R"({"schema":3,)")) << line;
+        EXPECT_TRUE(line.starts_with(R"({"schema":4,)")) << line;
         all.push_back(Json::parse(line));
         EXPECT_EQ(all.back()["at"], "1970-01-01T00:01:40.000Z");
     }
@@ -80,7 +80,7 @@ TEST(StatusJson, FindingIncludesCauseAndStartTime) {
     diagnosis::Finding finding = makeFinding();
     finding.since = base::Instant(7s);
     finding.candidates = {{diagnosis::CauseCode::Hung, base::verbatim("a TCP ping")}};
-    auto output = lines(findingJson(finding, "00c0ffee", kNow));
+    auto output = lines(findingJson(finding, "00c0ffee", kNow).finish());
     ASSERT_EQ(output.size(), 1u);
     EXPECT_EQ(output[0]["cause"], "partition");
     EXPECT_EQ(output[0]["state"], "active");
@@ -94,25 +94,9 @@ TEST(StatusJson, FindingIncludesCauseAndStartTime) {
     EXPECT_EQ(output[0]["sinceBefore"], false);
     EXPECT_FALSE(output[0].contains("until"));
     finding.until = base::Instant(9s);
-    output = lines(findingJson(finding, "00c0ffee", kNow));
-    ASSERT_EQ(output.size(), 2u);
+    output = lines(findingJson(finding, "00c0ffee", kNow).finish());
+    ASSERT_EQ(output.size(), 1u);
     EXPECT_EQ(output[0]["until"], "1970-01-01T00:01:39.000Z");
-    EXPECT_EQ(output[1]["event"], "findingResolved");
-    EXPECT_EQ(output[1]["cause"], "partition");
-}
-
-TEST(StatusJson, ChangeIncludesTime) {
-    diagnosis::Change change;
-    change.kind = diagnosis::Change::Kind::Died;
-    change.at = base::Instant(1s);
-    change.node = "db";
-    change.text = base::verbatim("db died.");
-    const auto output = lines(changeJson(change, kNow)).front();
-    EXPECT_EQ(output["event"], "change");
-    EXPECT_EQ(output["kind"], "died");
-    EXPECT_EQ(output["node"], "db");
-    EXPECT_EQ(output["occurredAt"], "1970-01-01T00:01:31.000Z");
-    EXPECT_EQ(output["text"], "db died.");
 }
 
 }  // namespace

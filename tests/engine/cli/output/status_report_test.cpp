@@ -1,7 +1,8 @@
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
-#include "engine/cli/output/poll_printer.h"
+#include "engine/cli/output/feed_printer.h"
+#include "engine/cli/output/poll_report.h"
 #include "engine/cli/output/status_text.h"
 #include "poll_builder.h"
 
@@ -17,23 +18,27 @@ protected:
         m_status.checks = {{Check::Kind::Udp, Check::State::Pending, base::verbatim("UDP")},
                            {Check::Kind::Raft, Check::State::NotChecked, base::verbatim("Raft")}};
     }
-    static PollPrinter makePrinter(bool asJson, std::optional<base::Duration> interval = {},
-                                   bool showAll = false) {
+    static FeedPrinter makePrinter(bool asJson) {
+        return FeedPrinter({.json = asJson, .startsWithReport = true});
+    }
+    std::string update(FeedPrinter& printer,
+                       const std::vector<diagnosis::FindingEvent>& events = {}) const {
+        return printer.format(recordAt(
+            std::chrono::seconds(3), events::StatusUpdate{statusUpdate(m_status).status, events}));
+    }
+    static std::string finishRound(FeedPrinter& printer) {
+        return printer.format(recordAt(std::chrono::seconds(3),
+                                       events::Measurement(events::PollRound{.done = true})));
+    }
+    PollReport makeReport(bool showAll = false) const {
         PollProgramOptions options;
         options.subcommand = PollSubcommand::Status;
-        options.json = asJson;
-        options.interval = interval;
         options.showAll = showAll;
-        return PollPrinter(options);
+        PollReport result(options);
+        result.add(recordAt(std::chrono::seconds(3), statusUpdate(m_status)));
+        return result;
     }
-    std::string update(PollPrinter& printer) const {
-        return printer.handle(recordAt(std::chrono::seconds(3), statusUpdate(m_status)));
-    }
-    std::string report(bool showAll = false) const {
-        PollPrinter printer = makePrinter(/*asJson=*/false, {}, showAll);
-        update(printer);
-        return printer.finish();
-    }
+    std::string report(bool showAll = false) const { return makeReport(showAll).formatText(); }
     /// Creates the nodes n1000, n1001 and so on, the dead ones first.
     void setNodes(int count, int dead) {
         std::vector<diagnosis::MemberStatus> members;
@@ -67,12 +72,11 @@ protected:
         return finding;
     }
     /// Reports the deaths of n10 to n49 in separate evaluations, and returns the output.
-    std::string failRack(PollPrinter& printer) {
+    std::string failRack(FeedPrinter& printer) {
         std::string text;
         for (int i = 10; i < 50; ++i) {
             const diagnosis::FindingEvent event{.finding = addFault(diagnosis::CauseCode::Dead, i)};
-            text += printer.handle(recordAt(std::chrono::seconds(3), event));
-            text += update(printer);
+            text += update(printer, {event});
         }
         return text;
     }
@@ -124,27 +128,23 @@ TEST_F(StatusReport, ShowsFiveLinesOfEvidenceByDefault) {
 }
 
 TEST_F(StatusReport, TextWatchSummarizesAFailedRack) {
-    PollPrinter printer = makePrinter(/*asJson=*/false, std::chrono::seconds(1));
+    FeedPrinter printer = makePrinter(/*asJson=*/false);
     update(printer);
-    printer.finishRound();
+    printer.markReported();
     const std::string text = failRack(printer);
     EXPECT_EQ(countLines(text), 4U) << text;
-    const std::string summary = printer.finishRound();
+    const std::string summary = finishRound(printer);
     EXPECT_NE(summary.find("40 nodes down"), summary.npos) << summary;
     EXPECT_NE(summary.find("37 similar lines not shown"), summary.npos) << summary;
-    EXPECT_EQ(printer.finishRound(), "");
+    EXPECT_EQ(finishRound(printer), "");
 
     const diagnosis::FindingEvent other{.finding = addFault(diagnosis::CauseCode::Mtu, 20)};
-    printer.handle(recordAt(std::chrono::seconds(3), other));
-    EXPECT_TRUE(update(printer).ends_with(": mtu n20\n    -> Check n20\n"));
+    EXPECT_TRUE(update(printer, {other}).ends_with(": mtu n20\n    -> Check n20\n"));
 }
 
 TEST_F(StatusReport, JsonHasEveryFindingWithItsIncident) {
-    for (const auto interval : {std::optional<base::Duration>(), {std::chrono::seconds(1)}}) {
-        m_status.findings.clear();
-        PollPrinter printer = makePrinter(/*asJson=*/true, interval);
-        std::string text = failRack(printer);
-        text += printer.finish();
+    FeedPrinter printer = makePrinter(/*asJson=*/true);
+    for (const std::string& text : {failRack(printer), makeReport().formatJson(/*isOk=*/false)}) {
         EXPECT_NE(text.find(R"("id":"dead n49","incident":"dead n10")"), text.npos);
         EXPECT_NE(text.find(R"("incidents":[{"id":"dead n10","severity":"warning","heading":"40 )"),
                   text.npos);
@@ -153,9 +153,7 @@ TEST_F(StatusReport, JsonHasEveryFindingWithItsIncident) {
 
 TEST_F(StatusReport, TextHasPoolsChecksAndCandidates) {
     addSymptom();
-    PollPrinter printer = makePrinter(/*asJson=*/false);
-    update(printer);
-    const std::string text = printer.finish();
+    const std::string text = report();
     for (const char* part :
          {"Consul LAN pool, datacenter dc1: 2 nodes, 1 of 3 servers alive",
           "last announced leader a, 2 elections\n", "pending      UDP\nnot-checked  Raft\n",
@@ -164,18 +162,16 @@ TEST_F(StatusReport, TextHasPoolsChecksAndCandidates) {
     }
 }
 
-TEST_F(StatusReport, JsonKeepsTheStateNameAndEndsWithTheStatus) {
-    PollPrinter printer = makePrinter(/*asJson=*/true);
-    EXPECT_EQ(update(printer), "");
-    const std::string text = printer.finish();
+TEST_F(StatusReport, JsonKeepsTheStateNameAndHasTheChecks) {
+    const std::string text = makeReport().formatJson(/*isOk=*/true);
     EXPECT_NE(text.find(R"("verdict":"dead")"), std::string::npos) << text;
     EXPECT_NE(text.find(R"({"name":"raft","state":"not-checked","text":"Raft"}])"),
               std::string::npos);
-    EXPECT_TRUE(printer.isHealthy()) << "only findings decide the exit code";
+    EXPECT_TRUE(makeReport().isHealthy()) << "only findings decide the exit code";
 }
 
 TEST_F(StatusReport, WatchRepeatsTheStatusOnlyIfAStateChanges) {
-    PollPrinter printer = makePrinter(/*asJson=*/true, std::chrono::seconds(1));
+    FeedPrinter printer = makePrinter(/*asJson=*/true);
     EXPECT_EQ(nlohmann::json::parse(update(printer))["pools"][0]["announcedLeader"], "a");
     m_status.checks.front().text = base::verbatim("UDP: 1 of 2");
     EXPECT_EQ(update(printer), "");
@@ -184,9 +180,9 @@ TEST_F(StatusReport, WatchRepeatsTheStatusOnlyIfAStateChanges) {
 }
 
 TEST_F(StatusReport, TextWatchOmitsChecks) {
-    PollPrinter printer = makePrinter(/*asJson=*/false, std::chrono::seconds(1));
+    FeedPrinter printer = makePrinter(/*asJson=*/false);
     update(printer);
-    printer.finishRound();
+    printer.markReported();
     m_status.checks.front().state = Check::State::Checked;
     EXPECT_EQ(update(printer), "");
 }

@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/base/format.h"
-#include "engine/cli/output/event_text.h"
+#include "engine/cli/output/feed_text.h"
 #include "poll_builder.h"
 
 namespace swimscope::cli {

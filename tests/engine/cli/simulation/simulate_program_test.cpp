@@ -100,7 +100,7 @@ TEST(SimulateProgram, EndsWithOneJsonObject) {
     options.json = true;
     const std::string output = simulate(options).output;
     EXPECT_EQ(std::count(output.begin(), output.end(), '\n'), 1);
-    EXPECT_TRUE(output.starts_with(R"({"schema":3,)")) << output;
+    EXPECT_TRUE(output.starts_with(R"({"schema":4,)")) << output;
     for (const char* key : {"hash", "nodes", "virtualSeconds", "cpuSeconds", "peakBytes",
                             "converged", "falsePositives", "detectionMs", "messagesPerNode"}) {
         EXPECT_NE(output.find("\"" + std::string(key) + "\":"), std::string::npos) << output;

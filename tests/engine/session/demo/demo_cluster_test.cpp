@@ -50,18 +50,28 @@ protected:
             return event.finding->state != diagnosis::FindingState::Active;
         });
     }
-    /// Returns the final spread of a sent message.
-    events::Spread awaitSpread(swim::CommandId id) {
-        const auto* update = session->awaitEvent<events::SpreadUpdated>([id](const auto& event) {
-            return event.spread->sentGroup == id && event.spread->isFinal;
+    /// Returns the record of a finished send, once that has `relayCount` copies from other nodes.
+    events::MessageRecord awaitSpread(swim::CommandId id, std::size_t relayCount = 0) {
+        const auto* record = session->awaitEvent<events::MessageRecord>([&](const auto& message) {
+            return message.commandId == id && !message.isPending &&
+                   message.copyCount >= listSenders(message).count("me") + relayCount;
         });
-        EXPECT_TRUE(update);
-        return update ? *update->spread : events::Spread();
+        EXPECT_TRUE(record);
+        return record ? *record : events::MessageRecord();
+    }
+    bool awaitAck() {
+        return session->awaitEvent<events::MessageRecord>([](const auto& message) {
+            return std::ranges::any_of(
+                message.recipients, [](const events::RecipientResult& result) {
+                    return result.node != "me" &&
+                           result.evidence >= events::DeliveryEvidence::Acknowledged;
+                });
+        });
     }
     swim::CommandId submit(SessionCommand command) {
         return (*session)->submit(std::move(command));
     }
-    static Names listSenders(const events::Spread& spread) {
+    static Names listSenders(const events::MessageRecord& spread) {
         Names senders;
         for (const events::Transmission& transmission : spread.transmissions) {
             senders.insert(transmission.from);
@@ -78,9 +88,10 @@ protected:
             [&](const auto& event) { return event.finding->text.english().starts_with(title); });
     }
     bool awaitEcho(const std::string& text, const std::string& sender) {
-        return session->awaitEvent<app_protocols::AppMessage>(
-            [&](const app_protocols::AppMessage& message) {
-                return base::asText(message.bytes) == "echo: " + text && message.sender == sender;
+        return session->awaitEvent<events::MessageRecord>(
+            [&](const events::MessageRecord& message) {
+                return base::asText(*message.payload) == "echo: " + text &&
+                       message.origin() == sender;
             });
     }
 
@@ -95,15 +106,18 @@ protected:
         }
         for (const DemoNode& node : demo->nodes()) {
             if (node.state == DemoNode::State::Running) {
-                session->submit(SendCommand{node.name, payload("last")});
-                EXPECT_TRUE(awaitEcho("last", node.name)) << node.name;
+                // Equal UDP payloads would share a record.
+                const std::string last = "last " + std::to_string(++roundTripCount);
+                session->submit(SendCommand{node.name, payload(last)});
+                EXPECT_TRUE(awaitEcho(last, node.name)) << node.name;
             }
         }
         Names senders;
         for (const events::EventRecord& record : session->reports) {
-            const auto* message = findEvent<app_protocols::AppMessage>(record);
-            if (message != nullptr && base::asText(message->bytes) == "echo: " + text) {
-                senders.insert(message->sender);
+            const auto* message = findEvent<events::MessageRecord>(record);
+            if (message != nullptr && !message->isUpdate &&
+                base::asText(*message->payload) == "echo: " + text) {
+                senders.insert(message->origin());
             }
         }
         return senders;
@@ -113,6 +127,7 @@ protected:
     const std::shared_ptr<capture::PacketQueue> packets = std::make_shared<capture::PacketQueue>();
     std::unique_ptr<DemoCluster> demo;
     std::optional<SessionHarness> session;
+    int roundTripCount = 0;
 };
 
 TEST_F(DemoClusterTest, StartsAsOneClusterWithTags) {
@@ -134,13 +149,10 @@ TEST_F(DemoClusterTest, UsesKeysLabelAndApplication) {
     settings.app = "serf";
     ASSERT_NO_FATAL_FAILURE(start(settings));
     session->submit(QueryCommand{{"uptime"}});
-    EXPECT_TRUE(session->awaitEvent<app_protocols::QueryResponse>(
-        [](const app_protocols::QueryResponse& response) { return response.node != "me"; }));
-    EXPECT_TRUE(session->awaitEvent<events::SpreadUpdated>([](const auto& event) {
-        const events::Spread& spread = *event.spread;
-        const bool isRelayed = listSenders(spread).count("me") < spread.transmissionCount;
-        return isRelayed && spread.sentGroup != 0 &&
-               std::holds_alternative<app_protocols::QueryReceived>(spread.message);
+    EXPECT_TRUE(awaitAck());
+    EXPECT_TRUE(session->awaitEvent<events::MessageRecord>([](const auto& message) {
+        return message.isOutgoing() &&
+               listSenders(message).count("me") < message.transmissions.size();
     }));
 }
 
@@ -193,7 +205,7 @@ TEST_F(DemoClusterTest, LocalNodeBridgesThePartitionUntilHealed) {
 
 TEST_F(DemoClusterTest, StartsWithABroadcastAndLatency) {
     ASSERT_NO_FATAL_FAILURE(startWithLanTiming());
-    EXPECT_TRUE(session->awaitEvent<app_protocols::AppMessage>());
+    EXPECT_TRUE(session->awaitEvent<events::MessageRecord>());
     const auto* ping = session->awaitEvent<poller::PingCompleted>(
         [](const auto& event) { return event.node == "db-1" && event.rtt; });
     ASSERT_TRUE(ping);
@@ -241,18 +253,19 @@ TEST_F(DemoClusterTest, EachTcpMessageHasItsOwnPacket) {
     std::vector<std::uint64_t> received;
     for (int i = 0; i < 2; ++i) {
         session->clearEvents();
-        sent.push_back(session->execute(SendCommand{"db-1", base::Bytes(5000, 'x')}).id);
-        const auto* echo = session->awaitEvent<app_protocols::AppMessage>(
-            [](const auto& message) { return message.via == swim::MessageTransport::Stream; });
+        sent.push_back(awaitSpread(submit(SendCommand{"db-1", base::Bytes(5000, 'x')})).id);
+        const auto* echo = session->awaitEvent<events::MessageRecord>([](const auto& message) {
+            return !message.isOutgoing() && message.delivery == events::Delivery::Reliable;
+        });
         ASSERT_TRUE(echo);
-        received.push_back(echo->copyGroup);
+        received.push_back(echo->id);
     }
     std::vector<std::uint64_t> sentTags;
     std::vector<std::uint64_t> copyTags;
     for (const capture::Packet& packet : packets->take().packets) {
         if (packet.isTcp) {
-            std::ranges::copy(packet.sentGroups, std::back_inserter(sentTags));
-            std::ranges::copy(packet.copyGroups, std::back_inserter(copyTags));
+            std::ranges::copy(packet.messageIds,
+                              std::back_inserter(packet.isOutgoing() ? sentTags : copyTags));
         }
     }
     EXPECT_EQ(sentTags, sent);
@@ -265,26 +278,27 @@ TEST_F(DemoClusterTest, RelayedBroadcastReachesAllNodesAndEachPacketAppearsOnce)
     const std::vector<swim::CommandId> ids{
         submit(BroadcastCommand{payload("raw")}),
         submit(BroadcastCommand{payload("wrapped"), "text/plain", /*envelope=*/true})};
-    awaitSpread(ids.back());
+    constexpr std::size_t kRelayCount = 48;
+    for (const swim::CommandId id : ids) {
+        awaitSpread(id, kRelayCount);
+    }
     const capture::PacketBatch batch = packets->take();
     for (const swim::CommandId id : ids) {
-        const events::Spread spread = awaitSpread(id);
-        EXPECT_EQ(spread.origin, "me");
-        EXPECT_EQ(spread.reached.size(), 6U);
-        EXPECT_EQ(spread.missedCount, 0U);
+        const events::MessageRecord spread = awaitSpread(id, kRelayCount);
+        EXPECT_EQ(spread.senders.at(0).node, "me");
+        EXPECT_EQ(spread.senderCount, 7U);
+        EXPECT_EQ(spread.counts.total(), 6U);
+        EXPECT_EQ(spread.counts.unknown, 0U);
         for (const DemoNode& node : demo->nodes()) {
             // The retransmit limit of a demo node.
             EXPECT_EQ(listSenders(spread).count(node.name), 8U) << node.name;
             const auto isCopy = [&](const capture::Packet& packet) {
                 return packet.from == node.address &&
-                       std::ranges::count(packet.sentGroups, id) == 1;
+                       std::ranges::count(packet.messageIds, spread.id) == 1;
             };
             EXPECT_EQ(std::ranges::count_if(batch.packets, isCopy), 8) << node.name;
         }
     }
-    const std::uint64_t group = awaitSpread(ids.front()).copyGroup;
-    EXPECT_TRUE(session->awaitEvent<app_protocols::AppMessage>(
-        [group](const auto& message) { return message.copyGroup == group; }));
 }
 
 TEST_F(DemoClusterTest, BroadcastMissesNodesWithoutRelaysEvenWhileTheCaptureIsPaused) {
@@ -294,10 +308,10 @@ TEST_F(DemoClusterTest, BroadcastMissesNodesWithoutRelaysEvenWhileTheCaptureIsPa
     for (const swim::CommandId id :
          {submit(BroadcastCommand{payload("raw")}),
           submit(BroadcastCommand{payload("wrapped"), "text/plain", /*envelope=*/true})}) {
-        const events::Spread spread = awaitSpread(id);
-        EXPECT_EQ(listSenders(spread).count("me"), spread.transmissionCount);
-        EXPECT_GE(spread.missedCount, 2U);
-        EXPECT_EQ(spread.reached.size() + spread.missedCount, 6U);
+        const events::MessageRecord spread = awaitSpread(id);
+        EXPECT_EQ(listSenders(spread).count("me"), spread.copyCount);
+        EXPECT_GE(spread.counts.unknown, 2U);
+        EXPECT_EQ(spread.counts.sent + spread.counts.unknown, 6U);
     }
 }
 
@@ -310,7 +324,7 @@ TEST_F(DemoClusterTest, ObservedSpreadEndsAtAPartitionAndOmitsThePoller) {
     const swim::CommandResult sent =
         session->execute(SendCommand{"web-1", payload("x"), "text/plain", /*reliable=*/false});
     ASSERT_TRUE(sent.ok) << sent.text.text();
-    const events::Spread spread = awaitSpread(sent.id);
+    const events::MessageRecord spread = awaitSpread(sent.id);
     ASSERT_FALSE(spread.transmissions.empty());
     for (const events::Transmission& transmission : spread.transmissions) {
         EXPECT_TRUE(transmission.to == "web-1" || transmission.to == "api-1") << transmission.to;
@@ -326,12 +340,12 @@ TEST_F(DemoClusterTest, SpreadOfAGuestStartsAtTheGuest) {
         [](const auto& state) { return state.listedBy == 7; }));
     demo->setRelaying(false);
     guest.submit(SendCommand{"db-1", payload("x"), "text/plain", /*reliable=*/false});
-    const auto* update = session->awaitEvent<events::SpreadUpdated>(
-        [](const auto& event) { return event.spread->origin == "guest" && event.spread->isFinal; });
-    ASSERT_TRUE(update);
-    EXPECT_EQ(update->spread->reached, std::vector<std::string>{"db-1"});
-    EXPECT_EQ(update->spread->transmissionCount, 1U);
-    EXPECT_EQ(update->spread->sentGroup, 0U);
+    const auto* message = session->awaitEvent<events::MessageRecord>(
+        [](const auto& record) { return record.origin() == "guest"; });
+    ASSERT_TRUE(message);
+    EXPECT_EQ(events::formatMessageResult(*message).english(),
+              "Sent to db-1; 1 copy from 1 sender");
+    EXPECT_EQ(message->direction, events::MessageDirection::BetweenPeers);
 }
 
 TEST_F(DemoClusterTest, RepeatedTextHasItsOwnSpread) {
@@ -341,17 +355,22 @@ TEST_F(DemoClusterTest, RepeatedTextHasItsOwnSpread) {
     const swim::CommandId first = submit(send);
     send.node = "db-2";
     const swim::CommandId second = submit(send);
-    EXPECT_EQ(awaitSpread(first).reached, std::vector<std::string>{"db-1"});
-    EXPECT_EQ(awaitSpread(second).reached, std::vector<std::string>{"db-2"});
+    EXPECT_EQ(events::formatMessageResult(awaitSpread(first)).english(),
+              "Sent to db-1; 1 copy from 1 sender");
+    EXPECT_EQ(events::formatMessageResult(awaitSpread(second)).english(),
+              "Sent to db-2; 1 copy from 1 sender");
 }
 
-TEST_F(DemoClusterTest, AckHasTheGroupOfItsQuery) {
+TEST_F(DemoClusterTest, AckHasTheIdOfItsQuery) {
     ASSERT_NO_FATAL_FAILURE(startWithLanTiming("serf"));
-    const swim::CommandId id = submit(QueryCommand{{"uptime"}});
-    ASSERT_TRUE(session->awaitEvent<app_protocols::QueryResponse>(
-        [](const auto& response) { return response.node != "me"; }));
+    submit(QueryCommand{{"uptime"}});
+    ASSERT_TRUE(awaitAck());
+    const events::MessageId id = session
+                                     ->awaitEvent<events::MessageRecord>(
+                                         [](const auto& message) { return message.isOutgoing(); })
+                                     ->id;
     const auto isTaggedAck = [id](const capture::Packet& packet) {
-        return std::ranges::count(packet.sentGroups, id) == 1 &&
+        return std::ranges::count(packet.messageIds, id) == 1 &&
                app_protocols::hasSerfType(capture::listUserPayloads(packet).front(),
                                           app_protocols::SerfType::QueryResponse);
     };
@@ -361,12 +380,10 @@ TEST_F(DemoClusterTest, AckHasTheGroupOfItsQuery) {
 TEST_F(DemoClusterTest, SerfNodesRelayAUserEvent) {
     ASSERT_NO_FATAL_FAILURE(startWithLanTiming("serf"));
     const swim::CommandId id = submit(UserEventCommand{"greeting", payload("hello")});
-    EXPECT_EQ(awaitSpread(id).reached.size(), 6U);
+    EXPECT_TRUE(session->awaitEvent<events::MessageRecord>(
+        [id](const auto& message) { return message.commandId == id && message.senderCount == 7; }));
     // The state of a demo node has no events, so a poll must not suggest that it missed one.
-    const auto* update = session->awaitEvent<events::RecipientsUpdated>(
-        [](const auto& event) { return event.isFinal; });
-    ASSERT_TRUE(update);
-    EXPECT_EQ(update->counts.checked, 0U);
+    EXPECT_EQ(awaitSpread(id).counts.checked, 0U);
 }
 
 }  // namespace

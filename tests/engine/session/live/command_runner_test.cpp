@@ -22,7 +22,6 @@ TEST_F(Commands, MembersReportsListingThenResult) {
     const auto* listing = session.awaitEvent<events::MemberListing>();
     ASSERT_TRUE(listing);
     EXPECT_EQ(listing->id, result.id);
-    EXPECT_FALSE(listing->lost);
     ASSERT_EQ(listing->members.size(), 1u);
     EXPECT_EQ(listing->members[0].name(), "solo");
 }
@@ -121,14 +120,16 @@ TEST_F(SerfCommands, QueryListsNodesWithoutReplyAfterTimeout) {
         {.name = "load", .nodes = {"gone"}, .timeout = std::chrono::milliseconds(50)}});
     EXPECT_FALSE(result.ok);
     EXPECT_EQ(result.text, "0 of 1 node acknowledged, 0 responded; no response from gone");
-    EXPECT_EQ(session.awaitEvent<app_protocols::QueryFinished>()->id, result.id);
-    EXPECT_EQ(agent.awaitEvent<app_protocols::QueryReceived>()->name, "load");
+    EXPECT_TRUE(session.awaitEvent<events::MessageRecord>([&](const auto& query) {
+        return query.commandId == result.id && !query.isPending && !query.hasFailed();
+    }));
+    EXPECT_EQ(agent.awaitEvent<events::MessageRecord>()->header->name, "load");
 }
 
 TEST_F(SerfCommands, RawMessageNamesTheOnlyPossibleSender) {
     EXPECT_TRUE(agent.awaitNode<swim::NodeJoined>("local"));
     EXPECT_TRUE(agent.execute(SendCommand{"local", base::toBytes("hello")}).ok);
-    EXPECT_EQ(session.awaitEvent<app_protocols::AppMessage>()->sender, "agent");
+    EXPECT_EQ(session.awaitEvent<events::MessageRecord>()->origin(), "agent");
 
     LiveSettings settings = agentSettings();
     settings.name = "neighbor";
@@ -137,23 +138,9 @@ TEST_F(SerfCommands, RawMessageNamesTheOnlyPossibleSender) {
     for (const bool reliable : {true, false}) {
         session.clearEvents();
         EXPECT_TRUE(agent.execute(SendCommand{"local", base::toBytes("hi"), "", reliable}).ok);
-        EXPECT_EQ(session.awaitEvent<app_protocols::AppMessage>()->sender, reliable ? "" : "agent");
+        EXPECT_EQ(session.awaitEvent<events::MessageRecord>()->senders.at(0).node,
+                  reliable ? "" : "agent");
     }
-}
-
-TEST_F(Commands, EachSendIsAnnouncedWithItsGroup) {
-    const swim::CommandId first = session.execute(SendCommand{"a", base::toBytes("hello")}).id;
-    const events::MessageSent sent = *session.awaitEvent<events::MessageSent>();
-    EXPECT_EQ(sent.group, first);
-    EXPECT_EQ(base::asText(sent.payload), "hello");
-
-    session.clearEvents();
-    session.execute(SendCommand{.node = "b", .payload = base::toBytes("hello"), .group = first});
-    const events::MessageSent next = *session.awaitEvent<events::MessageSent>();
-    EXPECT_NE(next.id, first);
-    EXPECT_EQ(next.group, first);
-    EXPECT_EQ(next.nodes, std::vector<std::string>{"b"});
-    EXPECT_EQ(next.omitted, 5u);
 }
 
 TEST_F(SerfCommands, UserEventReportsRecipientCount) {
@@ -161,10 +148,10 @@ TEST_F(SerfCommands, UserEventReportsRecipientCount) {
         session.execute(UserEventCommand{"deploy", base::toBytes("v1"), true});
     EXPECT_TRUE(result.ok);
     EXPECT_EQ(result.coverage, (swim::BroadcastCoverage{1, 1}));
-    const auto* received = agent.awaitEvent<app_protocols::UserEvent>();
+    const auto* received = agent.awaitEvent<events::MessageRecord>();
     ASSERT_TRUE(received);
-    EXPECT_EQ(received->name, "deploy");
-    EXPECT_TRUE(received->coalesce);
+    EXPECT_EQ(received->header->name, "deploy");
+    EXPECT_TRUE(received->header->coalesce);
 }
 
 TEST_F(SerfCommands, UserEventsFollowTheApplicationOfThePeer) {
@@ -175,10 +162,10 @@ TEST_F(SerfCommands, UserEventsFollowTheApplicationOfThePeer) {
     };
     announce({{"role", "node"}, {"dc", "dc1"}});
     EXPECT_TRUE(session.execute(UserEventCommand{"deploy", base::toBytes("v1")}).ok);
-    const auto* received = agent.awaitEvent<app_protocols::UserEvent>();
+    const auto* received = agent.awaitEvent<events::MessageRecord>();
     ASSERT_TRUE(received);
     // The recipient sees no Consul agent, so it leaves the event in Consul's envelope.
-    app_protocols::UserEvent event = *received;
+    app_protocols::UserEvent event{received->header->name, *received->payload};
     EXPECT_EQ(event.name, "consul:event:deploy");
     products::all().find("consul").unwrapEvent(event);
     EXPECT_EQ(event.name, "deploy");

@@ -16,8 +16,8 @@ LiveSettings withSeed(LiveSettings settings, SessionHarness& other) {
     return settings;
 }
 
-bool isText(const app_protocols::AppMessage& message, std::string_view text) {
-    return base::asText(message.bytes) == text;
+bool isText(const events::MessageRecord& message, std::string_view text) {
+    return base::asText(*message.payload) == text;
 }
 
 /// Two nodes that have joined each other.
@@ -137,21 +137,21 @@ TEST(JoinSession, EnforcesAllowList) {
 TEST(JoinSession, DeliversReliableBestEffortAndBroadcastMessages) {
     Pair pair;
     EXPECT_TRUE(pair.a.execute(SendCommand{"two", base::toBytes("over TCP")}).ok);
-    const auto* first = pair.b.awaitEvent<app_protocols::AppMessage>(
+    const auto* first = pair.b.awaitEvent<events::MessageRecord>(
         [](const auto& m) { return isText(m, "over TCP"); });
     ASSERT_TRUE(first);
-    EXPECT_FALSE(first->hasEnvelope);
-    EXPECT_EQ(first->via, swim::MessageTransport::Stream);
+    EXPECT_FALSE(first->header->hasEnvelope);
+    EXPECT_EQ(first->delivery, events::Delivery::Reliable);
 
     EXPECT_TRUE(
         pair.b.execute(SendCommand{"one", base::toBytes("over UDP"), "text/plain", false}).ok);
-    const auto* second = pair.a.awaitEvent<app_protocols::AppMessage>(
+    const auto* second = pair.a.awaitEvent<events::MessageRecord>(
         [](const auto& m) { return isText(m, "over UDP"); });
     ASSERT_TRUE(second);
-    EXPECT_EQ(second->via, swim::MessageTransport::Packet);
+    EXPECT_EQ(second->delivery, events::Delivery::BestEffort);
 
     EXPECT_TRUE(pair.a.execute(BroadcastCommand{base::toBytes("to all")}).ok);
-    EXPECT_TRUE(pair.b.awaitEvent<app_protocols::AppMessage>(
+    EXPECT_TRUE(pair.b.awaitEvent<events::MessageRecord>(
         [](const auto& m) { return isText(m, "to all"); }));
 }
 
@@ -163,8 +163,8 @@ TEST(JoinSession, DeliversOneMegabyteOverTcp) {
     Pair pair(one, two);
     const base::Bytes payload(1 << 20, 'x');
     ASSERT_TRUE(pair.a.execute(SendCommand{"two", payload}).ok);
-    EXPECT_TRUE(pair.b.awaitEvent<app_protocols::AppMessage>(
-        [&](const auto& m) { return m.bytes.size() == payload.size(); }));
+    EXPECT_TRUE(pair.b.awaitEvent<events::MessageRecord>(
+        [&](const auto& m) { return m.payload->size() == payload.size(); }));
 }
 
 TEST(JoinSession, UsesTheMeasuredTimingUnlessOneIsSet) {
@@ -189,11 +189,11 @@ TEST(JoinSession, AddsTheEnvelopeOnRequest) {
     Pair pair;
     EXPECT_TRUE(
         pair.a.execute(SendCommand{"two", base::toBytes("hello"), "", true, /*envelope=*/true}).ok);
-    const auto* message = pair.b.awaitEvent<app_protocols::AppMessage>(
-        [](const auto& m) { return isText(m, "hello"); });
+    const auto* message =
+        pair.b.awaitEvent<events::MessageRecord>([](const auto& m) { return isText(m, "hello"); });
     ASSERT_TRUE(message);
-    EXPECT_TRUE(message->hasEnvelope);
-    EXPECT_EQ(message->sender, "one");
+    EXPECT_TRUE(message->header->hasEnvelope);
+    EXPECT_EQ(message->origin(), "one");
 }
 
 TEST(JoinSession, PeerSeesGracefulLeave) {
@@ -224,9 +224,9 @@ TEST(JoinSession, JoinsAndLeavesWithSerf) {
     two.app = "serf";
     Pair pair(one, two);
     EXPECT_TRUE(pair.a.execute(UserEventCommand{"deploy", base::toBytes("7")}).ok);
-    const auto* event = pair.b.awaitEvent<app_protocols::UserEvent>();
+    const auto* event = pair.b.awaitEvent<events::MessageRecord>();
     ASSERT_TRUE(event);
-    EXPECT_EQ(event->name, "deploy");
+    EXPECT_EQ(event->header->name, "deploy");
     EXPECT_TRUE(pair.a.execute(SetTagsCommand{{{"role", "db"}}}).ok);
     EXPECT_TRUE(pair.b.awaitEvent<swim::NodeUpdated>([](const swim::NodeUpdated& e) {
         return app_protocols::readTags(e.member.identity->meta())["role"] == "db";
@@ -244,7 +244,7 @@ TEST(JoinSession, CommunicatesWithEncryptionAndLabel) {
     two.label = one.label;
     Pair pair(one, two);
     EXPECT_TRUE(pair.a.execute(SendCommand{"two", base::toBytes("secret")}).ok);
-    EXPECT_TRUE(pair.b.awaitEvent<app_protocols::AppMessage>());
+    EXPECT_TRUE(pair.b.awaitEvent<events::MessageRecord>());
 }
 
 TEST(JoinSession, SwitchesToAcceptedKeyWithWarning) {

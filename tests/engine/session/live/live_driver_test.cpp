@@ -32,7 +32,6 @@ TEST_F(LiveDriverTest, ReportsStartedFirstAndOwnJoinOnce) {
     ASSERT_FALSE(reports.empty());
     EXPECT_TRUE(findEvent<events::SessionStarted>(reports[0]));
     EXPECT_EQ(count<swim::NodeJoined>(), 1u);
-    EXPECT_EQ(engine.memberListing().members.size(), 1u);
 }
 
 TEST_F(LiveDriverTest, FinishLeavesOnceAndHidesInternalResult) {

@@ -92,13 +92,13 @@ TEST_F(NonMemberMessages, IncludeSampledBroadcastsWhoseCopiesAreGrouped) {
         program.submit(laptop.cluster, swim::Broadcast{base::toBytes("one")});
         program.submit(laptop.cluster, swim::Broadcast{base::toBytes("two")});
         laptop.cluster.runFor(9s);
-        const auto messages = laptop.all<app_protocols::AppMessage>();
+        const auto messages = laptop.all<events::MessageRecord>();
         ASSERT_GT(messages.size(), 2u);
-        for (const app_protocols::AppMessage& message : messages) {
+        for (const events::MessageRecord& message : messages) {
             EXPECT_EQ(message.isSample, !isMember);
-            EXPECT_EQ(message.sender, "program");
-            EXPECT_EQ(message.copyGroup == messages[0].copyGroup,
-                      message.bytes == messages[0].bytes);
+            EXPECT_EQ(message.origin(), "program");
+            EXPECT_EQ(message.hasCallback, isMember);
+            EXPECT_EQ(message.id == messages[0].id, message.payload == messages[0].payload);
         }
         laptop.execute(SetModeCommand{AccessMode::Join});
         laptop.cluster.runFor(20s);

@@ -45,29 +45,34 @@ struct Recipients : testing::Test {
             laptop.cluster.runFor(20ms);
         }
     }
-    std::vector<std::string> findCopySenders(std::uint64_t group) {
-        std::vector<std::string> senders;
-        for (const auto& copy : laptop.all<events::CopyReceived>()) {
-            if (copy.copyGroup == group) {
-                senders.push_back(copy.peer);
+    /// Returns the latest record of each message.
+    std::vector<events::MessageRecord> listMessages() const {
+        std::vector<events::MessageRecord> messages;
+        for (const events::MessageRecord& record : laptop.all<events::MessageRecord>()) {
+            const auto earlier = std::ranges::find(messages, record.id, &events::MessageRecord::id);
+            EXPECT_EQ(record.isUpdate, earlier != messages.end());
+            if (earlier == messages.end()) {
+                messages.push_back(record);
+            } else {
+                *earlier = record;
             }
         }
-        return senders;
+        return messages;
     }
-    events::RecipientsUpdated awaitTable(swim::CommandId group) {
-        events::RecipientsUpdated last;
+    events::MessageRecord awaitTable(swim::CommandId id) {
+        events::MessageRecord last;
         EXPECT_TRUE(laptop.await([&] {
-            for (const auto& update : laptop.all<events::RecipientsUpdated>()) {
-                if (update.group == group) {
-                    last = update;
+            for (const events::MessageRecord& message : listMessages()) {
+                if (message.commandId == id) {
+                    last = message;
                 }
             }
-            return last.isFinal;
+            return last.id != 0 && !last.isPending;
         }));
         return last;
     }
-    std::string awaitCounts(swim::CommandId group) {
-        return events::formatRecipientCounts(awaitTable(group).counts).english();
+    std::string awaitCounts(swim::CommandId id) {
+        return events::formatMessageResult(awaitTable(id)).english();
     }
     /// Returns the Lamport time of the first user event that a program has received.
     std::uint64_t findEventTime() const {
@@ -96,20 +101,20 @@ struct Recipients : testing::Test {
 TEST_F(Recipients, BroadcastIsSentExactlyToTheNodesThatReceiveIt) {
     joinPrograms(6);
     const auto table = awaitTable(send(BroadcastCommand{payload}));
-    ASSERT_EQ(table.nodes.size(), programs.size());
+    ASSERT_EQ(table.recipients.size(), programs.size());
     for (std::size_t i = 0; i < programs.size(); ++i) {
-        EXPECT_EQ(table.nodes[i].status(), programs[i].messages.empty()
-                                               ? events::RecipientStatus::Unknown
-                                               : events::RecipientStatus::Sent);
+        EXPECT_EQ(table.recipients[i].status(), programs[i].messages.empty()
+                                                    ? events::RecipientStatus::Unknown
+                                                    : events::RecipientStatus::Sent);
     }
 }
 
 TEST_F(Recipients, TableSortsNumbersByValue) {
     joinPrograms(11);
     const auto table = awaitTable(send(BroadcastCommand{payload}));
-    ASSERT_EQ(table.nodes.size(), programs.size());
-    EXPECT_EQ(table.nodes[1].node, "p2");
-    EXPECT_EQ(table.nodes.back().node, "p11");
+    ASSERT_EQ(table.recipients.size(), programs.size());
+    EXPECT_EQ(table.recipients[1].node, "p2");
+    EXPECT_EQ(table.recipients.back().node, "p11");
 }
 
 TEST_F(Recipients, GroupHasOneTable) {
@@ -117,9 +122,11 @@ TEST_F(Recipients, GroupHasOneTable) {
     const swim::CommandId group = send(SendCommand{"p1", payload});
     send(SendCommand{.node = "p2", .payload = payload, .group = group});
     sendFromFirstProgram();
-    EXPECT_EQ(awaitCounts(group), "1 confirmed, 1 sent");
+    EXPECT_EQ(awaitCounts(group), "2 nodes: 1 confirmed, 1 sent");
     send(SendCommand{.node = "ghost", .payload = payload, .group = group});
-    EXPECT_EQ(awaitCounts(group), "1 confirmed, 1 sent, 1 failed");
+    EXPECT_EQ(awaitCounts(group), "3 nodes: 1 confirmed, 1 sent, 1 failed");
+    EXPECT_EQ(awaitTable(group).addressees, (std::vector<std::string>{"p1", "p2", "ghost"}));
+    EXPECT_EQ(*awaitTable(group).payload, payload);
 }
 
 TEST_F(Recipients, CopyOfRepeatedPayloadConfirmsNeitherMessage) {
@@ -127,8 +134,8 @@ TEST_F(Recipients, CopyOfRepeatedPayloadConfirmsNeitherMessage) {
     const swim::CommandId first = send(BroadcastCommand{payload});
     const swim::CommandId second = send(SendCommand{"p1", payload});
     sendFromFirstProgram();
-    EXPECT_EQ(awaitCounts(first), "1 sent");
-    EXPECT_EQ(awaitCounts(second), "1 sent");
+    EXPECT_EQ(awaitCounts(first), "Sent to p1; 1 copy from 1 sender");
+    EXPECT_EQ(awaitCounts(second), "Sent to p1");
 }
 
 TEST_F(Recipients, CopyOfPayloadSeenLongAgoDoesNotConfirm) {
@@ -137,17 +144,17 @@ TEST_F(Recipients, CopyOfPayloadSeenLongAgoDoesNotConfirm) {
     laptop.cluster.runFor(10min);
     const swim::CommandId id = send(BroadcastCommand{payload});
     sendFromFirstProgram();
-    EXPECT_EQ(awaitCounts(id), "1 sent");
+    EXPECT_EQ(awaitCounts(id), "Sent to p1; 1 copy from 1 sender");
 }
 
 TEST_F(Recipients, EveryUpdateExplainsARepeatedPayload) {
     joinPrograms(1);
-    EXPECT_TRUE(awaitTable(send(BroadcastCommand{payload})).nodes.at(0).reason.empty());
+    EXPECT_TRUE(awaitTable(send(BroadcastCommand{payload})).recipients.at(0).reason.empty());
     const swim::CommandId repeated = send(BroadcastCommand{payload});
     awaitTable(repeated);
-    for (const auto& update : laptop.all<events::RecipientsUpdated>()) {
-        if (update.group == repeated) {
-            EXPECT_TRUE(update.nodes.at(0).reason.english().starts_with("Repeated payload"));
+    for (const auto& update : laptop.all<events::MessageRecord>()) {
+        if (update.commandId == repeated && update.isUpdate) {
+            EXPECT_TRUE(update.recipients.at(0).reason.english().starts_with("Repeated payload"));
         }
     }
 }
@@ -162,33 +169,59 @@ TEST_F(Recipients, ReceivedSerfMessagesNameTheSenderOfEachCopy) {
     sendFromAllPrograms(app_protocols::encode(app_protocols::SerfUserEvent{7, "deploy", payload}));
     sendFromAllPrograms(app_protocols::encode(app_protocols::SerfUserEvent{8, "deploy", payload}));
     laptop.cluster.runFor(1s);
-    const std::vector<std::string> senders{"p1", "p2", "p3"};
-    const auto userEvents = laptop.all<app_protocols::UserEvent>();
-    ASSERT_EQ(userEvents.size(), 2u);
-    EXPECT_EQ(findCopySenders(userEvents[0].copyGroup), senders);
-    EXPECT_EQ(findCopySenders(userEvents[1].copyGroup), senders);
-    EXPECT_EQ(findCopySenders(laptop.all<app_protocols::QueryReceived>().at(0).copyGroup), senders);
+    ASSERT_EQ(listMessages().size(), 3u);
+    for (const events::MessageRecord& message : listMessages()) {
+        ASSERT_EQ(message.senders.size(), 3u);
+        EXPECT_EQ(message.senders.front().node, "p1");
+        EXPECT_EQ(message.senders.back().node, "p3");
+    }
 }
 
-TEST_F(Recipients, DuplicatesOfAnEnvelopeAreReportedUpToALimit) {
+TEST_F(Recipients, LoopIsOneRecordWithFewUpdatesUntilItPauses) {
     joinPrograms(2);
     app_protocols::Envelope envelope;
     envelope.id = base::toBytes("12345678");
-    for (std::size_t i = 0; i < capture::CopyDetector::kMaxCountedCopies; ++i) {
-        sendFromAllPrograms(app_protocols::encode(envelope));
+    for (const base::Bytes& bytes : {payload, app_protocols::encode(envelope), payload}) {
+        laptop.host.records.clear();
+        for (int i = 0; i < 500; ++i) {
+            sendFromAllPrograms(bytes);
+        }
+        laptop.cluster.runFor(11s);
+        ASSERT_EQ(listMessages().size(), 1u);
+        EXPECT_EQ(events::formatMessageResult(listMessages()[0]).english(),
+                  "1000 copies from 2 senders");
+        const auto records = laptop.all<events::MessageRecord>();
+        EXPECT_EQ(records.front().copyCount, 1u);
+        EXPECT_LE(records.size(), 10u);
     }
-    const auto messages = laptop.all<app_protocols::AppMessage>();
-    ASSERT_EQ(messages.size(), 1u);
-    EXPECT_EQ(*messages[0].peer, "p1");
-    const std::vector<std::string> senders = findCopySenders(messages[0].copyGroup);
-    ASSERT_EQ(senders.size(), capture::CopyDetector::kMaxCountedCopies);
-    EXPECT_EQ(senders[0], "p2");
 }
 
-TEST_F(Recipients, RefusedBroadcastHasNoTable) {
+TEST_F(Recipients, EachTcpMessageAndEachSendHasItsOwnRecord) {
+    joinPrograms(1);
+    sendFromFirstProgram();
+    for (int i = 0; i < 2; ++i) {
+        programs[0].submit(laptop.cluster, swim::SendReliable{"laptop", payload});
+        laptop.cluster.runFor(1s);
+        send(BroadcastCommand{payload});
+    }
+    std::string calls;
+    for (const events::MessageRecord& message : listMessages()) {
+        calls += std::string(events::messageCallbackName(message)) + " ";
+    }
+    EXPECT_EQ(calls, "NotifyMsg NotifyMsg QueueBroadcast NotifyMsg QueueBroadcast ");
+}
+
+TEST_F(Recipients, RefusedGossipEndsWithItsReason) {
     joinPrograms(1);
     send(BroadcastCommand{base::Bytes(5000, 'x')});
-    EXPECT_TRUE(laptop.all<events::RecipientsUpdated>().empty());
+    send(UserEventCommand{"deploy", payload});
+    send(QueryCommand{{"uptime"}});
+    ASSERT_EQ(listMessages().size(), 3u);
+    for (const events::MessageRecord& message : listMessages()) {
+        EXPECT_FALSE(message.isPending);
+        EXPECT_EQ(events::formatMessageResult(message).english(),
+                  laptop.resultsOf(message.commandId).at(0).text.text());
+    }
 }
 
 TEST_F(Recipients, PolledStateNeedsTheSameTimeNameAndPayload) {
@@ -202,19 +235,21 @@ TEST_F(Recipients, PolledStateNeedsTheSameTimeNameAndPayload) {
     programs[3].state = encodeState({time, {{"deploy", {}}}});
     const auto table = awaitTable(id);
     EXPECT_EQ(table.counts.confirmed, 1u);
-    EXPECT_EQ(table.nodes.at(0).evidence, events::DeliveryEvidence::InPolledState);
-    EXPECT_FALSE(table.nodes.at(1).reason.empty());
+    EXPECT_EQ(table.recipients.at(0).evidence, events::DeliveryEvidence::InPolledState);
+    EXPECT_FALSE(table.recipients.at(1).reason.empty());
 }
 
 TEST(RecipientLimits, LargeClusterHasFewPollsAndSmallUpdates) {
-    capture::CopyDetector copies;
-    RecipientTracker tracker(copies);
+    capture::MessageTracker records(capture::kMaxLiveMessageBytes);
+    PacketTagger tagger(records);
+    RecipientTracker tracker(records, tagger);
     const base::Bytes bytes = app_protocols::encode(app_protocols::SerfUserEvent{1, "deploy", {}});
     GossipedMessage gossip{1, events::Delivery::UserEvent, bytes};
     for (int i = 0; i < 5000; ++i) {
         gossip.recipients.push_back("node-" + std::to_string(i));
     }
-    tracker.trackGossip({}, gossip);
+    tracker.beginSend({}, 1, {.delivery = events::Delivery::UserEvent, .commandId = 1});
+    tracker.trackGossip(gossip);
     tracker.handleEvent({}, swim::Event(swim::CommandResult{.id = 1, .text = {}, .elapsed = {}}));
     std::size_t polls = 0;
     while (const auto due = tracker.deadline()) {
@@ -222,19 +257,10 @@ TEST(RecipientLimits, LargeClusterHasFewPollsAndSmallUpdates) {
         polls += tracker.expire(*due, /*canPoll=*/true).size();
     }
     EXPECT_EQ(polls, 20u);
-    const auto updates = tracker.takeUpdates();
-    ASSERT_EQ(updates.size(), 2u);
-    EXPECT_EQ(updates.back().counts.unknown, 5000u);
-    EXPECT_EQ(updates.back().nodes.size(), events::kMaxListedUnknownRecipients);
-}
-
-TEST(RecipientLimits, SummaryNamesTheSampleOnlyIfAllOfItIsConfirmed) {
-    events::RecipientCounts counts{
-        .confirmed = 25, .unknown = 475, .checked = 20, .checkedConfirmed = 20};
-    EXPECT_EQ(events::formatRecipientCounts(counts).english(),
-              "Confirmed on all 20 checked, of 500");
-    --counts.checkedConfirmed;
-    EXPECT_EQ(events::formatRecipientCounts(counts).english(), "25 confirmed, 475 unknown");
+    const events::MessageRef last = records.takeRecord(base::Instant() + kMaxTrackingTime);
+    ASSERT_TRUE(last);
+    EXPECT_EQ(last->counts.unknown, 5000u);
+    EXPECT_EQ(last->recipients.size(), events::kMaxListedUnknownRecipients);
 }
 
 }  // namespace

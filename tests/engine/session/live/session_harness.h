@@ -26,7 +26,12 @@ public:
                 options.sampleSpacing = {};
             };
         }
-        auto started = startLive(std::move(settings), makeWakeHandler(), std::move(context));
+        context.inspectEvent = [this](const events::EventRecord& record) {
+            const std::lock_guard lock(m_mutex);
+            m_arrived.push_back(record);
+            m_wake.notify_one();
+        };
+        auto started = startLive(std::move(settings), [] {}, std::move(context));
         if (started) {
             m_session = *std::move(started);
         } else {
@@ -100,9 +105,17 @@ public:
     }
     /// Discards the recorded events, so that the next wait matches only new ones.
     void clearEvents() {
-        events::EventBatch batch;
-        m_session->takeEvents(batch);
+        const std::lock_guard lock(m_mutex);
+        m_arrived.clear();
         reports.clear();
+    }
+
+    /// Returns all that a front end has received so far.
+    const std::vector<events::FeedRecord>& feed() {
+        events::FeedBatch batch;
+        m_session->takeFeed(batch);
+        m_feed.insert(m_feed.end(), batch.records.begin(), batch.records.end());
+        return m_feed;
     }
 
     std::string error;
@@ -110,24 +123,12 @@ public:
     std::deque<events::EventRecord> reports;
 
 private:
-    std::function<void()> makeWakeHandler() {
-        return [this] {
-            const std::lock_guard lock(m_mutex);
-            m_woken = true;
-            m_wake.notify_one();
-        };
-    }
-
     bool collect(std::chrono::steady_clock::time_point limit) {
-        events::EventBatch batch;
-        while (!m_session->takeEvents(batch)) {
-            std::unique_lock lock(m_mutex);
-            if (!m_wake.wait_until(lock, limit, [this] { return m_woken; })) {
-                return false;
-            }
-            m_woken = false;
+        std::unique_lock lock(m_mutex);
+        if (!m_wake.wait_until(lock, limit, [this] { return !m_arrived.empty(); })) {
+            return false;
         }
-        for (events::EventRecord& report : batch.records) {
+        for (events::EventRecord& report : std::exchange(m_arrived, {})) {
             reports.push_back(std::move(report));
         }
         return true;
@@ -135,7 +136,8 @@ private:
 
     std::mutex m_mutex;
     std::condition_variable m_wake;
-    bool m_woken = false;
+    std::vector<events::EventRecord> m_arrived;
+    std::vector<events::FeedRecord> m_feed;
     std::unique_ptr<Session> m_session;
 };
 

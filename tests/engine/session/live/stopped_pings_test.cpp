@@ -27,7 +27,7 @@ protected:
         observe();
         program.submit(laptop.cluster, swim::Broadcast{base::toBytes("write")});
         laptop.cluster.runFor(15s);
-        ASSERT_FALSE(laptop.all<app_protocols::AppMessage>().empty());
+        ASSERT_FALSE(laptop.all<events::MessageRecord>().empty());
     }
     /// Queues a backlog that lasts until an ack carries a part of it.
     void broadcast() {

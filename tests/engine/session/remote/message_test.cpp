@@ -58,9 +58,6 @@ TEST(RemoteMessage, KeepsTheTypeOfEveryMessageAndCommand) {
     for (const SessionCommand& command : listAlternatives(SessionCommand())) {
         EXPECT_EQ(transmit(CommandRequest{1, command}).command.index(), command.index());
     }
-    for (const poller::PollerCommand& command : listAlternatives(poller::PollerCommand())) {
-        EXPECT_EQ(transmitCommand(command).index(), command.index());
-    }
 }
 
 TEST(RemoteMessage, KeepsValues) {
@@ -115,11 +112,13 @@ TEST(RemoteMessage, RoundTripsEveryFieldWithRandomValues) {
         SCOPED_TRACE("seed " + std::to_string(seed));
         test::ValueGenerator values(seed);
         values.makeAlternatives<SessionCommand>([&]<typename Command>(Command command) {
-            if constexpr (std::is_same_v<Command, poller::AddFormerMember>) {
-                // Only the engine itself guesses addresses.
-                command.isGuess = false;
+            using RemotePollerCommand =
+                std::variant<poller::FetchMembers, poller::PollCluster, poller::SampleGossip,
+                             poller::CheckEndpoint, poller::StopPolling>;
+            if constexpr (std::is_convertible_v<Command, RemotePollerCommand> ||
+                          !std::is_convertible_v<Command, poller::PollerCommand>) {
+                expectTransmitted(CommandRequest{values.make<swim::CommandId>(), command});
             }
-            expectTransmitted(CommandRequest{values.make<swim::CommandId>(), command});
         });
         expectTransmitted(values.make<StateReport>());
         expectTransmitted(values.make<HistoryChunk>());

@@ -91,23 +91,54 @@ TEST(RemoteSession, JoinsSendsAndLeavesWhenDestroyed) {
     SessionHarness session(
         host.route(withLanTiming(joinerSettings(peer)), "printf 'Welcome\\nno newline'"));
     ASSERT_TRUE(awaitConnection(session, ConnectionKind::Joined));
-    EXPECT_TRUE(session.awaitNode<swim::NodeJoined>("peer"));
+    EXPECT_TRUE(session.awaitEvent<events::JournalEntry>([](const auto& entry) {
+        return entry.singleJoinCount() == 1 && entry.makeSingleJoin(0).node() == "peer";
+    }));
 
     // The payload exceeds the capacity of a pipe.
     const base::Bytes large(200'000, 0xfe);
     EXPECT_TRUE(session.execute(SendCommand{"peer", large}).ok);
-    EXPECT_TRUE(peer.awaitEvent<app_protocols::AppMessage>(
-        [&large](const app_protocols::AppMessage& message) { return message.bytes == large; }));
+    EXPECT_TRUE(peer.awaitEvent<events::MessageRecord>(
+        [&large](const events::MessageRecord& message) { return *message.payload == large; }));
     peer.submit(SendCommand{"remote", base::toBytes(std::string_view("reply"))});
-    EXPECT_TRUE(
-        session.awaitEvent<app_protocols::AppMessage>([](const app_protocols::AppMessage& message) {
-            return base::asText(message.bytes) == "reply";
-        }));
+    EXPECT_TRUE(session.awaitEvent<events::MessageRecord>([](const events::MessageRecord& message) {
+        return base::asText(*message.payload) == "reply";
+    }));
     EXPECT_TRUE(session.execute(MembersCommand{}).ok);
     EXPECT_EQ(session.awaitEvent<events::MemberListing>()->members.size(), 2U);
 
     session.end();
     EXPECT_TRUE(peer.awaitNode<swim::NodeLeft>("remote"));
+}
+
+TEST(RemoteSession, RefusesAPollerCommandThatTheProtocolLacks) {
+    const RemoteHost host;
+    host.install();
+    SessionHarness session(host.route(memberSettings("remote")));
+    EXPECT_FALSE(session.execute(poller::PollerCommand(poller::ScanLinks{"a"})).ok);
+    EXPECT_TRUE(session.execute(MembersCommand{}).ok);
+}
+
+TEST(RemoteSession, LocalAndRemoteSessionsReceiveTheEarlierJournal) {
+    const RemoteHost host;
+    host.install();
+    SessionHarness peer(memberSettings("peer"));
+    LiveSettings settings = joinerSettings(peer);
+    settings.recording = {.file = host.folder / "history.swimscope"};
+    SessionHarness first(settings);
+    ASSERT_TRUE(awaitConnection(first, ConnectionKind::Joined));
+    first.end();
+    settings.mode = AccessMode::Observe;
+    const auto hasJoin = [](const events::FeedRecord& record) {
+        const auto* history = record.as<events::JournalHistory>();
+        return history && std::ranges::count(*history->entries, events::JournalKind::ClusterJoined,
+                                             &events::JournalEntry::kind) == 1;
+    };
+    for (const LiveSettings& next : {settings, host.route(settings)}) {
+        SessionHarness session(next);
+        EXPECT_TRUE(session.await(
+            [&](const auto&) { return std::ranges::any_of(session.feed(), hasJoin); }));
+    }
 }
 
 TEST(RemoteSession, DoesNotMaskResults) {
@@ -221,10 +252,11 @@ TEST(RemoteSession, RestoresModeAndTagsAfterReconnection) {
 
     session.clearEvents();
     host.killEngine();
-    const auto* joined = session.awaitEvent<swim::NodeJoined>(
-        [](const swim::NodeJoined& event) { return event.member.name() == "remote"; });
+    const auto* joined = session.awaitEvent<events::JournalEntry>([](const auto& entry) {
+        return entry.callback == "NotifyJoin" && entry.node() == "remote";
+    });
     ASSERT_TRUE(joined);
-    EXPECT_EQ(app_protocols::readTags(joined->member.identity->meta())["zone"], "b");
+    EXPECT_EQ(app_protocols::readTags(joined->identity->meta())["zone"], "b");
 }
 
 /// Ends the remote engine and waits until the next one has joined.
@@ -255,10 +287,11 @@ TEST(RemoteSession, KeepsKeysMetadataAndSeedsAfterReconnection) {
     ASSERT_TRUE(session.execute(SetMetaCommand{}).ok);
 
     ASSERT_TRUE(rejoin(host, session));
-    const auto* joined = session.awaitEvent<swim::NodeJoined>(
-        [](const swim::NodeJoined& event) { return event.member.name() == "remote"; });
+    const auto* joined = session.awaitEvent<events::JournalEntry>([](const auto& entry) {
+        return entry.callback == "NotifyJoin" && entry.node() == "remote";
+    });
     ASSERT_TRUE(joined);
-    EXPECT_TRUE(app_protocols::isSwimscope(joined->member.identity->meta()));
+    EXPECT_TRUE(app_protocols::isSwimscope(joined->identity->meta()));
     EXPECT_THAT(session.execute(KeysCommand{}).text.text(), HasSubstr("2 keys"));
     EXPECT_TRUE(session.execute(KeysCommand{KeysCommand::Action::Remove, added}).ok)
         << "the added key is not the primary key";
@@ -334,7 +367,12 @@ TEST(RemoteSession, ReportsMessageThatWasPendingWhenTheConnectionBroke) {
     const swim::CommandResult result = session.execute(SendCommand{"peer", base::Bytes(1, 'x')});
     EXPECT_FALSE(result.ok);
     EXPECT_THAT(result.text.text(), HasSubstr("may have been executed"));
-    EXPECT_EQ(std::ranges::count_if(session.reports, findEvent<events::MessageSent>), 1);
+    EXPECT_EQ(std::ranges::count_if(session.reports,
+                                    [](const auto& record) {
+                                        return findEvent<events::MessageRecord>(record) != nullptr;
+                                    }),
+              1);
+    EXPECT_TRUE(session.awaitEvent<events::MessageRecord>()->hasFailed());
 }
 
 TEST(RemoteSession, StopsReconnectingAfterAuthenticationFailure) {
@@ -676,7 +714,7 @@ TEST(StreamFollower, LimitsTheMemoryAndCpuTimeOfABlock) {
         return static_cast<bool>(follower.applyBlock(block, now, maxCpuTime));
     };
     constexpr std::size_t kTextBytes = base::kMaxArgumentBytes;
-    events::SessionNotice notice;
+    events::JournalEntry notice;
     notice.text = base::verbatim(std::string(kTextBytes, 'x'));
     const recording::Entry large{{}, now, events::SessionEvent(notice)};
     EXPECT_TRUE(apply(large, 10, std::chrono::hours(1)));

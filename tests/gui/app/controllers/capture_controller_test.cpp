@@ -115,12 +115,14 @@ private Q_SLOTS:
         QCOMPARE(nodes.countByState(MemberState::Suspect), 1);
         QCOMPARE(nodes.countByState(MemberState::Unknown), 2);
         QVERIFY(nodes.referenceTime().time_since_epoch() == std::chrono::seconds(kCaptureSeconds));
-        for (const char* filter : {"\"Suspected by n1\"", "\"Suspected by n2\""}) {
-            m_fixture->bridge->events().setFilter(filter);
-            QCOMPARE(m_fixture->bridge->events().rowCount(), 1);
-        }
-        m_fixture->bridge->events().setGroupVisible(EventLogModel::Members, false);
-        QCOMPARE(m_fixture->bridge->events().rowCount(), 0);
+        ConsoleModel& console = m_fixture->bridge->console();
+        console.setFilter("node:n3 \"by n1\"");
+        QCOMPARE(console.rowCount(), 1);
+        QTRY_VERIFY(isShown("showRoutine"));
+        m_fixture->find<QToolButton>("showRoutine").click();
+        console.setFilter("node:n3 \"by n2\"");
+        QCOMPARE(console.rowCount(), 1);
+        QCOMPARE(nodes.record("n3")->suspecterNames(), (NodeNames{"n1", "n2"}));
     }
 
     void hidesWhatOnlyASessionOffers() {

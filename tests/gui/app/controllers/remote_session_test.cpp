@@ -12,6 +12,7 @@
 
 #include "gui/bridge/settings_mapping.h"
 #include "gui/pages/connect/connection_dialog.h"
+#include "tests/gui/support/console_rows.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/member_view_builder.h"
 #include "tests/gui/support/scripted_session.h"
@@ -395,21 +396,18 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->bridge->submit(session::RefreshCommand{}), 0u);
     }
 
-    void dropsEventsOfARestartedService() {
+    void keepsTheRowsOfARestartedService() {
         ConnectionSettings settings;
         settings.mode = AccessMode::Observe;
         settings.source = session::AttachSource{};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
-        m_events.after(1'000'000);
         establish(AccessMode::Observe);
         m_events.message("web", "before");
         breakConnection(AccessMode::Observe);
-        m_events.after(-900'000);
         establish(AccessMode::Observe);
         m_events.message("web", "after");
         deliver();
-        QCOMPARE(rows(m_fixture->bridge->messages(), {MessageLogModel::Detail}),
-                 QStringList{"after"});
+        QCOMPARE(listMessages(m_fixture->bridge->console()), (QStringList{"before", "after"}));
     }
 
     void savesAttachSettingsFromTheDialog() {

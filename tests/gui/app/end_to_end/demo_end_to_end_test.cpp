@@ -96,8 +96,10 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(bridge().status().isMember(), kTimeoutMs);
         m_fixture->window->findChild<ConsolePane*>()->composer().send(
             {.payload = "hello", .delivery = swimscope::events::Delivery::Broadcast});
-        QTRY_VERIFY_WITH_TIMEOUT(map.scene().spread != nullptr, kTimeoutMs);
-        QVERIFY(NodeName(map.scene().spread->origin) == bridge().status().nodeName());
+        QTRY_VERIFY_WITH_TIMEOUT(map.scene().message && hasSpread(*map.scene().message),
+                                 kTimeoutMs);
+        QVERIFY(NodeName(map.scene().message->transmissions[0].from) ==
+                bridge().status().nodeName());
     }
 
     void killsAndRestartsTheSelectedNode() {

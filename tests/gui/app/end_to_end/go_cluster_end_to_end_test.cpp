@@ -107,7 +107,7 @@ private Q_SLOTS:
                 return toSet(logged);
             };
             QTRY_COMPARE_WITH_TIMEOUT(readLog().size(), count, kTimeoutMs);
-            QTRY_COMPARE_WITH_TIMEOUT(toSet(rows(console, {ConsoleModel::Call})), readLog(),
+            QTRY_COMPARE_WITH_TIMEOUT(toSet(rows(console, {ConsoleRow::Call})), readLog(),
                                       kTimeoutMs);
         };
         expect(2);

@@ -16,6 +16,7 @@
 #include "gui/pages/frame/side_bar.h"
 #include "gui/pages/history/history_dialogs.h"
 #include "gui/pages/nodes/node_table_view.h"
+#include "tests/gui/support/console_rows.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/window_fixture.h"
@@ -125,13 +126,13 @@ private Q_SLOTS:
         recordIncident();
         m_fixture->action("actionShowNodes").trigger();
         m_fixture->window->selectNode(m_killed);
-        const int eventCount = bridge().events().totalCount();
+        const int eventCount = bridge().console().totalCount();
 
         seek(m_healthy);
         QCOMPARE(deadCount(), 0);
         QCOMPARE(bridge().nodes().record(m_killed)->state(), MemberState::Alive);
         QCOMPARE(bridge().status().clock().now(), m_healthy);
-        QVERIFY(bridge().events().totalCount() < eventCount);
+        QVERIFY(bridge().console().totalCount() < eventCount);
         QCOMPARE(m_fixture->find<NodeTableView>("nodeTable").selectedNode(), m_killed);
         QCOMPARE(m_fixture->find<SessionPages>("sessionPages").currentIndex(),
                  int{SideBar::Cluster});
@@ -145,8 +146,7 @@ private Q_SLOTS:
         QCOMPARE(deadCount(), 0);
         m_fixture->find<QPushButton>("historyGoLive").click();
         QCOMPARE(deadCount(), 1);
-        // The session starts again when it detects the application. Only the last start is kept.
-        QVERIFY(bridge().events().totalCount() >= eventCount - 1);
+        QVERIFY(bridge().console().totalCount() >= eventCount);
         QVERIFY(!m_fixture->find<QWidget>("replayBanner").isVisible());
         QVERIFY2(QDir(m_folder->path()).isEmpty(), "A demo must be recorded in memory");
 
@@ -206,15 +206,17 @@ private Q_SLOTS:
         bridge().send({{m_killed}, "hello"});
         m_fixture->cluster.send(m_killed.escaped(), "scope", "reply");
         m_fixture->advance();
-        QCOMPARE(bridge().messages().unreadCount(), 1);
-        bridge().messages().markRead();
-        const int messages = bridge().messages().rowCount();
+        QCOMPARE(bridge().console().unreadCount(), 1);
+        bridge().console().setUnreadCount(0);
+        const qsizetype messages = listMessages(bridge().console()).size();
 
         seek(m_healthy);
-        QCOMPARE(bridge().messages().rowCount(), 0);
+        QCOMPARE(listMessages(bridge().console()).size(), 0);
+        m_fixture->cluster.send(m_killed.escaped(), "scope", "during the replay");
+        m_fixture->advance();
         history().goLive();
-        QCOMPARE(bridge().messages().rowCount(), messages);
-        QCOMPARE(bridge().messages().unreadCount(), 0);
+        QCOMPARE(listMessages(bridge().console()).size(), messages + 1);
+        QCOMPARE(bridge().console().unreadCount(), 1);
         // The session's own link probes can add a node at any time.
         QVERIFY(listMeasuredNodes().contains(measured));
         QVERIFY(!bridge().connectivity().isMeasuring());
@@ -335,7 +337,7 @@ private Q_SLOTS:
         QVERIFY(bridge().findings().headline().isAlarm());
         const QString id = bridge().findings().keyAt(0).value();
         const auto countDeaths = [this] {
-            return rows(bridge().events(), {EventLogModel::Kind}).count("dead");
+            return rows(bridge().console(), {ConsoleRow::Kind}).count("dead");
         };
         const auto expectOneFault = [&] {
             QVERIFY(hasActiveFinding(id));

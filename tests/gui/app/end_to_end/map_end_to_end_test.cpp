@@ -223,7 +223,21 @@ private Q_SLOTS:
         m_fixture->advance();
         m_fixture->find<FilterBar>("messageFilterBar").setText("dir:in | dir:out");
         m_fixture->window->findChild<ConsolePane*>()->table().selectRow(0);
-        QCOMPARE(map().scene().recipients.keys(), NodeNames{"db-1"});
+        QVERIFY(map().scene().message && map().scene().message->findRecipient("db-1"));
+    }
+
+    void showsADepartedSwimscopeNodeWithItsMessage() {
+        join();
+        const NodeName local = m_fixture->bridge->status().nodeName().value();
+        m_fixture->bridge->setAccessMode(AccessMode::Observe);
+        m_fixture->advance(std::chrono::seconds(10));
+        QVERIFY(!snapshot().find(local));
+        const auto message = std::make_shared<swimscope::events::MessageRecord>();
+        message->transmissions.push_back({{}, local.wireBytes(), "db-1"});
+        map().markRecipients(message);
+        QVERIFY(map().scene().map.find(local));
+        map().markRecipients(nullptr);
+        QVERIFY(!map().scene().map.find(local));
     }
 
     void showsProtocolTrafficOnlyWhileVisible() {

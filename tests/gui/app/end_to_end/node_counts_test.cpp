@@ -86,8 +86,8 @@ private Q_SLOTS:
             now += 1s;
             writer->summarize(
                 {0, status->at, now, events::SessionEvent(events::StatusUpdated{status})});
-            nodes.apply({events::EventRecord{
-                .instant = status->at, .wallTime = now, .event = events::StatusUpdated{status}}});
+            nodes.apply({events::FeedRecord{
+                .instant = status->at, .wallTime = now, .value = events::StatusUpdate{status}}});
             if (status->connectionLostSince || status->members.empty()) {
                 continue;
             }

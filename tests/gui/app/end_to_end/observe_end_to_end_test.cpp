@@ -102,7 +102,7 @@ private Q_SLOTS:
 
         m_agents.back()->kill();
         // The log keeps the suspicion, which can end between two updates of the table.
-        QTRY_VERIFY(rows(m_fixture->bridge->events(), {EventLogModel::Kind, EventLogModel::Node})
+        QTRY_VERIFY(rows(m_fixture->bridge->console(), {ConsoleRow::Kind, ConsoleRow::Node})
                         .contains("suspect s3"));
         QTRY_COMPARE_WITH_TIMEOUT(countOf(MemberState::Dead), 1, kTimeoutMs);
 

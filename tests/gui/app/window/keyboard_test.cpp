@@ -130,8 +130,7 @@ private Q_SLOTS:
                               MemberViewBuilder("db-1").add("web-1")});
         const auto reports = events.take();
         bridge.nodes().apply(reports);
-        bridge.events().apply(reports);
-        bridge.messages().apply(reports);
+        bridge.console().apply(reports);
         bridge.memberViews().apply(reports);
         bridge.findings().apply(reports);
         bridge.connectivity().apply(reports);

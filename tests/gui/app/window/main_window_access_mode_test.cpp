@@ -10,6 +10,7 @@
 #include "gui/pages/frame/side_bar.h"
 #include "gui/pages/frame/status_line.h"
 #include "gui/widgets/confirm_dialog.h"
+#include "tests/gui/support/console_rows.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/member_view_builder.h"
 #include "tests/gui/support/test_program.h"
@@ -112,7 +113,7 @@ private Q_SLOTS:
         press(*m_fixture->window, "unlockButton");
         sendToPeer("unlocked");
         m_fixture->advance();
-        QCOMPARE(rows(m_peer->messages(), {MessageLogModel::Detail}), QStringList{"unlocked"});
+        QCOMPARE(listMessages(m_peer->console()), QStringList{"unlocked"});
         QVERIFY(m_peer->nodes().record("scope") == nullptr);
     }
 
@@ -221,7 +222,7 @@ private Q_SLOTS:
         QVERIFY2(send.toolTip().contains("only cluster member"), qPrintable(send.toolTip()));
         sendToPeer("hello");
         QCOMPARE(QApplication::activeModalWidget(), nullptr);
-        QCOMPARE(m_fixture->bridge->messages().rowCount(), 0);
+        QCOMPARE(listMessages(m_fixture->bridge->console()).size(), 0);
     }
 
     void sendingToProductionRequiresConfirmation() {
@@ -232,12 +233,12 @@ private Q_SLOTS:
         pill.click();
         QVERIFY(!pill.isChecked());
         sendToPeer("locked");
-        QCOMPARE(m_fixture->bridge->messages().rowCount(), 0);
+        QCOMPARE(listMessages(m_fixture->bridge->console()).size(), 0);
         onNextDialog([](QWidget& dialog) { press(dialog, "confirmDo"); });
         press(*m_fixture->window, "unlockButton");
         QVERIFY(pill.isChecked());
         sendToPeer("hi");
-        QCOMPARE(m_fixture->bridge->messages().rowCount(), 1);
+        QCOMPARE(listMessages(m_fixture->bridge->console()).size(), 1);
     }
 
     void joinOfProductionRequiresTheName() {
@@ -313,7 +314,7 @@ private Q_SLOTS:
         QVERIFY(!m_fixture->find<QToolButton>("sendingPill").isVisible());
         sendToPeer("hello");
         m_fixture->advance();
-        QVERIFY(m_fixture->bridge->messages().rowCount() > 0);
+        QVERIFY(listMessages(m_fixture->bridge->console()).size() > 0);
     }
 };
 

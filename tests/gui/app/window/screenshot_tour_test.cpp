@@ -3,6 +3,7 @@
 #include <QDir>
 #include <QImage>
 
+#include "tests/gui/support/console_rows.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/window_fixture.h"
 
@@ -60,8 +61,8 @@ private Q_SLOTS:
         const QDir shots(directory.filePath("shots"));
         QTRY_VERIFY_WITH_TIMEOUT(shots.exists("summary.txt"), kTimeoutMs);
         fixture.advance();
-        QCOMPARE(fixture.bridge->messages().rowCount(), 0);
-        QCOMPARE(peer.messages().rowCount(), 0);
+        QCOMPARE(listMessages(fixture.bridge->console()).size(), 0);
+        QCOMPARE(listMessages(peer.console()).size(), 0);
     }
 
     void summarizesSession() {

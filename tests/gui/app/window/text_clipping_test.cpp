@@ -108,8 +108,7 @@ class TextClippingTest : public QObject {
         const auto reports = events.take();
         SessionBridge& bridge = *m_fixture->bridge;
         bridge.nodes().apply(reports);
-        bridge.events().apply(reports);
-        bridge.messages().apply(reports);
+        bridge.console().apply(reports);
         bridge.memberViews().apply(reports);
         bridge.findings().apply(reports);
         bridge.connectivity().apply(reports);

@@ -57,7 +57,7 @@ private Q_SLOTS:
         EventBuilder events;
         model.apply(events.joined("a").joined("b").take());
         const ExportTable table = exportNodes(model, {1, 0});
-        model.clear();
+        model.reset({});
         QCOMPARE(table.count, 2);
         QCOMPARE(table.row(0).at(0).toString(), QStringLiteral("b"));
         QCOMPARE(table.row(1).at(0).toString(), QStringLiteral("a"));

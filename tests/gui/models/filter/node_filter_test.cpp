@@ -27,7 +27,7 @@ class NodeFilterTest : public QObject {
         status.serfStatus = swimscope::app_protocols::SerfStatus::Alive;
         NodeRecord record =
             makeNodeRecord({"db-3", {swimscope::base::IpAddress::v4(10, 0, 3, 7), 7946}}, status);
-        record.verdict = {swimscope::diagnosis::Verdict::Suspect};
+        swimscope::gui::test::setVerdict(record, {swimscope::diagnosis::Verdict::Suspect});
         record.tags = {{"role", "db"}, {"zone", "b"}};
         record.addSample({unixTime(1ms), 60ms});
         record.addSample({unixTime(2ms), std::nullopt});

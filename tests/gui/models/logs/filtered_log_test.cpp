@@ -2,7 +2,6 @@
 
 #include <QStringList>
 #include <QtTest>
-#include <algorithm>
 
 #include "tests/gui/support/test_program.h"
 
@@ -52,16 +51,12 @@ class FilteredLogTest : public QObject {
 private Q_SLOTS:
     void dropsOldestLines() {
         auto log = makeLog(4, 1000);
-        const std::uint64_t first = log.nextLineNumber();
-        const std::uint64_t third = log.nextLineNumber(2);
         log.append(entries(1, 3));
-        QVERIFY(!log.hasDroppedLines());
+        const std::uint64_t first = log.lineNumberAt(0);
+        const std::uint64_t third = log.lineNumberAt(2);
         log.append(entries(4, 6));
-        QVERIFY(log.hasDroppedLines());
         QCOMPARE(values(log), (QList<int>{3, 4, 5, 6}));
         QCOMPARE(m_hookCalls, (QStringList{"insert 0-2", "remove 0-1", "insert 1-3"}));
-        QVERIFY(log.find(first) == nullptr);
-        QCOMPARE(log.find(third)->value, 3);
         QCOMPARE(log.findRow(third), 0);
         QCOMPARE(log.findRow(first), -1);
     }
@@ -78,13 +73,10 @@ private Q_SLOTS:
         QCOMPARE(values(log), QList<int>{8});
     }
 
-    void numbersLinesOfOversizedBatch() {
+    void keepsTheEndOfAnOversizedBatch() {
         auto log = makeLog(3, 1000);
-        const std::uint64_t eighth = log.nextLineNumber(7);
         log.append(entries(1, 10));
-        QVERIFY(log.hasDroppedLines());
         QCOMPARE(values(log), (QList<int>{8, 9, 10}));
-        QCOMPARE(log.lineNumberAt(0), eighth);
         auto heavy = makeLog(100, 25);
         heavy.append(entries(1, 10, 10));
         QCOMPARE(values(heavy), (QList<int>{9, 10}));
@@ -92,8 +84,6 @@ private Q_SLOTS:
 
     void showsOnlyMatchingLines() {
         auto log = makeLog(4, 1000);
-        const std::uint64_t fifth = log.nextLineNumber(4);
-        const std::uint64_t sixth = log.nextLineNumber(5);
         log.append(entries(1, 4));
         log.setFilter(isEven);
         QCOMPARE(values(log), (QList<int>{2, 4}));
@@ -103,8 +93,8 @@ private Q_SLOTS:
         log.append(entries(6, 6));
         QCOMPARE(m_hookCalls, (QStringList{"remove 0-0", "insert 1-1"}));
         QCOMPARE(values(log), (QList<int>{4, 6}));
-        QCOMPARE(log.findRow(sixth), 1);
-        QCOMPARE(log.findRow(fifth), -1);
+        QCOMPARE(log.findRow(log.lineNumberAt(1)), 1);
+        QCOMPARE(log.findRow(log.lineNumberAt(1) - 1), -1);
         log.setFilter({});
         QCOMPARE(values(log), (QList<int>{3, 4, 5, 6}));
     }
@@ -116,40 +106,9 @@ private Q_SLOTS:
         log.clear();
         QCOMPARE(log.rowCount(), 0);
         QCOMPARE(log.memoryUsage(), std::size_t(0));
-        QVERIFY(!log.hasDroppedLines());
         log.append(entries(3, 3));
         QVERIFY(log.lineNumberAt(0) > second);
-        QVERIFY(log.find(second) == nullptr);
-    }
-
-    void insertsLateLinesInOrder() {
-        const auto isLater = [](const Entry& a, const Entry& b) { return a.value > b.value; };
-        auto log = makeLog(100, 1000);
-        log.append({{10}, {20}, {30}});
-        const std::uint64_t twentieth = log.lineNumberAt(1);
-        m_hookCalls.clear();
-        log.insert({{5}, {12}, {14}, {40}}, isLater);
-        QCOMPARE(values(log), (QList<int>{5, 10, 12, 14, 20, 30, 40}));
-        QCOMPARE(m_hookCalls, (QStringList{"insert 3-3", "insert 1-2", "insert 0-0"}));
-        QCOMPARE(log.findRow(twentieth), 4);
-        log.append({{50}});
-        log.setFilter(isEven);
-        m_hookCalls.clear();
-        log.insert({{11}, {16}}, isLater);
-        QCOMPARE(m_hookCalls, QStringList{"insert 3-3"});
-        QCOMPARE(values(log), (QList<int>{10, 12, 14, 16, 20, 30, 40, 50}));
-        QCOMPARE(log.findRow(twentieth), 4);
-    }
-
-    void insertsManyLateLines() {
-        const auto isLater = [](const Entry& a, const Entry& b) { return a.value > b.value; };
-        auto log = makeLog(10000, 100000);
-        log.append({{0}, {9000}});
-        for (int i = 1; i <= 1000; ++i) {
-            log.insert({{i}}, isLater);
-        }
-        const QList<int> all = values(log);
-        QVERIFY(std::is_sorted(all.begin(), all.end()));
+        QCOMPARE(log.findRow(second), -1);
     }
 };
 

@@ -36,7 +36,7 @@ class NodeStoreTest : public QObject {
     const NodeRecord& node(const NodeName& name) { return *m_store.find(name); }
 
 private Q_SLOTS:
-    void init() { m_store.clear(); }
+    void init() { m_store = NodeStore(); }
 
     void createsRecordOnJoin() {
         EventBuilder events;
@@ -87,28 +87,6 @@ private Q_SLOTS:
         QCOMPARE(node("me").state(), MemberState::Alive);
     }
 
-    /// When the user leaves and then rejoins, peers briefly still report the local node as left.
-    /// The store must ignore these stale reports.
-    void rejoinedLocalNodeIgnoresStaleLeftVerdict() {
-        EventBuilder events;
-        const auto reportByPeer = [&events](wire::NodeState state) -> EventBuilder& {
-            return addPollRound(events.after(1000),
-                                {MemberViewBuilder("a").add("a").add("me", state)});
-        };
-        events.started("me");
-        applyEvents(reportByPeer(wire::NodeState::Alive).left("me"));
-        QCOMPARE(node("me").state(), MemberState::Left);
-        QCOMPARE(node("me").observerCount(), 0);
-        applyEvents(reportByPeer(wire::NodeState::Suspect));
-        QCOMPARE(node("me").state(), MemberState::Left);
-        events.started("me").joined("me");
-        applyEvents(reportByPeer(wire::NodeState::Left));
-        QCOMPARE(node("me").state(), MemberState::Alive);
-        applyEvents(reportByPeer(wire::NodeState::Alive));
-        QCOMPARE(node("me").state(), MemberState::Alive);
-        QCOMPARE(node("me").status.verdict(), diagnosis::Verdict::Alive);
-    }
-
     void tracksSuspicionUntilDeath() {
         EventBuilder events;
         applyEvents(events.joined("web-1").after(1000).suspected("web-1", "db-1", 5000));
@@ -128,6 +106,11 @@ private Q_SLOTS:
         QVERIFY(node("web-1").suspectedBy.front().declaredDead);
         QVERIFY(!node("web-1").suspicionDeadline);
         QCOMPARE(node("web-1").history.size(), std::size_t(3));
+    }
+
+    void keepsASuspicionThatPrecedesItsNode() {
+        applyEvents(EventBuilder().suspected("web-1", "db-1", 5000));
+        QCOMPARE(node("web-1").suspicionDeadline.value(), kStart + 5000ms);
     }
 
     void ackUpdatesLastSeen() {

@@ -21,7 +21,7 @@ class NodeSummaryTest : public QObject {
     }
 
 private Q_SLOTS:
-    void init() { m_store.clear(); }
+    void init() { m_store = NodeStore(); }
 
     void sortsVocabularyNaturally() {
         EventBuilder events;

@@ -311,7 +311,7 @@ private Q_SLOTS:
         EventBuilder events;
         applyEvents(events.joined("n10").joined("n9"));
         QCOMPARE(m_model->nodeNames(), (NodeNames{"n9", "n10"}));
-        m_model->clear();
+        m_model->reset({});
         QCOMPARE(m_model->rowCount(), 0);
         QCOMPARE(m_model->totalCount(), 0);
         QCOMPARE(m_model->countByState(MemberState::Alive), 0);

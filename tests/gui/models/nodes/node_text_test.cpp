@@ -52,12 +52,12 @@ private Q_SLOTS:
         QCOMPARE(cellText(record, NodeTableModel::Rtt), QStringLiteral("–"));
         QCOMPARE(cellText(record, NodeTableModel::Loss), QStringLiteral("–"));
         record.addSample({unixTime(1ms), 800us});
-        record.verdict = {diagnosis::Verdict::Dead};
+        swimscope::gui::test::setVerdict(record, {diagnosis::Verdict::Dead});
         QCOMPARE(cellText(record, NodeTableModel::Rtt), QStringLiteral("no response"));
         QCOMPARE(cellText(record, NodeTableModel::Loss), QStringLiteral("100"));
-        record.verdict = {diagnosis::Verdict::Left};
+        swimscope::gui::test::setVerdict(record, {diagnosis::Verdict::Left});
         QCOMPARE(cellText(record, NodeTableModel::Rtt), QStringLiteral("–"));
-        record.verdict = {diagnosis::Verdict::Alive};
+        swimscope::gui::test::setVerdict(record, {diagnosis::Verdict::Alive});
         record.isLocal = true;
         QCOMPARE(cellText(record, NodeTableModel::Rtt), QStringLiteral("–"));
     }
@@ -84,7 +84,7 @@ private Q_SLOTS:
 
     void disputedOverridesVerdict() {
         NodeRecord record = makeWebNode();
-        record.verdict = {diagnosis::Verdict::Dead, /*disputed=*/true};
+        swimscope::gui::test::setVerdict(record, {diagnosis::Verdict::Dead, /*disputed=*/true});
         QCOMPARE(cellText(record, NodeTableModel::StateColumn), QStringLiteral("disputed"));
     }
 
@@ -106,7 +106,7 @@ private Q_SLOTS:
 
     void providesAccessibleSummary() {
         NodeRecord record = makeWebNode();
-        record.verdict = {diagnosis::Verdict::Suspect};
+        swimscope::gui::test::setVerdict(record, {diagnosis::Verdict::Suspect});
         record.addSuspecter({"db-1", Suspecter::Source::Gossip, false});
         record.addSuspecter({"db-2", Suspecter::Source::Gossip, false});
         QCOMPARE(accessibleSummary(record, unixTime(4200ms)),
@@ -129,11 +129,11 @@ private Q_SLOTS:
         QCOMPARE(display(NodeTableModel::Agreement), TextFormat::placeholder());
         QCOMPARE(display(NodeTableModel::LastSeen), TextFormat::placeholder());
         QCOMPARE(toolTip(NodeTableModel::SuspectedBy), QStringLiteral("Not suspected by any node"));
-        record.verdict = {diagnosis::Verdict::Suspect};
         diagnosis::NodeEvaluation status;
         status.agreeingObserverCount = 2;
         status.observerCount = 5;
         record.status = makeWebNode(status).status;
+        swimscope::gui::test::setVerdict(record, {diagnosis::Verdict::Suspect});
         record.lastSeen = unixTime(6000ms);
         record.addSuspecter({"db-2", Suspecter::Source::MemberList, true});
         record.addSuspecter({"db-1", Suspecter::Source::Direct, false});

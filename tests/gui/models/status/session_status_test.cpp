@@ -280,7 +280,8 @@ private Q_SLOTS:
         QVERIFY(status.notices().text().isEmpty());
 
         status.apply(events.notice(Severity::Warning, "seed is not responding").take());
-        status.apply(events.addSwimEvent(swim::PushPullDone{{}, true, true, 5, 0}).take());
+        status.apply(
+            events.add(events::JournalEntry{.kind = events::JournalKind::ClusterJoined}).take());
         QVERIFY(status.notices().text().isEmpty());
     }
 

@@ -5,8 +5,7 @@
 #include <QTabBar>
 #include <memory>
 
-#include "gui/models/logs/event_log_model.h"
-#include "gui/models/logs/message_log_model.h"
+#include "gui/models/logs/console_model.h"
 #include "gui/models/nodes/node_table_model.h"
 #include "gui/pages/console/console_pane.h"
 #include "gui/pages/nodes/node_table_view.h"
@@ -21,8 +20,7 @@ class ClusterPageTest : public QObject {
     Q_OBJECT
 
     NodeTableModel m_nodes;
-    EventLogModel m_events;
-    MessageLogModel m_messages;
+    ConsoleModel m_console;
     std::unique_ptr<ClusterPage> m_page;
 
     QAbstractButton& button(const char* name) { return *m_page->findChild<QAbstractButton*>(name); }
@@ -44,7 +42,7 @@ private Q_SLOTS:
                 .take());
     }
     void init() {
-        m_page = std::make_unique<ClusterPage>(m_nodes, m_events, m_messages);
+        m_page = std::make_unique<ClusterPage>(m_nodes, m_console);
         // The page of a 1280x720 window with a banner.
         m_page->resize(1104, 590);
         m_page->show();
@@ -90,11 +88,11 @@ private Q_SLOTS:
 
     void countsUnreadMessagesWhileCollapsed() {
         button("messagesViewCollapse").click();
-        m_messages.apply(EventBuilder().message("a", "1").message("a", "2").take());
+        m_console.apply(EventBuilder().message("a", "1").message("a", "2").take());
         QCOMPARE(visiblePanes(), "Map Nodes");
         QCOMPARE(button("messagesViewExpand").text(), "Console (2 unread)");
         button("messagesViewExpand").click();
-        QCOMPARE(m_messages.unreadCount(), 0);
+        QCOMPARE(m_console.unreadCount(), 0);
     }
 
     void showsTheFocusedPaneAsATab() {

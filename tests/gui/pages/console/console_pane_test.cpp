@@ -28,8 +28,7 @@ using swimscope::events::DeliveryEvidence;
 class ConsolePaneTest : public QObject {
     Q_OBJECT
 
-    std::unique_ptr<EventLogModel> m_events;
-    std::unique_ptr<MessageLogModel> m_model;
+    std::unique_ptr<ConsoleModel> m_model;
     std::unique_ptr<ConsolePane> m_view;
 
     QTableView& table() { return *m_view->findChild<QTableView*>("messageTable"); }
@@ -57,9 +56,8 @@ private Q_SLOTS:
     void initTestCase() { installClickGuard(); }
     void init() {
         m_view.reset();
-        m_events = std::make_unique<EventLogModel>();
-        m_model = std::make_unique<MessageLogModel>();
-        m_view = std::make_unique<ConsolePane>(*m_events, *m_model);
+        m_model = std::make_unique<ConsoleModel>();
+        m_view = std::make_unique<ConsolePane>(*m_model);
         m_view->composer().setNodes({"db-1", "web-1"});
         m_view->resize(900, 600);
         m_view->show();
@@ -79,28 +77,22 @@ private Q_SLOTS:
                            .sent(1, "web-1", std::string(200, 'x'))
                            .recipients(1, {.confirmed = 2, .sent = 2, .unknown = 1})
                            .take());
-        QTRY_VERIFY(findText("2 confirmed, 2 sent, 1 unknown"));
+        QTRY_VERIFY(findText("5 nodes: 2 confirmed, 2 sent, 1 unknown"));
         m_view->resize(712, 300);
         table().selectRow(0);
-        QTRY_VERIFY(table().isColumnHidden(MessageLogModel::Call));
-        QVERIFY(table().columnWidth(MessageLogModel::Detail) >= 100);
+        QTRY_VERIFY(table().isColumnHidden(ConsoleRow::Call));
+        QVERIFY(table().columnWidth(ConsoleRow::Detail) >= 100);
     }
 
     void followsTheSpreadOfTheSelectedMessage() {
-        using swimscope::events::Spread;
-        Spread spread{.copyGroup = 1,
-                      .time = kStart,
-                      .origin = "a",
-                      .transmissions = {{0ms, "a", "b", /*isTcp=*/false, /*isFirstCopy=*/true}},
-                      .missed = {"c"},
-                      .missedCount = 1,
-                      .caveat = swimscope::base::verbatim("One host")};
-        const auto update = [&] {
-            m_model->apply(
-                EventBuilder()
-                    .add(swimscope::events::SpreadUpdated{std::make_shared<const Spread>(spread)})
-                    .take());
-        };
+        swimscope::events::MessageRecord spread{
+            .id = 1,
+            .time = kStart,
+            .recipients = {{"c"}},
+            .counts = {.unknown = 1},
+            .transmissions = {{0ms, "a", "b", /*isTcp=*/false, /*isFirstCopy=*/true}},
+            .caveat = swimscope::base::verbatim("One host")};
+        const auto update = [&] { m_model->apply(EventBuilder().addMessage(spread).take()); };
         update();
         table().selectRow(0);
         spread.transmissions.push_back({210ms, "b", "a"});
@@ -127,8 +119,9 @@ private Q_SLOTS:
     void showsTheRecipientsOfAMessageJustSentAfterAClick() {
         for (const swimscope::swim::CommandId id : {1u, 2u}) {
             m_view->composer().send({{"db-1"}, "x"});
-            m_model->apply(EventBuilder().sent(id, "db-1", "x").take());
-            m_model->apply(EventBuilder().recipients(id, {.unknown = 1}, {{"db-1"}}).take());
+            EventBuilder builder;
+            m_model->apply(builder.sent(id, "db-1", "x").take());
+            m_model->apply(builder.recipients(id, {.unknown = 1}, {{"db-1"}}).take());
             QVERIFY(!recipientTable().isVisible());
             QTest::mouseClick(table().viewport(), Qt::LeftButton, {},
                               table().visualRect(table().currentIndex()).center());
@@ -155,7 +148,7 @@ private Q_SLOTS:
             for (int i = 0; i < 50; ++i) {
                 builder.left("a");
             }
-            m_events->apply(builder.take());
+            m_model->apply(builder.take());
             QTRY_VERIFY(bar.maximum() > before);
         };
         addRows();
@@ -171,18 +164,16 @@ private Q_SLOTS:
     void togglesSelectRows() {
         const auto records =
             EventBuilder().joined("a").died("b").probeAcked("c", 1).message("d", "x").take();
-        m_events->apply(records);
         m_model->apply(records);
         for (const auto& [toggle, nodes] :
              {std::pair{"showNodes", "bd"}, {"showRoutine", "bcd"}, {"showMessages", "bc"}}) {
             m_view->findChild<QToolButton*>(toggle)->click();
-            QCOMPARE(rows(*table().model(), {ConsoleModel::Node}).join(""), nodes);
+            QCOMPARE(rows(*table().model(), {ConsoleRow::Node}).join(""), nodes);
         }
     }
 
     void activatingAnEventSeeksToIt() {
-        m_events->apply(
-            EventBuilder().joined("a").add(swimscope::diagnosis::FindingEvent{}).take());
+        m_model->apply(EventBuilder().joined("a").add(swimscope::diagnosis::FindingEvent{}).take());
         const QSignalSpy times(m_view.get(), &ConsolePane::timeRequested);
         const QSignalSpy findings(m_view.get(), &ConsolePane::findingsRequested);
         for (const int row : {0, 1}) {
@@ -199,8 +190,8 @@ private Q_SLOTS:
                            .message("0b7e7dee-87b4-4c5e-9f1a-3d2c6a51e0aa", std::string(80, 'x'))
                            .take());
         table().selectRow(0);
-        QTRY_VERIFY(table().columnWidth(ConsoleModel::Detail) >
-                    table().columnWidth(ConsoleModel::Node));
+        QTRY_VERIFY(table().columnWidth(ConsoleRow::Detail) >
+                    table().columnWidth(ConsoleRow::Node));
     }
 
     void shortensThePlaceholderOfANarrowPayloadField() {
@@ -240,7 +231,11 @@ private Q_SLOTS:
     void resendsOnlyCompleteMessagesWhileAllowed() {
         m_model->apply(EventBuilder()
                            .sent(1, "web-1", "hello")
-                           .add(swimscope::events::MessageSent{.nodes = {"db-1"}, .omitted = 7})
+                           .addMessage({.id = 2,
+                                        .time = kStart,
+                                        .direction = swimscope::events::MessageDirection::Outgoing,
+                                        .omitted = 7,
+                                        .addressees = {"db-1"}})
                            .take());
         QSignalSpy sent(&m_view->composer(), &MessageComposer::sendRequested);
         table().selectRow(0);
@@ -278,9 +273,10 @@ private Q_SLOTS:
         m_model->apply(events.take());
         table().selectRow(0);
         recipientTable().selectRow(0);
-        events.addAppEvent(swimscope::app_protocols::QueryResponse{1, "a", false, {}, {'4', '2'}})
-            .recipients(1, {.confirmed = 1, .failed = 1, .unknown = 1},
-                        {{"a", DeliveryEvidence::Responded, 12ms}, failure("c", "refused")});
+        events.recipients(1, {.confirmed = 1, .failed = 1, .unknown = 1},
+                          {{"a", DeliveryEvidence::Responded, 12ms, {}, {'4', '2'}},
+                           {"b"},
+                           failure("c", "refused")});
         m_model->apply(events.take());
         QCOMPARE(
             rows(*recipientTable().model(), {0, 1, 2}).replaceInStrings(QChar(QChar::Nbsp), " "),
@@ -305,7 +301,6 @@ private Q_SLOTS:
         events.sent(1, "", "flush", Delivery::Broadcast)
             .recipients(1, {.sent = 1, .unknown = 1},
                         {{"db-1", DeliveryEvidence::PacketSent}, {"web-1"}})
-            .commandResult(1, true, "")
             .sent(2, "", "", Delivery::UserEvent, "deploy")
             .recipients(2, {.unknown = 1}, {{"web-1"}});
         m_model->apply(events.take());
@@ -324,12 +319,12 @@ private Q_SLOTS:
 
         m_view->findChild<QAbstractButton*>("closeInspectorButton")->click();
         QVERIFY(!resend.isVisible());
-        QTRY_VERIFY(findText("Sent to 1 node; no copy came back"));
+        QTRY_VERIFY(findText("2 nodes: 1 sent, 1 unknown"));
 
         m_model->apply(events.sent(3, "web-1", "other", Delivery::Reliable).take());
         table().selectRow(0);
         QVERIFY(!resend.isHidden());
-        events.sent(4, "db-1", "flush").sent(5, "web-1", "", Delivery::Reliable, {}, /*group=*/4);
+        events.sent(4, "web-1", "flush");
         m_model->apply(events.take());
         QVERIFY(resend.isHidden());
     }
@@ -338,8 +333,7 @@ private Q_SLOTS:
         EventBuilder events;
         for (swimscope::swim::CommandId id = 1; id <= 40; ++id) {
             events.sent(id, "", "flush", Delivery::Broadcast)
-                .recipients(id, {.unknown = 1}, {{"web-1"}})
-                .commandResult(id, true, "");
+                .recipients(id, {.unknown = 1}, {{"web-1"}});
         }
         m_model->apply(events.take());
         // The inspector opens below the log.
@@ -370,17 +364,12 @@ private Q_SLOTS:
 
     void listsTheSendersOfCopies() {
         EventBuilder events;
-        const auto addCopy = [&events](std::uint16_t port, const std::string& peer) {
-            swimscope::app_protocols::AppMessage copy;
-            copy.from = {swimscope::base::IpAddress::v4(10, 0, 0, 1), port};
-            copy.peer = peer;
-            copy.bytes = {'x'};
-            copy.copyGroup = 1;
-            events.addAppEvent(copy);
-        };
-        addCopy(1, "db-1");
-        addCopy(2, "");
-        addCopy(1, "db-1");
+        const auto host = swimscope::base::IpAddress::v4(10, 0, 0, 1);
+        events.addMessage({.id = 1,
+                           .copyCount = 3,
+                           .senderCount = 2,
+                           .senders = {{.address = {host, 1}, .node = "db-1", .copies = 2},
+                                       {.address = {host, 2}}}});
         m_model->apply(events.take());
         table().selectRow(0);
         const auto& senders = *m_view->findChild<QTableView*>("senderTable");
@@ -392,7 +381,7 @@ private Q_SLOTS:
     void showsResultsAndFailureReasonInASmallWindow() {
         m_view->resize(976, 215);
         EventBuilder events;
-        events.sent(1, "a", "x").sent(2, "b", "", Delivery::Reliable, {}, 1);
+        events.sent(1, "a", "x");
         events.recipients(1, {.failed = 2}, {failure("a", "timeout"), failure("b", "refused")});
         m_model->apply(events.take());
         table().selectRow(0);
@@ -413,7 +402,7 @@ private Q_SLOTS:
         m_model->apply(builder.message("db-1", "hi")
                            .commandResult(1, false, "the node is not responding")
                            .take());
-        QCOMPARE(m_model->rowCount(), 2);
+        QCOMPARE(m_model->rowCount(), 3);
         QVERIFY(grabImage(table()) != before);
     }
 
@@ -421,7 +410,7 @@ private Q_SLOTS:
         const auto& older = *m_view->findChild<QLabel*>("historyOlder");
         m_model->apply(EventBuilder().sent(1, "web-1", "hello").take());
         EventBuilder builder;
-        for (int i = 1; i < MessageLogModel::kMaxRows; ++i) {
+        for (int i = 1; i < ConsoleModel::kMaxMessages; ++i) {
             builder.message("db-1", "hi");
         }
         m_model->apply(builder.take());

@@ -2,8 +2,7 @@
 
 #include "gui/models/connectivity/connectivity_model.h"
 #include "gui/models/history/history_model.h"
-#include "gui/models/logs/event_log_model.h"
-#include "gui/models/logs/message_log_model.h"
+#include "gui/models/logs/console_model.h"
 #include "gui/models/logs/packet_log_model.h"
 #include "gui/models/member_views/member_views_model.h"
 #include "gui/models/nodes/node_table_model.h"
@@ -29,16 +28,15 @@ class SessionPagesTest : public QObject {
     MemberViewsModel m_memberViews;
     ConnectivityModel m_links;
     FindingsModel m_findings;
-    EventLogModel m_events;
-    MessageLogModel m_messages;
+    ConsoleModel m_console;
     PacketLogModel m_packets;
     SessionStatus m_status;
     HistoryModel m_history;
 
 private Q_SLOTS:
     void showsSelectedPage() {
-        SessionPages pages({m_nodes, m_memberViews, m_links, m_findings, m_events, m_messages,
-                            m_packets, m_status, m_history});
+        SessionPages pages({m_nodes, m_memberViews, m_links, m_findings, m_console, m_packets,
+                            m_status, m_history});
         pages.resize(1100, 600);
         pages.show();
         QCOMPARE(pages.currentIndex(), int(SideBar::Cluster));
@@ -60,8 +58,8 @@ private Q_SLOTS:
     }
 
     void hasAccessibleNames() {
-        SessionPages pages({m_nodes, m_memberViews, m_links, m_findings, m_events, m_messages,
-                            m_packets, m_status, m_history});
+        SessionPages pages({m_nodes, m_memberViews, m_links, m_findings, m_console, m_packets,
+                            m_status, m_history});
         QCOMPARE(findUnnamedWidgets(pages).join('\n'), QString());
     }
 };

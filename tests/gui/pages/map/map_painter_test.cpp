@@ -166,14 +166,14 @@ private Q_SLOTS:
                 size, theme().surface, [&scene](QPainter& painter) { paintMap(painter, scene); });
         };
         const QImage plain = render();
-        swimscope::events::Spread spread{.missed = {name(count - 1)}};
+        swimscope::events::MessageRecord spread{.recipients = {{name(count - 1)}}};
         QStringList expected{"local node", "no copy seen"};
         for (int i = 1; i < count - 1; ++i) {
             spread.transmissions.push_back({std::chrono::milliseconds(40 * i), name(i / 3), name(i),
                                             /*isTcp=*/false, /*isFirstCopy=*/true});
             expected << QString("+%1 ms").arg(40 * i);
         }
-        scene.spread = std::make_shared<const swimscope::events::Spread>(spread);
+        scene.message = std::make_shared<const swimscope::events::MessageRecord>(spread);
         savePicture(scene, size);
         checkLabels(scene, size);
         QVERIFY(render() != plain);
@@ -266,9 +266,11 @@ private Q_SLOTS:
                 kPane, theme().surface, [&scene](QPainter& painter) { paintMap(painter, scene); });
         };
         const QImage plain = render();
-        scene.recipients.insert(scene.map.nodes[1].name, {});
+        const auto message = std::make_shared<swimscope::events::MessageRecord>();
+        scene.message = message;
+        message->recipients.push_back({scene.map.nodes[1].name.wireBytes()});
         QCOMPARE(render(), plain);
-        scene.recipients.insert(scene.map.nodes[2].name, {});
+        message->recipients.push_back({scene.map.nodes[2].name.wireBytes()});
         QVERIFY(render() != plain);
     }
 

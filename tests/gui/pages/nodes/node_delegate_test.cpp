@@ -57,7 +57,7 @@ private Q_SLOTS:
     void showsABarOnlyWhereObserversDiffer() {
         namespace poller = swimscope::poller;
         EventBuilder builder;
-        m_model->clear();
+        m_model->reset({});
         m_model->apply(addPollRound(builder, {MemberViewBuilder("a").add("x").add(
                                                   "y", wire::NodeState::Suspect),
                                               MemberViewBuilder("b").add("x").add("y")})
@@ -75,7 +75,7 @@ private Q_SLOTS:
     void showsAsManySuspectersAsFit() {
         namespace poller = swimscope::poller;
         EventBuilder builder;
-        m_model->clear();
+        m_model->reset({});
         for (int i = 0; i < 9; ++i) {
             addPollRound(builder, {MemberViewBuilder("observer-" + std::to_string(i))
                                        .add("y", wire::NodeState::Dead)});

@@ -82,7 +82,7 @@ private Q_SLOTS:
     }
 
     void listsUndecodedState() {
-        m_model->clear();
+        m_model->reset({});
         applyEvents(addPollRound(m_builder, {MemberViewBuilder("am-1").add("am-1")}));
         m_view->setNode("am-1");
         QVERIFY(m_view->findChild<QLabel*>("undecodedTitle")->isHidden());
@@ -98,7 +98,7 @@ private Q_SLOTS:
     }
 
     void showsAckPayload() {
-        m_model->clear();
+        m_model->reset({});
         applyEvents(addPollRound(m_builder, {MemberViewBuilder("n1").add("n1")}));
         applyEvents(m_builder.add(swimscope::poller::PollerEvent(swimscope::poller::PingCompleted{
             "n1", {}, std::chrono::milliseconds(1), {0x81, 0xa1, 'k', 7}})));
@@ -107,7 +107,7 @@ private Q_SLOTS:
     }
 
     void showsRingMembership() {
-        m_model->clear();
+        m_model->reset({});
         applyEvents(addPollRound(m_builder, {MemberViewBuilder("loki-1").add("loki-1")}));
         m_view->setNode("loki-1");
         QVERIFY(text("metaTitle").contains("0 B"));
@@ -126,7 +126,7 @@ private Q_SLOTS:
     }
 
     void listsReportedStatesAndOpensCell() {
-        m_model->clear();
+        m_model->reset({});
         m_view->setNode("x");
         QVERIFY(!m_view->findChild<QWidget*>("reportedBy")->isVisible());
         namespace poller = swimscope::poller;
@@ -149,7 +149,7 @@ private Q_SLOTS:
     }
 
     void omitsAgreementForReapedNode() {
-        m_model->clear();
+        m_model->reset({});
         m_view->setNode("x");
         applyEvents(addPollRound(m_builder, {MemberViewBuilder("a").add("a").add("x"),
                                              MemberViewBuilder("b").add("b")}));

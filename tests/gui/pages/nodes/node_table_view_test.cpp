@@ -172,7 +172,7 @@ private Q_SLOTS:
         using Model = NodeTableModel;
         const auto show = [&](const std::string& meta) {
             EventBuilder builder;
-            m_model->clear();
+            m_model->reset({});
             applyEvents(addPollRound(
                 builder,
                 {MemberViewBuilder("a").add("a", swimscope::wire::NodeState::Alive, 1, meta)}));
@@ -241,7 +241,7 @@ private Q_SLOTS:
 
     void sharesTagColumnsBetweenLayouts() {
         const auto show = [this](const std::string& meta) {
-            m_model->clear();
+            m_model->reset({});
             EventBuilder builder;
             applyEvents(addPollRound(
                 builder,

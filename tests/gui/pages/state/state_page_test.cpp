@@ -33,8 +33,8 @@ class StatePageTest : public QObject {
             analyzer.apply(view.receivedAt,
                            poller::FetchSucceeded{std::make_shared<poller::MemberView>(view)});
         }
-        events::EventRecord record;
-        record.event = events::StatusUpdated{analyzer.evaluate(views.back().receivedAt)};
+        events::FeedRecord record;
+        record.value = events::StatusUpdate{analyzer.evaluate(views.back().receivedAt)};
         m_findings.apply({record});
     }
     static QString content(const StatePage& page) {

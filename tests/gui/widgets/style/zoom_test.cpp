@@ -10,7 +10,7 @@
 #include <QStyleOptionButton>
 #include <QTableView>
 
-#include "gui/models/logs/event_log_model.h"
+#include "gui/models/logs/console_model.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/tables/cell_paint.h"
 #include "gui/widgets/widget_kit.h"
@@ -84,7 +84,7 @@ private Q_SLOTS:
     void scalesFixedHeightsAndTables() {
         QWidget strip;
         setScaledHeight(strip, 30);
-        EventLogModel model;
+        ConsoleModel model;
         QTableView table;
         setUpTable(table, QStringLiteral("table"));
         table.setModel(&model);

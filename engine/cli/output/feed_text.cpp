@@ -1,0 +1,107 @@
+#include "engine/cli/output/feed_text.h"
+
+#include <algorithm>
+
+#include "engine/base/format.h"
+#include "engine/cli/output/metrics.h"
+
+namespace swimscope::cli {
+
+namespace {
+
+Color entryColor(events::JournalSeverity severity) {
+    if (severity == events::JournalSeverity::Error) {
+        return Color::Red;
+    }
+    return severity == events::JournalSeverity::Warning ? Color::Yellow : Color::Default;
+}
+
+std::string formatSessionStart(const events::SessionStarted& started) {
+    const std::string subject = started.name.empty() ? "" : printableName(started.name) + ": ";
+    if (!started.name.empty() && started.app == "auto") {
+        return subject + "Checking the cluster before joining at " + started.address.toString();
+    }
+    return subject + "Started; listening on " + started.address.toString() + " (application " +
+           printable(started.app) + (started.encrypted ? ", encrypted)" : ")");
+}
+
+std::string formatConnectionState(const events::ConnectionState& state) {
+    std::string text = events::connectionStateName(state.kind);
+    // "Connection refused" is the system's error for a closed port.
+    if (state.kind == events::ConnectionState::Kind::Refused) {
+        text = state.plan->needsConsent() ? "waiting for confirmation" : "not joined";
+    }
+    return state.text.empty() ? text : text + ": " + printable(state.text.english());
+}
+
+}  // namespace
+
+std::string formatLogLine(base::WallTime time, std::string label, const std::string& text) {
+    constexpr std::size_t kLabelWidth = 10;
+    label.resize(std::max(label.size(), kLabelWidth), ' ');
+    return base::formatTime(time, base::TimeStyle::Millisecond) + " " + label + " " + text + "\n";
+}
+
+std::string entryText(const events::JournalEntry& entry, const TextStyle& style) {
+    using Kind = events::JournalKind;
+    std::string text = printable(entry.text.english());
+    const std::string subject = entry.kind == Kind::ClusterJoined ? "" : entry.subject();
+    if (!subject.empty() && !text.starts_with(subject + " ")) {
+        text = subject + ": " + text;
+    }
+    if (entry.kind == Kind::Joined && entry.identity) {
+        const std::string metadata = events::formatMetadata(entry.identity->meta());
+        text += metadata.empty() ? "" : " [" + metadata + "]";
+    } else if (entry.kind == Kind::Gossip) {
+        text += " (" + printable(entry.source.english()) + ")";
+    }
+    std::string label = events::describeKind(entry.kind).label.english();
+    if (entry.kind == Kind::Notice && entry.severity >= events::JournalSeverity::Warning) {
+        label = events::journalSeverityName(entry.severity);
+    }
+    return formatLogLine(entry.time, label, style.colored(text, entryColor(entry.severity)));
+}
+
+std::string resultText(const events::CommandResult& result, base::WallTime time) {
+    std::string lines;
+    if (result.metrics) {
+        for (const NamedMetric& metric : listMetrics(*result.metrics)) {
+            const std::string value =
+                metric.fractional ? base::formatFixed(metric.value, 2)
+                                  : std::to_string(static_cast<std::uint64_t>(metric.value));
+            lines += formatLogLine(time, "metric", metric.name + " " + value);
+        }
+    }
+    const char* label = "failed";
+    if (result.ok) {
+        label = result.final ? "done" : "progress";
+    }
+    std::string text = "#" + std::to_string(result.id) + " " + printable(result.text);
+    if (result.elapsed) {
+        text +=
+            " (" +
+            base::formatDuration(*result.elapsed, base::DurationStyle::Milliseconds, /*decimals=*/2)
+                .english() +
+            ")";
+    }
+    return lines + formatLogLine(time, label, text);
+}
+
+std::string sessionText(const events::SessionUpdate& update, base::WallTime time) {
+    switch (update.changed) {
+        case events::SessionUpdate::Part::Start:
+            return formatLogLine(time, "session", formatSessionStart(*update.started));
+        case events::SessionUpdate::Part::Connection:
+            return formatLogLine(time, "connection", formatConnectionState(update.connection));
+        case events::SessionUpdate::Part::End:
+            return formatLogLine(time, "session",
+                                 update.endReason->empty()
+                                     ? "Session ended"
+                                     : printable(update.endReason->english()));
+        case events::SessionUpdate::Part::Polling:
+            break;
+    }
+    return {};
+}
+
+}  // namespace swimscope::cli

@@ -1,0 +1,194 @@
+// Tests the journal of simulated sessions, and that every source returns the same entries.
+#include <filesystem>
+#include <random>
+
+#include <gtest/gtest.h>
+
+#include "engine/session/remote/stream_follower.h"
+#include "tests/support/feed_source.h"
+#include "tests/support/recorded_cluster.h"
+
+namespace swimscope::recording::journal_test {
+namespace {
+
+using namespace std::chrono_literals;
+using events::AccessMode;
+using events::JournalEntry;
+using Feed = std::vector<events::FeedRecord>;
+
+/// Returns the entries that a front end shows by default.
+std::vector<JournalEntry> listEntries(const Feed& feed) {
+    std::vector<JournalEntry> entries;
+    for (const events::FeedRecord& record : feed) {
+        if (const auto* history = record.as<events::JournalHistory>()) {
+            entries.insert(entries.begin(), history->entries->begin(), history->entries->end());
+        } else if (const auto* entry = record.as<JournalEntry>(); entry && !entry->isRoutine) {
+            entries.push_back(*entry);
+        }
+    }
+    return entries;
+}
+
+std::string formatRows(const Feed& feed) {
+    std::string rows;
+    for (const JournalEntry& entry : listEntries(feed)) {
+        rows +=
+            std::to_string(entry.id) + " " + std::to_string(base::toUnixMilliseconds(entry.time)) +
+            " " + describeKind(entry.kind).name + " " + entry.subject() + " | " +
+            entry.text.english() + " | " + entry.source.english() + " | " + entry.callback + "\n";
+    }
+    return rows;
+}
+
+/// A session that is recorded and streamed to a remote client.
+class SessionJournal : public testing::TestWithParam<AccessMode>, public EntrySink {
+protected:
+    void SetUp() override {
+        follower.beginConnection({});
+        stream({{}, {}, Keyframe{}});
+        host.entrySink = this;
+        session::LiveSettings settings = host.makeSettings(GetParam());
+        settings.seeds = {cluster.addressOf(1).toString()};
+        settings.allowAnySubnet = true;
+        ASSERT_TRUE(host.start(settings));
+        cluster.runFor(20s);
+    }
+
+    ~SessionJournal() override { std::filesystem::remove_all(folder); }
+
+    void add(Entry entry) override {
+        stream(entry);
+        writer->add(std::move(entry));
+    }
+
+    void stream(const Entry& entry) {
+        base::Bytes block;
+        encoder.encode(entry, block);
+        EXPECT_TRUE(follower.applyBlock(block, entry.wallTime));
+    }
+
+    /// Each fault has its own segment.
+    void inject(const sim::Fault& fault, base::Duration time = 25s) {
+        writer->add({cluster.now(), now(), Keyframe{}});
+        ASSERT_TRUE(cluster.apply(fault));
+        cluster.runFor(time);
+        writer->commit();
+    }
+
+    base::WallTime now() const { return host.clocksAt(cluster.now()).wall; }
+    Feed live() const { return test::buildFeed(host.records); }
+    bool isJoined() const { return GetParam() == AccessMode::Join; }
+
+    /// Returns the kinds and callbacks of the membership entries.
+    std::string summarize() const {
+        std::string text;
+        for (const JournalEntry& entry : listEntries(live())) {
+            if (entry.category() == events::JournalCategory::Members) {
+                text += describeKind(entry.kind).name +
+                        (entry.callback.empty() ? "" : ":" + entry.callback) + " ";
+            }
+        }
+        return text;
+    }
+
+    std::ptrdiff_t count(events::JournalKind kind) const {
+        return std::ranges::count(listEntries(live()), kind, &JournalEntry::kind);
+    }
+
+    const std::string folder =
+        testing::TempDir() + "swimscope-journal-" + std::to_string(std::random_device()());
+    std::optional<SessionWriter> writer{RecordingSettings{.folder = folder}};
+    SegmentEncoder encoder{/*includePayloads=*/true, SegmentEncoder::Purpose::Stream};
+    session::remote::StreamFollower follower{{}, /*isAttached=*/false, nullptr, {}};
+    sim::Cluster cluster{test::RecordedCluster::makeOptions(6)};
+    session::SimulatedHost host{cluster};
+};
+
+TEST_P(SessionJournal, EverySourceHasTheSameEntries) {
+    inject(sim::AddHost{});
+    inject(sim::SetMeta{2, app_protocols::encodeTagMap({{"role", "db"}})});
+    inject(sim::Kill{3});
+    const base::WallTime middle = now() - 1ms;
+    const std::string earlierRows = formatRows(live());
+    inject(sim::LeaveGracefully{4});
+    const std::string rows = formatRows(live());
+    EXPECT_EQ(summarize(), isJoined() ? "clusterJoined:Join joined:NotifyJoin updated:NotifyUpdate "
+                                        "suspected died:NotifyLeave left:NotifyLeave "
+                                      : "joined updated suspected died left ")
+        << rows;
+    EXPECT_EQ(formatRows(test::buildFeed(follower.takeEvents())), rows);
+
+    const std::string path = writer->state().location;
+    EXPECT_EQ(formatRows(Replayer(**StoreReader::open(path)).seek(middle)->records), earlierRows);
+    writer.reset();
+    const std::string exported = folder + "/export.swimscope";
+    ASSERT_TRUE((*StoreReader::open(path))->exportRange({{}, now()}, exported));
+    for (const std::string& file : {path, exported}) {
+        const auto store = *StoreReader::open(file);
+        EXPECT_EQ(formatRows(Replayer(*store).seek(now())->records), rows);
+        Feed played;
+        EXPECT_TRUE(
+            Replayer(*store).play(now(), [&](const auto& record) { played.push_back(record); }));
+        EXPECT_EQ(formatRows(played), rows);
+    }
+
+    writer.emplace(RecordingSettings{.file = path});
+    inject(sim::Kill{5});
+    EXPECT_EQ(formatRows({{.value = writer->takeJournalHistory().value()}}), rows)
+        << "after a restart";
+    writer->reconfigure({.file = path}, /*clear=*/true);
+    inject(sim::Kill{6});
+    EXPECT_TRUE(writer->takeJournalHistory().value().entries->empty());
+}
+
+TEST_P(SessionJournal, EachOfRepeatedDeathsIsOneEntry) {
+    for (int deaths = 1; deaths <= 3; ++deaths) {
+        inject(sim::Kill{3}, deaths * 25s);
+        EXPECT_EQ(count(events::JournalKind::Died), deaths) << formatRows(live());
+        inject(sim::Restart{3}, 15s);
+        EXPECT_EQ(count(events::JournalKind::Joined) + count(events::JournalKind::Recovered),
+                  deaths)
+            << formatRows(live());
+    }
+}
+
+TEST_P(SessionJournal, EachRefutedSuspicionHasTwoEntries) {
+    for (int pause = 0; pause < 4; ++pause) {
+        inject(sim::Pause{3}, 4s);
+        inject(sim::Resume{3});
+    }
+    EXPECT_GE(count(events::JournalKind::Suspected), 2) << formatRows(live());
+    EXPECT_LE(count(events::JournalKind::Suspected), 4) << formatRows(live());
+    EXPECT_EQ(count(events::JournalKind::Refuted), count(events::JournalKind::Suspected))
+        << formatRows(live());
+}
+
+TEST_P(SessionJournal, ChangeOfTheModeNeitherRepeatsNorHidesADeath) {
+    inject(sim::Kill{3});
+    host.submit(session::SetModeCommand{isJoined() ? AccessMode::Observe : AccessMode::Join});
+    cluster.runFor(20s);
+    inject(sim::Kill{4}, 40s);
+    EXPECT_EQ(count(events::JournalKind::Died), 2) << formatRows(live());
+}
+
+TEST_P(SessionJournal, PartitionIsNoRecovery) {
+    host.separateLocalNode({5, 6});
+    inject(sim::Partition{{{1, 2, 3, 4}, {5, 6}}}, 2min);
+    EXPECT_GT(count(events::JournalKind::FindingBegan), 0);
+    EXPECT_EQ(count(events::JournalKind::Recovered) + count(events::JournalKind::DisputeEnded), 0)
+        << formatRows(live());
+}
+
+TEST_P(SessionJournal, LastStatusHasTheLeaveOfTheLocalNode) {
+    host.finish();
+    cluster.runFor(10s);
+    EXPECT_EQ(follower.status().counts.alive, 6u);
+    EXPECT_EQ(follower.status().counts.left, isJoined() ? 1u : 0u);
+}
+
+INSTANTIATE_TEST_SUITE_P(Modes, SessionJournal,
+                         testing::Values(AccessMode::Observe, AccessMode::Join),
+                         [](const auto& mode) { return events::accessModeName(mode.param); });
+
+}  // namespace
+}  // namespace swimscope::recording::journal_test
