@@ -257,7 +257,10 @@ void PollCommand::finishIfUnreachable() {
     if (m_options.interval || !m_hasPolled || m_isReachable) {
         return;
     }
-    const bool isDiagnosed = m_diagnosedSeeds >= m_seeds.size();
+    // A service does not diagnose its seeds again for an attached session.
+    const bool isKnownOutage =
+        m_options.settings.attach() && m_report.results().status->connectionLostSince;
+    const bool isDiagnosed = isKnownOutage || m_diagnosedSeeds >= m_seeds.size();
     after(isDiagnosed ? base::Duration{} : kDiagnosisWait, [this] {
         if (!m_isReachable) {
             finish();
