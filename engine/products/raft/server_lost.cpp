@@ -84,11 +84,21 @@ void reportClientsWithoutServer(const ClusterSnapshot& snapshot, const Site& sit
                        formatList(clients, 3)));
 }
 
+/// Returns true if the server's verdict has just changed. After a recovery, the member views lag.
+bool hasNewVerdict(const ClusterSnapshot& snapshot, const std::string& name) {
+    const MemberStatus* server = findStatus(snapshot, name);
+    return server && !server->isStartTimeEstimated() &&
+           snapshot.now() < server->verdictSince() + 2 * kPollRoundTime;
+}
+
 /// Reports the servers that may be running, but do not support the majority.
 void reportUnusedServers(const RuleContext& context, const Site& site, Reporter& out) {
     for (const std::string& name : site.listSeparatedServers()) {
-        out.add(name)
-            .culprit(name)
+        FindingBuilder& finding = out.add(name);
+        if (hasNewVerdict(context.snapshot, name)) {
+            finding.markTentative();
+        }
+        finding.culprit(name)
             .text(phrase("{0} server cut off in {1}: {2}", site.traits().name, site.name, name))
             .evidence(site.describeServers())
             .advice(

@@ -61,6 +61,8 @@ void reportDeadNode(const RuleContext& context, const NodeEvidence& node, Findin
             phrase("Restart {0} unless it is already starting. Do not remove it yet, "
                    "because some nodes may still list it as alive or suspect.",
                    name));
+    } else if (!canAdviseRemoval(context, name) && !status.role()->isServer()) {
+        finding.advice(phrase("Restart {0}", name));
     } else if (!canAdviseRemoval(context, name)) {
         finding.advice(
             phrase("Restart {0} with its data directory. Do not remove it unless the servers "
