@@ -117,7 +117,7 @@ struct Transmission {
     std::string from{};
     std::string to{};
     bool isTcp = false;
-    /// True for the first copy to each end other than the first sender.
+    /// True for the first copy that is sent to `to`, unless that node is the message's origin.
     bool isFirstCopy = false;
 
     bool operator==(const Transmission&) const = default;

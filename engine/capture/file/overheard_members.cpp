@@ -441,8 +441,8 @@ diagnosis::ClusterStatusRef OverheardMembers::takeStatus(base::WallTime now) {
     m_reportedVersion = m_nodes.version();
     std::map<std::string, const OverheardNode*> sorted;
     for (const auto& [name, node] : m_nodes.list()) {
-        // A mere address can be a client. Without states, the names are incomplete, and a mere name
-        // would only count one of the addresses twice.
+        // An address without a name can be a client. In a truncated capture, names are often not
+        // linked to their addresses, so only addresses count.
         const bool isMember = m_hasStates ? !node->name.empty() : !node->address.ip.empty();
         if (isMember) {
             sorted.emplace_hint(sorted.end(), name, node);
