@@ -95,6 +95,33 @@ INSTANTIATE_TEST_SUITE_P(Faults, SampledFindings,
                                     std::to_string(std::get<1>(each.param));
                          });
 
+TEST(RepairedUdpBlock, BlamesNoNodeThatAwaitsItsRetest) {
+    for (unsigned seed = 1; seed <= 8; ++seed) {
+        SCOPED_TRACE(testing::Message() << "seed " << seed);
+        const sim::HostId size = 4 + seed;
+        test::AnalyzedCluster analysis{test::convergedCluster(size, seed)};
+        analysis.run(15s);
+        for (sim::HostId a = 1; a <= size; ++a) {
+            if (seed % 2 == 0) {
+                // This also blocks the path to Swimscope.
+                ASSERT_TRUE(analysis.polled.cluster.apply(sim::Block{{a}}));
+            }
+            for (sim::HostId b = 1; b < a; ++b) {
+                ASSERT_TRUE(analysis.polled.cluster.apply(sim::Block{{a, b}}));
+            }
+        }
+        analysis.run(57s + seed * 1300ms);
+        ASSERT_TRUE(analysis.find(CauseCode::UdpBlocked)) << analysis.dump();
+        analysis.findingEvents.clear();
+        ASSERT_TRUE(analysis.polled.cluster.apply(sim::Heal{}));
+        analysis.run(2min);
+        for (const FindingEvent& event : analysis.findingEvents) {
+            EXPECT_NE(event.kind, FindingEvent::Kind::Began) << event.finding->text.english();
+        }
+        EXPECT_FALSE(analysis.find(CauseCode::UdpBlocked));
+    }
+}
+
 TEST(RestoredFinding, LeaveIntentResolvesOnlyAfterEveryAgentWasQueried) {
     const auto poll = [](test::AnalyzerFixture& scenario, int rounds) {
         app_protocols::SerfPushPull state;

@@ -19,7 +19,27 @@ EndpointMessage describeUdpBlocked(const CheckedEndpoint& check) {
             &check.first()};
 }
 
-void reportNodeUdp(const RuleContext&, const NodeEvidence& node, FindingBuilder& finding) {
+/// Returns true if all nodes that ack pings were losing them about as recently as `name`. A block
+/// of all paths has then ended, and `name` may not have been pinged since.
+bool mayAwaitPingAfterRepair(const RuleContext& context, std::string_view name) {
+    const auto findLastLoss = [&context](std::string_view node) {
+        const PathRecord* path = context.store.paths.find(node);
+        return path ? path->lastLossAt : base::Instant::min();
+    };
+    std::optional<base::Instant> workingSince;
+    for (const auto* node : context.snapshot.reachability().referenceNodes()) {
+        if (node->second.isAckingPings()) {
+            const base::Instant lostAt = findLastLoss(node->first);
+            workingSince = std::min(lostAt, workingSince.value_or(lostAt));
+        }
+    }
+    return workingSince && findLastLoss(name) < *workingSince + 2 * kPollRoundTime;
+}
+
+void reportNodeUdp(const RuleContext& context, const NodeEvidence& node, FindingBuilder& finding) {
+    if (mayAwaitPingAfterRepair(context, node.name())) {
+        finding.markTentative();
+    }
     finding.text(phrase("UDP blocked: {0} (responds over TCP only)", node.name()))
         .evidence(phrase("The node returns its member list but acked no ping of a series"))
         .advice(phrase(
@@ -152,6 +172,20 @@ void reportLocalUdp(const RuleContext& context, Reporter& out) {
         .affected(context.evidence.paths.tcpOnlyNodes);
 }
 
+/// Starts a finding about links whose probes last failed at `failedAt`. When a wider block ends,
+/// the links that await their retest form a pattern, so a failure must follow the latest repair.
+FindingBuilder& addBlockedLinks(const RuleContext& context, std::string_view subject,
+                                base::Instant failedAt, Reporter& out) {
+    FindingBuilder& finding = out.add(subject).sampledAt(failedAt);
+    const auto isRepairedLater = [failedAt](const LinkTracker::Links::value_type& link) {
+        return link.second.repairedAt + kLinkRetestTime > failedAt;
+    };
+    if (std::ranges::any_of(context.store.links.all(), isRepairedLater)) {
+        finding.markTentative();
+    }
+    return finding;
+}
+
 /// Reports nodes whose indirect probes fail while memberlist's TCP fallback keeps them alive.
 void reportUdpBetweenNodes(const RuleContext& context, Reporter& out) {
     const ConnectivityEvidence& connectivity = context.evidence.connectivity;
@@ -159,8 +193,7 @@ void reportUdpBetweenNodes(const RuleContext& context, Reporter& out) {
         phrase("The nodes are not suspected, which shows that TCP fallback pings succeed");
     for (const std::string& name : connectivity.links.cutOffNodes) {
         if (context.factsOf(name).has(Fact::KeptAliveByTcp)) {
-            out.add(name)
-                .sampledAt(connectivity.links.lastFailureAt)
+            addBlockedLinks(context, name, context.store.links.findLastFailure(name), out)
                 .text(phrase("UDP blocked between {0} and its peers", name))
                 .evidence(fallback)
                 .advice(
@@ -173,7 +206,8 @@ void reportUdpBetweenNodes(const RuleContext& context, Reporter& out) {
     }
     if (context.evidence.cluster.has(Fact::GroupsKeptAliveByTcp)) {
         const std::string tags = findGroupTags(context);
-        FindingBuilder& finding = out.add("cluster").sampledAt(connectivity.links.lastFailureAt);
+        FindingBuilder& finding =
+            addBlockedLinks(context, "cluster", connectivity.links.lastFailureAt, out);
         if (connectivity.groups.front().size() == 1) {
             finding.text(phrase("UDP blocked between all nodes"));
         } else if (tags.empty()) {
