@@ -260,6 +260,16 @@ Absence makeAbsenceOfLeave(base::Instant now, const RowUpdate& update) {
     return {before.verdictSince(), now, /*refused=*/!mayHaveBeenRemoved, /*graceful=*/true};
 }
 
+/// Ignores the failed polls of the previous process, because gossip can report a restart before the
+/// next poll.
+bool isSilentAfterLastRestart(const Reachability& reach, const MemberHistory& history) {
+    if (!reach.isUnresponsive()) {
+        return false;
+    }
+    const bool hasRestarted = !history.absences.empty() && history.absences.back().refused;
+    return !hasRestarted || reach.unresponsiveSince() >= history.absences.back().until;
+}
+
 void updateAbsence(const EvaluationInputs& inputs, RowUpdate& update, MemberHistory& history) {
     const Reachability* reach = update.reach;
     const MemberStatus* before = update.before;
@@ -285,7 +295,7 @@ void updateAbsence(const EvaluationInputs& inputs, RowUpdate& update, MemberHist
     // that responded at an address that it does not advertise, because its later polls are expected
     // to fail even while it runs.
     const bool shouldRespond = reach && reach->lastResponseTime() && !reach->unadvertisedAddress();
-    const bool silent = shouldRespond && reach->isUnresponsive();
+    const bool silent = shouldRespond && isSilentAfterLastRestart(*reach, history);
     const bool isUnknown = now.verdict() == Verdict::Unknown;
     if (now.verdict() == Verdict::Dead || (silent && !isUnknown)) {
         history.currentAbsence = history.currentAbsence.value_or(

@@ -1227,6 +1227,34 @@ TEST(Analyzer, RestartedNodeThatRespondsBeforeItRefutesItsLeaveIsNotFlapping) {
     EXPECT_EQ(std::ranges::count(changes, Change::Kind::Restarted, &Change::kind), 4);
 }
 
+TEST(Analyzer, RestartThatPeersReportBeforeTheNextPollCountsOnce) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 6);
+    const std::vector<std::string> peers(all.begin() + 1, all.end());
+    const auto poll = [&](const std::vector<std::string>& observers, wire::NodeState state,
+                          std::uint32_t incarnation) {
+        scenario.wait(1s).pollRound(observers, [&](ViewBuilder& view) {
+            view.row(all[0], state, incarnation);
+            for (const std::string& name : peers) {
+                view.alive(name);
+            }
+        });
+        return scenario.status().counts.left;
+    };
+    EXPECT_EQ(poll(all, wire::NodeState::Alive, 1), 0u);
+    for (std::uint32_t incarnation = 1; incarnation <= 2; ++incarnation) {
+        for (int round = 0; round < 3; ++round) {
+            scenario.wait(5s).feedNoResponse(all[0], poller::FetchError::Refused);
+            EXPECT_EQ(poll(peers, wire::NodeState::Left, incarnation), 1u);
+        }
+        for (const auto& observers : {peers, peers, all}) {
+            EXPECT_EQ(poll(observers, wire::NodeState::Alive, incarnation + 1), 0u);
+        }
+    }
+    const std::vector<Change> changes = scenario.analyzer().takeChanges();
+    EXPECT_EQ(std::ranges::count(changes, Change::Kind::Restarted, &Change::kind), 2);
+}
+
 TEST(Analyzer, RefutedLeavesBetweenTwoPollsAreNotFlapping) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 6);
@@ -1672,6 +1700,23 @@ TEST(Analyzer, JoinAtReusedAddressIsOnlyPossibleMerge) {
     ASSERT_EQ(scenario.text(CauseCode::Merged), "Possible cluster merge at a reused address");
     EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::Merged), "New nodes: b1 and b3"));
     EXPECT_EQ(scenario.find(CauseCode::Merged)->severity, Severity::Info);
+}
+
+TEST(Analyzer, MergeIsNoLongerCheckedOnceItsEvidenceExpires) {
+    AnalyzerFixture scenario;
+    mergeAtReusedAddress(scenario);
+    ASSERT_TRUE(scenario.find(CauseCode::Merged));
+    for (int round = 0; round < 800 && scenario.find(CauseCode::Merged); ++round) {
+        scenario.wait(5s).pollRound({"a1", "b1", "b3"}, [](ViewBuilder& view) {
+            view.alive("a1").address("10.0.0.1:7946");
+            view.alive("b1").address("10.0.0.7:7946");
+            view.alive("b3").address("10.0.0.2:7946");
+        });
+    }
+    const auto resolved = scenario.resolvedFindings();
+    ASSERT_FALSE(resolved.empty());
+    EXPECT_EQ(resolved.back().cause, CauseCode::Merged);
+    EXPECT_TRUE(resolved.back().isNoLongerChecked());
 }
 
 TEST(Analyzer, ReportsMergeAtReusedAddress) {

@@ -328,6 +328,22 @@ TEST(IdentityRules, UnrelatedNodesBehindLoadBalancerAreNotPartition) {
     EXPECT_EQ(scenario.status().headline.health, Health::Warning);
 }
 
+TEST(IdentityRules, LoadBalancerThatIsNotPolledAgainIsNoLongerChecked) {
+    AnalyzerFixture scenario;
+    for (const char* name : {"a", "b", "a", "b"}) {
+        scenario.wait(2s).feedView(
+            ViewBuilder(name).polledAddress("192.0.2.50:7946").alive("a").alive("b"));
+        scenario.pollRound({"a", "b"}).status();
+    }
+    ASSERT_TRUE(scenario.find(CauseCode::LoadBalancer));
+    const base::Instant lastResponse = scenario.now();
+    for (int round = 0; round < 30; ++round) {
+        scenario.wait(5s).pollRound({"a", "b"}).status();
+    }
+    EXPECT_TRUE(scenario.resolvedFindings().at(0).isNoLongerChecked());
+    EXPECT_LE(scenario.resolvedFindings().at(0).until, lastResponse);
+}
+
 TEST(IdentityRules, NodeThatNoLongerListsItselfIsNotBehindLoadBalancer) {
     AnalyzerFixture scenario;
     scenario.pollRound({"a", "b", "c"}).status();

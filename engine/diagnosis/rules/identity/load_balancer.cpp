@@ -39,7 +39,7 @@ void reportLoadBalancers(const RuleContext& context, Reporter& out) {
             continue;
         }
         const std::string address = endpoint.toString();
-        FindingBuilder& finding = out.add(address);
+        FindingBuilder& finding = out.add(address).sampledAt(latest->last);
         finding.evidence(phrase("Nodes that respond at this address but advertise another: {0}",
                                 formatList({names.begin(), names.end()}, 12)));
         if (context.evidence.connectivity.commonAddress == endpoint) {
@@ -57,6 +57,19 @@ void reportLoadBalancers(const RuleContext& context, Reporter& out) {
             .advice(phrase("Use this address only as a seed. Connect to each node at its own "
                            "address to be sure which node responds."));
     }
+}
+
+/// A seed is not polled regularly, so its evidence can expire without a new response.
+Retest checkLoadBalancerRetest(const RuleContext& context, const Finding& finding) {
+    const auto isRecent = [&context](const AddressHistory::Period& period) {
+        return context.snapshot.now() < period.last + kAddressEvidenceTime;
+    };
+    for (const auto& [endpoint, periods] : context.store.names.periods()) {
+        if (endpoint.toString() == finding.subject && std::ranges::any_of(periods, isRecent)) {
+            return Retest::Done;
+        }
+    }
+    return Retest::Off;
 }
 
 EndpointMessage describeLoadBalancer(const CheckedEndpoint& check) {
@@ -79,6 +92,8 @@ Rule makeLoadBalancerRule() {
         .endpoint = {.requiresAll = {NameVaries},
                      .excludedBy = {SharedAddress},
                      .report = describeLoadBalancer},
+        .retest = checkLoadBalancerRetest,
+        .maxSampleAge = kAddressEvidenceTime,
     };
 }
 

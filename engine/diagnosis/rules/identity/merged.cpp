@@ -150,6 +150,14 @@ void reportMerges(const RuleContext& context, Reporter& out) {
     }
 }
 
+/// The evidence of a joint join expires, which does not show that the clusters were separated.
+Retest checkMergeRetest(const RuleContext& context, const Finding& finding) {
+    const MemberStatus* joined = findStatus(context.snapshot, finding.subject);
+    const bool isStillMember =
+        joined && isLivePeer(*joined) && !context.evidence.cluster.has(Fact::GroupsDiverged);
+    return isStillMember ? Retest::Off : Retest::Done;
+}
+
 }  // namespace
 
 Rule makeMergedRule() {
@@ -158,6 +166,7 @@ Rule makeMergedRule() {
         .code = "merged",
         .severity = Severity::Critical,
         .cluster = {.excludedBy = {GroupsDiverged}, .report = reportMerges},
+        .retest = checkMergeRetest,
         .detection = Detection::Prompt,
     };
 }
