@@ -53,6 +53,15 @@ class AttachTest(IncidentCase):
         for session in sessions:
             session.wait_event("verdict", node="b", state="left")
 
+    def test_a_single_run_reports_an_outage(self):
+        for peer in self.peers:
+            peer.kill()
+        self.service.wait_log("Connection lost")
+        run = CliRun("status", more=["--attach", "lab", "--socket", self.socket])
+        self.assertNotEqual(run.status, 0)
+        self.assertIs(run.report["healthy"], False)
+        self.assertTrue(run.of("finding"))
+
     def test_a_session_above_the_limit_gets_an_error(self):
         for _ in range(16):
             self.attach().wait_event("verdict", node="a")

@@ -723,6 +723,56 @@ TEST(ServerRules, NamesTheServerOutsideTheMajority) {
         << scenario.dump();
 }
 
+TEST(ServerRules, ReturningServerIsNotCutOffWhileTheViewsConverge) {
+    test::AnalyzerFixture scenario;
+    ConsulPool majority = makeConsulServers(3);
+    ConsulPool returned = majority;
+    pollConsul(scenario, {majority});
+    majority.depart("s3", majority.failed);
+    majority.errors["s3"] = poller::FetchError::TimedOut;
+    pollConsul(scenario, {majority});
+    majority.errors.clear();
+    returned.depart("s1", returned.failed);
+    returned.depart("s2", returned.failed);
+    pollConsul(scenario, {majority, returned}, /*rounds=*/2);
+    EXPECT_EQ(scenario.dump().find("server cut off"), std::string::npos) << scenario.dump();
+    pollConsul(scenario, {majority, returned});
+    EXPECT_NE(scenario.dump().find("server cut off"), std::string::npos) << scenario.dump();
+}
+
+TEST(ServerRules, GuessesAtNoCauseWhileReturnedServersElectALeader) {
+    test::AnalyzerFixture scenario;
+    ConsulPool pool = makeConsulServers(3);
+    pollConsul(scenario, {pool});
+    pool.depart("s2", pool.failed);
+    pool.depart("s3", pool.failed);
+    pool.answers = {makeRaftAnswer("s1", "")};
+    pollConsul(scenario, {pool});
+    pool = makeConsulServers(3);
+    pool.answers = {makeRaftAnswer("s1", ""), makeRaftAnswer("s2", "")};
+    pollConsul(scenario, {pool}, /*rounds=*/2);
+    const Finding* outage = scenario.find(findCause("no-quorum"));
+    ASSERT_TRUE(outage) << scenario.dump();
+    EXPECT_TRUE(outage->advice.english().starts_with("Check whether s1, s2 and s3 have a leader"))
+        << outage->advice.english();
+}
+
+TEST(ServerRules, AdviceForADeadClientDuringAnOutageIsARestart) {
+    test::AnalyzerFixture scenario;
+    ConsulPool pool = makeConsulServers(3);
+    pool.running["c1"] = {{"role", "node"}, {"dc", "dc1"}, {"id", "c1"}};
+    pollConsul(scenario, {pool});
+    for (const std::string name : {"s2", "s3", "c1"}) {
+        pool.depart(name, pool.failed);
+    }
+    pool.errors["c1"] = poller::FetchError::Refused;
+    pollConsul(scenario, {pool});
+    const auto findings = scenario.findings();
+    const auto client = std::ranges::find(findings, "c1", &Finding::subject);
+    ASSERT_NE(client, findings.end()) << scenario.dump();
+    EXPECT_EQ(client->advice.english(), "Restart c1");
+}
+
 /// Polls the servers s1 to s3 and the clients c1 to c3. Only s1 and c1 are a separate group in the
 /// member views.
 void pollTwoConsulGroups(test::AnalyzerFixture& scenario, int rounds) {
