@@ -33,6 +33,10 @@ bool isDroppedOnOverflow(const FeedRecord& record) {
     return record.as<Measurement>() && !record.as<PollRound>();
 }
 
+bool isSessionStart(const FeedRecord& record) {
+    return record.asChangeOf(SessionUpdate::Part::Start) != nullptr;
+}
+
 /// Keeps the last `limit` elements.
 template <typename Element>
 void prependList(std::vector<Element> earlier, std::vector<Element>& list, std::size_t limit) {
@@ -88,11 +92,12 @@ void FeedQueue::putStatus(FeedRecord record) {
         const bool hasFindingEvents = !update.findingEvents.empty();
         prependList(std::move(earlier.findingEvents), update.findingEvents, m_capacity / 2);
         prependList(std::move(earlier.changes), update.changes, m_capacity / 2);
-        if (!hasFindingEvents) {
+        if (!hasFindingEvents && std::none_of(previous, records.end(), isSessionStart)) {
             *previous = std::move(record);
             return;
         }
-        // A status must not move ahead of the entries of its findings.
+        // A status must not move ahead of the entries of its findings, or of a re-attach, at which
+        // the consumer discards its status.
         records.erase(previous);
     }
     m_status = records.size();

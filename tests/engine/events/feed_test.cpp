@@ -89,6 +89,29 @@ TEST(Journal, MassJoinIsOneEntryThatReservesTheIdsOfItsNodes) {
     EXPECT_LT(single.id, entries[1].id);
 }
 
+TEST(Journal, ForgedIncarnationsNeitherFloodNorHideASuspicion) {
+    diagnosis::NodeEvaluation evaluation;
+    evaluation.nodeVerdict.verdict = diagnosis::Verdict::Alive;
+    evaluation.incarnation = 1;
+    auto status = std::make_shared<diagnosis::ClusterStatus>();
+    status->members.append(
+        diagnosis::MemberStatus{makeMember("a").identity, std::move(evaluation)});
+    JournalWriter journal;
+    journal.add({}, StatusUpdated{status});
+    for (const std::uint32_t incarnation : {100u, 101u, 102u, 1u, 1u}) {
+        poller::GossipReceived gossip;
+        gossip.kind = poller::GossipKind::Suspect;
+        gossip.node = "a";
+        gossip.incarnation = incarnation;
+        journal.add({}, poller::PollerEvent(gossip));
+    }
+    std::vector<JournalEntry> entries = journal.take({});
+    std::erase_if(entries, [](const JournalEntry& entry) { return entry.isRoutine; });
+    ASSERT_EQ(entries.size(), 1u);
+    EXPECT_EQ(entries[0].kind, JournalKind::Suspected);
+    EXPECT_EQ(entries[0].incarnation, 1u);
+}
+
 TEST(Journal, FailedCommandDoesNotQuoteAKey) {
     const swim::CommandResult result{1, true, false, base::verbatim(std::string(32, 'f')), {}};
     EXPECT_EQ(
@@ -138,6 +161,16 @@ TEST(FeedQueue, WakesOncePerBatch) {
         EXPECT_EQ(wakes, batch);
         EXPECT_EQ(takeAll(queue).size(), 2u);
     }
+}
+
+TEST(FeedQueue, StatusDoesNotOvertakeAReattach) {
+    FeedQueue queue(16, kBytes, {});
+    queue.put(makeStatus(1));
+    queue.put({.value = SessionUpdate{.changed = SessionUpdate::Part::Start}});
+    queue.put({.value = StatusUpdate{std::make_shared<diagnosis::ClusterStatus>()}});
+    const auto records = takeAll(queue);
+    ASSERT_EQ(records.size(), 2u);
+    EXPECT_TRUE(records.back().as<StatusUpdate>());
 }
 
 TEST(FeedQueue, DropsRoutineRecordsFirst) {
