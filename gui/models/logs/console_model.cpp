@@ -45,6 +45,18 @@ events::MessageRef limitPayload(const events::MessageRef& message) {
     return truncated;
 }
 
+/// Returns `update` with the longer of the two payloads, because a full queue truncates updates.
+events::MessageRef keepLongerPayload(const events::MessageRef& update,
+                                     const events::MessageRecord& earlier) {
+    if (update->omitted <= earlier.omitted) {
+        return update;
+    }
+    auto merged = std::make_shared<events::MessageRecord>(*update);
+    merged->payload = earlier.payload;
+    merged->omitted = earlier.omitted;
+    return merged;
+}
+
 }  // namespace
 
 int ConsoleModel::rowCount(const QModelIndex& parent) const {
@@ -181,14 +193,15 @@ void ConsoleModel::addEntry(const events::FeedRecord& record, Lines& added) {
 }
 
 void ConsoleModel::storeMessage(const events::FeedRecord& record, Lines& added, Lines& updated) {
-    const events::MessageRef latest = limitPayload(std::get<events::MessageRef>(record.value));
-    const std::size_t bytes = latest->memoryUsage();
+    events::MessageRef latest = limitPayload(std::get<events::MessageRef>(record.value));
     Line*& line = m_messageLines[latest->id];
     if (line == nullptr) {
-        line = &append(m_messages, record, ConsoleRow(latest), bytes);
+        line = &append(m_messages, record, ConsoleRow(latest), latest->memoryUsage());
         added.push_back(line);
         return;
     }
+    latest = keepLongerPayload(latest, *line->content.message());
+    const std::size_t bytes = latest->memoryUsage();
     m_messages.bytes = m_messages.bytes - line->bytes + bytes;
     line->bytes = bytes;
     line->content = ConsoleRow(latest);
@@ -213,6 +226,10 @@ void ConsoleModel::announceMessages(const Lines& added) {
     for (const Line* line : added) {
         const events::MessageRef record = line->content.message();
         if (!record) {
+            continue;
+        }
+        // An update can restore a discarded row, which has already been announced.
+        if (record->isUpdate && m_messages.discarded > 0) {
             continue;
         }
         if (!record->isOutgoing()) {

@@ -198,6 +198,30 @@ private Q_SLOTS:
         QCOMPARE(m_console->totalCount(), 0);
     }
 
+    void keepsThePayloadWhenAnUpdateIsTruncated() {
+        Message record{.id = 7, .time = kStart, .payload = swimscope::base::Bytes(1000)};
+        apply(EventBuilder().addMessage(record));
+        record.truncatePayload(10);
+        record.copyCount = 2;
+        apply(EventBuilder().addMessage(record));
+        QCOMPARE(m_console->message(0)->payload->size(), 1000u);
+        QCOMPARE(m_console->message(0)->omitted, 0u);
+        QCOMPARE(m_console->message(0)->copyCount, 2u);
+    }
+
+    void doesNotCountAnUpdateOfADiscardedRowAsUnread() {
+        Message record{.time = kStart,
+                       .payload = swimscope::base::Bytes(ConsoleModel::kMaxPayloadBytes)};
+        for (record.id = 1; record.id <= 300; ++record.id) {
+            apply(EventBuilder().addMessage(record));
+        }
+        QVERIFY(m_console->message(0)->id > 1);
+        record.id = 1;
+        record.isUpdate = true;
+        apply(EventBuilder().addMessage(record));
+        QCOMPARE(m_console->unreadCount(), 300);
+    }
+
     void filtersByNodeTextAndDirection() {
         EventBuilder builder;
         builder.sent(1, "db-1", "flush 1").message("db-1", "flush 2").message("db-10", "flush 3");
