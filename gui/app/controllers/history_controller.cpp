@@ -124,8 +124,7 @@ void HistoryController::connectPages() {
 
 bool HistoryController::isAdvancing() const {
     const HistoryModel& history = m_bridge.history();
-    return m_player.isPlaying() ||
-           (!history.cursor() && history.source() == HistoryModel::Source::RunningSession);
+    return m_player.isPlaying() || (!history.cursor() && history.isGrowing());
 }
 
 void HistoryController::togglePlayback() {
@@ -151,7 +150,7 @@ QString HistoryController::atEndReason() const {
     if (!history.isFollowingEnd()) {
         return {};
     }
-    if (history.source() == HistoryModel::Source::RunningSession) {
+    if (history.isGrowing()) {
         return reasonIf(!history.cursor(), tr("The pages already show the live cluster"));
     }
     const bool isAtEndOfFile = history.source() == HistoryModel::Source::File &&
@@ -162,7 +161,7 @@ QString HistoryController::atEndReason() const {
 }
 
 void HistoryController::refresh() {
-    const bool isRunning = m_bridge.history().source() == HistoryModel::Source::RunningSession;
+    const bool isRunning = m_bridge.history().isGrowing();
     m_timeBar->setVisible(m_bridge.history().cursor() || !m_bridge.history().isFollowingEnd());
     m_menus.refresh();
     m_actions.goLive->setText(isRunning ? tr("&Go live") : tr("&Go to end"));
@@ -194,8 +193,7 @@ void HistoryController::refreshBanner() {
     m_liveHeadline->setToolTip(TextFormat::toolTip(live.text()));
     setStyleProperty(*m_liveHeadline, "tone",
                      QLatin1String(live.isAlarm() ? "replayAlert" : "replay"));
-    m_liveHeadline->setVisible(history.source() == HistoryModel::Source::RunningSession &&
-                               live.isAvailable());
+    m_liveHeadline->setVisible(history.isGrowing() && live.isAvailable());
     const QString error = translatePhrase(m_bridge.historyBridge().replayError());
     m_banner->setMessage({Banner::Severity::Replay,
                           tr("Replay of %1").arg(TextFormat::dayAndTime(*history.cursor())),

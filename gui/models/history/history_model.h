@@ -24,6 +24,8 @@ public:
     using QObject::QObject;
 
     Source source() const { return m_source; }
+    /// Returns true while the history ends at the present.
+    bool isGrowing() const { return m_source == Source::RunningSession; }
     /// Returns true once anything has been recorded.
     bool isAvailable() const { return m_info.extent.has_value(); }
     const recording::RecordingInfo& info() const { return m_info; }

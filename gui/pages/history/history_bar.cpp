@@ -118,8 +118,7 @@ void HistoryBar::updateTime() {
     if (m_history.cursor()) {
         m_time->setText(TextFormat::dayAndTime(*m_history.cursor()));
     } else {
-        m_time->setText(m_history.source() == HistoryModel::Source::RunningSession ? tr("Live")
-                                                                                   : endText);
+        m_time->setText(m_history.isGrowing() ? tr("Live") : endText);
     }
     m_time->setAccessibleName(tr("Displayed time: %1").arg(m_time->text()));
     // The label never shrinks, so that the slider stays in place during a drag.

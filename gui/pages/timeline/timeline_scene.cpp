@@ -161,7 +161,7 @@ TimelineScene TimelineScene::create(const HistoryModel& history, recording::Lane
     scene.scale = {history.range(), left,
                    std::max<double>(size.width() - kTimelineMargin, left + 1), history.gaps()};
     scene.gaps = history.gaps();
-    scene.isLive = history.source() == HistoryModel::Source::RunningSession;
+    scene.isLive = history.isGrowing();
     scene.incidents = layOutIncidents(summary, scene.scale, scaled(kBandNumberWidth));
     const int incidentsHeight = std::max(scene.incidents.rowCount, 1) * scaled(kBandRowHeight);
 
