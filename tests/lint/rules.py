@@ -64,14 +64,17 @@ STATEFUL_HEADERS = {"engine/events/feed_queue.h", "engine/diagnosis/analyzer.h",
 FRONT_ENDS = re.compile(r"gui/(?!lab/)|engine/(cli|service)/")
 INTERNAL_EVENT_HEADERS = re.compile(
     r"engine/events/(event_\w+|feed_builder|journal_(limiter|text|writer))\.h")
+# The only types of these layers that a front end may name: commands, and parts of feed values.
+FRONT_END_TYPES = {
+    "swim": "CommandId Counters DurationStats Member PayloadLimits State Versions".split(),
+    "poller": ("CheckEndpoint CheckScope FetchMembers MemberView MemberViewRef PollCluster "
+               "PollScope PollerCommand SampleGossip StopPolling UndecodedPart ViewRow").split(),
+    "app_protocols": ("DecodedPayload EncodedPayload MemberRole PayloadFormat PayloadSource "
+                      "SerfQuery SerfStatus SerfType Tags UserEvent UserQuery").split(),
+}
+PROTOCOL_TYPE = re.compile(rf"\b({'|'.join(FRONT_END_TYPES)})::([A-Z]\w*)")
 INTERNAL_EVENTS = re.compile(
     r"\b(?:events::(?:EventRecord|SessionEvent|SessionNotice|StatusUpdated)|inspectEvent"
-    r"|swim::(?:Event|CommandResult|Node(?:Join\w+|Suspected|Refuted|Died|Left|Updated|Reaped)"
-    r"|MessageReceived|SuspicionConfirmed|SelfRefuted|NameTaken|NodeNameConflict|UdpBlocked"
-    r"|HealthChanged"
-    r"|Probe(?:Answered|Failed)|PushPullDone|PeerInputRejected)"
-    r"|poller::(?:PollerEvent|PollerResult|GossipReceived|PingCompleted|InputRejected)"
-    r"|app_protocols::(?:AppEvent|AppMessage|StatusChanged|Query(?:Received|Response|Finished))"
     r"|PingClassifier)\b")
 
 GUI_LAYERS = {
@@ -219,6 +222,9 @@ def front_ends_read_the_feed(tree):
         for include in source.includes:
             if INTERNAL_EVENT_HEADERS.match(include.target):
                 yield Violation(source.path, include.line, "internal header; read the feed")
+        for line, match in source.matches(PROTOCOL_TYPE, source.code):
+            if match[2] not in FRONT_END_TYPES[match[1]]:
+                yield Violation(source.path, line, f"{match[0]} is internal; read the feed")
         for line, match in source.matches(INTERNAL_EVENTS, source.code):
             yield Violation(source.path, line, f"{match[0]} is internal; read the feed")
 

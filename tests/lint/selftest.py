@@ -67,7 +67,8 @@ class IncludeRules(RuleTest):
         self.assertPasses(rules.no_causes_in_tracker, "engine/diagnosis/rules/a.cpp", text)
 
     def test_front_ends_use_no_internal_event(self):
-        for text in ['#include "engine/events/event_record.h"\n', "f<swim::NodeDied>(record);\n"]:
+        for text in ['#include "engine/events/event_record.h"\n', "f<swim::NodeDied>(record);\n",
+                     "f<poller::NewEvent>(record);\n"]:
             for path in ["gui/models/a.cpp", "engine/cli/a.cpp", "engine/service/a.h"]:
                 self.assertViolates(rules.front_ends_read_the_feed, path, text)
             self.assertPasses(rules.front_ends_read_the_feed, "engine/session/a.cpp", text)
