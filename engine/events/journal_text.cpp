@@ -17,13 +17,18 @@ using base::Phrase;
 using OptionalEntry = std::optional<JournalEntry>;
 
 JournalEntry makeEntry(JournalKind kind, JournalSeverity severity, std::string_view node,
-                       Phrase text, Phrase source = phrase("local node")) {
+                       Phrase text, Phrase source) {
     JournalEntry entry{
         .kind = kind, .severity = severity, .text = std::move(text), .source = std::move(source)};
     if (!node.empty()) {
         entry.nodes.emplace_back(node);
     }
     return entry;
+}
+
+JournalEntry makeLocalEntry(JournalKind kind, JournalSeverity severity, std::string_view node,
+                            Phrase text) {
+    return makeEntry(kind, severity, node, std::move(text), phrase("local node"));
 }
 
 JournalEntry makeRoutine(JournalEntry entry) {
@@ -33,7 +38,7 @@ JournalEntry makeRoutine(JournalEntry entry) {
 
 JournalEntry makeTransition(JournalKind kind, JournalSeverity severity, const swim::Member& member,
                             Phrase text, const char* callback = "") {
-    JournalEntry entry = makeEntry(kind, severity, member.name(), std::move(text));
+    JournalEntry entry = makeLocalEntry(kind, severity, member.name(), std::move(text));
     entry.state = member.state;
     entry.callback = callback;
     entry.incarnation = member.incarnation;
@@ -85,15 +90,14 @@ OptionalEntry describe(const swim::NodeRefuted& event, const JournalContext&) {
 }
 
 OptionalEntry describe(const swim::NodeDied& event, const JournalContext& context) {
-    // Several nodes declare a death at once, so the text does not name one of them as the cause.
     return attribute(makeTransition(JournalKind::Died, JournalSeverity::Warning, event.member,
-                                    phrase("Declared dead"), "NotifyLeave"),
+                                    formatDeparture(swim::State::Dead), "NotifyLeave"),
                      event.from, context);
 }
 
 OptionalEntry describe(const swim::NodeLeft& event, const JournalContext& context) {
     JournalEntry entry = makeTransition(JournalKind::Left, JournalSeverity::Info, event.member,
-                                        phrase("Left gracefully"), "NotifyLeave");
+                                        formatDeparture(swim::State::Left), "NotifyLeave");
     // Only the result of the leave shows whether a peer has received it.
     entry.isRoutine = event.member.name() == context.localName;
     return entry;
@@ -110,7 +114,7 @@ OptionalEntry describe(const swim::NodeUpdated& event, const JournalContext&) {
 }
 
 OptionalEntry describe(const swim::NodeNameConflict& event, const JournalContext&) {
-    JournalEntry entry = makeEntry(
+    JournalEntry entry = makeLocalEntry(
         JournalKind::NameConflict, JournalSeverity::Error, event.existing.name(),
         phrase("Name conflict: the node at {0} claims a name already used by the node at {1}",
                event.other.toString(), event.existing.identity->address().toString()));
@@ -121,8 +125,8 @@ OptionalEntry describe(const swim::NodeNameConflict& event, const JournalContext
 }
 
 OptionalEntry describe(const swim::NodeReaped& event, const JournalContext&) {
-    return makeRoutine(makeEntry(JournalKind::Reaped, JournalSeverity::Info, event.name,
-                                 phrase("Reaped from the local node's member list")));
+    return makeRoutine(makeLocalEntry(JournalKind::Reaped, JournalSeverity::Info, event.name,
+                                      phrase("Reaped from the local node's member list")));
 }
 
 Phrase formatLocalRefutation(const swim::SelfRefuted& event) {
@@ -149,23 +153,23 @@ Phrase formatLocalRefutation(const swim::SelfRefuted& event) {
 
 OptionalEntry describe(const swim::SelfRefuted& event, const JournalContext& context) {
     JournalEntry entry =
-        makeEntry(JournalKind::LocalRefutation,
-                  event.incarnation == 0 ? JournalSeverity::Error : JournalSeverity::Notice,
-                  context.localName, formatLocalRefutation(event));
+        makeLocalEntry(JournalKind::LocalRefutation,
+                       event.incarnation == 0 ? JournalSeverity::Error : JournalSeverity::Notice,
+                       context.localName, formatLocalRefutation(event));
     entry.incarnation = event.incarnation;
     return attribute(std::move(entry), event.suspectedBy, context);
 }
 
 OptionalEntry describe(const swim::NameTaken& event, const JournalContext& context) {
     if (event.holder == base::Endpoint{}) {
-        return makeEntry(JournalKind::LocalNameConflict, JournalSeverity::Notice, context.localName,
-                         phrase("Name conflict resolved"));
+        return makeLocalEntry(JournalKind::LocalNameConflict, JournalSeverity::Notice,
+                              context.localName, phrase("Name conflict resolved"));
     }
-    JournalEntry entry =
-        makeEntry(JournalKind::LocalNameConflict, JournalSeverity::Error, context.localName,
-                  phrase("Peers still list the local node's name with a different address ({0}). "
-                         "The join cannot complete until that entry is reaped.",
-                         event.holder.toString()));
+    JournalEntry entry = makeLocalEntry(
+        JournalKind::LocalNameConflict, JournalSeverity::Error, context.localName,
+        phrase("Peers still list the local node's name with a different address ({0}). "
+               "The join cannot complete until that entry is reaped.",
+               event.holder.toString()));
     entry.peer = event.holder;
     return entry;
 }
@@ -208,13 +212,15 @@ OptionalEntry describe(const swim::UdpBlocked& event, const JournalContext&) {
 
 OptionalEntry describe(const swim::HealthChanged& event, const JournalContext& context) {
     if (event.score == 0) {
-        return makeRoutine(makeEntry(JournalKind::Health, JournalSeverity::Info, context.localName,
-                                     phrase("Local health score is 0 (healthy)")));
+        return makeRoutine(makeLocalEntry(JournalKind::Health, JournalSeverity::Info,
+                                          context.localName,
+                                          phrase("Local health score is 0 (healthy)")));
     }
-    return makeRoutine(makeEntry(JournalKind::Health, JournalSeverity::Notice, context.localName,
-                                 phrase("Local health score is {0} after a failed probe or a "
-                                        "refutation; probing is less frequent",
-                                        event.score)));
+    return makeRoutine(makeLocalEntry(JournalKind::Health, JournalSeverity::Notice,
+                                      context.localName,
+                                      phrase("Local health score is {0} after a failed probe or a "
+                                             "refutation; probing is less frequent",
+                                             event.score)));
 }
 
 OptionalEntry describe(const swim::PushPullDone& event, const JournalContext& context) {
@@ -423,6 +429,11 @@ Phrase formatGossip(const StateGossip& gossip) {
 std::optional<JournalEntry> describeEvent(const SessionEvent& event,
                                           const JournalContext& context) {
     return describe(event, context);
+}
+
+base::Phrase formatDeparture(swim::State state) {
+    // Several nodes declare a death at once, so the text does not name one of them as the cause.
+    return state == swim::State::Dead ? phrase("Declared dead") : phrase("Left gracefully");
 }
 
 JournalEntry describeJoin(const swim::Member& member) {

@@ -18,6 +18,9 @@ struct JournalContext {
 /// data. JournalWriter decides whether the entry repeats another one.
 std::optional<JournalEntry> describeEvent(const SessionEvent& event, const JournalContext& context);
 
+/// Returns the text for a node that has entered the state Dead or Left.
+base::Phrase formatDeparture(swim::State state);
+
 JournalEntry describeJoin(const swim::Member& member);
 JournalEntry describeRefutation(const swim::Member& member);
 JournalEntry describeNotice(const SessionNotice& notice);

@@ -92,14 +92,14 @@ void JournalWriter::add(base::Instant now, const SessionEvent& event) {
         return;
     }
     std::optional<JournalEntry> entry = describeEvent(event, {now, m_localName, *m_status});
-    if (!entry) {
+    if (!entry || !m_limiter.admit(now, *entry)) {
         return;
     }
     if (change) {
         addVerdict(*std::move(entry));
     } else if (entry->kind == JournalKind::Gossip) {
         addGossip(*std::move(entry));
-    } else if (m_limiter.admit(now, *entry)) {
+    } else {
         storeState(*entry);
         write(*std::move(entry));
     }

@@ -9,6 +9,7 @@
 #include "engine/events/journal_text.h"
 #include "engine/poller/probe/reverse_probe_name.h"
 #include "engine/products/products.h"
+#include "engine/swim/membership/transition.h"
 #include "engine/wire/push_pull_reader.h"
 
 namespace swimscope::capture {
@@ -212,6 +213,10 @@ void OverheardMembers::readFailure(const Packet& packet, NodeState state, const 
         describeReport(packet, *node, state, message.incarnation, message.from);
     if (isNewer) {
         markAsTransition(entry, before);
+        // The text of an irrefutable message keeps its warning.
+        if (isDown(*node) && message.incarnation != swim::kMaxIncarnation) {
+            entry.text = events::formatDeparture(state);
+        }
     }
     m_values.emplace_back(std::move(entry));
     reportSuspicions(*node, packet.time);
@@ -360,13 +365,12 @@ void OverheardMembers::setMetadata(OverheardNode& node, const wire::PushNodeStat
         entry.meta.first(std::min(entry.meta.size(), kMaxCaptureMetaBytes));
     if (node.meta && !diagnosis::isSameMetadata(*node.meta, meta)) {
         const std::string name = m_nodes.displayName(node);
-        m_values.emplace_back(events::JournalEntry{
-            .kind = events::JournalKind::Updated,
-            .nodes = {name},
-            .text = base::phrase("Tags updated on {0}: {1}", name,
-                                 diagnosis::formatTagChanges(*node.meta, meta)),
-            .source = base::phrase("gossip"),
-            .incarnation = entry.incarnation});
+        m_values.emplace_back(
+            events::JournalEntry{.kind = events::JournalKind::Updated,
+                                 .nodes = {name},
+                                 .text = diagnosis::formatTagChanges(*node.meta, meta),
+                                 .source = base::phrase("gossip"),
+                                 .incarnation = entry.incarnation});
     }
     node.meta = base::toBytes(meta);
     node.versions = base::toBytes(

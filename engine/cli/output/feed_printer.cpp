@@ -198,22 +198,25 @@ bool FeedPrinter::isPrinted(const events::JournalEntry& entry) const {
         case Kind::PollFailed:
         case Kind::Diagnosis:
             return false;
-        case Kind::Confirmed:
-        case Kind::Reaped:
-        case Kind::SerfStatus:
-            return m_options.json || !entry.isRoutine;
+        // A script that selects one of these kinds must get each change once, so a routine verdict
+        // is omitted.
+        case Kind::Joined:
+        case Kind::Suspected:
+        case Kind::Refuted:
+        case Kind::Died:
+        case Kind::Recovered:
+        case Kind::Left:
+        case Kind::Updated:
+        case Kind::DisputeEnded:
+            if (entry.isRoutine && entry.callback.empty()) {
+                return false;
+            }
+            break;
         default:
             break;
     }
-    if (!m_options.json) {
-        // FindingLog prints a finding with its evidence.
-        return !entry.isRoutine && entry.findingId.empty();
-    }
-    // A script that selects a kind such as "died" must get each change once.
-    const bool repeatsChange = entry.isRoutine &&
-                               entry.category() == events::JournalCategory::Members &&
-                               entry.callback.empty();
-    return !repeatsChange;
+    // FindingLog prints the text of a finding with its evidence.
+    return m_options.json || (!entry.isRoutine && entry.findingId.empty());
 }
 
 std::string FeedPrinter::formatJson(const events::FeedRecord& record) const {

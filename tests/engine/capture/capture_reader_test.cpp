@@ -6,6 +6,7 @@
 #include "engine/capture/file/node_directory.h"
 #include "engine/capture/limits.h"
 #include "engine/diagnosis/cluster_status.h"
+#include "engine/diagnosis/tag_changes.h"
 #include "tests/support/gossip_capture.h"
 
 namespace swimscope::capture::capture_reader_test {
@@ -52,6 +53,7 @@ protected:
                 nodeCount = update->status->members.size();
             } else if (const auto* entry = record.as<events::JournalEntry>();
                        entry && !entry->isRoutine) {
+                texts.push_back(entry->text.english());
                 journal += std::string(describeKind(entry->kind).name) + " ";
             }
         }
@@ -74,6 +76,7 @@ protected:
 
     std::vector<events::MessageRecord> messages;
     std::string journal;
+    std::vector<std::string> texts;
     int stepCount = 0;
     std::size_t nodeCount = 0;
 };
@@ -118,6 +121,32 @@ TEST_F(CaptureReading, EachChangeOfANodeIsOneEntry) {
     send(3, 2, wire::encoded(wire::Dead{2, "n4", "n3"}));
     read(Ending::Complete);
     EXPECT_EQ(journal, "suspected refuted suspected died ");
+}
+
+TEST_F(CaptureReading, ChangesHaveTheTextsOfALiveSession) {
+    pingAround(3);
+    send(1, 2, alive(3, 1, "old"));
+    send(1, 2, alive(3, 2, "new"));
+    send(1, 2, wire::encoded(wire::Dead{2, "n3", "n1"}));
+    send(1, 2, wire::encoded(wire::Dead{1, "n1", "n1"}));
+    read(Ending::Complete);
+    const base::Phrase update =
+        diagnosis::formatTagChanges(base::asBytes("old"), base::asBytes("new"));
+    EXPECT_EQ(texts,
+              (std::vector<std::string>{update.english(), "Declared dead", "Left gracefully"}));
+}
+
+TEST_F(CaptureReading, EachRestartIsOneEntry) {
+    pingAround(3);
+    send(1, 2, alive(3, 1));
+    for (int restart = 0; restart < 2; ++restart) {
+        send(1, 2, wire::encoded(wire::Dead{1, "n3", "n1"}));
+        file.time += std::chrono::minutes(1);
+        send(3, 1, alive(3, 1));
+        send(1, 2, alive(3, 1));
+    }
+    read(Ending::Complete);
+    EXPECT_EQ(journal, "died joined died joined ");
 }
 
 TEST_F(CaptureReading, EachReliableMessageHasItsOwnRecord) {

@@ -92,6 +92,12 @@ TEST_F(FeedPrinterTest, ADeathIsOneLineWithOneNameInEveryMode) {
     }
 }
 
+TEST_F(FeedPrinterTest, JsonHasARoutineEntryWithoutACallback) {
+    add(events::JournalEntry{.kind = events::JournalKind::Moved, .isRoutine = true});
+    EXPECT_EQ(select("moved").size(), 1u);
+    EXPECT_EQ(print(), "");
+}
+
 TEST_F(FeedPrinterTest, OnlyJsonListsTheNodesOfAMassJoin) {
     add(swim::NodeJoinBatch{{makeNode("a"), makeNode("b")}});
     EXPECT_EQ(countLines(print()), 1u);
