@@ -43,6 +43,18 @@ QString formatForTicket(const FindingSpan& span) {
     return span.isResolved ? text : text + englishText(item.advice) + QLatin1Char('\n');
 }
 
+/// Returns the latest finding with the cause and the subject of the lead, which can be the lead.
+const FindingSpan* findLastPeriod(const RecordedIncident& incident) {
+    const diagnosis::Finding& lead = incident.lead->finding;
+    const FindingSpan* last = incident.lead;
+    for (const FindingSpan* span : incident.spans) {
+        if (span->finding.cause == lead.cause && span->finding.subject == lead.subject) {
+            last = span;
+        }
+    }
+    return last;
+}
+
 /// Returns true if two rows have the same findings and the same height.
 bool hasSameRowLayout(const RecordedIncident& first, const RecordedIncident& second) {
     const auto describe = [](const FindingSpan* span) {
@@ -112,6 +124,10 @@ QVariant FindingsModel::data(const QModelIndex& index, int role) const {
                 lines << translateCapitalized(incident.lead->finding.text);
             }
             lines << summarize(*incident.lead);
+            const FindingSpan* last = findLastPeriod(incident);
+            if (last != incident.lead) {
+                lines << tr("Last period: %1").arg(summarize(*last));
+            }
             return lines.join(QLatin1Char('\n'));
         }
         default:

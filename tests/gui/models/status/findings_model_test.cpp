@@ -93,6 +93,23 @@ private Q_SLOTS:
         QCOMPARE(list(), "gb");
     }
 
+    void showsTheLastPeriodOfARepeatedIncident() {
+        auto status = std::make_shared<diagnosis::ClusterStatus>(
+            *StatusBuilder().resolved("g", base::Instant(10s), base::Instant(20s)).build());
+        diagnosis::Finding repeated = status->resolvedFindings.front();
+        repeated.id = "repeated";
+        repeated.since = base::Instant(70s);
+        repeated.until = base::Instant(80s);
+        status->resolvedFindings.emplace_back(repeated);
+        FindingsModel model;
+        model.apply(EventBuilder().after(90000).add(events::StatusUpdated{status}).take());
+        QCOMPARE(model.rowCount(), 1);
+        const QString summary = model.index(0).data(FindingsModel::SummaryRole).toString();
+        for (const recording::FindingSpan* span : model.incidentAt(0).spans) {
+            QVERIFY2(summary.contains(FindingsModel::summarize(*span)), qPrintable(summary));
+        }
+    }
+
     void indexesFollowFindings() {
         FindingsModel model;
         EventBuilder events;
