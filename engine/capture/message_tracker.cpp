@@ -52,10 +52,10 @@ events::MessageId MessageTracker::makeId(base::WallTime time) {
 }
 
 events::MessageId MessageTracker::reserveId(base::Instant now, base::WallTime time,
-                                            base::BytesView bytes) {
+                                            base::BytesView bytes, bool isOutgoing) {
     expire(now);
     const std::size_t hash = hashContent(bytes);
-    if (const Message* open = findByHash(hash)) {
+    if (const Message* open = isOutgoing ? findByHash(hash) : findForReceivedCopy(hash)) {
         return open->record.id;
     }
     Message& message = addMessage(now, makeId(time), time);
@@ -75,7 +75,7 @@ void MessageTracker::addReceived(base::Instant now, const ReceivedCopy& copy,
                                  const std::function<std::string()>& findSender) {
     expire(now);
     const std::size_t hash = hashContent(copy.bytes);
-    Message* message = findByHash(hash);
+    Message* message = findForReceivedCopy(hash);
     const bool isKnown = message && message->hasContent;
     if (!isKnown && !content) {
         return;
@@ -170,6 +170,16 @@ void MessageTracker::addSentBytes(events::MessageId id, base::BytesView bytes) {
 MessageTracker::Message* MessageTracker::findByHash(std::size_t hash) {
     const auto found = m_idsByHash.find(hash);
     return found == m_idsByHash.end() ? nullptr : &m_messages.at(found->second);
+}
+
+MessageTracker::Message* MessageTracker::findForReceivedCopy(std::size_t hash) {
+    Message* message = findByHash(hash);
+    if (!message || !message->path.empty()) {
+        return message;
+    }
+    const bool isDirectSend =
+        message->record.isOutgoing() && message->record.delivery == events::Delivery::BestEffort;
+    return isDirectSend ? nullptr : message;
 }
 
 MessageTracker::Message& MessageTracker::addMessage(base::Instant now, events::MessageId id,

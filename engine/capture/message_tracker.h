@@ -28,6 +28,8 @@ events::MessageId makeMessageId(events::MessageId previous, base::WallTime time)
 /// Grouping:
 ///  - Each TCP message has its own record.
 ///  - Each send of the session starts a record, which takes the later UDP copies of its bytes.
+///  After
+///    a direct send, received bytes start their own record, unless the transmissions are visible.
 ///  - Other UDP messages with equal bytes share a record.
 ///
 /// A record is open until no copy has come for kCopyWindow. Beyond the memory limit, the record
@@ -57,7 +59,8 @@ public:
 
     events::MessageId makeId(base::WallTime time);
     /// Returns the ID that a UDP copy with these bytes has, or will have once it is added.
-    events::MessageId reserveId(base::Instant now, base::WallTime time, base::BytesView bytes);
+    events::MessageId reserveId(base::Instant now, base::WallTime time, base::BytesView bytes,
+                                bool isOutgoing);
 
     /// Adds a message that cannot have further copies. `record` has its ID and time.
     void addComplete(events::MessageRecord record);
@@ -116,6 +119,8 @@ private:
     };
 
     Message* findByHash(std::size_t hash);
+    /// Returns the open message to which a received copy belongs, or null.
+    Message* findForReceivedCopy(std::size_t hash);
     Message& addMessage(base::Instant now, events::MessageId id, base::WallTime time);
     void assignHash(Message& message, std::size_t hash);
     void setContent(Message& message, events::MessageRecord content);

@@ -187,9 +187,7 @@ inline constexpr std::size_t kMaxTaggedMessages = 1024;
 inline constexpr std::size_t kMaxTrackedMessages = 64;
 inline constexpr base::Duration kMaxTrackingTime = std::chrono::minutes(6);
 inline constexpr base::Duration kRecipientUpdateInterval = std::chrono::milliseconds(200);
-/// Size of the table of the payloads that the session has sent or received, in bits.
-inline constexpr std::size_t kKnownPayloadBits = std::size_t{1} << 22;
-/// Time in which copies of a direct message are expected. Gossip adds its retransmission rounds.
+/// Time for which a message is tracked after its last send. Gossip adds its retransmission rounds.
 inline constexpr base::Duration kMinSpreadTime = std::chrono::seconds(2);
 /// Maximum number of polls for one user event, and the time that the rate limit may delay them.
 inline constexpr std::size_t kMaxRecipientChecks = 20;

@@ -2920,10 +2920,6 @@
             <translation>未知</translation>
         </message>
         <message>
-            <source>Repeated payload, so a copy cannot confirm receipt</source>
-            <translation>载荷重复，无法通过副本确认接收</translation>
-        </message>
-        <message>
             <source>Poll failed: {0}</source>
             <translation>轮询失败：{0}</translation>
         </message>
@@ -9241,6 +9237,10 @@
             <source>{0} failed and is now listed as left</source>
             <translation>{0} 发生故障，现被列为已离开</translation>
         </message>
+        <message>
+            <source>Sent an equal payload, possibly as a relay</source>
+            <translation>发送了相同的载荷，可能是转发</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
@@ -10864,6 +10864,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>%1 · No longer checked · Began %2</source>
             <translation>%1 · 不再检查 · 开始于 %2</translation>
+        </message>
+        <message>
+            <source>Last period: %1</source>
+            <translation>最近一次：%1</translation>
         </message>
     </context>
     <context>

@@ -15,7 +15,7 @@ class RecipientsTest(Case):
         rows = {row["node"]: row for row in local.wait_sent(local.execute(line))["recipients"]}
         return {name for name, row in rows.items() if row["status"] == "confirmed"}, rows
 
-    def test_only_a_relay_of_new_bytes_is_confirmed(self):
+    def test_equal_bytes_confirm_no_node(self):
         relay = GoPeer("relay", self.network.address(), relay=True)
         quiet = GoPeer("quiet", self.network.address(), relay.address)
         folder = os.path.dirname(built("SWIMSCOPE_NODE", "swimscope-node"))
@@ -25,7 +25,7 @@ class RecipientsTest(Case):
         local.wait_event("connection", state="joined")
 
         confirmed, _ = self.send(local, "send relay first")
-        self.assertEqual(confirmed, {"relay"})
+        self.assertEqual(confirmed, set())
         relay.wait_event("message", hex=b"first".hex())
 
         confirmed, rows = self.send(local, "broadcast first")

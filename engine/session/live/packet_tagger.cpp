@@ -53,7 +53,7 @@ void PacketTagger::recordSend(const events::MessageRecord& message, base::BytesV
 void PacketTagger::tag(base::Instant now, capture::Packet& packet) {
     for (const base::BytesView bytes : capture::listUserPayloads(packet)) {
         const events::MessageId id =
-            packet.isTcp ? findTcpId(packet, bytes) : findUdpId(now, packet.time, bytes);
+            packet.isTcp ? findTcpId(packet, bytes) : findUdpId(now, packet, bytes);
         if (id != 0) {
             packet.messageIds.push_back(id);
         }
@@ -74,15 +74,16 @@ events::MessageId PacketTagger::findTcpId(const capture::Packet& packet, base::B
     return found == m_sends.rend() ? 0 : found->id;
 }
 
-events::MessageId PacketTagger::findUdpId(base::Instant now, base::WallTime time,
+events::MessageId PacketTagger::findUdpId(base::Instant now, const capture::Packet& packet,
                                           base::BytesView bytes) {
     using app_protocols::SerfType;
     if (!app_protocols::looksLikeSerfMessage(bytes) ||
         app_protocols::hasSerfType(bytes, SerfType::UserEvent)) {
-        return m_messages.reserveId(now, time, bytes);
+        return m_messages.reserveId(now, packet.time, bytes, packet.isOutgoing());
     }
     if (app_protocols::hasSerfType(bytes, SerfType::Query)) {
-        const events::MessageId id = m_messages.reserveId(now, time, bytes);
+        const events::MessageId id =
+            m_messages.reserveId(now, packet.time, bytes, packet.isOutgoing());
         if (const auto query = app_protocols::decodeSerfQuery(bytes.subspan(1))) {
             storeForMessage(m_queryIds, id, query->id);
         }

@@ -39,7 +39,8 @@ private:
 
     /// These return 0 if the bytes belong to no message.
     events::MessageId findTcpId(const capture::Packet& packet, base::BytesView bytes);
-    events::MessageId findUdpId(base::Instant now, base::WallTime time, base::BytesView bytes);
+    events::MessageId findUdpId(base::Instant now, const capture::Packet& packet,
+                                base::BytesView bytes);
 
     capture::MessageTracker& m_messages;
     /// Oldest first.

@@ -148,14 +148,7 @@ bool RecipientTracker::Message::isConfirmedByAll() const {
 
 events::MessageRecord RecipientTracker::Message::makeRecord() {
     events::MessageRecord update = record;
-    const bool needsCopy =
-        isDirectMessage(record.delivery) || record.delivery == events::Delivery::Broadcast;
-    const bool isUnconfirmable = isAmbiguous && needsCopy;
-    for (auto& [node, recipient] : recipients) {
-        if (isUnconfirmable && recipient.isListed && recipient.result.reason.empty()) {
-            setReason(recipient,
-                      base::phrase("Repeated payload, so a copy cannot confirm receipt"));
-        }
+    for (const auto& [node, recipient] : recipients) {
         update.counts.add(recipient.result.status());
         // The successful polls end first, so an intermediate count would be too optimistic.
         if (!record.isPending && recipient.isChecked) {
@@ -200,8 +193,6 @@ RecipientTracker::Message& RecipientTracker::addMessage(base::Instant now,
     Message& message = m_messages[sent.commandId];
     if (m_lastDirect && m_lastDirect->record.commandId == sent.commandId) {
         message = *std::exchange(m_lastDirect, std::nullopt);
-        // Another message may have had the same bytes in the meantime.
-        message.isAmbiguous = true;
         return message;
     }
     message.record = std::move(sent);
@@ -247,6 +238,7 @@ void RecipientTracker::trackGossip(const GossipedMessage& gossip) {
             message.userEvent = *std::move(event);
         }
     }
+    message.gossipHash = hashUserMessage(gossip.bytes);
     recordBytes(gossip.id, gossip.bytes);
 }
 
@@ -260,26 +252,6 @@ void RecipientTracker::recordBytes(swim::CommandId id, base::BytesView bytes) {
     if (record.delivery != events::Delivery::Reliable) {
         m_records.addSentBytes(record.id, bytes);
     }
-    // An ID is part of the bytes and makes them new, so messages with an ID need no special case.
-    const std::size_t hash = hashUserMessage(bytes);
-    const bool isNew = addPayload(hash);
-    const bool isFurtherRecipient = !sending->second.hashes.insert(hash).second;
-    if (isNew || isFurtherRecipient) {
-        return;
-    }
-    for (auto& [group, message] : m_messages) {
-        if (message.hashes.contains(hash)) {
-            message.isAmbiguous = true;
-            message.hasChanged = true;
-        }
-    }
-}
-
-bool RecipientTracker::addPayload(std::size_t hash) {
-    m_knownPayloads.resize(kKnownPayloadBits);
-    const bool isNew = !m_knownPayloads[hash % kKnownPayloadBits];
-    m_knownPayloads[hash % kKnownPayloadBits] = true;
-    return isNew;
 }
 
 void RecipientTracker::recordTcpRelay(swim::CommandId id, const std::string& node) {
@@ -325,7 +297,7 @@ void RecipientTracker::handleResult(base::Instant now, const swim::CommandResult
     }
     // The result of a sent query is also an error if a node has not replied.
     const bool isSentQuery =
-        message.record.delivery == events::Delivery::Query && !message.hashes.empty();
+        message.record.delivery == events::Delivery::Query && message.gossipHash.has_value();
     if (isSentQuery) {
         finish(now, entry);
     } else if (!result.ok) {
@@ -363,9 +335,8 @@ events::MessageId RecipientTracker::handleQueryReply(const app_protocols::QueryR
 void RecipientTracker::handleUserMessage(base::Instant now, base::BytesView bytes,
                                          const std::function<std::string()>& findSender) {
     const std::size_t hash = hashUserMessage(bytes);
-    addPayload(hash);
     for (auto& [group, message] : m_messages) {
-        if (message.isAmbiguous || !message.hashes.contains(hash)) {
+        if (message.gossipHash != hash) {
             continue;
         }
         const std::string node = findSender();
@@ -373,8 +344,12 @@ void RecipientTracker::handleUserMessage(base::Instant now, base::BytesView byte
         if (node.empty() || found == message.recipients.end()) {
             continue;
         }
-        // After a failed send, the node can have produced the same bytes by itself.
-        if (found->second.result.status() != events::RecipientStatus::Failed) {
+        const bool hasId = message.record.delivery != events::Delivery::Broadcast ||
+                           message.record.header->hasEnvelope;
+        if (!hasId) {
+            message.setReason(found->second,
+                              base::phrase("Sent an equal payload, possibly as a relay"));
+        } else if (found->second.result.status() != events::RecipientStatus::Failed) {
             message.addEvidence(node, events::DeliveryEvidence::CopyReceived, now - message.sentAt);
         }
     }

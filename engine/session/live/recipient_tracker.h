@@ -35,9 +35,8 @@ struct GossipedMessage {
 ///  - An ack or a response to a query.
 ///  - A polled state with the Lamport time, name and payload of a user event. The responder must be
 ///    the only node at the polled address, because a load balancer can defeat its identification.
-///  - A copy from an address that only this node has. Bytes without an ID count only while the
-///    session has sent them once and had not seen them before, because a copy could otherwise
-///    belong to another message.
+///  - A copy of gossip with an ID (a user event, a query or an envelope), from an address that only
+///    this node has. A node can produce any other bytes by itself.
 ///
 /// A message passes through these phases:
 ///  1. Sending, until its commands have their results. A query ends here.
@@ -112,10 +111,8 @@ private:
         std::map<std::string, Recipient> recipients;
         /// The commands without a result, and the recipient of each one that is not gossiped.
         std::map<swim::CommandId, std::optional<std::string>> pendingCommands;
-        /// The hashes of the sent bytes. Each envelope of a group has its own ID and hash.
-        std::set<std::size_t> hashes;
-        /// True if a copy can belong to another message.
-        bool isAmbiguous = false;
+        /// The hash of the sent bytes. Unset for a direct message.
+        std::optional<std::size_t> gossipHash;
         bool hasChanged = true;
 
         std::optional<app_protocols::SerfUserEvent> userEvent;
@@ -128,9 +125,6 @@ private:
 
     Message& addMessage(base::Instant now, events::MessageRecord sent);
     Messages::iterator findByCommand(swim::CommandId id);
-    /// Returns true only if the session has never sent or received a payload with this hash. The
-    /// memory is fixed, so a new payload is occasionally mistaken for a known one.
-    bool addPayload(std::size_t hash);
     void handleResult(base::Instant now, const swim::CommandResult& result);
     void handleView(base::Instant now, const poller::MemberView& view);
     /// Moves the message to its next phase if that is due. Returns false after the last phase.
@@ -139,8 +133,6 @@ private:
 
     capture::MessageTracker& m_records;
     PacketTagger& m_tagger;
-    /// One bit per payload hash. Empty until the first message.
-    std::vector<bool> m_knownPayloads;
     Messages m_messages;
     /// The last finished direct message. A slow remote connection can still add to its group.
     std::optional<Message> m_lastDirect;

@@ -122,41 +122,40 @@ TEST_F(Recipients, GroupHasOneTable) {
     const swim::CommandId group = send(SendCommand{"p1", payload});
     send(SendCommand{.node = "p2", .payload = payload, .group = group});
     sendFromFirstProgram();
-    EXPECT_EQ(awaitCounts(group), "2 nodes: 1 confirmed, 1 sent");
+    EXPECT_EQ(awaitCounts(group), "2 nodes: 2 sent");
     send(SendCommand{.node = "ghost", .payload = payload, .group = group});
-    EXPECT_EQ(awaitCounts(group), "3 nodes: 1 confirmed, 1 sent, 1 failed");
+    EXPECT_EQ(awaitCounts(group), "3 nodes: 2 sent, 1 failed");
     EXPECT_EQ(awaitTable(group).addressees, (std::vector<std::string>{"p1", "p2", "ghost"}));
     EXPECT_EQ(*awaitTable(group).payload, payload);
 }
 
-TEST_F(Recipients, CopyOfRepeatedPayloadConfirmsNeitherMessage) {
+TEST_F(Recipients, EqualBytesAfterADirectSendAreAnotherMessage) {
     joinPrograms(1);
-    const swim::CommandId first = send(BroadcastCommand{payload});
-    const swim::CommandId second = send(SendCommand{"p1", payload});
+    const swim::CommandId id =
+        send(SendCommand{.node = "p1", .payload = payload, .reliable = false});
     sendFromFirstProgram();
-    EXPECT_EQ(awaitCounts(first), "Sent to p1; 1 copy from 1 sender");
-    EXPECT_EQ(awaitCounts(second), "Sent to p1");
+    sendFromFirstProgram();
+    EXPECT_EQ(awaitCounts(id), "Sent to p1");
+    const auto messages = listMessages();
+    ASSERT_EQ(messages.size(), 2u);
+    EXPECT_EQ(messages[1].origin(), "p1");
+    EXPECT_EQ(messages[1].copyCount, 2u);
 }
 
-TEST_F(Recipients, CopyOfPayloadSeenLongAgoDoesNotConfirm) {
+TEST_F(Recipients, EqualBytesAreListedButDoNotConfirmABroadcast) {
     joinPrograms(1);
-    sendFromFirstProgram();
-    laptop.cluster.runFor(10min);
     const swim::CommandId id = send(BroadcastCommand{payload});
     sendFromFirstProgram();
     EXPECT_EQ(awaitCounts(id), "Sent to p1; 1 copy from 1 sender");
+    EXPECT_TRUE(awaitTable(id).recipients.at(0).reason.english().starts_with("Sent an equal"));
 }
 
-TEST_F(Recipients, EveryUpdateExplainsARepeatedPayload) {
+TEST_F(Recipients, CopyWithAnIdConfirmsABroadcast) {
     joinPrograms(1);
-    EXPECT_TRUE(awaitTable(send(BroadcastCommand{payload})).recipients.at(0).reason.empty());
-    const swim::CommandId repeated = send(BroadcastCommand{payload});
-    awaitTable(repeated);
-    for (const auto& update : laptop.all<events::MessageRecord>()) {
-        if (update.commandId == repeated && update.isUpdate) {
-            EXPECT_TRUE(update.recipients.at(0).reason.english().starts_with("Repeated payload"));
-        }
-    }
+    const swim::CommandId id = send(BroadcastCommand{.payload = payload, .envelope = true});
+    ASSERT_FALSE(programs[0].messages.empty());
+    sendFromAllPrograms(base::toBytes(programs[0].messages.front()));
+    EXPECT_EQ(awaitTable(id).counts.confirmed, 1u);
 }
 
 TEST_F(Recipients, ReceivedSerfMessagesNameTheSenderOfEachCopy) {
