@@ -30,6 +30,8 @@ struct OverheardNode {
     base::Bytes versions{};
     /// Set if the capture has the node's first join request.
     std::optional<base::WallTime> joinedAt{};
+    /// When the capture last showed a new process of the node.
+    std::optional<base::WallTime> restartedAt{};
     base::WallTime lastPingAt{};
     /// True if the node has sent a ping since it was last declared dead, as in a partition.
     bool isDisputed = false;

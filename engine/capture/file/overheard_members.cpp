@@ -52,7 +52,8 @@ bool showsRestart(const OverheardNode& node, const wire::PushNodeState& entry, b
     return node.state != NodeState::Alive && isAlone;
 }
 
-void resetForRestart(OverheardNode& node) {
+void resetForRestart(OverheardNode& node, base::WallTime time) {
+    node.restartedAt = time;
     node.state = NodeState::Unknown;
     node.reports.clear();
 }
@@ -266,7 +267,7 @@ void OverheardMembers::readAlive(const Packet& packet, const wire::Alive& alive)
     }
     NodeDirectory::connect(node, m_nodes.find(packet.from));
     if (isReaped(*node, packet.time)) {
-        resetForRestart(*node);
+        resetForRestart(*node, packet.time);
     }
     applyEntry(packet, *node,
                {alive.node, alive.addr, alive.port, alive.meta, alive.incarnation,
@@ -302,12 +303,14 @@ void OverheardMembers::readPushPullStates(const Packet& packet) {
         const bool isAlone = reader.header().nodes == 1;
         const bool isOwnEntry = isAlone || node == m_nodes.find(packet.from);
         if (isOwnEntry && showsRestart(*node, *entry, isAlone)) {
-            resetForRestart(*node);
+            resetForRestart(*node, packet.time);
         }
-        // The response to a join still has the entry of the node's previous process.
-        const bool isJoining = reader.header().join && node->state == NodeState::Alive &&
-                               packet.time < node->since + std::chrono::seconds(1);
-        if (isOwnEntry || !isJoining || wire::parseNodeState(entry->state) == NodeState::Alive) {
+        // Peers list the node's previous process until its refutation has spread.
+        const auto isRecent = [&packet](std::optional<base::WallTime> start) {
+            return start > packet.time - std::chrono::seconds(3) && start <= packet.time;
+        };
+        const bool isStarting = isRecent(node->joinedAt) || isRecent(node->restartedAt);
+        if (isOwnEntry || !isStarting) {
             applyEntry(packet, *node, *entry);
         }
     }

@@ -149,6 +149,28 @@ TEST_F(CaptureReading, EachRestartIsOneEntry) {
     EXPECT_EQ(journal, "died joined died joined ");
 }
 
+TEST_F(CaptureReading, PeersThatListThePreviousProcessChangeNothing) {
+    const base::IpAddress ips[] = {address(1).ip, address(3).ip};
+    const auto makeEntry = [&](std::string_view meta, std::uint32_t incarnation,
+                               wire::NodeState state) {
+        return wire::PushNodeState{"n3",        ips[1].bytes(),
+                                   port,        base::asBytes(meta),
+                                   incarnation, static_cast<std::int64_t>(state),
+                                   {}};
+    };
+    const wire::PushNodeState peer{"n1", ips[0].bytes(), port, {}, 1, 0, {}};
+    pingAround(3);
+    send(1, 2, alive(3, 4, "old"));
+    dial(3, 1,
+         wire::encodePushPull(true, std::array{makeEntry("new", 1, wire::NodeState::Alive)}, {}));
+    for (const auto state : {wire::NodeState::Alive, wire::NodeState::Dead}) {
+        dial(1, 2, wire::encodePushPull(false, std::array{peer, makeEntry("old", 4, state)}, {}));
+    }
+    send(3, 1, alive(3, 5, "new"));
+    read(Ending::Complete);
+    EXPECT_EQ(journal, "joined updated ");
+}
+
 TEST_F(CaptureReading, EachReliableMessageHasItsOwnRecord) {
     pingAround(3);
     send(3, 1, user("hello"));
