@@ -143,6 +143,7 @@ TEST(JointFailure, NamesTheGroupWhileOnlySomeNodesAreVerified) {
     EXPECT_EQ(scenario.count(CauseCode::Dead), 1u) << scenario.dump();
     EXPECT_EQ(scenario.text(CauseCode::Suspected),
               "3 nodes reported down (partly verified): x, y and z");
+    EXPECT_TRUE(scenario.status().headline.text.english().starts_with("3 nodes reported down"));
 }
 
 TEST_F(LifecycleRules, FirstOfSeveralSilentHostsIsNotDead) {
