@@ -187,8 +187,8 @@ void JournalWriter::refineVerdict(JournalEntry& entry) const {
     if (before->verdict() == after->verdict()) {
         entry.kind = JournalKind::DisputeEnded;
         entry.state.reset();
-        // A dispute also ends when the groups of a partition reap each other.
-        entry.isRoutine = after->agreeingObserverCount() < after->observerCount() ||
+        // A dispute also ends when the groups of a partition reap each other. One view may lag.
+        entry.isRoutine = after->agreeingObserverCount() + 1 < after->observerCount() ||
                           !m_status->partitions.empty();
     } else if (before->verdict() == diagnosis::Verdict::Suspect &&
                after->incarnation() > before->incarnation()) {

@@ -9241,6 +9241,10 @@
             <source>Sent an equal payload, possibly as a relay</source>
             <translation>发送了相同的载荷，可能是转发</translation>
         </message>
+        <message>
+            <source>The seed&apos;s member list has no live peer</source>
+            <translation>种子节点的成员列表中没有存活的对等节点</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>

@@ -54,6 +54,10 @@ std::string findSenderName(const swim::Node& node, const swim::MessageReceived& 
             ++candidates;
         }
     });
+    if (candidates == 0 && message.via == swim::MessageTransport::Packet) {
+        // The local node can receive its own broadcast.
+        return findOnlyNodeAt(node, message.from, message.via);
+    }
     return candidates == 1 ? std::string(name) : std::string();
 }
 

@@ -242,8 +242,10 @@ io::Task<swim::CommandResult> JoinSupervisor::dial(std::vector<std::string> seed
 io::Task<> JoinSupervisor::dialAndReport(std::vector<std::string> targets) {
     m_attempt.isExcluded = false;
     const swim::CommandResult dialed = co_await dial(targets, allowsMerge());
-    if (!dialed.ok || !hasPeers()) {
+    if (!dialed.ok) {
         m_diagnoser.diagnose(targets, dialed.text.phrase());
+    } else if (!hasPeers()) {
+        m_diagnoser.diagnose(targets, base::phrase("The seed's member list has no live peer"));
     } else {
         m_diagnoser.reset();
         m_refused.reset();
