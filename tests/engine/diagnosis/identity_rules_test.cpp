@@ -340,8 +340,9 @@ TEST(IdentityRules, LoadBalancerThatIsNotPolledAgainIsNoLongerChecked) {
     for (int round = 0; round < 30; ++round) {
         scenario.wait(5s).pollRound({"a", "b"}).status();
     }
-    EXPECT_TRUE(scenario.resolvedFindings().at(0).isNoLongerChecked());
-    EXPECT_LE(scenario.resolvedFindings().at(0).until, lastResponse);
+    const Finding ended = scenario.resolvedFindings().at(0);
+    EXPECT_TRUE(ended.isNoLongerChecked());
+    EXPECT_LE(ended.until, lastResponse);
 }
 
 TEST(IdentityRules, NodeThatNoLongerListsItselfIsNotBehindLoadBalancer) {
