@@ -80,7 +80,7 @@ LocalReport updateLocalReport(const std::optional<LocalReport>& before, const Vi
         return *before;
     }
     // A leave comes from the member itself, so it does not depend on the local node's probes.
-    LocalReport report{local.state, local.incarnation, local.since,
+    LocalReport report{local.state, local.incarnation, local.since, local.since,
                        /*isTrusted=*/!isDegraded || local.state == wire::NodeState::Left};
     if (isSameIncarnation) {
         report.downSince = before->downSince;
@@ -98,20 +98,36 @@ bool hasRespondedSinceReport(const EvaluationInputs& inputs, const RowUpdate& up
            !reportsSelfAsLeft(inputs.matrix, update.row);
 }
 
+/// Returns the entry that a standing report had, while a list is too old to include that change.
+ViewCell findEntryOfStoppedNode(const EvaluationInputs& inputs, const RowUpdate& update,
+                                const std::optional<LocalReport>& report) {
+    if (!report || !report->isStanding) {
+        return {};
+    }
+    const ViewCell entry{.state = report->state,
+                         .incarnation = report->incarnation,
+                         .listed = true,
+                         .since = report->since};
+    const PeerComparison peers = compareWithPeers(inputs, update, entry, report->downSince);
+    return peers.converged < inputs.matrix.responderCount() ? entry : ViewCell();
+}
+
 }  // namespace
 
 void applyLocalReport(const EvaluationInputs& inputs, RowUpdate& update, VerdictInputs& votes) {
     using enum wire::NodeState;
     const auto before = std::exchange(update.tracking.localReport, std::nullopt);
-    if (inputs.self.empty() || update.name == inputs.self) {
+    if (update.name == inputs.self) {
         return;
     }
-    const auto column = inputs.matrix.findObserver(inputs.self);
-    const ViewCell local = column ? inputs.matrix.cell(update.row, *column) : ViewCell();
+    const auto column =
+        inputs.self.empty() ? std::nullopt : inputs.matrix.findObserver(inputs.self);
+    const ViewCell local = column ? inputs.matrix.cell(update.row, *column)
+                                  : findEntryOfStoppedNode(inputs, update, before);
     if (!local.listed) {
         return;
     }
-    const bool isConnected = inputs.matrix.isResponding(*column);
+    const bool isConnected = !column || inputs.matrix.isResponding(*column);
     if (local.state == Alive) {
         if (isConnected && votes.tally.alive < votes.tally.total()) {
             const PeerComparison peers = compareWithPeers(inputs, update, local, local.since);

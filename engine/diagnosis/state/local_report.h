@@ -14,6 +14,8 @@ struct RowUpdate;
 struct LocalReport {
     wire::NodeState state = wire::NodeState::Suspect;
     std::uint32_t incarnation = 0;
+    /// When the entry got its `state`.
+    base::Instant since{};
     /// When the local node stopped listing this incarnation as alive.
     base::Instant downSince{};
     /// False if the local node was degraded when it entered `state`, and no peer agrees.
@@ -24,7 +26,7 @@ struct LocalReport {
     bool operator==(const LocalReport&) const = default;
 };
 
-/// Adds the local node's entry for a member to `votes`. Does nothing in the Observe modes.
+/// Adds the local node's entry for a member to `votes`.
 ///
 /// Gossip reaches the local node seconds before a poll shows the same change. Its entry therefore
 /// *stands*, as VerdictInputs::localState, until one of these overrides it:
@@ -39,6 +41,9 @@ struct LocalReport {
 /// A suspicion or death needs the confirmation of a peer if the local node was degraded, because a
 /// node that is cut off suspects all of its peers. Without a standing entry, the local member list
 /// is one vote among the others.
+///
+/// If the local node stops, its standing suspicions, deaths and leaves remain until all lists were
+/// polled after the propagation time. The older lists would otherwise show a recovery.
 void applyLocalReport(const EvaluationInputs& inputs, RowUpdate& update, VerdictInputs& votes);
 
 }  // namespace swimscope::diagnosis

@@ -327,9 +327,8 @@ void ModeMachine::handleResult(base::Instant now, JoinSupervisor::Result result)
 
 void ModeMachine::finishDraining(base::Instant now, std::optional<AccessMode> next) {
     if (!next) {
-        if (localNode()) {
-            localNode()->cancelCommands();
-        }
+        // The supervisor remains, so that later commands fail with the reason.
+        m_join->stop(now);
         m_state = Ended{};
         return;
     }

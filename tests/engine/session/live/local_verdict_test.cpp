@@ -30,6 +30,15 @@ protected:
         ASSERT_TRUE(laptop.cluster.apply(fault));
         laptop.cluster.runFor(time);
     }
+    /// Switches to Observe mode as soon as the fault of host 3 has caused `verdict`.
+    void stopLocalNodeAt(const sim::Fault& fault, Verdict verdict) {
+        run(fault, {});
+        ASSERT_TRUE(laptop.await([this, verdict] {
+            return std::ranges::count(listVerdicts(sim::defaultHostName(3)), verdict) > 0;
+        }));
+        ASSERT_TRUE(laptop.execute(SetModeCommand{AccessMode::Observe}).ok);
+        laptop.cluster.runFor(10s);
+    }
     Verdicts listVerdicts(const std::string& node) const {
         Verdicts verdicts;
         for (const auto& update : laptop.all<events::StatusUpdated>()) {
@@ -84,6 +93,27 @@ TEST_P(LocalVerdict, ShowsALeaveAJoinAndNewMetadata) {
     EXPECT_LT(measureLag<swim::NodeLeft>(), 500ms);
     EXPECT_EQ(listVerdicts("added"), Verdicts{Verdict::Alive});
     EXPECT_EQ(listVerdicts(sim::defaultHostName(3)), (Verdicts{Verdict::Alive, Verdict::Left}));
+}
+
+TEST_P(LocalVerdict, KeepsALeaveAfterTheLocalNodeStops) {
+    stopLocalNodeAt(sim::LeaveGracefully{3}, Verdict::Left);
+    EXPECT_EQ(listVerdicts(sim::defaultHostName(3)), (Verdicts{Verdict::Alive, Verdict::Left}));
+}
+
+TEST_P(LocalVerdict, KeepsADeathAfterTheLocalNodeStopsUntilTheRestart) {
+    stopLocalNodeAt(sim::Kill{3}, Verdict::Dead);
+    run(sim::Restart{3}, 90s);
+    EXPECT_EQ(listVerdicts(sim::defaultHostName(3)),
+              (Verdicts{Verdict::Alive, Verdict::Suspect, Verdict::Dead, Verdict::Alive}));
+}
+
+TEST_P(LocalVerdict, EndsWithTheLeaveOfTheLocalNode) {
+    ASSERT_TRUE(laptop.execute(LeaveCommand{}).ok);
+    laptop.cluster.runFor(5s);
+    run(sim::Kill{3}, 90s);
+    for (const events::EventRecord& record : laptop.host.records) {
+        EXPECT_EQ(findEvent<swim::NodeSuspected>(record), nullptr);
+    }
 }
 
 TEST_P(LocalVerdict, ShowsARefutedSuspicionWithoutAFinding) {
