@@ -76,6 +76,10 @@ bool isInLargestGroup(const EvaluationInputs& inputs, std::size_t row, const Tal
            tally.alive + countSelfVote(inputs, row) > inputs.topology.secondGroupSize;
 }
 
+bool isAbsentFromAllLists(const VerdictInputs& votes) {
+    return votes.tally.absent > 0 && votes.tally.listedCount() + votes.serfFailed == 0;
+}
+
 VerdictInputs collectVerdictInputs(const EvaluationInputs& inputs, RowUpdate& update) {
     const std::size_t row = update.row;
     const std::string_view name = update.name;
@@ -120,6 +124,12 @@ VerdictInputs collectVerdictInputs(const EvaluationInputs& inputs, RowUpdate& up
         // earlier local node, so ignore that leave.
         votes.hasLeft = false;
         votes.reportsSelfAsLeft = false;
+        tracking.wasLocalNode = true;
+    } else if (votes.responds) {
+        tracking.wasLocalNode = false;
+    } else if (tracking.wasLocalNode && isAbsentFromAllLists(votes)) {
+        // The local node has not failed, even if no peer was running to receive its leave.
+        votes.hasLeft = true;
     }
     if (!hasConflict(votes.tally, votes.responds) || isInLargestGroup(inputs, row, votes.tally)) {
         tracking.conflictSince.reset();

@@ -71,6 +71,8 @@ struct TrackingState {
     /// True from the restoration of the member until the cluster provides any data about it.
     bool isOnlyRestored = false;
     bool isReapReported = false;
+    /// True if the last process that responded under this name was the local node.
+    bool wasLocalNode = false;
     /// True if reevaluating the member would give the same result, so it can be skipped.
     bool stable = false;
     /// The time since which the member has been monitored without interruption. The exact time

@@ -542,6 +542,21 @@ TEST(Analyzer, NameConflictDoesNotAffectExistingNode) {
     }
 }
 
+TEST(Analyzer, StoppedLocalNodeIsDeadOnlyWhilePeersListItAsDead) {
+    for (const bool isListed : {false, true}) {
+        AnalyzerFixture scenario;
+        scenario.feed(LocalNodeStarted{"scope"}).pollRound({"a", "b", "scope"}).status();
+        scenario.feed(LocalNodeStopped{test::addressForName("scope").toString()}).status();
+        scenario.wait(5s).pollRound({"a", "b"}, [isListed](ViewBuilder& view) {
+            if (isListed) {
+                view.dead("scope", 1);
+            }
+        });
+        EXPECT_EQ(scenario.status().counts.dead, isListed ? 1u : 0u);
+        EXPECT_EQ(scenario.status().counts.left, isListed ? 0u : 1u);
+    }
+}
+
 TEST(Analyzer, AdvisesJoinOnlyIfRefutationIsPossible) {
     const auto advice = [](std::uint32_t incarnation) {
         AnalyzerFixture scenario;
