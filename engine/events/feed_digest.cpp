@@ -25,6 +25,16 @@ std::string findStateKey(const FeedRecord& record) {
 
 }  // namespace
 
+MessageRef keepLongerPayload(const MessageRef& update, const MessageRecord& earlier) {
+    if (update->omitted <= earlier.omitted) {
+        return update;
+    }
+    auto merged = std::make_shared<MessageRecord>(*update);
+    merged->payload = earlier.payload;
+    merged->omitted = earlier.omitted;
+    return merged;
+}
+
 void FeedDigest::add(const FeedRecord& record) {
     const std::uint64_t position = ++m_count;
     const std::string key = findStateKey(record);
@@ -49,10 +59,12 @@ void FeedDigest::add(const FeedRecord& record) {
 void FeedDigest::store(Log& log, std::uint64_t position, const FeedRecord& record) {
     const auto [stored, isNew] = log.records.try_emplace(position, record);
     if (!isNew) {
+        // Only the update of a message reuses a position.
         log.bytes -= estimateSize(stored->second);
-        stored->second.value = record.value;
+        stored->second.value =
+            keepLongerPayload(*record.as<MessageRef>(), *stored->second.as<MessageRecord>());
     }
-    log.bytes += estimateSize(record);
+    log.bytes += estimateSize(stored->second);
     while (log.records.size() > m_capacity || log.bytes > m_maxBytes) {
         const FeedRecord& oldest = log.records.begin()->second;
         if (const auto* message = oldest.as<MessageRecord>()) {

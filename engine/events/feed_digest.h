@@ -10,6 +10,9 @@
 
 namespace swimscope::events {
 
+/// Returns `update` with the longer of the two payloads, because a full queue truncates updates.
+MessageRef keepLongerPayload(const MessageRef& update, const MessageRecord& earlier);
+
 /// Keeps the part of a feed that a consumer needs in order to start from nothing: the latest record
 /// of each state and of each message, and the most recent other records. Measurements and routine
 /// entries have their own limit, so they never displace the journal and the messages. A status

@@ -47,9 +47,9 @@ JournalEntry makeTransition(JournalKind kind, JournalSeverity severity, const sw
 }
 
 JournalEntry attribute(JournalEntry entry, const std::string& from, const JournalContext& context) {
-    const bool isLocal = from.empty() || from == context.localName;
     entry.from = from;
-    entry.source = isLocal ? phrase("local probe") : phrase("gossip from {0}", from);
+    // `from` is the author of the message. The node that relayed it is not known.
+    entry.source = from == context.localName ? phrase("local probe") : phrase("gossip");
     return entry;
 }
 
@@ -382,6 +382,8 @@ OptionalEntry describe(const diagnosis::FindingEvent& event, const JournalContex
     } else if (event.kind == Step::Ended) {
         entry.kind = JournalKind::FindingResolved;
         entry.severity = JournalSeverity::Info;
+        // The fault persists under the finding of its cause, which has its own entries.
+        entry.isRoutine = !finding.explainedBy.empty();
         if (finding.isNoLongerChecked()) {
             entry.kind = JournalKind::FindingUnchecked;
         } else if (!finding.isEndObserved()) {

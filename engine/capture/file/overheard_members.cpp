@@ -90,7 +90,7 @@ base::Phrase formatListedFailure(const std::string& node, NodeState state,
     if (state == NodeState::Dead) {
         return base::phrase("{0} is dead in the member list of {1}", node, sender);
     }
-    return base::phrase("{0} has left in the member list of {1}", node, sender);
+    return events::formatDeparture(state);
 }
 
 /// Turns routine gossip into the entry for a change from the state `before`.

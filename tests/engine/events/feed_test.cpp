@@ -112,6 +112,16 @@ TEST(Journal, ForgedIncarnationsNeitherFloodNorHideASuspicion) {
     EXPECT_EQ(entries[0].incarnation, 1u);
 }
 
+TEST(Journal, AnnouncesNoRecoveryIfACauseReplacesASymptom) {
+    for (const char* cause : {"", "0badf00d"}) {
+        diagnosis::Finding symptom;
+        symptom.explainedBy = cause;
+        const diagnosis::FindingEvent ended{diagnosis::FindingEvent::Kind::Ended, symptom};
+        const auto entries = select<JournalEntry>(test::FeedSource().convert({at(1s, ended)}));
+        EXPECT_EQ(entries.at(0).isRoutine, !symptom.explainedBy.empty());
+    }
+}
+
 TEST(Journal, FailedCommandDoesNotQuoteAKey) {
     const swim::CommandResult result{1, true, false, base::verbatim(std::string(32, 'f')), {}};
     EXPECT_EQ(
@@ -264,6 +274,17 @@ TEST(FeedDigest, KeepsTheJournalAndTheLatestRecordOfEachMessage) {
     EXPECT_EQ(records[0].as<StatusUpdate>()->status->counts.alive, 10u);
     EXPECT_EQ(records[1].as<MessageRecord>()->size(), 10u);
     EXPECT_TRUE(records[2].as<JournalEntry>());
+}
+
+TEST(FeedDigest, KeepsThePayloadThatAnUpdateOmits) {
+    FeedDigest digest(3, kBytes);
+    digest.add(makeMessage(1, 10));
+    digest.add({.value = std::make_shared<const MessageRecord>(
+                    MessageRecord{.id = 1, .omitted = 10, .copyCount = 2})});
+    const std::vector<FeedRecord> records = digest.records();
+    const MessageRecord& message = *records.at(0).as<MessageRecord>();
+    EXPECT_EQ(message.payload->size(), 10u);
+    EXPECT_EQ(message.copyCount, 2u);
 }
 
 }  // namespace
