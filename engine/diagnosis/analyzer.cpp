@@ -13,6 +13,7 @@
 #include "engine/diagnosis/headline.h"
 #include "engine/diagnosis/incident.h"
 #include "engine/diagnosis/limits.h"
+#include "engine/diagnosis/node_label.h"
 #include "engine/diagnosis/observation_store.h"
 #include "engine/diagnosis/rules/registry.h"
 #include "engine/poller/fetch/view_budget.h"
@@ -186,7 +187,11 @@ void Analyzer::Impl::updateFindings(const Observations& observed, const Evidence
     const NodeConditions conditions(observed, evidence);
     const FindingContext context{now, store.toWallTime(now),
                                  periods.recordVisibility(now, visibility), conditions, periods};
-    findingTracker.update(context, filterMatches(context, std::move(results.matches)));
+    std::vector<Match> matches = filterMatches(context, std::move(results.matches));
+    for (Match& match : matches) {
+        labelNodes(match.finding, snapshot);
+    }
+    findingTracker.update(context, std::move(matches));
 }
 
 void Analyzer::Impl::summarizeEvidence(const Evidence& evidence, ClusterStatus& next) {
@@ -379,6 +384,9 @@ void Analyzer::Impl::completeStatus(const ClusterSnapshot& snapshot, ClusterStat
     }
     next.mergedState = summary.mergedState;
     next.checks = listChecks(next, store, store.links.coverage(linkCount), summary.checks);
+    for (Check& check : next.checks) {
+        check.text = labelNodes(check.text, next);
+    }
     next.headline = makeHeadline(next, store.appStates.product().traits(), summary);
 }
 

@@ -83,9 +83,11 @@ private:
         const ViewMatrix& matrix = m_status.matrix;
         const std::size_t views = matrix.responderCount();
         if (views == 0) {
+            const bool isAlone = m_status.members.size() == 1 && m_status.find(m_store.self);
             add(Kind::MemberViews,
                 m_store.cadence.hasCompletedRound() ? State::NotChecked : State::Pending,
-                phrase("Member views: none is current"));
+                isAlone ? phrase("Member views: no peer to poll")
+                        : phrase("Member views: none is current"));
             return;
         }
         base::Instant oldest = m_status.at;

@@ -5,6 +5,7 @@
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/formatting.h"
 #include "engine/diagnosis/incident.h"
+#include "engine/diagnosis/node_label.h"
 #include "engine/diagnosis/rules/registry.h"
 
 namespace swimscope::diagnosis {
@@ -69,7 +70,7 @@ std::optional<Headline> describeAlarms(const ClusterStatus& status) {
         return std::nullopt;
     }
     if (isPartOfLargerFailure(alarms.front(), alarms)) {
-        std::ranges::rotate(alarms, alarms.begin() + 1);
+        std::rotate(alarms.begin(), alarms.begin() + 1, alarms.end());
     }
     const Severity severity = alarms.front().severity;
     // While this host is cut off, the other incidents are not current.
@@ -228,7 +229,10 @@ Phrase describeUncountedNodes(const ClusterStatus& status) {
     }
     std::vector<Phrase> parts;
     // A running node that advertises the address of another one looks the same.
-    if (!replaced.empty()) {
+    if (std::ranges::any_of(replaced, isGeneratedName)) {
+        parts.push_back(counted(replaced.size(), "{0} node that appears to have been replaced",
+                                "{0} nodes that appear to have been replaced"));
+    } else if (!replaced.empty()) {
         parts.push_back(plural(replaced.size(), "{0}, which appears to have been replaced",
                                "{0}, which appear to have been replaced", formatList(replaced, 2)));
     }
@@ -239,14 +243,20 @@ Phrase describeUncountedNodes(const ClusterStatus& status) {
     return formatList(std::move(parts));
 }
 
+Phrase describeOnlyNode(const ClusterStatus& status) {
+    for (const MemberStatus& member : status.members) {
+        if (member.isSwimscopeNode() && member.verdict() == Verdict::Alive) {
+            return phrase("other nodes can join at {0}", member.address().toString());
+        }
+    }
+    return phrase("1 node that lists no peer. If there are more nodes, add their addresses.");
+}
+
 Headline describeNormalOperation(const ClusterStatus& status, const ProductSummary& product) {
     const std::size_t count = countResponses(status).expected;
     const std::size_t views = status.matrix.responderCount();
     if (count == 1) {
-        return describeStatus(
-            Health::Alone,
-            phrase("1 node that lists no peer. If there are more nodes, add their addresses."),
-            Headline::Page::Checks);
+        return describeStatus(Health::Alone, describeOnlyNode(status), Headline::Page::Checks);
     }
     Phrase detail = product.condition.empty()
                         ? phrase("all {0} nodes alive", count)
@@ -292,6 +302,7 @@ Headline makeHeadline(const ClusterStatus& status, const ProductTraits& traits,
         }
     }
     if (std::optional<Headline> headline = describeConvergence(status, product)) {
+        headline->text = labelNodes(headline->text, status);
         return *std::move(headline);
     }
     if (std::optional<Headline> headline = describeMissingCoverage(status, traits, product)) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "engine/diagnosis/node_label.h"
 #include "engine/diagnosis/node_traits.h"
 #include "engine/diagnosis/rules/registry.h"
 
@@ -23,7 +24,7 @@ Phrase describeSharedCause(const Incident& incident) {
     for (const Finding* finding : incident.findings) {
         const bool isLikeLead = finding->cause == lead.cause && finding->state == lead.state &&
                                 finding->nodes.size() == 1;
-        if (isLikeLead && nodes.insert(finding->nodes.front()).second) {
+        if (isLikeLead && nodes.insert(labelCulprit(*finding)).second) {
             traits.insert(traits.end(), finding->traits.begin(), finding->traits.end());
         }
     }
@@ -74,7 +75,7 @@ Phrase describeRepetition(const Incident& incident) {
     if (periods.size() < 2) {
         return {};
     }
-    Phrase heading = isNodeDown ? phrase("{0} down {1} times", lead.nodes.front(), periods.size())
+    Phrase heading = isNodeDown ? phrase("{0} down {1} times", labelCulprit(lead), periods.size())
                                 : phrase("{0}, {1} times", lead.text, periods.size());
     if (const std::optional<base::Duration> duration = findTypicalDuration(periods)) {
         return phrase("{0}, about {1} each", heading, formatDuration(*duration));
@@ -105,7 +106,7 @@ Phrase formatHeading(const Incident& incident, const std::vector<const Finding*>
     const std::size_t periods = countLeadPeriods(incident);
     for (const Finding* loop : crashLoops) {
         if (periods > 1 && incident.nodes.size() == 1 && isPartOfCrashLoop(incident, *loop)) {
-            return phrase("{0} down at least {1} times", incident.nodes.front(), periods);
+            return phrase("{0} down at least {1} times", labelCulprit(*incident.lead), periods);
         }
     }
     for (const auto describe : {describeSharedCause, describeRepetition}) {

@@ -5,6 +5,7 @@
 
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/member_conversion.h"
+#include "engine/diagnosis/node_label.h"
 #include "engine/events/journal_text.h"
 
 namespace swimscope::events {
@@ -201,7 +202,8 @@ bool JournalWriter::isRepeatedVerdict(const JournalEntry& entry) const {
         return m_isMember;
     }
     if (!entry.state) {
-        return false;
+        // The connection state already reports each join and whether the peers have accepted it.
+        return entry.node() == m_localName;
     }
     const swim::State written = findState(entry.node()).state;
     if (!m_isMember) {
@@ -295,6 +297,14 @@ void JournalWriter::write(JournalEntry entry) {
     if (entry.source.empty() && !entry.peer.ip.empty()) {
         entry.source = base::verbatim(namePeer(*m_status, entry.peer));
     }
+    // Metadata is quoted unchanged, and a replacement often changes nothing but the name.
+    const bool keepsNames =
+        entry.kind == JournalKind::Updated || entry.kind == JournalKind::Replaced;
+    // A finding already has its labels.
+    if (entry.findingId.empty() && !keepsNames) {
+        entry.text = diagnosis::labelNodes(entry.text, *m_status);
+    }
+    entry.source = diagnosis::labelNodes(entry.source, *m_status);
     m_entries.push_back(std::move(entry));
 }
 
