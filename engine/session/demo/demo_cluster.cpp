@@ -132,6 +132,11 @@ LinkConditions DemoNetwork::findLink(const DemoHost& from, const base::Endpoint&
     if (peer == hosts.end()) {
         // Another program does not delay its packets, so this direction has the whole RTT.
         link.delay = from.zone()->rtt;
+        // A node that reached both sides would relay their probes and so prevent every suspicion.
+        // The poller is not a node, and keeps its links.
+        link.isCut =
+            isPartitioned && from.zone() != &kDemoZoneA &&
+            std::ranges::any_of(hosts, [&to](const auto& host) { return host->listsNodeAt(to); });
         return link;
     }
     const DemoZone* peerZone = (*peer)->zone();

@@ -79,7 +79,8 @@ public:
     base::Status kill(const std::string& name) { return degrade(name, DemoNode::State::Killed); }
     /// Replaces a killed or frozen node with a new one at the same address, which joins its peers.
     virtual base::Status restart(const std::string& name) = 0;
-    /// Cuts the links between the first zone and the other zones. Other programs reach both sides.
+    /// Cuts the links between the first zone, which includes the nodes of other programs, and the
+    /// other zones. A poller reaches both sides.
     virtual void partition() = 0;
     /// Ends the partition and the packet loss, and resumes the frozen nodes.
     virtual void heal() = 0;

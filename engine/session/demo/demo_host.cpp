@@ -1,5 +1,6 @@
 #include "engine/session/demo/demo_host.h"
 
+#include <algorithm>
 #include <string_view>
 #include <utility>
 
@@ -51,6 +52,13 @@ DemoNode::State DemoHost::state() const {
     return m_state;
 }
 
+bool DemoHost::listsNodeAt(const base::Endpoint& address) const {
+    const auto hasAddress = [&address](const swim::Member& member) {
+        return member.identity->address().isSameAddress(address);
+    };
+    return m_process && std::ranges::any_of(m_process->node->node().members(), hasAddress);
+}
+
 base::Status DemoHost::start(base::Endpoint address) {
     m_portHolder.reset();
     auto sockets = net::Sockets::bind(m_loop, address);
@@ -85,8 +93,6 @@ base::Result<std::unique_ptr<app_protocols::AppNode>> DemoHost::makeNode() const
     options.advertise = m_address;
     options.bindPort = m_address.port;
     options.retransmitMult = kDemoRetransmitMult;
-    // With all peers as helpers, the local node bridges a partition without making nodes flap.
-    options.indirectChecks = kDemoIdentities.size();
 
     app_protocols::AppOptions appOptions;
     appOptions.nodeName = name();

@@ -42,6 +42,8 @@ public:
     const base::Endpoint& address() const { return m_address; }
     DemoNode::State state() const;
     bool isResponsive() const { return m_state < DemoNode::State::Frozen; }
+    /// Returns true if the member list has a node at `address`, in any state.
+    bool listsNodeAt(const base::Endpoint& address) const;
 
     /// Starts a new node at `address`. The host must be killed.
     base::Status start(base::Endpoint address);

@@ -21,6 +21,9 @@ void FaultInjector::resume(base::Instant now) {
 }
 
 void FaultInjector::datagram(base::Instant now, const base::Endpoint& from, base::BytesView bytes) {
+    if (m_sources.linkTo(from).isCut) {
+        return;
+    }
     m_sources.onReceived(from, bytes);
     if (!m_isFrozen) {
         m_machine.datagram(now, from, bytes);

@@ -17,14 +17,14 @@ struct LinkConditions {
     base::Duration delay{};
     /// Fraction of the UDP packets that are dropped.
     double loss = 0;
-    /// Drops all UDP packets and fails new TCP connections.
+    /// Drops the UDP packets of both directions, and fails new outgoing TCP connections.
     bool isCut = false;
 };
 
 /// Stands between a driver and a state machine, and adds network faults to real sockets.
 ///
-/// LinkConditions apply only to outgoing traffic, because the source port of an incoming connection
-/// does not identify the peer. A cut in both directions therefore needs an injector at each end.
+/// LinkConditions do not apply to an incoming connection, because its source port does not identify
+/// the peer. A complete cut therefore needs an injector at each end.
 ///
 /// A frozen machine gets no input, and its timers do not fire. Like a stopped process, it still
 /// accepts connections, and receives their data when it resumes. That backlog is limited by

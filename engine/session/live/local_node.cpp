@@ -93,6 +93,10 @@ base::Status LocalNode::create(std::unique_ptr<Transport> transport,
     options->advertise = advertised;
     options->previousIncarnation = previousIncarnation;
     options->bulkEvents = true;
+    if (settings.isDemo()) {
+        // The demo's partition cannot cut an incoming connection; see FaultInjector.
+        options->disableTcpPings = true;
+    }
     options->lateAckTime = poller::kLateAckTime;
     options->peerFilter = m_filter;
     options->versions.pCur = security->protocolVersion = m_setup.protocolVersion;

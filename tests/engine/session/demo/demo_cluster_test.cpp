@@ -194,10 +194,14 @@ TEST_F(DemoClusterTest, LossyNodeHasPacketLoss) {
     EXPECT_TRUE(awaitFinding("High UDP packet loss: db-1"));
 }
 
-TEST_F(DemoClusterTest, LocalNodeBridgesThePartitionUntilHealed) {
+TEST_F(DemoClusterTest, PartitionSeparatesTheMemberListsUntilHealed) {
     ASSERT_NO_FATAL_FAILURE(startWithLanTiming());
     demo->partition();
-    EXPECT_TRUE(awaitFinding("Partial partition"));
+    session->clearEvents();
+    EXPECT_TRUE(awaitFinding("Network partition"));
+    EXPECT_TRUE(session->awaitEvent<events::StatusUpdated>([](const auto& event) {
+        return event.status->counts.suspect + event.status->counts.disputed > 0;
+    }));
     session->clearEvents();
     demo->heal();
     EXPECT_TRUE(awaitRecovery());
