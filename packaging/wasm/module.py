@@ -12,8 +12,9 @@ WORK = ROOT / "build/wasm"
 ZIG_PREFIX = ROOT / "build/zig"
 
 # These need files, threads or a native library. adapters.cpp replaces what the simulator calls.
-NATIVE_SOURCES = ("base/agent_config.cpp", "base/base64_groups.cpp", "base/redactor.cpp",
-                  "base/text_file.cpp", "wire/aes_gcm.cpp", "wire/checksum.cpp", "wire/snappy.cpp")
+NATIVE_SOURCES = ("base/agent_config.cpp", "base/base64_groups.cpp", "base/key_fingerprint.cpp",
+                  "base/redactor.cpp", "base/text_file.cpp", "wire/aes_gcm.cpp", "wire/checksum.cpp",
+                  "wire/snappy.cpp")
 # The simulator needs only Serf's encoding. Other sources of that layer depend on Protobuf.
 PARTIAL_LAYERS = {
     "app_protocols": ("member_role.cpp", "msgpack_json.cpp", "tags.cpp", "serf/msgpack.cpp",

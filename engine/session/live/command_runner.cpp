@@ -8,6 +8,7 @@
 #include "engine/app_protocols/envelope/outgoing.h"
 #include "engine/app_protocols/member_role.h"
 #include "engine/base/format.h"
+#include "engine/base/key_fingerprint.h"
 #include "engine/base/seed.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/formatting.h"
@@ -480,13 +481,18 @@ void CommandRunner::operator()(const SetVerificationCommand& verify) {
 }
 
 void CommandRunner::listKeys() {
-    const std::size_t count = m_settings.keys.size();
-    if (count == 0) {
+    if (m_settings.keys.empty()) {
         reply(true, base::phrase("No keys installed. Traffic is not encrypted."));
-    } else {
-        reply(true, base::counted(count, "{0} key installed. The first key is the primary key.",
-                                  "{0} keys installed. The first key is the primary key."));
+        return;
     }
+    std::vector<base::Phrase> keys;
+    for (const base::Bytes& key : m_settings.keys) {
+        keys.push_back(base::verbatim(base::fingerprintKey(key)));
+    }
+    keys.front() = base::phrase("{0} (primary)", keys.front());
+    reply(true,
+          base::plural(keys.size(), "{0} key, with the fingerprint {1}",
+                       "{0} keys, with the fingerprints {1}", keys.size(), base::formatList(keys)));
 }
 
 void CommandRunner::operator()(const AcknowledgeCommand& command) {

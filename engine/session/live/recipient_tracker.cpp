@@ -348,7 +348,7 @@ void RecipientTracker::handleUserMessage(base::Instant now, base::BytesView byte
                            message.record.header->hasEnvelope;
         if (!hasId) {
             message.setReason(found->second,
-                              base::phrase("Sent an equal payload, possibly as a relay"));
+                              base::phrase("The node sent or relayed an equal payload"));
         } else if (found->second.result.status() != events::RecipientStatus::Failed) {
             message.addEvidence(node, events::DeliveryEvidence::CopyReceived, now - message.sentAt);
         }

@@ -79,12 +79,12 @@ base::Phrase describeRefused(const JoinStateInputs& inputs) {
 base::Phrase describeAlone(const JoinStateInputs& inputs) {
     if (inputs.onlyColocatedPeers) {
         return base::phrase(
-            "The local node has no live peers outside this host. It will rejoin when its cluster "
-            "responds.");
+            "The local node has no gossip contact outside this host. It will rejoin "
+            "automatically.");
     }
     if (!inputs.isFounder) {
         return base::phrase(
-            "The local node has no live peers. It will rejoin when its cluster responds.");
+            "The local node has no gossip contact with its cluster. It will rejoin automatically.");
     }
     return base::phrase(
         "The local node is the only cluster member. Other nodes "

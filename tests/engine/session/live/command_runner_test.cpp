@@ -212,11 +212,10 @@ TEST_F(Commands, KeysAreCountedButNotPrinted) {
     LiveSettings settings = memberSettings("locked");
     settings.keys = {base::Bytes(16, 7)};
     SessionHarness locked(settings);
-    EXPECT_EQ(locked.execute(KeysCommand{}).text,
-              "1 key installed. The first key is the primary key.");
+    EXPECT_EQ(locked.execute(KeysCommand{}).text, "1 key, with the fingerprint d761 (primary)");
     EXPECT_TRUE(locked.execute(KeysCommand{KeysCommand::Action::Add, base::Bytes(32, 8)}).ok);
     EXPECT_EQ(locked.execute(KeysCommand{}).text,
-              "2 keys installed. The first key is the primary key.");
+              "2 keys, with the fingerprints d761 (primary) and 2578");
     EXPECT_TRUE(locked.execute(KeysCommand{KeysCommand::Action::Use, base::Bytes(32, 8)}).ok);
     EXPECT_TRUE(locked.execute(KeysCommand{KeysCommand::Action::Remove, base::Bytes(16, 7)}).ok);
     EXPECT_FALSE(locked.execute(KeysCommand{KeysCommand::Action::Remove, base::Bytes(32, 8)}).ok);
